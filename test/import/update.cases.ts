@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { updateDesign } from '../../src/import/update/update.js';
 import { readDesign } from './design.js';
@@ -40,6 +41,24 @@ describe('an update', () => {
     expect(text).toContain(edited);
     expect(conflicts.join('\n')).toContain(message);
     expect((await readDesign(text)).errors).toEqual([]);
+  });
+
+  test('applies any change of the blocks of a flow beside an edited call', () => {
+    const call = fc.constantFrom('b', 'c', 'd').map((name) => [`a -> ${name}`]);
+    const blockOf = (inner: fc.Arbitrary<string[]>) =>
+      fc
+        .tuple(fc.constantFrom('parallel', '10%', 'repeat 2'), fc.array(inner, { minLength: 1, maxLength: 2 }))
+        .map(([head, steps]) => [`${head} {`, ...steps.flat().map((line) => `  ${line}`), '}']);
+    const flow = fc
+      .array(fc.oneof(call, blockOf(fc.oneof(call, blockOf(call)))), { maxLength: 3 })
+      .map((steps) => `flow f {\n${['u -> a', ...steps.flat()].map((line) => `  ${line}\n`).join('')}}\n`);
+    const edit = (text: string): string => text.replace('u -> a', 'u -> a { timeout: 1s }');
+    fc.assert(
+      fc.property(flow, flow, (old, next) => {
+        expect(updateDesign(old, edit(old), next)).toEqual({ text: edit(next), conflicts: [] });
+      }),
+      { seed: 1, numRuns: 300 },
+    );
   });
 
   test('does not bring back a deleted component', () => {

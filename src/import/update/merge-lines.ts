@@ -1,16 +1,30 @@
 import { diffArrays } from 'diff';
-import { codeOf } from './outline.js';
+import { codeOf, masked } from './outline.js';
 
 /** A line without the options and the operation of its calls, which a person may add. */
 function identity(line: string): string {
   return codeOf(line).replace(/(>\w+)(?::\w+)?(?:\{[^{}>]*\})?/g, '$1');
 }
 
+/** The depth of braces after each line. */
+function depths(lines: readonly string[]): number[] {
+  let depth = 0;
+  return masked(lines.join('\n'))
+    .split('\n')
+    .map((line) => (depth += line.split('{').length - line.split('}').length));
+}
+
+/** The keys by which lines are matched. A closing brace matches only one at the same depth. */
+function keysOf(lines: readonly string[], keyOf: (line: string) => string): string[] {
+  const after = depths(lines);
+  return lines.map(keyOf).map((key, index) => (key === '}' ? `}${after[index] ?? 0}` : key));
+}
+
 /** For each line of `base` its index in `other`, if it is still there. */
 function positions(base: readonly string[], other: readonly string[], keyOf: (line: string) => string): (number | undefined)[] {
   const found: (number | undefined)[] = [];
   let index = 0;
-  for (const { added, removed, count } of diffArrays(base.map(keyOf), other.map(keyOf))) {
+  for (const { added, removed, count } of diffArrays(keysOf(base, keyOf), keysOf(other, keyOf))) {
     for (let line = 0; line < count; line++) if (!added) found.push(removed ? undefined : index + line);
     if (!removed) index += count;
   }
@@ -42,5 +56,8 @@ export function mergeLines(base: readonly string[], own: readonly string[], next
     slot?.before.push(...inserted);
     if (isInPlace && isUntouched) slot.kept = next.slice(theirs, copied);
   }
-  return result.flatMap(({ before, kept }) => [...before, ...kept]);
+  const merged = result.flatMap(({ before, kept }) => [...before, ...kept]);
+  // The person can have changed the blocks around a changed line, so that the braces no longer match.
+  const isBalanced = depths(merged).findIndex((depth) => depth <= 0) === merged.length - 1 && depths(merged).at(-1) === 0;
+  return isBalanced && copied === next.length ? merged : null;
 }
