@@ -96,6 +96,21 @@ describe('traces', () => {
     ]);
   });
 
+  test('the objective covers calls that start after their caller ends', async () => {
+    const spans: Span[] = [
+      ['front', 'r', '', 2, 0, 10],
+      ['checkout', 'c', 'r', 2, 10, 70],
+      ['stock', 's', 'c', 2, 72, 97],
+    ];
+    expect((await imported({ 'traces.jsonl': otlp(0, spans) })).text).toContain('expect p99(r) < 500ms // traced: 97ms');
+  });
+
+  test('a query in a loop is reported', async () => {
+    const queries = Array.from({ length: 8 }, (_, index): Span => ['shop', `q${index}`, 'r', 3, 2 * index, 2 * index + 2, select]);
+    const { findings } = await imported({ 'traces.jsonl': otlp(0, [['shop', 'r', '', 2, 0, 20], ...queries]) });
+    expect(findings.map(({ message }) => message)).toContain('One request of r queries db 8 times, one after the other');
+  });
+
   test('a mixture of times keeps its mean and variance', () => {
     // E[X] = 0.9 + 9.1 = 10 ms, E[X²] = 0.9 + 828.1 = 829 ms².
     expect(fittedTime(Array.from({ length: 100 }, (_, index) => (index < 90 ? 0.001 : 0.091)))).toBe(
@@ -119,6 +134,18 @@ describe('service graphs', () => {
     });
     expect(results!.components.b!.metrics.throughput!.value).toBeCloseTo(500, 0);
     expect(text).toContain('time: 20ms');
+  });
+
+  test('the calls to a cache are reads and assumed writes, at the observed rate', async () => {
+    const line = (labels: string, count: number): string =>
+      `traces_service_graph_request_total{${labels}} 0 1700000000000\ntraces_service_graph_request_total{${labels}} ${count} 1700000010000\n`;
+    const { results, findings } = await imported({
+      'graph.prom':
+        line('client="user",server="a",connection_type="virtual_node"', 100) +
+        line('client="a",server="redis",connection_type="database"', 200),
+    });
+    expect(results!.components.redis!.metrics.throughput!.value).toBeCloseTo(20, 1);
+    expect(findings.map(({ code }) => code)).not.toContain('cache/no-source');
   });
 
   test('a request that both proxies of Istio report counts once', async () => {

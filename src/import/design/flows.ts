@@ -16,6 +16,8 @@ export interface Flow {
 /** After this many calls in a flow, the calls of a component are listed only where it first appears. */
 const MAX_REPEATED_CALLS = 60;
 const MAX_DEPTH = 40;
+/** Assumed share of writes in the calls to a cache. */
+const CACHE_WRITES = 0.1;
 
 /** The flows of the routes in traces, and further flows until each call is in one. Adds the sources of requests to the components. */
 export function flowsOf(components: Component[], calls: readonly Call[], routes: readonly Route[]): Flow[] {
@@ -67,6 +69,12 @@ export function flowsOf(components: Component[], calls: readonly Call[], routes:
   }
   components.unshift(...added.values());
   return flows;
+}
+
+/** Reads and writes of a cache. The sources show no operations, and a cache without writes would never hit. */
+function cacheCalls(read: CallStep, observed: number | undefined): Step[] {
+  const write = { ...read, operation: 'write', note: 'assumed: the share of writes' };
+  return [observed === undefined ? read : repeated(read, observed * (1 - CACHE_WRITES)), repeated(write, (observed ?? 1) * CACHE_WRITES)];
 }
 
 class Graph {
@@ -138,13 +146,14 @@ class Graph {
     if (path.includes(component) || path.length > MAX_DEPTH || (flow.seen.has(component) && flow.calls > MAX_REPEATED_CALLS)) return [];
     flow.seen.add(component);
     const calls = this.callsOf(component);
-    return calls.map((call) => {
+    return calls.flatMap((call): Step | Step[] => {
       this.placed.add(call);
       flow.calls++;
       const { to, count = 0, note } = call;
       const steps = this.stepsOf(to, [...path, component], flow);
       // A store notifies others of writes.
       const step = { to, note, steps, async: call.async === true, operation: isStore(to) && steps.length > 0 ? 'write' : undefined };
+      if (to.kind === 'cache' && steps.length === 0) return cacheCalls(step, count > 0 ? count / this.requestsOf(component) : undefined);
       if (count > 0) return repeated(step, count / this.requestsOf(component));
       return component.kind === 'load_balancer' && calls.length > 1
         ? repeated({ ...step, note: 'assumed: an even share' }, 1 / calls.length)

@@ -5,7 +5,7 @@ import { callsIn, repeated, set, type CallStep, type Component, type Notes, type
 import { counted, listed } from '../words.js';
 import { spansOf, type Peer } from './spans.js';
 import { fittedTime, percentile } from './times.js';
-import { areConcurrent, visitsOf, type Visit } from './visits.js';
+import { areConcurrent, latencyOf, visitsOf, type Visit } from './visits.js';
 
 /** The rarer routes of a service are joined in one flow. */
 const MAX_ROUTES = 20;
@@ -42,7 +42,7 @@ export function readTraces(documents: readonly Document[], notes: Notes): System
         count: visits.length,
         entry: trees.stepOf(entry, visits),
         p99: percentile(
-          visits.map(({ start, end }) => (end - start) / 1e6),
+          visits.map((visit) => latencyOf(visit) / 1e6),
           0.99,
         ),
       };

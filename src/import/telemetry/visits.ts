@@ -67,6 +67,12 @@ export function visitsOf(spans: readonly Span[], assume: (text: string) => void)
   });
 }
 
+/** The latency of a visit in microseconds, until its last synchronous call ends. With clock skew, that is after the end of its span. */
+export function latencyOf({ start, end, calls, target }: Visit): number {
+  if (typeof target !== 'string') return end - start;
+  return calls.reduce((last, call) => (call.async ? last : Math.max(last, call.start + latencyOf(call))), end) - start;
+}
+
 /** The time of an interval that none of the sorted parts covers. */
 function uncovered(whole: Interval, parts: readonly Interval[]): number {
   let free = 0;
