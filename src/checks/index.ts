@@ -4,6 +4,7 @@ import type { RelatedPlace, Rule, RuleContext, Where } from '../modelling/rule.j
 import { viewsOf } from '../modelling/view.js';
 import type { Architecture, Finding, Fix, Severity, Span } from '../model/index.js';
 import { boundaryRules } from './boundaries.js';
+import { callDepthRules } from './call-depth.js';
 import { chainRules } from './chains.js';
 import { cloudRules } from './cloud.js';
 import { nearestConfiguration, type Configuration, type ReadConfiguration } from './configuration.js';
@@ -38,6 +39,7 @@ export const RULES: readonly Rule[] = [
   ...boundaryRules,
   ...flowRules,
   ...chainRules,
+  ...callDepthRules,
   ...cycleRules,
   ...objectiveRules,
   ...scenarioRules,

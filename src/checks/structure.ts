@@ -53,6 +53,22 @@ export const structureRules: readonly Rule[] = [
       found(placed.component, `no component calls ${placed.name}`);
     },
   ),
+  rule(
+    'queue/no-consumer',
+    {
+      on: 'message_queue',
+      severity: 'info',
+      title: 'No component consumes the messages of the queue',
+      doc: 'The messages stay in the queue until they expire. Add the consumer with `queue ~> consumer`, so that its load and its lag are computed. Suppress the finding when another system consumes them.',
+      sources: [{ text: 'The Arch language: flows', url: 'language.md#flows' }],
+    },
+    (queue, found, context) => {
+      const [publisher] = context.callers(queue.id);
+      // A dead-letter queue, and a queue that a job reads, are named by a property.
+      if (!publisher || context.callees(queue.id).length > 0 || referenced(context.architecture).has(queue.id)) return;
+      found(queue.component, `${publisher.name} publishes to ${queue.name}, and no component of the design consumes the messages`);
+    },
+  ),
   wholeRule(
     'flows/no-users',
     {

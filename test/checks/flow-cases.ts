@@ -1,7 +1,20 @@
 import { ENTRY, fixed, quiet, type Case } from './case.js';
 
+const SERVICES = `${ENTRY} load_balancer l app_server a app_server b app_server c function d app_server e message_queue q sql_database s`;
+const CHAIN = `${SERVICES} flow f { u -> a -> b -> c -> d -> e }`;
+
 /** Cases of single calls of a flow, and of scenarios. */
 export const FLOW_CASES: readonly Case[] = [
+  // Chains of services
+  quiet(
+    'flows/long-chain',
+    'with a load balancer and a store around four services',
+    CHAIN,
+    `${SERVICES} flow f { u -> l -> a -> b -> c -> d -> s }`,
+  ),
+  quiet('flows/long-chain', 'with a queue in the chain', CHAIN, `${SERVICES} flow f { u -> a -> b -> q -> c -> d -> e }`),
+  quiet('flows/long-chain', 'with a fallback', CHAIN, `${SERVICES} flow f { u -> a -> b -> c -> d  d -> e on failure -> s }`),
+
   // Flows
   fixed(
     'flows/shares',

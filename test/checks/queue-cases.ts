@@ -5,6 +5,12 @@ const PUBLISHED = 'users u { rate: 100/s } app_server s { time: 1ms } ';
 /** Cases of message queues and search engines. */
 export const QUEUE_CASES: readonly Case[] = [
   // Queues
+  quiet(
+    'queue/no-consumer',
+    'with a consumer, and a dead-letter queue that has none',
+    `${PUBLISHED} message_queue q flow f { u -> s -> q: publish }`,
+    `${PUBLISHED} message_queue q { dead_letter: d } message_queue d worker w flow f { u -> s -> q: publish  q ~> w  1% { w -> d: publish } }`,
+  ),
   fixed(
     'queue/topic-with-brokers',
     'remove the machines and disks of a topic in a cluster',
