@@ -87,7 +87,7 @@ export function simulateArchitectureShare(architecture: Architecture, settings: 
 export type { Part as SimulationPart, Share as SimulationShare } from '../simulator/index.js';
 
 /** Compiles the design and translates the scenario. Null when there is no such scenario. */
-function prepareRun(
+export function prepareRun(
   architecture: Architecture,
   settings: SimulationSettings,
 ): { compiled: Compiled; scenario: Scenario | null; experiment: Experiment; notes: readonly string[]; options: SimulationOptions } | null {

@@ -184,7 +184,7 @@ function isQueueConsumer({ id }: Component, context: RuleContext): boolean {
 }
 
 /** The station with the highest load of each component. With autoscaling, the load is that of its maximum number of replicas. */
-function worstStations(context: RuleContext): Loaded[] {
+export function worstStations(context: RuleContext): Loaded[] {
   const { stations } = context.offered();
   const worst = new Map<string, Loaded>();
   const { network } = context.compiled;

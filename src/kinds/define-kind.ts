@@ -5,6 +5,7 @@ import type { OWN_PROGRAM, SoftwareOf } from '../modelling/container.js';
 import type { KindName, PlacedProperties, Properties } from '../modelling/generated/kinds.js';
 import type { Replication } from '../modelling/replication.js';
 import type { Rule } from '../modelling/rule.js';
+import type { SizingOf } from '../modelling/sizing.js';
 
 /** Marks a part that the kind takes from the kind that it extends. */
 export const inherited = Symbol('inherited');
@@ -37,6 +38,8 @@ interface CommonParts<K extends KindName> {
 
 interface PlacedParts<K extends KindName> {
   readonly bill: Part<BillOf<K>>;
+  /** The sizes that `spandrel optimize` may change. Default: those of the kind that it extends. */
+  readonly sizing?: Part<SizingOf<K>>;
   /** Replication of data, for partition tests. */
   readonly partition: Part<Replication<K>>;
   /** Software for Docker Compose and Kubernetes. The reason of `none` is a note of the Compose export that follows "It". */
@@ -55,13 +58,14 @@ export interface KindDefinition {
   readonly aws: Part<CloudKind>;
   readonly descriptive: readonly string[];
   readonly bill: Part<BillOf>;
+  readonly sizing: Part<SizingOf>;
   readonly partition: Part<Replication>;
   readonly container: Part<SoftwareOf | typeof OWN_PROGRAM>;
 }
 
 /** Registers a kind. The `index.ts` beside its `.arch` file exports the result as `cacheKind` for the kind `cache`. */
 export function defineKind<K extends KindName>(kind: K, parts: KindParts<NoInfer<K>>): KindDefinition {
-  const definition = { descriptive: [], bill: inherited, partition: inherited, container: inherited, ...parts, kind };
+  const definition = { descriptive: [], bill: inherited, sizing: inherited, partition: inherited, container: inherited, ...parts, kind };
   // The registry finds a definition by the kind of the component, so each part gets views of its own kind.
   return definition as unknown as KindDefinition;
 }

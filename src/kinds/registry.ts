@@ -1,9 +1,10 @@
 import type { Bill, Usage } from '../cloud/bill.js';
 import type { CloudKind } from '../cloud/cloud-kind.js';
-import type { Component } from '../model/index.js';
+import type { Architecture, Component } from '../model/index.js';
 import type { Behaviour } from '../modelling/behaviour.js';
 import { OWN_PROGRAM, type SoftwareOf } from '../modelling/container.js';
 import type { Replication } from '../modelling/replication.js';
+import type { SizeRange } from '../modelling/sizing.js';
 import { viewOf } from '../modelling/view.js';
 import { inherited, type Absent, type KindDefinition, type Part } from './define-kind.js';
 import { KINDS } from './generated/definitions.js';
@@ -44,6 +45,12 @@ export function cloudKindOf(component: Lineage): CloudKind | null {
 export function billOfKind(component: Component, usage: Usage): Bill {
   const bill = present(partOf(component, (definition) => definition.bill));
   return bill ? bill(viewOf(component), usage) : [`the price list has nothing for a ${component.kind}; write \`cost\``];
+}
+
+/** The sizes of a component that have another value than the written one. */
+export function sizeRangesOf(component: Component, architecture: Architecture): readonly SizeRange[] {
+  const ranges = present(partOf(component, ({ sizing }) => sizing))?.(viewOf(component), architecture) ?? [];
+  return ranges.filter((range): range is SizeRange => range !== null && range.sizes.length > 1);
 }
 
 /** The replication of a component's data; null when it has none. */

@@ -1,3 +1,4 @@
+import { serviceSizing } from '../../../cloud/service-sizing.js';
 import { serviceBill } from '../../../cloud/machine-bill.js';
 import { OWN_PROGRAM } from '../../../modelling/container.js';
 import { appServerOnAws } from './aws.js';
@@ -11,6 +12,7 @@ export const appServerKind = defineKind('app_server', {
   descriptive: ['authentication'],
   aws: appServerOnAws,
   bill: serviceBill,
+  sizing: (view, architecture) => serviceSizing(view, architecture, { usual: 1, cpus: view.cpu_share, memory: view.memory }),
   partition: none('stores no data'),
   container: OWN_PROGRAM,
 });

@@ -1,3 +1,4 @@
+import { countRange } from '../../../modelling/sizing.js';
 import { OWN_PROGRAM } from '../../../modelling/container.js';
 import { functionOnAws } from './aws.js';
 import { serverless } from './behaviour.js';
@@ -11,6 +12,15 @@ export const functionKind = defineKind('function', {
   descriptive: ['runtime'],
   aws: functionOnAws,
   bill: functionBill,
+  sizing: ({ provisioned }) => [
+    countRange({
+      name: 'provisioned',
+      written: provisioned,
+      least: 0,
+      floor: 'no instance is provisioned',
+      effect: (count) => (count < provisioned ? 'more requests of a burst wait for a cold start' : undefined),
+    }),
+  ],
   partition: none('stores no data'),
   container: OWN_PROGRAM,
 });

@@ -4,6 +4,7 @@ import { cacheBill } from './bill.js';
 import { cacheRules } from './checks.js';
 import { cacheContainer } from './container.js';
 import { cacheReplication } from './replication.js';
+import { cacheSizing } from './sizing.js';
 import { defineKind } from '../../define-kind.js';
 
 export const cacheKind = defineKind('cache', {
@@ -12,6 +13,7 @@ export const cacheKind = defineKind('cache', {
   descriptive: ['persistence'],
   aws: cacheOnAws,
   bill: cacheBill,
+  sizing: cacheSizing,
   partition: cacheReplication,
   container: cacheContainer,
 });

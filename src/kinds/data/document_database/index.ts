@@ -1,3 +1,4 @@
+import { dataRange, followerRange, instanceRange } from '../../../modelling/sizing.js';
 import { documentDatabaseOnAws } from './aws.js';
 import { documentDatabase } from './behaviour.js';
 import { documentBill } from './bill.js';
@@ -11,6 +12,12 @@ export const documentDatabaseKind = defineKind('document_database', {
   rules: documentDatabaseRules,
   aws: documentDatabaseOnAws,
   bill: documentBill,
+  sizing: (view, architecture) => [
+    // An even number of members elects a primary no better than the odd number below it.
+    followerRange(view.replicas, 2),
+    dataRange(view, architecture, { name: 'shards', written: view.shards, least: 1, storage: view.storage, copies: view.key_skew }),
+    instanceRange(view, { usual: 8 }),
+  ],
   partition: documentReplication,
   container: documentContainer,
 });

@@ -1,3 +1,4 @@
+import { followerRange, instanceRange } from '../../../modelling/sizing.js';
 import { graphDatabaseOnAws } from './aws.js';
 import { graphDatabase } from './behaviour.js';
 import { graphBill } from './bill.js';
@@ -11,6 +12,7 @@ export const graphDatabaseKind = defineKind('graph_database', {
   rules: graphDatabaseRules,
   aws: graphDatabaseOnAws,
   bill: graphBill,
+  sizing: (view) => [followerRange(view.replicas, view.engine === 'neo4j' ? 2 : 1), instanceRange(view, { usual: 8 })],
   partition: graphReplication,
   container: graphContainer,
 });

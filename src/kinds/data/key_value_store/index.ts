@@ -1,3 +1,4 @@
+import { instanceRange } from '../../../modelling/sizing.js';
 import { keyValueStoreOnAws } from './aws.js';
 import { keyValueStore } from './behaviour.js';
 import { keyValueBill } from './bill.js';
@@ -11,6 +12,7 @@ export const keyValueStoreKind = defineKind('key_value_store', {
   rules: keyValueStoreRules,
   aws: keyValueStoreOnAws,
   bill: keyValueBill,
+  sizing: (view) => [instanceRange(view, { usual: 4 })],
   partition: keyValueReplication,
   container: keyValueContainer,
 });

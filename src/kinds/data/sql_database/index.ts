@@ -1,3 +1,4 @@
+import { dataRange, followerRange, instanceRange } from '../../../modelling/sizing.js';
 import { sqlDatabaseOnAws } from './aws.js';
 import { sqlDatabase } from './behaviour.js';
 import { sqlBill } from './bill.js';
@@ -12,6 +13,11 @@ export const sqlDatabaseKind = defineKind('sql_database', {
   descriptive: ['acid', 'consistency', 'shard_key'],
   aws: sqlDatabaseOnAws,
   bill: sqlBill,
+  sizing: (view, architecture) => [
+    followerRange(view.replicas),
+    dataRange(view, architecture, { name: 'shards', written: view.shards, least: 1, storage: view.storage, copies: view.key_skew }),
+    instanceRange(view, { usual: 16, perCore: 2 }),
+  ],
   partition: sqlReplication,
   container: sqlContainer,
 });

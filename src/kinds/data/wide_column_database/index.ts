@@ -1,3 +1,4 @@
+import { dataRange, instanceRange } from '../../../modelling/sizing.js';
 import { wideColumnDatabaseOnAws } from './aws.js';
 import { wideColumnDatabase } from './behaviour.js';
 import { wideColumnBill } from './bill.js';
@@ -11,6 +12,16 @@ export const wideColumnDatabaseKind = defineKind('wide_column_database', {
   rules: wideColumnDatabaseRules,
   aws: wideColumnDatabaseOnAws,
   bill: wideColumnBill,
+  sizing: (view, architecture) => [
+    dataRange(view, architecture, {
+      name: 'replicas',
+      written: view.replicas,
+      least: Math.max(3, view.N),
+      storage: view.storage,
+      copies: view.N,
+    }),
+    instanceRange(view, { usual: 8 }),
+  ],
   partition: wideColumnReplication,
   container: wideColumnContainer,
 });

@@ -1,3 +1,4 @@
+import { serviceSizing } from '../../../cloud/service-sizing.js';
 import { serviceBill } from '../../../cloud/machine-bill.js';
 import { OWN_PROGRAM } from '../../../modelling/container.js';
 import { webServerOnAws } from './aws.js';
@@ -12,6 +13,7 @@ export const webServerKind = defineKind('web_server', {
   descriptive: ['authentication', 'stateless', 'tls'],
   aws: webServerOnAws,
   bill: serviceBill,
+  sizing: (view, architecture) => serviceSizing(view, architecture, { usual: 8 }),
   partition: webServerReplication,
   container: OWN_PROGRAM,
 });

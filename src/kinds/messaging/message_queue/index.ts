@@ -1,3 +1,4 @@
+import { countRange } from '../../../modelling/sizing.js';
 import { messageQueueOnAws } from './aws.js';
 import { messageQueue } from './behaviour.js';
 import { queueBill } from './bill.js';
@@ -12,6 +13,15 @@ export const messageQueueKind = defineKind('message_queue', {
   descriptive: ['ordered'],
   aws: messageQueueOnAws,
   bill: queueBill,
+  sizing: ({ replicas, replication }) => [
+    countRange({
+      name: 'replicas',
+      written: replicas,
+      least: Math.max(3, replication),
+      floor: 'each replica of a partition keeps its own broker',
+      effect: () => 'partitions must be moved between the brokers',
+    }),
+  ],
   partition: queueReplication,
   container: queueContainer,
 });

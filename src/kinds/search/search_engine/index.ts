@@ -1,3 +1,4 @@
+import { dataRange } from '../../../modelling/sizing.js';
 import { searchEngineOnAws } from './aws.js';
 import { searchEngine } from './behaviour.js';
 import { searchBill } from './bill.js';
@@ -12,6 +13,15 @@ export const searchEngineKind = defineKind('search_engine', {
   descriptive: ['analyzer', 'system_of_record'],
   aws: searchEngineOnAws,
   bill: searchBill,
+  sizing: (view, architecture) => [
+    dataRange(view, architecture, {
+      name: 'nodes',
+      written: view.nodes,
+      least: Math.max(3, view.replicas + 1),
+      storage: view.storage,
+      copies: view.replicas + 1,
+    }),
+  ],
   partition: searchReplication,
   container: searchContainer,
 });

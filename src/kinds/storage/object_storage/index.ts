@@ -1,5 +1,6 @@
 import { objectStorageOnAws } from './aws.js';
 import { objectContainer } from './container.js';
+import { objectSizing } from './sizing.js';
 import { defineKind, inherited } from '../../define-kind.js';
 
 export const objectStorageKind = defineKind('object_storage', {
@@ -7,6 +8,7 @@ export const objectStorageKind = defineKind('object_storage', {
   rules: [],
   aws: objectStorageOnAws,
   bill: inherited,
+  sizing: objectSizing,
   partition: inherited,
   container: objectContainer,
 });
