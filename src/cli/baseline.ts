@@ -1,7 +1,7 @@
 import path from 'node:path';
 import * as v from 'valibot';
 import { readTextFile } from '../files/read.js';
-import { newerFormat } from '../model/index.js';
+import { newerFormat, withoutNumbers } from '../model/index.js';
 import { CommandError } from './host.js';
 import { jsonText, type ReportedFinding } from './output/json.js';
 import { save } from './save.js';
@@ -122,9 +122,4 @@ function hasMessage(stored: Entry, { message }: Entry): boolean {
 function entryOf(finding: ReportedFinding, file: string, cwd: string): Entry {
   const relative = path.relative(path.dirname(file), path.resolve(cwd, finding.file)).split(path.sep).join('/');
   return { file: relative, code: finding.code, component: finding.component, message: withoutNumbers(finding.message), count: 1 };
-}
-
-/** Replaces numbers and their units: `web2 gets 1.2k/s` becomes `web2 gets #`. Numbers in names stay. */
-function withoutNumbers(message: string): string {
-  return message.replace(/(?<![\w.-])\$?\d[\w.,]*(?:[/%][\w%]*)?/g, '#');
 }

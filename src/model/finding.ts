@@ -41,3 +41,8 @@ export type Change =
   | { readonly change: 'add'; readonly after: string | null; readonly text: string }
   /** Replaces the text that a finding points at. */
   | { readonly change: 'replace'; readonly source: Span; readonly text: string };
+
+/** Replaces numbers and their units: `web2 gets 1.2k/s` becomes `web2 gets #`. Numbers in names stay. The result identifies a finding after an edit. */
+export function withoutNumbers(message: string): string {
+  return message.replace(/(?<![\w.-])\$?\d[\w.,]*(?:[/%][\w%]*)?/g, '#');
+}

@@ -69,7 +69,7 @@ function isMet({ passed, uncertain }: ExpectationResult): boolean {
  * Finds the load limit. `plain` has the results at the load in the design. `expected` is a guess of the limit: when it is right, two
  * solutions are enough.
  */
-function breakingLoad(architecture: Architecture, plain: Results, expected: number | null = null): Breaking {
+export function breakingLoad(architecture: Architecture, plain: Results, expected: number | null = null): Breaking {
   const known = new Map<number, Results>();
   const solvedAt = (load: number): Results => {
     let results = known.get(load);

@@ -1,0 +1,153 @@
+import type { Severity } from '../model/index.js';
+import type { MetricValue, Unit } from '../modelling/metrics/results.js';
+
+/** The differences between two designs, as in the JSON of `spandrel diff`. Units are SI. Renamed parts have their new names. */
+export interface Comparison {
+  readonly architecture: string;
+  /** The effects of the edits, the worst first. Empty when nothing relevant changed. */
+  readonly consequences: readonly Consequence[];
+  readonly edits: readonly Edit[];
+  readonly renames: readonly Rename[];
+  /** Expectations whose outcome or limit changed, and those that were added or removed. */
+  readonly objectives: readonly ObjectiveChange[];
+  /** Metrics that moved by more than their uncertainty. */
+  readonly metrics: readonly MetricChange[];
+  readonly findings: { readonly added: readonly FindingChange[]; readonly resolved: readonly FindingChange[] };
+  readonly cost: CostChange;
+  /** The load that the design carries. Null when it moved by less than its uncertainty. */
+  readonly capacity: CapacityChange | null;
+  /** Losses of a machine or a zone that only one of the designs survives. */
+  readonly faults: readonly FaultChange[];
+  /** Effects on a deployed Terraform export. */
+  readonly infrastructure: readonly InfrastructureChange[];
+  /** Names of the scenarios that were simulated. Null without a simulation. */
+  readonly simulated: readonly string[] | null;
+  readonly notes: readonly string[];
+}
+
+export type Mark = 'added' | 'removed' | 'changed';
+export type Direction = 'worse' | 'better' | 'neutral';
+
+/** A file and a line number from 1. Removed parts have their place in the old text. */
+export interface Place {
+  readonly file: string;
+  readonly line: number;
+}
+
+export interface Edit extends Place {
+  readonly subject: 'component' | 'call' | 'flow' | 'scenario';
+  readonly change: Mark;
+  /** The id or the name. A call is written as in the language: `api -> orders: read`. */
+  readonly name: string;
+  /** The kind of a component. */
+  readonly kind: string | null;
+  /** The component, both ends of a call, the origin of a flow, or the targets of a scenario. */
+  readonly components: readonly string[];
+  /** The flows that contain a call. */
+  readonly flows: readonly string[];
+  readonly properties: readonly PropertyChange[];
+}
+
+/** A property, or a field of a record (`scaling.max`), with its values as the language writes them. Null stands for no value. */
+export interface PropertyChange {
+  readonly name: string;
+  readonly before: string | null;
+  readonly after: string | null;
+}
+
+export interface Rename {
+  readonly subject: 'component' | 'flow' | 'scenario';
+  readonly before: string;
+  readonly after: string;
+}
+
+export interface ObjectiveChange extends Place {
+  /** The flow or component. Null for the whole architecture. */
+  readonly subject: string | null;
+  readonly metric: string;
+  readonly scenario: string | null;
+  /** `uncertain`: it held, and now the engine cannot decide it. */
+  readonly change: 'fails' | 'holds' | 'uncertain' | 'loosened' | 'tightened' | 'added' | 'removed';
+  readonly before: Outcome | null;
+  readonly after: Outcome | null;
+}
+
+export interface Outcome {
+  /** The expectation: `p99(browse) < 250ms`. */
+  readonly text: string;
+  readonly limit: number;
+  /** Null when it is unknown or unbounded. */
+  readonly value: number | null;
+  /** The value with its unit. */
+  readonly measured: string;
+  readonly passed: boolean | null;
+}
+
+export interface MetricChange {
+  readonly subject: string;
+  readonly subjectKind: 'component' | 'flow';
+  readonly metric: string;
+  /** Null for the steady state. */
+  readonly scenario: string | null;
+  readonly unit: Unit;
+  readonly before: MetricValue;
+  readonly after: MetricValue;
+  readonly direction: Direction;
+}
+
+export interface FindingChange extends Place {
+  readonly code: string;
+  readonly severity: Severity;
+  readonly message: string;
+  readonly component: string | null;
+  /** The reason in the `arch-ignore` comment. Null when the finding is not suppressed. */
+  readonly suppressed: string | null;
+}
+
+/** US dollars per month. Parts without a price count as 0. */
+export interface CostChange {
+  readonly before: number;
+  readonly after: number;
+  /** The largest difference first. */
+  readonly components: readonly { readonly component: string; readonly before: number; readonly after: number }[];
+}
+
+/** Multiples of the design's load at which an objective fails or a component is saturated. Null when no load does that. */
+export interface CapacityChange {
+  readonly before: number | null;
+  readonly after: number | null;
+  /** The objective that fails at the new limit. Null when a component is saturated first. */
+  readonly objective: string | null;
+  /** The busiest component at the new limit. */
+  readonly bottleneck: string | null;
+}
+
+export interface FaultChange {
+  readonly component: string;
+  readonly fault: 'machine' | 'zone';
+  /** True when the new design survives the fault, and the old one does not. */
+  readonly survived: boolean;
+  /** The reason why one of the designs does not survive it. */
+  readonly reason: string;
+}
+
+export interface InfrastructureChange {
+  readonly component: string;
+  /** `loss`: stored data is destroyed. `step`: the deployment needs manual work. */
+  readonly effect: 'loss' | 'step';
+  readonly message: string;
+}
+
+/** One effect of a change, in words. Names and code are between backticks. */
+export interface Consequence {
+  readonly topic: Topic;
+  readonly direction: Direction;
+  /** True when the design now breaks a promise: an objective fails, a rule reports an error, or data is destroyed. */
+  readonly isBreaking: boolean;
+  /** The components, flows and scenarios that it is about. */
+  readonly subjects: readonly string[];
+  readonly text: string;
+}
+
+/** `requirement`: an objective or a scenario was edited. `safeguard`: a setting that matters only in a fault, an attack or a peak. */
+export type Topic = 'data' | 'objective' | 'requirement' | 'finding' | 'fault' | 'safeguard' | 'cost' | 'metric' | 'capacity' | 'structure';

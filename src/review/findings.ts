@@ -1,0 +1,43 @@
+import { withoutNumbers, type Finding } from '../model/index.js';
+import { groupBy } from '../modelling/group-by.js';
+import type { Comparison, FindingChange } from './comparison.js';
+import type { Design, Label } from './design.js';
+import { placeOf } from './edits.js';
+import type { Matching } from './matching.js';
+
+/**
+ * The new and the resolved findings. As in a baseline, the rule and the component identify a finding, and its message tells several of
+ * them apart. Suppressed findings take part, so that a comment neither adds nor resolves one.
+ */
+export function findingChanges(before: Design, after: Design, matching: Matching, label: Label): Comparison['findings'] {
+  const { names } = matching;
+  const renamed = (message: string): string =>
+    message.replace(/[\p{L}\p{N}_]+(?:\.[\p{L}\p{N}_]+)*/gu, (word) => names.flow(names.component(word)));
+  const old = new Set(entriesOf(before, label).map((each) => ({ ...each, component: each.component && names.component(each.component) })));
+  const added = new Set(entriesOf(after, label));
+  const messages: readonly ((message: string) => string)[] = [(message) => message, withoutNumbers, () => ''];
+  for (const part of messages) {
+    const key = ({ code, component }: FindingChange, message: string): string => JSON.stringify([code, component, part(message)]);
+    const candidates = groupBy(old, (each) => key(each, renamed(each.message)));
+    for (const finding of added) {
+      const former = candidates.get(key(finding, finding.message))?.find((each) => old.has(each));
+      if (former && old.delete(former)) added.delete(finding);
+    }
+  }
+  return { added: [...added], resolved: [...old] };
+}
+
+function entriesOf({ findings, suppressed = [] }: Design, label: Label): FindingChange[] {
+  const entry = ({ code, severity, message, component, source }: Finding, reason: string | null): FindingChange => ({
+    code,
+    severity,
+    message,
+    component: component ?? null,
+    suppressed: reason,
+    ...placeOf(source, label),
+  });
+  return [
+    ...findings.map((finding) => entry(finding, null)),
+    ...suppressed.map(({ finding, suppression }) => entry(finding, suppression.reason)),
+  ].filter(({ code }) => code !== 'suppression/unused');
+}

@@ -1,0 +1,72 @@
+import { contextOf } from '../checks/context.js';
+import { isKind, property, type Component } from '../model/index.js';
+import { familyOf } from '../modelling/declarations.js';
+import type { RuleContext } from '../modelling/rule.js';
+import { machinesOf, zonesOf } from '../modelling/topology.js';
+import { hasTrait } from '../modelling/traits.js';
+import { metricText } from '../report/metric-text.js';
+import { breakingLoad } from '../report/scorecard/scalability.js';
+import type { CapacityChange, FaultChange } from './comparison.js';
+import type { Design } from './design.js';
+import type { Matching } from './matching.js';
+
+/** Uncertainty of a load limit: it follows from solved values that are within 10 %. */
+const CAPACITY_UNCERTAINTY = 0.1;
+
+/** The load limits of both designs, as in the scorecard. Null when they are the same within their uncertainty. */
+export function capacityChange(before: Design, after: Design): CapacityChange | null {
+  if (before.architecture.flows.length === 0 || after.architecture.flows.length === 0) return null;
+  const old = breakingLoad(before.architecture, before.results).load;
+  const { load, objective, bottleneck } = breakingLoad(after.architecture, after.results, old);
+  const ratio = (load ?? Infinity) / (old ?? Infinity);
+  if (old === load || Math.max(ratio, 1 / ratio) <= 1 + CAPACITY_UNCERTAINTY) return null;
+  return { before: old, after: load, objective, bottleneck: bottleneck?.component ?? null };
+}
+
+/** The losses of one machine or one zone that a component survives in only one of the designs. */
+export function faultChanges(before: Design, after: Design, matching: Matching): FaultChange[] {
+  const [old, current] = [contextOf(before.architecture, before.results), contextOf(after.architecture, after.results)];
+  return [...matching.components].flatMap(([oldId, component]) => {
+    const [was, is] = [failuresOf(oldId, old), failuresOf(component, current)];
+    if (!was || !is) return [];
+    return (['machine', 'zone'] as const).flatMap((fault): FaultChange[] => {
+      const reason = is[fault] ?? was[fault];
+      // Without a region, a design says nothing about zones.
+      if (typeof reason !== 'string' || was[fault] === undefined || is[fault] === undefined) return [];
+      return (was[fault] === null) === (is[fault] === null) ? [] : [{ component, fault, survived: is[fault] === null, reason }];
+    });
+  });
+}
+
+/** For each fault, the reason why the component does not survive it. Null when it does. */
+interface Failures {
+  readonly machine: string | null;
+  readonly zone: string | null | undefined;
+}
+
+/** Null for a component without machines of its own. */
+function failuresOf(id: string, context: RuleContext): Failures | null {
+  const component = context.component(id);
+  if (!component || !isKind(component, 'placed') || context.compiled.builder.stations(id).length === 0) return null;
+  if (property(component, 'managed') === true) return { machine: null, zone: null };
+  // The machines of a store have roles, and each shard has its own. The others share their load evenly.
+  const isStore = isKind(component, 'data_store') || ['data', 'messaging'].includes(familyOf(context.architecture, component));
+  const machines = isStore ? machinesPerShard(component, context) : machinesOf(component, context);
+  const zones = zonesOf(component, context);
+  const utilisation = isStore ? 0 : (context.results?.components[id]?.metrics.utilisation?.value ?? 0);
+  const without = (lost: number): string | null => {
+    if (machines <= 1) return 'it has one machine';
+    const load = (utilisation * machines) / (machines - lost);
+    if (load < 1) return null;
+    return `the other ${machines - lost} of its ${machines} machines would be ${metricText(load, 'ratio', 'fair')} busy`;
+  };
+  if (zones === null) return { machine: without(1), zone: undefined };
+  return { machine: without(1), zone: zones === 1 && machines > 1 ? 'it runs in one zone' : without(Math.ceil(machines / zones)) };
+}
+
+function machinesPerShard(component: Component, context: RuleContext): number {
+  const machines = machinesOf(component, context);
+  if (property(component, 'nodes') !== undefined) return machines;
+  const replicas = Number(property(component, 'replicas') ?? 1);
+  return hasTrait(component, 'counts_followers') ? replicas + 1 : replicas;
+}

@@ -1,0 +1,66 @@
+import type { Finding } from '../model/index.js';
+import { compareDesigns, compareSimulated } from './compare.js';
+import type { Comparison, Place } from './comparison.js';
+import { emptyDesign, type Design, type Label } from './design.js';
+import { placeOf } from './edits.js';
+import type { Simulate } from './simulation.js';
+
+/** One version of a file: its design, the errors in its text, or null when the file does not exist. */
+export type Version = Design | { readonly errors: readonly Finding[] } | null;
+
+/** The change of one file. */
+export interface Review {
+  readonly file: string;
+  /** The old name of a renamed file. Null otherwise. */
+  readonly renamedFrom: string | null;
+  /**
+   * `invalid`: the new text has errors. `repaired`: only the old one has; the new design is compared with an empty one, like an added
+   * file. `compared`: both are valid.
+   */
+  readonly status: 'compared' | 'added' | 'deleted' | 'invalid' | 'repaired';
+  /** The errors in the new text, or else those in the old one. */
+  readonly errors: readonly (Place & { readonly message: string })[];
+  /** Null when no valid design is left to describe. */
+  readonly comparison: Comparison | null;
+}
+
+export interface ReviewOptions {
+  readonly file: string;
+  readonly renamedFrom?: string | null;
+  readonly label?: Label;
+  /** Simulates the scenarios. Without it, only the solver is used. */
+  readonly simulate?: Simulate | undefined;
+}
+
+export function isDesign(version: Version): version is Design {
+  return version !== null && 'architecture' in version;
+}
+
+/** The two designs that a review compares. Null when there are none. */
+export function comparedDesigns(before: Version, after: Version): readonly [before: Design, after: Design] | null {
+  if (isDesign(after)) return [isDesign(before) ? before : emptyDesign(after.architecture), after];
+  return after === null && isDesign(before) ? [before, emptyDesign(before.architecture)] : null;
+}
+
+/** Reviews the change of a file, whether its versions exist and are valid or not. */
+export async function reviewOf(before: Version, after: Version, options: ReviewOptions): Promise<Review> {
+  const { file, renamedFrom = null, label = (uri) => uri, simulate } = options;
+  const broken = [after, before].find((version) => version !== null && 'errors' in version);
+  const errors = (broken?.errors ?? []).map(({ message, source }) => ({ message, ...placeOf(source, label) }));
+  const designs = comparedDesigns(before, after);
+  const comparison =
+    designs && (simulate ? await compareSimulated(...designs, simulate, { label }) : compareDesigns(...designs, { label }));
+  return { file, renamedFrom, status: statusOf(before, after), errors, comparison };
+}
+
+function statusOf(before: Version, after: Version): Review['status'] {
+  if (after === null) return 'deleted';
+  if (!isDesign(after)) return 'invalid';
+  return before === null ? 'added' : isDesign(before) ? 'compared' : 'repaired';
+}
+
+/** True when a reviewer has to know about the change. */
+export function isRelevant({ status, comparison }: Review): boolean {
+  // A file with nothing but kinds has no design of its own.
+  return status === 'invalid' || (comparison?.consequences.length ?? 0) > 0;
+}

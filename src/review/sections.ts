@@ -1,0 +1,163 @@
+import { changeText } from '../report/metric-text.js';
+import type { Section } from '../report/sections.js';
+import type { Span } from '../report/text.js';
+import type { Comparison, Direction, FindingChange, Mark, MetricChange, ObjectiveChange, Place } from './comparison.js';
+import { byRelevance } from './consequences.js';
+import { numberOf } from './metrics.js';
+import type { Review } from './review.js';
+import { code, costDifference, editedPart, metricName, money, propertyText, valueText } from './wording.js';
+
+const SIGNS: Readonly<Record<Direction, Span>> = {
+  worse: { text: '✗', tone: 'bad' },
+  better: { text: '✓', tone: 'good' },
+  neutral: { text: '' },
+};
+const DOUBT: Span = { text: '!', tone: 'warning' };
+const MARKS: Readonly<Record<Mark, Span>> = {
+  added: { text: '+', tone: 'good' },
+  removed: { text: '−', tone: 'bad' },
+  changed: { text: '~', tone: 'warning' },
+};
+
+/** The tables of a review. Names and code are between backticks. `verdicts` tell what fails, and `details` have the rest. */
+export function sectionsOf({ errors, status, comparison }: Review): { readonly verdicts: Section[]; readonly details: Section[] } {
+  const invalid = table(
+    status === 'invalid' ? 'Errors' : 'Errors in the old text',
+    ['Where', 'Error'],
+    errors.map((each) => [where(each), each.message]),
+  );
+  const all = comparison
+    ? {
+        verdicts: [objectives(comparison), risks(comparison), findings(comparison)],
+        details: [metrics(comparison), cost(comparison), edits(comparison), invalid],
+      }
+    : { verdicts: [], details: [invalid] };
+  const filled = (sections: readonly Section[]): Section[] => sections.filter(({ rows }) => rows.length > 0);
+  return { verdicts: filled(all.verdicts), details: filled(all.details) };
+}
+
+const NUMBERS = new Set(['Before', 'After', 'Change']);
+
+function table(title: string, head: readonly string[], rows: Section['rows']): Section {
+  return { title, head, align: head.map((text) => (NUMBERS.has(text) ? 'right' : 'left')), rows };
+}
+
+function where({ file, line }: Place): string {
+  return `${file}:${line}`;
+}
+
+function inScenario(text: string, scenario: string | null): string {
+  return scenario === null ? code(text) : `${code(text)} in ${code(scenario)}`;
+}
+
+const OBJECTIVE_SIGNS: Readonly<Record<ObjectiveChange['change'], Span>> = {
+  fails: SIGNS.worse,
+  loosened: DOUBT,
+  removed: DOUBT,
+  uncertain: DOUBT,
+  holds: SIGNS.better,
+  tightened: SIGNS.neutral,
+  added: SIGNS.neutral,
+};
+
+function objectives({ objectives: all }: Comparison): Section {
+  const order = Object.keys(OBJECTIVE_SIGNS);
+  return table(
+    'Objectives',
+    ['', 'Objective', 'Before', 'After', 'Outcome'],
+    all
+      .toSorted((a, b) => order.indexOf(a.change) - order.indexOf(b.change))
+      .map(({ change, before, after, scenario }) => [
+        OBJECTIVE_SIGNS[change],
+        inScenario((after ?? before)?.text ?? '', scenario),
+        before?.measured ?? '–',
+        after?.measured ?? '–',
+        before && after && before.limit !== after.limit ? `${change}; was ${code(before.text)}` : change,
+      ]),
+  );
+}
+
+/** The consequences that no other table has. */
+function risks({ consequences, infrastructure }: Comparison): Section {
+  const own = consequences.filter(({ topic }) => topic === 'fault' || topic === 'safeguard' || topic === 'capacity');
+  return table(
+    'Data, faults and peaks',
+    ['', 'Effect'],
+    [
+      ...infrastructure.map(({ component, effect, message }) => [
+        effect === 'loss' ? SIGNS.worse : DOUBT,
+        `${code(component)}: ${message}`,
+      ]),
+      ...own.map(({ topic, direction, text }) => [topic === 'safeguard' ? DOUBT : SIGNS[direction], text]),
+    ],
+  );
+}
+
+function findings({ findings: { added, resolved } }: Comparison): Section {
+  const sign = ({ severity }: FindingChange): Span => (severity === 'error' ? SIGNS.worse : severity === 'warning' ? DOUBT : SIGNS.neutral);
+  return table(
+    'Findings',
+    ['', 'Status', 'Finding', 'Where'],
+    [
+      ...added.map((each) => [
+        sign(each),
+        `new ${each.severity}`,
+        `${each.message} (${code(each.code)})${each.suppressed === null ? '' : `; suppressed: ${each.suppressed}`}`,
+        where(each),
+      ]),
+      ...resolved.map((each) => [SIGNS.better, 'resolved', `${each.message} (${code(each.code)})`, '']),
+    ],
+  );
+}
+
+function difference({ before, after, unit }: MetricChange): string {
+  const [old, value] = [numberOf(before) ?? NaN, numberOf(after) ?? NaN];
+  return Number.isFinite(value - old) ? changeText(0, Number((value - old).toPrecision(2)), unit) : '';
+}
+
+function metrics(comparison: Comparison): Section {
+  return table(
+    'Metrics',
+    ['', 'Metric', 'Before', 'After', 'Change'],
+    byRelevance(comparison.metrics, comparison).map((each) => [
+      SIGNS[each.direction],
+      inScenario(metricName(each), each.scenario),
+      valueText(each.before),
+      valueText(each.after),
+      difference(each),
+    ]),
+  );
+}
+
+function cost({ cost: total }: Comparison): Section {
+  const row = (name: string, each: { readonly before: number; readonly after: number }): string[] => [
+    name,
+    money(each.before),
+    money(each.after),
+    costDifference(each),
+  ];
+  const rows = total.components.map((each) => row(code(each.component), each));
+  return table('Cost', ['Component', 'Before', 'After', 'Change'], rows.length > 0 ? [row('total', total), ...rows] : []);
+}
+
+function edits({ edits: all, renames }: Comparison): Section {
+  return table(
+    'Edits',
+    ['', 'Part', 'Edit', 'Where'],
+    [
+      ...all.map((edit) => [
+        MARKS[edit.change],
+        editedPart(edit),
+        edit.change === 'changed' ? edit.properties.map(propertyText).join('; ') : edit.change,
+        edit.change === 'removed' ? '' : where(edit),
+      ]),
+      ...renames.map(({ subject, before, after }) => ['', `${subject} ${code(after)}`, `renamed from ${code(before)}`, '']),
+    ],
+  );
+}
+
+/** One sentence about the source of the values. */
+export function provenanceOf({ simulated }: Comparison): string {
+  if (simulated === null) return 'Solved with queueing theory. Scenarios were not simulated.';
+  return `Solved with queueing theory. ${simulated.length > 0 ? `Simulated: ${simulated.map(code).join(', ')}.` : 'No scenario is affected.'}`;
+}

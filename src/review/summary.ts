@@ -1,0 +1,171 @@
+import type { Comparison, Consequence, Edit, Topic } from './comparison.js';
+import { LARGE_COST } from './consequences.js';
+import { costRatio } from './metrics.js';
+import type { Review } from './review.js';
+import { code, costDifference, counted, editText, firstOf, listed, money, objectiveEditText } from './wording.js';
+
+/** The first three lines of a review. Names and code are between backticks. */
+export interface Summary {
+  /** `breaking`: see `Consequence.isBreaking`; also errors in the text. */
+  readonly outcome: 'breaking' | 'worse' | 'better' | 'neutral';
+  /** One sentence that names the file. */
+  readonly verdict: string;
+  /** The edits that matter most. Null without edits. */
+  readonly change: string | null;
+  /** The most serious consequences. Null without any. */
+  readonly consequence: string | null;
+}
+
+const SHOWN = 3;
+
+export function summaryOf(review: Review): Summary {
+  const { file, renamedFrom, status, errors, comparison } = review;
+  const name = renamedFrom === null ? file : `${file} (was ${renamedFrom})`;
+  if (status === 'invalid') {
+    const first = errors.slice(0, SHOWN).map((each) => `${each.file}:${each.line}: ${each.message}`);
+    const verdict = `${name} has ${counted(errors.length, 'error')} in its text, so it cannot be compared`;
+    return { outcome: 'breaking', verdict, change: null, consequence: first.join('; ') };
+  }
+  if (!comparison) return { outcome: 'neutral', verdict: `${name} is deleted; it had errors in its text`, change: null, consequence: null };
+  const [worst] = comparison.consequences;
+  const shown = mostSerious(comparison.consequences);
+  const edits = editTexts(comparison, shown);
+  return {
+    outcome: worst?.isBreaking === true ? 'breaking' : (worst?.direction ?? 'neutral'),
+    verdict: verdictOf(name, status, comparison),
+    change: edits.length > 0 && status === 'compared' ? firstOf(edits, SHOWN).join('; ') : null,
+    consequence: shown.length > 0 ? shown.map(({ text }) => text).join('; ') : null,
+  };
+}
+
+/** The first consequence of each topic comes before the second of any, so that three lines cover as much as possible. */
+function mostSerious(consequences: readonly Consequence[]): Consequence[] {
+  const effects = consequences.filter(({ topic }) => topic !== 'structure');
+  const main = effects.filter((each) => each.direction === effects[0]?.direction && !isRepetition(each, effects));
+  const firsts = main.filter((each) => main.find(({ topic }) => topic === each.topic) === each);
+  const chosen = new Set([...new Set([...firsts, ...main])].slice(0, SHOWN));
+  return main.filter((each) => chosen.has(each));
+}
+
+/** True for a metric that an objective has already, and for the only weakened safeguard of a component with a more serious consequence. */
+function isRepetition(consequence: Consequence, all: readonly Consequence[]): boolean {
+  const { topic, subjects, text } = consequence;
+  const others = all.filter((each) => each !== consequence && each.subjects[0] === subjects[0]);
+  if (topic === 'metric') return others.some((each) => each.topic === 'objective' && each.text.startsWith(text.split('`', 2).join('`')));
+  const earlier = others.filter((each) => all.indexOf(each) < all.indexOf(consequence));
+  const isExplained = earlier.some((each) => each.topic === 'fault' || each.topic === 'finding');
+  return topic === 'safeguard' && isExplained && !others.some((each) => each.topic === 'safeguard');
+}
+
+/** The edits in words. Those of the parts that the shown consequences name come first. */
+function editTexts({ edits, objectives, consequences }: Comparison, shown: readonly Consequence[]): string[] {
+  const ordered = [...shown, ...consequences.filter(({ topic }) => topic !== 'structure')];
+  const position = (names: readonly (string | null)[]): number => {
+    const index = ordered.findIndex(({ subjects }) => subjects.some((subject) => names.includes(subject)));
+    return index < 0 ? ordered.length : index;
+  };
+  // The calls of a part that is added or removed follow from that edit.
+  const whole = new Set(edits.flatMap(({ subject, change, name }) => (subject !== 'call' && change !== 'changed' ? name : [])));
+  const isImplied = ({ subject, components, flows }: Edit): boolean =>
+    subject === 'call' && (components.some((each) => whole.has(each)) || (flows.length > 0 && flows.every((each) => whole.has(each))));
+  return [
+    ...edits.flatMap((edit) => {
+      const names = edit.subject === 'scenario' ? [edit.name] : [edit.name, ...edit.components, ...edit.flows];
+      return isImplied(edit) ? [] : { text: editText(edit), position: position(names) };
+    }),
+    ...objectives.flatMap((each) => {
+      const text = objectiveEditText(each);
+      return text === null
+        ? []
+        : { text, position: each.change === 'added' ? Infinity : each.subject === null ? 0 : position([each.subject]) };
+    }),
+  ]
+    .sort((a, b) => a.position - b.position || 0)
+    .map(({ text }) => text);
+}
+
+function verdictOf(name: string, status: Review['status'], comparison: Comparison): string {
+  const { edits, cost, consequences, objectives, renames } = comparison;
+  const components = counted(edits.filter(({ subject }) => subject === 'component').length, 'component');
+  const size = `${components} for ${money(Math.max(cost.before, cost.after))}`;
+  if (status === 'deleted') return `${name} is deleted, with ${size}`;
+  if (status !== 'compared') {
+    const problems = harmOf(comparison).slice(0, 2);
+    const state = status === 'added' ? 'is new' : 'had errors and is valid now';
+    return `${name} ${state}, with ${size}${problems.length > 0 ? `; it ${listed(problems)}` : ''}`;
+  }
+  if (consequences.length === 0) {
+    const isEdited = edits.length > 0 || objectives.length > 0;
+    return `${name}: ${isEdited ? 'the change has no measurable effect' : renames.length > 0 ? 'only names change' : 'the design is the same'}`;
+  }
+  const effects = [harmOf(comparison), gainOf(comparison)].find((each) => each.length > 0) ?? ['leaves objectives and metrics as they are'];
+  return `${name}: the change ${listed(effects.slice(0, SHOWN))}`;
+}
+
+/** One phrase for each topic with consequences in a direction, in their order. */
+function phrases(
+  comparison: Comparison,
+  direction: Consequence['direction'],
+  phrase: (topic: Topic, all: readonly Consequence[]) => string,
+): string[] {
+  const own = comparison.consequences.filter((each) => each.direction === direction);
+  return [...new Set(own.map(({ topic }) => topic))].map((topic) =>
+    phrase(
+      topic,
+      own.filter((each) => each.topic === topic),
+    ),
+  );
+}
+
+function subjectsOf(all: readonly Consequence[]): string {
+  const names = [...new Set(all.flatMap(({ subjects }) => subjects.slice(0, 1)))];
+  return names.length > 2 ? counted(names.length, 'component') : listed(names.map(code));
+}
+
+function harmOf(comparison: Comparison): string[] {
+  return phrases(comparison, 'worse', (topic, all) => {
+    const broken = all.filter(({ isBreaking }) => isBreaking).length;
+    switch (topic) {
+      case 'data':
+        return `destroys the data of ${subjectsOf(all)}`;
+      case 'objective':
+        return broken > 0 ? `breaks ${counted(broken, 'objective')}` : `puts ${counted(all.length, 'objective')} in doubt`;
+      case 'requirement':
+        return `relaxes ${counted(all.length, 'requirement')}`;
+      case 'finding':
+        return `adds ${broken === all.length ? counted(broken, 'error') : counted(all.length, 'finding')}`;
+      case 'fault':
+        return `lowers the fault tolerance of ${subjectsOf(all)}`;
+      case 'safeguard':
+        return `weakens ${counted(all.length, 'safeguard')}`;
+      case 'cost':
+        return `costs ${costDifference(comparison.cost)}`;
+      case 'capacity':
+        return 'lowers the load limit';
+      case 'metric':
+      case 'structure':
+        return `worsens ${counted(all.length, 'metric')}`;
+    }
+  });
+}
+
+function gainOf(comparison: Comparison): string[] {
+  const { before, after } = comparison.cost;
+  return phrases(comparison, 'better', (topic, all) => {
+    if (topic === 'objective') return `meets ${counted(all.length, 'more objective')}`;
+    if (topic === 'finding') return `resolves ${counted(all.length, 'finding')}`;
+    if (topic === 'fault') return `makes ${subjectsOf(all)} tolerate a fault`;
+    if (topic === 'cost') return `saves ${money(before - after)}`;
+    return topic === 'capacity' ? 'raises the load limit' : `improves ${counted(all.length, 'metric')}`;
+  });
+}
+
+/** The text of the code lens: broken objectives, and a cost that moved by more than 10 %. Null without either. */
+export function alertText({ objectives, cost }: Pick<Comparison, 'objectives' | 'cost'>): string | null {
+  const broken = objectives.flatMap(({ change, after }) => (change === 'fails' && after ? after.text : []));
+  const parts = [
+    ...(broken.length > 0 ? [`breaks ${listed(firstOf(broken, 2))}`] : []),
+    ...(Math.abs(costRatio(cost) ?? 0) > LARGE_COST ? [`cost ${costDifference(cost)}`] : []),
+  ];
+  return parts.length > 0 ? parts.join(', ') : null;
+}

@@ -1,0 +1,117 @@
+/** The parts of a comparison in words. Names and code are between backticks. */
+import type { MetricValue } from '../modelling/metrics/results.js';
+import { changeText, metricText } from '../report/metric-text.js';
+import type { CapacityChange, CostChange, Edit, FaultChange, MetricChange, ObjectiveChange, PropertyChange } from './comparison.js';
+import { costRatio, numberOf } from './metrics.js';
+
+export function code(text: string): string {
+  return `\`${text.replaceAll('`', "'")}\``;
+}
+
+/** `1 objective`, `2 objectives`. */
+export function counted(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
+}
+
+/** `a, b and c`. */
+export function listed(parts: readonly string[]): string {
+  return parts.length > 1 ? `${parts.slice(0, -1).join(', ')} and ${parts.at(-1) ?? ''}` : parts.join('');
+}
+
+/** The first texts, and the number of the others. */
+export function firstOf(texts: readonly string[], most: number): string[] {
+  return texts.length > most ? [...texts.slice(0, most), `${texts.length - most} more`] : [...texts];
+}
+
+export function propertyText({ name, before, after }: PropertyChange): string {
+  if (before === null) return `${code(`${name}: ${after ?? ''}`)} added`;
+  return after === null ? `${code(`${name}: ${before}`)} removed` : `${name} ${code(before)} → ${code(after)}`;
+}
+
+/** The edited part with its type: "call `api -> orders` in `checkout`". */
+export function editedPart({ subject, change, name, kind, flows }: Edit): string {
+  if (subject === 'component') return change === 'changed' ? code(name) : `${kind ?? ''} ${code(name)}`;
+  return `${subject} ${code(name)}${flows.length > 0 ? ` in ${listed(firstOf(flows.map(code), 3))}` : ''}`;
+}
+
+export function editText(edit: Edit): string {
+  if (edit.change !== 'changed') return `${editedPart(edit)} ${edit.change}`;
+  return `${editedPart(edit)}: ${listed(firstOf(edit.properties.map(propertyText), 3))}`;
+}
+
+function inScenario(scenario: string | null): string {
+  return scenario === null ? '' : ` in scenario ${code(scenario)}`;
+}
+
+/** The edit of an expectation. Null when its text means the same. */
+export function objectiveEditText({ change, before, after, scenario }: ObjectiveChange): string | null {
+  if (!before || !after) return `objective ${code((before ?? after)?.text ?? '')}${inScenario(scenario)} ${before ? 'removed' : 'added'}`;
+  const isEdited = change === 'loosened' || change === 'tightened' || before.limit !== after.limit;
+  return isEdited ? `objective ${code(before.text)} → ${code(after.text)}${inScenario(scenario)}` : null;
+}
+
+export function objectiveText({ change, before, after, scenario }: ObjectiveChange): string {
+  const name = `${code((after ?? before)?.text ?? '')}${inScenario(scenario)}`;
+  const values = [...new Set([before?.measured, after?.measured])].filter((each) => each !== undefined && each !== '–').join(' → ');
+  const measured = values === '' ? '' : ` (${values})`;
+  switch (change) {
+    case 'fails':
+    case 'holds':
+      return `${name} ${before ? 'now ' : ''}${change}${measured}`;
+    case 'uncertain':
+      return `${name} no longer holds for certain${measured}`;
+    case 'loosened':
+      return `${name} accepts what ${code(before?.text ?? '')} rejected${measured}`;
+    case 'removed':
+      return `${name} is no longer checked${measured}`;
+    case 'tightened':
+    case 'added':
+      return `${name} is checked from now on${measured}`;
+  }
+}
+
+export function valueText(value: MetricValue): string {
+  return metricText(numberOf(value), value.unit, value.accuracy);
+}
+
+export function metricName({ metric, subject }: MetricChange): string {
+  return `${metric}(${subject})`;
+}
+
+export function metricSentence(change: MetricChange): string {
+  const { before, after, scenario } = change;
+  const verb = (numberOf(after) ?? 0) > (numberOf(before) ?? 0) ? 'rises' : 'falls';
+  return `${code(metricName(change))}${inScenario(scenario)} ${verb} from ${valueText(before)} to ${valueText(after)}`;
+}
+
+export function money(amount: number): string {
+  return metricText(amount, 'USD/mo', 'fair');
+}
+
+/** `+$9.1k/mo (+25%)`. */
+export function costDifference(cost: Pick<CostChange, 'before' | 'after'>): string {
+  const ratio = costRatio(cost);
+  const difference = changeText(0, Number((cost.after - cost.before).toPrecision(3)), 'USD/mo');
+  return ratio === null ? difference : `${difference} (${changeText(0, Number(ratio.toPrecision(2)), 'ratio')})`;
+}
+
+export function costSentence(cost: CostChange): string {
+  const { before, after, components } = cost;
+  const largest = components.find((each) => each.after > each.before === after > before);
+  const where = largest ? `, most at ${code(largest.component)}` : '';
+  if (before === 0) return `the cost is ${money(after)}${where}`;
+  return `the cost ${after > before ? 'rises' : 'falls'} from ${money(before)} to ${money(after)}${where}`;
+}
+
+export function capacitySentence({ before, after, objective, bottleneck }: CapacityChange): string {
+  const load = (factor: number | null): string => (factor === null ? 'unlimited' : `${metricText(factor, '1', 'rough')}×`);
+  const verb = (after ?? Infinity) > (before ?? Infinity) ? 'rises' : 'falls';
+  const limit = objective === null ? bottleneck && `${code(bottleneck)} is saturated` : `${code(objective)} fails`;
+  return `the load limit ${verb} from ${load(before)} to ${load(after)} the stated load${limit === null ? '' : `, where ${limit}`}`;
+}
+
+export function faultSentence({ component, fault, survived, reason }: FaultChange): string {
+  return survived
+    ? `${code(component)} now survives the loss of a ${fault}`
+    : `${code(component)} no longer survives the loss of a ${fault}: ${reason}`;
+}
