@@ -64,13 +64,28 @@ const browser = { ...common, platform: 'browser', target: 'es2022', format: 'iif
 
 const library = { ...browser, format: 'esm', splitting: true, outExtension: { '.js': '.mjs' } };
 
+/** Threads of the language server and of the MCP server, by their name in dist/. */
+const THREADS = {
+  'simulation-thread': 'src/server/simulation-thread.ts',
+  'design-thread': 'src/server/design-thread.ts',
+  'mcp-thread': 'src/cli/mcp/thread.ts',
+};
+/** Options that convert a part of a split bundle. esbuild can only split ES modules. */
+const TO_COMMON_JS = {
+  format: 'cjs',
+  minify: true,
+  platform: 'node',
+  target: 'node20',
+  supported: { 'dynamic-import': false },
+  define: cjs.define,
+};
+
 /** The bundles with their entry points, outputs and options. */
 const BUNDLES = [
   { in: 'src/extension/main.ts', out: 'dist/extension.cjs', options: { ...cjs, external: ['vscode'] } },
   { in: 'src/extension/import-thread.ts', out: 'dist/import-thread.cjs', options: cjs },
-  { in: 'src/server/main.ts', out: 'dist/server.cjs', options: cjs },
-  { in: 'src/server/simulation-thread.ts', out: 'dist/simulation-thread.cjs', options: cjs },
-  { in: 'src/server/design-thread.ts', out: 'dist/design-thread.cjs', options: cjs },
+  { in: 'src/server/main.ts', out: 'dist/server.cjs', options: node, build: buildServers },
+  { in: 'src/cli/mcp/main.ts', out: 'dist/mcp.cjs', options: cjs },
   { in: 'src/cli/main.ts', out: 'dist/cli.js', options: script, build: buildCommand },
   { in: 'src/library/index.ts', out: 'dist/library/index.mjs', options: library, build: buildLibrary },
   { in: 'src/webview/panel.tsx', out: 'dist/webview/panel.js', options: browser },
@@ -120,10 +135,8 @@ async function buildCommand(esbuild, { in: entry, out, options }) {
   });
   fs.rmSync(path.join(root, folder), { recursive: true, force: true });
   fs.mkdirSync(path.join(root, folder), { recursive: true });
-  // esbuild can only split ES modules, so the parts are converted to CommonJS afterwards.
-  const commonJs = { format: 'cjs', minify: true, platform: 'node', target: 'node20', supported: { 'dynamic-import': false } };
   for (const { path: file, text } of parts.outputFiles) {
-    const { code } = await esbuild.transform(text, { ...commonJs, define: { 'import.meta.url': '__moduleUrl' } });
+    const { code } = await esbuild.transform(text, TO_COMMON_JS);
     // src/cli/modules.ts reads ASCII, and esbuild does not escape other characters in regular expressions.
     fs.writeFileSync(
       file,
@@ -148,6 +161,26 @@ async function buildCommand(esbuild, { in: entry, out, options }) {
   fs.writeFileSync(path.join(root, 'dist', 'package.json'), '{ "type": "commonjs" }\n');
   fs.chmodSync(path.join(root, out), 0o755);
   return { warnings: [...parts.warnings, ...start.warnings], metafile: parts.metafile };
+}
+
+/** Builds the language server and the threads. Their common code is in files `shared-….cjs`, so that the packages contain it once. */
+async function buildServers(esbuild, { in: entry, out, options }) {
+  const result = await esbuild.build({
+    ...options,
+    entryPoints: { [path.basename(out, '.cjs')]: entry, ...THREADS },
+    format: 'esm',
+    splitting: true,
+    outdir: 'dist',
+    outExtension: { '.js': '.cjs' },
+    chunkNames: 'shared-[hash]',
+    write: false,
+  });
+  const folder = path.join(root, 'dist');
+  fs.mkdirSync(folder, { recursive: true });
+  for (const old of fs.readdirSync(folder)) if (old.startsWith('shared-')) fs.rmSync(path.join(folder, old));
+  for (const { path: file, text } of result.outputFiles)
+    fs.writeFileSync(file, (await esbuild.transform(text, { ...TO_COMMON_JS, banner: `"use strict";${cjs.banner.js}` })).code);
+  return result;
 }
 
 /** The library for programs on Node and in browsers, with its types. `draw` loads the layout engine from a file of its own. */

@@ -163,6 +163,7 @@ const VERBS = [
   'rules',
   'new',
   'import',
+  'mcp',
   'lsp',
   'completion',
 ];

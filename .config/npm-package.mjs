@@ -24,6 +24,8 @@ const REQUIRED = [
   'dist/server.cjs',
   'dist/simulation-thread.cjs',
   'dist/design-thread.cjs',
+  'dist/mcp.cjs',
+  'dist/mcp-thread.cjs',
   'dist/webview/results.js',
   'dist/webview/results.css',
   'docs/README.md',

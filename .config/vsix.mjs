@@ -35,6 +35,8 @@ const REQUIRED = [
   'dist/server.cjs',
   'dist/simulation-thread.cjs',
   'dist/design-thread.cjs',
+  'dist/mcp.cjs',
+  'dist/mcp-thread.cjs',
   'dist/webview/panel.js',
   'dist/webview/panel.css',
   'dist/webview/results.js',

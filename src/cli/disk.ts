@@ -19,7 +19,11 @@ export interface DesignDisk extends Disk {
 
 /** Gives access to files below the directory of a design and below the working directory, after links are resolved. */
 export function diskFor(design: string, { cwd, onRead }: Pick<Host, 'cwd' | 'onRead'>): DesignDisk {
-  const folders = [path.dirname(design), cwd];
+  return diskWithin([path.dirname(design), cwd], OUTSIDE, onRead);
+}
+
+/** Gives access to files below some folders, after links are resolved. Any other file is answered with `outside`. */
+export function diskWithin(folders: readonly string[], outside: ReadFailure, onRead?: Host['onRead']): DesignDisk {
   const find = async (uri: string): Promise<string | Unreadable | null> => {
     const file = pathOfUri(uri);
     if (file === null) return null;
@@ -36,12 +40,12 @@ export function diskFor(design: string, { cwd, onRead }: Pick<Host, 'cwd' | 'onR
   return {
     read: async (uri) => {
       const text = await read(uri);
-      return text === null ? OUTSIDE : text;
+      return text === null ? outside : text;
     },
     configuration: async (uri) => (await read(uri)) ?? undefined,
     list: async (uri) => {
       const real = await find(uri);
-      if (real === null) return OUTSIDE;
+      if (real === null) return outside;
       if (typeof real !== 'string') return real.missing ? [] : real;
       try {
         const entries = await readdir(real, { withFileTypes: true });

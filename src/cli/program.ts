@@ -260,6 +260,13 @@ function addTools(program: Command, host: Host, runVerb: RunVerb): void {
     .action(() => runVerb(plain, async () => (await import('./verbs/lsp.js')).lsp()));
   exits(lsp, { 0: 'the client ended the server', 1: 'the connection closed without a shutdown request' });
 
+  const mcp = program
+    .command('mcp')
+    .description('start the MCP server for a coding agent')
+    .argument('[folder...]', 'folders that the server may read and write; default: the working directory')
+    .action((folders: string[]) => runVerb(plain, async () => (await import('./verbs/mcp.js')).mcp(folders, host)));
+  exits(mcp, { 0: 'the client closed the connection' });
+
   const completion = program
     .command('completion')
     .description('print a completion script for a shell')

@@ -4,6 +4,7 @@ import { currentDocument } from './documents.js';
 import { exportArchitecture } from './export.js';
 import { importSystem } from './import.js';
 import { registerLibrary } from './library.js';
+import { registerMcpServer } from './mcp.js';
 import { newArchitecture } from './new-architecture.js';
 import { Proposals } from './proposals.js';
 import { RESULTS_VIEW, ResultsPanel } from './results-panel.js';
@@ -23,6 +24,7 @@ export function activate(context: vscode.ExtensionContext): void {
   context.subscriptions.push(output, server, panels, simulations, proposals, registerLibrary(server));
   context.subscriptions.push(vscode.window.registerWebviewPanelSerializer(DIAGRAM_VIEW, panels));
   context.subscriptions.push(vscode.window.registerWebviewPanelSerializer(RESULTS_VIEW, results));
+  context.subscriptions.push(registerMcpServer(context));
   context.subscriptions.push(new ExpectationTests(server, simulations, output));
 
   /** Registers a command that shows errors as messages and logs them to the output. */

@@ -1,4 +1,4 @@
-import { copyFileSync } from 'node:fs';
+import { copyFileSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { CancellationTokenSource } from 'vscode-languageserver/node';
@@ -114,7 +114,9 @@ describe('a simulation', () => {
 
   test('returns an error when its thread crashes, and the server continues', async () => {
     const other = folder({ 'simulation-thread.cjs': 'process.exit(3)' });
-    copyFileSync(server, path.join(other, 'server.cjs'));
+    const dist = path.dirname(server);
+    for (const name of readdirSync(dist))
+      if (/^(?:server|shared-.+)\.cjs$/.test(name)) copyFileSync(path.join(dist, name), path.join(other, name));
     client = await connect(path.join(other, 'server.cjs'));
     await client.open(FILE, QUEUE);
     expect(await run(job())).toEqual({ ok: false, error: 'The simulation stopped: its thread ended with code 3' });

@@ -1,0 +1,86 @@
+import type { Architecture, Component } from '../../../model/index.js';
+import type { ExpectationResult, Metrics, MetricValue, Results } from '../../../modelling/metrics/results.js';
+import { holdCountText, idleText, outcomeText, withInterval } from '../../../report/metric-text.js';
+import { didYouMean } from '../../did-you-mean.js';
+import { CommandError } from '../../host.js';
+import type { MetricRow, Output } from '../schemas.js';
+import { assumptions } from './assumptions.js';
+import { rows, section, type Section } from './budget.js';
+
+type ExpectationRow = Output<'check'>['expectations'][number];
+
+const FLOW_METRICS = ['throughput', 'p50', 'p99', 'availability'];
+const COMPONENT_METRICS = ['utilisation', 'p99', 'errors', 'hit_ratio', 'lag_time', 'lost_writes', 'cost'];
+
+/** The lists that `check` and `simulate` have in common. `only` names the components and flows to show, with all their metrics. */
+export function resultSections(
+  architecture: Architecture,
+  results: Results,
+  only: readonly string[] | undefined,
+): { expectations: Section<ExpectationRow>; flows: Section<MetricRow>; components: Section<MetricRow>; assumed: Section<string> } {
+  const names = [...architecture.components.map(({ id }) => id), ...architecture.flows.map(({ name }) => name)];
+  const unknown = only?.find((name) => !names.includes(name));
+  if (unknown !== undefined) throw new CommandError(`The design has no component or flow ${unknown}${didYouMean(unknown, names)}`);
+  const isShown = (name: string): boolean => only?.includes(name) ?? true;
+  const components = busiestFirst(architecture, results).filter(({ id }) => isShown(id));
+  const flows = Object.entries(results.flows).filter(([name]) => isShown(name));
+  const measured = components.flatMap(({ id }) => {
+    const row = metricRow(id, results.components[id]?.metrics ?? {}, only ? null : COMPONENT_METRICS);
+    return Object.keys(row).length > 1 ? [row] : [];
+  });
+  return {
+    expectations: section(3, failuresFirst(results.expectations), expectationRow),
+    flows: section(2, flows, ([name, metrics]) => metricRow(name, metrics, only ? null : FLOW_METRICS)),
+    components: rows(2, measured),
+    assumed: rows(3, assumptions(architecture, results, components, only !== undefined)),
+  };
+}
+
+export function busiestFirst({ components }: Architecture, results: Results): Component[] {
+  const load = ({ id }: Component): number => results.components[id]?.metrics.utilisation?.value ?? -1;
+  return components.toSorted((a, b) => load(b) - load(a));
+}
+
+function failuresFirst(expectations: readonly ExpectationResult[]): ExpectationResult[] {
+  const rank = ({ passed }: ExpectationResult): number => (passed === null ? 1 : passed ? 2 : 0);
+  return expectations.toSorted((a, b) => rank(a) - rank(b));
+}
+
+function expectationRow(expectation: ExpectationResult): ExpectationRow {
+  const { text, passed, reason, accuracy } = expectation;
+  return {
+    expect: text,
+    verdict: passed === null ? 'not known' : passed ? 'holds' : 'fails',
+    value: (accuracy === 'rough' ? '~' : '') + outcomeText(expectation),
+    ...(reason !== null && passed !== true && { note: reason }),
+  };
+}
+
+/** The known metrics of a subject. Of a selection of metrics, zeros are left out. */
+function metricRow(name: string, metrics: Metrics, selection: readonly string[] | null): MetricRow {
+  const row: MetricRow = { name };
+  for (const metric of selection ?? Object.keys(metrics)) {
+    const value = metrics[metric];
+    if (metric === 'name' || !value || !isKnown(value)) continue;
+    if (selection !== COMPONENT_METRICS || value.value !== 0) row[metric] = idleText(metric, value.value) ?? valueText(value);
+  }
+  return row;
+}
+
+function isKnown({ value, unbounded, atLeast }: MetricValue): boolean {
+  return value !== null || unbounded === true || atLeast !== undefined;
+}
+
+export function valueText(value: MetricValue): string {
+  return (value.accuracy === 'rough' && value.value !== null ? '~' : '') + withInterval(value);
+}
+
+export function costOf({ whole: { cost } }: Results): { cost?: string } {
+  return cost && isKnown(cost) ? { cost: valueText(cost) } : {};
+}
+
+/** `Expectations: 2 of 3 hold.` */
+export function verdictSummary({ expectations }: Results): string {
+  if (expectations.length === 0) return 'No expectations.';
+  return `Expectations: ${holdCountText(expectations.filter(({ passed }) => passed === true).length, expectations.length)}.`;
+}

@@ -1,0 +1,138 @@
+/** Inputs and outputs of the tools. Clients receive them as JSON Schema. */
+import * as v from 'valibot';
+
+/** Default size of an answer, in tokens of a language model. */
+export const DEFAULT_TOKENS = 2000;
+
+export const EXPORTS = ['terraform', 'cdk', 'compose', 'kubernetes', 'monitoring', 'mermaid', 'd2', 'structurizr'] as const;
+
+const about = <Schema extends v.GenericSchema>(schema: Schema, text: string) => v.pipe(schema, v.description(text));
+const whole = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
+const texts = v.array(v.string());
+
+/** An object without further keys. A misspelt key would otherwise be ignored, and the answer would be about something else. */
+function input<Entries extends v.ObjectEntries>(entries: Entries) {
+  return v.strictObject(entries, `Unknown or missing key; the keys are ${Object.keys(entries).join(', ')}`);
+}
+
+const source = {
+  file: v.optional(about(v.string(), 'Path of an .arch file in the workspace.')),
+  text: v.optional(about(v.string(), 'Text of the design. With `file`, it replaces the content of that file for this call.')),
+};
+const size = {
+  max_tokens: v.optional(about(whole(500, 100_000), `Size limit of the answer. Default: ${DEFAULT_TOKENS}.`)),
+};
+const only = v.optional(
+  about(texts, 'Names of components and flows. The answer has all their findings, metrics and defaults, and no others.'),
+);
+
+export const INPUTS = {
+  check: input({ ...source, only, ...size }),
+  what_if: input({
+    ...source,
+    set: v.optional(
+      about(
+        v.array(
+          input({
+            component: v.string(),
+            property: v.string(),
+            value: about(v.nullable(v.union([v.string(), v.number()])), 'Arch value, such as `6` or `30m`. Null removes the property.'),
+          }),
+        ),
+        'Properties to change.',
+      ),
+    ),
+    load: v.optional(about(v.pipe(v.number(), v.minValue(0.001), v.maxValue(10_000)), 'Factor for the load of all users.')),
+    replace: v.optional(
+      about(v.array(input({ old: v.string(), new: v.string() })), 'Text to replace, such as a call. Each `old` must occur once.'),
+    ),
+    add: v.optional(about(v.string(), 'Statements to append: components, connections, flows, expectations.')),
+    ...size,
+  }),
+  simulate: input({
+    ...source,
+    scenario: v.optional(about(v.string(), 'Name of a scenario of the design. Default: the design without faults.')),
+    add: v.optional(about(v.string(), 'Statements to append for this call, such as a new scenario.')),
+    duration: v.optional(about(v.string(), 'Simulated time of a replication, such as `2m`.')),
+    seed: v.optional(about(whole(0, Number.MAX_SAFE_INTEGER), 'Random seed. Default: 1.')),
+    replications: v.optional(about(whole(1, 1000), 'Independent runs. Default: 6.')),
+    only,
+    ...size,
+  }),
+  compare: input({ before: input(source), after: input(source), ...size }),
+  export: input({
+    ...source,
+    target: v.picklist(EXPORTS),
+    folder: v.optional(about(v.string(), 'Folder of the workspace to write to. Without it, nothing is written.')),
+    show: v.optional(about(v.string(), 'Path of one exported file whose text the answer includes.')),
+    ...size,
+  }),
+  describe: input({
+    topic: about(v.string(), '`guide`, `language`, `kinds`, `rules`, a kind such as `cache`, or a rule such as `cache/no-ttl`.'),
+  }),
+};
+
+const place = { file: v.optional(about(v.string(), 'Only for an imported file.')), line: v.number() };
+const edit = about(
+  v.object({ ...place, old: v.string(), new: v.string() }),
+  'Replace the first `old` from the start of `line` on. Apply edits in their order.',
+);
+const finding = v.object({
+  severity: v.picklist(['error', 'warning', 'info', 'hint']),
+  code: v.string(),
+  ...place,
+  message: v.string(),
+  fix: v.optional(v.object({ title: v.string(), edits: v.array(edit) })),
+});
+const verdict = v.picklist(['holds', 'fails', 'not known']);
+const expectation = v.object({ expect: v.string(), verdict, value: v.string(), note: v.optional(v.string()) });
+const row = about(v.objectWithRest({ name: v.string() }, v.string()), 'Metrics with their units. `~` marks a rough estimate.');
+const omitted = v.optional(about(v.record(v.string(), v.number()), 'Number of items that each list lost to `max_tokens`.'));
+const assumed = about(texts, 'Defaults and simplifications that the metrics depend on.');
+const results = {
+  expectations: v.array(expectation),
+  flows: v.array(row),
+  components: about(v.array(row), 'The busiest first.'),
+  cost: v.optional(v.string()),
+  assumed,
+};
+const difference = {
+  summary: v.string(),
+  changes: about(texts, 'Differences between the designs.'),
+  expectations: v.array(v.object({ expect: v.string(), before: v.string(), after: v.string() })),
+  metrics: about(v.array(v.object({ metric: v.string(), before: v.string(), after: v.string() })), 'Changes beyond the solver’s error.'),
+  new_findings: v.array(finding),
+  resolved_findings: texts,
+  assumed,
+  omitted,
+};
+
+export const OUTPUTS = {
+  check: v.object({
+    summary: v.string(),
+    valid: about(v.boolean(), 'False when the text has errors. There are no metrics then.'),
+    findings: about(v.array(finding), 'The worst first.'),
+    ...results,
+    scenarios: about(texts, 'Scenarios of the design. Only `simulate` judges them.'),
+    omitted,
+  }),
+  what_if: v.object({ ...difference, edits: about(v.array(edit), 'The changes as edits. No file was changed.') }),
+  simulate: v.object({ summary: v.string(), faults: texts, ...results, omitted }),
+  compare: v.object(difference),
+  export: v.object({
+    summary: v.string(),
+    files: texts,
+    notes: about(texts, 'Parts of the design that the export leaves out or changes.'),
+    text: v.optional(v.string()),
+    omitted,
+  }),
+  describe: v.object({ markdown: v.string() }),
+};
+
+export type ToolName = keyof typeof INPUTS;
+export type Input<Name extends ToolName> = v.InferOutput<(typeof INPUTS)[Name]>;
+export type Output<Name extends ToolName> = v.InferOutput<(typeof OUTPUTS)[Name]>;
+export type DesignSource = Input<'compare'>['before'];
+export type LineEdit = v.InferOutput<typeof edit>;
+export type FindingRow = v.InferOutput<typeof finding>;
+export type MetricRow = v.InferOutput<typeof row>;

@@ -1,0 +1,31 @@
+// The thread that runs the tools of the MCP server. The helper threads of a simulation run this file as well.
+import { availableParallelism } from 'node:os';
+import type { SimulationPart } from '../../analysis/index.js';
+import { nodeThread, serveJobs } from '../../workers/node-thread.js';
+import { runSimulationJob, type ShareJob } from '../../workers/simulation.js';
+import { WorkerPool } from '../../workers/worker-pool.js';
+import type { ToolJob } from './jobs.js';
+import { runTool } from './run-tool.js';
+
+const startHelper = <Job, Reply>() => nodeThread<Job, Reply>(new URL(import.meta.url), { background: true });
+const helpers = new WorkerPool<ShareJob, never, SimulationPart>(startHelper, { limit: Infinity, idle: 0 });
+
+serveJobs((job: ToolJob | ShareJob, onProgress: (ratio: number) => void) =>
+  'share' in job
+    ? runSimulationJob(job, () => undefined, helpers, 1)
+    : runTool(job, {
+        manual: new URL('../docs/', import.meta.url),
+        simulate: async (simulation) => {
+          const done = await runSimulationJob(
+            simulation,
+            ({ ratio }) => {
+              onProgress(ratio);
+            },
+            helpers,
+            availableParallelism(),
+          );
+          if ('flows' in done && 'engine' in done) return done;
+          throw new Error('a simulation returned a part of its results');
+        },
+      }),
+);

@@ -1,0 +1,49 @@
+import type { Finding } from '../../../model/index.js';
+import { plural } from '../../output/findings.js';
+import { fitted, rows, section } from '../answer/budget.js';
+import { costOf, resultSections, verdictSummary } from '../answer/results.js';
+import { checkDraft } from '../design.js';
+import type { Input, Output } from '../schemas.js';
+import type { Workspace } from '../workspace.js';
+
+/** The tool `check`: findings with edits, verdicts, key metrics and assumptions. */
+export async function check(input: Input<'check'>, workspace: Workspace): Promise<Output<'check'>> {
+  const { architecture, results, findings, rowOf } = await checkDraft(await workspace.open(input), workspace);
+  if (!architecture || !results) {
+    const empty = { expectations: [], flows: [], components: [], assumed: [], scenarios: [] };
+    const summary = `${countsOf(findings)}. Fix the errors to get metrics.`;
+    return fitted({ summary, valid: false, ...empty }, { findings: section(1, findings, rowOf) }, input.max_tokens);
+  }
+  const { only } = input;
+  // Hints concern exports. They are shown for single components only.
+  const shown = findings.filter(({ component = '', severity }) => only?.includes(component) ?? severity !== 'hint');
+  return fitted(
+    { summary: `${countsOf(findings)}. ${verdictSummary(results)}`, valid: true, ...costOf(results) },
+    {
+      findings: section(6, variedFirst(shown), rowOf),
+      ...resultSections(architecture, results, only),
+      scenarios: rows(
+        1,
+        architecture.scenarios.map(({ name }) => name),
+      ),
+    },
+    input.max_tokens,
+  );
+}
+
+function countsOf(findings: readonly Finding[]): string {
+  const count = (severity: string): number => findings.filter((each) => each.severity === severity).length;
+  return `${plural(count('error'), 'error')}, ${plural(count('warning'), 'warning')}`;
+}
+
+/** Within a severity, puts the first finding of each rule before the second one of any, so that a short answer shows many rules. */
+function variedFirst(findings: readonly Finding[]): Finding[] {
+  const seen = new Map<string, number>();
+  const severities = [...new Set(findings.map(({ severity }) => severity))];
+  const ranked = findings.map((finding) => {
+    const turn = (seen.get(finding.code) ?? 0) + 1;
+    seen.set(finding.code, turn);
+    return { finding, level: severities.indexOf(finding.severity), turn };
+  });
+  return ranked.sort((a, b) => a.level - b.level || a.turn - b.turn).map(({ finding }) => finding);
+}

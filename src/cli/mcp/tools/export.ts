@@ -1,0 +1,103 @@
+import path from 'node:path';
+import { graphOf, isNotation, NOTATIONS } from '../../../diagram/index.js';
+import { exportArchitecture, exportInto, ExportRefused, type Exported, type ExportFolder } from '../../../export/index.js';
+import { LOCK_HOLDER } from '../../../files/lock-holder.js';
+import { didYouMean } from '../../did-you-mean.js';
+import { exportFolder } from '../../export-folder.js';
+import { CommandError } from '../../host.js';
+import { plural } from '../../output/findings.js';
+import { fitted, maxCharacters, rows } from '../answer/budget.js';
+import { solveDraft, type Solved } from '../design.js';
+import type { Input, Output } from '../schemas.js';
+import type { Workspace } from '../workspace.js';
+
+/** Share of an answer that the text of a file can take. */
+const TEXT_SHARE = 0.8;
+
+/** The tool `export`. It writes like `spandrel export --keep-data`: accepting a loss or overwriting an edit is left to a person. */
+export async function exportDesign(input: Input<'export'>, workspace: Workspace): Promise<Output<'export'>> {
+  const draft = await workspace.open(input);
+  const design = await solveDraft(draft, workspace);
+  const make = (previous: string | null): Exported => {
+    const exported = exportOf(design, input.target, previous);
+    const paths = exported.files.map((file) => file.path);
+    if (input.show !== undefined && !paths.includes(input.show))
+      throw new CommandError(`The export has no file ${input.show}${didYouMean(input.show, paths) || `; it has ${paths.join(', ')}`}`);
+    return exported;
+  };
+  const { exported, summary } =
+    input.folder === undefined
+      ? { exported: make(null), summary: 'Nothing was written; `folder` writes the files, and `show` returns one.' }
+      : await write(make, input.folder, path.posix.basename(workspace.label(draft.uri)), workspace);
+  const { files, notes } = exported;
+  const shown = input.show === undefined ? (files.length === 1 ? files[0] : undefined) : files.find((file) => file.path === input.show);
+  const size = JSON.stringify(shown?.text ?? '').length / TEXT_SHARE;
+  const fits = size <= maxCharacters(input.max_tokens);
+  const needed = Math.ceil(size / maxCharacters(1000)) * 1000;
+  return fitted(
+    {
+      summary: fits ? summary : `${summary} The text of ${shown?.path ?? ''} needs \`max_tokens: ${needed}\`.`,
+      ...(shown && fits && { text: shown.text }),
+    },
+    {
+      files: rows(
+        1,
+        files.map((file) => file.path),
+      ),
+      notes: rows(2, notes),
+    },
+    input.max_tokens,
+  );
+}
+
+function exportOf({ architecture, results, findings }: Solved, target: Input<'export'>['target'], previous: string | null): Exported {
+  if (!isNotation(target)) return exportArchitecture(architecture, target, previous);
+  const { extension, write: print } = NOTATIONS[target];
+  const text = print(graphOf(architecture, { results, findings, view: null }));
+  return { files: [{ path: `architecture.${extension}`, text }], notes: [], losses: [], kept: null };
+}
+
+async function write(
+  make: (previous: string | null) => Exported,
+  name: string,
+  source: string,
+  workspace: Workspace,
+): Promise<{ exported: Exported; summary: string }> {
+  const folder = await workspace.inside(workspace.resolve(name), name);
+  const { exported, comparison } = await exportInto(confined(folder, workspace), LOCK_HOLDER, make, {
+    force: false,
+    source,
+    mayWrite: ({ conflicts }, { losses }) => conflicts.length + losses.length === 0,
+  }).catch((error: unknown) => {
+    throw error instanceof ExportRefused ? new CommandError(`${name}: ${error.message}`) : error;
+  });
+  const { conflicts, write: written, unchanged, stale } = comparison;
+  const obstacles = [
+    ...conflicts.map((file) => `${file} was edited.`),
+    ...exported.losses.map(({ component, message }) => `Data loss: ${component}: ${message}`),
+  ];
+  if (obstacles.length > 0)
+    throw new CommandError(
+      ['Nothing was written. Choose another folder, or ask the user to run `spandrel export`.', ...obstacles].join('\n'),
+    );
+  const left = stale.map((file) => `${file.path} is no longer part of the export.`);
+  return {
+    exported: { ...exported, notes: [...left, ...exported.notes] },
+    summary: `${plural(written.length, 'file')} written to ${name}, ${unchanged.length} up to date.`,
+  };
+}
+
+/** The folder of an export, in which no path leaves the workspace through a link. */
+function confined(folder: string, workspace: Workspace): ExportFolder {
+  const files = exportFolder(folder);
+  const checked = async (name: string): Promise<string> => {
+    await workspace.inside(path.join(folder, name), name);
+    return name;
+  };
+  return {
+    read: async (name) => files.read(await checked(name)),
+    write: async (name, text) => files.write(await checked(name), text),
+    create: async (name, text) => files.create(await checked(name), text),
+    remove: async (name) => files.remove(await checked(name)),
+  };
+}

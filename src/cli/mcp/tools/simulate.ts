@@ -1,0 +1,47 @@
+import { formatQuantity, parseQuantity } from '../../../model/index.js';
+import type { Fault, Results } from '../../../modelling/metrics/results.js';
+import { provenanceOf } from '../../../report/run.js';
+import type { SimulationJob } from '../../../workers/simulation.js';
+import { didYouMean } from '../../did-you-mean.js';
+import { CommandError } from '../../host.js';
+import { fitted, section } from '../answer/budget.js';
+import { costOf, resultSections, verdictSummary } from '../answer/results.js';
+import { solveDraft, withStatements } from '../design.js';
+import type { Input, Output } from '../schemas.js';
+import type { Workspace } from '../workspace.js';
+
+export type Simulate = (job: SimulationJob) => Promise<Results>;
+
+/** The tool `simulate`. Its defaults are those of `spandrel simulate`, so both give the same results. */
+export async function simulate(input: Input<'simulate'>, workspace: Workspace, run: Simulate): Promise<Output<'simulate'>> {
+  const { scenario = null, seed = 1, replications = 6, only } = input;
+  const duration = input.duration === undefined ? null : secondsOf(input.duration);
+  const { architecture, results: solved } = await solveDraft(withStatements(await workspace.open(input), input.add), workspace);
+  const names = architecture.scenarios.map(({ name }) => name);
+  if (scenario !== null && !names.includes(scenario))
+    throw new CommandError(
+      `The design has no scenario ${scenario}${didYouMean(scenario, names) || `; it has ${names.join(', ') || 'none'}`}`,
+    );
+  // An unknown name in `only` is refused before the simulation.
+  if (only) resultSections(architecture, solved, only);
+  const results = await run({ architecture, settings: { scenario, seed, replications, duration, warmup: 'auto' } });
+  if (results.error !== undefined) throw new CommandError(`The design could not be simulated: ${results.error}`);
+  return fitted(
+    { summary: `${verdictSummary(results)} ${provenanceOf(results)}`, ...costOf(results) },
+    { faults: section(1, results.faults, faultText), ...resultSections(architecture, results, only) },
+    input.max_tokens,
+  );
+}
+
+function secondsOf(text: string): number {
+  const read = parseQuantity(text);
+  if ('error' in read || read.dimension !== 'duration' || !(read.value > 0))
+    throw new CommandError('`duration` is a time such as 30s or 10m');
+  return read.value;
+}
+
+function faultText({ text, at, duration, detected }: Fault): string {
+  const time = (seconds: number): string => formatQuantity(seconds, 'duration');
+  const alert = detected === undefined ? '' : detected ? `; ${detected.alert} fired after ${time(detected.after)}` : '; no alert fired';
+  return `at ${time(at)}: ${text}${duration === null ? '' : ` for ${time(duration)}`}${alert}`;
+}
