@@ -2,7 +2,10 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { standardCatalogue } from '../language/index.js';
+import { LIBRARY } from '../src/modelling/generated/library.js';
 import { manual } from './manual.js';
+import { llmsText } from './skill.js';
 
 const docs = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../docs');
 for (const folder of ['kinds', 'rules']) rmSync(path.join(docs, folder), { recursive: true, force: true });
@@ -11,3 +14,4 @@ for (const [page, text] of await manual()) {
   mkdirSync(path.dirname(file), { recursive: true });
   writeFileSync(file, text);
 }
+writeFileSync(path.join(docs, '../llms.txt'), llmsText((await standardCatalogue(LIBRARY)).kinds));

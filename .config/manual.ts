@@ -6,6 +6,7 @@ import { UNIT_OF } from '../src/modelling/metrics/units.js';
 import type { KindDeclaration, MetricDeclaration, PropertyDeclaration } from '../src/model/index.js';
 import { run } from '../src/cli/program.js';
 import { rulePages } from './rule-pages.js';
+import { SKILL_PAGE, skillPage } from './skill.js';
 
 const FAMILIES: Readonly<Record<string, string>> = {
   edge: 'Edge: users, DNS, load balancers and gateways',
@@ -34,6 +35,7 @@ export async function manual(): Promise<ReadonlyMap<string, string>> {
     pages.set(`kinds/${family}.md`, familyPage(family, members, kinds, pageOf));
   }
   for (const [page, text] of await rulePages(NOTE)) pages.set(page, text);
+  pages.set(SKILL_PAGE, skillPage(kinds, NOTE));
   pages.set('cli.md', await cliPage());
   pages.set('README.md', index(kinds, families));
   return pages;
@@ -57,6 +59,7 @@ function index(kinds: readonly KindDeclaration[], families: readonly string[]): 
     '- [Cost](cost.md): what the bill contains, and where its prices come from',
     '- [Import](import.md): a design from deployment files, traces and metrics',
     '- [Exports](exports.md): contents and limits',
+    '- [Coding agents](agents.md): the MCP server, the skill and their benchmark',
     '- [Troubleshooting](troubleshooting.md): symptoms, causes and solutions',
     '- [Library](library.md): the engine for Node and browsers',
     '- [Compatibility](compatibility.md): what later versions keep',
@@ -248,6 +251,9 @@ files have no such limit.
 
 **Safe writes.** \`format\`, \`check --fix\`, \`diagram\` and \`export\` write a temporary file beside the old one and rename it, so that a kill or a full disk leaves the old file whole. Permissions and
 symbolic links stay; a hard link is separated from its other names. When a rename is impossible, as for a single file that is mounted into a container, the file is overwritten in place.
+`,
+  mcp: `
+[Coding agents](agents.md) describes the set-up of clients, the tools and their limits.
 `,
   lsp: `
 The server speaks the Language Server Protocol. It offers the same findings, fixes, completion, hovers, navigation and formatting as in VS Code. The examples need \`spandrel\` in the \`PATH\`.

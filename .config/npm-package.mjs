@@ -16,6 +16,7 @@ const REQUIRED = [
   'CONTRIBUTING.md',
   'SECURITY.md',
   'LICENSE',
+  'llms.txt',
   'dist/THIRD_PARTY_NOTICES.txt',
   'dist/cli.js',
   'dist/package.json',

@@ -98,8 +98,15 @@ const results = {
 };
 const difference = {
   summary: v.string(),
+  effects: about(
+    v.array(v.object({ effect: v.picklist(['breaking', 'worse', 'better', 'neutral']), text: v.string() })),
+    'The worst first.',
+  ),
   changes: about(texts, 'Differences between the designs.'),
-  expectations: v.array(v.object({ expect: v.string(), before: v.string(), after: v.string() })),
+  expectations: about(
+    v.array(v.object({ expect: v.string(), before: v.string(), after: v.string() })),
+    'Those whose verdict or limit changed.',
+  ),
   metrics: about(v.array(v.object({ metric: v.string(), before: v.string(), after: v.string() })), 'Changes beyond the solver’s error.'),
   new_findings: v.array(finding),
   resolved_findings: texts,

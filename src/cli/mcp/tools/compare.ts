@@ -1,48 +1,73 @@
 import type { Finding } from '../../../model/index.js';
-import type { ExpectationResult } from '../../../modelling/metrics/results.js';
-import { compareRuns } from '../../../report/comparison.js';
-import { metricText, outcomeText, verdict } from '../../../report/metric-text.js';
+import type { Comparison, Outcome } from '../../../review/comparison.js';
+import { compareDesigns, summaryOf } from '../../../review/index.js';
+import { editText } from '../../../review/wording.js';
 import { assumptions } from '../answer/assumptions.js';
-import { fitted, rows, section } from '../answer/budget.js';
-import { busiestFirst, verdictSummary } from '../answer/results.js';
+import { fitted, rows, section, type Section } from '../answer/budget.js';
+import { busiestFirst, costOf, valueText, verdictSummary } from '../answer/results.js';
 import { solveDraft, type Solved } from '../design.js';
 import type { Input, Output } from '../schemas.js';
 import type { Workspace } from '../workspace.js';
 
-/** The tool `compare`. */
+type Lists = Omit<Output<'compare'>, 'summary' | 'omitted'>;
+
+/** The tool `compare`. It uses the comparison of `spandrel diff`. */
 export async function compare(input: Input<'compare'>, workspace: Workspace): Promise<Output<'compare'>> {
   const before = await solveDraft(await workspace.open(input.before), workspace, 'The design `before`');
   const after = await solveDraft(await workspace.open(input.after), workspace, 'The design `after`');
-  const { summary, sections } = differenceOf(before, after);
+  const { summary, sections } = differenceOf(before, after, workspace);
   return fitted({ summary }, sections, input.max_tokens);
 }
 
 /** The parts of an answer about two designs. */
-export function differenceOf(before: Solved, after: Solved) {
-  const outcome = (each: ExpectationResult | undefined): string => (each ? `${verdict(each)} (${outcomeText(each)})` : 'absent');
-  const key = ({ code, component }: Finding): string => `${code} ${component ?? ''}`;
-  const only = (a: Solved, b: Solved): Finding[] => a.findings.filter((each) => !b.findings.some((other) => key(other) === key(each)));
-  const ids = ({ architecture }: Solved): string[] => architecture.components.map(({ id }) => id);
+export function differenceOf(
+  before: Solved,
+  after: Solved,
+  workspace: Workspace,
+): { summary: string; sections: { [Name in keyof Lists]: Section<Lists[Name][number]> } } {
+  const label = (uri: string): string => workspace.label(uri);
+  const comparison = compareDesigns(before, after, { label });
+  const { consequences, edits, renames, objectives, metrics, findings } = comparison;
+  const review = { file: label(after.architecture.file), renamedFrom: null, status: 'compared' as const, errors: [], comparison };
+  const isAdded = ({ code, message, severity }: Finding): boolean =>
+    severity !== 'hint' && findings.added.some((each) => each.code === code && each.message === message);
+  const edited = new Set(edits.flatMap(({ components }) => components));
+  const components = busiestFirst(after.architecture, after.results).sort((a, b) => Number(edited.has(b.id)) - Number(edited.has(a.id)));
   return {
-    summary: verdictSummary(after.results),
+    summary: `${summaryOf(review).verdict}. ${verdictSummary(after.results)}`,
     sections: {
-      changes: rows(2, [
-        ...ids(after).flatMap((id) => (ids(before).includes(id) ? [] : [`added ${id}`])),
-        ...ids(before).flatMap((id) => (ids(after).includes(id) ? [] : [`removed ${id}`])),
+      effects: section(4, consequences, ({ direction, isBreaking, text }) => ({ effect: isBreaking ? 'breaking' : direction, text })),
+      changes: rows(2, [...edits.map(editText), ...renames.map((each) => `\`${each.before}\` is now \`${each.after}\``)]),
+      expectations: section(2, objectives, (each) => ({
+        expect: (each.after ?? each.before)?.text ?? '',
+        before: outcomeText(each.before),
+        after: outcomeText(each.after),
+      })),
+      metrics: rows(3, [
+        ...costRow(before, after),
+        ...metrics.map((each) => ({
+          metric: `${each.metric}(${each.subject})`,
+          before: valueText(each.before),
+          after: valueText(each.after),
+        })),
       ]),
-      expectations: section(3, after.results.expectations, (each) => ({
-        expect: each.text,
-        before: outcome(before.results.expectations.find(({ text }) => text === each.text)),
-        after: outcome(each),
-      })),
-      metrics: section(4, compareRuns(before.results, after.results), (each) => ({
-        metric: `${each.metric}(${each.subject})`,
-        before: metricText(each.before, each.unit),
-        after: metricText(each.after, each.unit),
-      })),
-      new_findings: section(4, only(after, before), after.rowOf),
-      resolved_findings: section(1, only(before, after), key),
-      assumed: rows(2, assumptions(after.architecture, after.results, busiestFirst(after.architecture, after.results))),
+      new_findings: section(3, after.findings.filter(isAdded), after.rowOf),
+      resolved_findings: section(1, findings.resolved, resolvedText),
+      assumed: rows(2, [...comparison.notes, ...assumptions(after.architecture, after.results, components)]),
     },
   };
+}
+
+function outcomeText(outcome: Outcome | null): string {
+  if (!outcome) return 'absent';
+  return `${outcome.passed === null ? 'not known' : outcome.passed ? 'holds' : 'fails'} (${outcome.measured})`;
+}
+
+function costRow(before: Solved, after: Solved): Lists['metrics'] {
+  const [old = 'not known', current = 'not known'] = [before, after].map(({ results }) => costOf(results).cost);
+  return old === current ? [] : [{ metric: 'cost()', before: old, after: current }];
+}
+
+function resolvedText({ code, component }: Comparison['findings']['resolved'][number]): string {
+  return component === null ? code : `${code}: ${component}`;
 }

@@ -29,7 +29,7 @@ export async function whatIf(input: Input<'what_if'>, workspace: Workspace): Pro
   for (const each of replace) after = withText(after, (text) => replaced(text, each.old, each.new));
   after = withStatements(after, add);
 
-  const { summary, sections } = differenceOf(current, await solveDraft(after, workspace, 'The changed design'));
+  const { summary, sections } = differenceOf(current, await solveDraft(after, workspace, 'The changed design'), workspace);
   const edits = [...after.texts].flatMap(([uri, text]) =>
     lineEdits(before.texts.get(uri) ?? '', text).map((edit) => ({ ...(uri !== draft.uri && { file: workspace.label(uri) }), ...edit })),
   );

@@ -1,0 +1,206 @@
+// The skill for coding agents and llms.txt. The examples, the values and the faults come from docs/language.md, and the properties from the
+// standard library.
+import { readFileSync } from 'node:fs';
+import type { KindDeclaration, PropertyDeclaration } from '../src/model/index.js';
+
+/** The page of the skill, below docs/. */
+export const SKILL_PAGE = 'skills/spandrel/SKILL.md';
+
+/** The properties that most designs need. Those of `placed` apply to every kind that serves requests. */
+const ESSENTIALS: Readonly<Record<string, string>> = {
+  placed: 'replicas time concurrency queue scaling in zones instance encryption',
+  users: 'rate count think arrivals from',
+  dns: 'routing targets primary secondary ttl health_check',
+  cdn: 'objects object_size ttl capacity',
+  load_balancer: 'algorithm health_check redundancy rate_limit burst tls',
+  web_server: 'rate_limit authentication',
+  app_server: 'timeout memory',
+  worker: 'batch idempotent',
+  function: 'cold_start provisioned concurrency_limit keep_warm timeout memory',
+  cache: 'engine capacity ttl keys entry_size popularity shards stampede',
+  sql_database: 'engine replicas shards replication read_from failover connections pooler backup storage',
+  document_database: 'replicas shards read_preference write_concern',
+  wide_column_database: 'replicas N consistency',
+  key_value_store: 'engine replicas',
+  message_queue: 'engine partitions replication min_in_sync acks dead_letter',
+  search_engine: 'nodes shards replicas',
+};
+
+/** Facts about kinds that their properties do not show. */
+const REMARKS: Readonly<Record<string, string>> = {
+  placed: 'capacity is `replicas` × `concurrency` / `time`; waiting for a call takes no capacity',
+  users: 'write `rate` or `count`',
+  load_balancer: 'each replica behind it has its own queue',
+  app_server: 'any service or external API',
+  worker: 'consumes a queue',
+  cache: '`replicas: 2` adds a standby',
+  sql_database: '`replicas` are in addition to the primary',
+  document_database: '`replicas` are in addition to the primary',
+  wide_column_database: 'Cassandra; `replicas` are nodes, `N` is the replication factor',
+  message_queue: 'each worker replica needs a partition; metrics `lag`, `lag_time`, `lost_messages`',
+  search_engine: '`replicas` are further copies of each shard',
+};
+
+/** The most frequent errors in the model-written designs of test/language/guesses. A test checks both columns in `MISTAKE_CONTEXT`. */
+export const MISTAKES: readonly (readonly [wrong: string, right: string])[] = [
+  ['service a { instances: 3  latency: 20ms }', 'app_server a { replicas: 3  time: 20ms }'],
+  ['postgres a { read_replicas: 2 }', 'sql_database a { engine: postgres  replicas: 2 }'],
+  ['queue a { fifo: true }', 'message_queue a { ordered: on }'],
+  ['users a { rps: 100 }', 'users a { rate: 100/s }'],
+  ['function a { timeout_ms: 500  memory: 256 }', 'function a { timeout: 500ms  memory: 256MiB }'],
+  ['app_server a { min_replicas: 2  max_replicas: 9 }', 'app_server a { scaling: { min: 2, max: 9 } }'],
+  ['load_balancer a { health_check { interval: 5s } }', 'load_balancer a { health_check: { interval: 5s } }'],
+  ['app_server a { region: "us-east-1" }', 'region r "us-east-1" { app_server a }'],
+  ['expect error_rate(api) < 0.01', 'expect errors(api) < 1%'],
+  ['expect utilization(api) < 70%', 'expect utilisation(api) < 70%'],
+  ['expect monthly_cost < 800', 'expect cost() < $800/mo'],
+  ['api -> db { async: true }', 'api ~> db'],
+  ['# comment', '// comment'],
+];
+
+export const MISTAKE_CONTEXT = 'users u { rate: 1/s }\napp_server api\nsql_database db\nu -> api\n';
+
+const DESCRIPTION =
+  'Write, check, size and simulate designs of distributed systems in the Arch language (.arch files) with Spandrel. Use it for questions about capacity, latency, availability, failover or cost of an architecture.';
+
+export function skillPage(kinds: readonly KindDeclaration[], note: string): string {
+  return `---\nname: spandrel\ndescription: ${DESCRIPTION}\n---\n\n${note}\n# Spandrel\n\n${guide(kinds)}`;
+}
+
+/** The format is that of llmstxt.org: a title, a summary, text without headings, and lists of links. */
+export function llmsText(kinds: readonly KindDeclaration[]): string {
+  return `# Spandrel
+
+> Spandrel checks, solves and simulates distributed systems that are described in the Arch language (.arch files).
+
+${guide(kinds).replace(/^## (.+)$/gm, '**$1**')}
+## Docs
+
+- [Language](docs/language.md): the full manual
+- [Kinds](docs/README.md#kinds): all properties, defaults and metrics
+- [Coding agents](docs/agents.md): the MCP server and its tools
+- [Command line](docs/cli.md): verbs, exit codes and JSON
+
+## Optional
+
+- [Design rules](docs/rules/README.md): each finding with its reason and repair
+- [Examples](examples/README.md): designs from six lines to sixty components
+`;
+}
+
+function guide(kinds: readonly KindDeclaration[]): string {
+  const manual = readFileSync(new URL('../docs/language.md', import.meta.url), 'utf8').replaceAll('\r\n', '\n');
+  /** The first match in a section of the manual. */
+  const from = (heading: string, pattern: RegExp): string => {
+    const found = pattern.exec(manual.split(/^## /m).find((section) => section.startsWith(`${heading}\n`)) ?? '')?.[0];
+    if (found === undefined) throw new Error(`The skill needs ${String(pattern)} in the section "${heading}" of docs/language.md`);
+    return found.trim();
+  };
+  const example = /^```arch\n[\s\S]*?^```$/m;
+  const codeIn = (text: string): string => [...new Set(text.match(/`[^`]+`/g))].join(' ');
+  const values = from('Values', /^\| Number[\s\S]+?^\| Flag.*/m)
+    .split('\n')
+    .map((row) => `${row.split('|')[1]?.trim().toLowerCase() ?? ''} ${codeIn(row)}`);
+  const others = kinds.filter(({ name, abstract, lineage }) => !abstract && lineage.includes('component') && !(name in ESSENTIALS));
+  const metricsOf = (name: string): string =>
+    kindNamed(kinds, name)
+      .metrics.map((metric) => `\`${metric.name}\``)
+      .join(' ');
+  const ownMetrics = kindNamed(kinds, 'placed').metrics.filter(({ name }) => !metricsOf('flow').includes(`\`${name}\``));
+  return `## Steps
+
+1. Write the design with the user's numbers for load and service times, and each objective as an \`expect\`.
+2. Check it with the MCP tool \`check\`, or with \`spandrel check FILE\` and \`spandrel solve FILE\`. Fix the errors first.
+3. Simulate its scenarios: the tool \`simulate\`, or \`spandrel simulate FILE --all\`.
+4. Report the verdicts and the assumed defaults. Never change a given number or an objective to make it hold.
+
+Look up properties with the tool \`describe\` or with \`spandrel kinds NAME\`; do not guess them. Size for a utilisation of 50% to 70%, also after a fault: p99 is at least 4.6 times an exponential \`time\`, and grows quickly above 80%. Cost grows with \`replicas\` × \`concurrency\`.
+
+## Components and flows
+
+A component is \`KIND name "Title" { property: value }\`. Names have letters, digits and \`_\`. Without a \`flow\`, lines such as \`a -> b -> c\` form the flow \`default\`.
+
+${from('Flows', example)}
+
+${from('Flows', /^- `a -> b`[\s\S]*?(?=\n\n)/m)
+  .replace(
+    /see \[`call`\]\(.*\)/,
+    kindNamed(kinds, 'call')
+      .properties.map(({ name }) => `\`${name}\``)
+      .join(', '),
+  )
+  .replace(/\n {2}/g, ' ')}
+- A queue has two lines: \`api -> jobs: publish\` and \`jobs ~> worker\`. DNS has one line for each target: \`names -> eu\` and \`names -> us\`.
+
+Values have units: ${values.join('; ')}. A plain \`time\` is the mean of an exponential distribution; others are ${codeIn(from('Values', /`constant\([\s\S]*?\)`\. /))}, and \`{ read: 4ms, write: 6ms }\`.
+
+## Kinds
+
+Defaults follow \`=\`. Kinds have their own defaults for \`replicas\`, \`time\` and \`concurrency\`.
+
+${Object.entries(ESSENTIALS)
+  .map(([name, properties]) => kindLine(kindNamed(kinds, name), properties.split(' ')))
+  .join('\n')}
+- Others: ${others.map(({ name }) => `\`${name}\``).join(' ')}
+
+## Expectations and scenarios
+
+\`\`\`text
+${from('Scenarios and expectations', /^expect [\s\S]+?^\}$/m)}
+\`\`\`
+
+Metrics of flows and components: ${metricsOf('flow')}. Components also have ${ownMetrics.map(({ name }) => `\`${name}\``).join(' ')} and those of their kind, such as \`hit_ratio\` and \`lost_writes\`. \`cost()\` is the total.
+
+Faults: ${codeIn(from('Scenarios and expectations', /^Faults:[\s\S]*?, each with/m))}. X can be a part: \`web.replica(1)\`, \`db.primary\`, \`home.zone(1)\`.
+
+## Common mistakes
+
+| Wrong | Right |
+| --- | --- |
+${MISTAKES.map(([wrong, right]) => `| \`${wrong}\` | \`${right}\` |`).join('\n')}
+
+Leave out deployment details such as ports, images and subnets.
+`;
+}
+
+function kindNamed(kinds: readonly KindDeclaration[], name: string): KindDeclaration {
+  const kind = kinds.find((each) => each.name === name);
+  if (!kind) throw new Error(`The skill names the kind ${name}, which does not exist`);
+  return kind;
+}
+
+function kindLine(kind: KindDeclaration, names: readonly string[]): string {
+  const properties = names.map((name) => {
+    const property = kind.properties.find((each) => each.name === name);
+    if (!property) throw new Error(`The skill names the property ${name} of ${kind.name}, which does not exist`);
+    return `\`${propertyText(kind.abstract ? { ...property, default: null } : property)}\``;
+  });
+  const remark = REMARKS[kind.name];
+  const title = kind.name === 'placed' ? 'Every kind that serves requests' : `\`${kind.name}\``;
+  return `- ${title}${remark === undefined ? '' : ` (${remark})`}: ${properties.join(', ')}`;
+}
+
+/** Examples for types whose name does not show their syntax. */
+const SAMPLES: Readonly<Record<string, string>> = {
+  scaling: '{ min: 2, max: 9, target: 60% }',
+  health_check: '{ interval: 10s, failures: 3, timeout: 5s }',
+  encryption: 'none | at_rest | in_transit | both',
+  rate: '100/s',
+  in: 'REGION',
+  from: '{ europe: 70%, asia: 30% }',
+  targets: '[a, b]',
+  rate_limit: '100/s | 5/s per client',
+  time: 'duration',
+};
+
+/** A property with its choices, or with its default when that shows the type. */
+function propertyText({ name, type, default: value }: PropertyDeclaration): string {
+  const plain =
+    SAMPLES[name] ??
+    type
+      .replace(/integer (\d)\.\.1 /, '$1 | 1 ')
+      .replace(/ \d\S*\.\.\S*/g, '')
+      .replace(/^placed$/, 'NAME');
+  if (value === null) return `${name}: ${plain}`;
+  return plain.includes('|') ? `${name}: ${plain} = ${value}` : `${name} = ${value}`;
+}
