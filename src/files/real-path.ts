@@ -18,6 +18,7 @@ export async function realPathInside(file: string, folders: readonly string[]): 
   }
 }
 
-function isWithin(file: string, folders: readonly string[]): boolean {
+/** True for one of the folders, and for everything below one. */
+export function isWithin(file: string, folders: readonly string[]): boolean {
   return folders.some((folder) => file === folder || file.startsWith(folder.endsWith(path.sep) ? folder : folder + path.sep));
 }

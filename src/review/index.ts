@@ -1,10 +1,13 @@
 /** The comparison of two designs. */
-export { compareDesigns, compareSimulated } from './compare.js';
+export { compareDesigns } from './compare.js';
 export type { Comparison } from './comparison.js';
 export { designOf, type Design } from './design.js';
+export { commentPicture, pictureOf } from './picture.js';
+export { readPolicy, violations, type Condition } from './policy.js';
+export { reviewsHtml } from './print/html.js';
 export { reviewsJson } from './print/json.js';
-export { reviewText } from './print/text.js';
-export { isRelevant, reviewOf, type Review, type Version } from './review.js';
-export type { Simulate } from './simulation.js';
-export { summaryOf } from './summary.js';
 export { reviewsMarkdown } from './print/markdown.js';
+export { reviewText } from './print/text.js';
+export { comparedDesigns, isRelevant, reviewOf, versionOf, type Review, type Version } from './review.js';
+export type { Simulate } from './simulation.js';
+export { summaryOf, worstFirst } from './summary.js';

@@ -6,6 +6,7 @@ import { machinesOf, zonesOf } from '../modelling/topology.js';
 import { hasTrait } from '../modelling/traits.js';
 import { metricText } from '../report/metric-text.js';
 import { breakingLoad } from '../report/scorecard/scalability.js';
+import { isRecord } from './canonical.js';
 import type { CapacityChange, FaultChange } from './comparison.js';
 import type { Design } from './design.js';
 import type { Matching } from './matching.js';
@@ -38,6 +39,9 @@ export function faultChanges(before: Design, after: Design, matching: Matching):
   });
 }
 
+/** The largest number of replicas in the language. */
+const MOST_MACHINES = 100_000;
+
 /** For each fault, the reason why the component does not survive it. Null when it does. */
 interface Failures {
   readonly machine: string | null;
@@ -51,17 +55,21 @@ function failuresOf(id: string, context: RuleContext): Failures | null {
   if (property(component, 'managed') === true) return { machine: null, zone: null };
   // The machines of a store have roles, and each shard has its own. The others share their load evenly.
   const isStore = isKind(component, 'data_store') || ['data', 'messaging'].includes(familyOf(context.architecture, component));
-  const machines = isStore ? machinesPerShard(component, context) : machinesOf(component, context);
+  const metrics = context.results?.components[id]?.metrics;
+  const running = isStore ? machinesPerShard(component, context) : (metrics?.instances?.value ?? machinesOf(component, context));
+  // An autoscaler replaces lost capacity, up to its maximum.
+  const scaling = property(component, 'scaling');
+  const machines = !isStore && isRecord(scaling) ? Math.max(running, Number(scaling.max ?? MOST_MACHINES)) : running;
   const zones = zonesOf(component, context);
-  const utilisation = isStore ? 0 : (context.results?.components[id]?.metrics.utilisation?.value ?? 0);
+  const busy = isStore ? 0 : (metrics?.utilisation?.value ?? 0) * running;
   const without = (lost: number): string | null => {
-    if (machines <= 1) return 'it has one machine';
-    const load = (utilisation * machines) / (machines - lost);
+    if (running <= 1) return Number(property(component, 'shards') ?? 1) > 1 ? 'each shard has one machine' : 'it has one machine';
+    const load = busy / (machines - lost);
     if (load < 1) return null;
     return `the other ${machines - lost} of its ${machines} machines would be ${metricText(load, 'ratio', 'fair')} busy`;
   };
   if (zones === null) return { machine: without(1), zone: undefined };
-  return { machine: without(1), zone: zones === 1 && machines > 1 ? 'it runs in one zone' : without(Math.ceil(machines / zones)) };
+  return { machine: without(1), zone: zones === 1 && running > 1 ? 'it runs in one zone' : without(Math.ceil(machines / zones)) };
 }
 
 function machinesPerShard(component: Component, context: RuleContext): number {

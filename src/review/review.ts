@@ -1,7 +1,9 @@
+import type { LoadResult } from '../../language/index.js';
+import type { Severities } from '../checks/index.js';
 import type { Finding } from '../model/index.js';
 import { compareDesigns, compareSimulated } from './compare.js';
 import type { Comparison, Place } from './comparison.js';
-import { emptyDesign, type Design, type Label } from './design.js';
+import { designOf, emptyDesign, type Design, type Label } from './design.js';
 import { placeOf } from './edits.js';
 import type { Simulate } from './simulation.js';
 
@@ -32,6 +34,11 @@ export interface ReviewOptions {
   readonly simulate?: Simulate | undefined;
 }
 
+/** Solves and checks a loaded file, or collects the errors in its text. */
+export function versionOf({ architecture, findings }: LoadResult, severities?: Severities): NonNullable<Version> {
+  return architecture ? designOf(architecture, severities) : { errors: findings.filter(({ severity }) => severity === 'error') };
+}
+
 export function isDesign(version: Version): version is Design {
   return version !== null && 'architecture' in version;
 }
@@ -44,7 +51,7 @@ export function comparedDesigns(before: Version, after: Version): readonly [befo
 
 /** Reviews the change of a file, whether its versions exist and are valid or not. */
 export async function reviewOf(before: Version, after: Version, options: ReviewOptions): Promise<Review> {
-  const { file, renamedFrom = null, label = (uri) => uri, simulate } = options;
+  const { file, renamedFrom = null, label = (uri: string): string => uri, simulate } = options;
   const broken = [after, before].find((version) => version !== null && 'errors' in version);
   const errors = (broken?.errors ?? []).map(({ message, source }) => ({ message, ...placeOf(source, label) }));
   const designs = comparedDesigns(before, after);

@@ -38,6 +38,12 @@ export function summaryOf(review: Review): Summary {
   };
 }
 
+/** Sorts reviews by their outcome. */
+export function worstFirst<T extends { readonly review: Review }>(all: readonly T[]): T[] {
+  const position = ({ review }: T): number => ['breaking', 'worse', 'better', 'neutral'].indexOf(summaryOf(review).outcome);
+  return all.toSorted((a, b) => position(a) - position(b));
+}
+
 /** The first consequence of each topic comes before the second of any, so that three lines cover as much as possible. */
 function mostSerious(consequences: readonly Consequence[]): Consequence[] {
   const effects = consequences.filter(({ topic }) => topic !== 'structure');
@@ -119,7 +125,7 @@ function phrases(
 
 function subjectsOf(all: readonly Consequence[]): string {
   const names = [...new Set(all.flatMap(({ subjects }) => subjects.slice(0, 1)))];
-  return names.length > 2 ? counted(names.length, 'component') : listed(names.map(code));
+  return names.length > 1 ? counted(names.length, 'component') : names.map(code).join('');
 }
 
 function harmOf(comparison: Comparison): string[] {

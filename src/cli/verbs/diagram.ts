@@ -68,7 +68,7 @@ function requireView({ views }: Architecture, view: string | null, file: string)
 }
 
 /** Converts a diagram to PNG, at twice the size so that it is sharp on every screen. The rasteriser is an optional package with a binary. */
-async function png(svg: string): Promise<Uint8Array> {
+export async function png(svg: string): Promise<Uint8Array> {
   const resvg = await import('@resvg/resvg-js').catch(() => null);
   if (!resvg) throw new CommandError('PNG needs the package @resvg/resvg-js, which is not installed; install it or write an .svg');
   // The rasteriser does not know the default `sans-serif` font of a system. Without a name it uses the first font that it finds.

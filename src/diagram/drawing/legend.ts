@@ -1,4 +1,5 @@
 import { drawMark, drawSign } from './draw-card.js';
+import { drawChangeSign } from './draw-change.js';
 import { drawArrow, drawLine } from './draw-edge.js';
 import type { Size } from '../layout/sizes.js';
 import { FONT } from '../layout/sizes.js';
@@ -75,7 +76,11 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
     width: 16,
     sample: (x, y) => [drawMark(problem, x + 8, y, theme)],
   });
+  const edits = (['added', 'removed', 'changed'] as const)
+    .filter((change) => [...graph.nodes, ...graph.edges].some((each) => each.mark?.change === change))
+    .map((change): Entry => ({ words: change, width: 18, sample: (x, y) => [drawChangeSign(change, { x: x + 9, y }, theme)] }));
   return [
+    ...edits,
     ...(modes.has('sync') ? [line('sync', 'call')] : []),
     ...(modes.has('async') ? [line('async', 'asynchronous')] : []),
     ...(modes.has('replication') ? [line('replication', 'replication')] : []),

@@ -1,4 +1,5 @@
 import { drawCard, drawGround, drawPlace } from './draw-card.js';
+import { drawChangeBands, drawChanges } from './draw-change.js';
 import { drawBareCard } from './draw-zoomed-out.js';
 import { drawEdge, drawEdgeLabel } from './draw-edge.js';
 import type { Box, LaidOut } from '../layout/geometry.js';
@@ -108,7 +109,7 @@ function document(laidOut: LaidOut, theme: Theme, layers: readonly SvgElement[])
   const size = { width: Math.ceil(width + 2 * MARGIN), height: Math.ceil(height + origin.y + MARGIN) };
 
   const grounds = boxesOf(laidOut).flatMap(({ node, box }, index) => (node.container ? [drawGround(index, box, theme)] : []));
-  const drawing = declined ? [] : [layer('grounds', grounds), ...layers];
+  const drawing = declined ? [] : [layer('grounds', grounds), drawChangeBands(laidOut, theme), ...layers, drawChanges(laidOut, theme)];
   return element(
     'svg',
     {

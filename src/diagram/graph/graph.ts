@@ -40,6 +40,8 @@ export interface DiagramNode {
   readonly measured: Measured;
   /** Change from -1 (better) to 1 (worse) while two runs are compared; absent otherwise. */
   readonly change?: number;
+  /** Set while two designs are compared, for a component that differs. */
+  readonly mark?: ChangeMark;
   /** Severity of the worst finding of the component. */
   readonly problem: 'error' | 'warning' | null;
   /** Tags as "team: payments"; absent without tags. */
@@ -89,6 +91,15 @@ export interface DiagramEdge {
   readonly errors: number | null;
   /** During playback: the highest error ratio of the flows on this edge. Their requests may fail at another call. */
   readonly flowErrors?: number;
+  /** Set while two designs are compared, for an edge that differs. */
+  readonly mark?: ChangeMark;
+}
+
+/** The difference of a node or an edge between two designs. */
+export interface ChangeMark {
+  readonly change: 'added' | 'removed' | 'changed';
+  /** A short caption, such as `replicas 2 → 0`. */
+  readonly text: string;
 }
 
 /** One call of a flow. */

@@ -1,19 +1,28 @@
-import type { DiagramGraph, EdgeMode } from '../graph/graph.js';
+import { LIGHT } from '../drawing/theme.js';
+import type { ChangeMark, DiagramGraph, EdgeMode } from '../graph/graph.js';
 import { shapeOf, treeOf, type Arrow, type Named } from './tree.js';
 
 const ARROWS: Readonly<Record<EdgeMode, string>> = { sync: '-->', async: '-.->', replication: '<-.->', backup: '-.->', reference: '-.-' };
 const SHAPES = { person: ['([', '])'], store: ['[(', ')]'], queue: ['[[', ']]'] } as const;
+
+/** The marks of a change: a shape and a line style. They set no fill, so that the page can be light or dark. */
+const MARKS = {
+  added: { shape: ['{{', '}}'], style: `stroke:${LIGHT.good},stroke-width:3px` },
+  removed: { shape: ['>', ']'], style: `stroke:${LIGHT.bad},stroke-width:3px,stroke-dasharray:6 4` },
+  changed: { shape: ['[/', '/]'], style: `stroke:${LIGHT.busy},stroke-width:3px` },
+} as const;
 
 /** Writes a Mermaid flowchart (https://mermaid.js.org/syntax/flowchart.html), which many README and wiki pages render. */
 export function toMermaid(graph: DiagramGraph): string {
   const { roots, arrows } = treeOf(graph);
   const node = (named: Named, depth: number): string[] => {
     const pad = '  '.repeat(depth);
-    const label = `"${mermaidText(named.title)}"`;
+    const { mark } = named.node;
+    const label = labelText(named.title, mark);
     if (named.node.container)
       return [`${pad}subgraph ${named.id}[${label}]`, ...named.parts.flatMap((part) => node(part, depth + 1)), `${pad}end`];
     const shape = shapeOf(named.node);
-    const [open, close] = shape === null ? ['[', ']'] : SHAPES[shape];
+    const [open, close] = mark ? MARKS[mark.change].shape : shape === null ? ['[', ']'] : SHAPES[shape];
     // Only a subgraph can contain nodes in Mermaid, so the parts follow the node.
     return [`${pad}${named.id}${open}${label}${close}`, ...named.parts.flatMap((part) => node(part, depth))];
   };
@@ -21,6 +30,11 @@ export function toMermaid(graph: DiagramGraph): string {
     `flowchart ${graph.direction === 'down' ? 'TB' : graph.direction === 'up' ? 'BT' : graph.direction === 'left' ? 'RL' : 'LR'}`,
     ...roots.flatMap((named) => node(named, 1)),
     ...arrows.map((arrow) => `  ${arrowText(arrow)}`),
+    ...roots.flatMap(nodeStyles),
+    // Mermaid counts the edges that it draws.
+    ...arrows
+      .filter(({ nested }) => !nested)
+      .flatMap(({ edge: { mark } }, index) => (mark ? `  linkStyle ${index} ${MARKS[mark.change].style}` : [])),
   ];
   return `${lines.join('\n')}\n`;
 }
@@ -28,7 +42,20 @@ export function toMermaid(graph: DiagramGraph): string {
 function arrowText({ edge, from, to, label, nested }: Arrow): string {
   // Mermaid rejects the whole chart when an edge connects a subgraph with its own contents.
   if (nested) return `%% ${from.id} ${ARROWS[edge.mode]} ${to.id}: not drawn, because one contains the other`;
-  return `${from.id} ${ARROWS[edge.mode]}${label === '' ? '' : `|"${mermaidText(label)}"|`} ${to.id}`;
+  return `${from.id} ${ARROWS[edge.mode]}${label === '' && !edge.mark ? '' : `|${labelText(label, edge.mark)}|`} ${to.id}`;
+}
+
+function nodeStyles({ id, node: { mark }, parts }: Named): string[] {
+  return [...(mark ? [`  style ${id} ${MARKS[mark.change].style}`] : []), ...parts.flatMap(nodeStyles)];
+}
+
+/** A quoted label, with the caption of its mark on a second line. */
+function labelText(text: string, mark: ChangeMark | undefined): string {
+  const lines = [text, mark?.text ?? ''];
+  return `"${lines
+    .filter((line) => line !== '')
+    .map(mermaidText)
+    .join('<br>')}"`;
 }
 
 /** Escapes a label. Mermaid reads labels as HTML and Markdown, so special characters become entities. */

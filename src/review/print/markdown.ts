@@ -3,7 +3,7 @@ import type { Section } from '../../report/sections.js';
 import { plain, textOf } from '../../report/text.js';
 import { isRelevant, type Review } from '../review.js';
 import { provenanceOf, sectionsOf } from '../sections.js';
-import { summaryOf, type Summary } from '../summary.js';
+import { summaryOf, worstFirst, type Summary } from '../summary.js';
 import { counted } from '../wording.js';
 
 /** A review with the picture of its change, in the notation of the output. */
@@ -18,13 +18,6 @@ const SIGNS: Readonly<Record<Summary['outcome'], string>> = { breaking: '❌', w
 const LONGEST = 60_000;
 /** Rows of a table in a comment. */
 const ROWS = 15;
-
-/** The relevant reviews, the worst first. */
-export function worstFirst<T extends { readonly review: Review }>(all: readonly T[]): T[] {
-  const outcomes = Object.keys(SIGNS);
-  const position = ({ review }: T): number => outcomes.indexOf(summaryOf(review).outcome);
-  return all.toSorted((a, b) => position(a) - position(b));
-}
 
 /** The comment on a change. Its first three lines are the verdict, the edits and their effects. Empty when nothing relevant changed. */
 export function reviewsMarkdown(all: readonly Illustrated[]): string {
@@ -88,6 +81,6 @@ function table({ head: titles, align, rows }: Section): string {
 function inline(text: string): string {
   return plain(text)
     .split(/(`[^`]+`)/)
-    .map((part, index) => (index % 2 === 1 ? part : escaped(part).replace(/(?<=[@#!])(?=\w)/g, '&#8288;')))
+    .map((part, index) => (index % 2 === 1 ? part : escaped(part).replace(/(?<=[@#!])\b/g, '&#8288;')))
     .join('');
 }
