@@ -188,7 +188,7 @@ export async function loadDesign(
 }
 
 /** The configuration of a file. Invalid configuration ends the command, because a pipeline may rely on its settings. */
-async function configurationFor(input: Input, host: Host): Promise<Configuration> {
+export async function configurationFor(input: Input, host: Host): Promise<Configuration> {
   const configuration = await configurationOf(uriOf(input), diskFor(input.path, host).configuration);
   const error = configuration.findings.find(({ severity }) => severity === 'error');
   if (!error) return configuration;

@@ -65,7 +65,7 @@ function taskRange({ concurrency }: View<'placed'>, { cpus, memory = DEFAULT_TAS
   const sizes = smaller.map((count): Size => ({
     text: String(count),
     settings: [{ property: 'concurrency', value: count, text: String(count) }],
-    effect: `each task has ${task(count)} instead of ${task(concurrency)}`,
+    effect: `each task has ${task(count)} instead of ${task(concurrency)}; the metrics ignore memory`,
   }));
   return { name: 'concurrency', sizes: [...sizes, { text: String(concurrency), settings: [] }], floor: 'a task keeps one processor' };
 }

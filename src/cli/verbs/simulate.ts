@@ -3,8 +3,9 @@ import { measureStrategies, progressText, RunTime, strategiesText, type Run } fr
 import { CommandError, EXIT, type Host } from '../host.js';
 import { allResultsJson, resultsJson } from '../output/json.js';
 import { junit } from '../output/junit.js';
-import type { Finding } from '../../model/index.js';
-import { withLabels, loadSolved, type Label } from '../load.js';
+import type { SimulationSettings } from '../../analysis/index.js';
+import type { Architecture, Finding } from '../../model/index.js';
+import { withLabels, loadSolved, type Label, type SolvedDesign } from '../load.js';
 import { didYouMean } from '../did-you-mean.js';
 import type { SimulateOptions } from '../options.js';
 import { printFailures } from '../output/expectations.js';
@@ -15,7 +16,35 @@ import { notSimulated, simulated, simulationPool } from '../simulation-pool.js';
 import type { Terminal } from '../output/terminal.js';
 
 /** `spandrel simulate FILE`: simulates the design, request by request. */
-export async function simulate(file: string, options: SimulateOptions, host: Host, terminal: Terminal): Promise<number> {
+export function simulate(file: string, options: SimulateOptions, host: Host, terminal: Terminal): Promise<number> {
+  return simulateAndPrint({ file, load: () => loadSolved(file, host, terminal) }, options, host, terminal);
+}
+
+/** The design of a simulation. */
+export interface SimulationSource {
+  readonly file: string;
+  readonly load: () => Promise<Omit<SolvedDesign, 'input'>>;
+  /** The results of a run by its number, when shards have simulated it. */
+  readonly merged?: (settings: SimulationSettings, run: number) => Results;
+}
+
+/** The scenarios that the options select. Null stands for the design without one. */
+export function scenariosOf(file: string, architecture: Architecture, options: SimulateOptions): (string | null)[] {
+  const names = architecture.scenarios.map(({ name }) => name);
+  if (options.scenario !== undefined && !names.includes(options.scenario)) {
+    const known = names.length > 0 ? `it has ${names.join(', ')}` : 'it has none';
+    throw new CommandError(`${file} has no scenario ${options.scenario}${didYouMean(options.scenario, names) || `; ${known}`}`);
+  }
+  return options.all === true ? [null, ...names] : [options.scenario ?? null];
+}
+
+/** Prints the runs of a design, and returns the exit code. */
+export async function simulateAndPrint(
+  source: SimulationSource,
+  options: SimulateOptions,
+  host: Host,
+  terminal: Terminal,
+): Promise<number> {
   if (options.format === 'html' && options.all === true)
     throw new CommandError('--format html shows one run; use --scenario instead of --all');
   const interrupt = new AbortController();
@@ -24,7 +53,7 @@ export async function simulate(file: string, options: SimulateOptions, host: Hos
   });
   const simulations = simulationPool();
   try {
-    const done = await simulateAll(file, options, simulations, interrupt.signal, host, terminal);
+    const done = await simulateAll(source, options, simulations, interrupt.signal, terminal);
     if (options.format === 'html') terminal.raw(await resultsPage(done.runs));
     else print(done, options, terminal);
     const hasFailed = printFailures(
@@ -51,20 +80,14 @@ interface Simulated {
 
 /** Simulates the design without a scenario, one scenario, or with `--all` each of these. */
 async function simulateAll(
-  file: string,
+  { file, load, merged }: SimulationSource,
   options: SimulateOptions,
   simulations: SimulationPool,
   signal: AbortSignal,
-  host: Host,
   terminal: Terminal,
 ): Promise<Simulated> {
-  const { architecture, results, findings, label } = await loadSolved(file, host, terminal);
-  const names = architecture.scenarios.map(({ name }) => name);
-  if (options.scenario !== undefined && !names.includes(options.scenario)) {
-    const known = names.length > 0 ? `it has ${names.join(', ')}` : 'it has none';
-    throw new CommandError(`${file} has no scenario ${options.scenario}${didYouMean(options.scenario, names) || `; ${known}`}`);
-  }
-  const scenarios = options.all === true ? [null, ...names] : [options.scenario ?? null];
+  const { architecture, results, findings, label } = await load();
+  const scenarios = scenariosOf(file, architecture, options);
 
   const one = async (name: string, job: SimulationJob): Promise<Results> => {
     terminal.progress(`simulating ${name}`, 0);
@@ -90,8 +113,13 @@ async function simulateAll(
   const settings = { seed, replications, duration, warmup };
   const timed = options.format === 'junit';
   const runs: Results[] = [];
-  for (const scenario of scenarios)
-    runs.push(withLabels(await one(scenario ?? architecture.name, { architecture, settings: { ...settings, scenario }, timed }), label));
+  for (const [index, scenario] of scenarios.entries()) {
+    const name = scenario ?? architecture.name;
+    const run =
+      merged?.({ ...settings, scenario }, index) ?? (await one(name, { architecture, settings: { ...settings, scenario }, timed }));
+    if (run.error !== undefined) throw notSimulated(name, run.error);
+    runs.push(withLabels(run, label));
+  }
   const simulateRegionLoss = ({ architecture: design, ...run }: Run): Promise<Results> =>
     one('the loss of a region', { architecture: design, settings: { ...run, seed } });
   return {

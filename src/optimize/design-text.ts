@@ -1,0 +1,95 @@
+import {
+  applyEdits,
+  createArchServices,
+  loadArchitecture,
+  withArchitecture,
+  type Disk,
+  type LoadResult,
+  type Source,
+} from '../../language/index.js';
+import type { Architecture, Change, Component, Finding, Range } from '../model/index.js';
+import { LIBRARY } from '../modelling/generated/library.js';
+
+/** A replacement in the text of a design. */
+export interface Replacement {
+  readonly range: Range;
+  readonly newText: string;
+}
+
+/** A design with its text, from which other designs are made. Only this file is edited, never one that it imports. */
+export interface DesignText {
+  readonly architecture: Architecture;
+  replacements(changes: readonly Change[]): readonly Replacement[];
+  /** The text after changes. Comments and layout stay. */
+  edited(changes: readonly Change[]): string;
+  /** Reads the text after changes. */
+  load(changes: readonly Change[]): Promise<LoadResult>;
+}
+
+/** Reads a design and calls `use` while it can be edited. A text with errors goes to `onErrors`. */
+export function withDesignText<T>(
+  source: Source,
+  disk: Disk,
+  use: (design: DesignText) => Promise<T>,
+  onErrors: (errors: readonly Finding[]) => T,
+): Promise<T> {
+  // The first services hold the design as written for the whole time.
+  const others = createArchServices({ library: LIBRARY });
+  return withArchitecture(createArchServices({ library: LIBRARY }), source, disk, ({ architecture, findings }, editsOf) => {
+    if (!architecture) return onErrors(findings.filter(({ severity }) => severity === 'error'));
+    const replacements = (changes: readonly Change[]): readonly Replacement[] => {
+      const edits = editsOf(changes);
+      if (!edits || [...edits.keys()].some((file) => file !== architecture.file)) throw new Error('A change is outside of the file');
+      return edits.get(architecture.file) ?? [];
+    };
+    const edited = (changes: readonly Change[]): string => applyEdits(source.text, replacements(changes));
+    return use({
+      architecture,
+      replacements,
+      edited,
+      load: (changes) => loadArchitecture(others, { ...source, text: edited(changes) }, disk),
+    });
+  });
+}
+
+/** A new value of a property, or of one field of it. */
+export interface Assignment {
+  readonly component: Component;
+  readonly property: string;
+  readonly field?: string | undefined;
+  readonly text: string;
+}
+
+/** The changes for assignments. Those to fields of one record become one change, which keeps the other fields. */
+export function changesOf(assignments: readonly Assignment[]): Change[] {
+  const changes = new Map<string, Change & { readonly change: 'set' }>();
+  for (const { component, property, field, text } of assignments) {
+    const key = `${component.id} ${property}`;
+    const record = changes.get(key)?.value ?? writtenText(component, property) ?? '{}';
+    changes.set(key, {
+      change: 'set',
+      component: component.id,
+      property,
+      value: field === undefined ? text : withField(record, field, text),
+    });
+  }
+  return [...changes.values()];
+}
+
+export function writtenText({ written }: Component, property: string): string | undefined {
+  return written.findLast(({ name }) => name === property)?.text;
+}
+
+/** Comments and strings, which may contain anything, or a field with a simple value. */
+const FIELD = /\/\/.*|\/\*[\s\S]*?\*\/|"(?:[^"\\]|\\.)*"|\b(\w+)(\s*:\s*)("(?:[^"\\]|\\.)*"|[^\s,}]+)/g;
+
+/** The text of a field in the text of a record. */
+export function fieldText(record: string, field: string): string | undefined {
+  return [...record.matchAll(FIELD)].find(([, name]) => name === field)?.[3];
+}
+
+function withField(record: string, field: string, value: string): string {
+  if (fieldText(record, field) !== undefined)
+    return record.replace(FIELD, (all, name: string | undefined, colon: string) => (name === field ? field + colon + value : all));
+  return /^\{\s*\}$/.test(record) ? `{ ${field}: ${value} }` : `{ ${field}: ${value},${record.slice(1)}`;
+}

@@ -1,0 +1,133 @@
+import { solveArchitecture } from '../analysis/solve.js';
+import type { Severities } from '../checks/index.js';
+import type { Architecture, Change } from '../model/index.js';
+import type { Results } from '../modelling/metrics/results.js';
+import type { Answer, Obstacle, SimulatedExpectation } from './answer.js';
+import type { DesignText } from './design-text.js';
+import { chartedDesigns } from './search/chart.js';
+import { budgetOf, cheapestDesign, spaceOf } from './search/cheapest.js';
+import { valueText } from './search/conditions.js';
+import { editsOf, keptOf } from './search/edits.js';
+import { CENT } from './search/space.js';
+import { changesFor, isNamedBy, variablesOf } from './search/variables.js';
+import { Verification, type RunPair } from './search/verification.js';
+
+export interface OptimizeSettings {
+  /** Factor on the load at which the objectives must still hold. */
+  readonly headroom: number;
+  /** Sizes that stay as written: `orders`, `orders.shards`, `*.shards`. */
+  readonly keep: readonly string[];
+  readonly seed: number;
+  readonly severities: Severities;
+}
+
+export interface OptimizeHost {
+  simulate(architecture: Architecture, scenario: string | null, seed: number): Promise<Results>;
+  /** Called after each design of the search, with the progress from 0 to 1. A host can pause here, and end the search with an exception. */
+  onSearch(ratio: number): void | Promise<void>;
+}
+
+export interface Optimized {
+  readonly answer: Answer;
+  /** The changes of the text for all edits, for each edit alone, and for each design of the chart. */
+  readonly changes: readonly Change[];
+  readonly editChanges: readonly (readonly Change[])[];
+  readonly designChanges: readonly (readonly Change[])[];
+}
+
+/** Finds the cheapest design that passes the solver, the checks and the simulation of every scenario. The result depends on the design and the settings only. */
+export async function optimize(
+  text: DesignText,
+  { headroom, keep, seed, severities }: OptimizeSettings,
+  host: OptimizeHost,
+): Promise<Optimized> {
+  const { architecture } = text;
+  const solved = solveArchitecture(architecture);
+  const variables = variablesOf(architecture, solved).filter((variable) => !keep.some((pattern) => isNamedBy(variable, pattern)));
+  const space = spaceOf(architecture, variables, headroom, severities);
+  const steps = cheapestDesign(space);
+  let step = steps.next();
+  for (; !step.done; step = steps.next()) await host.onSearch(Math.min(1, space.solves / budgetOf(architecture)));
+  const { best } = step.value;
+  const written = space.at(space.written);
+  const needsRepair = !space.passes(written);
+
+  let simulations = 0;
+  const verification = new Verification(space, text, (design, scenario) => {
+    simulations++;
+    return host.simulate(design, scenario, seed);
+  });
+  const verified = best && best !== written ? await verification.verify(best) : null;
+  const accepted = verified && 'candidate' in verified && (needsRepair || verified.candidate.cost < written.cost - CENT) ? verified : null;
+  const proposal = accepted?.candidate ?? null;
+  const verdict = !best || (needsRepair && !proposal) ? 'impossible' : !proposal ? 'unchanged' : needsRepair ? 'repaired' : 'cheaper';
+  const obstacles: Obstacle[] = [
+    ...step.value.obstacles.map((each) => ({ ...each, isRemoved: each.isRemoved && proposal !== null })),
+    ...priceObstacles(solved),
+    ...(verified && 'text' in verified
+      ? [{ type: 'simulation' as const, text: `with the edits, ${verified.text}`, isRemoved: false }]
+      : []),
+    ...(accepted?.runs.flatMap(simulationObstacles) ?? []),
+  ];
+  const final = proposal ?? written;
+  const edits = proposal ? editsOf(space, proposal, verification.limits) : [];
+  const kept = verdict === 'impossible' ? [] : keptOf(space, final, verification.limits);
+  const charted = chartedDesigns(space, proposal, verification.rejected);
+  return {
+    answer: {
+      architecture: architecture.name,
+      verdict,
+      headroom,
+      seed,
+      cost: { before: written.cost, after: final.cost, isPartial: solved.whole.cost?.value === null },
+      edits: edits.map(({ edit }) => edit),
+      obstacles,
+      kept,
+      expectations: accepted?.runs.flatMap(simulatedExpectations) ?? [],
+      flows: architecture.flows.map(({ name }) => name),
+      designs: charted.map(({ design }) => design),
+      effort: { variables: variables.length, designs: space.candidates.length, simulations },
+    },
+    changes: changesFor(variables, final.choice),
+    editChanges: edits.map(({ changes }) => changes),
+    designChanges: charted.map(({ candidate }) => changesFor(variables, candidate.choice)),
+  };
+}
+
+function priceObstacles({ components }: Results): Obstacle[] {
+  return Object.entries(components).flatMap(
+    ([
+      id,
+      {
+        metrics: { cost },
+      },
+    ]): Obstacle[] =>
+      cost?.value === null && (cost.atLeast !== undefined || /\bwrite `/.test(cost.method))
+        ? [{ type: 'price', text: `${id} stays as it is, because its cost is unknown: ${cost.method}`, isRemoved: false }]
+        : [],
+  );
+}
+
+/** The expectations that fail with and without the edits, and scenarios that prove nothing. */
+function simulationObstacles({ before, after }: RunPair): Obstacle[] {
+  const name = before.scenario === null ? 'the simulation' : `the scenario ${before.scenario}`;
+  const problem = after.error ?? (after.run?.abortedAt === undefined ? null : 'work accumulates without end');
+  const texts =
+    problem === null
+      ? after.expectations
+          .filter(({ passed }) => passed === false)
+          .map((each) => `${each.text} is ${valueText(each)} in ${name}, and fails without the edits as well`)
+      : [`${name} has no result, with and without the edits: ${problem}`];
+  return texts.map((text) => ({ type: 'simulation', text, isRemoved: false }));
+}
+
+function simulatedExpectations({ before, after }: RunPair): SimulatedExpectation[] {
+  return after.expectations.map(({ text, unit, value, passed }, index) => ({
+    scenario: after.scenario,
+    text,
+    unit,
+    before: before.expectations[index]?.value ?? null,
+    after: value,
+    passed,
+  }));
+}

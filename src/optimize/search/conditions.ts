@@ -1,0 +1,165 @@
+import { capacityText, stationName, worstStations } from '../../checks/load.js';
+import { formatQuantity, type Architecture, type Expectation, type Finding } from '../../model/index.js';
+import type { ExpectationResult, Results } from '../../modelling/metrics/results.js';
+import type { RuleContext } from '../../modelling/rule.js';
+import { zonesOf } from '../../modelling/topology.js';
+import { metricText } from '../../report/metric-text.js';
+
+/** A requirement on a design, with the distance of one design from it. */
+export interface Condition {
+  /** The same in every design. */
+  readonly key: string;
+  /**
+   * - `objective`: an expectation, or the capacity of a component, at the load as written.
+   * - `headroom`: the same at a higher load.
+   * - `guard`: a quality that the design has and must keep.
+   */
+  readonly type: 'objective' | 'headroom' | 'guard';
+  readonly isMet: boolean;
+  /** The value relative to its limit: above 1 it is beyond the limit. Between the solver's margin and 1, a condition is not met either. */
+  readonly ratio: number;
+  /** The component or the flow that it is about. */
+  readonly subject: string | null;
+  /** True when the capacity of a component is exceeded unless it is met. */
+  readonly isCapacity?: true;
+  /** The reason why it is not met. */
+  readonly text: string;
+}
+
+/** The ratio of a value that is unknown or grows without end. */
+const FAR = 1e6;
+
+/** A load at which conditions are checked. */
+export interface Load {
+  /** Words after a statement, such as " at 1.5 times the load". Empty for the load as written. */
+  readonly words: string;
+  readonly type: 'objective' | 'headroom';
+}
+
+/** The value of an expectation relative to its limit. For an availability, the errors relative to those allowed. */
+export function ratioOf({ comparison, limit, metric }: Expectation, value: number | null): number {
+  if (value === null) return FAR;
+  const divided = (part: number, whole: number): number =>
+    whole > 0 ? Math.min(FAR, part / whole) : part > 0 ? Math.min(FAR, 1 + part) : 0;
+  if (comparison === '==') return 1 + Math.abs(value - limit) / (Math.abs(limit) || 1);
+  if (comparison === '<' || comparison === '<=') return divided(value, limit);
+  return metric === 'availability' ? divided(1 - value, 1 - limit) : divided(limit, value);
+}
+
+export function valueText({
+  value,
+  unbounded,
+  unit,
+  accuracy,
+}: Pick<ExpectationResult, 'value' | 'unbounded' | 'unit' | 'accuracy'>): string {
+  return unbounded ? 'unbounded' : value === null ? 'unknown' : metricText(value, unit, accuracy);
+}
+
+/** A budget is no reason for more machines. The search lowers the cost in any case. */
+export function isBudget({ metric, subjectKind }: Expectation): boolean {
+  return metric === 'cost' && subjectKind === 'architecture';
+}
+
+export function expectationConditions(
+  expectations: readonly Expectation[],
+  results: readonly ExpectationResult[],
+  load: Load,
+): Condition[] {
+  return expectations.flatMap((expectation, index): Condition[] => {
+    const result = results[index];
+    // More load costs more money.
+    if (!result || isBudget(expectation) || (load.type === 'headroom' && result.unit === 'USD/mo')) return [];
+    const ratio = ratioOf(expectation, result.value);
+    const verdict = result.passed === null && ratio <= 1 ? ', too near to the limit for the solver' : '';
+    return [
+      {
+        key: `${load.words} expect ${index}`,
+        // The simulation judges a value that the solver does not know.
+        type: result.passed === null && !result.uncertain ? 'guard' : load.type,
+        isMet: result.passed === true,
+        ratio,
+        subject: expectation.subject,
+        text: `${expectation.text} is ${valueText(result)}${load.words}${verdict}`,
+      },
+    ];
+  });
+}
+
+/** No station gets more work than it can do, at `factor` times the load of the context. */
+export function capacityConditions(context: RuleContext, factor: number, load: Load): Condition[] {
+  // In a closed system, users wait for responses and never cause an overload.
+  if (context.compiled.network.sources.every((source) => source.load.type === 'closed')) return [];
+  return worstStations(context).map((loaded) => ({
+    key: `${load.words} capacity ${loaded.component.id}`,
+    type: load.type,
+    isMet: loaded.load * factor < 1,
+    ratio: Math.min(FAR, loaded.load * factor),
+    subject: loaded.component.id,
+    isCapacity: true,
+    text: `${stationName({ ...loaded, component: { ...loaded.component, name: loaded.component.id } })} gets ${formatQuantity(loaded.rate * factor, 'rate', 3)}${load.words} and can serve ${formatQuantity(loaded.rate / loaded.load, 'rate', 3)} with ${capacityText(loaded)}`,
+  }));
+}
+
+/** The replicas that remain after the loss of a zone carry the load. Without zones, one replica is lost. Autoscaling has had no time yet. */
+export function survivalConditions(context: RuleContext, pools: readonly string[]): Condition[] {
+  return pools.flatMap((id): Condition[] => {
+    const [component, metrics] = [context.component(id), context.results?.components[id]?.metrics];
+    if (!component) return [];
+    const replicas = Math.round(metrics?.instances?.value ?? Number(component.properties.replicas));
+    const zones = zonesOf(component, context) ?? 1;
+    const left = replicas - (zones > 1 ? Math.ceil(replicas / zones) : 1);
+    const ratio = left > 0 ? ((metrics?.utilisation?.value ?? 0) * replicas) / left : FAR;
+    const text = `${id} is overloaded after the loss of a ${zones > 1 ? 'zone' : 'replica'}`;
+    return [{ key: `survival ${id}`, type: 'guard', isMet: ratio < 1, ratio, subject: id, text }];
+  });
+}
+
+/** Factor by which the p99 of a flow without an objective for its latency may grow. */
+const SLOWER = 1.2;
+/** Share of the requests of a flow without an objective for its errors that may fail in addition. */
+const MORE_ERRORS = 1e-4;
+
+/** Qualities without an expectation stay about as they are in `before`. */
+export function unstatedConditions(architecture: Architecture, results: Results, before: Results, load: Load): Condition[] {
+  const conditions: Condition[] = [];
+  for (const { name, origin } of architecture.flows) {
+    const guard = (metric: 'p99' | 'errors', stated: RegExp, limitOf: (value: number) => number): void => {
+      const [was, now] = [before.flows[name]?.[metric], results.flows[name]?.[metric]];
+      const isStated = architecture.expectations.some(
+        (each) => (each.subject === name || each.subject === origin) && stated.test(each.metric),
+      );
+      if (isStated || !now || typeof was?.value !== 'number') return;
+      const ratio = now.value === null ? FAR : now.value / (limitOf(was.value) || 1);
+      const text = `${metric}(${name}) rises from ${valueText(was)} to ${valueText(now)}${load.words}, and no expectation allows that`;
+      conditions.push({ key: `${load.words} ${metric} ${name}`, type: 'guard', isMet: ratio <= 1, ratio, subject: name, text });
+    };
+    if (load.type === 'objective') guard('p99', /^(?:mean|p\d+|apdex)$/, (value) => value * SLOWER);
+    guard('errors', /^(?:errors|availability)$/, (value) => value + MORE_ERRORS);
+  }
+  for (const [id, { metrics }] of Object.entries(results.components)) {
+    const was = before.components[id]?.metrics;
+    const lost = (name: string, text: string): void => {
+      conditions.push({ key: `${load.words} ${name} ${id}`, type: 'guard', isMet: false, ratio: 2, subject: id, text });
+    };
+    if (metrics.cost?.value === null && typeof was?.cost?.value === 'number') lost('price', `${id} has no price: ${metrics.cost.method}`);
+    const endless = Object.keys(metrics).find((name) => metrics[name]?.unbounded && !was?.[name]?.unbounded);
+    if (endless !== undefined) lost('bounded', `${endless}(${id}) grows without end${load.words}`);
+  }
+  return conditions;
+}
+
+/** A condition for each finding that `before` does not have. */
+export function findingConditions(findings: readonly Finding[], before: readonly Finding[]): Condition[] {
+  const keyOf = ({ code, component }: Finding): string => `${code} ${component ?? ''}`;
+  const known = new Map<string, number>();
+  for (const finding of before) known.set(keyOf(finding), (known.get(keyOf(finding)) ?? 0) + 1);
+  return findings.flatMap((finding): Condition[] => {
+    const key = keyOf(finding);
+    const left = known.get(key) ?? 0;
+    known.set(key, left - 1);
+    if (left > 0) return [];
+    return [
+      { key, type: 'guard', isMet: false, ratio: 2, subject: finding.component ?? null, text: `${finding.message} (${finding.code})` },
+    ];
+  });
+}

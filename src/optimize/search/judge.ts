@@ -1,0 +1,123 @@
+import { compiledOf } from '../../analysis/compile.js';
+import { resultsOf } from '../../analysis/metrics/results-of.js';
+import { solveArchitecture } from '../../analysis/solve.js';
+import { contextOf } from '../../checks/context.js';
+import { applySeverities, checkArchitecture, type Severities } from '../../checks/index.js';
+import { formatQuantity, type Architecture, type Finding } from '../../model/index.js';
+import type { Results } from '../../modelling/metrics/results.js';
+import { viewAt } from '../../modelling/view.js';
+import { solve } from '../../solver/index.js';
+import {
+  capacityConditions,
+  expectationConditions,
+  findingConditions,
+  survivalConditions,
+  unstatedConditions,
+  type Condition,
+  type Load,
+} from './conditions.js';
+
+const AS_WRITTEN: Load = { words: '', type: 'objective' };
+
+/** The first two gates, solver and checks, as three stages. A later stage is needed only for a design that passes the earlier ones. */
+export class Judge {
+  readonly solved: Results;
+  private readonly higher: Load;
+  private readonly solvedHigher: Results;
+  private readonly findings: readonly Finding[];
+  /** The highest factor on the load of a source. */
+  private readonly factor: number;
+  /** Ratios up to which conditions count as met, because the design as written does not meet them either. */
+  private readonly tolerated = new Map<string, number>();
+
+  constructor(
+    private readonly written: Architecture,
+    private readonly pools: readonly string[],
+    private readonly headroom: number,
+    private readonly severities: Severities,
+  ) {
+    const peak = Math.max(1, ...written.components.map(({ id }) => peakOf(written, id)));
+    this.factor = headroom * peak;
+    const load = peak > 1 ? 'the peak load' : 'the load';
+    this.higher = { type: 'headroom', words: headroom === 1 ? ` at ${load}` : ` at ${formatQuantity(headroom, 'number')} times ${load}` };
+    this.solved = solveArchitecture(written);
+    this.findings = this.findingsOf(written, this.solved);
+    this.solvedHigher = this.solveHigher(written, this.solved);
+    for (const condition of this.conditionsAsWritten()) {
+      if (condition.isMet) continue;
+      if (condition.ratio <= 1 || condition.type === 'guard') this.tolerate(condition);
+    }
+  }
+
+  private conditionsAsWritten(): Condition[] {
+    return [...this.atLoad(this.written, this.solved), ...this.withHeadroom(this.written, this.solvedHigher)];
+  }
+
+  /** Accepts a condition up to its ratio. One that is only too near to its limit for the solver may use half of the distance, because the simulation follows. */
+  tolerate({ key, ratio }: Pick<Condition, 'key' | 'ratio'>): void {
+    this.tolerated.set(key, ratio <= 1 ? (ratio + 1) / 2 : ratio * 1.001);
+  }
+
+  isViolated({ isMet, key, ratio }: Condition): boolean {
+    return !isMet && ratio > (this.tolerated.get(key) ?? -1);
+  }
+
+  atLoad(design: Architecture, results: Results): Condition[] {
+    const context = contextOf(design, results);
+    return [
+      ...capacityConditions(context, 1, AS_WRITTEN),
+      ...expectationConditions(design.expectations, results.expectations, AS_WRITTEN),
+      ...(this.factor > 1 ? capacityConditions(context, this.factor, this.higher) : []),
+      ...survivalConditions(context, this.pools),
+      ...unstatedConditions(design, results, this.solved, AS_WRITTEN),
+    ];
+  }
+
+  /** Solves a design with headroom on the peak of each source. `results` are those at the load as written. */
+  solveHigher(design: Architecture, results: Results): Results {
+    if (this.factor === 1) return results;
+    const compiled = compiledOf(design);
+    const load = compiled.network.sources.map(({ owner }) => this.headroom * peakOf(design, owner));
+    const experiment = { load, disruptions: [] };
+    return resultsOf(compiled, solve(compiled.network, experiment), { scenario: null, experiment, seed: null, notes: [] });
+  }
+
+  withHeadroom(design: Architecture, results: Results): Condition[] {
+    if (this.factor === 1) return [];
+    return [
+      ...expectationConditions(design.expectations, results.expectations, this.higher),
+      ...unstatedConditions(design, results, this.solvedHigher, this.higher),
+    ];
+  }
+
+  checks(design: Architecture, results: Results): Condition[] {
+    return findingConditions(this.findingsOf(design, results), this.findings);
+  }
+
+  /** The conditions that a design violates, in all stages. */
+  violations(design: Architecture): Condition[] {
+    const results = solveArchitecture(design);
+    return [
+      ...this.atLoad(design, results),
+      ...this.checks(design, results),
+      ...this.withHeadroom(design, this.solveHigher(design, results)),
+    ].filter((condition) => this.isViolated(condition));
+  }
+
+  private findingsOf(design: Architecture, results: Results): readonly Finding[] {
+    return applySeverities(checkArchitecture(design, results), this.severities);
+  }
+}
+
+/** The highest lasting rate of users relative to their `rate`. A spike is left to scenarios, because queues can absorb it. */
+function peakOf(architecture: Architecture, id: string): number {
+  const shape = viewAt(architecture, id, 'users')?.shape ?? 'flat';
+  if (shape === 'flat' || shape.call === 'spike') return 1;
+  if (shape.call === 'diurnal') return (2 * Math.max(1, shape.ratio)) / (Math.max(1, shape.ratio) + 1);
+  return Math.max(1, ...(shape.call === 'steps' ? shape.factors : [shape.to]));
+}
+
+/** Monthly cost, without the parts that have no price. */
+export function costOf({ whole }: Results): number {
+  return whole.cost?.value ?? whole.cost?.atLeast ?? 0;
+}

@@ -1,0 +1,23 @@
+// Processor time of the search for the cheapest design, without the simulations: `npx tsx test/bench/optimize.ts [FILE…]`.
+import { readFileSync } from 'node:fs';
+import { solveArchitecture } from '../../src/analysis/solve.js';
+import { cheapestDesign, spaceOf } from '../../src/optimize/search/cheapest.js';
+import { variablesOf } from '../../src/optimize/search/variables.js';
+import { design } from '../kinds/design.js';
+import { finished } from '../optimize/designs.js';
+
+const LIMIT = 30;
+const files = process.argv.length > 2 ? process.argv.slice(2) : ['examples/social_network.arch'];
+
+for (const file of files) {
+  const architecture = await design(readFileSync(file, 'utf8'));
+  const [cpu, start] = [process.cpuUsage(), performance.now()];
+  const space = spaceOf(architecture, variablesOf(architecture, solveArchitecture(architecture)), 1.5, {});
+  const { best } = finished(cheapestDesign(space));
+  const { user, system } = process.cpuUsage(cpu);
+  const costs = [space.at(space.written).cost, best?.cost ?? NaN].map((cost) => `$${Math.round(cost)}`);
+  console.log(
+    `${file}: ${architecture.components.length} components, ${space.variables.length} sizes, ${space.solves} runs of the solver, ${costs.join(' to ')}, ` +
+      `${((user + system) / 1e6).toFixed(1)} s of processor time, ${((performance.now() - start) / 1000).toFixed(1)} s elapsed (limit: ${LIMIT} s)`,
+  );
+}

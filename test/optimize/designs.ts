@@ -1,0 +1,46 @@
+import { simulateArchitecture } from '../../src/analysis/index.js';
+import type { Answer } from '../../src/optimize/answer.js';
+import { withDesignText, type DesignText } from '../../src/optimize/design-text.js';
+import { optimize, type OptimizeSettings } from '../../src/optimize/optimize.js';
+import type { Steps } from '../../src/optimize/search/search.js';
+
+const FOLDER = 'file:///designs/';
+
+/** Calls `use` with a design. `imports` are the texts of other files by their names. */
+export function withText<T>(
+  text: string,
+  use: (design: DesignText) => Promise<T>,
+  imports: Readonly<Record<string, string>> = {},
+): Promise<T> {
+  const disk = { read: (uri: string) => imports[uri.slice(FOLDER.length)], list: () => [] };
+  return withDesignText({ uri: `${FOLDER}design.arch`, text }, disk, use, (errors) => {
+    throw new Error(errors.map(({ message, source }) => `line ${source.start.line + 1}: ${message}`).join('\n'));
+  });
+}
+
+/** The answer for a design and the text with its edits. `duration` shortens the simulation without a scenario. */
+export function optimized(
+  text: string,
+  settings: Partial<OptimizeSettings> = {},
+  duration: number | null = 10,
+): Promise<{ readonly answer: Answer; readonly text: string }> {
+  return withText(text, async (design) => {
+    const { answer, changes } = await optimize(
+      design,
+      { headroom: 1.5, keep: [], seed: 1, severities: {}, ...settings },
+      {
+        onSearch: () => undefined,
+        simulate: (architecture, scenario, seed) =>
+          Promise.resolve(simulateArchitecture(architecture, { scenario, seed, duration: scenario === null ? duration : null })),
+      },
+    );
+    return { answer, text: design.edited(changes) };
+  });
+}
+
+export function finished<T>(steps: Steps<T>): T {
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return step.value;
+  }
+}
