@@ -6,7 +6,6 @@ import { CLI } from '../../support/built.js';
 
 export interface Session {
   readonly client: Client;
-  readonly pid: number;
   /** Calls a tool. The SDK validates the answer against the output schema. */
   readonly call: <Name extends ToolName>(name: Name, input: Input<Name>) => Promise<Output<Name>>;
   /** The message of a call that the server refuses. */
@@ -22,7 +21,6 @@ export async function connect(cwd: string, options: ConstructorParameters<typeof
   const textOf = ({ content: [first] }: Awaited<ReturnType<Client['callTool']>>): string => (first?.type === 'text' ? first.text : '');
   return {
     client,
-    pid: transport.pid ?? 0,
     call: async <Name extends ToolName>(name: Name, input: Input<Name>) => {
       const result = await client.callTool({ name, arguments: input }, PATIENT);
       if (result.isError === true) throw new Error(textOf(result));
