@@ -92,5 +92,8 @@ export interface ExportOptions {
   readonly format: string;
   readonly output: string;
   readonly force?: boolean;
+  readonly conflictMarkers?: boolean;
   readonly keepData?: boolean;
+  readonly acceptLoss?: readonly string[];
+  readonly notDeployed?: readonly string[];
 }

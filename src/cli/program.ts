@@ -187,15 +187,18 @@ function addWriters(program: Command, runVerb: RunVerb): void {
     .argument('<target>', 'terraform, cdk, compose, kubernetes, monitoring, mermaid, d2 or structurizr')
     .argument('<file>', 'architecture file')
     .requiredOption('-o, --output <folder>', 'folder to write to')
-    .option('--force', 'overwrite generated files that were edited')
+    .option('--force', 'discard your edits, and overwrite files that are not from Spandrel')
+    .addOption(new Option('--conflict-markers', 'write both versions of lines that you and the export have changed').conflicts('force'))
     .option('--keep-data', 'write nothing if a deployment would destroy stored data')
+    .option('--accept-loss <components>', 'these components may lose their data; separate them with commas', commaList)
+    .option('--not-deployed <components>', 'forget their earlier state, which was exported but never deployed', commaList)
     .action((target: string, file: string, options: CommonOptions & ExportOptions) =>
       runVerb(options, async (terminal, host) => (await import('./verbs/export.js')).exportTo(target, file, options, host, terminal)),
     );
   exits(exported, {
     0: 'the files are written',
     1: 'errors in the architecture file',
-    3: 'generated files were edited or cannot be replaced, or --keep-data found a loss; nothing is written',
+    3: 'a file is in conflict, or --keep-data found a loss; nothing is written, except with --conflict-markers',
   });
 
   const fresh = common(program.command('new'))
@@ -290,4 +293,9 @@ function addTools(program: Command, host: Host, runVerb: RunVerb): void {
         return undefined;
       }),
     );
+}
+
+/** Parses an option that has a list with commas, and that can be repeated. */
+function commaList(text: string, earlier: readonly string[] = []): string[] {
+  return [...earlier, ...text.split(',').map((each) => each.trim())];
 }

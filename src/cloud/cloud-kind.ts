@@ -2,7 +2,7 @@ import type { Component } from '../model/index.js';
 import type { View } from '../modelling/behaviour.js';
 import type { KindName, Properties } from '../modelling/generated/kinds.js';
 import type { ManagedPlan } from './managed-services.js';
-import type { BalancerPlan, CachePlan, DatabasePlan, DomainPlan, Origin, ServicePlan } from './plan.js';
+import type { BalancerPlan, CachePlan, DatabasePlan, DomainPlan, Origin, ServicePlan, PlanNote } from './plan.js';
 import type { Edge } from './traffic-edge.js';
 import type { StoreSettings, StoreType } from './exported-stores.js';
 
@@ -95,7 +95,7 @@ export interface PlanContext {
   /** Creates a unique key for a part of a component. */
   newKey(name: string): string;
   /** Adds a note on a difference between the design and AWS. */
-  note(component: Component, message: string): void;
+  note(component: Component, message: string, warning?: PlanNote['warning']): void;
   readonly find: (id: string | undefined) => Component | null;
   /** Connections to a component, and from it. */
   callsTo(id: string): readonly Edge[];

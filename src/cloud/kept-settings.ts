@@ -3,10 +3,7 @@ import type { PlanContext } from './cloud-kind.js';
 
 /** Adds the note that a store keeps a setting of the last export, because AWS cannot change it in place. `what` has the setting and the reason. */
 export function noteKept(component: Component, what: string, context: PlanContext): void {
-  context.note(
-    component,
-    `It keeps ${what}. To change this, move the data to a new component. If it is not deployed, delete its entries under \`stores\` in .spandrel.json. If only the last export is not deployed, restore the folder to the deployed one.`,
-  );
+  context.note(component, `It keeps ${what}. To change this, move the data to a new component.`, 'kept');
 }
 
 /** An amount that AWS can only raise: the wanted one, or that of the last export with a note. */

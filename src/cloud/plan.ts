@@ -56,6 +56,8 @@ export const MAX_ZONES = 6;
 export interface PlanNote {
   readonly component: string;
   readonly message: string;
+  /** Set if the user must know it before the export is written: a store keeps a setting of an earlier export, or a deployment needs an action. */
+  readonly warning?: 'kept' | 'action';
 }
 
 export interface Placement {

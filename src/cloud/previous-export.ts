@@ -12,12 +12,24 @@ export interface PreviousExport {
   readonly components: readonly PreviousComponent[];
   /** The resources with data. Version 0.1 did not list them. */
   readonly stores?: readonly ExportedStore[];
+  /** For each export that changed stores, their states before it. The oldest is first. */
+  readonly history?: readonly (readonly EarlierState[])[];
   /** Terraform addresses of resources that must not be destroyed when they leave the design. */
   readonly retained?: readonly string[];
   /** The current and earlier regions of the components in Terraform, as `KEY@REGION`. */
   readonly places?: readonly string[];
   /** The current and earlier aliases of the Terraform provider, as `ALIAS@REGION`. */
   readonly providers?: readonly string[];
+}
+
+/** The stores of a key before an export changed them. */
+export interface EarlierState {
+  readonly key: string;
+  readonly stores: readonly ExportedStore[];
+  /** For a region: the zones that it had to keep. */
+  readonly zones?: number;
+  /** True if later exports lose its data, and the user has not accepted that. */
+  readonly openLoss?: boolean;
 }
 
 export interface PreviousComponent {
@@ -64,16 +76,29 @@ export function readPreviousExport(value: unknown): PreviousExport {
       },
     ];
   });
+  const history = entriesOf(value, 'history')
+    .map(readRevision)
+    .filter((revision) => revision.length > 0);
   const { home, project } = Object(value) as Record<string, unknown>;
   return {
     project: typeof project === 'string' && /^[a-z][a-z0-9-]{0,23}$/.test(project) ? project : null,
     home: isKey(home) ? home : null,
     components: components.filter(({ key }, index) => components.findIndex((each) => each.key === key) === index),
     stores: readStores(entriesOf(value, 'stores')),
+    ...(history.length > 0 && { history }),
     retained: textsOf(value, 'retained', /^aws_\w+\.[a-z]\w*$/),
     places: textsOf(value, 'places', /^\w+@[\w-]+$/),
     providers: textsOf(value, 'providers', /^[a-z]\w*@[\w-]+$/),
   };
+}
+
+function readRevision(revision: unknown): EarlierState[] {
+  return (Array.isArray(revision) ? revision : []).flatMap((entry): EarlierState[] => {
+    const { key, zones, openLoss } = Object(entry) as Record<string, unknown>;
+    if (!isKey(key)) return [];
+    const stores = readStores(entriesOf(entry, 'stores'));
+    return [{ key, stores, ...(isWithin(zones, 1, 99) && { zones }), ...(openLoss === true && { openLoss }) }];
+  });
 }
 
 function entriesOf(value: unknown, name: string): readonly unknown[] {

@@ -1,6 +1,6 @@
 import { isKind, type Architecture, type Component } from '../model/index.js';
 import type { PreviousComponent } from './previous-export.js';
-import type { NetworkPlan } from './plan.js';
+import type { NetworkPlan, PlanNote } from './plan.js';
 import { viewOf } from '../modelling/view.js';
 import { isRegionCode, zoneNames } from './offerings.js';
 import type { Keys } from './names.js';
@@ -54,7 +54,7 @@ export function sitesOf(
   architecture: Architecture,
   keys: Keys,
   kept: ReadonlyMap<string, PreviousComponent>,
-  note: (component: Component, message: string) => void,
+  note: (component: Component, message: string, warning?: PlanNote['warning']) => void,
 ): Sites {
   const byId = new Map(architecture.components.map((component) => [component.id, component]));
   const regionOf = regionsIn(byId);
@@ -120,7 +120,7 @@ function siteOf(
   number: number,
   key: string,
   previousZones: number,
-  note: (component: Component, message: string) => void,
+  note: (component: Component, message: string, warning?: PlanNote['warning']) => void,
 ): Site {
   const titleCode = namedCode(component);
   if (titleCode === undefined) {
@@ -144,7 +144,8 @@ function siteOf(
   if (zones.length > Math.max(MIN_ZONES, used.length))
     note(
       component,
-      `It keeps its network in ${zones.length} zones, because stores can be in all of them. Services run in ${used.length}. If it is not deployed, delete its \`zones\` in .spandrel.json.`,
+      `It keeps its network in ${zones.length} zones, because stores can be in all of them. Services run in ${used.length}.`,
+      'kept',
     );
   return { key, component, code, number, network: networkOf(number, zones), usedZones: used };
 }

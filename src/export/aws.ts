@@ -1,13 +1,12 @@
 import type { Architecture } from '../model/index.js';
 import type { Plan, PlanNote } from '../cloud/plan.js';
 import type { PreviousExport } from '../cloud/previous-export.js';
-import { plan } from '../planner/plan.js';
 import { divide, divisionNotes, withDivision } from './cdk/division.js';
 import { cdkFiles, cdkNotes } from './cdk/index.js';
 import { costSection } from './cost.js';
-import { lossesBetween, type DataLoss } from './edits/losses.js';
-import { manualSteps } from './edits/manual-steps.js';
-import { storesIn, withRemoved, type Tool } from './edits/stores.js';
+import { assess, type Decisions } from './edits/assessment.js';
+import type { DataLoss } from './edits/losses.js';
+import type { Tool } from './edits/stores.js';
 import type { ExportFile } from './files.js';
 import { keptIn, pathsIn } from './manifest.js';
 import { quotaNotes } from './service-quotas.js';
@@ -16,34 +15,31 @@ import { terraformModule } from './terraform/index.js';
 interface AwsExport {
   readonly files: readonly ExportFile[];
   readonly notes: readonly string[];
+  readonly warnings: readonly PlanNote[];
   readonly losses: readonly DataLoss[];
   readonly kept: PreviousExport | null;
 }
 
 /** Exports a design to AWS. `manifest` is that of the last export into the same folder. */
-export function awsExport(architecture: Architecture, tool: Tool, manifest: string | null): AwsExport {
-  const earlier = keptIn(manifest);
-  const resources = plan(architecture, earlier);
+export function awsExport(architecture: Architecture, tool: Tool, manifest: string | null, decisions: Decisions): AwsExport {
+  const { plan: resources, earlier, losses, ...edit } = assess(architecture, tool, keptIn(manifest), decisions);
   // A network without components would cost money and serve nothing.
   if (isEmpty(resources)) {
     const note = { component: resources.name, message: 'No component has a counterpart on AWS, so nothing is exported.' };
     // The files of the last export stay in the folder, so its names stay too.
-    return { files: [], notes: [...resources.notes, note].map(noteText), losses: [], kept: earlier.project === null ? null : earlier };
+    return { files: [], ...notesOf([...resources.notes, note]), losses: [], kept: earlier.project === null ? null : earlier };
   }
   const division = tool === 'cdk' ? divide(resources, earlier) : null;
   const toolNotes = division ? [...divisionNotes(resources, division), ...cdkNotes(resources)] : [];
   const planned = { ...resources, notes: [...resources.notes, ...quotaNotes(resources), ...toolNotes] };
-  const [before, after] = [earlier.stores ?? [], storesIn(planned, tool)];
-  const notes = [...planned.notes, ...manualSteps(before, after)].map(noteText);
-  const losses = lossesBetween(before, after, tool);
-  const stores = withRemoved(after, before);
+  const notes = notesOf([...planned.notes, ...edit.notes]);
   const cost = costSection(planned, architecture);
   if (division)
     return {
       files: cdkFiles(planned, cost, division),
-      notes,
+      ...notes,
       losses,
-      kept: { ...withDivision(planned.kept, division), stores, retained: [], places: [], providers: [] },
+      kept: { ...withDivision(planned.kept, division), ...edit.kept, retained: [], places: [], providers: [] },
     };
   const { files, ...lists } = terraformModule(planned, cost, {
     retained: earlier.retained ?? [],
@@ -51,11 +47,11 @@ export function awsExport(architecture: Architecture, tool: Tool, manifest: stri
     providers: earlier.providers ?? [],
     paths: pathsIn(manifest),
   });
-  return { files, notes, losses, kept: { ...planned.kept, stores, ...lists } };
+  return { files, ...notes, losses, kept: { ...planned.kept, ...edit.kept, ...lists } };
 }
 
-function noteText({ component, message }: PlanNote): string {
-  return `${component}: ${message}`;
+function notesOf(all: readonly PlanNote[]): Pick<AwsExport, 'notes' | 'warnings'> {
+  return { notes: all.map(({ component, message }) => `${component}: ${message}`), warnings: all.filter(({ warning }) => warning) };
 }
 
 /** True if a plan has only networks, without any component in them. */

@@ -1,8 +1,8 @@
 import type { PreviousExport } from '../cloud/previous-export.js';
 import type { ExportFile, ExportFolder } from './files.js';
-import { completed, isDamaged, MANIFEST, newerManifest, pathsIn } from './manifest.js';
+import { completed, MANIFEST, newerManifest, pathsIn } from './manifest.js';
 import { isSafePath } from './paths.js';
-import { pathsToRead, reconcile, type Reconciliation } from './reconcile.js';
+import { pathsToRead, reconcile, type ReconcileOptions, type Reconciliation } from './reconcile.js';
 import { ExportRefused, inTurn, isLocked, type Holder } from './export-lock.js';
 
 /** The files of an export, and the names to store in its manifest. */
@@ -15,15 +15,9 @@ export interface Exportable {
 export interface Comparison extends Reconciliation {
   /** The current texts in the folder, by path. */
   readonly current: ReadonlyMap<string, string>;
-  /** True if the manifest cannot be read. Edited files then look like generated ones. */
-  readonly isManifestDamaged: boolean;
 }
 
-export interface Options<E = never> {
-  /** The name of the architecture's file. */
-  readonly source: string;
-  /** Overwrites files that a person changed. */
-  readonly force?: boolean;
+export interface Options<E = never> extends Omit<ReconcileOptions, 'kept'> {
   /** Decides whether the files are written. */
   readonly mayWrite: (comparison: Comparison, exported: E) => boolean;
 }
@@ -62,7 +56,7 @@ export async function exportInto<E extends Exportable>(
 
 async function compare(folder: ExportFolder, { files, kept }: Exportable, previous: string | null, options: Options): Promise<Comparison> {
   const current = await textsOf(folder, pathsToRead(files, previous));
-  return { ...reconcile(files, previous, current, { ...options, kept }), current, isManifestDamaged: isDamaged(previous) };
+  return { ...reconcile(files, previous, current, { ...options, kept }), current };
 }
 
 async function textsOf(folder: ExportFolder, paths: readonly string[]): Promise<Map<string, string>> {

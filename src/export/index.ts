@@ -8,13 +8,16 @@ import { monitoringFiles } from './monitoring/index.js';
 import { collisions, isSafePath } from './paths.js';
 import { pathsIn } from './manifest.js';
 import { awsExport } from './aws.js';
+import type { PlanNote } from '../cloud/plan.js';
+import type { Decisions } from './edits/assessment.js';
 import type { DataLoss } from './edits/losses.js';
 
 export type { ExportFile, ExportFolder } from './files.js';
 export { isSafePath } from './paths.js';
 export { exportInto, type Comparison } from './folder.js';
 export { MANIFEST } from './manifest.js';
-export { pathsToRead, reconcile } from './reconcile.js';
+export { isMergeable, pathsToRead, reconcile, type Conflict } from './reconcile.js';
+export type { Decisions } from './edits/assessment.js';
 export { ExportRefused, type Holder } from './export-lock.js';
 export type { PreviousExport as Kept } from '../cloud/previous-export.js';
 
@@ -30,7 +33,9 @@ export interface Exported {
   readonly files: readonly ExportFile[];
   /** Parts of the design that the target does not support: one sentence each, starting with the component. */
   readonly notes: readonly string[];
-  /** Data that a deployment would destroy, compared with the last export. */
+  /** The notes that the user must see before the files are written. */
+  readonly warnings: readonly PlanNote[];
+  /** Data that a deployment would destroy, compared with the earlier exports. Accepted losses are left out. */
   readonly losses: readonly DataLoss[];
   /** Names of resources, for the manifest. The next export uses them again. */
   readonly kept: PreviousExport | null;
@@ -40,18 +45,24 @@ export interface Exported {
  * Exports a design. Every design has an export: unsupported parts are listed in the notes. The same design gives the same bytes. `previous` is the
  * manifest of an earlier export into the same folder: resources with data keep their names when components are renamed or regions are added.
  */
-export function exportArchitecture(architecture: Architecture, target: ExportTarget, previous: string | null = null): Exported {
-  const { files, notes, losses = [], kept = null } = filesFor(architecture, target, previous);
+export function exportArchitecture(
+  architecture: Architecture,
+  target: ExportTarget,
+  previous: string | null = null,
+  decisions: Decisions = {},
+): Exported {
+  const { files, notes, warnings = [], losses = [], kept = null } = filesFor(architecture, target, previous, decisions);
   const paths = files.map(({ path }) => path);
   const unsafe = [...paths.filter((path) => !isSafePath(path)), ...collisions(paths)];
   if (unsafe.length > 0) throw new Error(`the export would write to ${unsafe.map((path) => JSON.stringify(path)).join(', ')}`);
-  return { files, notes, losses, kept };
+  return { files, notes, warnings, losses, kept };
 }
 
 function filesFor(
   architecture: Architecture,
   target: ExportTarget,
   previous: string | null,
+  decisions: Decisions,
 ): Pick<Exported, 'files' | 'notes'> & Partial<Exported> {
   switch (target) {
     case 'compose':
@@ -62,6 +73,6 @@ function filesFor(
       return monitoringFiles(architecture);
     case 'terraform':
     case 'cdk':
-      return awsExport(architecture, target, previous);
+      return awsExport(architecture, target, previous, decisions);
   }
 }

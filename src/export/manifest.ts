@@ -4,13 +4,22 @@ import { isSafePath } from './paths.js';
 import { sha256 } from './sha256.js';
 
 /**
- * The manifest in an export folder. It lists the generated files with the digests of their texts, which tells them from files that a user wrote or
- * edited.
+ * The manifest in an export folder. It lists the generated files with their texts, which tells them from files that a user wrote, and is the base
+ * of a merge with files that a user edited.
  */
 export const MANIFEST = '.spandrel.json';
 
 /** The version of the manifest's format. */
 const VERSION = 1;
+
+/** An exported file in a manifest. */
+export interface WrittenFile {
+  readonly sha256: string;
+  /** The exported text. Version 0.1 did not store it. */
+  readonly text: string | null;
+  /** The digest of the file with the edits of a user. It is stored only while the export is being written. */
+  readonly merged?: string;
+}
 
 /** One export in a manifest. */
 export interface Written {
@@ -18,18 +27,27 @@ export interface Written {
   readonly source: string;
   /** Names that the next export uses again. */
   readonly kept: PreviousExport | null;
-  /** Digests by path. */
-  readonly files: ReadonlyMap<string, string>;
+  readonly files: ReadonlyMap<string, WrittenFile>;
 }
 
 /** The text of a manifest. `next` is the export that is about to be written: until it is complete, the digests of both exports count. */
 export function manifestText(written: Written, next: Written | null = null): string {
-  return `${JSON.stringify({ version: VERSION, ...valueOf(written), ...(next && { next: valueOf(next) }) }, null, 2)}\n`;
+  return `${JSON.stringify({ version: VERSION, ...valueOf(written, false), ...(next && { next: valueOf(next, true) }) }, null, 2)}\n`;
 }
 
-function valueOf({ source, kept, files }: Written): object {
+/** Texts are stored as lines, so that version control shows and merges their changes. */
+function valueOf({ source, kept, files }: Written, isNext: boolean): object {
   const entries = [...files].sort(([a], [b]) => (a < b ? -1 : 1));
-  return { source, ...(kept ? { kept } : {}), files: entries.map(([path, hash]) => ({ path, sha256: hash })) };
+  return {
+    source,
+    ...(kept ? { kept } : {}),
+    files: entries.map(([path, { sha256: hash, text, merged }]) => ({
+      path,
+      sha256: hash,
+      merged: isNext ? merged : undefined,
+      lines: text?.split('\n'),
+    })),
+  };
 }
 
 /** The digest of a text. Line ends do not count, because a checkout can change them. */
@@ -58,18 +76,22 @@ export function keptIn(manifest: string | null): PreviousExport {
  */
 export function writtenBy(manifest: string | null, current: ReadonlyMap<string, string>): Written {
   const value = parsed(manifest);
-  const files = digestsIn(value);
-  for (const [path, hash] of digestsIn(field(value, 'next'))) {
-    const present = current.get(path);
-    if (!files.has(path) || (present !== undefined && digest(present) === hash)) files.set(path, hash);
-  }
+  const files = filesIn(value);
+  for (const [path, next] of filesIn(field(value, 'next')))
+    if (!files.has(path) || isWritten(next, current.get(path))) files.set(path, next);
+  // A text that was changed in the manifest would be a wrong base for a merge.
+  for (const [path, file] of files) if (file.text !== null && digest(file.text) !== file.sha256) files.set(path, { ...file, text: null });
   return { source: sourceIn(value), kept: keptOf(value), files };
+}
+
+function isWritten({ sha256: hash, merged }: WrittenFile, present: string | undefined): boolean {
+  return present !== undefined && digest(present) === (merged ?? hash);
 }
 
 /** The paths of all files in a manifest. */
 export function pathsIn(manifest: string | null): string[] {
   const value = parsed(manifest);
-  return [...new Set([...digestsIn(value).keys(), ...digestsIn(field(value, 'next')).keys()])];
+  return [...new Set([...filesIn(value).keys(), ...filesIn(field(value, 'next')).keys()])];
 }
 
 /**
@@ -80,9 +102,9 @@ export function completed(manifest: string | null, current: ReadonlyMap<string, 
   const value = parsed(manifest);
   const next = field(value, 'next');
   if (next === undefined) return manifest;
-  const [before, after] = [digestsIn(value), digestsIn(next)];
-  const isWritten = [...after].every(([path, hash]) => hash === before.get(path) || digest(current.get(path) ?? '') === hash);
-  return isWritten ? manifestText({ source: sourceIn(next), kept: keptOf(next), files: after }) : manifest;
+  const [before, after] = [filesIn(value), filesIn(next)];
+  const isComplete = [...after].every(([path, file]) => file.sha256 === before.get(path)?.sha256 || isWritten(file, current.get(path)));
+  return isComplete ? manifestText({ source: sourceIn(next), kept: keptOf(next), files: after }) : manifest;
 }
 
 function keptOf(value: unknown): PreviousExport | null {
@@ -108,14 +130,16 @@ function field(value: unknown, name: string): unknown {
   return typeof value === 'object' && value !== null && Object.hasOwn(value, name) ? (value as Record<string, unknown>)[name] : undefined;
 }
 
-/** Digests by path. The manifest is untrusted: paths outside the folder are dropped. */
-function digestsIn(value: unknown): Map<string, string> {
-  const found = new Map<string, string>();
+/** The files by path. The manifest is untrusted: paths outside the folder are dropped. */
+function filesIn(value: unknown): Map<string, WrittenFile> {
+  const found = new Map<string, WrittenFile>();
   const files = field(value, 'files');
   if (!Array.isArray(files)) return found;
   for (const entry of files as unknown[]) {
-    const [path, hash] = [field(entry, 'path'), field(entry, 'sha256')];
-    if (typeof path === 'string' && typeof hash === 'string' && isSafePath(path) && path !== MANIFEST) found.set(path, hash);
+    const [path, hash, merged, lines] = ['path', 'sha256', 'merged', 'lines'].map((name) => field(entry, name));
+    if (typeof path !== 'string' || typeof hash !== 'string' || !isSafePath(path) || path === MANIFEST) continue;
+    const text = Array.isArray(lines) && lines.every((line) => typeof line === 'string') ? lines.join('\n') : null;
+    found.set(path, { sha256: hash, text, ...(typeof merged === 'string' && { merged }) });
   }
   return found;
 }

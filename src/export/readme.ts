@@ -14,7 +14,7 @@ interface ReadmeParts {
 
 /** How to change generated files. */
 export const REGENERATE =
-  'To change these files, edit the design and export it again. Files that you edited yourself are kept, unless you force the export to overwrite them.';
+  'To change these files, edit the design and export it again. The export merges its changes with your edits of these files.';
 
 /** The README of an export to AWS. */
 export function readme(plan: Plan, parts: ReadmeParts): string {

@@ -1,16 +1,38 @@
 import type { PreviousExport } from '../cloud/previous-export.js';
 import type { ExportFile } from './files.js';
-import { digest, MANIFEST, manifestText, pathsIn, writtenBy, type Written } from './manifest.js';
+import { digest, isDamaged, MANIFEST, manifestText, pathsIn, writtenBy, type Written, type WrittenFile } from './manifest.js';
+import { hasMarkers, merge, type Overlap } from './merge.js';
 import { isSafePath } from './paths.js';
+
+/** A file that the export cannot update by itself. */
+export interface Conflict {
+  readonly path: string;
+  /**
+   * - `overlap`: a user and the export have changed the same lines.
+   * - `no base`: a user has edited it, and the manifest lacks the text of the last export.
+   * - `markers`: it still has the conflict markers of an earlier export.
+   * - `foreign`: no export has written it.
+   * - `unknown`: the manifest cannot be read.
+   */
+  readonly cause: 'overlap' | 'no base' | 'markers' | 'foreign' | 'unknown';
+  /** The text of the last export, if it is known. */
+  readonly base: string | null;
+  /** Empty for files that cannot be merged. */
+  readonly overlaps: readonly Overlap[];
+}
 
 /** The changes to a folder for an export. */
 export interface Reconciliation {
-  /** Files to write: new, outdated or forced. */
+  /** Files to write: new, outdated, merged or forced. */
   readonly write: readonly ExportFile[];
-  /** Files that are up to date. */
+  /** Files that are up to date. They can have edits of a user. */
   readonly unchanged: readonly string[];
-  /** Files that a user wrote or edited, and that differ from the export. They are kept. Empty when forced. */
-  readonly conflicts: readonly string[];
+  /** The files to write that combine edits of a user with changes of the export, without a conflict. */
+  readonly merged: readonly string[];
+  /** The files to write that have conflict markers. */
+  readonly marked: readonly Conflict[];
+  /** Files that are kept as they are. Empty when forced. */
+  readonly conflicts: readonly Conflict[];
   /** Files of an earlier export that are not in this one. The user decides whether to delete them. */
   readonly stale: readonly { readonly path: string; readonly edited: boolean }[];
   /** The manifest to write before the first file. With it, the next export recognises the files of an interrupted one. */
@@ -21,48 +43,67 @@ export interface Reconciliation {
   readonly isNew: boolean;
 }
 
+export interface ReconcileOptions {
+  /** Overwrites the edits and the files of a user. */
+  readonly force?: boolean;
+  /** Writes overlapping changes between conflict markers. */
+  readonly markers?: boolean;
+  /** The name of the architecture's file. */
+  readonly source?: string;
+  readonly kept?: PreviousExport | null;
+}
+
 /** The paths whose current texts `reconcile` needs: the files of this export and of the previous one. */
 export function pathsToRead(files: readonly ExportFile[], previous: string | null): string[] {
   return [...new Set([...files.map(({ path }) => path), ...pathsIn(previous)])];
 }
 
 /**
- * Compares an export with the folder. A file that a user has changed since the last export is a conflict and is kept, unless forced. `previous` is
- * the text of the manifest, and `current` has the texts of existing files. The manifest is untrusted: an unreadable one counts as empty, and paths
- * outside the folder are dropped.
+ * Compares an export with the folder, and merges it with the edits since the last export. `previous` is the text of the manifest, and `current` has
+ * the texts of existing files. The manifest is untrusted: an unreadable one counts as empty, and paths outside the folder are dropped.
  */
 export function reconcile(
   files: readonly ExportFile[],
   previous: string | null,
   current: ReadonlyMap<string, string>,
-  {
-    force = false,
-    source = '',
-    kept = null,
-  }: { readonly force?: boolean; readonly source?: string; readonly kept?: PreviousExport | null } = {},
+  { force = false, markers = false, source = '', kept = null }: ReconcileOptions = {},
 ): Reconciliation {
   const last = writtenBy(previous, current);
-  const written = last.files;
+  const stranger = isDamaged(previous) ? 'unknown' : 'foreign';
   const write: ExportFile[] = [];
-  const unchanged: string[] = [];
-  const conflicts: string[] = [];
+  const [unchanged, merged]: [string[], string[]] = [[], []];
+  const [marked, conflicts]: [Conflict[], Conflict[]] = [[], []];
+  // A file in conflict keeps its entry, so that it stays in conflict. Outdated files stay listed.
+  const entries = new Map([...last.files].filter(([path]) => current.has(path)));
   for (const file of files) {
-    if (!isSafePath(file.path)) throw new Error(`an export may not write to ${JSON.stringify(file.path)}`);
-    const present = current.get(file.path);
-    if (present === undefined) write.push(file);
-    else if (digest(present) === digest(file.text)) unchanged.push(file.path);
-    else if (force || digest(present) === written.get(file.path) || isUnfinished(file, present, written)) write.push(file);
-    else conflicts.push(file.path);
+    const { path } = file;
+    if (!isSafePath(path)) throw new Error(`an export may not write to ${JSON.stringify(path)}`);
+    const present = current.get(path);
+    const { text, conflict } = force || present === undefined ? { text: file.text } : update(file, present, last.files.get(path), stranger);
+    if (conflict && !(markers && isMergeable(conflict))) {
+      conflicts.push(conflict);
+      continue;
+    }
+    const hasEdits = text !== file.text;
+    entries.set(path, { sha256: digest(file.text), text: file.text, ...(hasEdits && { merged: digest(text) }) });
+    if (present !== undefined && digest(present) === digest(text)) unchanged.push(path);
+    else {
+      write.push({ path, text });
+      if (conflict) marked.push(conflict);
+      else if (hasEdits) merged.push(path);
+    }
   }
   const wanted = new Set(files.map(({ path }) => path));
-  const stale = [...written.keys()]
-    .filter((path) => !wanted.has(path) && current.has(path))
-    .map((path) => ({ path, edited: digest(current.get(path) ?? '') !== written.get(path) }));
-  const next: Written = { source, kept, files: digestsFor(files, conflicts, stale, written) };
+  const stale = [...entries]
+    .filter(([path]) => !wanted.has(path))
+    .map(([path, { sha256 }]) => ({ path, edited: digest(current.get(path) ?? '') !== sha256 }));
+  const next: Written = { source, kept, files: entries };
   const text = manifestText(next);
   return {
     write,
     unchanged,
+    merged,
+    marked,
     conflicts,
     stale,
     intention: { path: MANIFEST, text: manifestText(last, next) },
@@ -71,29 +112,26 @@ export function reconcile(
   };
 }
 
-/**
- * True if a file without an entry in the manifest is the start of the new text. Version 0.1.0 left such files when it was interrupted, so nothing is
- * lost by overwriting them.
- */
-function isUnfinished({ path, text }: ExportFile, present: string, written: ReadonlyMap<string, string>): boolean {
-  return !written.has(path) && text.startsWith(present);
+/** True if conflict markers can show the conflict. */
+export function isMergeable({ overlaps }: Conflict): boolean {
+  return overlaps.length > 0;
 }
 
-/**
- * The digests for the new manifest. A file in conflict keeps its old digest, so that it stays in conflict until the user resolves it. Outdated files
- * stay listed.
- */
-function digestsFor(
-  files: readonly ExportFile[],
-  conflicts: readonly string[],
-  stale: Reconciliation['stale'],
-  written: ReadonlyMap<string, string>,
-): Map<string, string> {
-  const digests = new Map<string, string>();
-  for (const { path, text } of files) {
-    const hash = conflicts.includes(path) ? written.get(path) : digest(text);
-    if (hash !== undefined) digests.set(path, hash);
-  }
-  for (const { path } of stale) digests.set(path, written.get(path) ?? '');
-  return digests;
+/** The new text of an existing file. `stranger` is the cause of a conflict with a file that the manifest does not list. */
+function update(
+  { path, text }: ExportFile,
+  present: string,
+  last: WrittenFile | undefined,
+  stranger: Conflict['cause'],
+): { readonly text: string; readonly conflict?: Conflict } {
+  const refused = (cause: Conflict['cause']): ReturnType<typeof update> => ({ text, conflict: { path, cause, base: null, overlaps: [] } });
+  const hash = digest(present);
+  if (hash === last?.sha256 || hash === digest(text)) return { text };
+  // An interrupted export of version 0.1.0 left the start of a file without an entry. Nothing is lost by overwriting it.
+  if (!last) return text.startsWith(present) ? { text } : refused(stranger);
+  if (hasMarkers(present)) return refused('markers');
+  if (last.sha256 === digest(text)) return { text: present };
+  const { text: combined, overlaps } = merge(last.text, present, text);
+  if (overlaps.length === 0) return { text: combined };
+  return { text: combined, conflict: { path, cause: last.text === null ? 'no base' : 'overlap', base: last.text, overlaps } };
 }

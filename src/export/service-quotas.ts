@@ -76,6 +76,7 @@ export function quotaNotes({ regions }: Plan): PlanNote[] {
   return regions.flatMap(exceededIn).map(([component, quota, needed, byDefault]) => ({
     component,
     message: `It needs ${needed} of the quota “${quota}”, whose default is ${byDefault}. Raise the quota before you deploy.`,
+    warning: 'action',
   }));
 }
 

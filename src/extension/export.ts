@@ -1,13 +1,14 @@
 import * as v from 'valibot';
 import * as vscode from 'vscode';
-import { exportInto, type Comparison } from '../export/folder.js';
+import { exportInto, type Comparison, type Options } from '../export/folder.js';
 import { LOCK_HOLDER } from '../files/lock-holder.js';
 import { EXPORT } from '../server/protocol.js';
 import { fileName } from './documents.js';
 import { exportFolder } from './export-folder.js';
+import { askAboutDeployment, askAboutFiles, count, lossText } from './export-questions.js';
 import type { Proposals } from './proposals.js';
 import type { Server } from './server.js';
-import type { Exported } from '../export/index.js';
+import type { Decisions, Exported } from '../export/index.js';
 
 const TITLES = {
   terraform: 'Export to Terraform',
@@ -20,7 +21,7 @@ export type Target = keyof typeof TITLES;
 
 /**
  * Command argument of other extensions, key bindings and tasks. With a folder the command asks no questions: it writes the export, or
- * nothing when files were edited.
+ * nothing when a file is in conflict.
  */
 const Argument = v.object({ folder: v.custom<vscode.Uri>((value) => value instanceof vscode.Uri) });
 
@@ -29,9 +30,12 @@ export interface ExportOutcome {
   readonly folder: vscode.Uri;
   readonly written: readonly string[];
   readonly unchanged: readonly string[];
-  /** Skipped files, because they were edited since the last export. */
+  /** Files that the export could not merge, or that are not from Spandrel. */
   readonly conflicts: readonly string[];
 }
+
+/** Exports the design into a folder. */
+type Run = (folder: vscode.Uri, options: Options<Exported> & { readonly decisions: Decisions }) => ReturnType<typeof exportInto<Exported>>;
 
 /** Exports an architecture into a folder. Returns undefined when it has errors or the user cancels. */
 export async function exportArchitecture(
@@ -51,30 +55,89 @@ export async function exportArchitecture(
     return undefined;
   }
   if (!folder) return undefined;
-  const exportTo = (mayWrite: boolean): ReturnType<typeof exportInto<Exported>> =>
+  const run: Run = (into, { decisions, mayWrite, ...options }) =>
     exportInto(
-      exportFolder(folder),
+      exportFolder(into),
       LOCK_HOLDER,
       async (previous) => {
-        const exported = previous === null ? first : await server.request(EXPORT, { ...request, previous });
+        const exported = await server.request(EXPORT, { ...request, previous, decisions });
         if (!exported.ok) throw new Error(exported.error);
         return exported;
       },
-      { source: fileName(document.uri), mayWrite: () => mayWrite },
+      { ...options, source: fileName(document.uri), mayWrite },
     );
-  const preview = await exportTo(false);
-  if (parsedArgument.success) for (const loss of preview.exported.losses) void vscode.window.showWarningMessage(lossText(loss));
-  const isConfirmed = parsedArgument.success
-    ? preview.comparison.conflicts.length === 0
-    : await confirm(target, folder, preview.exported, preview.comparison, proposals);
-  // The second comparison also skips files that were edited while the question was open.
-  const { comparison } = isConfirmed ? await exportTo(true) : preview;
-  if (isConfirmed) {
-    await vscode.commands.executeCommand('markdown.showPreview', vscode.Uri.joinPath(folder, 'README.md'));
-    if (!parsedArgument.success) void vscode.window.showInformationMessage(summary(folder, comparison));
+  return parsedArgument.success ? exportSilently(run, folder) : exportWithQuestions(run, folder, target, proposals);
+}
+
+async function exportSilently(run: Run, folder: vscode.Uri): Promise<ExportOutcome> {
+  const { exported, comparison } = await run(folder, { decisions: {}, mayWrite: hasNoConflicts });
+  for (const loss of exported.losses) void vscode.window.showWarningMessage(lossText(loss));
+  if (hasNoConflicts(comparison)) await showReadme(folder);
+  return outcomeOf(folder, comparison, hasNoConflicts(comparison));
+}
+
+async function exportWithQuestions(
+  run: Run,
+  folder: vscode.Uri,
+  target: Target,
+  proposals: Proposals,
+  decisions: Decisions = {},
+): Promise<ExportOutcome | undefined> {
+  const again = (into: vscode.Uri, decided: Decisions): Promise<ExportOutcome | undefined> =>
+    exportWithQuestions(run, into, target, proposals, decided);
+  const preview = await run(folder, { decisions, mayWrite: () => false });
+  const decided = await askAboutDeployment(preview.exported);
+  if (decided === undefined) return outcomeOf(folder, preview.comparison, false);
+  if (decided !== 'continue')
+    return again(folder, {
+      acceptLoss: [...(decisions.acceptLoss ?? []), ...(decided.acceptLoss ?? [])],
+      notDeployed: [...(decisions.notDeployed ?? []), ...(decided.notDeployed ?? [])],
+    });
+  const answer = await askAboutFiles(nameOf(folder), preview.comparison, (paths) => {
+    const texts = new Map([...preview.exported.files, ...preview.comparison.write].map(({ path, text }) => [path, text]));
+    return proposals.show(
+      TITLES[target],
+      folder,
+      paths.map((path) => ({ path, text: texts.get(path) ?? '' })),
+    );
+  });
+  if (answer === undefined) return outcomeOf(folder, preview.comparison, false);
+  if (answer === 'another folder') {
+    const other = await browse(folder, target);
+    return other && again(other, {});
   }
-  const written = isConfirmed ? comparison.write.map(({ path }) => path) : [];
-  return { folder, written, unchanged: comparison.unchanged, conflicts: comparison.conflicts };
+  // The design and the files can change while a question is open. The answers do not cover new losses and conflicts.
+  const mayWrite = (comparison: Comparison, { losses }: Exported): boolean =>
+    hasNoConflicts(comparison) && losses.every((loss) => preview.exported.losses.some((seen) => lossText(seen) === lossText(loss)));
+  const { exported, comparison } = await run(folder, { decisions, mayWrite, force: answer === 'overwrite', markers: answer === 'merge' });
+  if (!mayWrite(comparison, exported)) return again(folder, decisions);
+  await showResult(folder, exported, comparison, proposals);
+  return outcomeOf(folder, comparison, true);
+}
+
+async function showResult(folder: vscode.Uri, { files }: Exported, comparison: Comparison, proposals: Proposals): Promise<void> {
+  if (comparison.marked.length === 0) await showReadme(folder);
+  for (const { path, base } of comparison.marked) {
+    const exported = files.find((file) => file.path === path)?.text ?? '';
+    await proposals.merge(vscode.Uri.joinPath(folder, path), { base, edited: comparison.current.get(path) ?? '', exported });
+  }
+  const reveal = vscode.workspace.getWorkspaceFolder(folder) ? ['Reveal in Explorer'] : [];
+  void vscode.window.showInformationMessage(summary(folder, comparison), ...reveal).then(async (answer) => {
+    if (answer) await vscode.commands.executeCommand('revealInExplorer', folder);
+  });
+}
+
+async function showReadme(folder: vscode.Uri): Promise<void> {
+  await vscode.commands.executeCommand('markdown.showPreview', vscode.Uri.joinPath(folder, 'README.md'));
+}
+
+function hasNoConflicts({ conflicts }: Comparison): boolean {
+  return conflicts.length === 0;
+}
+
+function outcomeOf(folder: vscode.Uri, { write, unchanged, conflicts, marked }: Comparison, isWritten: boolean): ExportOutcome {
+  const written = isWritten ? write.map(({ path }) => path) : [];
+  return { folder, written, unchanged, conflicts: [...conflicts, ...marked].map(({ path }) => path) };
 }
 
 /** Asks for the target folder. The default is a separate folder, never the one with the architecture files. */
@@ -94,61 +157,31 @@ async function pickFolder(document: vscode.TextDocument, target: Target): Promis
     if (!chosen) return undefined;
     if (chosen.folder) return chosen.folder;
   }
+  return browse(home?.uri, target);
+}
+
+async function browse(start: vscode.Uri | undefined, target: Target): Promise<vscode.Uri | undefined> {
   const picked = await vscode.window.showOpenDialog({
     canSelectFiles: false,
     canSelectFolders: true,
-    ...(home ? { defaultUri: home.uri } : {}),
+    ...(start ? { defaultUri: start } : {}),
     title: `${TITLES[target]}: Folder`,
     openLabel: 'Export Here',
   });
   return picked?.[0];
 }
 
-/** Asks before files are replaced, and lists the skipped ones. New files need no confirmation. */
-async function confirm(
-  target: Target,
-  folder: vscode.Uri,
-  { files, losses }: Exported,
-  { write, conflicts, current }: Comparison,
-  proposals: Proposals,
-): Promise<boolean> {
-  const replaced = write.filter(({ path }) => current.has(path));
-  const added = write.filter(({ path }) => !current.has(path));
-  if (replaced.length === 0 && conflicts.length === 0 && losses.length === 0) return true;
-  const list = (heading: string, paths: readonly string[]): string => (paths.length === 0 ? '' : `${heading}: ${paths.join(', ')}\n`);
-  const detail =
-    losses.map((loss) => `${lossText(loss)}\n\n`).join('') +
-    list(
-      'Replaced (unchanged since the last export)',
-      replaced.map(({ path }) => path),
-    ) +
-    list(
-      'New',
-      added.map(({ path }) => path),
-    ) +
-    list('Skipped (edited since the last export)', conflicts);
-  const differing = files.filter(({ path }) => conflicts.includes(path) || replaced.some((each) => each.path === path));
-  const writeButton = write.length > 0 ? ['Write'] : [];
-  const question =
-    write.length > 0 ? `Write ${count(write.length, 'file')} to ${fileName(folder)}?` : `Nothing was written to ${fileName(folder)}.`;
-  const answer = await vscode.window.showWarningMessage(question, { modal: true, detail }, ...writeButton, 'Show Changes');
-  if (answer !== 'Show Changes') return answer === 'Write';
-  await proposals.show(TITLES[target], folder, differing);
-  return (await vscode.window.showInformationMessage(question, ...writeButton)) === 'Write';
-}
-
-function lossText({ component, message, protection, migration }: Exported['losses'][number]): string {
-  return `Data loss in ${component}: ${message} ${protection} ${migration}`;
-}
-
-function summary(folder: vscode.Uri, { write, unchanged, conflicts, stale }: Comparison): string {
-  const parts = [`${count(write.length, 'file')} written to ${fileName(folder)}`];
+function summary(folder: vscode.Uri, { write, merged, marked, unchanged, stale }: Comparison): string {
+  const parts = [`${count(write.length, 'file')} written to ${nameOf(folder)}`];
+  if (merged.length > 0) parts.push(`${merged.length} merged with your edits`);
+  if (marked.length > 0) parts.push(`${marked.length} with conflicts`);
   if (unchanged.length > 0) parts.push(`${unchanged.length} unchanged`);
-  if (conflicts.length > 0) parts.push(`${conflicts.length} skipped`);
   const staleFiles = stale.map(({ path }) => path).join(', ');
   return `${parts.join(', ')}.${stale.length > 0 ? ` No longer part of the export: ${staleFiles}.` : ''}`;
 }
 
-function count(number: number, noun: string): string {
-  return `${number} ${noun}${number === 1 ? '' : 's'}`;
+/** The path of a folder within the workspace. */
+function nameOf(folder: vscode.Uri): string {
+  const isRoot = vscode.workspace.getWorkspaceFolder(folder)?.uri.path === folder.path;
+  return isRoot ? fileName(folder) : vscode.workspace.asRelativePath(folder);
 }

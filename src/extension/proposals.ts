@@ -2,29 +2,57 @@ import * as vscode from 'vscode';
 
 const SCHEME = 'arch-export';
 
-/** Proposed contents of files that an export has not written yet, for a comparison with the existing files. */
+/** The command with which the Git extension opens the merge editor. It is no public API, so it can be missing. */
+const MERGE_EDITOR = '_open.mergeEditor';
+
+/** The versions of a file in conflict. `base` is null if the text of the last export is unknown. */
+interface Versions {
+  readonly base: string | null;
+  readonly edited: string;
+  readonly exported: string;
+}
+
+/** Texts of an export that are in no file, for comparisons and merges with the existing files. */
 export class Proposals implements vscode.TextDocumentContentProvider, vscode.Disposable {
-  #texts: ReadonlyMap<string, string> = new Map();
+  readonly #texts = new Map<string, string>();
   readonly #registration = vscode.workspace.registerTextDocumentContentProvider(SCHEME, this);
 
   provideTextDocumentContent(uri: vscode.Uri): string {
-    return this.#texts.get(uri.path) ?? '';
+    const text = this.#texts.get(uri.query);
+    // An editor that is restored after a restart must not show an empty text as the version of a file.
+    if (text === undefined) throw vscode.FileSystemError.FileNotFound(uri);
+    return text;
   }
 
   /** Shows the differences between existing and proposed files in one editor. */
   async show(title: string, folder: vscode.Uri, files: readonly { readonly path: string; readonly text: string }[]): Promise<void> {
     const changes = files.map(({ path, text }) => {
       const current = vscode.Uri.joinPath(folder, path);
-      // The query makes each URI unique, because VS Code caches the texts of documents.
-      const proposed = current.with({ scheme: SCHEME, query: String(Date.now()) });
-      return { current, proposed, text };
+      return [current, current, this.#documentOf(current, text)];
     });
-    this.#texts = new Map(changes.map(({ proposed, text }) => [proposed.path, text]));
-    await vscode.commands.executeCommand(
-      'vscode.changes',
-      title,
-      changes.map(({ current, proposed }) => [current, current, proposed]),
-    );
+    await vscode.commands.executeCommand('vscode.changes', title, changes);
+  }
+
+  /** Opens a file with conflict markers: in the merge editor, or as text if there is no base. */
+  async merge(file: vscode.Uri, { base, edited, exported }: Versions): Promise<void> {
+    if (base === null || !(await vscode.commands.getCommands()).includes(MERGE_EDITOR)) {
+      await vscode.window.showTextDocument(file, { preview: false });
+      return;
+    }
+    await vscode.commands.executeCommand(MERGE_EDITOR, {
+      base: this.#documentOf(file, base),
+      input1: { uri: this.#documentOf(file, exported), title: 'New Export' },
+      input2: { uri: this.#documentOf(file, edited), title: 'Your Edit' },
+      output: file,
+    });
+    await vscode.commands.executeCommand('workbench.action.keepEditor');
+  }
+
+  /** A read-only document with the name of a file. Its URI is unique, because VS Code caches the texts of documents. */
+  #documentOf(file: vscode.Uri, text: string): vscode.Uri {
+    const query = crypto.randomUUID();
+    this.#texts.set(query, text);
+    return file.with({ scheme: SCHEME, query });
   }
 
   dispose(): void {

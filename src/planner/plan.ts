@@ -84,9 +84,7 @@ class Planner {
     this.byId = new Map(architecture.components.map((component) => [component.id, component]));
     this.traffic = traffic;
     for (const { component, message } of this.traffic.impossible) this.note(component, message);
-    this.sites = sitesOf(architecture, this.keys, this.matched.known, (component, message) => {
-      this.note(component, message);
-    });
+    this.sites = sitesOf(architecture, this.keys, this.matched.known, this.note);
     for (const component of architecture.components) this.origins.set(component.id, this.makeOrigin(component));
     this.context = this.makeContext();
   }
@@ -107,9 +105,7 @@ class Planner {
       find: (id) => this.byId.get(id) ?? null,
       built: (id) => this.built.get(id) ?? null,
       regionOf: (component) => this.sites.of(component).key,
-      note: (component, message) => {
-        this.note(component, message);
-      },
+      note: this.note,
     });
     const planned = this.sites.all.map((site) => connected(this.region(site, alarms), calls));
     const {
@@ -350,9 +346,7 @@ class Planner {
         return { key, code, network: network.zones, zones: pinned === undefined ? spread : [pinned] };
       },
       newKey: (name) => this.keys.take(name),
-      note: (component, message) => {
-        this.note(component, message);
-      },
+      note: this.note,
       previous: (component, type) => {
         const store = { key: originOf(component).key, type, region: this.sites.of(component).code };
         return this.kept.stores?.find((each) => isSameStore(each, store))?.settings ?? {};
@@ -384,12 +378,13 @@ class Planner {
     };
   }
 
-  private note(component: Component, message: string): void {
-    this.noteAbout(component.id, message);
-  }
+  private readonly note: PlanContext['note'] = (component, message, warning) => {
+    this.noteAbout(component.id, message, warning);
+  };
 
-  private readonly noteAbout = (component: string, message: string): void => {
-    if (!this.notes.some((note) => note.component === component && note.message === message)) this.notes.push({ component, message });
+  private readonly noteAbout = (component: string, message: string, warning?: PlanNote['warning']): void => {
+    if (!this.notes.some((note) => note.component === component && note.message === message))
+      this.notes.push({ component, message, ...(warning && { warning }) });
   };
 
   /** The notes in the order of the design, so that the same design gives the same export. */

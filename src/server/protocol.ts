@@ -7,9 +7,8 @@ import type { Difference } from '../diagram/graph/comparison.js';
 import type { DiagramGraph, Routing } from '../diagram/graph/graph.js';
 import type { Format } from '../diagram/notation/formats.js';
 import type { FlowProgress, Results } from '../modelling/metrics/results.js';
-import type { PreviousExport } from '../cloud/previous-export.js';
 import type { DesignEdit, Range } from '../model/index.js';
-import type { DataLoss } from '../export/edits/losses.js';
+import type { Decisions, Exported } from '../export/index.js';
 
 export interface DocumentParams {
   readonly uri: string;
@@ -174,17 +173,9 @@ export interface ExportParams extends DocumentParams {
   readonly target: string;
   /** The manifest of the last export to the folder, or null. */
   readonly previous: string | null;
+  readonly decisions?: Decisions;
 }
-export type ExportResult =
-  | {
-      readonly ok: true;
-      readonly files: readonly { readonly path: string; readonly text: string }[];
-      readonly notes: readonly string[];
-      readonly losses: readonly DataLoss[];
-      /** For the new manifest. */
-      readonly kept: PreviousExport | null;
-    }
-  | { readonly ok: false; readonly error: string };
+export type ExportResult = ({ readonly ok: true } & Exported) | { readonly ok: false; readonly error: string };
 
 /** The text of a standard library file, for read-only documents of the scheme `arch-library`. */
 export const LIBRARY_TEXT = 'arch/libraryText';

@@ -185,13 +185,13 @@ function addDesignRequests(
 
   connection.onRequest<protocol.ExportResult, unknown>(
     protocol.EXPORT,
-    async ({ uri, target, previous }: protocol.ExportParams, token: CancellationToken): Promise<protocol.ExportResult> => {
+    async ({ uri, target, previous, decisions }: protocol.ExportParams, token: CancellationToken): Promise<protocol.ExportResult> => {
       await language.waitUntilBuilt(uri, token);
       const current = currentDesign(uri, language, designs);
       if (!current.ok) return current;
       if (!isExportTarget(target))
         return { ok: false, error: `The export target ${target} is unknown; there are ${EXPORT_TARGETS.join(', ')}.` };
-      const exported = exportArchitecture(current.architecture, target, previous);
+      const exported = exportArchitecture(current.architecture, target, previous, decisions);
       return exported.files.length > 0
         ? { ok: true, ...exported }
         : { ok: false, error: exported.notes.at(-1) ?? 'The export has no files.' };

@@ -23,9 +23,8 @@ describe('export', () => {
     const refused = await spandrel('export terraform shop.arch -o tf');
     expect(refused.exit).toBe(3);
     expect(refused.err).toContain('compute.tf was edited');
-    // The output shows the differences to the changed file.
-    expect(refused.out).toMatch(/^--- tf\/compute\.tf\n\+\+\+ tf\/compute\.tf, exported\n@@ .* @@\n-# mine\n\+resource /m);
-    expect(refused.out).toMatch(/^\+ +desired_count += var\.small \? 1 : 24$/m);
+    expect(refused.out).toContain('tf/compute.tf:1\n<<<<<<< your edit\n# mine\n||||||| last export\n');
+    expect(refused.out).toMatch(/^ +desired_count += var\.small \? 1 : 24$/m);
     expect(readFileSync(file, 'utf8')).toBe('# mine\n');
 
     expect((await spandrel('export terraform shop.arch -o tf --force')).exit).toBe(0);
@@ -45,8 +44,54 @@ describe('export', () => {
     const { exit, err } = await spandrel('export terraform a.arch -o tf');
     expect(exit).toBe(0);
     expect(err).toContain('data loss: q: Its standard SQS queue in us-east-1 would be replaced by an empty SQS FIFO queue');
-    expect(err).toContain('any export of it, including .spandrel.json. Then add a second component');
+    expect(err).toContain('undo the edit. Then add a second component');
     expect(files()[0]).toContain('fifo_queue');
+    expect((await spandrel('export terraform a.arch -o tf --keep-data')).exit).toBe(3);
+    expect((await spandrel('export terraform a.arch -o tf --keep-data --accept-loss q')).exit).toBe(0);
+    expect((await spandrel('export terraform a.arch -o tf --keep-data')).exit).toBe(0);
+  });
+
+  test('takes back a setting that was never deployed', async () => {
+    const { spandrel, cwd } = workspace({ 'a.arch': 'block_storage b { disk_size: 1000GiB }' });
+    await spandrel('export terraform a.arch -o tf');
+    writeFileSync(path.join(cwd, 'a.arch'), 'block_storage b { disk_size: 100GiB }');
+    expect((await spandrel('export terraform a.arch -o tf')).err).toMatch(/warning: b: It keeps 1000 GiB.*\n.*--not-deployed b\n/);
+    const misspelt = await spandrel('export terraform a.arch -o tf --not-deployed b,c');
+    expect(misspelt).toMatchObject({ exit: 64, err: expect.stringContaining('has a component c') as string });
+    expect((await spandrel('export compose a.arch -o tf --not-deployed b')).exit).toBe(64);
+    expect((await spandrel('export terraform a.arch -o tf --not-deployed b')).err).not.toContain('warning');
+    expect(readFileSync(path.join(cwd, 'tf', 'storage.tf'), 'utf8')).toMatch(/ size += 100\n/);
+  });
+
+  test('merges edits, and writes conflict markers on request', async () => {
+    const { spandrel, cwd } = workspace({ 'a.arch': 'web_server w { replicas: 8 }' });
+    const file = path.join(cwd, 'tf', 'compute.tf');
+    const exportWith = (replicas: number, flags = '') => {
+      writeFileSync(path.join(cwd, 'a.arch'), `web_server w { replicas: ${replicas} }`);
+      return spandrel(`export terraform a.arch -o tf --format json${flags}`);
+    };
+    await exportWith(8);
+    writeFileSync(file, `# mine\n${readFileSync(file, 'utf8')}`);
+    expect(await exportWith(10)).toMatchObject({ exit: 0, json: { merged: ['compute.tf'], conflicts: [] } });
+    expect(readFileSync(file, 'utf8')).toMatch(/^# mine\n[\s\S]*\? 1 : 10\n/);
+    writeFileSync(file, readFileSync(file, 'utf8').replace('? 1 : 10', '? 2 : 10'));
+    expect(await exportWith(12)).toMatchObject({ exit: 3, json: { written: [], conflicts: ['compute.tf'] } });
+    expect(await exportWith(12, ' --conflict-markers')).toMatchObject({ exit: 3, json: { conflicts: ['compute.tf'] } });
+    expect(readFileSync(file, 'utf8')).toMatch(/<{7} your edit\n.*2 : 10\n\|{7} last export\n.*1 : 10\n={7}\n.*1 : 12\n>{7} new export\n/);
+    expect((await spandrel('export terraform a.arch -o tf')).err).toContain('compute.tf still has conflict markers');
+  });
+
+  test('shows all differences of an edited file if the manifest is of version 0.1', async () => {
+    const { spandrel, cwd } = workspace({
+      'a.arch': 'web_server w {}',
+      'tf/compute.tf': '# mine\n',
+      'tf/.spandrel.json': JSON.stringify({ version: 1, source: 'a.arch', files: [{ path: 'compute.tf', sha256: '0'.repeat(64) }] }),
+    });
+    const { exit, out, err } = await spandrel('export terraform a.arch -o tf');
+    expect(exit).toBe(3);
+    expect(err).toContain('compute.tf was edited, and .spandrel.json lacks the exported text');
+    expect(out).toMatch(/^--- tf\/compute\.tf\n\+\+\+ tf\/compute\.tf, exported\n@@ .* @@\n-# mine\n\+resource /m);
+    expect(readFileSync(path.join(cwd, 'tf', 'compute.tf'), 'utf8')).toBe('# mine\n');
   });
 
   test('reports a damaged list of exported files, and does not treat the files as changed by the user', async () => {
@@ -65,8 +110,9 @@ describe('export', () => {
 
   test('keeps files that existed before the first export', async () => {
     const { spandrel, cwd } = workspace({ 'shop.arch': SHOP, 'tf/README.md': 'my own\n' });
-    const { exit } = await spandrel('export terraform shop.arch -o tf');
+    const { exit, err } = await spandrel('export terraform shop.arch -o tf');
     expect(exit).toBe(3);
+    expect(err).toContain('tf/README.md is not from Spandrel');
     expect(readFileSync(path.join(cwd, 'tf', 'README.md'), 'utf8')).toBe('my own\n');
     expect(existsSync(path.join(cwd, 'tf', 'compute.tf'))).toBe(false);
   });

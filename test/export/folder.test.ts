@@ -43,7 +43,7 @@ async function put(target: ExportFolder, files: Files, by: Holder): Promise<read
     source: 'x.arch',
     mayWrite: ({ conflicts }) => conflicts.length === 0,
   });
-  return comparison.conflicts;
+  return comparison.conflicts.map(({ path }) => path);
 }
 
 const plain = (texts: ReadonlyMap<string, string>): Files => Object.fromEntries([...texts].filter(([path]) => !path.startsWith('.')));
@@ -76,8 +76,17 @@ describe('an interrupted export', () => {
     await put(folder(texts), OLD, holder(1));
     await put(folder(texts, 3), NEW, holder(2)).catch(() => undefined);
     texts.set('b.tf', 'mine\n');
-    expect(await put(folder(texts), NEW, holder(3))).toEqual(['b.tf']);
+    expect(await put(folder(texts), NEWER, holder(3))).toEqual(['b.tf']);
     expect(texts.get('b.tf')).toBe('mine\n');
+  });
+
+  test.each(steps)('keeps an edit, and does not take its own merge for one, after %i writes', async (writes) => {
+    const texts = new Map<string, string>();
+    await put(folder(texts), { 'a.tf': 'one\ntwo\n', 'b.tf': 'old\n' }, holder(1));
+    texts.set('a.tf', 'one\ntwo\nmine\n');
+    await put(folder(texts, writes), { 'a.tf': 'new\ntwo\n', 'b.tf': 'new\n' }, holder(2)).catch(() => undefined);
+    expect(await put(folder(texts), { 'a.tf': 'newer\ntwo\n', 'b.tf': 'newer\n' }, holder(3))).toEqual([]);
+    expect(plain(texts)).toEqual({ 'a.tf': 'newer\ntwo\nmine\n', 'b.tf': 'newer\n' });
   });
 
   test('of version 0.1.0, with incomplete files and no manifest, is finished', async () => {

@@ -30,11 +30,11 @@ describe('An export into a folder', () => {
   test('never replaces an edited file', () => {
     const { current, manifest } = exported(file('a.tf', 'old\n'));
     current.set('a.tf', 'mine\n');
-    expect(reconcile([file('a.tf', 'new\n')], manifest, current)).toMatchObject({ write: [], conflicts: ['a.tf'] });
+    expect(reconcile([file('a.tf', 'new\n')], manifest, current)).toMatchObject({ write: [], conflicts: [{ path: 'a.tf' }] });
   });
 
   test('never replaces a file of the user', () => {
-    expect(reconcile([file('a.tf')], null, new Map([['a.tf', 'mine\n']]))).toMatchObject({ write: [], conflicts: ['a.tf'] });
+    expect(reconcile([file('a.tf')], null, new Map([['a.tf', 'mine\n']]))).toMatchObject({ write: [], conflicts: [{ path: 'a.tf' }] });
   });
 
   test('replaces a file of the user when forced', () => {
@@ -47,7 +47,7 @@ describe('An export into a folder', () => {
     first.current.set('a.tf', 'mine\n');
     const second = reconcile([file('a.tf', 'new\n')], first.manifest, first.current);
     const third = reconcile([file('a.tf', 'newer\n')], second.manifest.text, first.current);
-    expect(third.conflicts).toEqual(['a.tf']);
+    expect(third.conflicts).toMatchObject([{ path: 'a.tf' }]);
   });
 
   test('has no conflict if an edited file equals the new one', () => {
@@ -86,6 +86,49 @@ describe('An export into a folder', () => {
   });
 });
 
+describe('An edited file', () => {
+  const [BASE, EDITED] = ['a\nb\nc\n', 'mine\nb\nc\n'];
+  const { manifest } = exported(file('a.tf', BASE));
+  const withoutText = JSON.stringify(JSON.parse(manifest), (name, value: unknown) => (name === 'lines' ? undefined : value));
+  const folder = (text: string): Map<string, string> => new Map([['a.tf', text]]);
+
+  test('keeps its edit through several exports', () => {
+    const second = reconcile([file('a.tf', 'a\nb\nnew\n')], manifest, folder(EDITED));
+    expect(second).toMatchObject({ write: [file('a.tf', 'mine\nb\nnew\n')], merged: ['a.tf'], conflicts: [] });
+    const third = reconcile([file('a.tf', BASE)], second.manifest.text, folder(second.write[0]!.text));
+    expect(third.write).toEqual([file('a.tf', EDITED)]);
+  });
+
+  test.each([manifest, withoutText])('is up to date while its export is the same (%#)', (previous) => {
+    const done = reconcile([file('a.tf', BASE)], previous, folder(EDITED));
+    expect(done).toMatchObject({ write: [], unchanged: ['a.tf'], conflicts: [], manifest: { text: manifest } });
+  });
+
+  test('with conflict markers is in conflict until the user resolves them', () => {
+    const files = [file('a.tf', 'new\nb\nc\n')];
+    const marked = reconcile(files, manifest, folder(EDITED), { markers: true });
+    expect(marked).toMatchObject({ marked: [{ cause: 'overlap', base: BASE }], merged: [], conflicts: [] });
+    const next = (text: string) => reconcile(files, marked.manifest.text, folder(text), { markers: true });
+    expect(next(marked.write[0]!.text)).toMatchObject({ write: [], conflicts: [{ cause: 'markers' }] });
+    expect(next(EDITED)).toMatchObject({ write: [], conflicts: [] });
+  });
+
+  test.each([
+    ['lacks its text', withoutText],
+    ['has a changed text', manifest.replace('"a"', '"mine"')],
+  ])('is not merged if the manifest %s', (_, previous) => {
+    const { conflicts } = reconcile([file('a.tf', 'a\nb\nnew\n')], previous, folder(EDITED));
+    expect(conflicts).toMatchObject([{ cause: 'no base', overlaps: [{ line: 1 }, { line: 3 }] }]);
+  });
+
+  test('of another origin gets no conflict markers', () => {
+    expect(reconcile([file('a.tf')], null, folder(EDITED), { markers: true })).toMatchObject({
+      write: [],
+      conflicts: [{ cause: 'foreign' }],
+    });
+  });
+});
+
 describe('A manifest is untrusted', () => {
   const entry = (path: unknown, sha256: unknown = '0'.repeat(64)): unknown => ({ path, sha256 });
   test.each([
@@ -100,7 +143,7 @@ describe('A manifest is untrusted', () => {
     '{"__proto__":{"files":[]}}',
   ])('%j counts as empty', (text) => {
     expect(pathsToRead([], text)).toEqual([]);
-    expect(reconcile([file('a.tf')], text, new Map([['a.tf', 'mine\n']])).conflicts).toEqual(['a.tf']);
+    expect(reconcile([file('a.tf')], text, new Map([['a.tf', 'mine\n']])).conflicts).toMatchObject([{ path: 'a.tf' }]);
   });
 
   test('paths outside the folder are dropped', () => {

@@ -78,7 +78,9 @@ export function cdkNotes({ regions }: Plan): PlanNote[] {
   const message =
     'CloudFormation can create a sharded cache without replicas, but rejects every later update of it. Set `replicas: 2` before the first deployment.';
   return regions.flatMap(({ caches }) =>
-    caches.filter(({ clustered, replicas }) => clustered && replicas === 0).map(({ origin }) => ({ component: origin.component, message })),
+    caches
+      .filter(({ clustered, replicas }) => clustered && replicas === 0)
+      .map(({ origin }) => ({ component: origin.component, message, warning: 'action' as const })),
   );
 }
 

@@ -65,9 +65,7 @@ export function lossesBetween(previous: readonly ExportedStore[], current: reado
         component: before.component,
         message: `Its ${STORE_NAMES[before.type]} in ${before.region} ${change.effect}.`,
         protection: change.protection ?? (tool === 'cdk' ? CDK : TERRAFORM[guard]),
-        migration:
-          change.migration ??
-          `To keep the data, undo the edit and any export of it, including .spandrel.json. Then add a second component, ${copy}, and remove the first.`,
+        migration: change.migration ?? `To keep the data, undo the edit. Then add a second component, ${copy}, and remove the first.`,
       },
     ];
   });

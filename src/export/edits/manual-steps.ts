@@ -5,7 +5,9 @@ import type { PlanNote } from '../../cloud/plan.js';
 export function manualSteps(previous: readonly ExportedStore[], current: readonly ExportedStore[]): PlanNote[] {
   return current.flatMap((after) => {
     const before = previous.find((each) => isSameStore(each, after));
-    return before ? stepsBetween(before, after).map((message) => ({ component: after.component, message })) : [];
+    return before
+      ? stepsBetween(before, after).map((message) => ({ component: after.component, message, warning: 'action' as const }))
+      : [];
   });
 }
 

@@ -38,11 +38,11 @@ test('the first shard moves back when a database has one shard again', async () 
   expect(losses).toMatchObject([{ message: expect.stringContaining('would lose shard 2') }]);
 });
 
-test('a removed store stays in the account, is announced once, and has its settings when the edit is undone', async () => {
+test('a removed store stays in the account, is announced until the edit is undone, and has its settings then', async () => {
   const [small, large, none] = ['block_storage s { disk_size: 50GiB }', 'block_storage s { disk_size: 100GiB }', 'cache c {}'];
   const removed = await after(large, none, none);
   expect(removed.code).toContain('removed { from = aws_ebs_volume.s lifecycle { destroy = false } }');
-  expect(removed.losses).toEqual([]);
+  expect(removed.losses).toMatchObject([{ component: 's' }]);
   const undone = await after(large, none, small);
   expect(undone.files.find(({ path }) => path === 'removed.tf')?.text).not.toContain('removed {');
   expect(undone.code).toContain(' size = 100 ');

@@ -5,6 +5,7 @@ import { LOCK_HOLDER } from '../../../files/lock-holder.js';
 import { didYouMean } from '../../did-you-mean.js';
 import { exportFolder } from '../../export-folder.js';
 import { CommandError } from '../../host.js';
+import { CONFLICT_CAUSES } from '../../output/export-report.js';
 import { plural } from '../../output/findings.js';
 import { fitted, maxCharacters, rows } from '../answer/budget.js';
 import { solveDraft, type Solved } from '../design.js';
@@ -54,7 +55,7 @@ function exportOf({ architecture, results, findings }: Solved, target: Input<'ex
   if (!isNotation(target)) return exportArchitecture(architecture, target, previous);
   const { extension, write: print } = NOTATIONS[target];
   const text = print(graphOf(architecture, { results, findings, view: null }));
-  return { files: [{ path: `architecture.${extension}`, text }], notes: [], losses: [], kept: null };
+  return { files: [{ path: `architecture.${extension}`, text }], notes: [], warnings: [], losses: [], kept: null };
 }
 
 async function write(
@@ -73,7 +74,7 @@ async function write(
   });
   const { conflicts, write: written, unchanged, stale } = comparison;
   const obstacles = [
-    ...conflicts.map((file) => `${file} was edited.`),
+    ...conflicts.map((conflict) => `${conflict.path} ${CONFLICT_CAUSES[conflict.cause]}.`),
     ...exported.losses.map(({ component, message }) => `Data loss: ${component}: ${message}`),
   ];
   if (obstacles.length > 0)

@@ -1,0 +1,91 @@
+import type { Architecture } from '../../model/index.js';
+import type { ExportedStore } from '../../cloud/exported-stores.js';
+import type { Plan, PlanNote } from '../../cloud/plan.js';
+import type { PreviousExport } from '../../cloud/previous-export.js';
+import { plan } from '../../planner/plan.js';
+import { ExportRefused } from '../export-lock.js';
+import { deployableStores, historyAfter, keysOf, withoutLastChange } from './history.js';
+import { lossesBetween, type DataLoss } from './losses.js';
+import { manualSteps } from './manual-steps.js';
+import { storesIn, withRemoved, type Tool } from './stores.js';
+
+/** What the user knows about the deployment, as names of components. */
+export interface Decisions {
+  /** The earlier exports that cause a kept setting, a manual step or a new loss of these components were never deployed. */
+  readonly notDeployed?: readonly string[] | undefined;
+  /** These components may lose their data. */
+  readonly acceptLoss?: readonly string[] | undefined;
+}
+
+/** The plan of a design, compared with the earlier exports. */
+export interface Assessment {
+  readonly plan: Plan;
+  /** The last export, without the changes that were not deployed. */
+  readonly earlier: PreviousExport;
+  /** Notes on the edit. */
+  readonly notes: readonly PlanNote[];
+  /** The losses that the user has not accepted, also those of earlier exports. */
+  readonly losses: readonly DataLoss[];
+  /** For the next manifest. */
+  readonly kept: Pick<PreviousExport, 'stores' | 'history'>;
+}
+
+interface Attempt {
+  readonly earlier: PreviousExport;
+  readonly plan: Plan;
+  readonly stores: readonly ExportedStore[];
+}
+
+export function assess(architecture: Architecture, tool: Tool, last: PreviousExport, decisions: Decisions): Assessment {
+  const attempt = (earlier: PreviousExport): Attempt => {
+    const planned = plan(architecture, earlier);
+    return { earlier, plan: planned, stores: storesIn(planned, tool) };
+  };
+  let current = attempt(last);
+  const known = [last, { ...current.plan.kept, stores: current.stores }];
+  const keysFor = (component: string): Set<string> => {
+    const keys = keysOf(component, known);
+    if (keys.size === 0) throw new ExportRefused(`neither the design nor its last export has a component ${component}`);
+    return keys;
+  };
+  for (const component of new Set(decisions.notDeployed)) {
+    const keys = keysFor(component);
+    const obstacles = obstaclesOf(current, component, keys, tool);
+    // Each further change that is undone could be a deployed one, so this ends with the first that makes a difference.
+    while (obstacles !== '' && obstaclesOf(current, component, keys, tool) === obstacles) {
+      const earlier = withoutLastChange(current.earlier, keys);
+      if (!earlier) break;
+      current = attempt(earlier);
+    }
+  }
+  const { earlier, stores: after } = current;
+  const accepted = new Set(decisions.acceptLoss?.flatMap((component) => [...keysFor(component)]));
+  const lossesOf = (stores: readonly ExportedStore[], isAccepted: boolean): DataLoss[] => {
+    const losses = lossesBetween(
+      stores.filter(({ key }) => accepted.has(key) === isAccepted),
+      after,
+      tool,
+    );
+    return [...new Map(losses.map((loss) => [`${loss.component} ${loss.message}`, loss])).values()];
+  };
+  const stores = withRemoved(after, earlier.stores ?? []);
+  const history = historyAfter(earlier, { ...current.plan.kept, stores }, (before) => lossesOf(before, false).length > 0);
+  const deployable = deployableStores(earlier);
+  return {
+    plan: current.plan,
+    earlier,
+    notes: [
+      ...manualSteps(earlier.stores ?? [], after),
+      ...lossesOf(deployable, true).map(({ component, message }) => ({ component, message: `${message} This loss is accepted.` })),
+    ],
+    losses: lossesOf(deployable, false),
+    kept: { stores, ...(history.length > 0 && { history }) },
+  };
+}
+
+/** The effects of the last export on a component, as one text. Empty if there are none. */
+function obstaclesOf({ earlier, plan: { notes }, stores }: Attempt, component: string, keys: ReadonlySet<string>, tool: Tool): string {
+  const before = (earlier.stores ?? []).filter(({ key }) => keys.has(key));
+  const kept = notes.filter((note) => note.component === component && note.warning === 'kept');
+  return [...kept, ...manualSteps(before, stores), ...lossesBetween(before, stores, tool)].map(({ message }) => message).join('\n');
+}

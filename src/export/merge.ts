@@ -1,0 +1,127 @@
+import { diffArrays } from 'diff';
+
+/** Maximum number of lines that a comparison adds and removes. Texts that differ more count as rewritten. */
+const MAX_EDITS = 4000;
+
+const MARKERS = { edited: '<<<<<<< your edit', base: '||||||| last export', divider: '=======', exported: '>>>>>>> new export' } as const;
+
+/** Lines that a user and an export have changed in different ways. */
+export interface Overlap {
+  /** The first line in the user's file, from 1. */
+  readonly line: number;
+  /** The lines of both sides between conflict markers, in the diff3 style of Git. */
+  readonly text: string;
+}
+
+export interface Merge {
+  /** The text with the changes of both sides, and with conflict markers at each overlap. It has the line ends of the user's file. */
+  readonly text: string;
+  readonly overlaps: readonly Overlap[];
+}
+
+/** A replacement of the lines from `start` to before `end`. */
+interface Hunk {
+  readonly start: number;
+  readonly end: number;
+  readonly lines: readonly string[];
+}
+
+/**
+ * Merges the edits of a user with the changes of an export. `base` is the text of the last export. As in Git, changes of the same or of adjacent
+ * lines overlap. Without a base, each difference is an overlap.
+ */
+export function merge(base: string | null, edited: string, exported: string): Merge {
+  const [mine, theirs] = [linesOf(edited), linesOf(exported)];
+  const parts = base === null ? twoWay(mine, theirs) : threeWay(linesOf(base), mine, theirs);
+  const text = parts.map((part) => (typeof part === 'string' ? part : part.text)).join('');
+  return {
+    text: edited.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text,
+    overlaps: parts.filter((part) => typeof part !== 'string'),
+  };
+}
+
+/** True if a text has the conflict markers of an earlier merge. */
+export function hasMarkers(text: string): boolean {
+  return linesOf(text).some((line) => line === `${MARKERS.edited}\n` || line === `${MARKERS.exported}\n`);
+}
+
+function twoWay(mine: readonly string[], theirs: readonly string[]): (string | Overlap)[] {
+  let done = 0;
+  const parts = hunksOf(mine, theirs).flatMap(({ start, end, lines }) => {
+    const same = mine.slice(done, start).join('');
+    done = end;
+    return [same, overlap(start + 1, mine.slice(start, end).join(''), null, lines.join(''))];
+  });
+  return [...parts, mine.slice(done).join('')];
+}
+
+function threeWay(base: readonly string[], mine: readonly string[], theirs: readonly string[]): (string | Overlap)[] {
+  const own = new Set(hunksOf(base, mine));
+  const parts: (string | Overlap)[] = [];
+  let [done, addedLines] = [0, 0];
+  for (const { start, end, hunks } of touching([...own, ...hunksOf(base, theirs)])) {
+    const edits = hunks.filter((hunk) => own.has(hunk));
+    const changes = hunks.filter((hunk) => !own.has(hunk));
+    const [edited, exported] = [applied(base, start, end, edits), applied(base, start, end, changes)];
+    parts.push(base.slice(done, start).join(''));
+    if (edits.length === 0) parts.push(exported);
+    else if (changes.length === 0 || edited === exported) parts.push(edited);
+    else parts.push(overlap(start + addedLines + 1, edited, base.slice(start, end).join(''), exported));
+    for (const edit of edits) addedLines += edit.lines.length - (edit.end - edit.start);
+    done = end;
+  }
+  return [...parts, base.slice(done).join('')];
+}
+
+/** Groups of hunks without an unchanged line between them. */
+function touching(hunks: readonly Hunk[]): { start: number; end: number; hunks: Hunk[] }[] {
+  const groups: ReturnType<typeof touching> = [];
+  for (const hunk of [...hunks].sort((a, b) => a.start - b.start)) {
+    const last = groups.at(-1);
+    if (last && hunk.start <= last.end) {
+      last.end = Math.max(last.end, hunk.end);
+      last.hunks.push(hunk);
+    } else groups.push({ start: hunk.start, end: hunk.end, hunks: [hunk] });
+  }
+  return groups;
+}
+
+/** The text of a range of lines after some hunks within it. */
+function applied(base: readonly string[], start: number, end: number, hunks: readonly Hunk[]): string {
+  let [text, done] = ['', start];
+  for (const hunk of hunks) {
+    text += base.slice(done, hunk.start).join('') + hunk.lines.join('');
+    done = hunk.end;
+  }
+  return text + base.slice(done, end).join('');
+}
+
+function hunksOf(before: readonly string[], after: readonly string[]): Hunk[] {
+  const changes = diffArrays([...before], [...after], { maxEditLength: MAX_EDITS });
+  if (!changes) return [{ start: 0, end: before.length, lines: after }];
+  const hunks: Hunk[] = [];
+  let at = 0;
+  for (const { added, removed, value } of changes) {
+    const start = at;
+    if (!added) at += value.length;
+    if (!added && !removed) continue;
+    const open = hunks.at(-1)?.end === start ? hunks.pop() : undefined;
+    hunks.push({ start: open?.start ?? start, end: at, lines: [...(open?.lines ?? []), ...(added ? value : [])] });
+  }
+  return hunks;
+}
+
+function overlap(line: number, edited: string, base: string | null, exported: string): Overlap {
+  const middle = base === null ? '' : `${MARKERS.base}\n${base}`;
+  return { line, text: `${MARKERS.edited}\n${edited}${middle}${MARKERS.divider}\n${exported}${MARKERS.exported}\n` };
+}
+
+/** The lines of a text, each with `\n` at its end. */
+function linesOf(text: string): string[] {
+  return text === ''
+    ? []
+    : text
+        .replace(/\r?\n$/, '')
+        .split(/\r?\n/)
+        .map((line) => `${line}\n`);
+}
