@@ -15,8 +15,10 @@ import {
 } from './options.js';
 import { openTerminal, type Work } from './output/terminal.js';
 import type { CheckOptions } from './verbs/check.js';
+import type { ShardOptions } from './verbs/simulate-shard.js';
 import type { ImportOptions } from './verbs/import.js';
 import { SCRIPTS, SHELLS, type Shell } from './completion/scripts.js';
+import { addSearches, shardOption } from './search-commands.js';
 import { VERSION } from './version.js';
 
 /** Runs a verb with the common options. */
@@ -71,6 +73,7 @@ directory, including their subfolders. \`spandrel VERB --help\` lists the exit c
     );
   addChecks(program, runVerb);
   addRuns(program, runVerb);
+  addSearches(program, runVerb);
   addWriters(program, runVerb);
   addReference(program, runVerb);
   addTools(program, host, runVerb);
@@ -142,10 +145,16 @@ function addRuns(program: Command, runVerb: RunVerb): void {
     .addOption(new Option('--warmup <time>', 'simulated time to discard at the start, or auto').default('auto').argParser(warmup))
     .option('--seed <number>', 'random seed; the same seed gives the same results', integer(0, Number.MAX_SAFE_INTEGER), 1)
     .option('--replications <number>', 'independent runs; more runs narrow the confidence intervals', integer(1, 1000), 6)
+    .addOption(shardOption())
+    .option('-o, --output <file>', 'with --shard: file for the part')
     .option(...details)
     .option(...noFail)
-    .action((file: string, options: CommonOptions & SimulateOptions) =>
-      runVerb(options, async (terminal, host) => (await import('./verbs/simulate.js')).simulate(file, options, host, terminal)),
+    .action((file: string, options: CommonOptions & SimulateOptions & ShardOptions) =>
+      runVerb(options, async (terminal, host) =>
+        options.shard || options.output !== undefined
+          ? (await import('./verbs/simulate-shard.js')).simulateShard(file, options, host, terminal)
+          : (await import('./verbs/simulate.js')).simulate(file, options, host, terminal),
+      ),
     );
   exits(simulate, { 0: 'no expectation fails', 1: 'errors in the file, or the simulation failed', 2: 'an expectation fails' });
 

@@ -1,0 +1,28 @@
+# Joins the parts of sweep-job.yaml. The log of its pod is the CSV.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: spandrel-merge
+spec:
+  backoffLimit: 0
+  template:
+    spec:
+      restartPolicy: Never
+      automountServiceAccountToken: false
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 1000
+      containers:
+        - name: merge
+          # The image of the shards: a merge refuses parts of another version.
+          image: registry.example.com/spandrel:0.1.0
+          workingDir: /work
+          command: [sh, -c, 'exec spandrel merge parts/part-*.json --format csv']
+          resources:
+            requests: { cpu: 500m, memory: 512Mi }
+            limits: { memory: 2Gi }
+          volumeMounts:
+            - { name: parts, mountPath: /work/parts, readOnly: true }
+      volumes:
+        - name: parts
+          persistentVolumeClaim: { claimName: spandrel-parts }

@@ -1,0 +1,111 @@
+import { spawnSync } from 'node:child_process';
+import { chmodSync, readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { beforeAll, expect, test } from 'vitest';
+import { parse, parseAllDocuments } from 'yaml';
+import { workspace } from '../cli/run.js';
+import { build, CLI } from '../support/built.js';
+import { ROOT } from '../support/bundle.js';
+
+// The commands of examples/shards run as real processes, on a small design with the names of the shop.
+
+const shop = (rate: string): string => `users shoppers { rate: ${rate} }
+app_server api { replicas: 2  time: 5ms }
+cache pages { keys: 1k }
+sql_database orders { replicas: 1  failover: { detect: 1s, promote: 1s } }
+flow browse {
+  shoppers -> api
+  api -> pages: read
+    on miss -> orders: read
+  api -> orders: write
+}
+scenario primary_lost {
+  load: shoppers * 0.005
+  duration: 5s
+  at 1s: fail orders.primary
+  expect availability(browse) >= 99%
+}
+expect p99(browse) < 200ms
+`;
+
+const FILES = {
+  'bin/spandrel': `#!/bin/sh\nexec "${process.execPath}" "${CLI}" "$@"\n`,
+  'bin/npx': '#!/bin/sh\nshift\nexec "$@"\n',
+  // Kills its process when the first thread has finished a simulation, which is in the middle of the work.
+  'kill.cjs':
+    "process.on('worker', (worker) => worker.on('message', (reply) => 'result' in reply && process.kill(process.pid, 'SIGKILL')));",
+};
+
+beforeAll(build);
+
+const example = (name: string): string => readFileSync(path.join(ROOT, 'examples', 'shards', name), 'utf8');
+
+function machine(files: Readonly<Record<string, string>>) {
+  const { cwd } = workspace({ ...FILES, ...files });
+  for (const name of ['spandrel', 'npx']) chmodSync(path.join(cwd, 'bin', name), 0o755);
+  const sh = (script: string, env: Readonly<Record<string, string>> = {}) => {
+    const options = { cwd, encoding: 'utf8', env: { ...process.env, PATH: `${cwd}/bin:${process.env.PATH ?? ''}`, ...env } } as const;
+    const { status, signal, stdout, stderr } = spawnSync('sh', ['-c', script], options);
+    return { exit: signal ?? status, out: stdout, err: stderr };
+  };
+  return { cwd, sh };
+}
+
+/** A command of a shard as the command for one machine. */
+const unsharded = (script: string): string => script.replace(/--shard \S+ -o \S+/, '').trimEnd();
+
+interface Job {
+  readonly spec: {
+    readonly completions: number;
+    readonly template: {
+      readonly spec: { readonly containers: [{ command: [string, string, string]; env: { name: string; value: string }[] }] };
+    };
+  };
+}
+
+test('the Indexed Job gives the bytes of one machine, after a pod was killed and ran again', () => {
+  const { spec } = parseAllDocuments(example('sweep-job.yaml'))[1]?.toJS() as Job;
+  const [{ command, env }] = spec.template.spec.containers;
+  const merge = (parse(example('merge-job.yaml')) as Job).spec.template.spec.containers[0].command[2];
+  const { cwd, sh } = machine({ 'design/shop.arch': shop('12k/s'), 'parts/.keep': '' });
+  const pod = (index: number, more = {}) =>
+    sh(command[2], { ...Object.fromEntries(env.map(({ name, value }) => [name, value])), JOB_COMPLETION_INDEX: String(index), ...more })
+      .exit;
+
+  const exits = Array.from({ length: spec.completions }, (_, index) =>
+    pod(index, index === 1 ? { NODE_OPTIONS: '--require ./kill.cjs' } : {}),
+  );
+  expect(exits).toEqual([0, 'SIGKILL', 0]);
+  expect(readdirSync(path.join(cwd, 'parts')).sort()).toEqual(['.keep', 'part-1.json', 'part-3.json']);
+  expect(sh(merge)).toEqual({ exit: 64, out: '', err: 'spandrel: shard 2/3 is missing; run it, and merge again\n' });
+
+  expect(pod(1)).toBe(0);
+  const merged = sh(merge);
+  expect(merged.out.trimEnd().split('\n')).toHaveLength(9);
+  expect(merged).toEqual(sh(`${unsharded(command[2])} --format csv`, { JOB_COMPLETION_INDEX: '0' }));
+}, 120_000);
+
+interface Workflow {
+  readonly jobs: Readonly<
+    Record<
+      'shard' | 'merge',
+      { readonly strategy: { matrix: { shard: number[] } }; readonly steps: readonly { name?: string; run?: string }[] }
+    >
+  >;
+}
+
+test('the CI matrix gives the bytes and the exit code of one machine, from shards in different folders', () => {
+  const { jobs } = parse(example('github-matrix.yml')) as Workflow;
+  const [simulate = '', merge = ''] = [jobs.shard, jobs.merge].map(({ steps }) => steps.find(({ name }) => name !== undefined)?.run);
+  const shards = jobs.shard.strategy.matrix.shard;
+  const files = { 'shop.arch': shop('20/s') };
+  const parts = shards.map((shard) => {
+    const { cwd, sh } = machine(files);
+    expect(sh(simulate, { SHARD: String(shard), SHARDS: String(shards.length) }).exit).toBe(0);
+    return [`part-${shard}.json`, readFileSync(path.join(cwd, `part-${shard}.json`), 'utf8')] as const;
+  });
+  // The machine of the merge does not have the design.
+  const merged = machine(Object.fromEntries(parts)).sh(`${merge} --format json`);
+  expect(merged.exit).toBe(2);
+  expect(merged).toEqual(machine(files).sh(`${unsharded(simulate)} --format json`));
+}, 120_000);
