@@ -1,60 +1,13 @@
-import { readdir } from 'node:fs/promises';
 import path from 'node:path';
-import type { Disk, ReadFailure } from '../../language/index.js';
-import { realPathInside } from '../files/real-path.js';
-import { readTextFile, type Unreadable } from '../files/read.js';
-import { errorText } from '../files/error-text.js';
-import { pathOfUri, uriOfPath } from '../files/uri.js';
+import type { ReadFailure } from '../../language/index.js';
+import { diskWithin, type DesignDisk } from '../files/design-disk.js';
 import type { Host } from './host.js';
 
 const OUTSIDE: ReadFailure = {
   error: 'is outside the directory of the design and the working directory; run spandrel in a directory that contains it',
 };
 
-/** The files that a design can read. */
-export interface DesignDisk extends Disk {
-  /** Reads a configuration file. Undefined when there is none, or when its directory is not readable for designs. */
-  readonly configuration: (uri: string) => Promise<string | ReadFailure | undefined>;
-}
-
 /** Gives access to files below the directory of a design and below the working directory, after links are resolved. */
 export function diskFor(design: string, { cwd, onRead }: Pick<Host, 'cwd' | 'onRead'>): DesignDisk {
   return diskWithin([path.dirname(design), cwd], OUTSIDE, onRead);
-}
-
-/** Gives access to files below some folders, after links are resolved. Any other file is answered with `outside`. */
-export function diskWithin(folders: readonly string[], outside: ReadFailure, onRead?: Host['onRead']): DesignDisk {
-  const find = async (uri: string): Promise<string | Unreadable | null> => {
-    const file = pathOfUri(uri);
-    if (file === null) return null;
-    onRead?.(file);
-    return realPathInside(file, folders);
-  };
-  const read = async (uri: string): Promise<string | ReadFailure | undefined | null> => {
-    const real = await find(uri);
-    const text = typeof real === 'string' ? await readTextFile(real) : real;
-    if (text === null) return null;
-    if ('text' in text) return text.text;
-    return text.missing ? undefined : text;
-  };
-  return {
-    read: async (uri) => {
-      const text = await read(uri);
-      return text === null ? outside : text;
-    },
-    configuration: async (uri) => (await read(uri)) ?? undefined,
-    list: async (uri) => {
-      const real = await find(uri);
-      if (real === null) return outside;
-      if (typeof real !== 'string') return real.missing ? [] : real;
-      try {
-        const entries = await readdir(real, { withFileTypes: true });
-        const folder = pathOfUri(uri) ?? real;
-        return entries.filter((entry) => !entry.isDirectory()).map(({ name }) => uriOfPath(path.join(folder, name)));
-      } catch (error) {
-        // A path that is not a directory has no files.
-        return error instanceof Error && 'code' in error && error.code === 'ENOTDIR' ? [] : { error: errorText(error) };
-      }
-    },
-  };
 }

@@ -32,6 +32,11 @@ export function resultsPage(resources: PageResources): string {
   });
 }
 
+/** Page of the panel that shows the cheapest design. */
+export function cheapestPage(resources: PageResources): string {
+  return page(resources, { title: 'Cheapest design', policy: [], body: '<div id="cheapest"></div>' });
+}
+
 interface Page {
   readonly title: string;
   /** Content security policy for resources other than the script and the style sheet. */

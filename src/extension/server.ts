@@ -17,6 +17,8 @@ import {
   type ExportResult,
   type LocateParams,
   type LocateResult,
+  type OptimizeParams,
+  type OptimizeResult,
   type OutlineResult,
   type PaletteResult,
   type ProgressParams,
@@ -24,6 +26,7 @@ import {
   type ReportResult,
   type SimulateParams,
   type SimulateResult,
+  type SizesResult,
 } from '../server/protocol.js';
 
 /** Glob patterns in VS Code are case-sensitive, so both cases are listed. */
@@ -41,6 +44,8 @@ interface Requests {
   readonly 'arch/outline': readonly [DocumentParams, OutlineResult];
   readonly 'arch/simulate': readonly [SimulateParams, SimulateResult];
   readonly 'arch/report': readonly [ReportParams, ReportResult];
+  readonly 'arch/sizes': readonly [DocumentParams, SizesResult];
+  readonly 'arch/optimize': readonly [OptimizeParams, OptimizeResult];
   readonly 'arch/export': readonly [ExportParams, ExportResult];
   readonly 'arch/libraryText': readonly [DocumentParams, string | null];
 }

@@ -30,5 +30,6 @@ startServer(createConnection(ProposedFeatures.all), {
   rulePage,
   analysisCache: (log) => createAnalysisCache(() => start('design-thread'), log),
   simulations: new WorkerPool(() => start('simulation-thread'), { limit: Math.max(1, availableParallelism() - 1), idle: 1 }),
+  searches: new WorkerPool(() => start('optimize-thread'), { limit: Infinity, idle: 0 }),
   reports: new WorkerPool(() => start('simulation-thread'), { limit: Infinity, idle: 0 }),
 });

@@ -9,6 +9,8 @@ import type { Format } from '../diagram/notation/formats.js';
 import type { FlowProgress, Results } from '../modelling/metrics/results.js';
 import type { DesignEdit, Range } from '../model/index.js';
 import type { Decisions, Exported } from '../export/index.js';
+import type { Answer } from '../optimize/answer.js';
+import type { Replacement } from '../optimize/design-text.js';
 
 export interface DocumentParams {
   readonly uri: string;
@@ -160,6 +162,8 @@ export type ReportResult = { readonly ok: true; readonly report: string } | { re
 /** Server to client, while a simulation runs. */
 export const PROGRESS = 'arch/progress';
 export interface ProgressParams {
+  /** The current step of a search. `ratio` is then the progress of that step. */
+  readonly step?: string;
   readonly run: string;
   /** 0 to 1. */
   readonly ratio: number;
@@ -261,3 +265,36 @@ export type FromResults =
   /** Move the cursor to a component, or to a line of a file (the first line is 1). */
   | { readonly type: 'reveal'; readonly component: string }
   | { readonly type: 'line'; readonly file: string; readonly line: number };
+
+/** The sizes that the search for the cheapest design may change, with their values. */
+export const SIZES = 'arch/sizes';
+export type SizesResult =
+  | { readonly ok: true; readonly sizes: readonly { readonly id: string; readonly value: string }[] }
+  | { readonly ok: false; readonly error: string };
+
+/** Searches for the cheapest design. The request can be cancelled, and reports its progress under the id `run`. */
+export const OPTIMIZE = 'arch/optimize';
+export interface OptimizeParams extends DocumentParams {
+  readonly run: string;
+  readonly headroom: number;
+  /** The ids of the sizes that stay as written. */
+  readonly keep: readonly string[];
+  readonly seed: number;
+  /** Texts that replace those of imported files on the disk. */
+  readonly unsaved: readonly { readonly uri: string; readonly text: string }[];
+}
+export type OptimizeResult = ({ readonly ok: true } & Optimization) | { readonly ok: false; readonly error: string };
+export interface Optimization {
+  readonly answer: Answer;
+  /** The text that the search started from, and its replacements for each edit and for each design of the answer. */
+  readonly text: string;
+  readonly edits: readonly (readonly Replacement[])[];
+  readonly designs: readonly (readonly Replacement[])[];
+}
+
+/** Messages to and from the panel that shows the cheapest design. */
+export interface ToCheapest {
+  readonly type: 'answer';
+  readonly answer: Answer;
+}
+export type FromCheapest = { readonly type: 'ready' | 'preview' } | { readonly type: 'open'; readonly design: number };

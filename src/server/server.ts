@@ -14,6 +14,8 @@ import type { AnalysisCache } from './analysis-cache.js';
 import { detailsOf, paletteOf, writtenFlows } from './details.js';
 import { createInsight } from './insight.js';
 import { createSeveritySettings, isConfiguration, type SeveritySettings } from './severity-settings.js';
+import type { OptimizePool } from './optimize-job.js';
+import { addOptimize } from './optimize-requests.js';
 import * as protocol from './protocol.js';
 import { reportResult, simulateResult } from './job-outcomes.js';
 import type { ReportPool } from './report-job.js';
@@ -28,6 +30,7 @@ export interface ServerHost {
   readonly files: (folders: () => readonly string[]) => Files;
   readonly simulations: SimulationPool;
   readonly reports: ReportPool;
+  readonly searches: OptimizePool;
   /** The manual page of a design rule, as Markdown. Null without a manual. */
   readonly rulePage?: (code: string) => Promise<string | null>;
   /** Creates the cache of analyses, which writes errors to `log`. */
@@ -35,7 +38,7 @@ export interface ServerHost {
 }
 
 /** Serves the language server protocol and the requests of `protocol.ts` on a connection, until the client ends it. */
-export function startServer(connection: Connection, { files, simulations, reports, rulePage, analysisCache }: ServerHost): void {
+export function startServer(connection: Connection, { files, simulations, reports, searches, rulePage, analysisCache }: ServerHost): void {
   const analyses = analysisCache((message) => {
     connection.console.error(message);
   });
@@ -76,7 +79,19 @@ export function startServer(connection: Connection, { files, simulations, report
   });
   addSimulation(connection, language, designs, simulations, runs);
   addReport(connection, language, designs, reports, analyses, severitySettings);
+  addOptimize(connection, searches, {
+    design: async (uri, token) => {
+      await language.waitUntilBuilt(uri, token);
+      const current = currentDesign(uri, language, designs);
+      return current.ok ? { ...current, text: designs.get(uri)?.text ?? '' } : current;
+    },
+    solved: async (architecture) => (await analyses.compute(architecture))?.results ?? null,
+    severities: severitySettings.severitiesFor,
+    folders: () => language.readableFolders(),
+    signalOf,
+  });
   connection.onShutdown(() => {
+    searches.dispose();
     simulations.dispose();
     reports.dispose();
     analyses.dispose();

@@ -13,6 +13,7 @@ import type { Finding } from '../model/index.js';
 /** Severities of findings by file. The editor's settings override the nearest configuration file. */
 export interface SeveritySettings {
   readonly policyFor: (file: string) => Promise<SeverityPolicy>;
+  readonly severitiesFor: (file: string) => Promise<Severities>;
   /** Discards the cached settings, because a setting or a configuration file has changed. */
   reload(): void;
 }
@@ -39,11 +40,15 @@ export function createSeveritySettings({ read, settings, publish }: SettingSourc
     }
     return { ...configuration, severities: { ...configuration.severities, ...severitiesOf(setting) } };
   };
+  const cached = (file: string): Promise<Configuration> => {
+    let configuration = configurations.get(file);
+    if (!configuration) configurations.set(file, (configuration = load(file)));
+    return configuration;
+  };
   return {
+    severitiesFor: async (file) => (await cached(file)).severities,
     policyFor: async (file) => {
-      let configuration = configurations.get(file);
-      if (!configuration) configurations.set(file, (configuration = load(file)));
-      const { severities, findings } = await configuration;
+      const { severities, findings } = await cached(file);
       // An invalid file is an error in each design that it applies to. A warning about a single entry appears only in the file itself.
       return { apply: (all) => applySeverities(all, severities), findings: findings.filter(({ severity }) => severity === 'error') };
     },

@@ -4,7 +4,7 @@ import { decodeFile, readTextFile, type Unreadable } from '../../files/read.js';
 import { realPathInside } from '../../files/real-path.js';
 import { pathOfUri, uriOfPath } from '../../files/uri.js';
 import type { DecodedText } from '../../files/encoding.js';
-import { diskWithin, type DesignDisk } from '../disk.js';
+import { diskWithin, type DesignDisk } from '../../files/design-disk.js';
 import { CommandError } from '../host.js';
 import type { DesignSource } from './schemas.js';
 

@@ -1,0 +1,78 @@
+import { randomBytes } from 'node:crypto';
+import * as v from 'valibot';
+import * as vscode from 'vscode';
+import { TextDocument } from 'vscode-languageserver-textdocument';
+import { resizesText, savingsText } from '../optimize/answer-text.js';
+import type { FromCheapest, Optimization, ToCheapest } from '../server/protocol.js';
+import { fileName, panelColumn, toRange } from './documents.js';
+import { cheapestPage } from './page.js';
+
+const Message: v.GenericSchema<FromCheapest> = v.variant('type', [
+  v.strictObject({ type: v.picklist(['ready', 'preview']) }),
+  v.strictObject({ type: v.literal('open'), design: v.pipe(v.number(), v.integer(), v.minValue(0)) }),
+]);
+
+/** Shows the answer of a search in a panel of its own, so that answers for several settings can be compared. */
+export function showCheapest({ uri }: vscode.TextDocument, optimization: Optimization, extension: vscode.Uri): void {
+  const files = vscode.Uri.joinPath(extension, 'dist', 'webview');
+  const column =
+    vscode.window.visibleTextEditors.find(({ document }) => document.uri.toString() === uri.toString())?.viewColumn ??
+    vscode.ViewColumn.One;
+  const panel = vscode.window.createWebviewPanel('arch.cheapest', `Cheapest ${optimization.answer.architecture}`, panelColumn(), {
+    enableScripts: true,
+    localResourceRoots: [files],
+  });
+  const icon = (theme: string): vscode.Uri => vscode.Uri.joinPath(extension, 'media', `arch-${theme}.svg`);
+  panel.iconPath = { light: icon('light'), dark: icon('dark') };
+  const { webview } = panel;
+  const handle = async (message: FromCheapest): Promise<void> => {
+    if (message.type === 'open') await openDesign(optimization, message.design, column);
+    else if (message.type === 'preview') await previewEdits(uri, optimization, column);
+    else await webview.postMessage({ type: 'answer', answer: optimization.answer } satisfies ToCheapest);
+  };
+  webview.onDidReceiveMessage((message: unknown) => {
+    const read = v.safeParse(Message, message);
+    if (!read.success) return;
+    handle(read.output).catch((error: unknown) => {
+      void vscode.window.showErrorMessage(error instanceof Error ? error.message : String(error));
+    });
+  });
+  const address = (name: string): string => webview.asWebviewUri(vscode.Uri.joinPath(files, name)).toString();
+  webview.html = cheapestPage({
+    nonce: randomBytes(24).toString('base64'),
+    cspSource: webview.cspSource,
+    script: address('cheapest.js'),
+    style: address('cheapest.css'),
+  });
+}
+
+/** Opens a design of the chart as a new document, which has metrics, findings and a diagram like any other. */
+async function openDesign({ text, designs }: Optimization, index: number, viewColumn: vscode.ViewColumn): Promise<void> {
+  const replacements = designs[index];
+  if (!replacements) return;
+  const content = TextDocument.applyEdits(TextDocument.create('untitled:design', 'arch', 0, text), [...replacements]);
+  await vscode.window.showTextDocument(await vscode.workspace.openTextDocument({ language: 'arch', content }), {
+    viewColumn,
+    preview: false,
+  });
+}
+
+/** Opens the edits in the refactor preview, where each can be deselected. */
+async function previewEdits(uri: vscode.Uri, { text, answer, edits }: Optimization, viewColumn: vscode.ViewColumn): Promise<void> {
+  const document = await vscode.workspace.openTextDocument(uri);
+  if (document.getText() !== text) throw new Error(`${fileName(uri)} has changed since the search. Find the cheapest design again.`);
+  await vscode.window.showTextDocument(document, { viewColumn });
+  const edit = new vscode.WorkspaceEdit();
+  for (const [index, each] of answer.edits.entries()) {
+    const label = `${each.component}: ${resizesText(each)}, ${savingsText(each.savings)}`;
+    for (const { range, newText } of edits[index] ?? [])
+      edit.replace(uri, toRange(range), newText, { label, description: each.effects.join('; '), needsConfirmation: false });
+  }
+  // VS Code shows the preview only for an edit that needs confirmation, and it deselects that edit. This one changes nothing.
+  edit.insert(uri, new vscode.Position(0, 0), '', {
+    label: 'The edits were simulated together',
+    description: 'simulate again if you apply only some',
+    needsConfirmation: true,
+  });
+  await vscode.workspace.applyEdit(edit, { isRefactoring: true });
+}

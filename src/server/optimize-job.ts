@@ -1,0 +1,57 @@
+import type { Disk } from '../../language/index.js';
+import type { Results } from '../modelling/metrics/results.js';
+import { withDesignText } from '../optimize/design-text.js';
+import { optimize, type OptimizeSettings } from '../optimize/optimize.js';
+import type { SimulationJob, SimulationProgress } from '../workers/simulation.js';
+import type { WorkerPool } from '../workers/worker-pool.js';
+import type { OptimizeResult } from './protocol.js';
+
+/** A search for the cheapest design, for a worker thread. */
+export interface OptimizeJob {
+  readonly uri: string;
+  readonly text: string;
+  /** The URIs of the folders from which imports may be read. */
+  readonly folders: readonly string[];
+  readonly unsaved: readonly { readonly uri: string; readonly text: string }[];
+  readonly settings: OptimizeSettings;
+}
+
+export interface OptimizeProgress {
+  /** The current step, and its progress from 0 to 1. */
+  readonly step: string;
+  readonly ratio: number;
+}
+
+export type OptimizePool = WorkerPool<OptimizeJob, OptimizeProgress, OptimizeResult>;
+
+/** Searches in the caller's thread. */
+export function runOptimizeJob(
+  { uri, text, unsaved, settings }: OptimizeJob,
+  disk: Disk,
+  onProgress: (progress: OptimizeProgress) => void,
+  simulate: (job: SimulationJob, onProgress: (progress: SimulationProgress) => void) => Promise<Results>,
+): Promise<OptimizeResult> {
+  const read: Disk['read'] = (file) => unsaved.find((each) => each.uri === file)?.text ?? disk.read(file);
+  let runs = 0;
+  return withDesignText<OptimizeResult>(
+    { uri, text },
+    { ...disk, read },
+    async (design) => {
+      const { answer, editChanges, designChanges } = await optimize(design, settings, {
+        onSearch: (ratio) => {
+          onProgress({ step: 'searching', ratio });
+        },
+        simulate: (architecture, scenario, seed) => {
+          const step = `simulation ${++runs}, ${scenario ?? architecture.name}`;
+          const report = ({ ratio }: SimulationProgress): void => {
+            onProgress({ step, ratio });
+          };
+          return simulate({ architecture, settings: { scenario, seed } }, report);
+        },
+      });
+      const replacements = (all: typeof editChanges) => all.map((changes) => design.replacements(changes));
+      return { ok: true, answer, text, edits: replacements(editChanges), designs: replacements(designChanges) };
+    },
+    ([error]) => ({ ok: false, error: `The design has an error: ${error?.message ?? ''}` }),
+  );
+}

@@ -1,0 +1,78 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Answer, ChartedDesign } from '../../optimize/answer.js';
+import { dollars } from '../../optimize/answer-text.js';
+import { Mark, ROLES, Scatter } from './scatter.js';
+
+/** Sizes of a design that its description lists. */
+const LISTED = 6;
+
+/** The charts of cost against p99 and against availability, for a flow and a load that the user chooses. */
+export function Designs({ answer, onOpen }: { readonly answer: Answer; readonly onOpen: (design: number) => void }): JSX.Element | null {
+  const { designs, flows, headroom } = answer;
+  const [flow, setFlow] = useState(0);
+  const [isHigher, setHigher] = useState(false);
+  const [active, setActive] = useState<number | null>(null);
+  if (designs.length < 2 || flows.length === 0) return null;
+  const metrics = designs.map((design) => (isHigher ? design.flowsWithHeadroom : design.flows)[flow]);
+  const shared = { designs, active, onActive: setActive, onOpen };
+  const described = active === null ? undefined : designs[active];
+  return (
+    <div class="designs">
+      <div class="actions">
+        <select
+          aria-label="Flow"
+          onChange={(event) => {
+            setFlow(event.currentTarget.selectedIndex);
+          }}
+        >
+          {flows.map((name) => (
+            <option key={name}>{name}</option>
+          ))}
+        </select>
+        <select
+          aria-label="Load"
+          onChange={(event) => {
+            setHigher(event.currentTarget.selectedIndex === 1);
+          }}
+        >
+          <option>at the load as written</option>
+          <option>{headroom === 1 ? 'at the peak load' : `at ${headroom} times the peak load`}</option>
+        </select>
+      </div>
+      <div class="charts">
+        <Scatter
+          title={`p99 of ${flows[flow] ?? ''} by monthly cost`}
+          metric="p99"
+          values={metrics.map((each) => each?.p99 ?? null)}
+          {...shared}
+        />
+        <Scatter
+          title={`Availability of ${flows[flow] ?? ''} by monthly cost`}
+          metric="availability"
+          values={metrics.map((each) => each?.availability ?? null)}
+          {...shared}
+        />
+      </div>
+      <ul class="legend">
+        {ROLES.filter(({ role }) => designs.some((each) => each.role === role)).map(({ role, words }) => (
+          <li key={role}>
+            <svg width={16} height={16} viewBox="-8 -8 16 16" aria-hidden="true">
+              <Mark role={role} />
+            </svg>
+            {words}
+          </li>
+        ))}
+      </ul>
+      <p class="described" aria-live="polite">
+        {described ? descriptionOf(described) : 'Each point opens as a design. The values are those of the solver.'}
+      </p>
+    </div>
+  );
+}
+
+function descriptionOf({ cost, sizes, failure }: ChartedDesign): string {
+  const listed = sizes.slice(0, LISTED).map(({ variable, value }) => `${variable} ${value}`);
+  const more = sizes.length > LISTED ? ` and ${sizes.length - LISTED} more` : '';
+  return `${dollars(cost)}/mo: ${listed.length === 0 ? 'as written' : listed.join(', ') + more}.${failure === null ? '' : ` Fails: ${failure}.`}`;
+}
