@@ -140,7 +140,10 @@ function walkCall(call: CallStep, passed: readonly Component[], context: RuleCon
   // A call to an identity provider authenticates the request.
   if (isKind(callee, 'identity_provider')) return call.mode === 'sync' ? 'guarded' : null;
   const path = [...passed, callee];
-  if (call.operation === 'write' && STORE_FAMILIES.includes(familyOf(context.architecture, callee))) return { store: callee, passed: path };
+  // Requests that only read fill a cache too.
+  const isFill = isKind(callee, 'cache') && property(callee, 'write') === 'around' && property(callee, 'persistence') !== true;
+  if (call.operation === 'write' && !isFill && STORE_FAMILIES.includes(familyOf(context.architecture, callee)))
+    return { store: callee, passed: path };
   return walk(call.then, path, context) ?? walk(call.onMiss ?? [], passed, context) ?? walk(call.onFailure ?? [], passed, context);
 }
 

@@ -38,6 +38,12 @@ export const WHOLE_CASES: readonly Case[] = [
     'users u { rate: 1/s } load_balancer b { public: on } app_server s { authentication: session } sql_database d flow f { u -> b -> s -> d: write }',
   ),
   quiet(
+    'public/no-authentication',
+    'with a write that only fills a cache',
+    'users u { rate: 1/s } web_server w { public: on } cache c { persistence: on } flow f { u -> w -> c: write }',
+    'users u { rate: 1/s } web_server w { public: on } cache c flow f { u -> w -> c: write }',
+  ),
+  quiet(
     'cap/promise-in-a-partition',
     'with a path that stays on the same side of the partition',
     'region a "us-east-1" region b "us-west-2" users u { rate: 1/s } dns n { targets: [x] } app_server x { in: a } sql_database d { in: b } flow f { u -> n -> x -> d: read } scenario cut { duration: 10m  at 2m: partition a from b for 3m  expect availability(f) >= 99.9% }',
