@@ -18,6 +18,14 @@ describe('an update', () => {
     ['a property beside a changed one', (text) => text.replace('api {', 'api "Shop { API" { time: { read: 1ms, write: 2ms } ')],
     ['options of a call', (text) => text.replace('api -> db', 'api -> db: write { timeout: 1s }')],
     ['a new name', (text) => text.replace(/(?<!image )\bapi\b/g, 'shop')],
+    [
+      'a new name, comment and property',
+      (text) =>
+        text
+          .replace(/\bapi\b/g, 'shop')
+          .replace('shop {', 'shop { time: 1ms ')
+          .replace('image shop', 'ours'),
+    ],
     ['a deleted objective', (text) => text.replace(/expect avail.*\n/, '')],
     ['a region around a component', (text) => text.replace(/app_server api.*/, 'region eu "eu-west-1" {\n  $&\n}')],
     [
@@ -59,6 +67,24 @@ describe('an update', () => {
       }),
       { seed: 1, numRuns: 300 },
     );
+  });
+
+  test('does not take a new component for a deleted one with the same properties', () => {
+    const text = (replicas: number): string => `app_server old { replicas: ${replicas} } // image old\n`;
+    const own = 'app_server billing { replicas: 1 } // planned\n';
+    expect(updateDesign(text(1), own, text(7)).text).toBe(own);
+  });
+
+  test('keeps the objectives of an edited flow that left the sources, and adds new ones beside them', () => {
+    const next = before.replaceAll('api_requests', 'get_items');
+    const { text, conflicts } = updateDesign(before, before.replace('api -> db', 'api -> db { timeout: 1s }'), next);
+    expect(text.match(/(?<=yours\.\n)(?:expect .*\n)+/)![0].match(/\w+\(\w+\)/g)).toEqual([
+      'p99(get_items)',
+      'availability(get_items)',
+      'p99(api_requests)',
+      'availability(api_requests)',
+    ]);
+    expect(conflicts).toEqual([expect.stringMatching(/^api_requests is no longer in the sources, and gets only the traffic/)]);
   });
 
   test('does not bring back a deleted component', () => {

@@ -1,4 +1,4 @@
-import { only } from '../data.js';
+import { ensure, only } from '../data.js';
 import { mergeLines } from './merge-lines.js';
 import { codeOf, masked, outlineOf, type Item } from './outline.js';
 
@@ -49,21 +49,41 @@ export function updateDesign(previous: string, design: string, current: string):
   return design === previous ? { text: current, conflicts: [] } : new Update(renamed(previous), own, renamed(current)).run();
 }
 
-/** A declaration was renamed when exactly one new declaration has its comment, or else its body. */
+/**
+ * A declaration was renamed when exactly one new declaration has its comment, or else takes its place in calls and objectives. Equal
+ * properties are no evidence: many components have the same.
+ */
 function renamesOf(base: Version, own: Version): Map<string, string> {
   const missing = (from: Version, other: Version): Item[] =>
     [...from.items.values()].filter(({ key, word }) => word !== 'expect' && !other.items.has(key));
-  const added = missing(own, base);
+  const [deleted, added] = [missing(base, own), missing(own, base)];
+  const changed = new Set([...deleted, ...added].map(({ key }) => key));
+  const [before, after] = [usesOf(base, changed), usesOf(own, changed)];
   const body = ({ code, word, key }: Item): string => code.slice(word.length + key.length);
   return new Map(
-    missing(base, own).flatMap((old) => {
+    deleted.flatMap((old) => {
       const alike = added.filter((each) => each.word === old.word);
+      const inPlace = alike.filter(({ key }) => after.get(key)?.some((use) => before.get(old.key)?.includes(use)));
       const found =
-        only(alike.filter((each) => own.commentOf(each) === base.commentOf(old))) ?? only(alike.filter((each) => body(each) === body(old)));
+        only(alike.filter((each) => own.commentOf(each) !== '' && own.commentOf(each) === base.commentOf(old))) ??
+        only((old.word === 'flow' || old.word === 'region' ? alike : inPlace).filter((each) => body(each) === body(old))) ??
+        only(inPlace);
       if (found) added.splice(added.indexOf(found), 1);
       return found ? [[old.key, found.key]] : [];
     }),
   );
+}
+
+/** The calls and objectives in which each of the names appears. The name itself is written as `@`, and the other ones as `_`. */
+function usesOf({ text }: Version, names: ReadonlySet<string>): Map<string, string[]> {
+  const uses = new Map<string, string[]>();
+  for (const [, use = ''] of masked(text).matchAll(/\b(?=(\w+ *[-~]> *\w+|expect \w+\(\w+))/g)) {
+    for (const name of use.match(/\w+/g)?.filter((word) => names.has(word)) ?? []) {
+      const neutral = use.replace(/\w+/g, (word) => (names.has(word) ? (word === name ? '@' : '_') : word));
+      ensure(uses, name, () => []).push(codeOf(neutral));
+    }
+  }
+  return uses;
 }
 
 class Update {
@@ -97,6 +117,11 @@ class Update {
     const text = this.next.of(theirs);
     if (!this.isUsable(theirs.key, text)) {
       this.deleted.add(theirs.key);
+      return;
+    }
+    const objective = [...this.own.items.values()].find(({ word }) => word === 'expect');
+    if (theirs.word === 'expect' && anchor?.word !== 'expect' && objective && this.own.text[objective.start - 1] === '\n') {
+      this.replace(objective.start, objective.start, `${text}\n`);
       return;
     }
     const at = anchor?.lineEnd ?? this.own.text.trimEnd().length;
@@ -178,10 +203,16 @@ class Update {
     for (let count = -1; count !== removable.length;) {
       count = removable.length;
       const used = new Set(namesIn(removable.reduceRight((text, { start, end }) => text.slice(0, start) + text.slice(end), own.text)));
-      removable = removable.filter(({ key }) => !used.has(key));
+      // A flow that stays keeps its objectives.
+      const staying = new Set(obsolete.filter((item) => !removable.includes(item)).map(({ key }) => key));
+      removable = removable.filter(({ key }) => !used.has(key) && !staying.has(/\((\w+)\)/.exec(key)?.[1] ?? ''));
     }
     for (const item of obsolete) {
       if (removable.includes(item)) this.remove(item.start, item.lineEnd);
+      else if (item.word === 'flow')
+        this.conflicts.push(
+          `${item.key} is no longer in the sources, and gets only the traffic that other flows leave; move its edits and objectives to them, and delete it`,
+        );
       else if (item.word !== 'expect')
         this.conflicts.push(`${item.key} is no longer in the sources; it stays, because the design changes or uses it`);
     }
