@@ -4,7 +4,7 @@ import { readCompose } from './containers/compose.js';
 import { readKubernetes } from './containers/kubernetes.js';
 import { settleCalls } from './design/calls.js';
 import { flowsOf } from './design/flows.js';
-import { setLoad } from './design/load.js';
+import { setLoad, setPartitions } from './design/load.js';
 import { mergeSystems } from './design/merge.js';
 import { printDesign } from './design/print.js';
 import type { Disk } from './input/disk.js';
@@ -51,8 +51,9 @@ export function importSystem(paths: readonly string[], disk: Disk): Imported {
   if (system.components.length === 0) throw nothingFound(paths, notes);
   const calls = settleCalls(system, notes);
   const components = [...system.components];
-  const flows = flowsOf(components, calls, system.routes ?? []);
+  const flows = flowsOf(components, calls, system.routes ?? [], notes);
   setLoad(components, flows, systems.find((each) => each.observed === true && each.components.length > 0)?.period, notes);
+  setPartitions(calls);
   const { text, nameOf } = printDesign(components, flows);
   return {
     text,

@@ -48,6 +48,17 @@ const SOFTWARE: readonly (readonly [string, string, string?])[] = [
   ['locust|k6|jmeter|gatling', 'users'],
 ];
 
+const PORTS = new Map([
+  [3306, 'mysql'],
+  [5432, 'postgres'],
+  [1433, 'mssql'],
+  [27017, 'mongo'],
+  [6379, 'redis'],
+  [11211, 'memcached'],
+  [5672, 'rabbitmq'],
+  [9042, 'cassandra'],
+]);
+
 /** Kinds that a name suggests. */
 const ROLES: readonly (readonly [string, string])[] = [
   ['load_?(?:gen|generator|test|tester)', 'users'],
@@ -76,6 +87,11 @@ export function softwareOf(name: string): Software | undefined {
   return CLIENT.test(words) ? undefined : software.find(({ pattern }) => pattern.test(words));
 }
 
+/** The software that has this default port. */
+export function softwareAtPort(port = 0): Software | undefined {
+  return softwareOf(PORTS.get(port) ?? '');
+}
+
 /** A component of known software, or else of the kind that its name or a hint suggests. */
 export function classified(name: string, origin: string, known?: Software, hint = ''): Component {
   const role = [name, hint].map((each) => roles.find(({ pattern }) => pattern.test(snakeCase(each)))).find(Boolean);
@@ -102,6 +118,11 @@ const hasPrimary = among('sql_database document_database graph_database');
 
 export function isStore({ kind }: Software): boolean {
   return /^cache$|_(?:database|store|storage|engine)$/.test(kind);
+}
+
+/** The number of machines that `setMachines` has set for a database or for Redis. */
+export function machinesOf(component: Component): number {
+  return (numberOf(component, 'replicas') ?? 1) + Number(hasPrimary(component));
 }
 
 /** Sets the number of machines, in the properties that the kind uses for it. */

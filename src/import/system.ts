@@ -32,6 +32,8 @@ export interface Call {
   /** True for a connection to a queue whose client may publish or consume. */
   readonly undirected?: boolean;
   readonly async?: boolean;
+  /** True for the connection of a replica to its primary. */
+  readonly replicates?: boolean;
   /** Observed number of calls. */
   readonly count?: number;
 }
@@ -58,6 +60,8 @@ export interface Route {
   readonly title: string;
   readonly entry: CallStep;
   readonly count: number;
+  /** True when no request starts it. */
+  readonly isJob: boolean;
   /** The 99th percentile of the measured latency, in seconds. */
   readonly p99: number;
 }

@@ -71,6 +71,15 @@ resource "aws_ecs_service" "this" {
     expect(notes).toContain('Is db the same as orders?');
   });
 
+  test('the backend of Terraform is no component', async () => {
+    const { kinds } = await imported({
+      'main.tf': `resource "aws_s3_bucket" "tfstate" {}
+resource "aws_s3_bucket" "media" {}
+resource "aws_dynamodb_table" "locks" { hash_key = "LockID" }`,
+    });
+    expect(Object.keys(kinds)).toEqual(['media']);
+  });
+
   test('a plan has its references in the configuration', async () => {
     const planned = (address: string) => ({ address, type: address.split('.').at(-2), values: {} });
     const configuration = {
@@ -107,6 +116,21 @@ resource "aws_ecs_service" "this" {
     expect(notes).toContain('only permit them: b -> two, c -> two');
     expect(notes).toContain('HOOK names pay.example.com');
   });
+});
+
+test('a parameter without a default selects one of two alternatives, and a topic makes only its own calls asynchronous', async () => {
+  const { kinds, text } = await imported({
+    'stack.yaml': `Parameters: { Key: { Type: String } }
+Conditions: { Plain: !Equals ['', !Ref Key], Sealed: !Not [!Condition Plain] }
+Resources:
+  PlainFiles: { Type: AWS::EFS::FileSystem, Condition: Plain }
+  Files: { Type: AWS::EFS::FileSystem, Condition: Sealed }
+  Alerts: { Type: AWS::SNS::Topic }
+  Db: { Type: AWS::RDS::DBCluster, Properties: { Engine: aurora } }
+  App: { Type: AWS::EC2::Instance, Properties: { UserData: !Sub 'mount \${Files}; notify \${Alerts}' } }`,
+  });
+  expect(Object.keys(kinds).sort()).toEqual(['app', 'clients', 'db', 'files']);
+  for (const part of ['app -> files', 'engine: mysql']) expect(text).toContain(part);
 });
 
 test('CloudFormation stacks with exports, conditions, a topic and SAM events', async () => {

@@ -99,6 +99,68 @@ services:
     expect(notes).toContain('Who calls the addresses in all.env?');
   });
 
+  test('a shared file with the address of one reader still shows the stores', async () => {
+    const { calls } = await imported({
+      'all.env': 'API_URL=http://api\nDB_HOST=db',
+      'compose.yaml': `services:
+  api: { image: a, env_file: all.env }
+  b: { image: b, env_file: all.env }
+  c: { image: c, env_file: all.env }
+  db: { image: postgres }`,
+    });
+    expect(calls).toEqual(['api -> db', 'b -> db', 'c -> db']);
+  });
+
+  test('replicas, backups, jobs in Redis and tools cause no false findings', async () => {
+    const { kinds, calls, findings, notes, text } = await imported({
+      '.env': 'DB_HOST=db\nREAD_HOST=standby\nCELERY_BROKER_URL=redis://:hunter2@redis/0\nCACHE_URL=redis://redis/1',
+      'site.conf':
+        'limit_req_zone $binary_remote_addr zone=z:1m rate=20r/s;\nupstream app { least_conn; server web:80; }\nlocation / { limit_req zone=z; proxy_pass http://app; }',
+      'compose.yaml': `services:
+  front: { image: nginx, ports: ['80:80'], volumes: ['./site.conf:/site.conf'] }
+  web: { image: shop, env_file: .env }
+  celery: { image: shop, env_file: .env }
+  db: { image: postgres }
+  standby: { image: postgres, scale: 2, environment: [POSTGRESQL_MASTER_HOST=db] }
+  db-backup: { image: dump, environment: [PGHOST=db] }
+  adminer: { image: adminer, ports: ['81:80'], environment: [ADMINER_DEFAULT_SERVER=db] }
+  redis: { image: redis }
+  spare: { image: redis, command: redis-server --replicaof redis 6379 }`,
+      'tests/compose.yaml': 'services:\n  fake: { image: fake }',
+    });
+    expect(Object.keys(kinds).sort()).toEqual(['celery', 'clients', 'db', 'front', 'redis', 'redis_jobs', 'web']);
+    expect(calls.filter((call) => call.includes('jobs'))).toEqual(['redis_jobs -> celery', 'web -> redis_jobs']);
+    for (const part of ['engine: postgres\n  replicas: 2', 'engine: redis  replicas: 2', 'least_connections']) expect(text).toContain(part);
+    expect(findings.map(({ code }) => code).filter((code) => /^sql|no-rate-limit|no-authentication/.test(code))).toEqual([]);
+    expect(notes).toMatch(/folders of tests: tests.*adminer: a tool/s);
+  });
+
+  test('a program without a caller takes no traffic from the entry, and repeats none of its calls', async () => {
+    const { text, results, notes } = await imported({
+      'compose.yaml': `services:
+  report: { image: report, environment: [API_HOST=api] }
+  web: { image: web, ports: ['80:80'], environment: [API_HOST=api] }
+  api: { image: api, environment: [DB_HOST=db] }
+  db: { image: postgres }`,
+    });
+    expect(results!.components.web!.metrics.throughput!.value).toBeCloseTo(10, 3);
+    expect(text.match(/api -> db/g)).toHaveLength(1);
+    expect(text).not.toContain('p99(report');
+    expect(notes).toContain('What gives work to report?');
+  });
+
+  test.each([
+    ['REDIS_HOST', 'main.example.com', 'cache'],
+    ['DB_HOST', 'main.c1.eu-west-1.rds.amazonaws.com', 'sql_database'],
+    ['DB', 'main.example.com:27017', 'document_database'],
+    ['BUS', 'amqps://app:hunter2@main.example.com', 'message_queue'],
+    ['KAFKA_DOCS_URL', 'https://main.example.com', undefined],
+    ['SMTP_HOST', 'main.example.com', undefined],
+  ])('the outside host in %s=%s', async (key, value, kind) => {
+    const { kinds } = await imported({ 'compose.json': { services: { api: { image: 'api', environment: { [key]: value } } } } });
+    expect(kinds.main).toBe(kind);
+  });
+
   test('any name gives a valid design, also in a cycle', async () => {
     const names = ['on', 'flow', 'expect', 'import', 'kind', 'users', 'clients', '3d', 'a-b', 'a_b', '商店', '__proto__', 'x"\n} // y'];
     const services = names.map((name, index) => [
@@ -171,6 +233,37 @@ describe('Kubernetes', () => {
       workload('d', reading('orders-app', 'uri'), 'blog'),
     );
     expect(calls).toEqual(['a -> orders', 'b -> stock']);
+  });
+
+  test('an ExternalName, the annotations of an Ingress and the topics of Strimzi', async () => {
+    const annotations = { 'nginx.ingress.kubernetes.io/limit-rps': '20', 'alb.ingress.kubernetes.io/certificate-arn': 'arn' };
+    const env = Object.entries({ DB: 'mysql://app:hunter2@orders/x', BROKERS: 'bus-kafka-bootstrap' }).map(([name, value]) => ({
+      name,
+      value,
+    }));
+    const { calls, text, notes } = await cluster(
+      object('Ingress', 'door', { metadata: { name: 'door', annotations }, spec: { defaultBackend: { service: { name: 'api' } } } }),
+      workload('api', { env }),
+      object('Service', 'orders', { spec: { type: 'ExternalName', externalName: 'db1.example.com' } }),
+      object('Kafka', 'bus', { apiVersion: 'kafka.strimzi.io/v1', spec: { kafka: { replicas: 3, config: { 'min.insync.replicas': 2 } } } }),
+      object('KafkaTopic', 'sales', { metadata: { name: 'sales', labels: { 'strimzi.io/cluster': 'bus' } }, spec: { partitions: 12 } }),
+      object('Certificate', 'door', { apiVersion: 'cert-manager.io/v1' }),
+    );
+    expect(calls).toEqual(['api -> bus', 'api -> orders', 'door -> api']);
+    for (const part of ['rate_limit: 20/s per client', 'tls: terminate', 'orders { engine: mysql }', 'partitions: 12  min_in_sync: 2'])
+      expect(text).toContain(part);
+    expect(notes).not.toContain('custom resource');
+  });
+
+  test('a ConfigMap with the address of one of its two readers shows the calls of the other', async () => {
+    const envFrom = [{ configMapRef: { name: 'all' } }];
+    const { calls } = await cluster(
+      object('ConfigMap', 'all', { data: { A_ADDR: 'a:80', B_ADDR: 'b:80' } }),
+      workload('front', { envFrom }),
+      workload('a', { envFrom }),
+      workload('b'),
+    );
+    expect(calls).toEqual(['front -> a', 'front -> b']);
   });
 
   test('names are resolved in their namespace, and only narrow policies show calls', async () => {

@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { fittedTime } from '../../src/import/telemetry/times.js';
 import { imported } from './imported.js';
 
-/** Service, id, parent, kind, start and end in milliseconds, attributes. */
-type Span = [string, string, string, number, number, number, Record<string, string>?];
+/** Service, id, parent, kind, start and end in milliseconds, attributes, links. */
+type Span = [string, string, string, number, number, number, Record<string, string>?, object[]?];
 
 /** A trace as a line of the collector's file exporter. Trace n starts in second n. */
 function otlp(trace: number, spans: Span[]): string {
   const attributes = (all: object = {}) => Object.entries(all).map(([key, stringValue]) => ({ key, value: { stringValue } }));
   const time = (ms: number): string => `${1_700_000_000_000 + trace * 1000 + ms}000000`;
-  const resourceSpans = spans.map(([service, spanId, parentSpanId, kind, start, end, own]) => ({
+  const resourceSpans = spans.map(([service, spanId, parentSpanId, kind, start, end, own, links]) => ({
     scopeSpans: [
       {
         spans: [
@@ -22,6 +22,7 @@ function otlp(trace: number, spans: Span[]): string {
             startTimeUnixNano: time(start),
             endTimeUnixNano: time(end),
             attributes: attributes(own),
+            links,
           },
         ],
       },
@@ -109,6 +110,34 @@ describe('traces', () => {
     const queries = Array.from({ length: 8 }, (_, index): Span => ['shop', `q${index}`, 'r', 3, 2 * index, 2 * index + 2, select]);
     const { findings } = await imported({ 'traces.jsonl': otlp(0, [['shop', 'r', '', 2, 0, 20], ...queries]) });
     expect(findings.map(({ message }) => message)).toContain('One request of r queries db 8 times, one after the other');
+  });
+
+  test('a consumer in a trace of its own follows the publication that it links to', async () => {
+    const topic = buy[1]![6];
+    // One consumer could process only half of the messages.
+    const lines = Array.from({ length: 40 }, (_, index) => [
+      otlp(index, buy.slice(0, 2)),
+      otlp(100 + index, [['mailer', 'c', '', 5, 0, 2000, topic, [{ traceId: `t${index}`, spanId: 'm' }]]]),
+    ]);
+    const { results, findings } = await imported({ 'traces.jsonl': lines.flat().join('') });
+    expect(Object.keys(results!.flows)).toEqual(['buy']);
+    for (const name of ['shop', 'mailer']) expect(results!.components[name]!.metrics.throughput!.value).toBeCloseTo(1, 2);
+    expect(findings.map(({ code }) => code)).not.toContain('queue/idle-consumers');
+  });
+
+  test('a job is no request of users, and a service of others is no single machine', async () => {
+    const job: Span[] = [
+      ['shop', 'sweep', '', 1, 0, 5],
+      ['shop', 'q', 'sweep', 3, 1, 3, select],
+    ];
+    const pay: Span[] = [buy[0]!, ['shop', 'p', 'buy', 3, 0, 1, { 'server.address': 'api.example.com' }]];
+    const lines = Array.from({ length: 40 }, (_, index) => otlp(index, index % 10 === 0 ? job : pay));
+    const { text, findings } = await imported({ 'traces.jsonl': lines.join('') });
+    expect(text).toContain('schedule sweep { every: 10s }');
+    expect(text).toContain('clients { rate: 54/min }');
+    expect(findings.filter(({ code }) => code === 'reliability/spof').map(({ message }) => message)).toEqual([
+      expect.stringContaining('needs shop,'),
+    ]);
   });
 
   test('a mixture of times keeps its mean and variance', () => {

@@ -243,6 +243,8 @@ class Stack {
 }
 
 function logic(name: string, args: readonly unknown[]): unknown {
+  // A parameter without a default needs a value. Otherwise, both of two alternative resources would be imported.
+  if (name === 'Equals' && args.includes('') && args.some(isUnknown)) return false;
   if (args.some(isUnknown)) return unknownFrom(args);
   if (name === 'Equals') return text(args[0]) === text(args[1]);
   if (name === 'Not') return args[0] !== true;

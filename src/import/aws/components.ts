@@ -85,7 +85,7 @@ export function componentsOf(resources: Resources): Map<Resource, Component> {
     );
   if (helpers.size > 0)
     resources.notes.leftOut.add(
-      `log buckets and functions that manage infrastructure: ${listed(
+      `log buckets, Terraform's backend and functions that manage infrastructure: ${listed(
         [...helpers].map(({ name }) => name),
         4,
       )}`,
@@ -141,7 +141,7 @@ function isPart(resource: Resource, resources: Resources): boolean {
   }
 }
 
-/** Buckets for access logs with their copies, the functions of custom resources, and functions that manage ECS services. */
+/** Terraform's backend, buckets for access logs with their copies, the functions of custom resources, and functions that manage ECS services. */
 function helpersOf(resources: Resources): Set<Resource> {
   const found = (from: readonly Resource[], keys: string, type: string): Resource[] =>
     from.flatMap((each) => resources.targets(each, keys)).filter((each) => each.type === type);
@@ -154,7 +154,14 @@ function helpersOf(resources: Resources): Set<Resource> {
   const operators = resources
     .ofType('lambda_function')
     .filter((each) => ['ecs_cluster', 'ecs_service'].every((type) => found([each], 'environment', type).length > 0));
+  const backend = [
+    ...resources.ofType('dynamodb_table').filter((each) => textOf(each, 'hashkey') === 'LockID'),
+    ...resources
+      .ofType('s3_bucket')
+      .filter((each) => /(?:tf|terraform)[-_]?state/i.test(`${each.name} ${textOf(each, 'bucket bucketname')}`)),
+  ];
   return new Set([
+    ...backend,
     ...logs,
     ...operators,
     ...found(logs, 'replicationconfiguration', 's3_bucket'),

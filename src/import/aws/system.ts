@@ -81,8 +81,10 @@ function programCalls({ resources, components, reached }: Deployment): Call[] {
   return programs.flatMap(({ resource, from, grants }) => {
     const evidence = new Map<Component, { note: string; indirect: boolean }>();
     const add = (targets: readonly Resource[], note: string): void => {
-      const indirect = targets.some(({ type }) => /^sns_topic$|event_bus$/.test(type));
-      for (const to of reached(targets)) if (!evidence.has(to)) evidence.set(to, { note, indirect });
+      for (const target of targets) {
+        const indirect = /^sns_topic$|event_bus$/.test(target.type);
+        for (const to of reached([target])) if (!evidence.has(to)) evidence.set(to, { note, indirect });
+      }
     };
     for (const setting of activeSettings(settingsOf(resource, resources))) {
       const addresses = addressesIn({ ...setting, value: withoutMarks(setting.value) });

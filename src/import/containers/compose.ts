@@ -6,8 +6,9 @@ import { isQueue, isStore, isTelemetry, setMachines } from '../kinds.js';
 import type { Call, Component, Notes, System } from '../system.js';
 import { listed } from '../words.js';
 import { loadProjects, pairs, type Project } from './compose-files.js';
-import { addressedCalls, containerComponent, isAgent, setLimits, type Workload } from './workloads.js';
+import { addressedCalls, containerComponent, isAgent, isTool, setLimits, type Workload } from './workloads.js';
 import { ExternalStores } from './external-stores.js';
+import { settleStores } from './stores.js';
 
 interface Service extends Workload {
   readonly written: unknown;
@@ -43,7 +44,7 @@ export function readCompose(sources: readonly Source[], disk: Disk, notes: Notes
       }
     }
     if (unproven.length > 0) notes.questions.add(`Are these calls? \`depends_on\` gives only a start order: ${listed(unproven, 12)}.`);
-    return { components: [...services.map(({ component }) => component), ...external.components], calls };
+    return settleStores({ components: [...services.map(({ component }) => component), ...external.components], calls }, notes);
   });
 }
 
@@ -53,6 +54,7 @@ function reasonToSkip(name: string, written: unknown, { services, profiles }: Pr
   if (own.length > 0 && !own.some((each) => profiles.includes(each) || profiles.includes('*')))
     return `it needs COMPOSE_PROFILES=${own[0] ?? ''} in .env`;
   if (isAgent(text(written, 'image'))) return 'a monitoring agent';
+  if (isTool(text(written, 'image'))) return 'a tool for administrators';
   const isAwaited = Object.values(services).some(
     (other) => text(other, 'depends_on', name, 'condition') === 'service_completed_successfully',
   );

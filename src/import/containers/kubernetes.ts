@@ -7,9 +7,12 @@ import { Cluster, sameNamespace, selects, type Manifest } from './cluster.js';
 import { podsOf, type Pods } from './pods.js';
 import { addressedCalls } from './workloads.js';
 import { ExternalStores } from './external-stores.js';
+import { settleStores } from './stores.js';
 
 const ROUTES = ['HTTPRoute', 'GRPCRoute', 'TCPRoute', 'TLSRoute', 'VirtualService'];
 const ENTRIES = ['Ingress', 'Gateway', 'IngressRoute', 'Route'];
+/** API groups whose resources run no component. */
+const PASSIVE_GROUP = /\.k8s\.io$|(?:^|\.)(?:cert-manager|external-secrets|security\.istio|kyverno)\.io$/;
 
 type Resolve = (host: string, namespace: string) => Pods[];
 
@@ -25,6 +28,7 @@ export function readKubernetes(documents: readonly Document[], disk: Disk, notes
     (host, from) => resolve(host, from.manifest.namespace).map(({ component }) => component),
     external,
     notes,
+    (host, from) => externalName(host, from.manifest.namespace, cluster),
   );
   components.push(...external.components);
   const system = { components, calls };
@@ -45,7 +49,14 @@ export function readKubernetes(documents: readonly Document[], disk: Disk, notes
       );
   }
   noteUnread(cluster, pods, disk, notes);
-  return system;
+  return settleStores(system, notes);
+}
+
+/** The outside host for which a Service of the type ExternalName stands. */
+function externalName(host: string, own: string, cluster: Cluster): string | undefined {
+  const [name = '', namespace = own, ...rest] = host.replace(/\.svc(?:\..*)?$/, '').split('.');
+  const service = rest.length === 0 ? cluster.find('Service', name, namespace) : undefined;
+  return text(service?.spec, 'externalName').replace(/\.$/, '') || undefined;
 }
 
 /** Finds the pods behind a DNS name: `service`, `service.namespace.svc.cluster.local`, or the name of one pod before either. */
@@ -130,6 +141,7 @@ function addEntries({ components, calls }: System, cluster: Cluster, resolve: Re
   for (const entry of cluster.all(...ENTRIES)) {
     const balancer = add(entry, entry.kind === 'Gateway' ? routed(entry.name) : backends(entry));
     if (deep(entry.spec, 'tls').length > 0) set(balancer, 'tls', 'terminate');
+    readAnnotations(balancer, entry);
   }
   for (const name of routes.keys()) if (!cluster.find('Gateway', name, '')) add({ kind: 'Gateway', name, namespace: '' }, routed(name));
   for (const service of cluster.all('Service')) {
@@ -137,6 +149,18 @@ function addEntries({ components, calls }: System, cluster: Cluster, resolve: Re
     const targets = resolve(service.name, service.namespace);
     if (type === 'LoadBalancer' && targets.some(({ component }) => isProgram(component))) set(add(service, targets), 'layer', 'l4');
     else if (type === 'NodePort' || type === 'LoadBalancer') for (const { component } of targets) component.exposed = true;
+  }
+}
+
+/** The annotations of ingress-nginx and of the controllers of AWS and Google that the checks judge. */
+function readAnnotations(balancer: Component, { value }: Manifest): void {
+  for (const [key, written] of entries(value, 'metadata', 'annotations')) {
+    const name = key.replace(/^.*\//, '');
+    if (/^limit-rp[sm]$/.test(name) && /^[1-9]\d*$/.test(text(written)))
+      set(balancer, 'rate_limit', `${text(written)}/${name === 'limit-rps' ? 's' : 'min'} per client`);
+    if (/^(?:certificate-arn|managed-certificates|pre-shared-cert)$/.test(name)) set(balancer, 'tls', 'terminate');
+    if (name === 'auth-url' || (name === 'auth-type' && /^(?:oidc|cognito)$/.test(text(written))))
+      set(balancer, 'authentication', 'oidc', name === 'auth-url' ? 'assumed: the method behind auth-url' : undefined);
   }
 }
 
@@ -166,8 +190,15 @@ function permittedCalls(cluster: Cluster, pods: readonly Pods[], notes: Notes): 
 }
 
 function noteUnread(cluster: Cluster, pods: readonly Pods[], disk: Disk, notes: Notes): void {
-  const read = new Set([...ROUTES, ...ENTRIES, 'ScaledObject', 'KafkaNodePool', ...pods.map(({ manifest }) => manifest.kind)]);
-  const custom = cluster.objects.filter(({ kind, group }) => group.includes('.') && !group.endsWith('.k8s.io') && !read.has(kind));
+  const read = new Set([
+    ...ROUTES,
+    ...ENTRIES,
+    'ScaledObject',
+    'KafkaNodePool',
+    'KafkaTopic',
+    ...pods.map(({ manifest }) => manifest.kind),
+  ]);
+  const custom = cluster.objects.filter(({ kind, group }) => group.includes('.') && !PASSIVE_GROUP.test(group) && !read.has(kind));
   for (const [kind, objects] of groupBy(custom, (each) => each.kind)) {
     const path = objects[0]?.path ?? '';
     const content = optionalText(disk, path) ?? '';

@@ -2,9 +2,9 @@ import { commandSettings, fileSettings, type Setting } from '../addresses.js';
 import { at, deep, entries, list, number, sum, text, texts } from '../data.js';
 import { classified, isProgram, isTelemetry, setMachines, softwareOf } from '../kinds.js';
 import { newSchedule } from '../schedules.js';
-import type { Notes } from '../system.js';
+import { numberOf, set, type Component, type Notes } from '../system.js';
 import type { Cluster, Manifest } from './cluster.js';
-import { containerComponent, imageName, isAgent, setLimits, type Workload } from './workloads.js';
+import { containerComponent, imageName, isAgent, isTool, setLimits, type Workload } from './workloads.js';
 
 /** The pods of a workload, or of a custom resource that an operator runs. */
 export interface Pods extends Workload {
@@ -54,6 +54,10 @@ export function podsOf(manifest: Manifest, cluster: Cluster, notes: Notes): Pods
     notes.leftOut.add(`${kind} ${name}: ${main === undefined ? 'a monitoring agent' : 'it runs once'}`);
     return undefined;
   }
+  if (isTool(text(main, 'image'))) {
+    notes.leftOut.add(`${kind} ${name}: a tool for administrators`);
+    return undefined;
+  }
   const settings = containers
     .filter((each) => each === main || !isShipper(each))
     .flatMap((each) => settingsOf(each, template, manifest, cluster, notes));
@@ -96,9 +100,20 @@ function operated(manifest: Manifest, [, software, ...suffixes]: (typeof OPERATO
     ...deep(spec, 'kafka', 'nodeSets', 'nodePools', 'instances', 'replsets', 'pxc', 'datacenters'),
   ];
   setMachines(component, sizeOf(spec) ?? Math.max(1, sum(parts.map((part) => sizeOf(part) ?? 0))));
+  if (software === 'kafka') readTopics(component, manifest, cluster);
   component.scope = manifest.namespace;
   const labels = { 'app.kubernetes.io/name': name, 'cnpg.io/cluster': name, 'strimzi.io/cluster': name };
   return { component, settings: [], manifest, labels, hosts: ['', ...suffixes].map((suffix) => name + suffix) };
+}
+
+/** The topics of a Kafka of Strimzi are one queue, which has the partitions of the largest. */
+function readTopics(kafka: Component, { name, spec }: Manifest, cluster: Cluster): void {
+  const config = at(spec, 'kafka', 'config');
+  const topics = cluster.all('KafkaTopic').filter(({ value }) => text(value, 'metadata', 'labels', 'strimzi.io/cluster') === name);
+  const partitions = Math.max(number(config, 'num.partitions') ?? 0, ...topics.map((topic) => number(topic.spec, 'partitions') ?? 0));
+  const inSync = number(config, 'min.insync.replicas') ?? 0;
+  if (partitions >= 1) set(kafka, 'partitions', Math.min(100_000, Math.round(partitions)));
+  if (inSync >= 1) set(kafka, 'min_in_sync', Math.min(numberOf(kafka, 'replication') ?? 3, Math.round(inSync)));
 }
 
 function settingsOf(container: unknown, template: unknown, { name, namespace }: Manifest, cluster: Cluster, notes: Notes): Setting[] {

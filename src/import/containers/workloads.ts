@@ -1,6 +1,6 @@
 import { activeSettings, addressesIn, outsideHost, type Address, type Setting } from '../addresses.js';
-import { groupBy, unique } from '../data.js';
-import { classified, isProgram, isQueue, isSource, isStore, isTelemetry, softwareOf, type Software } from '../kinds.js';
+import { ensure, groupBy, only, unique } from '../data.js';
+import { classified, isProgram, isQueue, isSource, isStore, isTelemetry, softwareAtPort, softwareOf, type Software } from '../kinds.js';
 import { set, type Call, type Component, type Notes } from '../system.js';
 import { listed, rounded, size, snakeCase } from '../words.js';
 import type { ExternalStores } from './external-stores.js';
@@ -13,16 +13,6 @@ export interface Workload {
 
 /** Variables that only the server itself reads. They identify a custom image of it. */
 const SERVER_VARIABLE = /^(?:(?:MYSQL|MARIADB)_ROOT_PASSWORD|POSTGRES_INITDB_ARGS|MONGO_INITDB_\w+|KAFKA_ADVERTISED_LISTENERS)$/;
-const PORTS = new Map([
-  [3306, 'mysql'],
-  [5432, 'postgres'],
-  [1433, 'mssql'],
-  [27017, 'mongo'],
-  [6379, 'redis'],
-  [11211, 'memcached'],
-  [5672, 'rabbitmq'],
-  [9042, 'cassandra'],
-]);
 
 /** The repository of an image without its registry, tag and digest. */
 export function imageName(image: string): string {
@@ -39,13 +29,20 @@ export function isAgent(image: string): boolean {
   );
 }
 
+/** True for a console or a maintenance tool. It serves no requests of users. */
+export function isTool(image: string): boolean {
+  return /(?:^|\/)(?:adminer|pgadmin4?|pgweb|phpmyadmin|mongo-express|redis-commander|redisinsight|flower|kibana|kafka-ui|kafdrop|akhq|certbot|watchtower|portainer(?:-ce)?|dozzle)$/.test(
+    imageName(image),
+  );
+}
+
 export function containerComponent(name: string, image: string, settings: readonly Setting[], ports: readonly number[] = []): Component {
   const repository = imageName(image);
   const last = repository.slice(repository.lastIndexOf('/') + 1);
   const variable = settings.find(({ key, file }) => file === undefined && SERVER_VARIABLE.test(key));
   let software: Software | undefined =
     softwareOf(/^(?:server|controller|all-in-one)$/.test(last) ? repository : last) ??
-    softwareOf(ports.map((port) => PORTS.get(port)).find(Boolean) ?? '');
+    ports.map((port) => softwareAtPort(port)).find(Boolean);
   if (variable && !settings.some(({ key }) => /_HOST$|_URL$/.test(key))) software ??= softwareOf(variable.key);
   const forwards = settings.some(({ key }) => /^(?:proxy_pass|grpc_pass|reverse_proxy)$/.test(key));
   if ((software?.kind ?? 'web_server') === 'web_server' && forwards) software = { kind: 'load_balancer' };
@@ -59,6 +56,7 @@ export function containerComponent(name: string, image: string, settings: readon
     ...settings.filter(({ key }) => /^(?:OTEL_SERVICE_NAME|JAEGER_SERVICE_NAME|DD_SERVICE)$/.test(key)).map(({ value }) => value),
   );
   if (component.kind === 'load_balancer') readProxy(component, settings);
+  if (component.kind === 'message_queue') readBroker(component, settings);
   return component;
 }
 
@@ -66,10 +64,19 @@ export function containerComponent(name: string, image: string, settings: readon
 function readProxy(component: Component, settings: readonly Setting[]): void {
   const lines = settings.map(({ key, value }) => `${key} ${value}`).join('\n');
   if (/^(?:bind|listen) .*\bssl\b/m.test(lines)) set(component, 'tls', 'terminate');
-  if (/^balance leastconn/m.test(lines)) set(component, 'algorithm', 'least_connections');
+  if (/^balance leastconn|\bleast_conn\b/m.test(lines)) set(component, 'algorithm', 'least_connections');
+  const [, variable, rate, per] = /^limit_req_zone (\S+) .*rate=([1-9]\d*)r\/([sm])/m.exec(lines) ?? [];
+  if (rate !== undefined && /^limit_req /m.test(lines))
+    set(component, 'rate_limit', `${rate}/${per === 's' ? 's' : 'min'}${variable?.includes('remote_addr') ? ' per client' : ''}`);
   if (!/^server.* check\b/m.test(lines)) return;
   const [, interval = '2', unit = 'ms'] = / inter (\d+)(ms|s)?/.exec(lines) ?? ['', '2', 's'];
   set(component, 'health_check', `{ interval: ${interval}${unit}, failures: ${/ fall ([1-9])\b/.exec(lines)?.[1] ?? 3} }`);
+}
+
+/** The defaults that the variables of Kafka give to its topics. */
+function readBroker(component: Component, settings: readonly Setting[]): void {
+  const partitions = settings.find(({ key, value }) => /^KAFKA_(?:CFG_)?NUM_PARTITIONS$/.test(key) && /^[1-9]\d{0,4}$/.test(value));
+  set(component, 'partitions', partitions?.value);
 }
 
 /** Sets the limits of a container, for the kinds that have them. */
@@ -88,47 +95,67 @@ export function addressedCalls<W extends Workload>(
   resolve: (host: string, from: W) => readonly Component[],
   external: ExternalStores,
   notes: Notes,
+  outsideName?: (host: string, from: W) => string | undefined,
 ): Call[] {
+  const unresolved = new Map<string, string[]>();
   const found = workloads.flatMap((workload) =>
     activeSettings(workload.settings).flatMap((setting) =>
       addressesIn(setting).flatMap((address) => {
         const own = resolve(address.host, workload);
-        const store = own.length === 0 && isProgram(workload.component) ? external.at(setting, address) : undefined;
+        const store =
+          own.length === 0 && isProgram(workload.component)
+            ? external.at(setting, address, outsideName?.(address.host, workload))
+            : undefined;
         const targets = store ? [store] : own;
-        if (targets.length === 0) noteUnresolved(workload.component, setting, address, notes);
+        const note = targets.length === 0 && isProgram(workload.component) ? unresolvedNote(setting, address) : undefined;
+        if (note !== undefined) ensure(unresolved, note, () => []).push(workload.component.name);
         return targets.map((to) => ({ from: workload.component, to, setting, address }));
       }),
     ),
   );
-  // A shared file with the address of one of its readers is an address book: it does not say who calls whom.
-  const books = new Set<string | undefined>();
-  for (const [file, uses] of groupBy(found, ({ setting }) => setting.file)) {
-    const readers = unique(uses.map(({ from }) => from).filter(isProgram));
-    if (file === undefined || readers.length < 2 || !uses.some(({ to }) => readers.includes(to))) continue;
-    books.add(file);
-    notes.questions.add(`Who calls the addresses in ${file}? ${listed(readers.map(({ name }) => name))} share it.`);
-  }
-  return found.flatMap(({ from, to, setting, address }): Call[] => {
-    if (from === to || books.has(setting.file) || isStore(from) || isQueue(from)) return [];
-    refineDatabase(to, address);
-    const note = setting.key;
-    if (!isQueue(to) || isSource(from) || isTelemetry(from)) return [{ from, to, note }];
-    const words = snakeCase(note);
-    if (/consum|subscri/.test(words)) return [{ from: to, to: from, note }];
-    return [{ from, to, note, undirected: !/produce|publish/.test(words) }];
-  });
+  for (const [note, callers] of unresolved) notes.leftOut.add(`${listed(callers, 3)}: ${note}`);
+  const uses = [...groupBy(found, ({ setting }) => setting.file)].flatMap(([file, own]) =>
+    file === undefined ? own : provenBy(file, own, notes),
+  );
+  const proven = new Set(uses);
+  return found
+    .filter((use) => proven.has(use))
+    .flatMap(({ from, to, setting, address }): Call[] => {
+      if (from === to || isQueue(from)) return [];
+      if (isStore(from))
+        return from.kind === to.kind && /master|primary|replicaof|slaveof/i.test(setting.key) ? [{ from, to, replicates: true }] : [];
+      refineDatabase(to, address);
+      const note = setting.key;
+      if (!isQueue(to) || isSource(from) || isTelemetry(from)) return [{ from, to, note }];
+      const words = snakeCase(note);
+      if (/consum|subscri/.test(words)) return [{ from: to, to: from, note }];
+      return [{ from, to, note, undirected: !/produce|publish/.test(words) }];
+    });
+}
+
+/**
+ * The calls that a file proves. With the addresses of several of its readers, it is an address book and does not say who calls whom. With
+ * that of one reader, it proves the use of stores, and calls to programs only if there is just one other reader.
+ */
+function provenBy<Use extends Pick<Call, 'from' | 'to'>>(file: string, uses: readonly Use[], notes: Notes): readonly Use[] {
+  const readers = unique(uses.map(({ from }) => from).filter(isProgram));
+  const named = readers.filter((reader) => uses.some(({ to }) => to === reader));
+  if (readers.length < 2 || named.length === 0) return uses;
+  notes.questions.add(`Who calls the addresses in ${file}? ${listed(readers.map(({ name }) => name))} share it.`);
+  const client = only(readers.filter((reader) => !named.includes(reader)));
+  return named.length > 1 ? [] : uses.filter(({ from, to }) => from === client || !isProgram(to));
 }
 
 /** The scheme or the port of an address identifies a database that was known only by its name. */
-function refineDatabase(database: Component, { scheme = '', port = 0 }: Address): void {
-  const software = softwareOf(scheme) ?? softwareOf(PORTS.get(port) ?? '');
+function refineDatabase(database: Component, { scheme = '', port }: Address): void {
+  const software = softwareOf(scheme) ?? softwareAtPort(port);
   if (!database.guessed || database.kind !== 'sql_database' || !software || !/^(?:sql|document)_/.test(software.kind)) return;
   Object.assign(database, { kind: software.kind, guessed: false });
   set(database, 'engine', software.engine);
 }
 
-function noteUnresolved(from: Component, setting: Setting, address: Address, notes: Notes): void {
-  if (!isProgram(from) || setting.secret === true || /^(?:localhost|[\d.]+)$/.test(address.host)) return;
-  if (address.port === undefined && address.scheme === undefined) return;
-  notes.leftOut.add(`${from.name}: ${setting.key} names ${outsideHost(setting, address) ?? 'a host'}, which is not in the sources`);
+function unresolvedNote(setting: Setting, address: Address): string | undefined {
+  if (setting.secret === true || /^(?:localhost|[\d.]+)$/.test(address.host)) return undefined;
+  if (address.port === undefined && address.scheme === undefined) return undefined;
+  return `${setting.key} names ${outsideHost(setting, address) ?? 'a host'}, which is not in the sources`;
 }

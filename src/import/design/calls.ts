@@ -15,7 +15,7 @@ export function settleCalls({ components, calls: all }: System, notes: Notes): C
     !incoming.has(client) &&
     client.exposed !== true &&
     client.kind !== 'web_server' &&
-    !/produce|publish|api/i.test(client.name);
+    !/produce|publish|api|beat$|scheduler/i.test(client.name);
   const directed = requests.flatMap((call): Call[] => {
     const { from: client, to: queue, note = '' } = call;
     if (call.undirected !== true || isSource(client)) return [call];

@@ -1,6 +1,7 @@
 import { ensure, groupBy, sum } from '../data.js';
-import { isProgram, isRouter, isSource, isStore } from '../kinds.js';
-import { callsIn, newComponent, repeated, type Call, type CallStep, type Component, type Route, type Step } from '../system.js';
+import { isProgram, isQueue, isRouter, isSource, isStore } from '../kinds.js';
+import { callsIn, newComponent, repeated, type Call, type CallStep, type Component, type Notes, type Route, type Step } from '../system.js';
+import { listed } from '../words.js';
 
 export interface Flow {
   readonly name: string;
@@ -11,7 +12,12 @@ export interface Flow {
   readonly count: number;
   /** Measured p99, in seconds. Only flows from traces have it. */
   readonly p99?: number;
+  /** True when the sources show no caller of its first component. */
+  readonly isAssumed?: boolean;
 }
+
+/** The source of the flows that no known entry starts. */
+export const OTHER_CLIENTS = 'other_clients';
 
 /** After this many calls in a flow, the calls of a component are listed only where it first appears. */
 const MAX_REPEATED_CALLS = 60;
@@ -20,41 +26,48 @@ const MAX_DEPTH = 40;
 const CACHE_WRITES = 0.1;
 
 /** The flows of the routes in traces, and further flows until each call is in one. Adds the sources of requests to the components. */
-export function flowsOf(components: Component[], calls: readonly Call[], routes: readonly Route[]): Flow[] {
+export function flowsOf(components: Component[], calls: readonly Call[], routes: readonly Route[], notes: Notes): Flow[] {
   const added = new Map<string, Component>();
   const users = (name: string): Component => ensure(added, name, () => newComponent(name, 'users', ''));
   const graph = new Graph(calls);
-  const flows = routes.flatMap(({ title, entry, count, p99 }): Flow[] => {
-    const first = graph.withFront(entry);
-    const [source, steps] = isSource(first.to) ? [first.to, first.steps] : [users('clients'), [first]];
+  const sourceOf = ({ title, entry, isJob }: Route): Component => {
+    if (isJob) return ensure(added, `job ${title}`, () => newComponent(title, 'schedule', ''));
+    return users(isQueue(entry.to) ? 'publishers' : 'clients');
+  };
+  const flows = routes.flatMap((route): Flow[] => {
+    const { title, entry, count, p99, isJob } = route;
+    const first = isJob || isQueue(entry.to) ? entry : graph.withFront(entry);
+    const [source, steps] = isSource(first.to) ? [first.to, first.steps] : [sourceOf(route), [first]];
     graph.cover(source, steps);
     return steps.length > 0 ? [{ name: title, title, source, steps, count, p99 }] : [];
   });
+  const isEntry = (root: Component): boolean => root.exposed === true || isRouter(root) || isSource(root) || graph.requestsOf(root) > 0;
+  const uncalled: string[] = [];
   const start = (root: Component): void => {
-    const isOutside = root.exposed === true || isRouter(root);
     const isCounted = graph.requestsOf(root) > 0;
-    for (const { name, step, count } of graph.routesFrom(root)) {
+    // A program without a caller gets no share of the traffic of a known entry.
+    const isExtra = !isEntry(root) && flows.some((flow) => flow.source.kind === 'users' && flow.isAssumed !== true);
+    if (isExtra && routes.length === 0) uncalled.push(root.name);
+    for (const { name, step, count } of graph.routesFrom(root, isExtra)) {
       if (isSource(root)) flows.push({ name, source: root, steps: step.steps, count: routes.length > 0 ? 0 : count });
       else if (routes.length > 0)
         flows.push({
           name: `${name}_untraced`,
-          source: users('other_clients'),
+          source: users(OTHER_CLIENTS),
           steps: [{ ...step, note: 'assumed: no trace has these calls' }],
           count: 0,
+          isAssumed: true,
         });
       else {
-        const source = users(isCounted || !calls.some((call) => call.count) ? 'clients' : 'other_clients');
-        flows.push({
-          name,
-          source,
-          count,
-          steps: [{ ...step, note: isOutside || isCounted ? undefined : 'assumed: the sources show no caller' }],
-        });
+        const source = users(isCounted || !(isExtra || calls.some((call) => call.count)) ? 'clients' : OTHER_CLIENTS);
+        const note = isEntry(root) ? undefined : 'assumed: the sources show no caller';
+        flows.push({ name, source, count, steps: [{ ...step, note }], isAssumed: !isEntry(root) });
       }
     }
   };
   const called = new Set([...calls.map(({ to }) => to), ...routes.map(({ entry }) => entry.to)]);
-  for (const root of components.filter((each) => !called.has(each))) {
+  const roots = components.filter((each) => !called.has(each));
+  for (const root of [...roots.filter(isEntry), ...roots.filter((each) => !isEntry(each))]) {
     if (
       graph.hasOpenCalls(root) ||
       (root.exposed === true && (isProgram(root) || isRouter(root)) && !calls.some(({ from }) => from === root))
@@ -63,6 +76,7 @@ export function flowsOf(components: Component[], calls: readonly Call[], routes:
   }
   // Cycles, and calls that no trace has.
   for (const root of components) if (graph.hasOpenCalls(root)) start(root);
+  if (uncalled.length > 0) notes.questions.add(`What gives work to ${listed(uncalled, 12)}? ${OTHER_CLIENTS} stands in for it.`);
   if (flows.length === 0) {
     const front = components.find(isRouter) ?? components.find(({ kind }) => kind === 'web_server') ?? components.find(isProgram);
     if (front) start(front);
@@ -111,9 +125,10 @@ class Graph {
     return sum(counts(this.incoming.get(component))) || Math.max(0, ...counts(this.outgoing.get(component)));
   }
 
-  /** One route for each target of a router or a source, because a request takes only one of them. */
+  /** One route for each target of a router or a source, because a request takes only one of them. `isBrief` omits what other flows have. */
   routesFrom(
     component: Component,
+    isBrief: boolean,
     path: readonly Component[] = [],
     count = this.requestsOf(component),
   ): { name: string; step: CallStep; count: number }[] {
@@ -125,13 +140,13 @@ class Graph {
         {
           name: component.name,
           count,
-          step: { to: component, async: false, steps: this.stepsOf(component, path, { seen: new Set(), calls: 0 }) },
+          step: { to: component, async: false, steps: this.stepsOf(component, path, { seen: new Set(), calls: 0, isBrief }) },
         },
       ];
     }
     for (const call of calls) this.placed.add(call);
     return calls.flatMap((call) =>
-      this.routesFrom(call.to, [...path, component], call.count === 0 ? undefined : call.count).map((route) => ({
+      this.routesFrom(call.to, isBrief, [...path, component], call.count === 0 ? undefined : call.count).map((route) => ({
         ...route,
         step: { to: component, async: false, steps: [{ ...route.step, note: call.note, async: call.async === true }] },
       })),
@@ -142,8 +157,13 @@ class Graph {
     return this.outgoing.get(component)?.filter((call) => !this.traced.has(call)) ?? [];
   }
 
-  private stepsOf(component: Component, path: readonly Component[], flow: { seen: Set<Component>; calls: number }): Step[] {
+  private stepsOf(
+    component: Component,
+    path: readonly Component[],
+    flow: { seen: Set<Component>; calls: number; isBrief: boolean },
+  ): Step[] {
     if (path.includes(component) || path.length > MAX_DEPTH || (flow.seen.has(component) && flow.calls > MAX_REPEATED_CALLS)) return [];
+    if (flow.isBrief && !this.hasOpenCalls(component)) return [];
     flow.seen.add(component);
     const calls = this.callsOf(component);
     return calls.flatMap((call): Step | Step[] => {

@@ -1,6 +1,6 @@
 import { groupBy, sum } from '../data.js';
-import { isProgram } from '../kinds.js';
-import { callsIn, numberOf, set, type Component, type Notes } from '../system.js';
+import { isProgram, isQueue } from '../kinds.js';
+import { callsIn, numberOf, set, type Call, type Component, type Notes } from '../system.js';
 import { duration, rounded } from '../words.js';
 import type { Flow } from './flows.js';
 
@@ -46,6 +46,15 @@ export function setLoad(components: readonly Component[], flows: readonly Flow[]
     set(source, 'rate', rate < 1 ? `${rounded(rate * 60)}/min` : `${rounded(rate)}/s`, measured(source) === undefined ? 'assumed' : origin);
     if (measured(source) === undefined) notes.questions.add('How many requests arrive? The `rate` of the users is assumed.');
   }
+  for (const job of components.filter(({ kind, properties }) => kind === 'schedule' && !properties.has('every'))) {
+    const rate = measured(job);
+    set(
+      job,
+      'every',
+      rate === undefined ? '1h' : duration(Number((1 / rate).toPrecision(2))),
+      rate === undefined ? 'assumed' : `traced in ${duration(period ?? 0)}`,
+    );
+  }
   for (const [component, rate] of ratesAt(rateOf)) {
     const { meanTime, properties, kind } = component;
     if (meanTime === undefined && isProgram(component))
@@ -57,6 +66,16 @@ export function setLoad(components: readonly Component[], flows: readonly Flow[]
     if (needed > 1 && !/^(?:function|load_balancer|api_gateway|object_storage|cdn|waf|dns)$/.test(kind)) {
       set(component, 'concurrency', Math.min(1e6, Math.max(16, 2 ** Math.ceil(Math.log2(needed)))), 'assumed: enough for the load');
     }
+  }
+}
+
+/** Gives a log without a stated number of partitions one for each consumer. The default of one would leave the others idle. */
+export function setPartitions(calls: readonly Call[]): void {
+  for (const [queue, deliveries] of groupBy(calls, ({ from }) => from)) {
+    const engine = queue.properties.get('engine')?.value ?? 'kafka';
+    const consumers = Math.max(...deliveries.map(({ to }) => replicasOf(to) * (numberOf(to, 'concurrency') ?? 1)));
+    if (isQueue(queue) && engine === 'kafka' && consumers > 1 && !queue.properties.has('partitions'))
+      set(queue, 'partitions', Math.min(100_000, consumers), 'assumed: one for each consumer');
   }
 }
 

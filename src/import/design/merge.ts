@@ -32,10 +32,16 @@ export function mergeSystems(systems: readonly System[], notes: Notes): System {
     for (const call of system.calls) calls.push({ ...call, from: merged(call.from), to: merged(call.to) });
     for (const route of system.routes ?? []) routes.push({ ...route, entry: mergedCall(route.entry) });
   }
-  const unsized = components.filter((each) => isProgram(each) && each.kind !== 'function' && !each.properties.has('replicas'));
+  const isUnsized = ({ properties }: Component): boolean => !properties.has('replicas') && !properties.has('managed');
+  const unsized = components.filter((each) => isProgram(each) && each.kind !== 'function' && isUnsized(each));
   if (unsized.length > 0)
     notes.questions.add(
       `How many replicas run of ${listed(unsized.map(({ name }) => name))}? One is assumed. Import the deployment files too.`,
+    );
+  const unseen = components.filter((each) => family(each) === 'data' && /^(?:client spans|runs at)/.test(each.origin));
+  if (unseen.length > 0)
+    notes.questions.add(
+      `Which replicas and backups has ${listed(unseen.map(({ name }) => name))}? The sources show only the callers, so the defaults apply.`,
     );
   return { components, calls, routes };
 }

@@ -2,7 +2,7 @@ import { ensure, groupBy, sum, unique } from '../data.js';
 import { isProgram, isQueue, isRouter, isSource, isTelemetry } from '../kinds.js';
 import { callsIn, type CallStep, type Component, type Property, type Step } from '../system.js';
 import { counted, duration, oneLine, quoted, rounded, snakeCase } from '../words.js';
-import type { Flow } from './flows.js';
+import { OTHER_CLIENTS, type Flow } from './flows.js';
 import { sharesOf } from './load.js';
 
 /** The line length of the formatter. */
@@ -127,7 +127,7 @@ class Printer {
       ];
     });
     const objectives = flows
-      .filter(({ source }) => source.kind === 'users')
+      .filter(({ source }) => source.kind === 'users' && source.name !== OTHER_CLIENTS)
       .flatMap((flow) => {
         // Few traces give only mean times. The p99 of an exponential time is 4.6 times its mean.
         const needed = flow.p99 === undefined ? 0.5 : flow.p99 * (flow.count < 30 ? 5 : 1.5);
@@ -154,9 +154,8 @@ class Printer {
       }
       const head = { parallel: 'parallel', repeat: `repeat ${step.times}`, chance: `${rounded(step.times * 100)}%` }[step.block];
       const [first = '', ...rest] = this.steps(from, step.steps);
-      return rest.length === 0 && first.length < 70 && !first.includes('//')
-        ? [`${head} { ${first} }`]
-        : [`${head} {`, ...indented([first, ...rest]), '}'];
+      const [, code = '', comment = ''] = /^(.*?)( \/\/.*)?$/.exec(first) ?? [];
+      return rest.length === 0 && code.length < 70 ? [`${head} { ${code} }${comment}`] : [`${head} {`, ...indented([first, ...rest]), '}'];
     });
   }
 

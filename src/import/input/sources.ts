@@ -21,6 +21,8 @@ export interface Source extends Document {
 }
 
 const SKIPPED_FOLDER = /^(?:\.|node_modules$|vendor$|asset\.)/;
+/** Tests have deployment files of their own, which are no part of the system. */
+const TEST_FOLDER = /(?:^|[-_])(?:tests?|testdata|fixtures|e2e)_*$/;
 const CANDIDATE = /\.(?:ya?ml|json|jsonl|ndjson|tf|tofu|tfstate|template|txt|prom)$|^metrics$/i;
 /** Words of which each supported format has one. Other files of a folder are not parsed. */
 const MARKER =
@@ -33,6 +35,7 @@ export function findSources(paths: readonly string[], disk: Disk, notes: Notes):
   const sources = new Map<Format, Source[]>();
   const seen = new Set<string>();
   const problems = notes.unreadable;
+  const tests: string[] = [];
   let others = 0;
   const add = (path: string, named: boolean): void => {
     if (seen.has(path)) return;
@@ -46,7 +49,8 @@ export function findSources(paths: readonly string[], disk: Disk, notes: Notes):
   const walk = (folder: string): void => {
     for (const { name, isFolder } of disk.list(folder)) {
       try {
-        if (isFolder && !SKIPPED_FOLDER.test(name)) walk(join(folder, name));
+        if (isFolder && TEST_FOLDER.test(name)) tests.push(join(folder, name));
+        else if (isFolder && !SKIPPED_FOLDER.test(name)) walk(join(folder, name));
         else if (!isFolder && CANDIDATE.test(name) && !/^\.|\.import\.json$/.test(name)) add(join(folder, name), false);
         else if (!isFolder) others++;
       } catch (error) {
@@ -61,6 +65,7 @@ export function findSources(paths: readonly string[], disk: Disk, notes: Notes):
   }
   for (const problem of problems.slice(0, 5)) notes.leftOut.add(problem.message);
   if (problems.length > 5) notes.leftOut.add(`${counted(problems.length - 5, 'more file')} that cannot be read`);
+  if (tests.length > 0) notes.leftOut.add(`folders of tests: ${listed(tests, 3)}; to import one, name it`);
   if (others > 0) notes.leftOut.add(`${counted(others, 'file')} in other formats`);
   for (const [format, found] of sources)
     notes.read.add(

@@ -18,6 +18,8 @@ export interface Span {
   readonly trace: string;
   readonly id: string;
   readonly parent: string;
+  /** The span of another trace that sent its message. */
+  readonly link: { readonly trace: string; readonly id: string } | undefined;
   /** True when the parent does not wait for it. */
   readonly follows: boolean;
   readonly kind: (typeof KINDS)[number];
@@ -55,10 +57,14 @@ export function compactSpan(written: unknown): Span {
     first('http.route') ||
     (name.startsWith(`${method} /`) ? '' : first('url.path', 'http.target', 'url.full', 'http.url').replace(/^\w+:\/\/[^/]*/, ''));
   const peer = peerOf(kind, name, first);
+  const own = idsOf(written);
   return {
     compact: true,
-    trace: text(written, 'traceId') || text(written, 'traceID'),
-    id: text(written, 'spanId') || text(written, 'spanID'),
+    ...own,
+    link:
+      kind === 'consumer'
+        ? [...list(written, 'links'), ...references].map(idsOf).find(({ trace }) => trace !== '' && trace !== own.trace)
+        : undefined,
     parent: text(written, 'parentSpanId') || text(reference, 'spanID'),
     follows: text(reference, 'refType') === 'FOLLOWS_FROM',
     kind,
@@ -71,6 +77,10 @@ export function compactSpan(written: unknown): Span {
     instance: '',
     service: text(written, 'process', 'serviceName') || text(written, 'processID'),
   };
+}
+
+function idsOf(written: unknown): { trace: string; id: string } {
+  return { trace: text(written, 'traceId') || text(written, 'traceID'), id: text(written, 'spanId') || text(written, 'spanID') };
 }
 
 function peerOf(kind: Span['kind'], spanName: string, first: (...keys: string[]) => string): Peer | undefined {

@@ -1,21 +1,35 @@
 import { ensure, groupBy, sum } from '../data.js';
 import type { Document } from '../input/disk.js';
 import { classified, isQueue, isSource, isStore, setMachines, softwareOf } from '../kinds.js';
-import { callsIn, repeated, set, type CallStep, type Component, type Notes, type Route, type Step, type System } from '../system.js';
+import {
+  callsIn,
+  newComponent,
+  repeated,
+  set,
+  type CallStep,
+  type Component,
+  type Notes,
+  type Route,
+  type Step,
+  type System,
+} from '../system.js';
 import { counted, listed } from '../words.js';
+import { joinLinked } from './links.js';
 import { spansOf, type Peer } from './spans.js';
 import { fittedTime, percentile } from './times.js';
 import { areConcurrent, latencyOf, visitsOf, type Visit } from './visits.js';
 
 /** The rarer routes of a service are joined in one flow. */
 const MAX_ROUTES = 20;
+/** The endings of hosts on the internet. Other names with a dot, such as `orders.shop`, are a service and its namespace. */
+const PUBLIC_HOST = /\.(?:com|net|org|io|co|ai|cloud)$|\..+\.[a-z]{2,3}$/;
 const PROBE = /\/(?:health[\w-]*|readyz?|readiness|livez?|liveness|ping|metrics)$|grpc\.health/i;
 
 /** Reads traces: one route for each entry point, with its mean call tree, and the service time of each component. */
 export function readTraces(documents: readonly Document[], notes: Notes): System {
   const spans = documents.flatMap(({ value }) => [...spansOf(value)]);
   const traces = groupBy(spans, ({ trace }) => trace);
-  const all = [...traces.values()]
+  const all = joinLinked(traces)
     .flatMap((each) => visitsOf(each, (text) => notes.questions.add(text)))
     .map((each) => ({ ...each, title: routeTitle(each.root.route) }));
   const requests = all.filter(({ title }) => !PROBE.test(title));
@@ -31,6 +45,10 @@ export function readTraces(documents: readonly Document[], notes: Notes): System
   const instances = new Map<string, Set<string>>();
   for (const { service, instance } of spans) ensure(instances, service, () => new Set()).add(instance);
   const trees = new CallTrees(instances);
+  // A server starts a trace without a request when it runs a job.
+  const servers = new Set(spans.filter(({ kind }) => kind === 'server').map(({ service }) => service));
+  const isJob = ({ root }: (typeof all)[number]): boolean =>
+    root.kind === 'internal' && /^0*$/.test(root.parent) && servers.has(root.service) && !root.route.includes('/');
   const routes = [...groupBy(requests, ({ visit }) => trees.componentOf(visit.target))].flatMap(([entry, own]) => {
     const ranked = [...groupBy(own, ({ title }) => title)].sort(([, a], [, b]) => b.length - a.length);
     const rest = ranked.splice(MAX_ROUTES).flatMap(([, group]) => group);
@@ -40,6 +58,7 @@ export function readTraces(documents: readonly Document[], notes: Notes): System
       return {
         title,
         count: visits.length,
+        isJob: group.every(isJob),
         entry: trees.stepOf(entry, visits),
         p99: percentile(
           visits.map((visit) => latencyOf(visit) / 1e6),
@@ -81,7 +100,7 @@ class CallTrees {
     const { type, name, system, host } = target;
     if (type === 'service' && this.services.has(name)) return this.componentOf(name);
     return ensure(this.byName, `${type} ${name} ${system}`, () => {
-      if (type === 'service') return classified(name, 'client spans');
+      if (type === 'service') return untracedService(name);
       const own = this.services.has(name) ? `${name}-${type}` : name;
       const component = classified(
         own,
@@ -155,6 +174,18 @@ class CallTrees {
     }
     return [...this.byName.values()];
   }
+}
+
+/** A service that only the spans of its callers show. */
+function untracedService(host: string): Component {
+  if (!PUBLIC_HOST.test(host)) {
+    const service = classified(host, 'client spans');
+    service.aliases.push(host.replace(/\..*/, ''));
+    return service;
+  }
+  const outside = newComponent(host, 'app_server', 'client spans', true);
+  set(outside, 'managed', 'on', 'assumed: a service of others');
+  return outside;
 }
 
 function operationOf({ target }: Visit): string | undefined {
