@@ -205,7 +205,7 @@ function uriOf(input: Input): string {
 }
 
 /** Files from the command line have the name that the user typed first. Others have their path relative to the working directory. */
-function labelOf(inputs: readonly Input[], host: Host): Label {
+export function labelOf(inputs: readonly Input[], host: Host): Label {
   const named = new Map(inputs.map((input) => [uriOf(input), input.label] as const).reverse());
   return (uri) => {
     const label = named.get(uri);

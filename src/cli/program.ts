@@ -14,6 +14,7 @@ import {
   type SolveOptions,
 } from './options.js';
 import { openTerminal, type Work } from './output/terminal.js';
+import { addReviews } from './review/program.js';
 import type { CheckOptions } from './verbs/check.js';
 import type { ShardOptions } from './verbs/simulate-shard.js';
 import type { ImportOptions } from './verbs/import.js';
@@ -74,6 +75,7 @@ directory, including their subfolders. \`spandrel VERB --help\` lists the exit c
   addChecks(program, runVerb);
   addRuns(program, runVerb);
   addSearches(program, runVerb);
+  addReviews(program, runVerb);
   addWriters(program, runVerb);
   addReference(program, runVerb);
   addTools(program, host, runVerb);

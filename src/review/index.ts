@@ -1,4 +1,5 @@
 /** The comparison of two designs. */
+export { alertOf } from './alert.js';
 export { compareDesigns } from './compare.js';
 export type { Comparison } from './comparison.js';
 export { designOf, type Design } from './design.js';
@@ -9,5 +10,6 @@ export { reviewsJson } from './print/json.js';
 export { reviewsMarkdown } from './print/markdown.js';
 export { reviewText } from './print/text.js';
 export { comparedDesigns, isRelevant, reviewOf, versionOf, type Review, type Version } from './review.js';
+export { sectionsOf } from './sections.js';
 export type { Simulate } from './simulation.js';
 export { summaryOf, worstFirst } from './summary.js';

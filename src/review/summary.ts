@@ -1,6 +1,4 @@
 import type { Comparison, Consequence, Edit, Topic } from './comparison.js';
-import { LARGE_COST } from './consequences.js';
-import { costRatio } from './metrics.js';
 import type { Review } from './review.js';
 import { code, costDifference, counted, editText, firstOf, listed, money, objectiveEditText } from './wording.js';
 
@@ -164,14 +162,4 @@ function gainOf(comparison: Comparison): string[] {
     if (topic === 'cost') return `saves ${money(before - after)}`;
     return topic === 'capacity' ? 'raises the load limit' : `improves ${counted(all.length, 'metric')}`;
   });
-}
-
-/** The text of the code lens: broken objectives, and a cost that moved by more than 10 %. Null without either. */
-export function alertText({ objectives, cost }: Pick<Comparison, 'objectives' | 'cost'>): string | null {
-  const broken = objectives.flatMap(({ change, after }) => (change === 'fails' && after ? after.text : []));
-  const parts = [
-    ...(broken.length > 0 ? [`breaks ${listed(firstOf(broken, 2))}`] : []),
-    ...(Math.abs(costRatio(cost) ?? 0) > LARGE_COST ? [`cost ${costDifference(cost)}`] : []),
-  ];
-  return parts.length > 0 ? parts.join(', ') : null;
 }

@@ -7,12 +7,16 @@ import type { Theme } from './theme.js';
 
 type Change = ChangeMark['change'];
 
-const COLOURS = { added: 'good', removed: 'bad', changed: 'busy' } as const;
 const DASHES: Readonly<Record<Change, string>> = { added: 'none', removed: '6 4', changed: 'none' };
 /** The radius of a sign, and the distance of an outline from its card. */
 const SIGN = 8;
 const OUTLINE = 2;
 const CAPTION = { size: 10.5, padding: 5, height: 16 } as const;
+
+/** A change is blue, because the yellow of some light themes is close to their green. */
+function changeColour(change: Change, theme: Theme): string {
+  return { added: theme.good, removed: theme.bad, changed: theme.families.edge }[change];
+}
 
 /** Draws a band along each marked edge, to be put below the edges and their labels. Null without such edges. */
 export function drawChangeBands({ graph, geometry }: LaidOut, theme: Theme): SvgElement | null {
@@ -38,7 +42,7 @@ export function drawChanges({ graph, geometry }: LaidOut, theme: Theme): SvgElem
 
 /** A circle with a plus, a square with a minus, or a diamond with a tilde. */
 export function drawChangeSign(change: Change, { x, y }: Point, theme: Theme): SvgElement {
-  const fill = { fill: theme[COLOURS[change]], stroke: theme.canvas, 'stroke-width': 1.5 };
+  const fill = { fill: changeColour(change, theme), stroke: theme.canvas, 'stroke-width': 1.5 };
   const tip = SIGN + 2;
   const [shape, glyph] = {
     added: [element('circle', { r: SIGN, ...fill }), 'M-4 0h8M0 -4v8'] as const,
@@ -52,7 +56,7 @@ export function drawChangeSign(change: Change, { x, y }: Point, theme: Theme): S
 }
 
 function drawNodeMark({ change, text }: ChangeMark, box: Box, isPlace: boolean, theme: Theme): SvgElement {
-  const colour = theme[COLOURS[change]];
+  const colour = changeColour(change, theme);
   const frame = { x: box.x - OUTLINE, y: box.y - OUTLINE, width: box.width + 2 * OUTLINE, height: box.height + 2 * OUTLINE, rx: 10 };
   const caption = fitted(text, frame.width - SIGN - 2 * CAPTION.padding, CAPTION.size, 'bold');
   // The caption ends at the frame, so that it covers no text of the card.
@@ -75,7 +79,7 @@ function drawBand({ change }: ChangeMark, { points, curve }: Route, theme: Theme
   return element('polyline', {
     points: (curve ?? points).map(({ x, y }) => `${round(x)},${round(y)}`).join(' '),
     fill: 'none',
-    stroke: theme[COLOURS[change]],
+    stroke: changeColour(change, theme),
     'stroke-width': 7,
     'stroke-linejoin': 'round',
     'stroke-dasharray': DASHES[change],

@@ -9,7 +9,7 @@ const SHAPES = { person: ['([', '])'], store: ['[(', ')]'], queue: ['[[', ']]'] 
 const MARKS = {
   added: { shape: ['{{', '}}'], style: `stroke:${LIGHT.good},stroke-width:3px` },
   removed: { shape: ['>', ']'], style: `stroke:${LIGHT.bad},stroke-width:3px,stroke-dasharray:6 4` },
-  changed: { shape: ['[/', '/]'], style: `stroke:${LIGHT.busy},stroke-width:3px` },
+  changed: { shape: ['[/', '/]'], style: `stroke:${LIGHT.families.edge},stroke-width:3px` },
 } as const;
 
 /** Writes a Mermaid flowchart (https://mermaid.js.org/syntax/flowchart.html), which many README and wiki pages render. */

@@ -1,0 +1,50 @@
+import type { Command } from 'commander';
+import { common, exits, integer, type CommonOptions } from '../options.js';
+import type { Work } from '../output/terminal.js';
+import type { CiOptions } from '../verbs/ci.js';
+import type { DiffOptions } from '../verbs/diff.js';
+
+const FAIL_ON =
+  'exit with 2 on these conditions, separated by commas: breaking (objective, error or data-loss), warning, fault, requirement, safeguard, worse, cost=10%, cost=500, never';
+
+function withRuns(command: Command): Command {
+  return command
+    .option('--seed <number>', 'random seed of the simulations', integer(0, Number.MAX_SAFE_INTEGER), 1)
+    .option('--replications <number>', 'independent runs of each simulation', integer(1, 1000), 6);
+}
+
+/** Adds the verbs that review a change. */
+export function addReviews(program: Command, runVerb: (options: CommonOptions, work: Work) => Promise<void>): void {
+  const diff = common(program.command('diff'), ['text', 'json', 'markdown', 'html'])
+    .description('show the effects of a change on objectives, metrics, findings, cost and stored data')
+    .argument('[file...]', 'the old and the new file; with --base, files, folders or patterns (default: the working directory)')
+    .option('--base <commit>', 'compare with this Git commit, branch or tag; main... is the commit at which the branch left main')
+    .option('--simulate', 'also simulate the scenarios of both designs')
+    .option('--picture <file>', 'draw the change into this file: .svg, .png or .mmd (Mermaid)')
+    .option('--fail-on <conditions>', FAIL_ON)
+    .action((files: string[], options: CommonOptions & DiffOptions) =>
+      runVerb(options, async (terminal, host) => (await import('../verbs/diff.js')).diff(files, options, host, terminal)),
+    );
+  exits(withRuns(diff), {
+    0: 'no condition of --fail-on is met',
+    1: 'errors in the text of a new file',
+    2: 'a condition of --fail-on is met',
+  });
+
+  const ci = common(program.command('ci'), ['text'])
+    .description('in GitHub Actions or GitLab CI: check, compare and simulate a pull request, and comment on it')
+    .argument('[file...]', 'files, folders or patterns (default: the working directory)')
+    .option('--fail-on <conditions>', FAIL_ON, 'breaking')
+    .option('--baseline <file>', 'check only for findings that are not in this baseline')
+    .option('--no-simulate', 'do not simulate the scenarios')
+    .option('--no-comment', 'do not write a comment')
+    .option('--name <name>', 'name of the comment; jobs with different names keep separate comments', 'review')
+    .action((files: string[], options: CommonOptions & CiOptions) =>
+      runVerb(options, async (terminal, host) => (await import('../verbs/ci.js')).ci(files, options, host, terminal)),
+    );
+  exits(withRuns(ci), {
+    0: 'no errors, and no condition of --fail-on is met',
+    1: 'errors in a design',
+    2: 'a condition of --fail-on is met',
+  });
+}

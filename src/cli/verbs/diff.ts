@@ -1,0 +1,75 @@
+import path from 'node:path';
+import type { DiagramGraph } from '../../diagram/index.js';
+import { reviewsHtml, reviewsJson, reviewText, worstFirst } from '../../review/index.js';
+import { CommandError, type Host } from '../host.js';
+import { jsonText } from '../output/json.js';
+import type { Terminal } from '../output/terminal.js';
+import { changeOfFiles, changesSince, type FileChange } from '../review/changes.js';
+import { commentOf, exitOf, policyOf, reviewAll, type Reviewed, type ReviewSettings } from '../review/reviews.js';
+import { save } from '../save.js';
+
+export interface DiffOptions extends ReviewSettings {
+  readonly format: string;
+  readonly base?: string;
+  readonly picture?: string;
+}
+
+const PICTURES = ['.svg', '.png', '.mmd'];
+
+/** `spandrel diff BEFORE AFTER` and `spandrel diff --base REV`: prints the effects of a change. */
+export async function diff(names: readonly string[], options: DiffOptions, host: Host, terminal: Terminal): Promise<number> {
+  const policy = policyOf(options);
+  const { picture } = options;
+  if (picture !== undefined && !PICTURES.includes(path.extname(picture).toLowerCase()))
+    throw new CommandError(`the format of ${picture} is not supported; use ${PICTURES.join(', ')}`);
+  const changes = await changesOf(names, options, host);
+  if (picture !== undefined && changes.length > 1)
+    throw new CommandError(`--picture shows one design, and ${changes.length} changed; name one of them, or use --format html`);
+  const all = await reviewAll(changes, options, host, terminal);
+  await print(all, options, terminal);
+  if (picture !== undefined) await savePicture(all[0]?.graph ?? null, picture, host, terminal);
+  return exitOf(all, policy, terminal);
+}
+
+async function changesOf(names: readonly string[], { base }: DiffOptions, host: Host): Promise<FileChange[]> {
+  if (base !== undefined) return changesSince(base, names.length > 0 ? names : ['.'], host);
+  const [before, after] = names;
+  if (before === undefined || after === undefined || names.length > 2)
+    throw new CommandError('diff needs two files, or a commit: --base HEAD compares with the last one');
+  return [await changeOfFiles(before, after, host)];
+}
+
+async function print(all: readonly Reviewed[], { format, base = '' }: DiffOptions, terminal: Terminal): Promise<void> {
+  if (format === 'json') terminal.raw(jsonText(reviewsJson(all.map(({ review }) => review))));
+  else if (format === 'markdown') terminal.raw(commentOf(all));
+  else if (format === 'html') {
+    const pages = [];
+    for (const { review, graph } of all) pages.push({ review, picture: graph && (await svgOf(graph)) });
+    terminal.raw(reviewsHtml(pages));
+  } else if (all.length === 0) terminal.note(`No design differs from ${base}`);
+  else
+    terminal.line(
+      worstFirst(all)
+        .map(({ review }) => reviewText(review, terminal).trimEnd())
+        .join('\n\n'),
+    );
+}
+
+async function svgOf(graph: DiagramGraph): Promise<string> {
+  const [{ FORMATS, layout, LIGHT }, { elkInProcess }] = await Promise.all([
+    import('../../diagram/index.js'),
+    import('../../diagram/layout/elk-in-process.js'),
+  ]);
+  return FORMATS.svg.write(await layout(graph, elkInProcess()), LIGHT);
+}
+
+async function savePicture(graph: DiagramGraph | null, file: string, host: Host, terminal: Terminal): Promise<void> {
+  if (graph === null) {
+    terminal.note(`${file} was not written: there is no valid design that changed`);
+    return;
+  }
+  const format = path.extname(file).toLowerCase();
+  const text = format === '.mmd' ? (await import('../../diagram/notation/mermaid.js')).toMermaid(graph) : await svgOf(graph);
+  await save(path.resolve(host.cwd, file), file, format === '.png' ? await (await import('./diagram.js')).png(text) : text);
+  terminal.note(`✓ ${file}`);
+}
