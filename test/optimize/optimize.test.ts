@@ -67,6 +67,13 @@ expect p99(default) < 1s
     expect((await simulated(proposal, { scenario: 'lost', seed: 99 })).expectations[0]?.passed).toBe(true);
   });
 
+  test('a component that a scenario overloads already gets no smaller', async () => {
+    const { answer } = await optimized(service('replicas: 12', 'expect p99(default) < 2s\nscenario sale { load: u * 10  duration: 1s }'));
+    expect(answer.kept).toEqual([
+      { variable: 'api.replicas', value: '12', reason: 'with 11, api gets busier, and a scenario overloads it already' },
+    ]);
+  });
+
   test('an edit that adds a finding is not proposed, unless the rule is off', async () => {
     const text = service('replicas: 12', 'expect p99(default) < 2s\nscenario sale { load: u * 3  duration: 1s }');
     const { answer } = await optimized(text);
@@ -202,6 +209,21 @@ describe('obstacles', () => {
       'unchanged',
       expect.stringMatching(/^headroom: api gets 31.5\/s at 1.5 times the load.*exceeds the budget$/),
     ]);
+  });
+
+  test('a repair that would add a finding is not proposed', async () => {
+    const { answer } = await optimized(
+      service('replicas: 3  connection_pool: 30', 'sql_database db { connections: 100 }\napi -> db\nexpect p99(default) < 2s'),
+    );
+    expect([answer.verdict, obstaclesOf(answer)]).toEqual([
+      'unchanged',
+      expect.stringMatching(/^headroom: api gets .*; with larger sizes, .*too-many-connections\)$/),
+    ]);
+  });
+
+  test('an objective whose value is unknown during an overload holds after the repair', async () => {
+    const { text } = await optimized(service('replicas: 2', 'expect p99(default) < 520ms').replace('21/s', '20/s'), { headroom: 1 });
+    expect(value(await solved(text), 'flows.default.p99')).toBeLessThan(0.52);
   });
 
   test('a component without a price is named and left alone', async () => {

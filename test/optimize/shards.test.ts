@@ -52,7 +52,7 @@ function machine(files: Readonly<Record<string, string>>) {
 }
 
 /** A command of a shard as the command for one machine. */
-const unsharded = (script: string): string => script.replace(/--shard \S+ -o \S+/, '').trimEnd();
+const unsharded = (script: string): string => script.replace(/[\s\\]+--shard \S+ -o \S+/, '').trimEnd();
 
 interface Job {
   readonly spec: {
@@ -64,7 +64,7 @@ interface Job {
 }
 
 test('the Indexed Job gives the bytes of one machine, after a pod was killed and ran again', () => {
-  const { spec } = parseAllDocuments(example('sweep-job.yaml'))[1]?.toJS() as Job;
+  const [, { spec }] = parseAllDocuments(example('sweep-job.yaml')).map((each) => each.toJS() as unknown) as [unknown, Job];
   const [{ command, env }] = spec.template.spec.containers;
   const merge = (parse(example('merge-job.yaml')) as Job).spec.template.spec.containers[0].command[2];
   const { cwd, sh } = machine({ 'design/shop.arch': shop('12k/s'), 'parts/.keep': '' });

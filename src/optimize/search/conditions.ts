@@ -1,5 +1,5 @@
 import { capacityText, stationName, worstStations } from '../../checks/load.js';
-import { formatQuantity, type Architecture, type Expectation, type Finding } from '../../model/index.js';
+import { formatQuantity, isDeepEqual, type Architecture, type Expectation, type Finding } from '../../model/index.js';
 import type { ExpectationResult, Results } from '../../modelling/metrics/results.js';
 import type { RuleContext } from '../../modelling/rule.js';
 import { zonesOf } from '../../modelling/topology.js';
@@ -89,11 +89,13 @@ export function expectationConditions(
 export function capacityConditions(context: RuleContext, factor: number, load: Load): Condition[] {
   // In a closed system, users wait for responses and never cause an overload.
   if (context.compiled.network.sources.every((source) => source.load.type === 'closed')) return [];
+  // A load of exactly 100% has no steady state, also when it is rounded down.
+  const ratioOfLoad = (share: number): number => Math.min(FAR, share * factor + 1e-9);
   return worstStations(context).map((loaded) => ({
     key: `${load.words} capacity ${loaded.component.id}`,
     type: load.type,
-    isMet: loaded.load * factor < 1,
-    ratio: Math.min(FAR, loaded.load * factor),
+    isMet: ratioOfLoad(loaded.load) < 1,
+    ratio: ratioOfLoad(loaded.load),
     subject: loaded.component.id,
     isCapacity: true,
     text: `${stationName({ ...loaded, component: { ...loaded.component, name: loaded.component.id } })} gets ${formatQuantity(loaded.rate * factor, 'rate', 3)}${load.words} and can serve ${formatQuantity(loaded.rate / loaded.load, 'rate', 3)} with ${capacityText(loaded)}`,
@@ -148,9 +150,33 @@ export function unstatedConditions(architecture: Architecture, results: Results,
   return conditions;
 }
 
-/** A condition for each finding that `before` does not have. */
-export function findingConditions(findings: readonly Finding[], before: readonly Finding[]): Condition[] {
-  const keyOf = ({ code, component }: Finding): string => `${code} ${component ?? ''}`;
+/** The components that a finding is about, or else points to. */
+export function componentsOf({ component, related = [] }: Finding, { components }: Architecture): string[] {
+  if (component !== undefined) return [component];
+  return components.filter(({ nameSource }) => related.some(({ source }) => isDeepEqual(source, nameSource))).map(({ id }) => id);
+}
+
+/** Components that a scenario overloads already get no busier, because their backlog would grow. */
+export function strainConditions(results: Results, before: Results, overloaded: readonly string[]): Condition[] {
+  return overloaded.map((id) => {
+    const [was, now] = [before, results].map(({ components }) => components[id]?.metrics.utilisation?.value ?? 0);
+    const ratio = (now ?? 0) / (1.01 * (was ?? 0) || 1);
+    return {
+      key: `strain ${id}`,
+      type: 'guard',
+      isMet: ratio <= 1,
+      ratio,
+      subject: id,
+      text: `${id} gets busier, and a scenario overloads it already`,
+    };
+  });
+}
+
+/** A condition for each finding that `before` does not have. Findings are the same when they have the same rule and name the same things. */
+export function findingConditions(architecture: Architecture, findings: readonly Finding[], before: readonly Finding[]): Condition[] {
+  const names = new Set([...architecture.components, ...architecture.flows, ...architecture.scenarios].map(({ name }) => name));
+  const keyOf = ({ code, component, message }: Finding): string =>
+    `${code} ${component ?? [...new Set(message.split(/\W+/))].filter((word) => names.has(word)).join()}`;
   const known = new Map<string, number>();
   for (const finding of before) known.set(keyOf(finding), (known.get(keyOf(finding)) ?? 0) + 1);
   return findings.flatMap((finding): Condition[] => {
@@ -159,7 +185,14 @@ export function findingConditions(findings: readonly Finding[], before: readonly
     known.set(key, left - 1);
     if (left > 0) return [];
     return [
-      { key, type: 'guard', isMet: false, ratio: 2, subject: finding.component ?? null, text: `${finding.message} (${finding.code})` },
+      {
+        key,
+        type: 'guard',
+        isMet: false,
+        ratio: 2,
+        subject: componentsOf(finding, architecture)[0] ?? null,
+        text: `${finding.message} (${finding.code})`,
+      },
     ];
   });
 }

@@ -9,8 +9,10 @@ import { viewAt } from '../../modelling/view.js';
 import { solve } from '../../solver/index.js';
 import {
   capacityConditions,
+  componentsOf,
   expectationConditions,
   findingConditions,
+  strainConditions,
   survivalConditions,
   unstatedConditions,
   type Condition,
@@ -25,6 +27,8 @@ export class Judge {
   private readonly higher: Load;
   private readonly solvedHigher: Results;
   private readonly findings: readonly Finding[];
+  /** The components that a scenario overloads as written. */
+  private readonly overloaded: readonly string[];
   /** The highest factor on the load of a source. */
   private readonly factor: number;
   /** Ratios up to which conditions count as met, because the design as written does not meet them either. */
@@ -42,10 +46,11 @@ export class Judge {
     this.higher = { type: 'headroom', words: headroom === 1 ? ` at ${load}` : ` at ${formatQuantity(headroom, 'number')} times ${load}` };
     this.solved = solveArchitecture(written);
     this.findings = this.findingsOf(written, this.solved);
+    this.overloaded = this.findings.flatMap((each) => (each.code === 'scenario/overload' ? componentsOf(each, written) : []));
     this.solvedHigher = this.solveHigher(written, this.solved);
     for (const condition of this.conditionsAsWritten()) {
       if (condition.isMet) continue;
-      if (condition.ratio <= 1 || condition.type === 'guard') this.tolerate(condition);
+      if (condition.ratio < 1 || condition.type === 'guard') this.tolerate(condition);
     }
   }
 
@@ -54,12 +59,13 @@ export class Judge {
   }
 
   /** Accepts a condition up to its ratio. One that is only too near to its limit for the solver may use half of the distance, because the simulation follows. */
-  tolerate({ key, ratio }: Pick<Condition, 'key' | 'ratio'>): void {
-    this.tolerated.set(key, ratio <= 1 ? (ratio + 1) / 2 : ratio * 1.001);
+  tolerate({ key, type, ratio }: Condition): void {
+    // An expectation is a guard while its value is unknown. That tolerance ends when the value is known.
+    this.tolerated.set(`${type} ${key}`, ratio <= 1 ? (ratio + 1) / 2 : ratio * 1.001);
   }
 
-  isViolated({ isMet, key, ratio }: Condition): boolean {
-    return !isMet && ratio > (this.tolerated.get(key) ?? -1);
+  isViolated({ isMet, key, type, ratio }: Condition): boolean {
+    return !isMet && ratio > (this.tolerated.get(`${type} ${key}`) ?? -1);
   }
 
   atLoad(design: Architecture, results: Results): Condition[] {
@@ -69,6 +75,7 @@ export class Judge {
       ...expectationConditions(design.expectations, results.expectations, AS_WRITTEN),
       ...(this.factor > 1 ? capacityConditions(context, this.factor, this.higher) : []),
       ...survivalConditions(context, this.pools),
+      ...strainConditions(results, this.solved, this.overloaded),
       ...unstatedConditions(design, results, this.solved, AS_WRITTEN),
     ];
   }
@@ -91,7 +98,7 @@ export class Judge {
   }
 
   checks(design: Architecture, results: Results): Condition[] {
-    return findingConditions(this.findingsOf(design, results), this.findings);
+    return findingConditions(design, this.findingsOf(design, results), this.findings);
   }
 
   /** The conditions that a design violates, in all stages. */

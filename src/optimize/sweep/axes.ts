@@ -82,7 +82,7 @@ function itemsOf(text: string): string[] {
 /** The values of a range, in the unit of its start. Without `step`, they are its ends and the round numbers between them. */
 function rangeOf(text: string, isWhole: boolean): string[] | string {
   const [, first = '', last = '', by] = /^([^\s.]+(?:\.\d[^\s.]*)?)\s*\.\.\s*(\S+)(?:\s+step\s+(\S+))?$/.exec(text) ?? [];
-  const [, before = '', after = ''] = /^(\$?)[\d.]+(\D.*)?$/.exec(first) ?? [];
+  const [, before = '', after = ''] = /^(\$?)[\d.]+([^\d.].*)?$/.exec(first) ?? [];
   const [unit, ...quantities] = [`${before}1${after}`, first, last, by ?? last].map(parseQuantity);
   if (!unit || 'error' in unit || quantities.some((each) => 'error' in each || each.dimension !== unit.dimension))
     return `${text} is no range; its ends and its step are quantities of one kind, such as 1k/s..9k/s step 2k/s`;
