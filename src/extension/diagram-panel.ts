@@ -1,10 +1,22 @@
 import { randomBytes } from 'node:crypto';
 import * as vscode from 'vscode';
 import type { Difference } from '../diagram/graph/comparison.js';
-import { ROUTINGS, type Routing } from '../diagram/graph/graph.js';
+import { ROUTINGS, type DiagramGraph, type Routing } from '../diagram/graph/graph.js';
 import type { RunPlayback } from '../diagram/graph/run-playback.js';
 import { withSource } from '../diagram/notation/source.js';
-import { COMPONENT_AT, DETAILS, DIAGRAM, LOCATE, PALETTE, SOURCE, type FromPanel, type ToPanel } from '../server/protocol.js';
+import {
+  COMPARE,
+  COMPONENT_AT,
+  DETAILS,
+  DIAGRAM,
+  LOCATE,
+  PALETTE,
+  SOURCE,
+  type FromPanel,
+  type ShownReview,
+  type ToPanel,
+} from '../server/protocol.js';
+import type { NamedBase } from './compare.js';
 import { editDesign, renameComponent, type Outcome } from './design-edits.js';
 import { fileName, toRange } from './documents.js';
 import { diagramPage } from './page.js';
@@ -56,6 +68,8 @@ export class DiagramPanel {
   #view: string | null = null;
   #playback: RunPlayback | null = null;
   #comparison: { readonly against: string; readonly differences: readonly Difference[] | null } | null = null;
+  /** The earlier version of the design that the diagram is compared with. */
+  #base: NamedBase | null = null;
   /** Component shown in the details panel. */
   #detailsComponent: string | null = null;
 
@@ -156,6 +170,12 @@ export class DiagramPanel {
     if (this.#ready) void this.#post({ type: 'differences', against, differences });
   }
 
+  /** Marks the changes since an earlier version of the design; null ends the comparison. */
+  compareWith(base: NamedBase | null): void {
+    this.#base = base;
+    this.refresh();
+  }
+
   /** Selects the component at a position in the source. */
   selectAt(position: vscode.Position): void {
     if (this.#pendingEdits > 0) return;
@@ -215,6 +235,9 @@ export class DiagramPanel {
         return;
       case 'simulate':
         await vscode.commands.executeCommand('arch.runSimulation', this.uri);
+        return;
+      case 'endComparison':
+        this.compareWith(null);
         return;
       case 'reveal':
         await this.showSource(request.component, true);
@@ -319,10 +342,23 @@ export class DiagramPanel {
     }
     // A view that no longer exists shows the whole architecture.
     const view = views.some(({ name }) => name === requestedView) ? requestedView : null;
-    const drawing = JSON.stringify([hash, stale, views, view]);
+    const change = await this.#change(view);
+    const drawing = JSON.stringify([change?.hash ?? hash, change?.shown, stale, views, view]);
     if (this.#lastDrawing === drawing) return;
     this.#lastDrawing = drawing;
-    await this.#post({ type: 'diagram', graph, stale, uri, hash, views, view });
+    await this.#post({ type: 'review', shown: change?.shown ?? null });
+    await this.#post({ type: 'diagram', graph: change?.graph ?? graph, stale, uri, hash: change?.hash ?? hash, views, view });
+  }
+
+  /** The picture of the change and its verdict. Null without a comparison, which ends when it fails. */
+  async #change(view: string | null): Promise<{ readonly graph: DiagramGraph; readonly hash: string; readonly shown: ShownReview } | null> {
+    const chosen = this.#base;
+    if (!chosen) return null;
+    const result = await this.server.request(COMPARE, { uri: this.uri.toString(), view, base: chosen.base });
+    if ('graph' in result) return { ...result, shown: { against: chosen.name, review: result.review } };
+    if (this.#base === chosen) this.#base = null;
+    void vscode.window.showErrorMessage(result.error);
+    return null;
   }
 
   async #select(position: vscode.Position, selectionId: number): Promise<void> {

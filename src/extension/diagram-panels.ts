@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import type { Difference } from '../diagram/graph/comparison.js';
 import type { RunPlayback } from '../diagram/graph/run-playback.js';
+import type { NamedBase } from './compare.js';
 import { DiagramPanel, diagramTitle } from './diagram-panel.js';
 import { panelColumn } from './documents.js';
 import { readState } from './panel-messages.js';
@@ -26,7 +27,7 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
         for (const panel of this.#panelsOf(uri)) panel.refresh();
       }),
       server.onStarted(() => {
-        for (const panel of this.#panels.values()) panel.refresh();
+        this.refresh();
       }),
       vscode.workspace.onDidChangeConfiguration((event) => {
         if (event.affectsConfiguration('arch.diagram.edges')) for (const panel of this.#panels.values()) void panel.showEdges();
@@ -57,6 +58,18 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
     if (open) open.reveal();
     else if (tab) await bringToFront(tab);
     else this.open(uri, false);
+  }
+
+  /** Opens the diagram with marks for the changes since an earlier version. */
+  async compare(uri: vscode.Uri, base: NamedBase): Promise<void> {
+    await this.show(uri);
+    // A tab of the previous session has no panel until VS Code restores it.
+    if (this.#panelsOf(uri.toString()).length === 0) this.open(uri, false);
+    this.#panelsOf(uri.toString())[0]?.compareWith(base);
+  }
+
+  refresh(): void {
+    for (const panel of this.#panels.values()) panel.refresh();
   }
 
   /** Opens another diagram beside the source, for example for another view. */

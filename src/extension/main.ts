@@ -1,4 +1,6 @@
 import * as vscode from 'vscode';
+import { ChangeLens } from './change-lens.js';
+import { chooseBase, commitOf, LAST_COMMIT, mayUseGit, resourceOf, type NamedBase } from './compare.js';
 import { DiagramPanels, DIAGRAM_VIEW } from './diagram-panels.js';
 import { currentDocument } from './documents.js';
 import { exportArchitecture } from './export.js';
@@ -26,6 +28,9 @@ export function activate(context: vscode.ExtensionContext): void {
   context.subscriptions.push(vscode.window.registerWebviewPanelSerializer(RESULTS_VIEW, results));
   context.subscriptions.push(registerMcpServer(context));
   context.subscriptions.push(new ExpectationTests(server, simulations, output));
+  context.subscriptions.push(new ChangeLens(server, output, panels.refresh.bind(panels)));
+  // The menu of Source Control cannot ask for the type of its file, so its entry appears once a design was opened.
+  void vscode.commands.executeCommand('setContext', 'arch.isActive', true);
 
   /** Registers a command that shows errors as messages and logs them to the output. */
   const command = (id: string, run: (argument: unknown, selection: unknown) => unknown): void => {
@@ -62,6 +67,20 @@ export function activate(context: vscode.ExtensionContext): void {
   documentCommand('arch.runSimulation', (document, argument) => simulations.run(document, argument));
   documentCommand('arch.showScorecard', (document) => showReport(document, 'scorecard', server));
   documentCommand('arch.compareRecovery', (document) => showReport(document, 'recovery', server));
+  const compare = async (
+    resource: unknown,
+    choose: (uri: vscode.Uri) => Promise<NamedBase | undefined> | NamedBase | undefined,
+  ): Promise<void> => {
+    const document = await currentDocument(resourceOf(resource), panels.active);
+    if (!document) return void vscode.window.showInformationMessage('Only an .arch file can be compared.');
+    const chosen = await choose(document.uri);
+    if (chosen && 'commit' in chosen.base && !mayUseGit(document.uri))
+      void vscode.window.showInformationMessage('Only a saved file in a trusted workspace can be compared with a commit.');
+    else if (chosen) await panels.compare(document.uri, chosen);
+  };
+  command('arch.compareWith', (resource) => compare(resource, (uri) => chooseBase(uri, server)));
+  command('arch.compareWithLastCommit', (resource) => compare(resource, () => LAST_COMMIT));
+  command('arch.compareWithCommit', (item, resource) => compare(resource, () => commitOf(item)));
   documentCommand('arch.exportTerraform', (document, argument) => exportArchitecture(document, 'terraform', argument, server, proposals));
   documentCommand('arch.exportCdk', (document, argument) => exportArchitecture(document, 'cdk', argument, server, proposals));
   documentCommand('arch.exportCompose', (document, argument) => exportArchitecture(document, 'compose', argument, server, proposals));

@@ -24,7 +24,7 @@ const Message = v.variant('type', [
   v.strictObject({ type: v.literal('simulate') }),
   v.strictObject({ type: v.literal('edit'), change: Change }),
   v.strictObject({ type: v.literal('rename'), component: Id }),
-  v.strictObject({ type: v.picklist(['undo', 'redo', 'palette']) }),
+  v.strictObject({ type: v.picklist(['undo', 'redo', 'palette', 'endComparison']) }),
   v.strictObject({ type: v.literal('details'), component: v.nullable(Id) }),
   v.strictObject({
     type: v.literal('save'),

@@ -4,6 +4,8 @@ import {
   CHANGED,
   PROGRESS,
   type ChangedParams,
+  type CompareParams,
+  type CompareResult,
   type ComponentAtParams,
   type ComponentAtResult,
   type Details,
@@ -19,6 +21,7 @@ import {
   type LocateResult,
   type OptimizeParams,
   type OptimizeResult,
+  type NamedCommit,
   type OutlineResult,
   type PaletteResult,
   type ProgressParams,
@@ -46,6 +49,9 @@ interface Requests {
   readonly 'arch/report': readonly [ReportParams, ReportResult];
   readonly 'arch/sizes': readonly [DocumentParams, SizesResult];
   readonly 'arch/optimize': readonly [OptimizeParams, OptimizeResult];
+  readonly 'arch/compare': readonly [CompareParams, CompareResult];
+  readonly 'arch/changeAlert': readonly [DocumentParams, string | null];
+  readonly 'arch/commits': readonly [DocumentParams, readonly NamedCommit[]];
   readonly 'arch/export': readonly [ExportParams, ExportResult];
   readonly 'arch/libraryText': readonly [DocumentParams, string | null];
 }

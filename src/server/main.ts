@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { createConnection, ProposedFeatures } from 'vscode-languageserver/node';
 import { nodeFiles } from './node-files.js';
+import { nodeHistory } from './node-history.js';
 import { createAnalysisCache } from './analysis-cache.js';
 import { startServer } from './server.js';
 import { nodeThread } from '../workers/node-thread.js';
@@ -31,5 +32,6 @@ startServer(createConnection(ProposedFeatures.all), {
   analysisCache: (log) => createAnalysisCache(() => start('design-thread'), log),
   simulations: new WorkerPool(() => start('simulation-thread'), { limit: Math.max(1, availableParallelism() - 1), idle: 1 }),
   searches: new WorkerPool(() => start('optimize-thread'), { limit: Infinity, idle: 0 }),
+  comparisons: { history: nodeHistory, createPool: () => new WorkerPool(() => start('simulation-thread'), { limit: 1, idle: 1 }) },
   reports: new WorkerPool(() => start('simulation-thread'), { limit: Infinity, idle: 0 }),
 });

@@ -159,6 +159,48 @@ export interface ReportParams extends DocumentParams {
 /** The report is Markdown. */
 export type ReportResult = { readonly ok: true; readonly report: string } | { readonly ok: false; readonly error: string };
 
+/** Compares a design with an earlier version. While the text has errors, the last design without is compared. */
+export const COMPARE = 'arch/compare';
+export interface CompareParams extends DiagramParams {
+  readonly base: Base;
+}
+/** A Git commit, branch or tag, or the URI of another file. */
+export type Base = { readonly commit: string } | { readonly file: string };
+export type CompareResult =
+  | { readonly graph: DiagramGraph; readonly hash: string; readonly review: ReviewTables }
+  | { readonly error: string };
+
+/** The verdict on a change, with its tables. Names and code are between backticks. */
+export interface ReviewTables {
+  readonly outcome: 'breaking' | 'worse' | 'better' | 'neutral';
+  readonly verdict: string;
+  readonly consequence: string | null;
+  readonly tables: readonly {
+    readonly title: string;
+    readonly head: readonly string[];
+    readonly align: readonly ('left' | 'right')[];
+    readonly rows: readonly (readonly string[])[];
+  }[];
+}
+export interface ShownReview {
+  /** The name of the old version. */
+  readonly against: string;
+  readonly review: ReviewTables;
+}
+
+/** One line about the objectives that broke since the last commit, and a cost that moved by more than 10 %. Null without either. */
+export const CHANGE_ALERT = 'arch/changeAlert';
+
+/** The last commit, the branches and tags, and the commits of a document. Empty outside of a repository. */
+export const COMMITS = 'arch/commits';
+export interface NamedCommit {
+  readonly type: 'last' | 'branch' | 'commit';
+  readonly name: string;
+  /** The age in words. */
+  readonly date: string;
+  readonly subject: string;
+}
+
 /** Server to client, while a simulation runs. */
 export const PROGRESS = 'arch/progress';
 export interface ProgressParams {
@@ -201,6 +243,8 @@ export type ToPanel =
   | { readonly type: 'course'; readonly course: RunPlayback | null }
   /** Differences between the components of two runs. Null ends the comparison. */
   | { readonly type: 'differences'; readonly against: string; readonly differences: readonly Difference[] | null }
+  /** The verdict on the change that the diagram shows. Null ends the comparison. */
+  | { readonly type: 'review'; readonly shown: ShownReview | null }
   /** Line style of connections. */
   | { readonly type: 'edges'; readonly edges: Routing }
   | { readonly type: 'empty'; readonly message: string }
@@ -228,6 +272,7 @@ export type FromPanel =
   /** Let the user enter another name, and change it everywhere. */
   | { readonly type: 'rename'; readonly component: string }
   | { readonly type: 'undo' | 'redo' }
+  | { readonly type: 'endComparison' }
   /** Send the details of a component, now and after each change. Null ends that. */
   | { readonly type: 'details'; readonly component: string | null }
   | { readonly type: 'palette' }

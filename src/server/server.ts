@@ -9,6 +9,7 @@ import { EXPORT_TARGETS, exportArchitecture, isExportTarget } from '../export/in
 import type { Rule } from '../modelling/rule.js';
 import { addressOf } from '../modelling/rule-sources.js';
 import { LIBRARY } from '../modelling/generated/library.js';
+import { addComparisons, type ComparisonHost } from './comparisons.js';
 import { createDesignStore, type DesignStore } from './design-store.js';
 import type { AnalysisCache } from './analysis-cache.js';
 import { detailsOf, paletteOf, writtenFlows } from './details.js';
@@ -30,6 +31,7 @@ export interface ServerHost {
   readonly files: (folders: () => readonly string[]) => Files;
   readonly simulations: SimulationPool;
   readonly reports: ReportPool;
+  readonly comparisons: ComparisonHost;
   readonly searches: OptimizePool;
   /** The manual page of a design rule, as Markdown. Null without a manual. */
   readonly rulePage?: (code: string) => Promise<string | null>;
@@ -38,7 +40,10 @@ export interface ServerHost {
 }
 
 /** Serves the language server protocol and the requests of `protocol.ts` on a connection, until the client ends it. */
-export function startServer(connection: Connection, { files, simulations, reports, searches, rulePage, analysisCache }: ServerHost): void {
+export function startServer(
+  connection: Connection,
+  { files, simulations, reports, comparisons, searches, rulePage, analysisCache }: ServerHost,
+): void {
   const analyses = analysisCache((message) => {
     connection.console.error(message);
   });
@@ -90,7 +95,9 @@ export function startServer(connection: Connection, { files, simulations, report
     folders: () => language.readableFolders(),
     signalOf,
   });
+  const stopComparisons = addComparisons(connection, language, designs, comparisons);
   connection.onShutdown(() => {
+    stopComparisons();
     searches.dispose();
     simulations.dispose();
     reports.dispose();

@@ -7,7 +7,10 @@ const Level = v.picklist(['plain', 'good', 'busy', 'bad']);
 
 const NullableNumber = v.nullable(v.number());
 
+const Mark = v.exactOptional(v.object({ change: v.picklist(['added', 'removed', 'changed']), text: Text }));
+
 const Node = v.object({
+  mark: Mark,
   id: Text,
   kind: Text,
   family: Text,
@@ -26,6 +29,7 @@ const Node = v.object({
 });
 
 const Edge = v.object({
+  mark: Mark,
   id: Text,
   from: Text,
   to: Text,
@@ -68,6 +72,15 @@ const Details = v.object({
   metrics: v.array(v.object({ name: Text, text: Text, from: Text, isNothing: v.boolean() })),
 });
 
+const Review = v.object({
+  outcome: v.picklist(['breaking', 'worse', 'better', 'neutral']),
+  verdict: Text,
+  consequence: v.nullable(Text),
+  tables: v.array(
+    v.object({ title: Text, head: v.array(Text), align: v.array(v.picklist(['left', 'right'])), rows: v.array(v.array(Text)) }),
+  ),
+});
+
 const Message = v.variant('type', [
   v.object({
     type: v.literal('diagram'),
@@ -84,6 +97,7 @@ const Message = v.variant('type', [
     against: Text,
     differences: v.nullable(v.array(v.object({ component: Text, title: Text, text: Text, change: v.number() }))),
   }),
+  v.object({ type: v.literal('review'), shown: v.nullable(v.object({ against: Text, review: Review })) }),
   v.object({ type: v.literal('edges'), edges: v.picklist(ROUTINGS) }),
   v.object({ type: v.literal('empty'), message: Text }),
   v.object({ type: v.literal('select'), component: v.nullable(Text) }),

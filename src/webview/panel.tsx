@@ -16,6 +16,7 @@ import { FrameThrottle } from './frame-throttle.js';
 import { Palette } from './palette.js';
 import { copyPicture, pngPicture, textPicture } from './picture.js';
 import { Scrubber } from './scrubber.js';
+import { Review, shownReview } from './review.js';
 import { Session } from './session.js';
 import { Stage } from './stage.js';
 import { TitleInput } from './title-input.js';
@@ -84,6 +85,9 @@ function Panel(): JSX.Element {
           return;
         case 'differences':
           session.comparison.value = message.differences && { against: message.against, differences: message.differences };
+          return;
+        case 'review':
+          shownReview.value = message.shown;
           return;
         case 'edges':
           session.edges.value = message.edges;
@@ -384,7 +388,13 @@ function save(format: Format | 'png'): void {
   );
 }
 
-render(<Panel />, root);
+render(
+  <>
+    <Review host={host} />
+    <Panel />
+  </>,
+  root,
+);
 engine.warmUp().catch((error: unknown) => {
   errorMessage.value = `Diagrams are shown in plain rows: ${error instanceof Error ? error.message : String(error)}.`;
 });

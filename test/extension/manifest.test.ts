@@ -24,14 +24,17 @@ describe('the manifest', () => {
   test('command titles follow the VS Code guidelines: a category, a verb first, no full stop', () => {
     for (const { category, title } of contributes.commands) {
       expect(category).toBe('Spandrel');
-      expect(title).toMatch(/^(?:Show|Run|Stop|Open|Export to|Compare|New|Import|Restart|Toggle) [A-Z][\w ]*…?$/);
+      expect(title).toMatch(/^(?:Show|Run|Stop|Open|Export to|Compare|New|Import|Restart|Toggle) (?:[A-Z][\w ]*…?|with…)$/);
     }
   });
 
   test('the command palette shows commands only for an architecture, except those that create one', () => {
     const hidden = contributes.menus.commandPalette.map((entry) => entry.command);
     expect([...hidden, 'arch.new', 'arch.import'].sort()).toEqual([...commands].sort());
-    for (const { when } of contributes.menus.commandPalette)
+    // The command of the Timeline needs one of its entries, so the palette never shows it.
+    const isNeverShown = ({ command, when }: { command: string; when: string }): boolean =>
+      command === 'arch.compareWithCommit' && when === 'false';
+    for (const { when } of contributes.menus.commandPalette.filter((entry) => !isNeverShown(entry)))
       expect(when).toMatch(/editorLangId == arch|activeWebviewPanelId == 'arch.diagram'/);
   });
 
@@ -48,7 +51,7 @@ describe('the manifest', () => {
   });
 
   test('every setting has a default and a description, and is used', () => {
-    const code = ['server.ts', 'simulation.ts', 'diagram-panel.ts', 'diagram-panels.ts']
+    const code = ['server.ts', 'simulation.ts', 'diagram-panel.ts', 'diagram-panels.ts', 'change-lens.ts']
       .map((file) => read(`src/extension/${file}`))
       .join('\n');
     for (const [name, setting] of Object.entries(contributes.configuration.properties)) {

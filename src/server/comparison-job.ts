@@ -1,0 +1,102 @@
+/** Compares a design with an earlier version, in a worker thread on Node. */
+import { readdir } from 'node:fs/promises';
+import path from 'node:path';
+import { createArchServices, loadArchitecture, type ArchServices, type Disk, type LoadResult } from '../../language/index.js';
+import { solveArchitecture } from '../analysis/solve.js';
+import { configurationOf } from '../checks/index.js';
+import { GitError, Revision } from '../files/git.js';
+import { readTextFile } from '../files/read.js';
+import { realPathInside } from '../files/real-path.js';
+import { deletedDesigns, formerFile, revisionDisk } from '../files/revision-disk.js';
+import { pathOfUri, uriOfPath } from '../files/uri.js';
+import { removePrototypes } from '../model/index.js';
+import { LIBRARY } from '../modelling/generated/library.js';
+import { textOf } from '../report/text.js';
+import { alertOf, comparedDesigns, designOf, pictureOf, reviewOf, sectionsOf, summaryOf, versionOf } from '../review/index.js';
+import type { ComparisonAnswer, ComparisonJob } from './comparisons.js';
+import { contentHash } from './content-hash.js';
+
+/** The old design cannot be read. The message is for the user. */
+class Unavailable extends Error {}
+
+let services: ArchServices | undefined;
+/** The last design that was read from a commit. Commits never change, and its results are cached with it. */
+let cached: { readonly key: string; readonly loaded: LoadResult | null } | null = null;
+
+export async function runComparison(job: ComparisonJob): Promise<ComparisonAnswer> {
+  const architecture = removePrototypes(job.architecture);
+  const disk = diskOf(job.folders);
+  try {
+    const old = await loadBase(job, disk);
+    if (job.wanted === 'alert') {
+      const before = old?.architecture && { architecture: old.architecture, results: solveArchitecture(old.architecture) };
+      return { alert: before ? alertOf(before, { architecture, results: solveArchitecture(architecture) }) : null };
+    }
+    // As in CI, the severities are those of the project and not those of the editor.
+    const { severities } = await configurationOf(job.uri, async (uri) => disk.read(uri));
+    const [before, after] = [old && versionOf(old, severities), designOf(architecture, severities)];
+    const review = await reviewOf(before, after, { file: fileName(job.uri), label: fileName });
+    const designs = comparedDesigns(before, after);
+    if (!designs || !review.comparison) return { error: 'The designs cannot be compared.' };
+    const graph = pictureOf(...designs, review.comparison, job.view);
+    const { verdicts, details } = sectionsOf(review);
+    const tables = [...verdicts, ...details].map(({ rows, ...table }) => ({ ...table, rows: rows.map((row) => row.map(textOf)) }));
+    return { graph, hash: contentHash(graph), review: { ...summaryOf(review), tables } };
+  } catch (error) {
+    if (error instanceof GitError) return { error: `The commit cannot be read: ${error.message}.` };
+    if (error instanceof Unavailable) return { error: error.message };
+    throw error;
+  }
+}
+
+function fileName(uri: string): string {
+  return decodeURIComponent(uri.split('/').at(-1) ?? uri);
+}
+
+/** Null when the commit does not have the file. */
+async function loadBase({ uri, text, base, folders }: ComparisonJob, disk: Disk): Promise<LoadResult | null> {
+  services ??= createArchServices({ library: LIBRARY });
+  if ('file' in base) {
+    // The user chose this file, so it can import from its own folder.
+    const own = diskOf([...folders, base.file.slice(0, base.file.lastIndexOf('/'))]);
+    const read = await own.read(base.file);
+    if (typeof read !== 'string') throw new Unavailable(`${fileName(base.file)} ${read?.error ?? 'does not exist'}.`);
+    return loadArchitecture(services, { uri: base.file, text: read }, own);
+  }
+  const file = pathOfUri(uri);
+  if (file === null) throw new Unavailable('Only a file on the disk has commits.');
+  const revision = await Revision.open(path.dirname(file), base.commit);
+  const key = `${revision.commit} ${uri}`;
+  if (cached?.key === key) return cached.loaded;
+  const own = await revision.read(file);
+  const old = 'error' in own && own.missing ? await formerFile(revision, await deletedDesigns(revision), file, text) : file;
+  const read = old === null ? null : await revision.read(old);
+  if (read && 'error' in read) throw new Unavailable(`${fileName(uri)} of that commit ${read.error}.`);
+  const roots = folders.flatMap((folder) => pathOfUri(folder) ?? []);
+  const loaded =
+    read && (await loadArchitecture(services, { uri: uriOfPath(old ?? file), text: read.text }, revisionDisk(revision, roots, disk)));
+  cached = { key, loaded };
+  return loaded;
+}
+
+/** The files in some folders. Other files do not exist for a design. */
+function diskOf(folders: readonly string[]): Disk {
+  const roots = folders.flatMap((folder) => pathOfUri(folder) ?? []);
+  const find = async (uri: string): Promise<string | null> => {
+    const file = pathOfUri(uri);
+    const real = file === null ? null : await realPathInside(file, roots);
+    return typeof real === 'string' ? real : null;
+  };
+  return {
+    read: async (uri) => {
+      const real = await find(uri);
+      const read = real === null ? undefined : await readTextFile(real);
+      return read && ('text' in read ? read.text : read);
+    },
+    list: async (uri) => {
+      const real = await find(uri);
+      const entries = real === null ? [] : await readdir(real, { withFileTypes: true }).catch(() => []);
+      return entries.flatMap((entry) => (entry.isDirectory() ? [] : uriOfPath(path.join(pathOfUri(uri) ?? '', entry.name))));
+    },
+  };
+}
