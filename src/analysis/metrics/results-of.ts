@@ -46,7 +46,7 @@ export function resultsOf(compiled: Compiled, measurements: Measurements, contex
     demands: offered.stations,
     published: offered.logs,
     transfers: transfersIn(compiled.network, offered),
-    timeline: timelineOf(compiled, measurements.timeline),
+    timeline: timelineOf(compiled, measurements.timeline, context.experiment.disruptions),
     scenario: context.scenario,
     experiment: context.experiment,
     costs: new Map(),

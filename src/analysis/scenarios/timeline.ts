@@ -1,10 +1,11 @@
 import { table } from '../../model/index.js';
-import type { Timeline } from '../../network/index.js';
+import type { Disruption, Timeline } from '../../network/index.js';
 import type { Compiled } from '../compile.js';
 import type { Results } from '../../modelling/metrics/results.js';
+import { machinesDown } from './machines-down.js';
 
 /** The metrics of a run over time, by flow and component: `flows.checkout.p99`, `components.api.utilisation`. */
-export function timelineOf(compiled: Compiled, timeline: Timeline | null): Results['timeline'] {
+export function timelineOf(compiled: Compiled, timeline: Timeline | null, disruptions: readonly Disruption[]): Results['timeline'] {
   if (!timeline) return null;
   const series = table<readonly (number | null)[]>();
   compiled.architecture.flows.forEach((flow, index) => {
@@ -14,7 +15,8 @@ export function timelineOf(compiled: Compiled, timeline: Timeline | null): Resul
     series[`flows.${flow.name}.p99`] = course.p99;
     series[`flows.${flow.name}.errors`] = course.errors;
   });
-  for (const { id } of compiled.architecture.components) {
+  for (const component of compiled.architecture.components) {
+    const { id } = component;
     const stations = compiled.builder.stations(id).flatMap((index) => {
       const course = timeline.stations[index];
       const station = compiled.builder.stationAt(index);
@@ -22,6 +24,8 @@ export function timelineOf(compiled: Compiled, timeline: Timeline | null): Resul
     });
     const [first] = stations;
     if (!first) continue;
+    const down = machinesDown(component, compiled, disruptions, { step: timeline.step, points: first.course.utilisation.length });
+    if (down) series[`components.${id}.machines_down`] = down;
     const servers = stations.reduce((sum, station) => sum + station.servers, 0);
     series[`components.${id}.utilisation`] = first.course.utilisation.map(
       (_, point) =>
