@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto';
 import * as vscode from 'vscode';
-import type { Difference } from '../diagram/graph/comparison.js';
 import { ROUTINGS, type DiagramGraph, type Routing } from '../diagram/graph/graph.js';
 import type { RunPlayback } from '../diagram/graph/run-playback.js';
 import { withSource } from '../diagram/notation/source.js';
@@ -51,6 +50,8 @@ export function diagramTitle(uri: vscode.Uri, isLocked: boolean): string {
   return `${isLocked ? LOCKED : 'Diagram'} ${fileName(uri)}`;
 }
 
+export type ComparisonMessage = ToPanel & { readonly type: 'differences' };
+
 /** Diagram panel of one document. It requests the graph from the server after each change; the page lays it out and draws it. */
 export class DiagramPanel {
   readonly #messages: vscode.Disposable;
@@ -67,7 +68,7 @@ export class DiagramPanel {
   #editQueue: Promise<void> = Promise.resolve();
   #view: string | null = null;
   #playback: RunPlayback | null = null;
-  #comparison: { readonly against: string; readonly differences: readonly Difference[] | null } | null = null;
+  #comparison: ComparisonMessage | null = null;
   /** The earlier version of the design that the diagram is compared with. */
   #base: NamedBase | null = null;
   /** Component shown in the details panel. */
@@ -164,10 +165,10 @@ export class DiagramPanel {
     if (this.#ready) void this.#post({ type: 'course', course: playback });
   }
 
-  /** Colours the diagram by the differences between two runs; null ends the comparison. */
-  showDifferences(against: string, differences: readonly Difference[] | null): void {
-    this.#comparison = { against, differences };
-    if (this.#ready) void this.#post({ type: 'differences', against, differences });
+  /** Colours the diagram by the differences between two runs, or ends the comparison. */
+  showComparison(comparison: ComparisonMessage): void {
+    this.#comparison = comparison;
+    if (this.#ready) void this.#post(comparison);
   }
 
   /** Marks the changes since an earlier version of the design; null ends the comparison. */
@@ -224,7 +225,7 @@ export class DiagramPanel {
         await this.#openDocument();
         this.refresh();
         if (this.#playback) await this.#post({ type: 'course', course: this.#playback });
-        if (this.#comparison) await this.#post({ type: 'differences', ...this.#comparison });
+        if (this.#comparison) await this.#post(this.#comparison);
         return;
       case 'view':
         this.#view = request.view;
@@ -250,7 +251,7 @@ export class DiagramPanel {
         return;
       case 'undo':
       case 'redo':
-        await this.#runInEditor(request.type);
+        await this.#enqueueEdit(() => this.#runInEditor(request.type));
         return;
       case 'details':
         this.#detailsComponent = request.component;
@@ -307,7 +308,7 @@ export class DiagramPanel {
   }
 
   /** Runs undo or redo in the editor of the source. */
-  async #runInEditor(command: 'undo' | 'redo'): Promise<void> {
+  async #runInEditor(command: 'undo' | 'redo'): Promise<undefined> {
     await this.showSource(null, false);
     await vscode.commands.executeCommand(command);
     this.panel.reveal(undefined, false);

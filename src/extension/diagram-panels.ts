@@ -1,8 +1,9 @@
 import * as vscode from 'vscode';
-import type { Difference } from '../diagram/graph/comparison.js';
-import type { RunPlayback } from '../diagram/graph/run-playback.js';
+import { differencesOf } from '../diagram/graph/comparison.js';
+import { playbackOf, type RunPlayback } from '../diagram/graph/run-playback.js';
+import type { Results } from '../modelling/metrics/results.js';
 import type { NamedBase } from './compare.js';
-import { DiagramPanel, diagramTitle } from './diagram-panel.js';
+import { DiagramPanel, diagramTitle, type ComparisonMessage } from './diagram-panel.js';
 import { panelColumn } from './documents.js';
 import { readState } from './panel-messages.js';
 import type { Server } from './server.js';
@@ -13,8 +14,9 @@ export const DIAGRAM_VIEW = 'arch.diagram';
 /** All open diagram panels. A diagram follows the active document unless it is locked. */
 export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disposable {
   readonly #panels = new Map<vscode.WebviewPanel, DiagramPanel>();
-  /** The latest run of each document, for diagrams that open after it. */
+  /** The latest run and comparison of each document, for diagrams that open after it. */
   readonly #playbacks = new Map<string, RunPlayback | null>();
+  readonly #comparisons = new Map<string, ComparisonMessage>();
   readonly #subscriptions: vscode.Disposable[];
 
   constructor(
@@ -101,8 +103,16 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
   }
 
   /** Colours the diagrams of a document by the differences between two runs; null ends the comparison. */
-  showDifferences(uri: string, against: string, differences: readonly Difference[] | null): void {
-    for (const panel of this.#panelsOf(uri)) panel.showDifferences(against, differences);
+  showComparison(uri: string, results: Results, base: { readonly title: string; readonly results: Results } | null): void {
+    const [before, after] = base ? [playbackOf(base.results), playbackOf(results)] : [];
+    const comparison: ComparisonMessage = {
+      type: 'differences',
+      against: base?.title ?? '',
+      differences: base && differencesOf(base.results, results),
+      ...(before && after && { runs: [before, after] }),
+    };
+    this.#comparisons.set(uri, comparison);
+    for (const panel of this.#panelsOf(uri)) panel.showComparison(comparison);
   }
 
   /** Shows the source of the active diagram. */
@@ -137,6 +147,8 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
     this.#panels.get(panel)?.detach();
     const diagram = new DiagramPanel(panel, uri, this.extension, this.server, this.output);
     diagram.showPlayback(this.#playbacks.get(uri.toString()) ?? null);
+    const comparison = this.#comparisons.get(uri.toString());
+    if (comparison) diagram.showComparison(comparison);
     this.#panels.set(panel, diagram);
   }
 

@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import * as v from 'valibot';
 import * as vscode from 'vscode';
-import { differencesOf } from '../diagram/graph/comparison.js';
 import { playbackOf } from '../diagram/graph/run-playback.js';
 import type { Results } from '../modelling/metrics/results.js';
 import { progressText, RunTime } from '../report/index.js';
@@ -40,7 +39,7 @@ export class Simulations implements vscode.Disposable {
         this.stop();
       },
       showComparison: (run, base) => {
-        panels.showDifferences(run.uri, base?.title ?? '', base && differencesOf(base.results, run.results));
+        panels.showComparison(run.uri, run.results, base);
       },
     });
   }

@@ -1,5 +1,5 @@
-import { overlap, type Box, type LaidOut, type Point } from '../diagram/index.js';
-import { distanceTo, type Detail } from './level-of-detail.js';
+import { overlap, type Box, type Detail, type LaidOut, type Point } from '../diagram/index.js';
+import { distanceTo } from './level-of-detail.js';
 
 /** Indices of nodes and of edges in the graph. */
 interface ElementIndices {

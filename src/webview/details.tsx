@@ -1,7 +1,8 @@
 import type { JSX } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { kindWords } from '../diagram/index.js';
 import type { Details as Known } from '../server/protocol.js';
+import { Button } from './button.js';
 import type { Editing } from './editing.js';
 import type { Host } from './host.js';
 import { consumeKey } from './keys.js';
@@ -30,11 +31,7 @@ export function Details({ editing, host, onClose }: DetailsProps): JSX.Element {
     >
       <header>
         <h2>{details ? (details.title ?? details.name) : 'Details'}</h2>
-        <button type="button" aria-label="Close details" title="Close (Esc)" onClick={closeDetails}>
-          <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
-            <path d="M4 4l8 8M12 4l-8 8" fill="none" stroke="currentColor" stroke-width="1.4" stroke-linecap="round" />
-          </svg>
-        </button>
+        <Button icon="close" label="Close Details" shortcut="Esc" onPress={closeDetails} />
       </header>
       {details ? <Component details={details} editing={editing} host={host} /> : <p>Select a component.</p>}
     </aside>
@@ -42,12 +39,12 @@ export function Details({ editing, host, onClose }: DetailsProps): JSX.Element {
 }
 
 function Component({ details, editing, host }: { readonly details: Known; readonly editing: Editing; readonly host: Host }): JSX.Element {
-  const { component, kind, partOf, properties, metrics } = details;
+  const { component, kind, partOf, metrics } = details;
   const zeroMetrics = metrics.filter(({ isNothing }) => isNothing);
   return (
     <>
       <p class="kind-line">
-        <span>{`${kindWords(kind)} · ${details.name}`}</span>
+        <span>{[...(details.title === null ? [] : [details.name]), kindWords(kind)].join(' · ')}</span>
         {partOf === null ? (
           <button
             type="button"
@@ -60,28 +57,65 @@ function Component({ details, editing, host }: { readonly details: Known; readon
         ) : null}
       </p>
       {partOf === null ? null : <p class="part">{`Part of every ${partOf}. Changes here apply to all of them.`}</p>}
-      {metrics.length === 0 ? null : <MetricsTable caption="Calculated metrics" metrics={metrics.filter(({ isNothing }) => !isNothing)} />}
-      {zeroMetrics.length === 0 ? null : (
-        <details>
-          <summary>{`${zeroMetrics.length} more with value 0`}</summary>
-          <MetricsTable caption={null} metrics={zeroMetrics} />
-        </details>
-      )}
-      <table key={component}>
+      <div class="columns">
+        <Properties key={component} details={details} editing={editing} />
+        <div>
+          {metrics.length === 0 ? null : (
+            <MetricsTable caption="Calculated metrics" metrics={metrics.filter(({ isNothing }) => !isNothing)} />
+          )}
+          {zeroMetrics.length === 0 ? null : (
+            <details>
+              <summary>{`${zeroMetrics.length} more with value 0`}</summary>
+              <MetricsTable caption={null} metrics={zeroMetrics} />
+            </details>
+          )}
+        </div>
+      </div>
+    </>
+  );
+}
+
+/** The properties that the source sets, and a list that adds one of the others. */
+function Properties({ details: { component, properties }, editing }: { readonly details: Known; readonly editing: Editing }): JSX.Element {
+  const [added, setAdded] = useState<readonly string[]>([]);
+  useLayoutEffect(() => {
+    if (added.length > 0) document.getElementById(`property-${added.at(-1) ?? ''}`)?.focus();
+  }, [added]);
+  const shown = [
+    ...properties.filter(({ name, written }) => written !== null && !added.includes(name)),
+    ...added.flatMap((name) => properties.filter((property) => property.name === name)),
+  ];
+  const others = properties.filter((property) => !shown.includes(property));
+  return (
+    <div>
+      <table>
         <caption>Properties</caption>
         <tbody>
-          {properties.map((property) => (
-            <Property
-              key={property.name}
-              property={property}
-              set={(value) => {
-                editing.setProperty(component, property.name, value);
-              }}
-            />
+          {shown.map((property) => (
+            <Property key={property.name} property={property} set={editing.setProperty.bind(editing, component, property.name)} />
           ))}
         </tbody>
       </table>
-    </>
+      {others.length === 0 ? null : (
+        <select
+          aria-label="Add Property"
+          value=""
+          onChange={({ currentTarget }) => {
+            setAdded([...added, currentTarget.value]);
+            currentTarget.value = '';
+          }}
+        >
+          <option value="" hidden>
+            Add Property…
+          </option>
+          {others.map(({ name, doc, default: value }) => (
+            <option key={name} value={name} title={doc}>
+              {`${name.replaceAll('_', ' ')}${value === null ? '' : ` (${value})`}`}
+            </option>
+          ))}
+        </select>
+      )}
+    </div>
   );
 }
 
@@ -129,6 +163,7 @@ function Property({
           type="text"
           placeholder={value ?? ''}
           spellcheck={false}
+          data-written={source ?? ''}
           onKeyDown={(event) => {
             if (event.key === 'Enter') change(event.currentTarget);
             if (event.key !== 'Escape' || event.currentTarget.value === (source ?? '')) return;

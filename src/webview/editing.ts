@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import type { DiagramGraph } from '../diagram/index.js';
+import { isGroup, type DiagramGraph } from '../diagram/index.js';
 import type { DesignEdit } from '../model/index.js';
 import type { Details, PaletteKind } from '../server/protocol.js';
 import type { Host } from './host.js';
@@ -32,10 +32,12 @@ export class Editing {
   ) {}
 
   /** Handles an editing key for the focused component. Returns true when the key has a meaning. */
-  handleKey(key: string, current: string | null): boolean {
+  handleKey(key: string, node: string | null): boolean {
+    // A group is not in the source.
+    const current = node !== null && isGroup(node) ? null : node;
     switch (key) {
       case 'a':
-        this.openPalette(current);
+        this.openPalette(node);
         return true;
       case 'i':
         this.toggleDetails(current);
@@ -45,6 +47,9 @@ export class Editing {
         return true;
       case 'F2':
         this.titleTarget.value = current;
+        return true;
+      case 'r':
+        if (current !== null) this.host.send({ type: 'rename', component: current });
         return true;
       case 'Delete':
       case 'Backspace':
@@ -80,7 +85,7 @@ export class Editing {
   }
 
   connect(from: string, to: string): void {
-    if (from === to) return;
+    if (from === to || isGroup(from) || isGroup(to)) return;
     const isMessage = [from, to].some((id) => this.#node(id)?.family === 'messaging');
     this.#send({ edit: 'connect', from, to, mode: isMessage ? 'async' : 'sync', flow: null });
   }
@@ -109,7 +114,7 @@ export class Editing {
 
   /** Inspects a component: an open details panel switches to it. */
   inspect(component: string | null): void {
-    if (component === null || component === this.#inspected) return;
+    if (component === null || isGroup(component) || component === this.#inspected) return;
     this.#inspected = component;
     if (this.showsDetails.value) this.#requestDetails();
   }
@@ -134,6 +139,11 @@ export class Editing {
     const node = near === null ? undefined : this.#node(near);
     if (!node) return { place: null, after: null };
     const lastChild = this.graph()?.nodes.findLast(({ parent }) => parent === node.id);
-    return node.container ? { place: node.id, after: lastChild?.id ?? node.id } : { place: node.parent, after: node.id };
+    if (isGroup(node.id)) return { place: node.parent, after: lastChild?.id ?? null };
+    if (node.container) return { place: node.id, after: lastChild?.id ?? node.id };
+    return {
+      place: node.parent !== null && isGroup(node.parent) ? (this.#node(node.parent)?.parent ?? null) : node.parent,
+      after: node.id,
+    };
   }
 }

@@ -43,11 +43,12 @@ export function HoverCard({ hovered: { node, edge, box }, titleOf, playback }: H
 
 function Component({ node, playback }: { readonly node: DiagramNode; readonly playback: RunPlayback | null }): JSX.Element {
   const { utilisation, latency, errors, cost } = node.measured;
+  const finding = node.description.indexOf(`${node.problem ?? ''}: `);
   const timeline = playback?.components.find(({ id }) => id === node.id);
   return (
     <>
       <strong>{node.title ?? node.name}</strong>
-      <span class="what">{`${kindWords(node.kind)} · ${node.name}${node.machines !== null && node.machines > 1 ? ` ×${node.machines}` : ''}`}</span>
+      <span class="what">{`${node.title === null ? '' : `${node.name} · `}${kindWords(node.kind)}${node.machines !== null && node.machines > 1 ? ` ×${node.machines}` : ''}`}</span>
       <MetricRows
         rows={[
           ['utilisation', utilisation, 'ratio'],
@@ -58,9 +59,8 @@ function Component({ node, playback }: { readonly node: DiagramNode; readonly pl
       />
       {timeline ? <SparkLine name="utilisation" values={timeline.utilisation} maximum={1} /> : null}
       {timeline && timeline.queue.length > 0 ? <SparkLine name="queue" values={timeline.queue} maximum={null} /> : null}
-      {node.problem === null ? null : (
-        <span class={`problem ${node.problem}`}>{node.description.slice(node.description.indexOf(`${node.problem}: `))}</span>
-      )}
+      {node.contents === undefined ? null : <span class="what">{`Double-click to show its ${node.contents} components.`}</span>}
+      {node.problem === null || finding < 0 ? null : <span class={`problem ${node.problem}`}>{node.description.slice(finding)}</span>}
     </>
   );
 }

@@ -1,20 +1,4 @@
-import { overlap, type Box, type LaidOut, type Point } from '../diagram/index.js';
-import { MAP_ZOOM } from './viewport.js';
-
-/** Level of detail: the full card (`near`), its name in large letters (`afar`), or the place that contains it (`map`). */
-export type Detail = 'near' | 'afar' | 'map';
-
-/** Below this zoom a card shows only its name, in larger letters. */
-const ZOOMED_OUT = 0.5;
-
-export function detailAt(zoom: number): Detail {
-  return zoom < MAP_ZOOM ? 'map' : zoom < ZOOMED_OUT ? 'afar' : 'near';
-}
-
-/** Font size of names on the map at a zoom. It has three steps, so that names are rarely redrawn. */
-export function mapNameSize(zoom: number): number {
-  return zoom >= 0.27 ? 34 : zoom >= 0.19 ? 42 : 50;
-}
+import { overlap, type Box, type Detail, type LaidOut, type Point } from '../diagram/index.js';
 
 /** Distance from a point to the centre of a box. */
 export function distanceTo({ x, y }: Point, box: Box | undefined): number {

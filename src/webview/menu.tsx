@@ -3,75 +3,52 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Point } from '../diagram/index.js';
 import { consumeKey } from './keys.js';
 
-/** Request for a context menu, with its position on the screen. */
-export interface MenuRequest {
+export interface MenuItem {
+  readonly label: string;
+  /** Keyboard shortcut, as it is shown. */
+  readonly shortcut?: string;
+  /** State of an option; absent for an action. */
+  readonly isChecked?: boolean;
+  /** Runs the action. Items that it returns replace the menu. */
+  readonly run: () => MenuSections | undefined;
+}
+
+/** Items of a menu, with a line between two sections. */
+export type MenuSections = readonly (readonly MenuItem[])[];
+
+export interface OpenMenu {
+  /** Position of the top left corner. The menu moves as far as necessary to stay in the panel. */
   readonly at: Point;
-  /** Node under the mouse; null for the background. */
-  readonly node: string | null;
-  /** Kind of target: a component, an expanded or a collapsed place, or the background. */
-  readonly target: 'component' | 'open place' | 'closed place' | 'drawing';
+  readonly sections: MenuSections;
+  /** Returns the focus to the element that opened the menu. */
+  readonly restoreFocus: () => void;
 }
 
-/** Menu entries with their keyboard shortcuts. */
-const ITEMS: Readonly<Record<MenuRequest['target'], readonly (readonly [words: string, key: string])[]>> = {
-  component: [
-    ['Show in editor', 'Enter'],
-    ['Details', 'i'],
-    ['Edit title…', 'F2'],
-    ['Connect to…', 'l'],
-    ['Add a component next to it…', 'a'],
-    ['Delete', 'Delete'],
-  ],
-  'open place': [
-    ['Show in editor', 'Enter'],
-    ['Details', 'i'],
-    ['Edit title…', 'F2'],
-    ['Collapse', 'c'],
-    ['Show only this place', 'd'],
-    ['Add a component inside…', 'a'],
-    ['Delete', 'Delete'],
-  ],
-  'closed place': [
-    ['Show in editor', 'Enter'],
-    ['Details', 'i'],
-    ['Edit title…', 'F2'],
-    ['Expand', 'c'],
-    ['Show only this place', 'd'],
-    ['Delete', 'Delete'],
-  ],
-  drawing: [
-    ['Add a component…', 'a'],
-    ['Show all', '0'],
-    ['Collapse or expand all places', 'C'],
-  ],
-};
-
-interface MenuProps {
-  readonly request: MenuRequest;
-  /** Runs the action of a key; null only returns the focus to the diagram. */
-  readonly onPress: (key: string | null) => void;
-  readonly onClose: () => void;
-}
-
-/** Context menu with the keyboard actions for a target, and their shortcuts. */
-export function Menu({ request: { at, target }, onPress, onClose }: MenuProps): JSX.Element {
-  const menu = useRef<HTMLDivElement>(null);
+/** Menu with keyboard navigation. `onChange` replaces it by another menu, or closes it with null. */
+export function Menu({ menu, onChange }: { readonly menu: OpenMenu; readonly onChange: (menu: OpenMenu | null) => void }): JSX.Element {
+  const { at, sections, restoreFocus } = menu;
+  const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    const { current } = menu;
+    const { current } = element;
     if (!current) return;
     const viewport = document.documentElement;
     current.style.left = `${Math.max(4, Math.min(at.x, viewport.clientWidth - current.offsetWidth - 4))}px`;
     current.style.top = `${Math.max(4, Math.min(at.y, viewport.clientHeight - current.offsetHeight - 4))}px`;
     current.querySelector('button')?.focus();
-  }, [at, target]);
+  }, [menu]);
   const moveFocus = (step: number): void => {
-    const items = [...(menu.current?.querySelectorAll('button') ?? [])];
+    const items = [...(element.current?.querySelectorAll('button') ?? [])];
     const next = items.findIndex((item) => item === document.activeElement) + step;
     items.at(next % items.length)?.focus();
   };
+  const choose = ({ run }: MenuItem): void => {
+    restoreFocus();
+    const next = run();
+    onChange(next ? { ...menu, sections: next } : null);
+  };
   return (
     <div
-      ref={menu}
+      ref={element}
       class="menu"
       role="menu"
       aria-label="Actions"
@@ -79,28 +56,38 @@ export function Menu({ request: { at, target }, onPress, onClose }: MenuProps): 
         consumeKey(event);
         if (event.key === 'ArrowDown') moveFocus(1);
         else if (event.key === 'ArrowUp') moveFocus(-1);
-        else if (event.key === 'Escape' || event.key === 'Tab') onPress(null);
+        else if (event.key === 'Escape' || event.key === 'Tab') restoreFocus();
         else return;
         event.preventDefault();
       }}
       onFocusOut={({ relatedTarget }) => {
-        if (!(relatedTarget instanceof Node && menu.current?.contains(relatedTarget))) onClose();
+        if (!(relatedTarget instanceof Node && element.current?.contains(relatedTarget))) onChange(null);
       }}
     >
-      {ITEMS[target].map(([label, key]) => (
-        <button
-          key={key}
-          type="button"
-          role="menuitem"
-          tabIndex={-1}
-          onClick={() => {
-            onPress(key);
-          }}
-        >
-          {label}
-          <kbd aria-hidden="true">{key === 'C' ? 'Shift+C' : key.length === 1 ? key.toUpperCase() : key}</kbd>
-        </button>
-      ))}
+      {sections
+        .filter((items) => items.length > 0)
+        .map((items, section) => (
+          <div key={section} role="group">
+            {items.map((item) => (
+              <button
+                key={item.label}
+                type="button"
+                role={item.isChecked === undefined ? 'menuitem' : 'menuitemcheckbox'}
+                aria-checked={item.isChecked}
+                tabIndex={-1}
+                onClick={() => {
+                  choose(item);
+                }}
+              >
+                <span class="check" aria-hidden="true">
+                  {item.isChecked === true ? '✓' : ''}
+                </span>
+                {item.label}
+                <kbd aria-hidden="true">{item.shortcut}</kbd>
+              </button>
+            ))}
+          </div>
+        ))}
     </div>
   );
 }

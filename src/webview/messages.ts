@@ -57,8 +57,11 @@ const Course = v.object({
   step: v.pipe(v.number(), v.gtValue(0)),
   points: v.number(),
   faults: v.array(v.object({ text: Text, component: Text, at: v.number(), duration: v.nullable(v.number()) })),
-  components: v.array(v.object({ id: Text, utilisation: Points, queue: Points })),
-  flows: v.optional(v.array(v.object({ name: Text, errors: Points })), []),
+  components: v.array(v.object({ id: Text, utilisation: Points, queue: Points, down: v.exactOptional(Points) })),
+  flows: v.optional(
+    v.array(v.object({ name: Text, errors: Points, p99: v.exactOptional(Points), throughput: v.exactOptional(Points) })),
+    [],
+  ),
 });
 
 const Details = v.object({
@@ -96,6 +99,7 @@ const Message = v.variant('type', [
     type: v.literal('differences'),
     against: Text,
     differences: v.nullable(v.array(v.object({ component: Text, title: Text, text: Text, change: v.number() }))),
+    runs: v.exactOptional(v.tuple([Course, Course])),
   }),
   v.object({ type: v.literal('review'), shown: v.nullable(v.object({ against: Text, review: Review })) }),
   v.object({ type: v.literal('edges'), edges: v.picklist(ROUTINGS) }),
@@ -123,6 +127,8 @@ const State = v.object({
   /** The place shown on its own. `collapsed` are the collapsed places, `shown` is the view of the file. */
   inside: v.exactOptional(v.nullable(Text)),
   collapsed: v.exactOptional(v.array(Text)),
+  grouped: v.exactOptional(v.boolean()),
+  direction: v.exactOptional(v.nullable(v.picklist(['right', 'down', 'left', 'up']))),
   shown: v.exactOptional(v.nullable(Text)),
 });
 

@@ -2,22 +2,27 @@ import { computed, effect, signal, useSignalEffect } from '@preact/signals';
 import { render, type JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import './panel.css';
-import { isLaidOut, type Box, type Format } from '../diagram/index.js';
+import { isLaidOut, pointAt, type Box, type Format } from '../diagram/index.js';
 import type { Titled, ToPanel } from '../server/protocol.js';
+import { ContextBar } from './context-bar.js';
 import { Details } from './details.js';
 import { Editing } from './editing.js';
 import { Engine } from './engine.js';
+import { Filters } from './filters.js';
 import { HoverCard, type Hovered } from './hover-card.js';
-import { Explore, Search, type Step } from './explore.js';
 import { connect } from './host.js';
-import { Menu, type MenuRequest } from './menu.js';
+import { historyCommand } from './keys.js';
+import { Menu, type OpenMenu } from './menu.js';
+import { contextMenu, moreMenu } from './menus.js';
 import { Minimap } from './minimap.js';
 import { FrameThrottle } from './frame-throttle.js';
 import { Palette } from './palette.js';
 import { copyPicture, pngPicture, textPicture } from './picture.js';
 import { Scrubber } from './scrubber.js';
 import { Review, shownReview } from './review.js';
-import { Session } from './session.js';
+import { Search, type Step } from './search.js';
+import { Session, type Comparison } from './session.js';
+import { Shortcuts } from './shortcuts.js';
 import { Stage } from './stage.js';
 import { TitleInput } from './title-input.js';
 import { Toolbar } from './toolbar.js';
@@ -33,21 +38,19 @@ const savedState = host.loadState();
 const engine = new Engine(root.dataset.worker ?? '');
 const session = new Session(engine, (document) => (savedState?.uri === document ? savedState : null));
 const search = new Search(session);
-const editing = new Editing(host, () => session.laidOut.value?.graph ?? null);
+const editing = new Editing(host, () => session.part.value?.expanded ?? null);
 const zoom = signal(1);
 const visiblePart = signal<Box>({ x: 0, y: 0, width: 0, height: 0 });
 const hoveredElement = signal<Hovered | null>(null);
-const menuRequest = signal<MenuRequest | null>(null);
+const menu = signal<OpenMenu | null>(null);
 /** Requests per second that a moving dot stands for. `trafficSpeed` is the speed of the animation; null hides it. */
 const requestsPerDot = signal<number | null>(null);
 const trafficSpeed = signal<number | null>(null);
 const views = signal<{ readonly all: readonly Titled[]; readonly shown: string | null }>({ all: [], shown: null });
 const errorMessage = signal<string | null>(null);
-/** True when places are collapsed; null without places. */
-const isCollapsed = computed(() => {
-  if (session.collapsed.value.size > 0) return true;
-  return session.laidOut.value?.graph.nodes.some(({ container }) => container) === true ? false : null;
-});
+const showsShortcuts = signal(false);
+/** Milliseconds after the last change of the panel's size before the direction of the diagram is checked. */
+const RESIZE_DELAY = 250;
 const STALE = 'The file has errors. This is the last valid diagram.';
 const title = computed(() => {
   const written = session.laidOut.value?.graph.title ?? '';
@@ -65,14 +68,21 @@ function Panel(): JSX.Element {
         visiblePart.value = seen;
       },
       hovered: (value) => (hoveredElement.value = value),
-      menuRequested: (value) => (menuRequest.value = value),
+      menuRequested: (at, node, target) => {
+        const sections = contextMenu(target, (key) => {
+          // The node may have been removed from the source in the meantime.
+          if (node === null || node === newStage.current) newStage.handleKey(key);
+        });
+        menu.value = { at, sections, restoreFocus: newStage.focus.bind(newStage) };
+      },
+      shortcutsRequested: () => (showsShortcuts.value = true),
       requestsPerDot: (requests) => (requestsPerDot.value = requests),
     });
     stage.current = newStage;
+    watchPage(newStage);
     const diagrams = new FrameThrottle((message: ToPanel & { type: 'diagram' }) => {
       views.value = { all: message.views, shown: message.view };
-      session.view = message.view;
-      session.show(message.graph, message.uri, message.stale);
+      session.show(message.graph, message.uri, message.view, message.stale);
     });
     host.listen((message) => {
       if (message.type !== 'diagram') diagrams.flush();
@@ -84,7 +94,7 @@ function Panel(): JSX.Element {
           session.setPlayback(message.course);
           return;
         case 'differences':
-          session.comparison.value = message.differences && { against: message.against, differences: message.differences };
+          session.setComparison(message.differences && { ...message, differences: message.differences, runs: message.runs ?? null });
           return;
         case 'review':
           shownReview.value = message.shown;
@@ -116,10 +126,10 @@ function Panel(): JSX.Element {
     if (savedState?.shown != null) host.send({ type: 'view', view: savedState.shown });
     const subscriptions = [
       // The selection of the user is stored before it is drawn.
-      session.inside.subscribe(() => {
+      session.outline.inside.subscribe(() => {
         newStage.saveState();
       }),
-      session.collapsed.subscribe(() => {
+      session.outline.collapsed.subscribe(() => {
         newStage.saveState();
       }),
       effect(() => {
@@ -151,24 +161,12 @@ function Panel(): JSX.Element {
         class={`stage${session.stale.value ? ' stale' : ''}`}
         role="application"
         aria-roledescription="architecture diagram"
-        aria-label={`${title.value}. Arrow keys follow connections, Enter shows the source, C collapses or expands a place, Shift and C all places, D shows only this place, U shows the surrounding place, slash searches, plus, minus and 0 zoom. A adds a component, L connects, F2 edits the title, Delete deletes, I shows details.`}
+        aria-label={`${title.value}. Arrow keys follow connections, Enter goes to the source, the question mark lists all keys.`}
         hidden={!shown}
       />
       {shown ? null : <Empty message={session.empty.value ?? ''} />}
-      {shown ? (
-        <Explore
-          search={search}
-          views={views.value.all}
-          view={views.value.shown}
-          setView={(view) => {
-            host.send({ type: 'view', view });
-          }}
-          heat={session.heat}
-          goTo={(component) => stage.current?.select(component)}
-        />
-      ) : null}
+      {shown ? <Controls stage={stage} /> : null}
       {shown ? <Editors stage={stage} /> : null}
-      {shown && session.inside.value.length > 0 ? <Crumbs /> : null}
       {shown && session.laidOut.value ? (
         <Minimap laidOut={session.laidOut.value} part={visiblePart} lookAt={(point) => stage.current?.lookAt(point)} />
       ) : null}
@@ -177,88 +175,88 @@ function Panel(): JSX.Element {
         {session.notice.value === null ? null : <Note kind="notice">{session.notice.value}</Note>}
         {errorMessage.value === null ? null : <Note kind="notice">{errorMessage.value}</Note>}
         {editing.connectionSource.value === null ? null : (
-          <Note kind="working">{`Connect ${editing.connectionSource.value} to…: select a component and press Enter, or press Escape to cancel.`}</Note>
+          <Note kind="working">{`Connect ${titleOf(editing.connectionSource.value)} to…: select a component and press Enter, or press Escape to cancel.`}</Note>
         )}
         {session.comparison.value === null ? null : (
-          <Note kind="working">{`Compared with ${session.comparison.value.against}: green is better, red is worse.`}</Note>
+          <Note kind="working">{describeComparison(session.comparison.value, session.point.value)}</Note>
         )}
         {editing.lastResult.value?.failed ? <Note kind="notice">{editing.lastResult.value.text}</Note> : null}
         {search.step.value === null ? null : <Note kind="working">{describeStep(search.step.value)}</Note>}
+        {session.laidOut.value?.geometry.sharesLanes ? <Note kind="hint">Select a card to see its calls.</Note> : null}
         {session.working.value ? <Note kind="working">Drawing…</Note> : null}
       </div>
-      <div class="foot">
-        {shown && session.playback.value ? <Scrubber session={session} playback={session.playback.value} /> : null}
-        {shown ? (
-          <Toolbar
-            zoom={zoom}
-            zoomIn={() => stage.current?.zoomIn()}
-            zoomOut={() => stage.current?.zoomOut()}
-            fit={() => stage.current?.fit()}
-            isCollapsed={isCollapsed.value}
-            toggleAll={() => {
-              session.toggleAll();
-            }}
-            copy={copy}
-            save={save}
-            add={() => {
-              editing.openPalette(stage.current?.current ?? null);
-            }}
-            showsDetails={editing.showsDetails.value}
-            details={() => {
-              editing.toggleDetails(stage.current?.current ?? null);
-            }}
-            edges={session.edges}
-            setEdges={(edges) => {
-              session.edges.value = edges;
-              host.send({ type: 'edges', edges });
-            }}
-            requestsPerDot={requestsPerDot.value}
-            trafficSpeed={trafficSpeed}
-            simulate={() => {
-              host.send({ type: 'simulate' });
-            }}
-          />
-        ) : null}
-      </div>
+      {shown && session.shownRun.value ? <Scrubber session={session} playback={session.shownRun.value} /> : null}
       {hoveredElement.value === null ? null : (
-        <HoverCard hovered={hoveredElement.value} titleOf={titleOf} playback={session.playback.value} />
+        <HoverCard hovered={hoveredElement.value} titleOf={titleOf} playback={session.shownRun.value} />
       )}
-      {menuRequest.value === null ? null : (
-        <Menu
-          request={menuRequest.value}
-          onPress={(key) => {
-            const nodeId = menuRequest.value?.node ?? null;
-            stage.current?.focus();
-            // The node may have been removed from the source in the meantime.
-            if (key !== null && (nodeId === null || nodeId === stage.current?.current)) stage.current?.handleKey(key);
-          }}
-          onClose={() => (menuRequest.value = null)}
-        />
-      )}
+      {menu.value === null ? null : <Menu menu={menu.value} onChange={(next) => (menu.value = next)} />}
       <Announcer />
     </main>
   );
 }
 
-/** Breadcrumbs from the whole diagram to the place that is shown on its own. */
-function Crumbs(): JSX.Element {
-  const places = session.inside.value;
-  const crumbs = [{ id: null, words: 'Everything' }, ...places.map(({ id, title, name }) => ({ id, words: title ?? name }))];
+/** Listens to the events of the whole page: undo keys, the focus and the size. */
+function watchPage(stage: Stage): void {
+  document.addEventListener('keydown', (event) => {
+    const command = historyCommand(event);
+    const { target } = event;
+    // A field with typed text has its own history.
+    if (command === null || (target instanceof HTMLInputElement && target.type !== 'range' && target.value !== target.dataset.written))
+      return;
+    event.preventDefault();
+    // VS Code would run its own command too, in the editor that has the focus by then.
+    event.stopPropagation();
+    host.send({ type: command });
+  });
+  window.addEventListener('focus', () => {
+    if (document.activeElement === document.body) stage.focus();
+  });
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  window.addEventListener('resize', () => {
+    clearTimeout(timer);
+    timer = setTimeout(session.resized.bind(session), RESIZE_DELAY);
+  });
+}
+
+/** The toolbar, and the bar that names the active filters. */
+function Controls({ stage }: { readonly stage: { readonly current: Stage | null } }): JSX.Element {
+  const press = (key: string): void => {
+    stage.current?.handleKey(key);
+  };
+  const setView = (view: string | null): void => {
+    host.send({ type: 'view', view });
+  };
+  const filters = { search, views: views.value.all, view: views.value.shown, heat: session.heat, setView };
+  const openMenu = (button: HTMLElement): void => {
+    const sections = moreMenu({
+      session,
+      press,
+      showsDetails: editing.showsDetails.value,
+      trafficSpeed: requestsPerDot.value === null ? null : trafficSpeed,
+      setEdges: (edges) => {
+        session.edges.value = edges;
+        host.send({ type: 'edges', edges });
+      },
+      simulate: host.send.bind(host, { type: 'simulate' }),
+      copy,
+      save,
+    });
+    const { right, bottom } = button.getBoundingClientRect();
+    menu.value = { at: { x: right, y: bottom + 2 }, sections, restoreFocus: button.focus.bind(button) };
+  };
   return (
-    <nav class="crumbs" aria-label="Shown part">
-      {crumbs.map(({ id, words }, index) => (
-        <button
-          key={id}
-          type="button"
-          aria-current={index === crumbs.length - 1 ? 'location' : undefined}
-          onClick={() => {
-            session.enter(id);
-          }}
-        >
-          {words}
-        </button>
-      ))}
-    </nav>
+    <div class="bars">
+      <Toolbar search={search} goTo={(component) => stage.current?.focusWhenDrawn(component)} zoom={zoom} press={press} openMenu={openMenu}>
+        <Filters {...filters} />
+      </Toolbar>
+      <ContextBar
+        {...filters}
+        outline={session.outline}
+        requestsPerDot={requestsPerDot.value}
+        trafficSpeed={trafficSpeed}
+        onResize={(height) => stage.current?.setContextHeight(height)}
+      />
+    </div>
   );
 }
 
@@ -274,6 +272,14 @@ function Editors({ stage }: { readonly stage: { readonly current: Stage | null }
     <>
       {editing.palette.value === null ? null : <Palette editing={editing} onClose={focusStage} />}
       {editing.showsDetails.value ? <Details editing={editing} host={host} onClose={focusStage} /> : null}
+      {showsShortcuts.value ? (
+        <Shortcuts
+          onClose={() => {
+            showsShortcuts.value = false;
+            if (document.activeElement?.matches('.shortcuts')) focusStage();
+          }}
+        />
+      ) : null}
       {box === null ? null : <TitleInput editing={editing} title={title} box={box} onClose={focusStage} />}
     </>
   );
@@ -282,7 +288,7 @@ function Editors({ stage }: { readonly stage: { readonly current: Stage | null }
 function Note({ kind, children }: { readonly kind: string; readonly children: string }): JSX.Element {
   return (
     <div class={`note ${kind}`}>
-      {kind === 'working' ? null : (
+      {kind === 'working' || kind === 'hint' ? null : (
         <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true">
           <path
             d="M8 2 14.5 13.5h-13zM8 6.5v3M8 11.5v.01"
@@ -349,6 +355,11 @@ function titleOf(id: string): string {
 /** Description of a call: `3. Shop API → Orders: read on miss`. */
 function describeStep({ at, edge, label }: Step): string {
   return `${at}. ${titleOf(edge.from)} → ${titleOf(edge.to)}${label === null ? '' : `: ${label}`}`;
+}
+
+function describeComparison({ against, runs }: Comparison, point: number | null): string {
+  if (runs && point !== null && pointAt(runs[0], point * runs[1].step) === null) return `${against} had ended at this time.`;
+  return `Compared with ${against}${runs && point !== null ? ' at the same time' : ''}: green is better, red is worse.`;
 }
 
 /** Copies the diagram to the clipboard. */

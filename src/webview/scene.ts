@@ -1,9 +1,12 @@
 import { isDeepEqual } from '../model/deep-equal.js';
 import {
+  cardTextSize,
   coveredPlaces,
+  detailAt,
   hasSameBareCard,
   originOf,
   elementDrawers,
+  readableSize,
   renderGround,
   renderMap,
   type Box,
@@ -16,7 +19,7 @@ import {
   type SvgElement,
 } from '../diagram/index.js';
 import { Layer, type Draw, type Decorate } from './layer.js';
-import { detailAt, mapNameSize, LevelOfDetail, groupsOf, type DetailGroup } from './level-of-detail.js';
+import { LevelOfDetail, groupsOf, type DetailGroup } from './level-of-detail.js';
 import { isTyping } from './focus.js';
 import { markEdge, markNode, moveTo, updateAttribute, fallBackTo, type Highlight, type Marks } from './marks.js';
 import { mount, patch } from './mount.js';
@@ -55,7 +58,9 @@ export class Scene {
   #covered: ReturnType<typeof coveredPlaces> = new Map();
   /** The map. It may be outdated while the diagram is zoomed in, because it is hidden then. */
   #map: { readonly layers: MapLayers; readonly isOld: boolean } | null = null;
-  #nameSize: number | null = null;
+  /** Font sizes of the map and of zoomed-out cards. */
+  #nameSize = 0;
+  #cardSize = cardTextSize(1);
   /** Map elements of each node: the card of a place, and names. */
   readonly #mapElements = new Map<number, SVGElement[]>();
   /** Nodes with outdated metrics. They are hidden below the card of their place. */
@@ -96,7 +101,7 @@ export class Scene {
     this.#laidOut = laidOut;
     if (hasMoved || !this.#map || this.#level.target === 'map') this.#updateMap(laidOut);
     else this.#map = { ...this.#map, isOld: true };
-    this.#drawers = elementDrawers(laidOut, PANEL, true);
+    this.#drawers = elementDrawers(laidOut, PANEL, this.#cardSize);
     this.#indices = new Map(nodes.map((node, index) => [node.id, index]));
     if (!this.#indices.has(this.#marks.current ?? '')) fallBackTo(this.#marks, nodes[0]?.id ?? null);
     if (nodes.length < MIN_PARTIAL) this.#detailed = null;
@@ -153,7 +158,7 @@ export class Scene {
 
   #drawFrame(laidOut: LaidOut): void {
     if (!this.#map) return;
-    const drawing = renderGround(laidOut, this.#map.layers, PANEL);
+    const drawing = renderGround(laidOut, this.#map.layers, PANEL, this.#cardSize);
     this.#size = { width: Number(drawing.attributes.width), height: Number(drawing.attributes.height) };
     const frame = { ...drawing, attributes: { ...drawing.attributes, ...IN_PANEL } };
     const layered = frame.children.at(-1)?.children.some(({ attributes }) => attributes.class === 'nodes') ?? false;
@@ -229,14 +234,10 @@ export class Scene {
     const laidOut = this.#laidOut;
     if (!laidOut) return;
     const detail = detailAt(zoom);
-    // In a large diagram, redrawing the names would block the page.
-    const nameSize = this.#detailed === null ? mapNameSize(zoom) : null;
-    if (detail === 'map' && (this.#map?.isOld === true || nameSize !== this.#nameSize)) {
-      this.#nameSize = nameSize;
-      this.#updateMap(laidOut);
-      this.#drawFrame(laidOut);
-      this.#findMapElements();
-    }
+    // Redrawing the names of a large diagram would interrupt the movement, so it waits for its end.
+    const waits = this.#detailed !== null && this.#level.target === 'map' && this.#map?.isOld === false;
+    if (!waits) this.#resizeMap(zoom);
+    if (detail !== 'map') this.#resizeCards(laidOut, cardTextSize(zoom));
     if (detail !== 'map') this.#redrawOutdated();
     const origin = originOf(laidOut);
     const margin = VISIBLE_MARGIN / zoom;
@@ -250,11 +251,31 @@ export class Scene {
     clearTimeout(this.#idleTimer);
     this.#idleTimer = setTimeout(() => {
       this.#isMoving = false;
+      this.#resizeMap(zoom);
       if (this.#laidOut) this.#invalidate(this.#detailed?.removeHidden(this.#laidOut, visible, detail), false);
       this.#slices.run(SLICE);
     }, IDLE_DELAY);
     // A small diagram changes its level of detail at once.
     this.#slices.run(this.#detailed === null ? Infinity : MOVING_SLICE);
+  }
+
+  #resizeMap(zoom: number): void {
+    const size = readableSize(zoom);
+    if (!this.#laidOut || detailAt(zoom) !== 'map' || (this.#map?.isOld === false && size === this.#nameSize)) return;
+    this.#nameSize = size;
+    this.#updateMap(this.#laidOut);
+    this.#drawFrame(this.#laidOut);
+    this.#findMapElements();
+  }
+
+  #resizeCards(laidOut: LaidOut, size: number): void {
+    if (size === this.#cardSize) return;
+    this.#cardSize = size;
+    this.#drawers = elementDrawers(laidOut, PANEL, size);
+    this.#drawFrame(laidOut);
+    laidOut.graph.nodes.forEach(({ container }, index) => {
+      if (this.#nodes?.at(index) && (container || this.#detailed?.nodes.has(index) !== false)) this.#nodes.invalidate(index, !container);
+    });
   }
 
   #invalidate(indices: ReturnType<DetailedElements['addVisible']> | undefined, isUrgent: boolean): void {

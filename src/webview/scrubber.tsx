@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { activeFaults, type RunPlayback } from '../diagram/index.js';
 import { formatQuantity } from '../model/index.js';
+import { Button } from './button.js';
 import type { Session } from './session.js';
 import { consumeKey } from './keys.js';
 
@@ -36,24 +37,7 @@ export function Scrubber({ session, playback }: { readonly session: Session; rea
   const percentAt = (seconds: number): number => 100 * Math.min(1, seconds / (Math.max(1, lastPoint) * playback.step));
   return (
     <div class="scrubber" role="group" aria-label={`Run ${playback.title}`}>
-      <button
-        type="button"
-        aria-label={playing ? 'Pause' : 'Play the run'}
-        title={playing ? 'Pause' : `Play ${playback.title}`}
-        onClick={() => {
-          setPlaying(!playing);
-        }}
-      >
-        <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
-          <path
-            d={playing ? 'M4.5 3v10M11.5 3v10' : 'M4.5 3v10l8-5z'}
-            fill="none"
-            stroke="currentColor"
-            stroke-width="1.6"
-            stroke-linejoin="round"
-          />
-        </svg>
-      </button>
+      <Button icon={playing ? 'pause' : 'play'} label={playing ? 'Pause' : 'Play the Run'} onPress={setPlaying.bind(null, !playing)} />
       <div class="track">
         {playback.faults.map(({ text, at, duration }, index) => (
           <span
@@ -85,7 +69,7 @@ export function Scrubber({ session, playback }: { readonly session: Session; rea
       {active.length === 0 ? null : <span class="active">{active.map(({ text }) => text).join(', ')}</span>}
       <button
         type="button"
-        class="speed"
+        class="action"
         aria-label={`Speed ${speed}`}
         title="Speed"
         onClick={() => {
@@ -94,19 +78,16 @@ export function Scrubber({ session, playback }: { readonly session: Session; rea
       >
         {speed}×
       </button>
-      <button
-        type="button"
-        aria-label="Close the run"
-        title="Back to the calculated metrics"
-        onClick={() => {
-          setPlaying(false);
-          session.setPlayback(null);
-        }}
-      >
-        <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
-          <path d="M4 4l8 8M12 4l-8 8" fill="none" stroke="currentColor" stroke-width="1.4" stroke-linecap="round" />
-        </svg>
-      </button>
+      {point === null ? null : (
+        <Button
+          icon="close"
+          label={session.comparison.value ? 'Compare the Whole Runs' : 'Show the Calculated Metrics'}
+          onPress={() => {
+            setPlaying(false);
+            session.point.value = null;
+          }}
+        />
+      )}
     </div>
   );
 }

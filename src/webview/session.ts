@@ -2,29 +2,29 @@ import { batch, computed, signal } from '@preact/signals';
 import {
   atPoint,
   collapse,
+  differencesAt,
   withDifferences,
-  placesToCollapse,
   withHeat,
-  innermostPlaces,
   inRows,
   layout,
-  pathTo,
   structureOf,
-  contentsOf,
   type RunPlayback,
   type DiagramGraph,
-  type DiagramNode,
   type Difference,
+  type Direction,
   type Elk,
   withSplines,
   type Geometry,
   type Heat,
   type LaidOut,
   type LevelCache,
+  type Orientation,
   type Routing,
 } from '../diagram/index.js';
 import type { Engine } from './engine.js';
 import type { State } from './messages.js';
+import { Outline, type Part } from './outline.js';
+import { BAR_HEIGHT } from './viewport.js';
 
 /** Seconds after which the layout of an outdated diagram is cancelled. */
 const OUTDATED_TIMEOUT = 5;
@@ -35,9 +35,18 @@ const SLICE = 8;
 /** Milliseconds after which the panel shows that it is working. */
 const WORKING_DELAY = 400;
 
-interface Drawing {
-  readonly graph: DiagramGraph;
+/** Factor by which the shape of the panel must change before the direction of the diagram is chosen again. */
+const RESHAPED = 1.3;
+
+interface Drawing extends Part {
   readonly uri: string;
+}
+
+/** Two runs: the differences of their totals, and their timelines. */
+export interface Comparison {
+  readonly against: string;
+  readonly differences: readonly Difference[];
+  readonly runs: readonly [before: RunPlayback, after: RunPlayback] | null;
 }
 
 /** State of the panel as signals. Only the latest graph is laid out; graphs that arrive during a layout replace each other. */
@@ -57,26 +66,29 @@ export class Session {
   /** Edge routing. */
   readonly edges = signal<Routing>('orthogonal');
   /** Differences between the latest run and another one; null while nothing is compared. */
-  readonly comparison = signal<{ readonly against: string; readonly differences: readonly Difference[] } | null>(null);
-  /** Path to the place that is shown on its own, outermost first; empty while everything is shown. */
-  readonly inside = signal<readonly DiagramNode[]>([]);
-  /** Collapsed places. */
-  readonly collapsed = signal<ReadonlySet<string>>(new Set());
+  readonly comparison = signal<Comparison | null>(null);
+  /** The run of the time slider: the newer one of a comparison, otherwise the latest one. */
+  readonly shownRun = computed(() => (this.comparison.value ? (this.comparison.value.runs?.[1] ?? null) : this.playback.value));
+  /** Direction that the user has chosen; null leaves it to the view or to the shape of the panel. */
+  readonly direction = signal<Direction | null>(null);
+  readonly outline = new Outline(() => {
+    this.#showPart();
+  });
+  /** The part of the graph that `laidOut` shows. */
+  readonly part = signal<Part | null>(null);
   /** The diagram on the screen: the layout with the metrics of the selected point, comparison or heat metric. */
   readonly drawn = computed((): LaidOut | null => {
     const laidOut = this.#withRouting(this.laidOut.value);
-    const playback = this.playback.value;
-    const point = this.point.value;
-    const comparison = this.comparison.value;
-    if (!laidOut) return null;
-    if (comparison) return { ...laidOut, graph: withDifferences(laidOut.graph, comparison.differences) };
-    if (playback && point !== null) return { ...laidOut, graph: atPoint(laidOut.graph, playback, point) };
-    return { ...laidOut, graph: withHeat(laidOut.graph, this.heat.value) };
+    const part = this.part.value;
+    if (!laidOut || !part) return null;
+    const graph = this.#withMetrics(part.expanded);
+    return graph === part.expanded ? laidOut : { ...laidOut, graph: collapse(graph, part.collapsed) };
   });
   uri: string | null = null;
-  /** Name of the view that is shown; null for the whole architecture. */
-  view: string | null = null;
-  #last: { readonly drawing: Drawing; readonly stale: boolean } | null = null;
+  /** The document and the view of the latest graph. */
+  #source: { readonly uri: string; readonly view: string | null } | null = null;
+  /** The orientation that edits keep, with the shape of the panel and the part for which it was chosen. */
+  #kept: { readonly orientation: Orientation | undefined; readonly aspect: number; readonly scope: string } | null = null;
 
   readonly #cache: LevelCache = new Map();
   #structure: string | null = null;
@@ -92,28 +104,56 @@ export class Session {
   constructor(
     private readonly engine: Engine,
     /** Stored state of a document's panel. */
-    private readonly savedState: (uri: string) => Pick<State, 'inside' | 'collapsed'> | null,
+    private readonly savedState: (uri: string) => State | null,
   ) {}
 
   /** State to store, so that the panel can show the same part again. */
-  get savedPart(): Pick<State, 'inside' | 'collapsed' | 'shown'> {
-    return { inside: this.inside.value.at(-1)?.id ?? null, collapsed: [...this.collapsed.value], shown: this.view };
+  get savedPart(): Omit<State, 'version' | 'uri' | 'view'> {
+    return { ...this.outline.saved, shown: this.#source?.view ?? null, direction: this.direction.value };
   }
 
-  show(graph: DiagramGraph, uri: string, stale: boolean): void {
-    if (this.#last?.drawing.uri !== uri) {
-      const saved = this.savedState(uri);
-      // A large design opens with collapsed places.
-      this.collapsed.value = saved?.collapsed ? new Set(saved.collapsed) : placesToCollapse(graph);
-      this.inside.value = saved?.inside == null ? [] : pathTo(graph, saved.inside);
-    }
-    this.#last = { drawing: { graph, uri }, stale };
+  /** @param view - Name of the view that the graph shows; null for the whole architecture. */
+  show(graph: DiagramGraph, uri: string, view: string | null, stale: boolean): void {
+    const previous = this.#source;
+    this.#source = { uri, view };
     this.stale.value = stale;
-    const place = this.inside.value.at(-1)?.id;
-    // When the place no longer exists, the whole diagram is shown.
-    this.inside.value = place === undefined ? [] : pathTo(graph, place);
-    const content = this.inside.value.length === 0 || place === undefined ? graph : contentsOf(graph, place);
-    this.#request({ graph: collapse(content, this.collapsed.value), uri });
+    if (previous?.uri === uri && previous.view === view) this.outline.update(graph);
+    else {
+      const saved = this.savedState(uri);
+      const isSavedView = (saved?.shown ?? null) === view;
+      this.direction.value = isSavedView ? (saved?.direction ?? null) : null;
+      this.outline.open(graph, isSavedView ? saved : null);
+    }
+    this.#showPart();
+  }
+
+  setDirection(direction: Direction | null): void {
+    this.direction.value = direction;
+    this.#kept = null;
+    this.#showPart();
+  }
+
+  /** Chooses the direction again when the panel has another shape. */
+  resized(): void {
+    const { width, height } = frameSize();
+    if (!this.#kept || Math.abs(Math.log(width / height / this.#kept.aspect)) < Math.log(RESHAPED)) return;
+    this.#kept = this.#structure = null;
+    this.#showPart();
+  }
+
+  #showPart(): void {
+    const { part } = this.outline;
+    if (!part || !this.#source) return;
+    const direction = this.direction.value ?? part.graph.direction;
+    const graph = { ...part.graph, direction };
+    this.#request({ graph, expanded: { ...part.expanded, direction }, collapsed: part.collapsed, uri: this.#source.uri });
+  }
+
+  #withMetrics(graph: DiagramGraph): DiagramGraph {
+    const [comparison, playback, point] = [this.comparison.value, this.playback.value, this.point.value];
+    if (comparison?.runs && point !== null) return withDifferences(graph, differencesAt(graph, comparison.runs, point));
+    if (comparison) return withDifferences(graph, comparison.differences);
+    return playback && point !== null ? atPoint(graph, playback, point) : withHeat(graph, this.heat.value);
   }
 
   #request(drawing: Drawing): void {
@@ -122,7 +162,7 @@ export class Session {
     const isCurrent = this.#waiting === null;
     if (isCurrent && current?.uri === drawing.uri && current.structure === structureOf(drawing.graph)) {
       // The current layout is valid for this graph too.
-      this.#current = { ...current, graph: drawing.graph };
+      this.#current = { ...current, ...drawing };
       return;
     }
     this.#requestCount++;
@@ -137,43 +177,22 @@ export class Session {
     void this.#run();
   }
 
-  /** Collapses or expands a place. */
-  toggle(place: string): void {
-    const { value: before } = this.collapsed;
-    this.collapsed.value = before.has(place) ? new Set([...before].filter((each) => each !== place)) : new Set([...before, place]);
-    if (this.#last) this.show(this.#last.drawing.graph, this.#last.drawing.uri, this.#last.stale);
-  }
-
-  /** Expands all places, or collapses the innermost ones when all are expanded. */
-  toggleAll(): void {
-    if (!this.#last) return;
-    const { drawing, stale } = this.#last;
-    this.collapsed.value = this.collapsed.value.size > 0 ? new Set() : innermostPlaces(drawing.graph);
-    this.show(drawing.graph, drawing.uri, stale);
-  }
-
-  /** Shows only the contents of a place, or everything for null. */
-  enter(place: string | null): void {
-    const { drawing, stale } = this.#last ?? {};
-    if (!drawing) return;
-    this.inside.value = place === null ? [] : pathTo(drawing.graph, place);
-    this.collapsed.value = new Set([...this.collapsed.value].filter((each) => each !== place));
-    this.show(drawing.graph, drawing.uri, stale ?? false);
-  }
-
-  /** True for a place, expanded or collapsed. */
-  isPlace(id: string): boolean {
-    return this.#last?.drawing.graph.nodes.some((node) => node.id === id && node.container) ?? false;
-  }
-
   /** Sets the run for playback, or removes it. */
   setPlayback(playback: RunPlayback | null): void {
     this.playback.value = playback;
     this.point.value = null;
   }
 
+  /** Starts or ends a comparison. It starts with the totals of both runs. */
+  setComparison(comparison: Comparison | null): void {
+    batch(() => {
+      this.comparison.value = comparison;
+      this.point.value = null;
+    });
+  }
+
   clear(message: string): void {
-    this.#last = null;
+    this.#source = null;
     this.#requestCount++;
     this.#waiting = null;
     this.#current = null;
@@ -201,41 +220,46 @@ export class Session {
     this.#running = false;
   }
 
-  async #draw({ graph, uri }: Drawing): Promise<void> {
+  async #draw(drawing: Drawing): Promise<void> {
+    const { graph, uri } = drawing;
     this.#takeCurrent();
     const structure = structureOf(graph);
     const last = this.uri === uri ? this.laidOut.value : null;
     if (last && structure === this.#structure) {
-      this.#accept({ ...last, graph }, uri, structure);
+      this.#accept(last, drawing, structure);
       return;
     }
     const request = this.#requestCount;
-    this.#current = { graph, uri, structure };
+    this.#current = { ...drawing, structure };
     const timers = [
       setTimeout(() => (this.working.value = true), WORKING_DELAY),
       // Without an earlier diagram, plain rows are shown until the layout is done.
       setTimeout(() => {
-        if (!last && request === this.#requestCount) this.#accept(inRows(graph), uri, null);
+        if (!last && request === this.#requestCount) this.#accept(inRows(graph), drawing, null);
       }, ROWS_DELAY * 1000),
     ];
-    const laidOut = await layout(graph, this.#engineFor(request), this.#cache);
+    const size = frameSize();
+    const scope = JSON.stringify([this.#source, this.outline.inside.peek().at(-1)?.id, drawing.collapsed.size > 0, graph.direction]);
+    const kept = this.#kept?.scope === scope ? this.#kept : null;
+    const laidOut = await layout(graph, this.#engineFor(request), this.#cache, { size, previous: kept?.orientation });
     // Drawing is a separate task.
     await pause();
     timers.forEach(clearTimeout);
     this.working.value = false;
     if (request !== this.#requestCount) return;
-    const newestGraph = this.#takeCurrent() ?? graph;
+    const newest = this.#takeCurrent() ?? drawing;
     if (laidOut.notice?.kind === 'simplified' && last) {
       this.notice.value = 'The layout of this change took too long. The diagram shows the previous version.';
       return;
     }
-    this.#accept({ ...laidOut, graph: newestGraph }, uri, structure);
+    this.#kept = { orientation: laidOut.geometry.orientation, aspect: kept?.aspect ?? size.width / size.height, scope };
+    this.#accept(laidOut, newest, structure);
   }
 
-  #takeCurrent(): DiagramGraph | null {
+  #takeCurrent(): Drawing | null {
     const current = this.#current;
     this.#current = null;
-    return current?.graph ?? null;
+    return current;
   }
 
   /** Engine for one request. It rejects further places when the request is outdated. Finished places stay in the cache. */
@@ -253,15 +277,21 @@ export class Session {
     };
   }
 
-  #accept(laidOut: LaidOut, uri: string, structure: string | null): void {
-    this.uri = uri;
+  #accept(laidOut: LaidOut, drawing: Drawing, structure: string | null): void {
+    this.uri = drawing.uri;
     this.#structure = structure;
     batch(() => {
       this.empty.value = laidOut.graph.nodes.length === 0 ? 'There is nothing to draw yet.' : null;
       this.notice.value = laidOut.notice?.kind === 'simplified' ? laidOut.notice.text : null;
-      this.laidOut.value = laidOut;
+      this.laidOut.value = { ...laidOut, graph: drawing.graph };
+      this.part.value = drawing;
     });
   }
+}
+
+/** Space for the diagram. The details and the time slider do not count, so that the diagram does not turn when they open. */
+function frameSize(): { readonly width: number; readonly height: number } {
+  return { width: Math.max(200, window.innerWidth), height: Math.max(200, window.innerHeight - BAR_HEIGHT) };
 }
 
 /** Gives the page a turn. */

@@ -1,5 +1,5 @@
 import { effect, untracked } from '@preact/signals';
-import { around, nodeBeside, type Box, type LaidOut, type Point, type Direction } from '../diagram/index.js';
+import { around, isGroup, nodeBeside, type Box, type LaidOut, type Point, type Direction } from '../diagram/index.js';
 import { anchorOf, type Anchor } from './anchor.js';
 import { Connector } from './connector.js';
 import type { Editing } from './editing.js';
@@ -7,7 +7,7 @@ import { Traffic } from './traffic.js';
 import type { Host } from './host.js';
 import { isTyping } from './focus.js';
 import type { Hovered } from './hover-card.js';
-import type { MenuRequest } from './menu.js';
+import type { MenuTarget } from './menus.js';
 import type { Highlight } from './marks.js';
 import { Scene } from './scene.js';
 import { DRAGGED_KIND } from './palette.js';
@@ -33,7 +33,8 @@ export interface StageEvents {
   zoomed(zoom: number, part: Box): void;
   hovered(hovered: Hovered | null): void;
   /** The context menu was requested. */
-  menuRequested(request: MenuRequest): void;
+  menuRequested(at: Point, node: string | null, target: MenuTarget): void;
+  shortcutsRequested(): void;
   /** Requests per second that a moving dot stands for; null without traffic. */
   requestsPerDot(requests: number | null): void;
 }
@@ -77,7 +78,8 @@ export class Stage {
       element,
       {
         nodeAt: (target) => this.#scene.nodeAt(target),
-        boxOf: (node) => (this.#drawn?.graph.nodes.some(({ id, container }) => id === node && container) ? null : this.screenBox(node)),
+        boxOf: (node) =>
+          isGroup(node) || this.#drawn?.graph.nodes.some(({ id, container }) => id === node && container) ? null : this.screenBox(node),
       },
       (from, to) => {
         editing.connect(from, to);
@@ -117,7 +119,7 @@ export class Stage {
       this.#updateHover(null);
       const id = this.#scene.nodeAt(event.target);
       if (id !== null) this.#scene.focus(id);
-      this.events.menuRequested({ at: { x: event.clientX, y: event.clientY }, node: id, target: this.#kindOf(id) });
+      this.events.menuRequested({ x: event.clientX, y: event.clientY }, id, this.#kindOf(id));
     });
     element.addEventListener('dblclick', (event) => {
       this.#toggle(this.#scene.nodeAt(event.target));
@@ -128,8 +130,8 @@ export class Stage {
     });
     element.addEventListener('keydown', (event) => {
       // Holding a key down deletes only one component.
-      if (event.altKey || (event.repeat && DELETE_KEYS.has(event.key))) return;
-      if (event.ctrlKey || event.metaKey ? this.#undo(event) : this.handleKey(event.key)) event.preventDefault();
+      if (event.altKey || event.ctrlKey || event.metaKey || (event.repeat && DELETE_KEYS.has(event.key))) return;
+      if (this.handleKey(event.key)) event.preventDefault();
     });
     effect(() => {
       const drawn = session.drawn.value;
@@ -138,27 +140,18 @@ export class Stage {
         this.#draw(drawn);
       });
     });
-    effect(() => {
-      this.#viewport.hasPlayback = session.playback.value !== null;
-    });
   }
 
-  zoomIn(): void {
-    this.#viewport.zoomBy(ZOOM_STEP);
+  /** Reserves the space for the bar below the toolbar. */
+  setContextHeight(height: number): void {
+    this.#viewport.contextHeight = height;
   }
 
-  zoomOut(): void {
-    this.#viewport.zoomBy(1 / ZOOM_STEP);
-  }
-
-  fit(): void {
-    this.#viewport.fit();
-  }
-
-  /** Selects the component at the cursor in the source, and scrolls it into view. */
+  /** Selects the component at the cursor in the source, or the collapsed place that hides it, and scrolls it into view. */
   select(component: string | null): void {
-    this.#scene.select(component);
-    if (component !== null) this.bringIntoView(component);
+    const node = component === null ? null : this.session.outline.shownAs(component);
+    this.#scene.select(node);
+    if (node !== null) this.bringIntoView(node);
   }
 
   bringIntoView(...components: readonly string[]): void {
@@ -189,7 +182,7 @@ export class Stage {
     this.#viewport.centreOn(point);
   }
 
-  /** Moves the focus to a component now, or as soon as it is drawn. */
+  /** Moves the focus to a component now, or as soon as it is drawn. A place that hides it is expanded. */
   focusWhenDrawn(component: string): void {
     this.#pendingFocus = component;
     this.#focusPending();
@@ -217,15 +210,17 @@ export class Stage {
     this.#scene.highlight(highlight);
   }
 
-  #kindOf(node: string | null): MenuRequest['target'] {
+  #kindOf(node: string | null): MenuTarget {
     if (node === null) return 'drawing';
-    if (!this.session.isPlace(node)) return 'component';
-    return this.session.collapsed.value.has(node) ? 'closed place' : 'open place';
+    if (!this.session.outline.isPlace(node)) return 'component';
+    return `${this.session.outline.collapsed.value.has(node) ? 'closed' : 'open'} ${isGroup(node) ? 'group' : 'place'}`;
   }
 
   #toggle(node: string | null): boolean {
-    if (node === null || !this.session.isPlace(node)) return false;
-    this.session.toggle(node);
+    if (node === null || !this.session.outline.isPlace(node)) return false;
+    // A grid has no room for the contents of a place.
+    if (this.#drawn?.geometry.sharesLanes) this.session.outline.enter(node);
+    else this.session.outline.toggle(node);
     return true;
   }
 
@@ -283,6 +278,7 @@ export class Stage {
   }
 
   #focusPending(): void {
+    if (this.#pendingFocus !== null) this.session.outline.expandTo(this.#pendingFocus, this.#drawn?.geometry.sharesLanes === true);
     const box = this.#pendingFocus === null ? null : this.#scene.boxOf(this.#pendingFocus);
     if (!box) return;
     this.#viewport.bringIntoView(box);
@@ -299,19 +295,12 @@ export class Stage {
     else this.#reveal(component);
   }
 
-  #undo({ key, shiftKey }: KeyboardEvent): boolean {
-    const letter = key.toLowerCase();
-    if (letter !== 'z' && letter !== 'y') return false;
-    this.host.send({ type: letter === 'y' || shiftKey ? 'redo' : 'undo' });
-    return true;
-  }
-
   #reveal(component: string | null): void {
     if (component === null) return;
     this.editing.inspect(component);
     this.#scene.select(component);
     this.#scene.focus(component);
-    this.host.send({ type: 'reveal', component });
+    this.host.send({ type: 'reveal', component: this.session.outline.componentOf(component) });
   }
 
   /** Handles a key. Returns true when the key has a meaning. */
@@ -325,13 +314,13 @@ export class Stage {
         return true;
       case '+':
       case '=':
-        this.zoomIn();
+        this.#viewport.zoomBy(ZOOM_STEP);
         return true;
       case '-':
-        this.zoomOut();
+        this.#viewport.zoomBy(1 / ZOOM_STEP);
         return true;
       case '0':
-        this.fit();
+        this.#viewport.fit();
         return true;
       case 'Home':
       case 'End': {
@@ -341,16 +330,22 @@ export class Stage {
       case 'c':
         return this.#toggle(this.#scene.current);
       case 'C':
-        this.session.toggleAll();
+        this.session.outline.toggleAll();
         return true;
       case 'd': {
         const { current } = this.#scene;
-        if (current === null || !this.session.isPlace(current)) return false;
-        this.session.enter(current);
+        if (current === null || !this.session.outline.isPlace(current)) return false;
+        this.session.outline.enter(current);
         return true;
       }
+      case 'g':
+        this.session.outline.toggleGroups();
+        return true;
+      case '?':
+        this.events.shortcutsRequested();
+        return true;
       case 'u':
-        this.session.enter(this.session.inside.value.at(-2)?.id ?? null);
+        this.session.outline.enter(this.session.outline.inside.value.at(-2)?.id ?? null);
         return true;
       case 'Escape':
         if (this.editing.connectionSource.value === null) this.#scene.select(null);

@@ -1,27 +1,18 @@
 import { select } from 'd3-selection';
 import { zoom, zoomIdentity, zoomTransform, type D3ZoomEvent, type ZoomTransform } from 'd3-zoom';
-import type { Box, Point } from '../diagram/index.js';
+import { detailAt, type Box, type Point } from '../diagram/index.js';
 
 const MAX_ZOOM = 4;
 const MIN_ZOOM = 0.02;
 /** Maximum zoom when a small diagram is fitted into the panel. */
-const MAX_FIT_ZOOM = 1.2;
+const MAX_FIT_ZOOM = 1.15;
 const ANIMATION_TIME = 160;
 /** Milliseconds after which a movement counts as finished. */
 const IDLE_DELAY = 200;
-/** Space at the bottom of the panel for the toolbar. */
-const BOTTOM_SPACE = 40;
-/** Additional space for the playback controls. */
-const PLAYBACK_SPACE = 46;
-/** Space at the top for the search controls. A narrow panel has two rows of them. */
-const TOP_SPACE = 44;
-const ROW_HEIGHT = 32;
-const NARROW_WIDTH = 520;
-/** Below this zoom the diagram is a map, with the names of places above them. */
-export const MAP_ZOOM = 0.35;
-const NAME_SPACE = 24;
-/** Space at the sides of a map, because names can be wider than their components. */
-const SIDE_SPACE = 16;
+/** Height of the toolbar, which lies over the stage. */
+export const BAR_HEIGHT = 28;
+/** Space above a map, because the names of places extend above them. */
+const NAME_SPACE = 12;
 
 export interface View {
   readonly x: number;
@@ -43,7 +34,7 @@ export class Viewport {
   #scale = 0;
   /** True while the whole diagram is fitted into the panel; false after the user has moved it. */
   #isFitted = true;
-  #bottomSpace = BOTTOM_SPACE;
+  #top = BAR_HEIGHT;
   #frame = 0;
   /** Target of the current animation. The next movement starts there, so that quick key presses add up. */
   #target: View | null = null;
@@ -97,12 +88,11 @@ export class Viewport {
     return { x: (left - x) / k, y: (top - y) / k };
   }
 
-  /** Reserves or frees the space for the playback controls. */
-  set hasPlayback(hasPlayback: boolean) {
-    const bottomSpace = hasPlayback ? BOTTOM_SPACE + PLAYBACK_SPACE : BOTTOM_SPACE;
-    if (bottomSpace === this.#bottomSpace) return;
-    this.#bottomSpace = bottomSpace;
-    if (this.#isFitted) this.fit();
+  /** Reserves the space for the bar below the toolbar. */
+  set contextHeight(height: number) {
+    if (BAR_HEIGHT + height === this.#top) return;
+    this.#top = BAR_HEIGHT + height;
+    if (this.#isFitted) this.fit(false);
   }
 
   /** Sets the size of the diagram. A view chosen by the user stays the same. */
@@ -116,15 +106,14 @@ export class Viewport {
   fit(smoothly = true): void {
     const { width, height } = this.#size;
     const panel = this.#panelSize;
-    const viewBelow = (top: number, side = 0): View => {
-      const available = panel.height - this.#bottomSpace - top;
-      const k = Math.max(MIN_ZOOM, Math.min((panel.width - 2 * side) / width, available / height, MAX_FIT_ZOOM));
+    const viewBelow = (top: number): View => {
+      const available = panel.height - top;
+      const k = Math.max(MIN_ZOOM, Math.min(panel.width / width, available / height, MAX_FIT_ZOOM));
       return { k, x: (panel.width - width * k) / 2, y: top + (available - height * k) / 2 };
     };
-    const top = panel.width < NARROW_WIDTH ? TOP_SPACE + ROW_HEIGHT : TOP_SPACE;
-    const view = viewBelow(top);
+    const view = viewBelow(this.#top);
     this.#isFitted = true;
-    this.#moveTo(view.k < MAP_ZOOM ? viewBelow(top + NAME_SPACE, SIDE_SPACE) : view, smoothly);
+    this.#moveTo(detailAt(view.k) === 'map' ? viewBelow(this.#top + NAME_SPACE) : view, smoothly);
   }
 
   zoomBy(factor: number): void {
@@ -167,7 +156,7 @@ export class Viewport {
       return available - margin - (start + length);
     };
     const dx = offset(box.x * k + x, box.width * k, this.element.clientWidth);
-    const dy = offset(box.y * k + y, box.height * k, this.element.clientHeight);
+    const dy = offset(box.y * k + y - this.#top, box.height * k, this.element.clientHeight - this.#top);
     if (dx === 0 && dy === 0) return;
     this.#isFitted = false;
     this.#moveTo({ k, x: x + dx, y: y + dy }, true);

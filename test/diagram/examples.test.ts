@@ -30,7 +30,7 @@ describe.each(['first', 'shop'])('examples/%s.arch', (name) => {
     expect(laidOut.notice).toBeNull();
     expect([...misplaced(laidOut), ...crossing(laidOut), ...crooked(laidOut, boxes(laidOut))]).toEqual([]);
     const drawn = toSvgText(render(laidOut, LIGHT));
-    expect(drawn).toMatch(/>p99<\/text>/);
+    expect(drawn).toMatch(/>p99 [\d.]+ms<\/text>/);
     expect(drawn).toMatch(/>\d+%<\/text>/);
   });
 });

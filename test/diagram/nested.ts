@@ -3,17 +3,17 @@ import ELK, { type ElkExtendedEdge, type ElkNode, type LayoutOptions } from 'elk
 import type { DiagramGraph, Geometry, Point } from '../../src/diagram/index.js';
 import { cardSize, edgeLabel, labelSize, PLACE, placeSize } from '../../src/diagram/layout/sizes.js';
 
-export type Drawn = Pick<Geometry, 'width' | 'height' | 'edges'>;
+export type Drawn = Pick<Geometry, 'width' | 'height' | 'nodes' | 'edges'>;
 
 const elk = new ELK();
 /** The spacing that the product uses. */
 export const SPACING: LayoutOptions = {
-  'elk.spacing.nodeNode': '22',
-  'elk.spacing.edgeNode': '20',
-  'elk.spacing.edgeEdge': '12',
-  'elk.layered.spacing.nodeNodeBetweenLayers': '42',
-  'elk.layered.spacing.edgeNodeBetweenLayers': '20',
-  'elk.layered.spacing.edgeEdgeBetweenLayers': '12',
+  'elk.spacing.nodeNode': '18',
+  'elk.spacing.edgeNode': '14',
+  'elk.spacing.edgeEdge': '9',
+  'elk.layered.spacing.nodeNodeBetweenLayers': '30',
+  'elk.layered.spacing.edgeNodeBetweenLayers': '16',
+  'elk.layered.spacing.edgeEdgeBetweenLayers': '9',
 };
 
 /** Lays out a nested graph in one engine run. The only options are the sizes of the cards, the padding of the places and the spacing. */
@@ -57,5 +57,6 @@ export async function byEngine(graph: DiagramGraph, spacing: LayoutOptions = {})
     const points = section ? [section.startPoint, ...(section.bendPoints ?? []), section.endPoint] : [];
     return { points: points.map(({ x, y }) => ({ x: x + by.x, y: y + by.y })), label: null };
   });
-  return { width: answer.width ?? 0, height: answer.height ?? 0, edges };
+  const boxes = graph.nodes.map((node) => ({ ...(origins.get(`n:${node.id}`) ?? { x: 0, y: 0 }), ...cardSize(node) }));
+  return { width: answer.width ?? 0, height: answer.height ?? 0, nodes: boxes, edges };
 }

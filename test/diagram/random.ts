@@ -91,3 +91,19 @@ export function randomGraph(size: number, seed: number): DiagramGraph {
   for (let i = 0; i < size * 0.3; i++) add(pick(leaves), pick(leaves));
   return { title: `A system of ${size}`, direction: 'right', nodes, edges: [...edges.values()] };
 }
+
+/** Users and teams of five components, without places. Each team calls the next `calls` teams. */
+export function teamGraph(teams: number, calls: number): DiagramGraph {
+  const names = Array.from({ length: teams }, (_, team) => `team${team}`);
+  const parts = ['api', 'core', 'cache', 'db', 'worker'];
+  const nodes = names.flatMap((team) => parts.map((part) => nodeOf(`${team}_${part}`, { heat: 0.3 })));
+  const edges = names.flatMap((team, index) => [
+    edgeOf('people', `${team}_api`),
+    ...['api core', 'api cache', 'core cache', 'core db', 'core worker', 'worker db'].map((call) => {
+      const [from = '', to = ''] = call.split(' ');
+      return edgeOf(`${team}_${from}`, `${team}_${to}`);
+    }),
+    ...names.slice(index + 1, index + 1 + calls).map((other) => edgeOf(`${team}_core`, `${other}_api`)),
+  ]);
+  return { title: `${teams} teams`, direction: 'auto', nodes: [nodeOf('people', { icon: 'users' }), ...nodes], edges };
+}

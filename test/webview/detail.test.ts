@@ -2,7 +2,8 @@ import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import type { DiagramGraph } from '../../src/diagram/index.js';
 import { edgeOf, nodeOf, randomGraph } from '../diagram/random.js';
-import { heard, panelTests, tell, URI } from './panel.js';
+import { choose } from '../support/diagram-controls.js';
+import { EXPANDED, heard, panelTests, tell } from './panel.js';
 
 const { open, draw } = panelTests();
 
@@ -70,6 +71,11 @@ async function watchZoom({ detail, parents }: { detail: string; parents: readonl
 const zoomOut = async (page: Page, times: number): Promise<void> => {
   for (let i = 0; i < times; i++) await page.getByRole('button', { name: 'Zoom out' }).click();
 };
+/** Zooms out to the largest map. The diagram follows a frame later. */
+const zoomToMap = async (page: Page): Promise<void> => {
+  while (parseInt((await page.locator('.zoom').textContent()) ?? '', 10) > 28) await zoomOut(page, 1);
+  await page.locator('[data-detail=map]').waitFor();
+};
 const detail = (page: Page): Promise<void> =>
   page.waitForFunction(() => document.querySelector('.sheet > .diagram')?.hasAttribute('data-detail')).then(() => undefined);
 
@@ -80,21 +86,20 @@ describe('the level of detail', () => {
     await detail(page);
     const card = page.locator('[data-node="1"]');
     const seen = (what: string): Promise<boolean> => card.locator(what).first().isVisible();
-    expect([await seen('.pill'), await seen('.detail'), await seen('.afar')]).toEqual([true, true, false]);
+    expect([await seen('.metric'), await seen('.detail'), await seen('.afar')]).toEqual([true, true, false]);
     expect(await page.locator('.map-name').first().isVisible()).toBe(false);
 
     await zoomOut(page, 4);
     await page.locator('[data-detail=afar]').waitFor();
-    expect([await seen('.pill'), await seen('.detail'), await seen('.afar'), await seen('.icon')]).toEqual([false, false, true, false]);
+    expect([await seen('.metric'), await seen('.detail'), await seen('.afar'), await seen('.icon')]).toEqual([false, false, true, false]);
     expect(await card.locator('.afar text').allTextContents()).toEqual(['Storefront gateway', 'service']);
-    expect(await seen('.heat text')).toBe(true);
+    expect(await seen('.heat rect')).toBe(true);
     expect(await page.locator('.labels').isVisible()).toBe(false);
 
-    await zoomOut(page, 4);
-    await page.locator('[data-detail=map]').waitFor();
+    await zoomToMap(page);
     expect([await seen('.afar'), await seen('.detail')]).toEqual([false, false]);
     expect(await page.locator('.map-name').first().isVisible()).toBe(true);
-    expect(await page.locator('.map-name').allTextContents()).toEqual(['us-west-2', 'Storefront', 'gateway service', 'db']);
+    expect(await page.locator('.map-name').allTextContents()).toEqual(['us-west-2', expect.stringMatching(/^Storefront.*…$/), 'db']);
   });
 
   test('on the map of a small diagram every name is visible and fits on its component', async () => {
@@ -102,8 +107,7 @@ describe('the level of detail', () => {
     const titles = ['payments_eu', 'search', 'bookings_eu', 'Storefront gateway', 'db'];
     const cards = titles.map((title, index) => nodeOf(`n${index}`, { ...inside, id: `n${index}`, title }));
     await draw(page, { title: 'Names', direction: 'right', nodes: [place, ...cards], edges: [edgeOf('n0', 'n1'), edgeOf('n1', 'n2')] });
-    await zoomOut(page, 6);
-    await page.locator('[data-detail=map]').waitFor();
+    await zoomToMap(page);
     const outside = await page.locator('[data-name]').evaluateAll((names) =>
       names.flatMap((name) => {
         const box = document.querySelector(`[data-node="${name.getAttribute('data-name') ?? ''}"] > .frame`)?.getBoundingClientRect();
@@ -121,11 +125,10 @@ describe('the level of detail', () => {
   test('on the map a small place is one card that shows its highest load and opens its source', async () => {
     const page = await open();
     await draw(page, zonesWith(0.95));
-    await zoomOut(page, 12);
-    await page.locator('[data-detail=map]').waitFor();
+    await zoomToMap(page);
     const covers = page.locator('.cover');
     expect(await covers.count()).toBe(6);
-    expect(await covers.nth(2).locator('text').allTextContents()).toEqual(['three', '2 components', '95%']);
+    expect(await covers.nth(2).locator('text').allTextContents()).toEqual(['three']);
     expect(await covers.nth(2).getAttribute('class')).toBe('cover bad');
     const inside = page.getByLabel('three_api').locator('.frame');
     expect(await inside.isVisible()).toBe(false);
@@ -144,17 +147,16 @@ describe('the level of detail', () => {
   test('metrics that changed while a place was covered are up to date after zooming in', async () => {
     const page = await open();
     await draw(page, zonesWith(0.3));
-    await zoomOut(page, 12);
-    await page.locator('[data-detail=map]').waitFor();
+    await zoomToMap(page);
     await draw(page, zonesWith(0.95));
-    await expect.poll(() => page.locator('.cover').nth(2).textContent()).toContain('95%');
-    await page.getByRole('button', { name: 'Show all' }).click();
+    await expect.poll(() => page.locator('.cover').nth(2).getAttribute('class')).toBe('cover bad');
+    await page.getByRole('button', { name: 'Zoom to Fit' }).click();
     await page.locator('.diagram:not([data-detail=map])').waitFor();
     await expect.poll(() => page.getByLabel('three_api').locator('.heat text').textContent()).toBe('95%');
   });
 
   test('of a large diagram changes place by place, and each place is either covered or open', async () => {
-    const page = await open({ state: { version: 1, uri: URI, view: null, collapsed: [] } });
+    const page = await open({ state: EXPANDED });
     const graph = randomGraph(300, 7);
     const parents = graph.nodes.map(({ parent }) => graph.nodes.findIndex(({ id }) => id === parent));
     await draw(page, graph);
@@ -178,8 +180,7 @@ describe('the level of detail', () => {
     const names = (): Promise<(string | null)[]> =>
       page.locator('.node').evaluateAll((nodes) => nodes.map((each) => each.getAttribute('aria-label')));
     const before = await names();
-    await zoomOut(page, 8);
-    await page.locator('[data-detail=map]').waitFor();
+    await zoomToMap(page);
     expect(await names()).toEqual(before);
     expect(await page.locator('.afar:not([aria-hidden]), .map:not([aria-hidden])').count()).toBe(0);
   });
@@ -189,7 +190,7 @@ test('the diagram is copied to the clipboard as a PNG', async () => {
   const page = await open();
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await draw(page, GRAPH);
-  await page.getByRole('button', { name: 'Copy image' }).click();
+  await choose(page, 'Copy Image');
   const types = (): Promise<string[]> => page.evaluate(async () => (await navigator.clipboard.read()).flatMap((item) => [...item.types]));
   await expect.poll(types).toEqual(['image/png']);
 });

@@ -6,6 +6,7 @@ import { HOSTILE } from '../diagram/hostile.js';
 import { nodeOf, sure } from '../diagram/random.js';
 import { SHOP, SHOP_RESULTS } from '../diagram/shop.js';
 import { axeViolations } from '../support/axe.js';
+import { choose } from '../support/diagram-controls.js';
 import { heard, node, panelTests, tell } from './panel.js';
 
 const SHOP_GRAPH = graphOf(SHOP, { results: SHOP_RESULTS, findings: [], view: null });
@@ -61,7 +62,7 @@ describe('adding a component', () => {
 
   test('works with arrow keys and the mouse, and Escape cancels', async () => {
     const page = await shop();
-    await page.getByRole('button', { name: 'Add a component' }).click();
+    await choose(page, 'Add Component…');
     await tell(page, { type: 'palette', kinds: KINDS });
     await page.locator('.palette [role=option]').first().waitFor();
     await page.keyboard.press('ArrowDown');
@@ -78,12 +79,12 @@ describe('adding a component', () => {
 
   test('works by dragging a kind onto the diagram', async () => {
     const page = await shop();
-    await page.getByRole('button', { name: 'Add a component' }).click();
+    await choose(page, 'Add Component…');
     await tell(page, { type: 'palette', kinds: KINDS });
     await page.getByRole('dialog').getByRole('option', { name: 'cache' }).dragTo(node(page, 'Shop API'));
     expect(await edits(page)).toEqual([{ edit: 'add', kind: 'cache', place: 'virginia', after: 'api' }]);
     // On the background of a place it belongs to the place.
-    await page.getByRole('button', { name: 'Add a component' }).click();
+    await choose(page, 'Add Component…');
     const ground = page.locator('.ground').first();
     const { height = 0 } = (await ground.boundingBox()) ?? {};
     await page
@@ -107,11 +108,11 @@ describe('connecting two components', () => {
     const page = await shop();
     await node(page, 'Storefront').focus();
     await page.keyboard.press('l');
-    await page.getByText('Connect web to…').waitFor();
+    await page.getByText('Connect Storefront to…').waitFor();
     await node(page, 'Product cache').focus();
     await page.keyboard.press('Enter');
     expect(await edits(page)).toEqual([{ edit: 'connect', from: 'web', to: 'sessions', mode: 'sync', flow: null }]);
-    expect(await page.getByText('Connect web to…').count()).toBe(0);
+    expect(await page.getByText('Connect Storefront to…').count()).toBe(0);
     await page.keyboard.press('l');
     await page.keyboard.press('Escape');
     await page.keyboard.press('Enter');
@@ -195,6 +196,9 @@ describe('changing a component', () => {
     await replicas.fill('99');
     await replicas.press('Escape');
     expect(await replicas.inputValue()).toBe('20');
+    // A field without typed text passes undo on to the source.
+    await replicas.press('Control+z');
+    expect(await heard(page)).toEqual([{ type: 'undo' }]);
     await replicas.press('Tab');
     expect(await edits(page)).toEqual([]);
     // New metrics keep the typed text; a changed source replaces it.
@@ -256,6 +260,11 @@ describe('while the source changes', () => {
     await page.keyboard.press('i');
     await tell(page, { type: 'details', details: DETAILS });
     const timeout = page.getByRole('textbox', { name: 'timeout' });
+    // Only the properties of the source have a field at first.
+    await page.getByRole('textbox', { name: 'replicas' }).waitFor();
+    expect(await timeout.count()).toBe(0);
+    await page.getByRole('combobox', { name: 'Add Property' }).selectOption('timeout');
+    expect(await timeout.evaluate((field) => field === document.activeElement)).toBe(true);
     await page.getByRole('textbox', { name: 'replicas' }).fill('24');
     await page.keyboard.press('Tab');
     await page.keyboard.type('1');
@@ -279,9 +288,7 @@ describe('the context menu', () => {
     expect(await menu(page).count()).toBe(0);
 
     await node(page, 'Storefront').click({ button: 'right' });
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('Enter');
+    for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
     await page.locator('.title-input').waitFor();
     await page.keyboard.press('Escape');
 
@@ -304,17 +311,17 @@ describe('the context menu', () => {
       await expect.poll(() => node(page, 'Shop API').count()).toBe(count);
     }
     await place.click({ button: 'right' });
-    await menu(page).getByRole('menuitem', { name: 'Show only this place' }).click();
+    await menu(page).getByRole('menuitem', { name: 'Show Only This' }).click();
     await page.getByRole('navigation', { name: 'Shown part' }).waitFor();
-    await page.locator('.canvas').click({ button: 'right', position: { x: 3, y: 3 }, force: true });
-    await menu(page).getByRole('menuitem', { name: 'Add a component…' }).click();
+    await page.mouse.click(3, 70, { button: 'right' });
+    await menu(page).getByRole('menuitem', { name: 'Add Component…' }).click();
     await page.getByRole('dialog', { name: /^Add a component/ }).waitFor();
     expect(await menu(page).count()).toBe(0);
   });
 });
 
-test('the details panel never covers the selected component, even in a narrow panel', async () => {
-  const page = await shop(700);
+test.each([540, 800])('the details never cover the selected component in a panel of %d pixels', async (width) => {
+  const page = await shop(width);
   const orders = node(page, 'Orders');
   for (const zoomed of [false, true]) {
     if (zoomed) for (let i = 0; i < 4; i++) await page.getByRole('button', { name: 'Zoom in' }).click();
@@ -324,9 +331,9 @@ test('the details panel never covers the selected component, even in a narrow pa
     const details = await page.getByRole('complementary', { name: 'Details' }).boundingBox();
     const end = async (): Promise<number> => {
       const box = await orders.locator('.frame').first().boundingBox();
-      return box ? box.x + box.width : Infinity;
+      return box ? (width < 760 ? box.y + box.height : box.x + box.width) : Infinity;
     };
-    await expect.poll(end).toBeLessThan(details?.x ?? 0);
+    await expect.poll(end).toBeLessThan((width < 760 ? details?.y : details?.x) ?? 0);
     await orders.focus();
     await page.keyboard.press('i');
   }

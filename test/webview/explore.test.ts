@@ -1,9 +1,10 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
-import { collapse, placesToCollapse, graphOf } from '../../src/diagram/index.js';
+import { collapse, placesToCollapse, graphOf, withGroups } from '../../src/diagram/index.js';
 import { randomGraph, sure } from '../diagram/random.js';
 import { SHOP, SHOP_RESULTS } from '../diagram/shop.js';
-import { heard, node, panelTests, tell, URI } from './panel.js';
+import { choose, filter } from '../support/diagram-controls.js';
+import { EXPANDED, heard, node, panelTests, tell, URI } from './panel.js';
 
 const SHOP_GRAPH = graphOf(SHOP, { results: SHOP_RESULTS, findings: [], view: null });
 const { open, draw } = panelTests();
@@ -34,7 +35,8 @@ describe('navigation', () => {
   test('selecting a flow highlights its edges and their ends', async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
-    const flows = page.getByRole('combobox', { name: 'Follow a flow' });
+    await page.getByRole('button', { name: 'Filter' }).click();
+    const flows = page.getByRole('combobox', { name: 'Flow' });
     const names = [...new Set(SHOP_GRAPH.edges.flatMap((edge) => edge.flows))];
     expect(await flows.locator('option').allTextContents()).toEqual(['All flows', ...names]);
     const flow = sure(names[0]);
@@ -50,7 +52,7 @@ describe('navigation', () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     const [flow] = SHOP_GRAPH.edges.flatMap((edge) => edge.flows);
-    await page.getByRole('combobox', { name: 'Follow a flow' }).selectOption(sure(flow));
+    await filter(page, 'Flow', sure(flow));
     for (let closer = 0; closer < 6; closer++) await page.getByRole('button', { name: 'Zoom in' }).click();
     await page.getByRole('button', { name: 'Next call' }).click();
     const seen = () => page.locator('.sheet').evaluate((sheet) => (sheet as HTMLElement).style.transform);
@@ -69,7 +71,7 @@ describe('navigation', () => {
   test('a flow can be followed call by call in both directions, and earlier calls stay visible', async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
-    await page.getByRole('combobox', { name: 'Follow a flow' }).selectOption('browse');
+    await filter(page, 'Flow', 'browse');
     const steps = page.getByRole('group', { name: 'Calls of the flow' });
     const said = page.locator('.note.working');
     const [next, back] = ['Next call', 'Previous call'].map((name) => steps.getByRole('button', { name }));
@@ -86,21 +88,21 @@ describe('navigation', () => {
     await sure(back).click();
     expect(await said.textContent()).toMatch(/^6\. Shop API → .*: read on miss$/);
     await page.locator('[role=status]', { hasText: '6. Shop API' }).waitFor();
-    await page.getByRole('combobox', { name: 'Follow a flow' }).selectOption('checkout');
+    await filter(page, 'Flow', 'checkout');
     expect(await said.count()).toBe(0);
   });
 
   test('the kind filter works with and without a search text', async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
-    await page.getByRole('combobox', { name: 'Filter by kind' }).selectOption('dataset');
+    await filter(page, 'Kind', 'dataset');
     const datasets = SHOP_GRAPH.nodes.filter(({ kind }) => kind === 'dataset');
     const lit = page.locator('.node.card:not([data-dim])');
     expect(await lit.count()).toBe(datasets.length);
     await page.keyboard.press('/');
     await page.keyboard.type('pages');
     expect(await lit.count()).toBe(1);
-    await page.getByRole('combobox', { name: 'Filter by kind' }).selectOption('All kinds');
+    await filter(page, 'Kind', 'All kinds');
     await page.keyboard.press('Escape');
   });
 
@@ -126,7 +128,7 @@ describe('navigation', () => {
   });
 
   test('the minimap shows the visible part and moves the view', async () => {
-    const page = await open();
+    const page = await open({ state: EXPANDED });
     await draw(page, randomGraph(60, 2));
     const frame = page.locator('.minimap .frame');
     expect(await frame.count()).toBe(0);
@@ -142,7 +144,8 @@ describe('navigation', () => {
   test('the tag filter appears when components have tags', async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
-    const tags = page.getByRole('combobox', { name: 'Filter by tag' });
+    await page.getByRole('button', { name: 'Filter' }).click();
+    const tags = page.getByRole('combobox', { name: 'Tag' });
     expect(await tags.count()).toBe(0);
     await draw(page, {
       ...SHOP_GRAPH,
@@ -158,7 +161,8 @@ describe('navigation', () => {
     const page = await open();
     const graph = randomGraph(700, 3);
     await tell(page, { type: 'diagram', graph, stale: false, uri: URI, hash: '1', views: [], view: null });
-    const places = collapse(graph, placesToCollapse(graph)).nodes.length;
+    const grouped = withGroups(graph).graph;
+    const places = collapse(grouped, placesToCollapse(grouped)).nodes.length;
     await page.waitForFunction((count) => document.querySelectorAll('.node').length >= count, places);
     expect(await page.locator('.node').count()).toBe(places);
   });
@@ -167,26 +171,27 @@ describe('navigation', () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     const nodes = (): Promise<number> => page.locator('[data-node]').count();
-    await page.getByRole('button', { name: 'Collapse all places' }).click();
+    await choose(page, 'Collapse All');
     await expect.poll(nodes).toBeLessThan(SHOP_GRAPH.nodes.length);
-    await page.getByRole('button', { name: 'Expand all places' }).click();
+    await choose(page, 'Expand All');
     await expect.poll(nodes).toBe(SHOP_GRAPH.nodes.length);
     await node(page, 'Shoppers').focus();
     await page.keyboard.press('Shift+C');
-    await page.getByRole('button', { name: 'Expand all places' }).waitFor();
+    await expect.poll(nodes).toBeLessThan(SHOP_GRAPH.nodes.length);
   });
 
-  test('the button for curved lines changes the diagram and the setting', async () => {
+  test('the menu item for curved lines changes the diagram and the setting', async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     const lines = (): Promise<(string | null)[]> =>
       page.locator('.edges .line').evaluateAll((all) => all.map((each) => each.getAttribute('d')));
     const straight = await lines();
     await heard(page);
-    await page.getByRole('button', { name: 'Curved lines' }).click();
+    await choose(page, 'Curved Lines');
     expect(await heard(page)).toEqual([{ type: 'edges', edges: 'splines' }]);
     await expect.poll(lines).not.toEqual(straight);
-    expect(await page.getByRole('button', { name: 'Curved lines' }).getAttribute('aria-pressed')).toBe('true');
+    await page.getByRole('button', { name: 'More Actions…' }).click();
+    await page.getByRole('menuitemcheckbox', { name: 'Curved Lines', checked: true }).waitFor();
     await tell(page, { type: 'edges', edges: 'orthogonal' });
     await expect.poll(lines).toEqual(straight);
   });
@@ -202,7 +207,7 @@ describe('navigation', () => {
       views: [{ name: 'data_only', title: 'Data' }],
       view: null,
     });
-    await page.getByRole('combobox', { name: 'View' }).selectOption('Data');
+    await filter(page, 'View', 'Data');
     expect(await heard(page)).toContainEqual({ type: 'view', view: 'data_only' });
   });
 
@@ -229,10 +234,10 @@ describe('the playback of a run', () => {
     step: 10,
     points: 5,
     faults: [{ text: 'fail api', component: 'api', at: 20, duration: 10 }],
-    components: [{ id: 'api', utilisation: [0.2, 0.3, 1, 1, 0.2], queue: [0, 0, 40, 80, 0] }],
+    components: [{ id: 'api', utilisation: [0.2, 0.3, 1, 1, 0.2], queue: [0, 0, 40, 80, 0], down: [0, 0, 0, 5, 0] }],
   };
 
-  test('is controlled by the slider and can be closed', async () => {
+  test('is controlled by the slider, and can return to the calculated metrics', async () => {
     const page = await open();
     await draw(page, { ...SHOP_GRAPH, edges: SHOP_GRAPH.edges.map((edge) => ({ ...edge, rate: 1200 })) });
     const rates = (): Promise<number> => page.locator('.label', { hasText: '1200/s' }).count();
@@ -259,12 +264,14 @@ describe('the playback of a run', () => {
     expect(await card.locator('.mark.error').count()).toBe(1);
     // Edge rates at a single point in time are unknown.
     expect(await rates()).toBe(0);
+    await slider.fill('3');
+    expect(await card.locator('.metric').textContent()).toBe('15 of 20 up');
     await slider.fill('4');
     expect(await card.locator('.mark.error').count()).toBe(0);
-    await page.getByRole('button', { name: 'Close the run' }).click();
+    await page.getByRole('button', { name: 'Show the Calculated Metrics' }).click();
     expect(await card.textContent()).toBe(before);
     expect(await rates()).toBe(solved);
-    expect(await slider.count()).toBe(0);
+    expect(await slider.getAttribute('aria-valuetext')).toBe('not shown');
   });
 
   test('plays to the end, and continues when the source changes', async () => {

@@ -3,7 +3,8 @@ import type { DiagramGraph } from '../../src/diagram/index.js';
 import { drawable } from '../../src/diagram/drawing/text.js';
 import { HOSTILE } from '../diagram/hostile.js';
 import { edgeOf, nodeOf, sure } from '../diagram/random.js';
-import { heard, panelTests } from './panel.js';
+import { choose } from '../support/diagram-controls.js';
+import { EXPANDED, heard, panelTests } from './panel.js';
 
 const { open, draw } = panelTests();
 
@@ -30,7 +31,7 @@ describe('hostile labels', () => {
   const graph = graphOf('<img src=x onerror=alert(1)> & friends', HOSTILE);
 
   test('are text in the panel: they run no script, load no resource and add no element', async () => {
-    const page = await open();
+    const page = await open({ state: EXPANDED });
     const asked: string[] = [];
     page.on('request', (request) => asked.push(request.url()));
     await draw(page, graph);
@@ -46,7 +47,7 @@ describe('hostile labels', () => {
   });
 
   test('appear unchanged in the titles of the cards, shortened if necessary', async () => {
-    const page = await open();
+    const page = await open({ state: EXPANDED });
     await draw(page, graph);
     const titles = await page
       .locator('.node')
@@ -60,7 +61,7 @@ describe('hostile labels', () => {
   });
 
   test('are text in the hover card', async () => {
-    const page = await open();
+    const page = await open({ state: EXPANDED });
     const card = page.locator('.hover-card');
     const shown = async (of: DiagramGraph, index: number): Promise<readonly string[]> => {
       await draw(page, of);
@@ -82,10 +83,10 @@ describe('hostile labels', () => {
   });
 
   test('are text in a saved SVG, which is valid XML and loads no resources', async () => {
-    const page = await open({ theme: 'light' });
+    const page = await open({ theme: 'light', state: EXPANDED });
     await draw(page, graph);
     await heard(page);
-    await page.getByRole('button', { name: 'Save as SVG' }).click();
+    await choose(page, 'Save As…', 'SVG');
     const [saved] = await heard(page);
     const text = saved?.type === 'save' ? saved.data : '';
     const read = await page.evaluate((xml) => {

@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import type { DiagramGraph } from '../../src/diagram/index.js';
 import type { ToPanel } from '../../src/server/protocol.js';
 import { edgeOf, nodeOf, randomGraph, sure } from '../diagram/random.js';
-import { heard, node, panelTests, SHOP_GRAPH, tell, URI } from './panel.js';
+import { choose, filter } from '../support/diagram-controls.js';
+import { EXPANDED, heard, node, panelTests, SHOP_GRAPH, tell, URI } from './panel.js';
 
 const { open, draw } = panelTests();
 const shownBox = async (page: Page, title: string): Promise<{ x: number; y: number; width: number; height: number }> =>
@@ -25,19 +26,21 @@ describe('the panel', () => {
   test('keeps all controls visible and separate at every width', async () => {
     const page = await open();
     await draw(page, { ...SHOP_GRAPH, edges: SHOP_GRAPH.edges.map((edge) => ({ ...edge, rate: 1200 })) });
-    await page.getByRole('button', { name: 'Show requests' }).click();
+    await choose(page, 'Moving Requests');
+    await filter(page, 'Flow', 'checkout');
+    await filter(page, 'Kind', 'sql_database');
     const boxesOf = (selector: string): Promise<DOMRect[]> =>
       page
         .locator(selector)
         .evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON() as DOMRect).filter((box) => box.width > 0));
     for (const width of [320, 360, 515, 580, 640, 690, 1200]) {
       await page.setViewportSize({ width, height: 760 });
-      const boxes = await boxesOf('.toolbar > *, .explore > *');
-      expect(boxes.length, `${width}`).toBeGreaterThanOrEqual(12);
+      const boxes = await boxesOf('.toolbar > *, .context > *');
+      expect(boxes.length, `${width}`).toBeGreaterThanOrEqual(10);
       expect(boxes.filter(({ left, right }) => left < 0 || right > width)).toEqual([]);
-      const [bar] = await boxesOf('.toolbar');
-      expect(bar?.left, `${width}`).toBeGreaterThanOrEqual(12);
-      for (const { right } of await boxesOf('.toolbar > *')) expect(right, `${width}`).toBeLessThan(bar?.right ?? NaN);
+      expect((await boxesOf('.toolbar'))[0]?.height).toBe(28);
+      const cut = await page.locator('.chip > span').evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth).length);
+      expect(cut, `${width}`).toBe(0);
       const over = boxes.flatMap((a, i) =>
         boxes.slice(i + 1).filter((b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom),
       );
@@ -225,7 +228,7 @@ describe('a changed architecture', () => {
   });
 
   test('that is undone during its layout leaves the diagram of the current source', async () => {
-    const page = await open();
+    const page = await open({ state: EXPANDED });
     const message = { type: 'diagram', stale: false, uri: URI, views: [], view: null } as const;
     const graph = randomGraph(120, 3);
     await tell(page, { ...message, graph, hash: '1' });
@@ -345,7 +348,7 @@ describe('a restored panel', () => {
 
 describe('a large diagram', () => {
   test('with 300 components has simplified cards outside the viewport, and draws them in full when they become visible', async () => {
-    const page = await open({ state: { version: 1, uri: URI, view: { x: 0, y: 0, k: 1 } } });
+    const page = await open({ state: { version: 1, uri: URI, view: { x: 0, y: 0, k: 1 }, collapsed: [] } });
     const nodes = Array.from({ length: 300 }, (_, i) => nodeOf(`n${i}`));
     const edges = nodes.slice(1).map((each, i) => edgeOf(`n${i >> 1}`, each.id, { label: 'read' }));
     await draw(page, { title: 'Large', direction: 'right', nodes, edges });
@@ -358,7 +361,7 @@ describe('a large diagram', () => {
     const box = sure((await page.locator('[aria-current]').boundingBox()) ?? undefined);
     expect(box.x >= 0 && box.x < 900 && box.y >= 0 && box.y < 760).toBe(true);
     // The map has only simplified cards, and all of them have text alternatives.
-    await page.getByRole('button', { name: 'Show all' }).click();
+    await page.getByRole('button', { name: 'Zoom to Fit' }).click();
     await page.locator('[data-detail=map]').waitFor();
     await page.waitForFunction(() => document.querySelectorAll('.nodes > .card:not(.bare)').length === 0);
     expect(await page.locator('.nodes > .card[aria-label]').count()).toBe(300);

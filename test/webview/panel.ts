@@ -205,6 +205,9 @@ export async function heard(page: Page): Promise<FromPanel[]> {
 
 export const URI = 'file:///shop.arch';
 
+/** Stored state in which a large design has no groups and no collapsed places. */
+export const EXPANDED = { version: 1, uri: URI, view: null, collapsed: [] };
+
 /** The shop with its metrics and one finding. */
 export const SHOP_GRAPH = graphOf(SHOP, {
   results: SHOP_RESULTS,

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { choose } from '../support/diagram-controls.js';
 import { heard, panelTests, SHOP_GRAPH } from './panel.js';
 import { THEMES } from './themes.js';
 
@@ -9,7 +10,7 @@ describe('a saved picture', () => {
     const page = await open({ theme: 'dark' });
     await draw(page, SHOP_GRAPH);
     await heard(page);
-    await page.getByRole('button', { name: 'Save as SVG' }).click();
+    await choose(page, 'Save As…', 'SVG');
     const [saved] = await heard(page);
     expect(saved).toMatchObject({ type: 'save', format: 'svg' });
     const text = saved?.type === 'save' ? saved.data : '';
@@ -30,11 +31,10 @@ describe('a saved picture', () => {
     };
     for (const [format, begin] of Object.entries(begins)) {
       await heard(page);
-      await page.getByLabel('Save as another format').selectOption(format);
+      await choose(page, 'Save As…', `(.${format})`);
       const [saved] = await heard(page);
       expect(saved).toMatchObject({ type: 'save', format });
       expect(saved?.type === 'save' ? saved.data.slice(0, begin.length) : '').toBe(begin);
-      expect(await page.getByLabel('Save as another format').inputValue()).toBe('');
     }
   });
 
@@ -42,9 +42,9 @@ describe('a saved picture', () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     await heard(page);
-    await page.getByRole('button', { name: 'Save as SVG' }).click();
+    await choose(page, 'Save As…', 'SVG');
     const [drawn] = await heard(page);
-    await page.getByRole('button', { name: 'Save as PNG' }).click();
+    await choose(page, 'Save As…', 'PNG');
     await page.waitForFunction(() => window.said.length > 0);
     const [saved] = await heard(page);
     const bytes = Buffer.from(saved?.type === 'save' ? saved.data : '', 'base64');

@@ -1,7 +1,8 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
-import type { DiagramGraph } from '../../src/diagram/index.js';
+import type { DiagramGraph, RunPlayback } from '../../src/diagram/index.js';
 import { edgeOf, nodeOf } from '../diagram/random.js';
+import { choose, filter } from '../support/diagram-controls.js';
 import { node, panelTests, tell } from './panel.js';
 
 const { open, draw } = panelTests();
@@ -42,14 +43,14 @@ describe('moving requests', () => {
   test('follow the edges at a selectable speed, and can be stopped', async () => {
     const page = await open({ still: false });
     await draw(page, GRAPH);
-    await page.getByRole('button', { name: 'Show requests' }).click();
+    await choose(page, 'Moving Requests');
     await page.waitForFunction(() => document.querySelector('canvas.traffic') !== null);
     const first = await painted(page);
     await expect.poll(() => painted(page)).not.toBe(first);
-    const pace = page.getByRole('button', { name: /^Pace/ });
-    expect(await pace.textContent()).toBe('● 200 · 1×');
+    const pace = page.getByRole('button', { name: /^Speed of the requests/ });
+    expect(await page.locator('.chip').textContent()).toBe('● 200/s1×');
     await pace.click();
-    expect(await pace.textContent()).toBe('● 200 · 2×');
+    expect(await pace.textContent()).toBe('2×');
     await page.getByRole('button', { name: 'Hide requests' }).click();
     expect(await page.locator('canvas.traffic').count()).toBe(0);
   });
@@ -57,7 +58,7 @@ describe('moving requests', () => {
   test('stand still with reduced motion', async () => {
     const page = await open({ still: true });
     await draw(page, GRAPH);
-    await page.getByRole('button', { name: 'Show requests' }).click();
+    await choose(page, 'Moving Requests');
     await page.waitForFunction(() => document.querySelector('canvas.traffic') !== null);
     expect(await dots(page)).toBeGreaterThan(0);
     const first = await painted(page);
@@ -68,7 +69,9 @@ describe('moving requests', () => {
   test('are not available without known rates', async () => {
     const page = await open();
     await draw(page, { ...GRAPH, edges: [edgeOf('web', 'db')] });
-    expect(await page.getByRole('button', { name: 'Show requests' }).count()).toBe(0);
+    await page.getByRole('button', { name: 'More Actions…' }).click();
+    await page.getByRole('menuitemcheckbox', { name: 'Curved Lines' }).waitFor();
+    expect(await page.getByRole('menuitemcheckbox', { name: 'Moving Requests' }).count()).toBe(0);
   });
 });
 
@@ -79,10 +82,10 @@ describe('metrics in the diagram', () => {
     const place = await node(page, 'web').getAttribute('transform');
     const bar = (title: string): Promise<string | null> => node(page, title).locator('.heat text').textContent();
     expect(await bar('web')).toBe('50%');
-    await page.getByRole('combobox', { name: 'Colour by' }).selectOption('cost');
+    await filter(page, 'Colour by', 'cost');
     expect([await bar('web'), await bar('db')]).toEqual(['$120/mo', '$480/mo']);
     expect(await node(page, 'db').getAttribute('class')).toContain('bad');
-    await page.getByRole('combobox', { name: 'Colour by' }).selectOption('latency');
+    await filter(page, 'Colour by', 'latency');
     expect(await node(page, 'web').getAttribute('class')).toContain('bad');
     expect(await node(page, 'web').getAttribute('transform')).toBe(place);
   });
@@ -132,10 +135,31 @@ describe('metrics in the diagram', () => {
     await tell(page, { type: 'differences', against: 'shop 12:00', differences });
     await page.getByText('Compared with shop 12:00').waitFor();
     expect(await page.locator('.turn').count()).toBe(2);
-    expect(await node(page, 'web').locator('.pill text').allTextContents()).toEqual(['p99', '+9ms']);
+    expect(await node(page, 'web').locator('.metric').textContent()).toBe('p99 +9ms');
     expect(await node(page, 'web').getAttribute('aria-label')).toContain('p99 +9ms');
     await tell(page, { type: 'differences', against: '', differences: null });
     await page.locator('.turn').first().waitFor({ state: 'detached' });
-    expect(await node(page, 'web').locator('.pill text').last().textContent()).toBe('12ms');
+    expect(await node(page, 'web').locator('.metric').textContent()).toBe('p99 12ms');
+  });
+
+  test('of two runs differ second by second when the slider moves', async () => {
+    const page = await open();
+    await draw(page, GRAPH);
+    const run = (utilisation: readonly number[]): RunPlayback => ({
+      title: 'run',
+      step: 1,
+      points: utilisation.length,
+      faults: [],
+      components: [{ id: 'web', utilisation, queue: [] }],
+      flows: [],
+    });
+    await tell(page, { type: 'differences', against: 'old', differences: [], runs: [run([0.5, 0.5]), run([0.5, 0.9, 0.1])] });
+    const at = async (second: number): Promise<string | null> => {
+      await page.getByRole('slider').fill(String(second));
+      return node(page, 'web').locator('.metric').textContent();
+    };
+    expect([await at(1), await at(0)]).toEqual(['utilisation +40%', 'same']);
+    await at(2);
+    await page.getByText('old had ended at this time.').waitFor();
   });
 });

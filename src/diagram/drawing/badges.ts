@@ -3,13 +3,11 @@ import type { MetricValue, Metrics } from '../../modelling/metrics/results.js';
 import { formatQuantity } from '../../model/index.js';
 import { levelOf, type Badge } from '../graph/graph.js';
 
-/** Metrics for the badges of a card, most important first. A card shows the first two that its component has. */
+/** Metrics for the badges of a card, most important first. A component has the first two of them. Rates are on the edges. */
 const SHOWN_METRICS: readonly (readonly [metric: string, label: string])[] = [
   ['hit_ratio', 'hits'],
   ['lookup', 'lookup'],
   ['p99', 'p99'],
-  ['offered', 'load'],
-  ['throughput', 'load'],
 ];
 const MAX_BADGES = 2;
 
@@ -20,7 +18,9 @@ export function metricText(metric: Pick<MetricValue, 'value' | 'unit'> & Partial
   if (value === null || Number.isNaN(value)) return '–';
   if (unit !== 'ratio') return formatQuantity(value, DIMENSION_OF[unit], DIGITS_OF[accuracy]);
   const percent = value * 100;
-  if (percent >= 99.5 && percent < 100) return `${(Math.floor(percent * 100) / 100).toString()}%`;
+  if (percent > 99.9 && percent < 100) return '>99.9%';
+  if (percent >= 99.5 && percent < 100) return `${(Math.floor(percent * 10 + 1e-9) / 10).toString()}%`;
+  if (percent > 0 && percent < 0.01) return '<0.01%';
   return `${percent < 1 && percent > 0 ? Number(percent.toPrecision(2)).toString() : Math.round(percent).toString()}%`;
 }
 
@@ -33,7 +33,7 @@ export function badgesOf(metrics: Metrics | undefined): readonly Badge[] {
   const badges: Badge[] = [];
   for (const [name, label] of SHOWN_METRICS) {
     const metric = metrics[name];
-    if (!metric || badges.length === MAX_BADGES || badges.some((badge) => badge.title === label)) continue;
+    if (!metric || badges.length === MAX_BADGES) continue;
     if (name === 'p99' && isNameService(metrics)) continue;
     badges.push({ text: metricText(metric), title: label, level: metric.unbounded ? 'bad' : 'plain' });
   }
@@ -62,4 +62,9 @@ export function describeUtilisation(heat: number): string {
 /** Utilisation as a whole percentage: "61%", "<1%". */
 export function utilisationText(heat: number): string {
   return heat > 0 && heat < 0.005 ? '<1%' : `${Math.round(heat * 100)}%`;
+}
+
+/** Badge of a component with stopped machines: "2 of 8 up". */
+export function machinesUp(machines: number, down: number): Badge {
+  return { title: '', text: machines > 1 ? `${Math.max(0, machines - down)} of ${machines} up` : 'down', level: 'bad' };
 }

@@ -1,49 +1,60 @@
 import { ICONS } from '../../modelling/generated/icons.js';
 import { utilisationText } from './badges.js';
-import { drawZoomedOutCard, drawZoomedOutHeader } from './draw-zoomed-out.js';
+import { borderOf, drawZoomedOutCard, drawZoomedOutHeader, keepsIcon } from './draw-zoomed-out.js';
 import type { Box, Point } from '../layout/geometry.js';
-import { levelOf, type DiagramNode, type Level } from '../graph/graph.js';
-import { CARD, detailOf, FONT, headingOf, PILL, pillsWidth, pillText, PLACE } from '../layout/sizes.js';
+import { levelOf, stateOf, type Badge, type DiagramNode, type Level } from '../graph/graph.js';
+import { badgeText, badgeWidth, CARD, detailOf, FONT, headingOf, PLACE } from '../layout/sizes.js';
 import { element, round, textElement, type SvgElement } from './svg.js';
 import { drawable, fitted, widthOf } from './text.js';
 import { accentOf, colourOf, type Theme } from './theme.js';
 
-/** Draws the card of a component. `number` is the index of the node in the graph. */
-export function drawCard(node: DiagramNode, number: number, box: Box, theme: Theme, zoomable: boolean): SvgElement {
+/** Baseline of the metrics on a card. */
+const METRICS_Y = CARD.header + CARD.metrics - 7;
+/** Width for the sign beside the value of the heat bar. */
+const SIGN_WIDTH = 12;
+
+/**
+ * Draws the card of a component. `number` is the index of the node in the graph.
+ *
+ * @param afarSize - Font size of the zoomed-out variant in a panel; null for a file, which has a tooltip instead.
+ */
+export function drawCard(node: DiagramNode, number: number, box: Box, theme: Theme, afarSize: number | null): SvgElement {
   const { width, height } = box;
-  const level: Level = node.heat === null ? 'plain' : levelOf(node.heat);
+  const level = stateOf(node);
   const frame = { x: 0, y: 0, width, height, rx: CARD.radius };
   const changeColour = node.change === undefined || node.change === 0 ? null : node.change > 0 ? theme.bad : theme.good;
-  const border = changeColour ?? (level === 'busy' || level === 'bad' ? theme[level] : theme.border);
-  const isReplicated = node.machines !== null && node.machines > 1;
+  const isDown = node.contents === undefined && node.machinesDown !== undefined && node.machinesDown >= (node.machines ?? 1);
+  const [badge] = height > CARD.header ? node.badges : [];
+  const isStack = (node.machines !== null && node.machines > 1) || node.contents !== undefined;
   const textX = CARD.padding + CARD.tile + CARD.gap;
-  return element('g', { class: `node card ${level}`, 'data-node': number, transform: `translate(${box.x} ${box.y})` }, [
-    zoomable ? null : tooltip(node),
-    element('rect', { ...frame, class: 'shadow', y: 2, x: isReplicated ? 4 : 0, ...(isReplicated ? { y: 6 } : {}), fill: theme.shadow }),
-    isReplicated ? element('rect', { ...frame, class: 'behind', x: 4, y: 4, fill: theme.card, stroke: theme.border }) : null,
+  const heatText = node.heat === null ? '' : fitted(node.heatText ?? utilisationText(node.heat), width / 2, FONT.detail);
+  const heatWidth = node.heat === null ? 0 : widthOf(heatText, FONT.detail) + (levelOf(node.heat) === 'good' ? 0 : SIGN_WIDTH) + 4;
+  const tint = changeColour ?? (node.machinesDown === undefined ? null : theme.bad);
+  const strength = changeColour === null ? (isDown ? 1 : 0.4) : Math.abs(node.change ?? 0);
+  const at = { 'data-node': number, transform: `translate(${box.x} ${box.y})` };
+  const icon = drawIcon(node, CARD.padding, CARD.padding, CARD.tile, theme);
+  return element('g', { class: `node card ${level}${isDown ? ' down' : ''}`, ...at }, [
+    afarSize === null ? tooltip(node) : null,
+    element('rect', { ...frame, class: 'shadow', ...(isStack ? { x: 3, y: 5 } : { y: 2 }), fill: theme.shadow }),
+    isStack ? element('rect', { ...frame, class: 'behind', x: 3, y: 3, fill: theme.card, stroke: theme.border }) : null,
     element('rect', {
       ...frame,
       class: 'frame',
       fill: theme.card,
-      stroke: border,
+      stroke: changeColour ?? borderOf(level, theme),
       'stroke-width': changeColour !== null ? 2.5 : level === 'bad' ? 1.75 : 1.25,
+      ...(isDown ? { 'stroke-dasharray': '6 4' } : {}),
     }),
-    changeColour === null
+    tint === null
       ? null
-      : element('rect', {
-          ...frame,
-          class: 'turn',
-          fill: changeColour,
-          'fill-opacity': round(0.2 * Math.abs(node.change ?? 0)),
-          'pointer-events': 'none',
-        }),
-    drawIcon(node, CARD.padding, CARD.padding, CARD.tile, theme),
-    heading(headingOf(node), textX, 26, theme),
-    textElement('text', { class: 'detail', x: textX, y: 42, 'font-size': FONT.detail, fill: theme.muted }, detailOf(node)),
-    node.problem === null ? null : drawMark(node.problem, width - CARD.padding - 7, CARD.padding + 8, theme),
-    ...drawPills(node, { x: CARD.padding, y: height - CARD.padding - PILL.height - (node.heat === null ? 0 : CARD.heat) }, theme),
-    ...(node.heat === null ? [] : [drawHeat(node, node.heat, box, theme)]),
-    zoomable ? drawZoomedOutCard(node, box, theme) : null,
+      : element('rect', { ...frame, class: 'turn', fill: tint, 'fill-opacity': round(0.2 * strength), 'pointer-events': 'none' }),
+    afarSize !== null && keepsIcon(afarSize) ? { ...icon, attributes: { class: 'icon kept' } } : icon,
+    heading(headingOf(node), textX, 22, theme),
+    textElement('text', { class: 'detail', x: textX, y: 38, 'font-size': FONT.detail, fill: theme.muted }, detailOf(node)),
+    badge && badge.text !== '–' ? drawBadge(badge, { x: CARD.padding, y: METRICS_Y }, width - 2 * CARD.padding - heatWidth, theme) : null,
+    node.heat === null ? null : drawHeat(node.heat, heatText, box, theme),
+    afarSize === null ? null : drawZoomedOutCard(node, box, theme, afarSize),
+    node.problem === null ? null : drawMark(node.problem, width - 4, 3, theme),
   ]);
 }
 
@@ -64,23 +75,25 @@ export function drawGround(number: number, box: Box, theme: Theme): SvgElement {
 }
 
 /** Draws the header of a place, above the edges: an edge that enters from above passes behind the header. */
-export function drawPlace(node: DiagramNode, number: number, box: Box, theme: Theme, zoomable: boolean): SvgElement {
+export function drawPlace(node: DiagramNode, number: number, box: Box, theme: Theme, afarSize: number | null): SvgElement {
   const title = headingOf(node);
   const detail = detailOf(node);
-  const textX = 12 + PLACE.tile + CARD.gap;
-  const detailX = textX + widthOf(title, FONT.title, 'bold') + 10;
-  const pillsX = detailX + widthOf(detail, FONT.detail) + CARD.gap;
-  const end = node.badges.length > 0 ? pillsX + pillsWidth(node) : pillsX - CARD.gap;
+  const [badge] = node.badges;
+  const textX = CARD.padding + PLACE.tile + CARD.gap;
+  const detailX = textX + widthOf(title, FONT.title, 'bold') + CARD.gap;
+  const badgeX = detailX + widthOf(detail, FONT.detail) + CARD.gap;
+  const end = badge ? badgeX + badgeWidth(node) : badgeX - CARD.gap;
+  const baseline = 25;
   return element('g', { class: 'node place', 'data-node': number, transform: `translate(${box.x} ${box.y})` }, [
     tooltip(node),
     element('rect', { class: 'frame', x: 0, y: 0, width: box.width, height: box.height, rx: PLACE.radius, fill: 'none', stroke: 'none' }),
-    element('rect', { class: 'header', x: 6, y: 6, width: end + 8 - 6, height: PLACE.header - 10, rx: 8, fill: theme.place }),
-    drawIcon(node, 12, 12, PLACE.tile, theme),
-    heading(title, textX, 29.5, theme),
-    textElement('text', { class: 'detail', x: detailX, y: 29.5, 'font-size': FONT.detail, fill: theme.muted }, detail),
-    ...drawPills(node, { x: pillsX, y: (PLACE.header + 2 - PILL.height) / 2 }, theme),
-    node.problem === null ? null : drawMark(node.problem, end + 18, 25, theme),
-    zoomable ? drawZoomedOutHeader(node, box, theme) : null,
+    element('rect', { class: 'header', x: 6, y: 6, width: end - 2, height: PLACE.header - 10, rx: 8, fill: theme.place }),
+    drawIcon(node, CARD.padding, 8, PLACE.tile, theme),
+    heading(title, textX, baseline, theme),
+    textElement('text', { class: 'detail', x: detailX, y: baseline, 'font-size': FONT.detail, fill: theme.muted }, detail),
+    badge ? drawBadge(badge, { x: badgeX, y: baseline }, badgeWidth(node), theme) : null,
+    afarSize === null ? null : drawZoomedOutHeader(node, box, theme, afarSize),
+    node.problem === null ? null : drawMark(node.problem, box.width - 4, 3, theme),
   ]);
 }
 
@@ -109,58 +122,25 @@ export function drawIcon(node: DiagramNode, x: number, y: number, size: number, 
   ]);
 }
 
-function drawPills(node: DiagramNode, { x: start, y }: Point, theme: Theme): SvgElement[] {
-  let x = start;
-  return node.badges.map((badge) => {
-    const { label, figure: value } = pillText(badge);
-    const labelWidth = widthOf(label, FONT.pill);
-    const width = Math.ceil(labelWidth + widthOf(value, FONT.pill, 'bold')) + 2 * PILL.padding;
-    const left = x;
-    x += width + PILL.gap;
-    const baseline = y + 14;
-    const tint = badge.level === 'plain' ? { fill: theme.track } : { fill: colourOf(theme, badge.level), 'fill-opacity': 0.14 };
-    return element('g', { class: `pill ${badge.level}` }, [
-      element('rect', { x: left, y, width, height: PILL.height, rx: PILL.height / 2, ...tint }),
-      label === ''
-        ? null
-        : textElement('text', { x: left + PILL.padding, y: baseline, 'font-size': FONT.pill, fill: theme.muted }, label.trimEnd()),
-      textElement(
-        'text',
-        {
-          // Other fonts are narrower than the measured one: values align to the right edge, text without a label is centred.
-          x: label === '' ? left + width / 2 : left + width - PILL.padding,
-          y: baseline,
-          'text-anchor': label === '' ? 'middle' : 'end',
-          'font-size': FONT.pill,
-          'font-weight': 600,
-          fill: colourOf(theme, badge.level),
-        },
-        value,
-      ),
-    ]);
-  });
+/** Draws a metric as text. Its title is left out when both do not fit. */
+function drawBadge(badge: Badge, at: Point, available: number, theme: Theme): SvgElement {
+  const complete = badgeText(badge);
+  const text = widthOf(complete, FONT.detail) <= available ? complete : fitted(badge.text, available, FONT.detail);
+  return textElement('text', { class: `metric ${badge.level}`, ...at, 'font-size': FONT.detail, fill: colourOf(theme, badge.level) }, text);
 }
 
 /** Draws the heat bar with its value. A sign marks busy and overloaded components for people who cannot tell the colours apart. */
-function drawHeat(node: DiagramNode, heat: number, { width, height }: Box, theme: Theme): SvgElement {
+function drawHeat(heat: number, text: string, { width, height }: Box, theme: Theme): SvgElement {
   const level = levelOf(heat);
   const colour = colourOf(theme, level);
-  const text = node.heatText ?? utilisationText(heat);
-  const textWidth = node.heatText === undefined ? 38 : 54;
-  const sign = level === 'good' ? 0 : 14;
-  const y = height - CARD.padding - 5;
-  const length = width - 2 * CARD.padding - textWidth - 14;
+  const right = width - CARD.padding;
+  const bar = { x: CARD.padding, y: height - 8, height: 3, rx: 1.5 };
+  const length = right - CARD.padding;
   return element('g', { class: `heat ${level}` }, [
-    element('rect', { x: CARD.padding, y: y - 2.5, width: length, height: 5, rx: 2.5, fill: theme.track }),
-    heat <= 0
-      ? null
-      : element('rect', { x: CARD.padding, y: y - 2.5, width: Math.max(5, length * heat), height: 5, rx: 2.5, fill: colour }),
-    sign === 0 ? null : drawSign(level, width - CARD.padding - textWidth - 6, y, theme),
-    textElement(
-      'text',
-      { x: width - CARD.padding, y: y + 4, 'text-anchor': 'end', 'font-size': FONT.pill, 'font-weight': 600, fill: colour },
-      fitted(text, textWidth, FONT.pill, 'bold'),
-    ),
+    element('rect', { ...bar, width: length, fill: theme.track }),
+    heat <= 0 ? null : element('rect', { ...bar, width: Math.max(3, length * heat), fill: colour }),
+    level === 'good' ? null : drawSign(level, right - widthOf(text, FONT.detail) - SIGN_WIDTH / 2, METRICS_Y - 4, theme),
+    textElement('text', { x: right, y: METRICS_Y, 'text-anchor': 'end', 'font-size': FONT.detail, fill: colour }, text),
   ]);
 }
 

@@ -1,7 +1,7 @@
-import type { Point, Route } from '../layout/geometry.js';
+import type { Box, LaidOut, Point, Route } from '../layout/geometry.js';
 import { FAILING_ERRORS, type DiagramEdge, type EdgeMode } from '../graph/graph.js';
 import { metricText } from './badges.js';
-import { edgeLabel, FONT, labelSize, rateText } from '../layout/sizes.js';
+import { edgeLabel, FONT, LABEL, labelSize, rateText } from '../layout/sizes.js';
 import { element, round, textElement, type SvgElement } from './svg.js';
 import { drawable } from './text.js';
 import type { Theme } from './theme.js';
@@ -66,24 +66,52 @@ export function drawArrow(tip: Point, from: Point, theme: Theme, colour = theme.
   return element('polygon', { class: 'arrow', points: corners.map(pair).join(' '), fill: colour });
 }
 
-/** Draws the label of an edge in a capsule on its line. */
-export function drawEdgeLabel(edge: DiagramEdge, number: number, { label: box }: Route, theme: Theme): SvgElement | null {
+/** Draws the label of an edge: its operations and its rate in a capsule on the line, or only the rate beside the line. */
+export function drawEdgeLabel(edge: DiagramEdge, number: number, { points, label: box }: Route, theme: Theme): SvgElement | null {
   const label = edgeLabel(edge);
   if (label === null || !box) return null;
   const rate = rateText(edge);
-  const { width, height } = labelSize(edge) ?? { width: 0, height: 0 };
-  const x = box.x + (box.width - width) / 2;
-  const y = box.y + (box.height - height) / 2;
-  const at = { x: x + width / 2, y: y + height / 2 + 3.7, 'text-anchor': 'middle', 'font-size': FONT.label, fill: theme.muted };
-  return element('g', { class: 'label', 'data-label': number }, [
-    element('rect', { x, y, width, height, rx: height / 2, fill: theme.card, stroke: theme.border }),
+  const group = { class: 'label', 'data-label': number, 'font-size': FONT.label };
+  const centred = { x: box.x + box.width / 2, y: box.y + box.height / 2 + 4.2, 'text-anchor': 'middle', fill: theme.muted };
+  if (label === '') return element('g', group, [textElement('text', { ...centred, ...alignedToLine(box, points) }, rate)]);
+  const isStacked = box.height > LABEL.height && rate !== '';
+  const { width, height } = labelSize(edge, isStacked) ?? box;
+  const capsule = { x: box.x + (box.width - width) / 2, y: box.y + (box.height - height) / 2, width, height, rx: LABEL.height / 2 };
+  const rateAt = isStacked ? { x: centred.x, dy: LABEL.line } : { dx: 5 };
+  return element('g', group, [
+    element('rect', { ...capsule, fill: theme.card, stroke: theme.border }),
     rate === ''
-      ? textElement('text', at, label)
-      : element('text', at, [
-          label === '' ? null : textElement('tspan', {}, label),
-          textElement('tspan', { 'font-weight': 600, fill: theme.text, ...(label === '' ? {} : { dx: 5 }) }, rate),
+      ? textElement('text', centred, label)
+      : element('text', { ...centred, y: centred.y - (isStacked ? LABEL.line / 2 : 0) }, [
+          textElement('tspan', {}, label),
+          textElement('tspan', { fill: theme.text, ...rateAt }, rate),
         ]),
   ]);
+}
+
+/** Aligns a text beside a vertical line to that line, because most rates are narrower than their box. */
+function alignedToLine(box: Box, points: readonly Point[]): { readonly x?: number; readonly 'text-anchor'?: string } {
+  const middle = box.y + box.height / 2;
+  const line = points.find(({ x, y }, index) => {
+    const next = points[index + 1];
+    return next !== undefined && (y - middle) * (next.y - middle) < 0 && x > box.x - ARROW.length && x < box.x + box.width + ARROW.length;
+  });
+  if (!line) return {};
+  return line.x < box.x ? { x: box.x + 2, 'text-anchor': 'start' } : { x: box.x + box.width - 2, 'text-anchor': 'end' };
+}
+
+/** Indices of the edges whose label would only repeat the rate of the single edge before them. */
+export function repeatedRates({ graph: { edges }, geometry }: Pick<LaidOut, 'graph' | 'geometry'>): ReadonlySet<number> {
+  const incoming = new Map<string, DiagramEdge | null>();
+  edges.forEach((edge, index) => {
+    if (edge.rate !== null) incoming.set(edge.to, incoming.has(edge.to) || !geometry.edges[index]?.label ? null : edge);
+  });
+  const repeated = new Set<number>();
+  edges.forEach((edge, index) => {
+    const before = edge.label === null && edge.rate !== null ? incoming.get(edge.from) : null;
+    if (before && rateText(before) === rateText(edge)) repeated.add(index);
+  });
+  return repeated;
 }
 
 const VERBS: Readonly<Record<EdgeMode, string>> = {

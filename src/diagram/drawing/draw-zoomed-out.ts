@@ -1,54 +1,97 @@
 import type { Box } from '../layout/geometry.js';
-import { levelOf, type DiagramNode, type Level } from '../graph/graph.js';
-import { CARD, PLACE } from '../layout/sizes.js';
+import { stateOf, type DiagramNode, type Level } from '../graph/graph.js';
+import { badgeText, CARD, FONT, MIN_TEXT, PLACE } from '../layout/sizes.js';
+import { utilisationText } from './badges.js';
 import { element, textElement, type SvgElement } from './svg.js';
-import { fitted, widthOf } from './text.js';
-import { accentOf, type Theme } from './theme.js';
+import { drawable, fitted, widthOf } from './text.js';
+import { accentOf, colourOf, type Theme } from './theme.js';
 
-/** Font size of a card's title in a zoomed-out panel. */
-const TITLE_SIZE = 21;
-const LINE_HEIGHT = 25;
-const DETAIL_SIZE = 16;
-/** Font size of a place's name in a zoomed-out panel. */
-const HEADER_SIZE = 28;
+/** Level of detail: the full card (`near`), its name in large letters (`afar`), or the place that contains it (`map`). */
+export type Detail = 'near' | 'afar' | 'map';
 
-/** Draws the zoomed-out variant of a card: its name, readable at half size, and the colour of its family. */
-export function drawZoomedOutCard(node: DiagramNode, box: Box, theme: Theme): SvgElement {
-  const available = box.width - 2 * CARD.padding - 6;
-  const [first, second] = twoLines(node.title ?? node.name, available, TITLE_SIZE);
-  // The heat bar stays visible below the name.
-  const height = box.height - (node.heat === null ? 0 : CARD.heat);
-  const top = height / 2 + TITLE_SIZE * 0.36 - (second === '' ? 0 : LINE_HEIGHT / 2);
-  const x = CARD.padding + 6;
-  const line = (text: string, y: number): SvgElement =>
-    textElement('text', { x, y, 'font-size': TITLE_SIZE, 'font-weight': 600, fill: theme.text }, text);
-  // A collapsed place shows the number of its components.
-  const contents = second === '' ? node.badges.find(({ title }) => title === '') : undefined;
-  return element('g', { class: 'afar', 'aria-hidden': 'true' }, [
-    element('rect', { x: 0, y: CARD.radius, width: 5, height: box.height - 2 * CARD.radius, rx: 2.5, fill: accentOf(theme, node.family) }),
-    line(first, contents ? top - LINE_HEIGHT / 2 : top),
-    contents
-      ? textElement(
-          'text',
-          { x, y: top + LINE_HEIGHT / 2 + 1, 'font-size': DETAIL_SIZE, fill: theme.muted },
-          fitted(contents.text, available, DETAIL_SIZE),
-        )
-      : null,
-    second === '' ? null : line(second, top + LINE_HEIGHT),
+/** Font sizes of a zoomed-out card. There are few, so that cards are rarely redrawn. Up to the first, a card keeps its icon. */
+const SIZES = [16, 18, 20, 22, 25, 28, 32] as const;
+/** Factor between two font sizes of the map. */
+const MAP_STEP = 1.2;
+const LINE_HEIGHT = 1.08;
+
+/** Smallest font size of the diagram that is readable at a zoom. */
+export function readableSize(zoom: number): number {
+  const needed = MIN_TEXT / zoom;
+  if (needed <= FONT.detail) return FONT.detail;
+  const largest = Math.max(...SIZES);
+  return (
+    SIZES.find((size) => size >= needed) ?? Math.ceil(largest * MAP_STEP ** Math.ceil(Math.log(needed / largest) / Math.log(MAP_STEP)))
+  );
+}
+
+export function detailAt(zoom: number): Detail {
+  const size = readableSize(zoom);
+  return size <= FONT.detail ? 'near' : size <= Math.max(...SIZES) ? 'afar' : 'map';
+}
+
+/** Font size of zoomed-out cards at a zoom. They are hidden at the other levels of detail, where the size stays constant. */
+export function cardTextSize(zoom: number): number {
+  return Math.min(Math.max(...SIZES), Math.max(SIZES[0], readableSize(zoom)));
+}
+
+/** Draws the zoomed-out variant of a card in one font size: its name, and its most important metrics where there is room. */
+export function drawZoomedOutCard(node: DiagramNode, box: Box, theme: Theme, size: number): SvgElement {
+  const hasIcon = size <= SIZES[0];
+  const x = hasIcon ? CARD.padding + CARD.tile + 6 : CARD.padding + 1;
+  const lineHeight = size * LINE_HEIGHT;
+  const height = hasIcon ? CARD.header : box.height - (node.heat === null ? 0 : CARD.heat);
+  const available = box.width - x - 3;
+  const name = node.title ?? node.name;
+  const maxLines = Math.floor((height + 6) / lineHeight);
+  const lines = maxLines > 1 ? twoLines(name, available, size) : [fitted(name, available, size)];
+  const hasMetrics = box.height > CARD.header && (hasIcon || (lines.length + 1) * lineHeight <= height - 4);
+  const top = (height - (lines.length + (hasMetrics && !hasIcon ? 1 : 0)) * lineHeight) / 2 + size * 0.88;
+  const metricsY = hasIcon ? CARD.header + CARD.metrics - 6 : top + lines.length * lineHeight;
+  const accent = accentOf(theme, node.family);
+  return element('g', { class: 'afar', 'aria-hidden': 'true', 'font-size': size }, [
+    hasIcon ? null : element('rect', { x: 0, y: CARD.radius, width: 5, height: box.height - 2 * CARD.radius, rx: 2.5, fill: accent }),
+    ...lines.map((line, index) => textElement('text', { x, y: top + index * lineHeight, 'font-weight': 500, fill: theme.text }, line)),
+    ...(hasMetrics ? drawMetrics(node, box, metricsY, size, theme) : []),
   ]);
 }
 
+/** True when the icon of the full card stays visible beside text of this size. */
+export function keepsIcon(size: number): boolean {
+  return size <= SIZES[0];
+}
+
+/** Draws a short text and the value of the heat bar. When only one fits, the one that needs attention wins. */
+function drawMetrics(node: DiagramNode, { width }: Box, y: number, size: number, theme: Theme): SvgElement[] {
+  const level = node.badges[0]?.level ?? 'plain';
+  const heatLevel = stateOf({ heat: node.heat });
+  const available = width - 2 * CARD.padding - 1;
+  const heat = node.heat === null ? '' : (node.heatText ?? utilisationText(node.heat));
+  const isFirst = heat === '' || level !== 'plain' || (node.contents !== undefined && heatLevel === 'good');
+  const left = shortTexts(node).find((text) => widthOf(isFirst ? text : `${text} ${heat}`, size) <= available) ?? '';
+  const fill = level === 'plain' ? theme.muted : colourOf(theme, level);
+  return [
+    ...(left === '' ? [] : [textElement('text', { x: CARD.padding + 1, y, fill }, left)]),
+    ...(heat === '' || widthOf(`${left} ${heat}`, size) > available
+      ? []
+      : [textElement('text', { x: width - CARD.padding, y, 'text-anchor': 'end', fill: colourOf(theme, heatLevel) }, heat)]),
+  ];
+}
+
+/** Texts for a zoomed-out card, preferred ones first. A latency and a state are clear without their title. */
+function shortTexts({ badges: [badge], contents }: DiagramNode): string[] {
+  if (!badge) return contents === undefined ? [] : [`${contents} components`, `${contents} parts`];
+  if (badge.level !== 'plain') return [badgeText(badge), drawable(badge.text)];
+  return badge.text === '–' ? [] : [badge.title === 'p99' ? drawable(badge.text) : badgeText(badge)];
+}
+
 /** Draws the zoomed-out variant of a place's header. */
-export function drawZoomedOutHeader(node: DiagramNode, box: Box, theme: Theme): SvgElement {
-  const name = fitted(node.title ?? node.name, box.width - 2 * PLACE.padding, HEADER_SIZE, 'bold');
-  const width = widthOf(name, HEADER_SIZE, 'bold') + 16;
-  return element('g', { class: 'afar', 'aria-hidden': 'true' }, [
-    element('rect', { x: 10, y: 5, width, height: PLACE.header - 8, rx: 8, fill: theme.place }),
-    textElement(
-      'text',
-      { x: 18, y: PLACE.header / 2 + HEADER_SIZE * 0.36, 'font-size': HEADER_SIZE, 'font-weight': 600, fill: theme.text },
-      name,
-    ),
+export function drawZoomedOutHeader(node: DiagramNode, box: Box, theme: Theme, size: number): SvgElement {
+  const name = fitted(node.title ?? node.name, box.width - 2 * PLACE.padding, size, 'bold');
+  const width = widthOf(name, size, 'bold') + 12;
+  return element('g', { class: 'afar', 'aria-hidden': 'true', 'font-size': size }, [
+    element('rect', { x: 8, y: 4, width, height: PLACE.header - 6, rx: 8, fill: theme.place }),
+    textElement('text', { x: 14, y: PLACE.header / 2 + 1 + size * 0.36, 'font-weight': 600, fill: theme.text }, name),
   ]);
 }
 
@@ -59,12 +102,12 @@ export function drawZoomedOutHeader(node: DiagramNode, box: Box, theme: Theme): 
  */
 export function drawBareCard(node: DiagramNode, number: number, box: Box, theme: Theme): SvgElement {
   const { x, y, width, height } = box;
-  const level = node.heat === null ? 'plain' : levelOf(node.heat);
-  const border = level === 'busy' || level === 'bad' ? theme[level] : theme.border;
+  const level = stateOf(node);
   const side = Math.min(44, height - 2 * CARD.padding);
-  const bar = { x: x + CARD.padding + side + 14, y: y + height / 2 - 8, width: width - side - 2 * CARD.padding - 34, height: 16 };
+  const bar = { x: x + CARD.padding + side + 14, y: y + height / 2 - 8, width: width - side - 2 * CARD.padding - 24, height: 16 };
+  const frame = { x, y, width, height, rx: CARD.radius };
   return element('g', { class: `node card bare ${level}`, 'data-node': number }, [
-    element('rect', { class: 'frame', x, y, width, height, rx: CARD.radius, fill: theme.card, stroke: border, 'stroke-width': 1.25 }),
+    element('rect', { class: 'frame', ...frame, fill: theme.card, stroke: borderOf(level, theme), 'stroke-width': 1.25 }),
     element('rect', {
       x: x + CARD.padding,
       y: y + (height - side) / 2,
@@ -78,25 +121,36 @@ export function drawBareCard(node: DiagramNode, number: number, box: Box, theme:
   ]);
 }
 
-/** True when two states of a component have the same bare card and the same text alternative. */
-export function hasSameBareCard(one: DiagramNode, other: DiagramNode): boolean {
-  const level = ({ heat }: DiagramNode): Level => (heat === null ? 'plain' : levelOf(heat));
-  return one.id === other.id && one.family === other.family && one.description === other.description && level(one) === level(other);
+/** Colour of a card's border. */
+export function borderOf(level: Level, theme: Theme): string {
+  return level === 'busy' || level === 'bad' ? theme[level] : theme.border;
 }
 
-/** Breaks a name into one or two lines, between words where possible. */
-export function twoLines(name: string, available: number, size: number): readonly [string, string] {
-  const line = fitted(name, 2 * available, size, 'bold');
-  if (widthOf(line, size, 'bold') <= available) return [line, ''];
-  const words = line.split(/(?<=[ _])/);
-  let first = '';
-  for (const [index, word] of words.entries()) {
-    if (widthOf((first + word).trimEnd(), size, 'bold') > available) {
-      return first === ''
-        ? [fitted(line, available, size, 'bold'), '']
-        : [first.trimEnd(), fitted(words.slice(index).join(''), available, size, 'bold')];
-    }
-    first += word;
-  }
-  return [first, ''];
+/** True when two states of a component have the same bare card and the same text alternative. */
+export function hasSameBareCard(one: DiagramNode, other: DiagramNode): boolean {
+  return one.id === other.id && one.family === other.family && one.description === other.description && stateOf(one) === stateOf(other);
+}
+
+/** Positions between words: after a separator, before a capital, and before the usual last word of a name without separators. */
+const WORD_BREAK = /(?<=[ _.-])|(?<=\p{Ll})(?=\p{Lu}|(?:service|server|worker|database|exporter|collector|generator)$)/u;
+
+/** Breaks a name into one or two lines, between words where both lines fit then. */
+export function twoLines(name: string, available: number, size: number): readonly string[] {
+  const line = fitted(name, 2 * available, size);
+  const fits = (text: string): boolean => widthOf(text, size) <= available;
+  if (fits(line)) return [line];
+  const words = line.split(WORD_BREAK);
+  const breaks = words.slice(1).map((_, index) => [
+    words
+      .slice(0, index + 1)
+      .join('')
+      .trimEnd(),
+    words.slice(index + 1).join(''),
+  ]);
+  const whole = breaks.findLast((lines) => lines.every(fits));
+  if (whole) return whole;
+  const head = fitted(line, available, size).replace(/…$/, '');
+  const rest = line.slice(head.length);
+  // A few letters on a line of their own are harder to read than an ellipsis.
+  return rest.length < 5 ? [`${head}…`] : [`${head}-`, fitted(rest, available, size)];
 }

@@ -1,6 +1,6 @@
 import type { Box, LaidOut, Route } from '../layout/geometry.js';
 import { kindWords, type DiagramEdge, type DiagramNode, type EdgeMode } from '../graph/graph.js';
-import { rateText } from '../layout/sizes.js';
+import { badgeText, detailOf, rateText } from '../layout/sizes.js';
 import { element, toSvgText, type SvgElement } from './svg.js';
 import { drawable } from './text.js';
 import { accentOf, type Theme } from './theme.js';
@@ -42,7 +42,7 @@ export function toDrawio({ graph, geometry }: LaidOut, theme: Theme): string {
 function vertex(node: DiagramNode, id: string, parent: string, box: Box, theme: Theme): SvgElement {
   const accent = accentOf(theme, node.family);
   const machines = node.machines !== null && node.machines > 1 ? ` ×${node.machines}` : '';
-  const figures = node.badges.map(({ title, text }) => `${title} ${text}`.trim());
+  const figures = node.contents === undefined ? node.badges.map(badgeText) : [detailOf(node)];
   const lines = [node.title ?? node.name, `${kindWords(node.kind)}${machines}`, ...(node.container ? [] : figures)];
   const style = node.container
     ? `rounded=1;arcSize=4;html=0;whiteSpace=wrap;container=1;collapsible=0;verticalAlign=top;align=left;spacingLeft=12;fontStyle=1;fillColor=${theme.place};strokeColor=${theme.placeBorder};fontColor=${theme.text};`

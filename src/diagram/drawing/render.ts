@@ -1,7 +1,7 @@
 import { drawCard, drawGround, drawPlace } from './draw-card.js';
 import { drawChangeBands, drawChanges } from './draw-change.js';
 import { drawBareCard } from './draw-zoomed-out.js';
-import { drawEdge, drawEdgeLabel } from './draw-edge.js';
+import { drawEdge, drawEdgeLabel, repeatedRates } from './draw-edge.js';
 import type { Box, LaidOut } from '../layout/geometry.js';
 import type { DiagramNode } from '../graph/graph.js';
 import { drawCovers, drawMapNames, type CoveredPlaces } from './draw-map.js';
@@ -12,8 +12,8 @@ import { drawable, fitted, widthOf } from './text.js';
 import type { Theme } from './theme.js';
 
 /** Margin around the diagram, in pixels. */
-export const MARGIN = 32;
-const HEADING = 40;
+export const MARGIN = 20;
+const HEADING = 36;
 const WIDEST_HEADING = 900;
 
 /** Offset of the geometry in the picture: inside the margin and below the heading. */
@@ -34,10 +34,12 @@ export function render(laidOut: LaidOut, theme: Theme): SvgElement {
 /**
  * Draws the frame of a diagram for a panel: backgrounds, map, heading and legend. The layers of edges, nodes and labels are empty; the
  * panel fills them element by element with `elementDrawers`.
+ *
+ * @param headingSize - Smallest font size of the heading.
  */
-export function renderGround(laidOut: LaidOut, map: MapLayers, theme: Theme): SvgElement {
+export function renderGround(laidOut: LaidOut, map: MapLayers, theme: Theme, headingSize: number): SvgElement {
   const { edges, nodes, labels } = EMPTY_LAYERS;
-  return document(laidOut, theme, [edges, map.covers, nodes, labels, map.names]);
+  return document(laidOut, theme, [edges, map.covers, nodes, labels, map.names], Math.max(FONT.heading, headingSize));
 }
 
 /** Map layers of a zoomed-out panel, below and above the components. */
@@ -46,10 +48,10 @@ export interface MapLayers {
   readonly names: SvgElement;
 }
 
-/** @param nameSize - Font size of component names; null for a large diagram. */
-export function renderMap(laidOut: LaidOut, covered: CoveredPlaces, theme: Theme, nameSize: number | null): MapLayers {
+/** @param nameSize - Smallest readable font size. */
+export function renderMap(laidOut: LaidOut, covered: CoveredPlaces, theme: Theme, nameSize: number): MapLayers {
   return {
-    covers: layer('map covers', drawCovers(laidOut, covered, theme)),
+    covers: layer('map covers', drawCovers(laidOut, covered, theme, nameSize)),
     names: layer('map names', drawMapNames(laidOut, covered, theme, nameSize)),
   };
 }
@@ -66,38 +68,41 @@ export interface ElementDrawers {
   readonly bare: (index: number) => SvgElement | null;
 }
 
-/** @param zoomable - Adds the zoomed-out variant of each card, and omits tooltips. */
-export function elementDrawers({ graph, geometry }: LaidOut, theme: Theme, zoomable = false): ElementDrawers {
+/** @param afarSize - Adds the zoomed-out variant of each card in this font size, and omits tooltips. */
+export function elementDrawers({ graph, geometry }: LaidOut, theme: Theme, afarSize: number | null = null): ElementDrawers {
   const titles = new Map(graph.nodes.map((node) => [node.id, node.title ?? node.name]));
+  const edgeTheme = geometry.sharesLanes ? { ...theme, edge: theme.border } : theme;
+  let repeated: ReadonlySet<number> | undefined;
   const nodeAt = (index: number, bare: boolean): SvgElement | null => {
     const [node, box] = [graph.nodes[index], geometry.nodes[index]];
     if (!node || !box) return null;
-    if (node.container) return drawPlace(node, index, box, theme, zoomable);
-    return bare ? drawBareCard(node, index, box, theme) : drawCard(node, index, box, theme, zoomable);
+    if (node.container) return drawPlace(node, index, box, theme, afarSize);
+    return bare ? drawBareCard(node, index, box, theme) : drawCard(node, index, box, theme, afarSize);
   };
   return {
     edge: (index) => {
       const [edge, route] = [graph.edges[index], geometry.edges[index]];
-      return edge && route ? drawEdge(edge, index, route, zoomable ? null : titles, theme) : null;
+      return edge && route ? drawEdge(edge, index, route, afarSize === null ? titles : null, edgeTheme) : null;
     },
     node: (index) => nodeAt(index, false),
     bare: (index) => nodeAt(index, true),
     label: (index) => {
       const [edge, route] = [graph.edges[index], geometry.edges[index]];
-      return edge && route ? drawEdgeLabel(edge, index, route, theme) : null;
+      repeated ??= repeatedRates({ graph, geometry });
+      return edge && route && !repeated.has(index) ? drawEdgeLabel(edge, index, route, theme) : null;
     },
   };
 }
 
-function document(laidOut: LaidOut, theme: Theme, layers: readonly SvgElement[]): SvgElement {
+function document(laidOut: LaidOut, theme: Theme, layers: readonly SvgElement[], headingSize: number = FONT.heading): SvgElement {
   const { graph, geometry, notice } = laidOut;
   const origin = originOf(laidOut);
   const heading = fitted(graph.title, WIDEST_HEADING, FONT.heading, 'bold');
   const declined = notice?.kind === 'declined';
   const lines = declined ? [notice.text] : graph.nodes.length === 0 ? ['Nothing to draw yet.'] : [];
 
-  const below = Math.max(geometry.height + (geometry.height > 0 ? 20 : 0), lines.length * 24);
-  const legendWidth = Math.max(geometry.width, 420);
+  const below = Math.max(geometry.height + (geometry.height > 0 ? 12 : 0), lines.length * 24);
+  const legendWidth = Math.max(geometry.width, 280);
   const legend = declined ? null : drawLegend(graph, 0, below, legendWidth, theme);
   const width = Math.max(
     geometry.width,
@@ -128,7 +133,7 @@ function document(laidOut: LaidOut, theme: Theme, layers: readonly SvgElement[])
         ? null
         : textElement(
             'text',
-            { class: 'heading', x: MARGIN, y: MARGIN + 16, 'font-size': FONT.heading, 'font-weight': 600, fill: theme.text },
+            { class: 'heading', x: MARGIN, y: MARGIN + 16, 'font-size': headingSize, 'font-weight': 600, fill: theme.text },
             heading,
           ),
       element('g', { class: 'drawing', transform: `translate(${origin.x} ${origin.y})` }, [

@@ -1,3 +1,4 @@
+import { machinesUp } from '../drawing/badges.js';
 import type { DiagramEdge, DiagramGraph, DiagramNode } from './graph.js';
 
 /**
@@ -16,7 +17,9 @@ export function collapse(graph: DiagramGraph, collapsed: ReadonlySet<string>): D
     const card = cards.get(parent.id) ?? (parent.container && collapsed.has(parent.id) ? parent.id : null);
     if (card === null) continue;
     cards.set(node.id, card);
-    if (!node.container) inside.set(card, [...(inside.get(card) ?? []), node]);
+    if (node.container) continue;
+    if (!inside.has(card)) inside.set(card, []);
+    inside.get(card)?.push(node);
   }
   const nodes = graph.nodes
     .filter((node) => !cards.has(node.id))
@@ -28,17 +31,30 @@ export function collapse(graph: DiagramGraph, collapsed: ReadonlySet<string>): D
 }
 
 function cardOf(place: DiagramNode, contents: readonly DiagramNode[]): DiagramNode {
-  const heats = contents.flatMap(({ heat }) => (heat === null ? [] : [heat]));
+  const hottest = largest(contents, ({ heat }) => heat);
+  const changed = largest(contents, ({ change }) => (change === undefined ? null : change > 0 ? 1 + change : -change));
   const problems = contents.map(({ problem }) => problem);
   const count = contents.length === 1 ? '1 component' : `${contents.length} components`;
+  const down = contents.reduce((sum, { machinesDown = 0 }) => sum + machinesDown, 0);
+  const machines = contents.reduce((sum, node) => sum + (node.machines ?? (node.machinesDown === undefined ? 0 : 1)), 0);
+  const notable = down > 0 ? [machinesUp(machines, down)] : (changed?.badges.filter(({ level }) => level !== 'plain') ?? []);
   return {
     ...place,
     container: false,
-    badges: [{ text: count, title: '', level: 'plain' }],
-    heat: heats.length > 0 ? Math.max(...heats) : null,
-    problem: problems.includes('error') ? 'error' : problems.includes('warning') ? 'warning' : null,
-    description: `${place.description}, collapsed, ${count}`,
+    contents: contents.length,
+    // Only a card with a heat bar has a row for a badge. A comparison hides the bar and keeps the row.
+    badges: hottest || changed ? notable : [],
+    heat: hottest?.heat ?? null,
+    ...(hottest?.heatText === undefined ? {} : { heatText: hottest.heatText }),
+    ...(changed?.change === undefined ? {} : { change: changed.change }),
+    ...(down > 0 ? { machinesDown: down } : {}),
+    problem: [place.problem, ...problems].includes('error') ? 'error' : problems.includes('warning') ? 'warning' : place.problem,
+    description: [place.description, 'collapsed', count, ...notable.map(({ title, text }) => `${title} ${text}`.trim())].join(', '),
   };
+}
+
+function largest(nodes: readonly DiagramNode[], valueOf: (node: DiagramNode) => number | null): DiagramNode | null {
+  return nodes.reduce<DiagramNode | null>((best, node) => ((valueOf(node) ?? -1) > ((best && valueOf(best)) ?? -1) ? node : best), null);
 }
 
 /** Sums the calls and the failed calls of two merged edges. */
@@ -71,6 +87,7 @@ function mergeEdges(edges: readonly DiagramEdge[], cards: ReadonlyMap<string, st
       flows: [...new Set([...(existing?.flows ?? []), ...edge.flows])],
       steps: [...(existing?.steps ?? []), ...(edge.steps ?? [])],
       ...mergedTraffic(existing, edge),
+      ...(edge.flowErrors === undefined ? {} : { flowErrors: Math.max(edge.flowErrors, existing?.flowErrors ?? 0) }),
     });
   }
   return [...merged.values()];

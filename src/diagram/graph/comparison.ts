@@ -1,6 +1,7 @@
-import type { Results } from '../../modelling/metrics/results.js';
+import type { Results, Unit } from '../../modelling/metrics/results.js';
 import { metricText } from '../drawing/badges.js';
-import type { DiagramGraph, DiagramNode } from './graph.js';
+import { FAILING_ERRORS, hasMetrics, kindWords, type DiagramGraph, type DiagramNode } from './graph.js';
+import { flowsBySource, NOT_MEASURED, type RunPlayback } from './run-playback.js';
 
 /** The largest change of a component between two runs. */
 export interface Difference {
@@ -53,18 +54,82 @@ function overlaps(a: readonly [number, number] | null, b: readonly [number, numb
   return a !== null && b !== null && a[0] <= b[1] && b[0] <= a[1];
 }
 
-/** Colours each card by its change and shows the change in place of its metrics. The layout stays the same. */
+/** Smallest differences at one point of two runs. A single point is noisier than the total of a run. */
+const AT_POINT = { utilisation: 0.1, queue: 5, latencyFactor: 2, standardErrors: 3 } as const;
+
+/**
+ * Compares two runs at one point of the second one. Users show the errors or the 99th percentile of their flows. Other components show
+ * their stopped machines, their queue or their utilisation. Nothing is compared after the end of the first run.
+ */
+export function differencesAt(graph: DiagramGraph, [before, after]: readonly [RunPlayback, RunPlayback], point: number): Difference[] {
+  const earlier = pointAt(before, point * after.step);
+  if (earlier === null) return [];
+  const sources = flowsBySource(graph);
+  const [old, current] = [before, after].map(({ components }) => new Map(components.map((each) => [each.id, each])));
+  const ofFlow = (name: string): Change[] => {
+    const [a, b] = [before, after].map(({ flows }) => flows.find((each) => each.name === name));
+    if (!a || !b) return [];
+    const [errorsA, errorsB] = [a.errors[earlier] ?? 0, b.errors[point] ?? 0];
+    // Failures are binomial. Without successful requests the number of requests is unknown, and the difference is no noise.
+    const variance = (errors: number, successes: number): number => (successes > 0 ? (errors * (1 - errors) ** 2) / successes : 0);
+    const [successesA, successesB] = [(a.throughput?.[earlier] ?? 0) * before.step, (b.throughput?.[point] ?? 0) * after.step];
+    const noise = AT_POINT.standardErrors * Math.sqrt(variance(errorsA, successesA) + variance(errorsB, successesB));
+    const errors = errorsB - errorsA;
+    if (Math.abs(errors) >= Math.max(FAILING_ERRORS, noise)) return [changeOf('errors', errors, 'ratio', Math.abs(errors) * 4)];
+    const [latencyA, latencyB] = [a.p99?.[earlier] ?? 0, b.p99?.[point] ?? 0];
+    const factor = latencyA > 0 && latencyB > 0 ? Math.max(latencyA / latencyB, latencyB / latencyA) : 1;
+    return factor >= AT_POINT.latencyFactor ? [changeOf('p99', latencyB - latencyA, 's', Math.log2(factor) / 4)] : [];
+  };
+  const ofComponent = (node: DiagramNode): Change[] => {
+    const [a, b] = [old?.get(node.id), current?.get(node.id)];
+    const down = (b?.down?.[point] ?? 0) - (a?.down?.[earlier] ?? 0);
+    if (down !== 0) return [changeOf('down', down, '1', Math.abs(down) / (node.machines ?? 1))];
+    if (!a || !b) return [];
+    const [queueA, queueB] = [a.queue[earlier] ?? 0, b.queue[point] ?? 0];
+    if (Math.abs(queueB - queueA) >= Math.max(AT_POINT.queue, Math.min(queueA, queueB)))
+      return [changeOf('queue', Math.round(queueB - queueA), '1', 0.5)];
+    const utilisation = (b.utilisation[point] ?? 0) - (a.utilisation[earlier] ?? 0);
+    return Math.abs(utilisation) >= AT_POINT.utilisation ? [changeOf('utilisation', utilisation, 'ratio', Math.abs(utilisation) * 2)] : [];
+  };
+  return graph.nodes.flatMap((node) => {
+    const changes = [...(sources.get(node.id) ?? []).flatMap(ofFlow), ...ofComponent(node)];
+    const [largest] = changes.sort((a, b) => Math.abs(b.change) - Math.abs(a.change));
+    return largest ? [{ component: node.id, ...largest }] : [];
+  });
+}
+
+/** The point of a run at a time; null after its end. */
+export function pointAt({ step, points }: RunPlayback, seconds: number): number | null {
+  const point = Math.floor(seconds / step + 1e-9);
+  return point < points ? point : null;
+}
+
+type Change = Omit<Difference, 'component'>;
+
+function changeOf(title: string, difference: number, unit: Unit, size: number): Change {
+  const text = `${difference > 0 ? '+' : '−'}${metricText({ value: Math.abs(difference), unit })}`;
+  return { title, text, change: Math.sign(difference) * Math.min(1, Math.max(0.15, size)) };
+}
+
+/**
+ * Colours each card by its change and shows the change in place of its metrics. The calculated metrics belong to neither run, so they are
+ * hidden. The layout stays the same.
+ */
 export function withDifferences(graph: DiagramGraph, differences: readonly Difference[]): DiagramGraph {
   const byId = new Map(differences.map((each) => [each.component, each]));
   const nodes = graph.nodes.map((node): DiagramNode => {
     const difference = byId.get(node.id);
     const level = !difference ? 'plain' : difference.change > 0 ? 'bad' : 'good';
+    const change = difference ? `${difference.title} ${difference.text}` : 'the same in both runs';
     return {
       ...node,
       change: difference?.change ?? 0,
-      badges: node.badges.slice(0, 1).map(() => ({ title: difference?.title ?? '', text: difference?.text ?? 'same', level })),
-      description: `${node.description}, ${difference ? `${difference.title} ${difference.text}` : 'the same in both runs'}`,
+      badges: hasMetrics(node) ? [{ title: difference?.title ?? '', text: difference?.text ?? 'same', level }] : [],
+      heat: null,
+      measured: NOT_MEASURED,
+      problem: null,
+      description: [node.title ?? node.name, kindWords(node.kind), change].join(', '),
     };
   });
-  return { ...graph, nodes };
+  return { ...graph, nodes, edges: graph.edges.map((edge) => ({ ...edge, rate: null, errors: null })) };
 }

@@ -1,3 +1,4 @@
+import { isGroup } from './groups.js';
 import type { DiagramGraph, DiagramNode } from './graph.js';
 
 /**
@@ -21,13 +22,14 @@ export function pathTo(graph: DiagramGraph, place: string): readonly DiagramNode
   return path;
 }
 
-/** Diagrams with more nodes than this open with collapsed places. */
-const MAX_READABLE_NODES = 120;
+/** Diagrams with more nodes than this open with their innermost places collapsed, and with outer places collapsed too. */
+const MAX_NODES = { innermost: 40, outer: 120 } as const;
 
-/** Places to collapse so that a diagram stays readable: the innermost first, then outer ones until few enough nodes remain. */
+/** Places to collapse so that a diagram stays readable: groups, then the innermost places, then outer ones until few enough nodes remain. */
 export function placesToCollapse({ nodes }: DiagramGraph): ReadonlySet<string> {
-  const collapsed = new Set<string>();
-  if (nodes.length <= MAX_READABLE_NODES) return collapsed;
+  const collapsed = new Set(nodes.flatMap(({ id }) => (isGroup(id) ? [id] : [])));
+  const shown = nodes.filter(({ parent }) => parent === null || !collapsed.has(parent)).length;
+  if (shown <= (collapsed.size > 0 ? MAX_NODES.outer : MAX_NODES.innermost)) return collapsed;
   const parents = new Map(nodes.map(({ id, parent }) => [id, parent]));
   const depthOf = (id: string): number => {
     let depth = 0;
@@ -39,7 +41,7 @@ export function placesToCollapse({ nodes }: DiagramGraph): ReadonlySet<string> {
   for (let depth = Math.max(0, ...places.map((each) => each.depth)); depth >= 0; depth--) {
     for (const place of places) if (place.depth === depth) collapsed.add(place.id);
     for (const { id, parent } of nodes) if (parent !== null && (collapsed.has(parent) || hidden.has(parent))) hidden.add(id);
-    if (nodes.length - hidden.size <= MAX_READABLE_NODES) break;
+    if (nodes.length - hidden.size <= MAX_NODES.outer) break;
   }
   return collapsed;
 }

@@ -1,7 +1,6 @@
 import { ICONS } from '../../modelling/generated/icons.js';
 import type { Results } from '../../modelling/metrics/results.js';
-import { sharedBrokers } from '../../kinds/messaging/message_queue/brokers.js';
-import { componentAt } from '../../modelling/view.js';
+import { machinesOf } from '../../analysis/machines.js';
 import { isKind, type Architecture, type Component, type Fields, type Finding, type Span, type View } from '../../model/index.js';
 import { badgesOf, heatOf, describeUtilisation } from '../drawing/badges.js';
 import { connectionsOf, referencesOf } from './connections.js';
@@ -108,16 +107,6 @@ function tagsOf({ properties: { tags } }: Component): Pick<DiagramNode, 'tags'> 
   if (typeof tags !== 'object' || Array.isArray(tags)) return {};
   const texts = Object.entries(tags as Fields).flatMap(([name, value]) => (typeof value === 'string' ? [`${name}: ${value}`] : []));
   return texts.length > 0 ? { tags: texts } : {};
-}
-
-/** Replicas times shards. Kinds whose replicas default to 0 count them beside a primary, so the primaries are added. */
-function machinesOf(architecture: Architecture, component: Component): number | null {
-  const { replicas, shards } = component.properties;
-  // A topic runs on the machines of its cluster, which is drawn around it.
-  if (typeof replicas !== 'number' || sharedBrokers(component, (id) => componentAt(architecture, id))) return null;
-  const kind = architecture.catalogue.kinds.find((each) => each.name === component.kind);
-  const besidePrimary = kind?.properties.find((property) => property.name === 'replicas')?.default === '0';
-  return (replicas + (besidePrimary ? 1 : 0)) * (typeof shards === 'number' ? shards : 1);
 }
 
 /** Finds the worst finding of each component. A finding in a nested component belongs to the nested one. */

@@ -1,7 +1,7 @@
 /** Contents of a diagram before layout: plain data, built from an architecture and its results. */
 export interface DiagramGraph {
   readonly title: string;
-  /** With `auto` the layout takes `right` or `down`, whichever fits a panel beside an editor at a larger scale. */
+  /** With `auto` the layout takes `right` or `down`, whichever is more readable in its frame. */
   readonly direction: Direction | 'auto';
   /** In source order; a container comes before its contents. */
   readonly nodes: readonly DiagramNode[];
@@ -29,8 +29,13 @@ export interface DiagramNode {
   readonly title: string | null;
   readonly parent: string | null;
   readonly container: boolean;
+  /** Number of components in a collapsed place; absent for other nodes. */
+  readonly contents?: number;
   /** Number of machines, tasks or nodes; null when the kind has no replicas. */
   readonly machines: number | null;
+  /** During playback: the number of machines that a fault has stopped; absent when all are up. */
+  readonly machinesDown?: number;
+  /** The card shows the first badge; the text alternative has all. */
   readonly badges: readonly Badge[];
   /** Value of the heat bar, 0 to 1 (utilisation); null without a bar. */
   readonly heat: number | null;
@@ -126,7 +131,18 @@ export function levelOf(utilisation: number): Level {
   return utilisation >= BUSY ? 'busy' : 'good';
 }
 
-const ACRONYMS = new Set(['api', 'cdn', 'cpu', 'dns', 'gpu', 'sql', 'vpc']);
+/** Level of a whole card: bad while machines are down, otherwise the level of its heat. */
+export function stateOf({ heat, machinesDown }: Pick<DiagramNode, 'heat' | 'machinesDown'>): Level {
+  if (machinesDown !== undefined) return 'bad';
+  return heat === null ? 'plain' : levelOf(heat);
+}
+
+/** True when the card of a node has a row for metrics. */
+export function hasMetrics({ badges, heat }: DiagramNode): boolean {
+  return badges.length > 0 || heat !== null;
+}
+
+const ACRONYMS = new Set(['api', 'cdn', 'cpu', 'dns', 'gpu', 'nat', 'sql', 'vpc', 'vpn', 'waf']);
 
 /** Display name of a kind: "load balancer" for `load_balancer`, "SQL database" for `sql_database`. */
 export function kindWords(kind: string): string {

@@ -1,7 +1,7 @@
 import type { Fault, Results } from '../../modelling/metrics/results.js';
 import { formatQuantity } from '../../model/index.js';
-import { describeUtilisation, metricText } from '../drawing/badges.js';
-import { FAILING_ERRORS, kindWords, type DiagramGraph, type DiagramNode } from './graph.js';
+import { describeUtilisation, machinesUp, metricText } from '../drawing/badges.js';
+import { FAILING_ERRORS, hasMetrics, kindWords, type Badge, type DiagramGraph, type DiagramNode } from './graph.js';
 
 /** Timeline of a simulation run, for replay in a diagram. */
 export interface RunPlayback {
@@ -19,6 +19,9 @@ interface FlowTimeline {
   readonly name: string;
   /** Ratio of failed requests at each point. */
   readonly errors: readonly (number | null)[];
+  /** 99th percentile of the latency in seconds, and successful requests per second. */
+  readonly p99?: readonly (number | null)[];
+  readonly throughput?: readonly (number | null)[];
 }
 
 interface ComponentTimeline {
@@ -27,6 +30,8 @@ interface ComponentTimeline {
   readonly utilisation: readonly (number | null)[];
   /** Number of waiting requests at each point. */
   readonly queue: readonly (number | null)[];
+  /** Number of machines that a fault has stopped at each point; absent when none ever is. */
+  readonly down?: readonly (number | null)[];
 }
 
 /** Extracts the timeline of a run; null when the results have none. */
@@ -34,19 +39,29 @@ export function playbackOf({ architecture, scenario, timeline, faults, component
   if (!timeline) return null;
   const timelines = Object.keys(components).flatMap((id) => {
     const utilisation = timeline.series[`components.${id}.utilisation`];
-    return utilisation ? [{ id, utilisation, queue: timeline.series[`components.${id}.queue_length`] ?? [] }] : [];
+    const down = timeline.series[`components.${id}.machines_down`];
+    const queue = timeline.series[`components.${id}.queue_length`] ?? [];
+    return utilisation ? [{ id, utilisation, queue, ...(down && { down }) }] : [];
   });
-  const errors = Object.keys(flows).map((name) => ({ name, errors: timeline.series[`flows.${name}.errors`] ?? [] }));
+  const flowTimelines = Object.keys(flows).map((name) => {
+    const [errors = [], p99 = [], throughput = []] = ['errors', 'p99', 'throughput'].map(
+      (metric) => timeline.series[`flows.${name}.${metric}`],
+    );
+    return { name, errors, p99, throughput };
+  });
   const points = Math.max(0, ...Object.values(timeline.series).map((values) => values.length));
   return points === 0
     ? null
-    : { title: scenario ?? architecture, step: timeline.step, points, faults, components: timelines, flows: errors };
+    : { title: scenario ?? architecture, step: timeline.step, points, faults, components: timelines, flows: flowTimelines };
 }
 
 /** Shorter queues than this are shown as empty. */
 const WAITING = 0.5;
 
-/** Shows the state at one point of a run: utilisation, queue length and active faults of each component, and the failing flows. The layout stays the same. */
+/**
+ * Shows the state at one point of a run: utilisation, queue length, stopped machines and active faults of each component, and the failing
+ * flows. The layout stays the same.
+ */
 export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: number): DiagramGraph {
   const timelines = new Map(playback.components.map((each) => [each.id, each]));
   const active = activeFaults(playback, point);
@@ -68,13 +83,22 @@ export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: numbe
     const queue = formatQuantity(waiting < WAITING ? 0 : Math.round(waiting), 'number');
     // A card without a bar stays without one: a new bar would change the layout.
     const heat = node.heat === null ? null : Math.min(1, Math.max(0, utilisation ?? 0));
+    const down = timeline.down?.[point] ?? 0;
+    const stopped = down > 0 ? machinesUp(node.machines ?? 1, down) : null;
+    const badge: Badge = stopped ?? { title: 'queue', text: queue, level: waiting < WAITING ? 'plain' : 'busy' };
+    const isDown = down >= (node.machines ?? 1) && stopped !== null;
+    const load = isDown ? [] : [...(heat === null ? [] : [describeUtilisation(heat)]), `queue ${queue}`];
+    const state = [...(stopped ? [stopped.text] : []), ...load];
     return {
       ...node,
       heat,
+      measured: { ...NOT_MEASURED, utilisation: heat },
+      ...(stopped && { machinesDown: down }),
+      ...(isDown && heat !== null && { heat: 0, heatText: '–' }),
       // The other badges hold metrics of the whole run, so they are left out.
-      badges: node.badges.slice(0, 1).map(() => ({ title: 'queue', text: queue, level: waiting < WAITING ? 'plain' : 'busy' })),
+      badges: hasMetrics(node) ? [badge] : [],
       problem,
-      description: [...name, ...(heat === null ? [] : [describeUtilisation(heat)]), `queue ${queue}`, ...faults].join(', '),
+      description: [...name, ...state, ...faults].join(', '),
     };
   });
   // A timeline has no edge rates, and the average rates of the run do not apply to one moment.
@@ -82,8 +106,10 @@ export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: numbe
   return { ...graph, nodes, edges };
 }
 
+export const NOT_MEASURED: DiagramNode['measured'] = { utilisation: null, latency: null, errors: null, cost: null };
+
 /** The flows that start at each node. */
-function flowsBySource({ edges }: DiagramGraph): ReadonlyMap<string, readonly string[]> {
+export function flowsBySource({ edges }: DiagramGraph): ReadonlyMap<string, readonly string[]> {
   const sources = new Map<string, readonly string[]>();
   for (const { from, steps = [] } of edges)
     for (const { flow, at } of steps) if (at === 1) sources.set(from, [...(sources.get(from) ?? []), flow]);
@@ -93,7 +119,7 @@ function flowsBySource({ edges }: DiagramGraph): ReadonlyMap<string, readonly st
 /** Hides the metrics of the steady state, and keeps their space. */
 function withoutMetrics(node: DiagramNode): DiagramNode {
   const badges = node.badges.slice(0, 1).map(({ title }) => ({ title, text: '–', level: 'plain' as const }));
-  return { ...node, badges, ...(node.heat === null ? {} : { heat: 0, heatText: '–' }) };
+  return { ...node, badges, measured: NOT_MEASURED, ...(node.heat === null ? {} : { heat: 0, heatText: '–' }) };
 }
 
 /** Shows the error ratio of the worst of the flows that start at a node. */
@@ -104,6 +130,7 @@ function withErrors(node: DiagramNode, errors: number, flows: number): DiagramNo
   return {
     ...node,
     badges: node.badges.map(() => ({ title, text, level: isFailing ? 'bad' : 'plain' })),
+    measured: { ...NOT_MEASURED, errors },
     problem: isFailing ? 'error' : node.problem,
     description: `${node.description}, ${title} ${text}`,
   };

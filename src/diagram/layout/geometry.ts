@@ -1,4 +1,4 @@
-import type { DiagramGraph } from '../graph/graph.js';
+import type { DiagramGraph, Direction } from '../graph/graph.js';
 
 export interface Point {
   readonly x: number;
@@ -19,6 +19,17 @@ export interface Route {
   readonly label: Box | null;
 }
 
+/**
+ * Direction of the calls in the outermost level. With `alternating`, the direction changes at each level, which keeps long chains of places
+ * compact.
+ */
+export interface Orientation {
+  readonly direction: Direction;
+  readonly alternating: boolean;
+  /** Maximum number of nodes side by side, which makes a wide diagram longer and narrower. Absent without a limit. */
+  readonly breadth?: number;
+}
+
 /** Positions of all elements, in pixels at 100 %, from the top left. */
 export interface Geometry {
   readonly width: number;
@@ -27,6 +38,10 @@ export interface Geometry {
   readonly nodes: readonly Box[];
   /** One route per edge, in the order of the graph. */
   readonly edges: readonly Route[];
+  /** Absent for plain rows and for a grid. */
+  readonly orientation?: Orientation;
+  /** True when unrelated edges lie on top of each other. They are drawn pale. */
+  readonly sharesLanes?: boolean;
 }
 
 /** A graph with its layout. */

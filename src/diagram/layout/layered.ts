@@ -1,25 +1,36 @@
-import { near, type Box, type Geometry, type Point, type Route } from './geometry.js';
+import { near, type Box, type Geometry, type Orientation, type Point, type Route } from './geometry.js';
 import type { DiagramGraph } from '../graph/graph.js';
 import { reversedEdges } from '../order/reversed-edges.js';
 import { orderOf } from '../order/order.js';
-import { layoutLevel, type Orientation, type Elk, type Level, type LevelCache } from './level.js';
+import { layoutLevel, type Elk, type Level, type LevelCache } from './level.js';
 import { levelsOf, OUTERMOST, type Levels, type Piece } from './levels.js';
-import { cardSize, edgeLabel, labelSize, placeSize, type Size } from './sizes.js';
+import { cardSize, placeSize, type Size } from './sizes.js';
+
+interface Settings {
+  readonly elk: Elk;
+  readonly cache: LevelCache;
+  readonly frame: Size;
+  readonly isTrial: boolean;
+}
 
 /**
  * Lays out each place as a separate flat graph, innermost first. Edges that continue outside end at gates in the border. A finished place
  * is a node of fixed size with fixed gates in the next outer graph. Laying out nested graphs in one run crashes the engine when it keeps
  * the source order (https://github.com/eclipse-elk/elk/issues/1173), and moves everything when one component is added.
  */
-export async function layeredGeometry(original: DiagramGraph, course: Orientation, elk: Elk, cache: LevelCache): Promise<Geometry> {
+export async function layeredGeometry(
+  original: DiagramGraph,
+  course: Orientation,
+  { elk, cache, frame, isTrial }: Settings,
+): Promise<Geometry> {
   const reversed = reversedEdges(levelsOf(original));
   await elk.pause?.();
   const graph = withReversedEdges(original, reversed);
   const levels = levelsOf(graph);
   // With alternating directions, the gates are on the sides across the inner direction, so the engine derives their order from the layers.
   const order = course.alternating ? null : await orderOf(graph, levels, elk.pause?.bind(elk));
-  // Labels with only a rate are placed after the layout, where there is room.
-  const labels = graph.edges.map((edge) => (edgeLabel(edge) === '' ? null : labelSize(edge)));
+  // Few different values keep the cache valid when the frame changes a little.
+  const aspect = Math.max(0.5, Math.round((4 * frame.width) / frame.height) / 4);
   const done = new Map<number, Level>();
   const sizes: Size[] = graph.nodes.map((node) => (node.container ? placeSize(node) : cardSize(node)));
 
@@ -27,11 +38,11 @@ export async function layeredGeometry(original: DiagramGraph, course: Orientatio
   for (let place = graph.nodes.length - 1; place >= OUTERMOST; place--) {
     if (!levels.children.has(place)) continue;
     await elk.pause?.();
-    const level = await layoutLevel(graph, levels, place, { labels, sizes, done, orientation: course, elk, cache, order });
+    const level = await layoutLevel(graph, levels, place, { aspect, isTrial, sizes, done, orientation: course, elk, cache, order });
     done.set(place, level);
     if (place !== OUTERMOST) sizes[place] = { width: level.width, height: level.height };
   }
-  return restoreDirections(assemble(graph, levels, sizes, done), reversed);
+  return { ...restoreDirections(assemble(graph, levels, sizes, done), reversed), orientation: course };
 }
 
 /** Swaps source and target of the given edges. */

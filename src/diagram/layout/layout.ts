@@ -1,5 +1,7 @@
+import { gridOf, isDenseOverview } from './grid.js';
 import { rowsOf } from './rows.js';
-import { countCrossings, type Geometry, type LaidOut } from './geometry.js';
+import type { Geometry, LaidOut } from './geometry.js';
+import { bestGeometry, PAGE, type Frame } from './orientation.js';
 import type { DiagramGraph, DiagramNode } from '../graph/graph.js';
 import { withRates } from './rate-labels.js';
 import { cardSize, labelSize, placeSize, type Size } from './sizes.js';
@@ -45,12 +47,15 @@ function count(n: number): string {
  *
  * @param cache - Finished levels by their input. Pass the same map again, and an edit lays out only the changed places.
  */
-export async function layout(graph: DiagramGraph, elk: Elk, cache: LevelCache = new Map()): Promise<LaidOut> {
+export async function layout(graph: DiagramGraph, elk: Elk, cache: LevelCache = new Map(), frame: Frame = PAGE): Promise<LaidOut> {
   const reason = tooLarge(graph);
   if (reason !== null) return { graph, geometry: emptyGeometry(graph), notice: { kind: 'declined', text: reason } };
+  if (isDenseOverview(graph)) return { graph, geometry: gridOf(graph, frame.size), notice: null };
   try {
     await elk.pause?.();
-    const geometry = await bestGeometry(graph, elk, cache);
+    const geometry = await bestGeometry(graph, frame, (orientation, isTrial) =>
+      layeredGeometry(graph, orientation, { elk, cache, frame: frame.size, isTrial }),
+    );
     await elk.pause?.();
     const rated = withRates(graph, geometry);
     await elk.pause?.();
@@ -64,46 +69,6 @@ export async function layout(graph: DiagramGraph, elk: Elk, cache: LevelCache = 
 /** Puts a graph into plain rows, immediately and without an engine. `text` gives the reason. */
 export function inRows(graph: DiagramGraph, text = 'The diagram shows plain rows until the layout is done.'): LaidOut {
   return { graph, geometry: rowsOf(graph), notice: { kind: 'simplified', text } };
-}
-
-/** Size of a panel beside an editor on a common screen, in pixels. */
-const PANEL = { width: 960, height: 840 };
-/** Larger graphs are laid out in one direction only, because each trial takes time. */
-const MAX_NODES_FOR_TRIALS = 120;
-/** Zoom at which a diagram is readable without further trials. */
-const READABLE_ZOOM = 0.95;
-/** Factor by which another direction must be more readable to replace a simpler one. */
-const MIN_GAIN = 1.1;
-
-async function bestGeometry(graph: DiagramGraph, elk: Elk, cache: LevelCache): Promise<Geometry> {
-  if (graph.direction !== 'auto') return layeredGeometry(graph, { direction: graph.direction, alternating: false }, elk, cache);
-  let best = await layeredGeometry(graph, { direction: 'right', alternating: false }, elk, cache);
-  if (graph.nodes.length > MAX_NODES_FOR_TRIALS) return best;
-  const nested = graph.nodes.some((node) => node.parent !== null);
-  for (const turning of nested ? [false, true] : [false]) {
-    for (const direction of ['right', 'down'] as const) {
-      if (zoomOf(best) >= READABLE_ZOOM) return best;
-      if (direction === 'right' && !turning) continue;
-      try {
-        const other = await layeredGeometry(graph, { direction, alternating: turning }, elk, cache);
-        if (readability(other) > MIN_GAIN * readability(best)) best = other;
-      } catch {
-        // The engine timed out or failed for this direction; the best layout so far is used.
-        return best;
-      }
-    }
-  }
-  return best;
-}
-
-/** Readability: the zoom, halved when there is one crossing per edge. */
-function readability(geometry: Geometry): number {
-  return zoomOf(geometry) / (1 + countCrossings(geometry.edges) / Math.max(1, geometry.edges.length));
-}
-
-/** Zoom at which the whole diagram fits into the panel. */
-function zoomOf({ width, height }: Geometry): number {
-  return Math.min(1, PANEL.width / width, PANEL.height / height);
 }
 
 function emptyGeometry(graph: DiagramGraph): Geometry {

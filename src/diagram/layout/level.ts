@@ -1,9 +1,9 @@
 import type { ElkExtendedEdge, ElkNode, ElkPort, LayoutOptions } from 'elkjs/lib/elk-api.js';
-import { centre, countCrossings, near, type Box, type Point, type Route } from './geometry.js';
+import { centre, countCrossings, near, type Box, type Orientation, type Point, type Route } from './geometry.js';
 import type { DiagramGraph, Direction } from '../graph/graph.js';
 import type { Order } from '../order/order.js';
 import { OUTERMOST, type End, type Gate, type Levels, type Piece } from './levels.js';
-import { PLACE, placeSize, type Size } from './sizes.js';
+import { edgeLabel, labelSize, PLACE, placeSize, type Size } from './sizes.js';
 import { trunksOf } from './trunks.js';
 
 /** The layout engine, in this thread or in a worker. */
@@ -11,15 +11,6 @@ export interface Elk {
   layout(graph: ElkNode): Promise<ElkNode>;
   /** Called between places, so that other work in the same thread gets processor time. */
   pause?(): Promise<void>;
-}
-
-/**
- * Direction of the calls in the outermost level. With `alternating`, the direction changes at each level, which keeps long chains of places
- * compact.
- */
-export interface Orientation {
-  readonly direction: Direction;
-  readonly alternating: boolean;
 }
 
 const CROSS_DIRECTION: Readonly<Record<Direction, Direction>> = { right: 'down', down: 'right', left: 'down', up: 'right' };
@@ -47,6 +38,9 @@ const MIN_DRAFT = 200;
 const ATTEMPTS = 2;
 const UNORDERED: LayoutOptions = { 'elk.layered.considerModelOrder.strategy': 'NONE', 'elk.layered.thoroughness': '20' };
 
+/** Distance between two layers. A rate above a horizontal line needs more; the engine gives a label with words a layer of its own. */
+const LAYER_GAP = { usual: 30, forRates: 52 } as const;
+
 const DIRECTIONS: Readonly<Record<Direction, { readonly name: string; readonly in: string; readonly out: string }>> = {
   right: { name: 'RIGHT', in: 'WEST', out: 'EAST' },
   down: { name: 'DOWN', in: 'NORTH', out: 'SOUTH' },
@@ -63,7 +57,10 @@ export interface Level extends Size {
 
 /** Shared state of the layout of all levels. */
 export interface LevelContext {
-  readonly labels: readonly (Size | null)[];
+  /** Width of the frame divided by its height. */
+  readonly aspect: number;
+  /** True when the layout only serves to choose an orientation. */
+  readonly isTrial: boolean;
   readonly sizes: readonly Size[];
   readonly done: ReadonlyMap<number, Level>;
   readonly orientation: Orientation;
@@ -88,12 +85,19 @@ export async function layoutLevel(graph: DiagramGraph, levels: Levels, place: nu
   const numbers = new Map(nodes.map((node, index) => [node, `n${index}`]));
   const edges = new Map(pieces.map((piece, index) => [piece.edge, index.toString()]));
   const gateName = (node: number, edge: number): string => `${numbers.get(node) ?? 'border'}g${edges.get(edge) ?? ''}`;
-  const labelOf = ({ edge, labelled }: Piece): Size | null => (labelled ? (context.labels[edge] ?? null) : null);
+  const isHorizontal = sides.name === 'RIGHT' || sides.name === 'LEFT';
+  const labelOf = ({ edge: index, labelled }: Piece): Size | null => {
+    const edge = graph.edges[index];
+    // Labels with only a rate are placed after the layout, where there is room.
+    return labelled && edge && edgeLabel(edge) !== '' ? labelSize(edge, isHorizontal) : null;
+  };
+  const gap = isHorizontal && !pieces.some((piece) => labelOf(piece) !== null) ? LAYER_GAP.forRates : LAYER_GAP.usual;
   const isFree = (node: number): boolean => !context.done.has(node);
   const trunks = trunksOf(graph, pieces, isFree, (piece) => labelOf(piece) !== null);
   const endName = (end: End, edge: number): string =>
     end.gate ? gateName(end.node, edge) : `${numbers.get(end.node) ?? ''}${trunks.get(end)?.name ?? ''}`;
 
+  const connected = new Set(pieces.flatMap(({ from, to }) => [from.node, to.node]));
   const children = nodes.map((node): ElkNode => {
     const size = context.sizes[node] ?? { width: 0, height: 0 };
     const positions = context.done.get(node)?.gates;
@@ -104,9 +108,11 @@ export async function layoutLevel(graph: DiagramGraph, levels: Levels, place: nu
         : [];
     });
     const fixed: LayoutOptions = ports.length > 0 ? { 'elk.portConstraints': 'FIXED_POS' } : {};
+    // Unconnected nodes go below the rest.
+    const priority = connected.has(node) && connected.size < nodes.length ? { 'elk.priority': '1' } : {};
     const shared = new Set([...trunks.values()].flatMap((trunk) => (trunk.node === node ? trunk.name : [])));
     for (const name of shared) ports.push({ id: `${numbers.get(node) ?? ''}${name}`, width: 0, height: 0 });
-    return { id: numbers.get(node) ?? '', width: size.width, height: size.height, ports, layoutOptions: fixed };
+    return { id: numbers.get(node) ?? '', width: size.width, height: size.height, ports, layoutOptions: { ...fixed, ...priority } };
   });
   const ranks = order && clockwiseRanks(place, gates, outerSides, order);
   const border = gates.map(({ edge, way }, gate): ElkPort => {
@@ -116,7 +122,15 @@ export async function layoutLevel(graph: DiagramGraph, levels: Levels, place: nu
   });
   const input: ElkNode = {
     id: 'border',
-    layoutOptions: { ...optionsFor(nodes.length + pieces.length), 'elk.direction': sides.name, ...frameFor(graph, place, order !== null) },
+    layoutOptions: {
+      ...optionsFor(nodes.length + pieces.length),
+      'elk.direction': sides.name,
+      ...layeringFor(context.orientation, nodes.length),
+      'elk.layered.spacing.nodeNodeBetweenLayers': gap.toString(),
+      // Unconnected components fill the shape of the frame. The engine multiplies the square root of their area, without gaps, by this.
+      'elk.aspectRatio': (1.35 * Math.sqrt(context.aspect)).toFixed(2),
+      ...frameFor(graph, place, order !== null),
+    },
     ports: border,
     children,
     edges: pieces.map((piece, index): ElkExtendedEdge => {
@@ -132,7 +146,7 @@ export async function layoutLevel(graph: DiagramGraph, levels: Levels, place: nu
   };
   const run = async (graph: ElkNode): Promise<Level> => levelFrom(await runEngine(graph, context), nodes, gates, pieces);
   let best = await run(input);
-  if (!order || nodes.length + pieces.length >= MIN_DRAFT) return best;
+  if (!order || context.isTrial || nodes.length + pieces.length >= MIN_DRAFT) return best;
   for (let attempt = 1; attempt <= ATTEMPTS && crossingsOf(best) > order.crossings(place); attempt++) {
     const other = await run({ ...input, layoutOptions: { ...input.layoutOptions, ...UNORDERED, 'elk.randomSeed': attempt.toString() } });
     if (crossingsOf(other) < crossingsOf(best)) best = other;
@@ -174,6 +188,11 @@ async function runEngine(input: ElkNode, { elk, cache }: LevelContext): Promise<
   return level;
 }
 
+function layeringFor({ breadth }: Orientation, nodes: number): LayoutOptions {
+  if (breadth === undefined || nodes <= breadth) return {};
+  return { 'elk.layered.layering.strategy': 'COFFMAN_GRAHAM', 'elk.layered.layering.coffmanGraham.layerBound': breadth.toString() };
+}
+
 function optionsFor(elements: number): LayoutOptions {
   return {
     'elk.algorithm': 'layered',
@@ -182,17 +201,14 @@ function optionsFor(elements: number): LayoutOptions {
     'elk.layered.nodePlacement.strategy': elements <= MAX_FLAT ? 'NETWORK_SIMPLEX' : 'BRANDES_KOEPF',
     ...(elements >= MIN_DRAFT ? { 'elk.layered.thoroughness': '1' } : { 'elk.layered.considerModelOrder.strategy': 'NODES_AND_EDGES' }),
     'elk.layered.nodePlacement.favorStraightEdges': 'true',
-    'elk.spacing.nodeNode': '22',
-    'elk.spacing.edgeNode': '20',
-    'elk.spacing.edgeEdge': '12',
+    'elk.spacing.nodeNode': '18',
+    'elk.spacing.edgeNode': '14',
+    'elk.spacing.edgeEdge': '9',
     'elk.spacing.portPort': '16',
-    'elk.spacing.componentComponent': '32',
-    // Aspect ratio of a panel: unconnected components go below the rest rather than beside it.
-    'elk.aspectRatio': '1.1',
+    'elk.spacing.componentComponent': '20',
     'elk.spacing.edgeLabel': '4',
-    'elk.layered.spacing.nodeNodeBetweenLayers': '42',
-    'elk.layered.spacing.edgeNodeBetweenLayers': '20',
-    'elk.layered.spacing.edgeEdgeBetweenLayers': '12',
+    'elk.layered.spacing.edgeNodeBetweenLayers': '16',
+    'elk.layered.spacing.edgeEdgeBetweenLayers': '9',
   };
 }
 
@@ -202,7 +218,7 @@ function frameFor(graph: DiagramGraph, place: number, ordered: boolean): LayoutO
   const minimum = placeSize(node);
   const side = PLACE.padding.toString();
   return {
-    'elk.padding': `[top=${(PLACE.header + 8).toString()},left=${side},bottom=${side},right=${side}]`,
+    'elk.padding': `[top=${(PLACE.header + 4).toString()},left=${side},bottom=${side},right=${side}]`,
     'elk.portConstraints': ordered ? 'FIXED_ORDER' : 'FIXED_SIDE',
     'elk.nodeSize.constraints': '[MINIMUM_SIZE,PORTS]',
     'elk.nodeSize.minimum': `(${minimum.width},${minimum.height})`,

@@ -3,21 +3,21 @@ import type { DiagramGraph } from '../graph/graph.js';
 import { edgeLabel, LABEL, labelSize, PLACE, placeSize, type Size } from './sizes.js';
 import { OccupiedCells } from './occupied-cells.js';
 
-/** Distance between a label and the ends of its line, so that the arrowhead stays visible. */
-const END_CLEARANCE = 12;
+/** Distance between a label and its line, enough for an arrowhead. */
+const OFFSET = 5;
 /** Positions of a label on its line, preferred ones first. */
 const POSITIONS = [0.5, 0.3, 0.7] as const;
 
 /**
- * Places the labels that contain only a rate on their lines, where they cover nothing. The layout reserves no room for them: most rates are
- * also on the card of the callee, and room for all of them makes a diagram a third wider.
+ * Places the labels that contain only a rate beside their lines, where they cover nothing. The layout reserves no room for them, because
+ * that makes a diagram a third wider.
  */
 export function withRates(graph: DiagramGraph, geometry: Geometry): Geometry {
   const occupied = new OccupiedCells();
   geometry.nodes.forEach((box, index) => {
     const node = graph.nodes[index];
-    // Only the name of a place is an obstacle.
-    if (node) occupied.add(node.container ? { ...box, width: placeSize(node).width, height: PLACE.header } : box, null);
+    // Only the name and the border of a place are obstacles.
+    if (node) for (const part of node.container ? outlineOf(box, placeSize(node).width) : [box]) occupied.add(part, null);
   });
   geometry.edges.forEach(({ points, label }, edge) => {
     if (label) occupied.add(label, null);
@@ -26,12 +26,21 @@ export function withRates(graph: DiagramGraph, geometry: Geometry): Geometry {
   const edges = geometry.edges.map((route, index): Route => {
     const edge = graph.edges[index];
     const size = edge && edgeLabel(edge) === '' ? labelSize(edge) : null;
-    const label = size && freePosition(route, size, index, occupied);
+    const label = size && freePosition(route, size, occupied);
     if (!label) return route;
     occupied.add(label, null);
     return { ...route, label };
   });
   return { ...geometry, edges };
+}
+
+function outlineOf(box: Box, nameWidth: number): Box[] {
+  const [horizontal, vertical] = [
+    { ...box, height: 0 },
+    { ...box, width: 0 },
+  ];
+  const name = { ...box, width: nameWidth, height: PLACE.header };
+  return [name, horizontal, vertical, { ...horizontal, y: box.y + box.height }, { ...vertical, x: box.x + box.width }];
 }
 
 interface Segment {
@@ -50,15 +59,20 @@ function segmentsOf(points: readonly Point[]): Segment[] {
   });
 }
 
-function freePosition({ points }: Route, { width, height }: Size, edge: number, occupied: OccupiedCells): Box | null {
+function freePosition({ points }: Route, { width, height }: Size, occupied: OccupiedCells): Box | null {
   for (const { from, to, box, length } of segmentsOf(points).sort((a, b) => b.length - a.length)) {
-    const needed = (box.width > box.height ? width : height) + 2 * END_CLEARANCE;
+    const isHorizontal = box.width > box.height;
+    const needed = (isHorizontal ? width : height) + 2 * LABEL.clear;
     if (length < needed) continue;
-    for (const share of POSITIONS) {
+    // The last position is for a line that enters a place.
+    for (const share of [...POSITIONS, (needed / 2 + OFFSET) / length]) {
       if (length * Math.min(share, 1 - share) < needed / 2) continue;
       const middle = { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
-      const label = { x: middle.x - width / 2, y: middle.y - height / 2, width, height };
-      if (occupied.isFree(withClearance(label), edge)) return label;
+      const corners = isHorizontal
+        ? [middle.y - OFFSET - height, middle.y + OFFSET].map((y) => ({ x: middle.x - width / 2, y }))
+        : [middle.x + OFFSET, middle.x - OFFSET - width].map((x) => ({ x, y: middle.y - height / 2 }));
+      const label = corners.map((corner) => ({ ...corner, width, height })).find((each) => occupied.isFree(withClearance(each)));
+      if (label) return label;
     }
   }
   return null;

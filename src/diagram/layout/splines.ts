@@ -12,8 +12,8 @@ const CLEARANCE = 10;
 const STEM_LENGTH = 8;
 /** Maximum ratio between the two halves of a curve. More asymmetric curves leave a card almost along its side. */
 const MAX_ASYMMETRY = 3;
-/** Curves this close to their corner meet no card: the layout keeps lines 20 pixels from cards. */
-const MIN_CURVE = 36;
+/** Curves this close to their corner meet no card: the layout keeps lines 14 pixels from cards. */
+const MIN_CURVE = 26;
 
 /**
  * Adds curves to the routes of a diagram. Each curve is as wide as possible without touching a card, the name of a place or a label. The

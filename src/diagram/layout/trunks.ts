@@ -3,6 +3,8 @@ import type { End, Piece } from './levels.js';
 
 /** Minimum number of edges of one mode that share an end at a card. Fewer edges are as easy to follow separately, and cross less. */
 const MIN_BUNDLED = 8;
+/** A level with this many edges, and this many per node, is dense: separate lines cannot be followed there, so all are bundled. */
+const DENSE = { edges: 30, perNode: 1.6 } as const;
 
 /** A shared end of several edges: they leave or reach the card as one line that branches. */
 export interface Trunk {
@@ -25,6 +27,8 @@ export function trunksOf(
   hasWords: (piece: Piece) => boolean,
 ): ReadonlyMap<End, Trunk> {
   const trunks = new Map<End, Trunk>();
+  const nodes = new Set(pieces.flatMap(({ from, to }) => [from.node, to.node]));
+  const minimum = pieces.length >= Math.max(DENSE.edges, DENSE.perNode * nodes.size) ? 2 : MIN_BUNDLED;
   for (const end of ['from', 'to'] as const) {
     const groups = new Map<string, { readonly trunk: Trunk; readonly ends: End[] }>();
     for (const piece of pieces) {
@@ -36,7 +40,7 @@ export function trunksOf(
       ends.push(piece[end]);
       groups.set(key, { trunk, ends });
     }
-    for (const { trunk, ends } of groups.values()) if (ends.length >= MIN_BUNDLED) for (const each of ends) trunks.set(each, trunk);
+    for (const { trunk, ends } of groups.values()) if (ends.length >= minimum) for (const each of ends) trunks.set(each, trunk);
   }
   return trunks;
 }

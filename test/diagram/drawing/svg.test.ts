@@ -180,6 +180,27 @@ describe('an SVG drawing', () => {
     expect(Number(root.attributes.width)).toBeLessThan(1000);
   });
 
+  test('shows a rate once along a chain, and no number for a call that almost never happens', async () => {
+    const nodes = ['a', 'b', 'c', 'd', 'e'].map((id) => nodeOf(id));
+    const edges = [
+      edgeOf('a', 'b', { rate: 200 }),
+      edgeOf('b', 'c', { rate: 200 }),
+      edgeOf('c', 'd', { rate: 20 }),
+      edgeOf('d', 'e', { rate: 5e-13 }),
+    ];
+    for (const direction of ['right', 'down'] as const) {
+      const labels = all(await draw({ title: '', direction, nodes, edges })).filter((each) => each.attributes.class === 'label');
+      expect(labels.flatMap(all).flatMap((each) => each.text ?? [])).toEqual(['200/s', '20/s', '<1/day']);
+    }
+  });
+
+  test('has one bold text on a card, and the name in the source below the title', async () => {
+    const card = sure(all(await draw(shop)).find((each) => each.children.some(({ text }) => text === 'Shop API')));
+    const texts = all(card).filter(({ tag }) => tag === 'text');
+    expect(texts.map(({ text }) => text)).toEqual(['Shop API', 'api · app server ×20', 'p99 118ms', '74%']);
+    expect(texts.filter(({ attributes }) => 'font-weight' in attributes)).toHaveLength(1);
+  });
+
   test('of an empty graph contains a message', async () => {
     expect(toSvgText(await draw({ title: '', direction: 'auto', nodes: [], edges: [] }))).toContain('Nothing to draw yet.');
   });

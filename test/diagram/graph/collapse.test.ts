@@ -19,7 +19,7 @@ describe('a collapsed place', () => {
   test('takes over the edges, the heat and the problems of its contents', () => {
     const small = collapse(graph, new Set(['region']));
     expect(small.nodes.map(({ id }) => id)).toEqual(['users', 'region']);
-    expect(small.nodes[1]).toMatchObject({ container: false, heat: 0.9, problem: 'warning', badges: [{ text: '2 components' }] });
+    expect(small.nodes[1]).toMatchObject({ container: false, heat: 0.9, problem: 'warning', contents: 2 });
     expect(small.edges.map(({ from, to }) => [from, to])).toEqual([['users', 'region']]);
   });
 

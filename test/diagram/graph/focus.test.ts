@@ -34,7 +34,7 @@ describe('a place shown on its own', () => {
 
 describe('a large diagram', () => {
   test('collapses inner places first, and outer places when there are still too many nodes', () => {
-    expect(placesToCollapse(randomGraph(90, 1)).size).toBe(0);
+    expect(placesToCollapse(randomGraph(30, 1)).size).toBe(0);
     for (const size of [140, 320, 700]) {
       const graph = randomGraph(size, 1);
       expect(graph.nodes.length).toBeGreaterThan(120);

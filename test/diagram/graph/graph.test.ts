@@ -112,9 +112,9 @@ describe('the graph of an architecture', () => {
 describe('metrics on the cards', () => {
   const graph = graphOf(SHOP, { ...plain, results: SHOP_RESULTS });
 
-  test('show the hit ratio of a cache, and the p99 and the load of a server', () => {
+  test('show the hit ratio of a cache, and the p99 of a server, whose load is on its edges', () => {
     expect(node(graph, 'sessions').badges.map((badge) => `${badge.title} ${badge.text}`)).toEqual(['hits 92%', 'p99 50us']);
-    expect(node(graph, 'api').badges.map((badge) => `${badge.title} ${badge.text}`)).toEqual(['p99 118ms', 'load 11.9k/s']);
+    expect(node(graph, 'api').badges.map((badge) => `${badge.title} ${badge.text}`)).toEqual(['p99 118ms']);
   });
 
   test('have the same number for a saturated component as for an idle one', () => {
@@ -123,10 +123,17 @@ describe('metrics on the cards', () => {
     ]);
     const api = node(graphOf(SHOP, { ...plain, results: saturated }), 'api');
     expect(api.heat).toBe(1);
-    expect(api.badges).toEqual([
-      { title: 'p99', text: '∞', level: 'bad' },
-      { title: 'load', text: '–', level: 'plain' },
-    ]);
+    expect(api.badges).toEqual([{ title: 'p99', text: '∞', level: 'bad' }]);
+  });
+
+  test.each([
+    [0.99999, '>99.9%'],
+    [0.997, '99.7%'],
+    [1, '100%'],
+    [0.00001, '<0.01%'],
+  ])('show the ratio %d as %s', (value, text) => {
+    const results = resultsOf([['sessions', { hit_ratio: figure(value, 'ratio') }]]);
+    expect(node(graphOf(SHOP, { ...plain, results }), 'sessions').badges[0]?.text).toBe(text);
   });
 
   test('are absent without results', () => {
@@ -135,7 +142,7 @@ describe('metrics on the cards', () => {
 
   test('are part of the description, with the machines, the place, the load level and the calls', () => {
     expect(node(graph, 'api').description).toBe(
-      'Shop API, app server, 20 machines, in us-east-1, utilisation 74%, busy, p99 118ms, load 11.9k/s, calls Product cache, Orders, Order events',
+      'Shop API, app server, 20 machines, in us-east-1, utilisation 74%, busy, p99 118ms, calls Product cache, Orders, Order events',
     );
   });
 });

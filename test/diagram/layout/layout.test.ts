@@ -53,6 +53,16 @@ describe('the layout', () => {
     expect(long.geometry.height).toBeGreaterThan(long.geometry.width);
   });
 
+  test('of many callees is narrowed to fit a tall frame', async () => {
+    const callees = Array.from({ length: 5 }, (_, i) => nodeOf(`n${i}`));
+    const chain = ['a', 'b', 'c', 'd'].map((id) => nodeOf(id));
+    const edges = [edgeOf('a', 'b'), edgeOf('b', 'c'), edgeOf('c', 'd'), ...callees.map(({ id }) => edgeOf('d', id))];
+    const size = { width: 540, height: 770 };
+    const laidOut = await layout({ title: '', direction: 'auto', nodes: [...chain, ...callees], edges }, elk, new Map(), { size });
+    expect(laidOut.geometry.width).toBeLessThan(size.width);
+    expect([...misplaced(laidOut), ...crossing(laidOut), ...crooked(laidOut, boxes(laidOut))]).toEqual([]);
+  });
+
   test('is deterministic, with and without a cache', async () => {
     const cache = new Map() as LevelCache;
     await layout(randomGraph(30, 5), elk, cache);

@@ -27,7 +27,7 @@ describe('curved edges', () => {
     const laidOut = await layout({ ...randomGraph(size, seed), direction }, elk);
     const { graph, geometry } = laidOut;
     const { edges, ...rest } = withSplines(laidOut);
-    expect(rest).toEqual({ width: geometry.width, height: geometry.height, nodes: geometry.nodes });
+    expect(rest).toEqual({ orientation: geometry.orientation, width: geometry.width, height: geometry.height, nodes: geometry.nodes });
     const cards = geometry.nodes.filter((_, index) => graph.nodes[index]?.container === false);
     let bent = 0;
     edges.forEach(({ points, curve = [], label }) => {

@@ -3,6 +3,7 @@ import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import type { Locator } from 'playwright-core';
+import { choose, filter } from '../../support/diagram-controls.js';
 import { drawingIn } from './drawing.js';
 import { middle, Workbench } from './workbench.js';
 
@@ -35,6 +36,25 @@ test('a click on a component selects its name in the source', async () => {
   await expect.poll(async () => (await top(line)) - (await top(code.text.locator('.selected-text')))).toBe(0);
 });
 
+test('a click on a component shows the start of its line when the editor is scrolled sideways', async () => {
+  const start = async (): Promise<number> => (await code.text.locator('.view-lines').boundingBox())?.x ?? NaN;
+  const unscrolled = await start();
+  await code.text.hover();
+  await code.page.mouse.wheel(600, 0);
+  await expect.poll(start).toBeLessThan(unscrolled);
+  await node('Storefront').click();
+  await expect.poll(start).toBe(unscrolled);
+});
+
+test('F1 opens the command palette from the search field', async () => {
+  await code.panel.getByRole('searchbox').click();
+  await press('F1');
+  const palette = code.page.locator('.quick-input-widget');
+  await palette.waitFor();
+  await press('Escape');
+  await palette.waitFor({ state: 'hidden' });
+});
+
 test('the cursor in the source selects the component in the diagram', async () => {
   await code.clickText('web_server');
   await code.panel.locator('g.node[aria-current="true"][aria-label^="Storefront,"]').waitFor();
@@ -55,16 +75,15 @@ test('search finds a component and scrolls to it', async () => {
 });
 
 test('the kind filter highlights components', async () => {
-  const kinds = code.panel.getByRole('combobox', { name: 'Filter by kind' });
   const all = await lit().count();
-  await kinds.selectOption('cache');
+  await filter(code.panel, 'Kind', 'cache');
   await expect.poll(named).toEqual(['Product cache']);
-  await kinds.selectOption('');
+  await filter(code.panel, 'Kind', '');
   await expect.poll(() => lit().count()).toBe(all);
 });
 
 test('a flow can be followed call by call in both directions', async () => {
-  await code.panel.getByRole('combobox', { name: 'Follow a flow' }).selectOption('browse');
+  await filter(code.panel, 'Flow', 'browse');
   const steps = code.panel.getByRole('group', { name: 'Calls of the flow' });
   const said = (words: string) => code.panel.locator('.note.working', { hasText: words }).waitFor();
   await steps.getByRole('button', { name: 'Next call' }).click();
@@ -75,7 +94,7 @@ test('a flow can be followed call by call in both directions', async () => {
   await expect.poll(() => code.panel.locator('.edge[data-lit]').count()).toBe(1);
   await steps.getByRole('button', { name: 'Previous call' }).click();
   await said('1. Shoppers → shop.example');
-  await code.panel.getByRole('combobox', { name: 'Follow a flow' }).selectOption('');
+  await filter(code.panel, 'Flow', '');
   await steps.waitFor({ state: 'detached' });
 });
 
@@ -142,26 +161,24 @@ test('the mouse shows metrics, zooms at its position and pans the diagram', asyn
 });
 
 test('views, the cost metric, moving requests and copying the picture work', async () => {
-  const view = code.panel.getByRole('combobox', { name: 'View' });
   const isBeside = async (): Promise<boolean> => (await middle(node('Shop API'))).x > (await middle(node('Storefront'))).x + 20;
   expect(await isBeside()).toBe(false);
-  await view.selectOption('The shop at a glance');
+  await filter(code.panel, 'View', 'The shop at a glance');
   await expect.poll(isBeside).toBe(true);
-  await view.selectOption('Everything');
+  await filter(code.panel, 'View', 'Everything');
   await expect.poll(isBeside).toBe(false);
 
-  const heat = code.panel.getByRole('combobox', { name: 'Colour by' });
-  await heat.selectOption('cost');
+  await filter(code.panel, 'Colour by', 'cost');
   await node('Shop API').locator('.heat text', { hasText: '$' }).waitFor();
-  await heat.selectOption('utilisation');
+  await filter(code.panel, 'Colour by', 'utilisation');
   await node('Shop API').locator('.heat text', { hasText: '%' }).waitFor();
 
-  await code.panel.getByRole('button', { name: 'Show requests' }).click();
+  await choose(code.panel, 'Moving Requests');
   await code.panel.locator('canvas.traffic').waitFor();
   await code.panel.getByRole('button', { name: 'Hide requests' }).click();
 
   await code.page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await code.panel.getByRole('button', { name: 'Copy image' }).click();
+  await choose(code.panel, 'Copy Image');
   await code.panel.getByRole('status').filter({ hasText: 'The picture was copied to the clipboard.' }).waitFor({ state: 'attached' });
   expect(code.complaints).toEqual([]);
 });
@@ -178,7 +195,7 @@ test('the diagram can be saved in every format, and the SVG is the same as from 
     await expect.poll(isWritten).toBe(true);
     return readFileSync(file);
   };
-  const save = (format: string) => code.panel.getByRole('combobox', { name: 'Save as another format' }).selectOption(format);
+  const save = (format: string) => choose(code.panel, 'Save As…', `(.${format})`);
   await save('svg');
   const picture = (await saved('picture.svg')).toString();
   const written = path.join(code.folder, 'written.svg');

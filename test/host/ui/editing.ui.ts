@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { choose, filter } from '../../support/diagram-controls.js';
 import { drawingIn } from './drawing.js';
 import { middle, Workbench } from './workbench.js';
 
@@ -89,6 +90,23 @@ test('a property can be edited in the details panel, opened from the context men
   await replicas.press('Enter');
   await says(/replicas: 7/);
   await code.panel.locator('g.node', { hasText: '×7' }).waitFor();
+  // Each press undoes one edit, without a click in between.
+  for (const count of ['8', '9']) {
+    await replicas.fill(count);
+    await replicas.press('Enter');
+    await code.panel.locator('g.node', { hasText: `×${count}` }).waitFor();
+  }
+  await node('web').click();
+  for (const [key, count] of [
+    ['Control+z', 8],
+    ['Control+z', 7],
+    ['Control+y', 8],
+    ['Control+z', 7],
+  ] as const) {
+    await press(key);
+    await says(`replicas: ${count}`);
+    await expect.poll(() => node('web').evaluate((card) => document.hasFocus() && card === document.activeElement)).toBe(true);
+  }
   await replicas.press('Escape');
   await expect.poll(() => code.panel.getByRole('complementary').count()).toBe(0);
 });
@@ -97,10 +115,9 @@ test('the tag filter highlights components', async () => {
   await code.clickText('sql_database');
   await press('End');
   await code.page.keyboard.insertText(' { tags: { team: "money" } }');
-  const tags = code.panel.getByRole('combobox', { name: 'Filter by tag' });
-  await tags.selectOption('team: money');
+  await filter(code.panel, 'Tag', 'team: money');
   await expect.poll(named).toEqual(['db']);
-  await tags.selectOption('');
+  await filter(code.panel, 'Tag', '');
   await expect.poll(() => lit().count()).toBeGreaterThan(1);
 });
 
@@ -128,9 +145,12 @@ test('dragging from one component to another connects them', async () => {
 });
 
 test('a reloaded window restores the diagram with its edge routing, also from a background tab', async () => {
-  const curved = code.panel.getByRole('button', { name: 'Curved lines' });
-  await curved.click();
-  await expect.poll(() => curved.getAttribute('aria-pressed')).toBe('true');
+  const expectCurved = async (): Promise<void> => {
+    await code.panel.getByRole('button', { name: 'More Actions…' }).click();
+    await code.panel.getByRole('menuitemcheckbox', { name: 'Curved Lines', checked: true }).press('Escape');
+  };
+  await choose(code.panel, 'Curved Lines');
+  await expectCurved();
   await code.clickText('users');
   await code.page.keyboard.press('Control+s');
   // The title of the tab can appear before or after the panel.
@@ -147,5 +167,5 @@ test('a reloaded window restores the diagram with its edge routing, also from a 
   await node('Pages').waitFor({ timeout: 60_000 });
   await expect.poll(() => tabs.count()).toBe(1);
   await code.page.locator('.editor-instance .monaco-editor.focused').waitFor();
-  await expect.poll(() => curved.getAttribute('aria-pressed')).toBe('true');
+  await expectCurved();
 });

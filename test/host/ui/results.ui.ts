@@ -3,6 +3,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Frame } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { choose } from '../../support/diagram-controls.js';
 import { wrongInThemes } from './themes.js';
 import { Workbench } from './workbench.js';
 
@@ -56,7 +57,7 @@ test('a scenario run from the diagram reports passed and failed expectations wit
   await code.open('kiosk.arch');
   await code.page.getByRole('button', { name: 'Show Diagram to the Side' }).click();
   await code.panel.locator('g.node').first().waitFor();
-  await code.panel.getByRole('button', { name: 'Run a simulation' }).click();
+  await choose(code.panel, 'Run Simulation…');
   await code.entry('outage').click();
   await tab('Results kiosk, outage').waitFor();
   // The results open in the column of the diagram.
@@ -138,10 +139,9 @@ test('the diagram plays the run, pauses it and shows single seconds', async () =
   await seek(25);
   await expect.poll(() => time.getAttribute('aria-valuetext')).toBe('25s, fail desk');
   await scrubber.locator('.active', { hasText: 'fail desk' }).waitFor();
-  await expect.poll(() => desk.getAttribute('aria-label')).toMatch(/^Ticket desk, app server, utilisation 0%, queue \d+, fail desk$/);
+  await expect.poll(() => desk.getAttribute('aria-label')).toMatch(/^Ticket desk, app server, (?:down|0 of \d+ up), fail desk$/);
   await desk.locator('.mark.error').waitFor();
-  await scrubber.getByRole('button', { name: 'Close the run' }).click();
-  await scrubber.waitFor({ state: 'detached' });
+  await scrubber.getByRole('button', { name: 'Show the Calculated Metrics' }).click();
   await expect.poll(() => desk.getAttribute('aria-label')).toMatch(/ calls Tickets/);
 });
 

@@ -1,0 +1,136 @@
+import { communitiesOf } from './communities.js';
+import type { DiagramGraph, DiagramNode } from './graph.js';
+
+/** Kind of the places that the diagram adds. They are not in the source. */
+const GROUP = 'group';
+/** Start of a group's id. No component has a colon in its id. */
+const PREFIX = 'group:';
+/** A diagram is crowded when its components plus half of its edges are more than this. It is not readable in a panel beside an editor. */
+const MAX_LOAD = 50;
+/** Places with more components than this are grouped in a crowded diagram, and at the user's request. */
+const MAX_UNGROUPED = { crowded: 20, requested: 5 } as const;
+/** Groups by name are divided when they have more members than this, and groups by calls are added while more cards are left. */
+const MAX_CARDS = 24;
+/** Names are a useful grouping when they leave at most this share of the cards. */
+const MAX_NAMED_SHARE = 0.7;
+
+export type Grouping = 'name' | 'calls' | 'name and calls';
+
+export interface Grouped {
+  readonly graph: DiagramGraph;
+  /** Criterion of the groups; null without groups. */
+  readonly by: Grouping | null;
+}
+
+interface Group {
+  readonly name: string;
+  readonly members: readonly DiagramNode[];
+  readonly by: 'name' | 'calls';
+}
+
+export function isGroup(id: string): boolean {
+  return id.startsWith(PREFIX);
+}
+
+/**
+ * Puts the components of large places into groups: those with the same first word in their names, then those that call each other. Users
+ * stay outside, because they show where requests start.
+ *
+ * @param isRequested - Also groups a diagram that is not crowded.
+ */
+export function withGroups(graph: DiagramGraph, isRequested = false): Grouped {
+  const isCrowded = graph.nodes.length + graph.edges.length / 2 > MAX_LOAD;
+  const grouped = isCrowded ? groupedAbove(graph, MAX_UNGROUPED.crowded) : { graph, by: null };
+  return grouped.by === null && isRequested ? groupedAbove(graph, MAX_UNGROUPED.requested) : grouped;
+}
+
+function groupedAbove(graph: DiagramGraph, limit: number): Grouped {
+  const levels = new Map<string | null, DiagramNode[]>();
+  for (const node of graph.nodes) if (!node.container) push(levels, node.parent, node);
+  const groups = [...levels.values()].flatMap((cards) => (cards.length > limit ? groupsOf(graph, cards) : []));
+  if (groups.length === 0) return { graph, by: null };
+
+  const places = new Map<string, DiagramNode>();
+  for (const group of groups) {
+    const place = placeOf(group);
+    for (const { id } of group.members) places.set(id, place);
+  }
+  // A place comes before its contents.
+  const nodes = new Set<DiagramNode>();
+  for (const node of graph.nodes) {
+    const place = places.get(node.id);
+    if (place) nodes.add(place);
+    nodes.add(place ? { ...node, parent: place.id } : node);
+  }
+  const [first = 'name', second] = new Set(groups.map(({ by }) => by));
+  return { graph: { ...graph, nodes: [...nodes] }, by: second ? 'name and calls' : first };
+}
+
+function groupsOf({ edges }: DiagramGraph, cards: readonly DiagramNode[]): Group[] {
+  const candidates = cards.filter(({ icon }) => icon !== 'users');
+  const cardsLeft = (groups: readonly Group[]): number => groups.reduce((count, { members }) => count - members.length + 1, cards.length);
+  const byPrefix = groupsByName(candidates, 0, Math.min(MAX_CARDS, 0.6 * cards.length));
+  const named = cardsLeft(byPrefix) <= MAX_NAMED_SHARE * cards.length ? byPrefix : [];
+  if (named.length > 0 && cardsLeft(named) <= MAX_CARDS) return named;
+
+  const taken = new Set(named.flatMap(({ members }) => members));
+  const rest = candidates.filter((node) => !taken.has(node));
+  const indices = new Map(rest.map(({ id }, index) => [id, index]));
+  const links = edges.flatMap(({ from, to }): [number, number][] => {
+    const [a, b] = [indices.get(from), indices.get(to)];
+    return a === undefined || b === undefined || a === b ? [] : [[a, b]];
+  });
+  const degrees = rest.map(() => 0);
+  for (const [from, to] of links) {
+    // A caller names a group rather than the database that it calls.
+    degrees[from] = (degrees[from] ?? 0) + 2;
+    degrees[to] = (degrees[to] ?? 0) + 1;
+  }
+  const called = communitiesOf(rest.length, links, Math.max(5, Math.ceil(rest.length / 15))).flatMap((community): Group[] => {
+    const lead = rest[community.reduce((best, each) => ((degrees[each] ?? 0) > (degrees[best] ?? 0) ? each : best))];
+    const members = community.flatMap((index) => rest[index] ?? []);
+    return lead && members.length > 1 ? [{ name: lead.name, members, by: 'calls' }] : [];
+  });
+  return [...named, ...called];
+}
+
+/** Groups components by a word of their names. A group that would be too large is divided by the next word. */
+function groupsByName(nodes: readonly DiagramNode[], position: number, maxSize: number): Group[] {
+  const byPrefix = new Map<string, DiagramNode[]>();
+  for (const node of nodes) {
+    const words = node.name.split(/[_-]+|(?<=\p{Ll})(?=\p{Lu})/u).filter((word) => word !== '');
+    if (words.length > position) push(byPrefix, words.slice(0, position + 1).join('_'), node);
+  }
+  return [...byPrefix].flatMap(([name, members]): Group[] => {
+    if (members.length > maxSize) return groupsByName(members, position + 1, maxSize);
+    return members.length > 1 ? [{ name, members, by: 'name' }] : [];
+  });
+}
+
+function placeOf({ name, members, by }: Group): DiagramNode {
+  const lead = members.find((node) => node.name === name) ?? members[0];
+  const parent = lead?.parent ?? null;
+  const shown = by === 'calls' ? (lead?.title ?? name) : name;
+  return {
+    id: `${PREFIX}${by}:${parent ?? ''}:${name}`,
+    kind: GROUP,
+    family: lead?.family ?? '',
+    icon: lead?.icon ?? 'component',
+    name: shown,
+    title: null,
+    parent,
+    container: true,
+    machines: null,
+    badges: [],
+    heat: null,
+    measured: { utilisation: null, latency: null, errors: null, cost: null },
+    problem: null,
+    description: `${shown}, group by ${by}`,
+  };
+}
+
+function push<K, V>(lists: Map<K, V[]>, key: K, value: V): void {
+  const list = lists.get(key);
+  if (list) list.push(value);
+  else lists.set(key, [value]);
+}

@@ -1,0 +1,43 @@
+import type { JSX } from 'preact';
+
+const ICONS = {
+  minus: 'M3 8h10',
+  plus: 'M3 8h10M8 3v10',
+  fit: 'M2.5 6V2.5H6M10 2.5h3.5V6M13.5 10v3.5H10M6 13.5H2.5V10',
+  filter: 'M2.5 3h11L9.5 8.2V13l-3-1.5V8.2z',
+  more: 'M3 7.5a.5.5 0 1 0 0 1 .5.5 0 0 0 0-1M8 7.5a.5.5 0 1 0 0 1 .5.5 0 0 0 0-1M13 7.5a.5.5 0 1 0 0 1 .5.5 0 0 0 0-1',
+  previous: 'M10 4 6 8l4 4',
+  next: 'm6 4 4 4-4 4',
+  close: 'M4 4l8 8M12 4l-8 8',
+  play: 'M4.5 3v10l8-5z',
+  pause: 'M5 3v10M11 3v10',
+} as const;
+
+interface ButtonProps {
+  readonly icon: keyof typeof ICONS;
+  readonly label: string;
+  readonly shortcut?: string;
+  /** For a button that opens something: true while that is open. */
+  readonly isExpanded?: boolean;
+  readonly onPress: (button: HTMLElement) => void;
+}
+
+/** Button with an icon, in the size of VS Code's toolbars. */
+export function Button({ icon, label, shortcut, isExpanded, onPress }: ButtonProps): JSX.Element {
+  return (
+    <button
+      type="button"
+      class={`action ${icon}`}
+      title={shortcut ? `${label} (${shortcut})` : label}
+      aria-label={label}
+      aria-expanded={isExpanded}
+      onClick={({ currentTarget }) => {
+        onPress(currentTarget);
+      }}
+    >
+      <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
+        <path d={ICONS[icon]} fill="none" stroke="currentColor" stroke-width="1.2" stroke-linecap="round" stroke-linejoin="round" />
+      </svg>
+    </button>
+  );
+}

@@ -1,0 +1,120 @@
+import type { Signal } from '@preact/signals';
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { kindWords } from '../diagram/index.js';
+import { formatQuantity } from '../model/index.js';
+import { Button } from './button.js';
+import type { FiltersProps } from './filters.js';
+import type { Outline } from './outline.js';
+import type { Search } from './search.js';
+
+const SPEEDS: readonly number[] = [1, 2, 4, 0.5];
+
+interface ContextBarProps extends FiltersProps {
+  readonly outline: Outline;
+  /** Requests per second that a moving dot stands for; null when the rates are unknown. */
+  readonly requestsPerDot: number | null;
+  /** Speed of the moving requests; null while they are hidden. */
+  readonly trafficSpeed: Signal<number | null>;
+  /** Reports the height of the bar in pixels. It is 0 while the diagram shows everything. */
+  readonly onResize: (height: number) => void;
+}
+
+/** Row below the toolbar that names everything that restricts or changes the diagram, each with a button that ends it. */
+export function ContextBar(props: ContextBarProps): JSX.Element {
+  const { search, outline, views, view, setView, heat, requestsPerDot, trafficSpeed, onResize } = props;
+  const element = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(([entry]) => {
+      onResize(entry?.borderBoxSize[0]?.blockSize ?? 0);
+    });
+    if (element.current) observer.observe(element.current);
+    return () => {
+      observer.disconnect();
+    };
+  }, []);
+  const { flow, kind, tag } = search;
+  const grouping = outline.inside.value.length > 0 ? null : outline.grouping.value;
+  const speed = trafficSpeed.value;
+  return (
+    <div ref={element} class="context">
+      {outline.inside.value.length > 0 ? <Crumbs outline={outline} /> : null}
+      {view === null ? null : (
+        <Chip text={views.find(({ name }) => name === view)?.title ?? view} action="Show Everything" end={setView.bind(null, null)} />
+      )}
+      {grouping === null ? null : <Chip text={`Grouped by ${grouping}`} action="Ungroup" end={outline.toggleGroups.bind(outline)} />}
+      {flow.value === null ? null : (
+        <Chip text={flow.value} action="Show All Flows" end={() => (flow.value = null)}>
+          <Steps search={search} />
+        </Chip>
+      )}
+      {kind.value === null ? null : <Chip text={kindWords(kind.value)} action="Show All Kinds" end={() => (kind.value = null)} />}
+      {tag.value === null ? null : <Chip text={tag.value} action="Show All Tags" end={() => (tag.value = null)} />}
+      {heat.value === 'utilisation' ? null : (
+        <Chip text={`Coloured by ${heat.value}`} action="Colour by Utilisation" end={() => (heat.value = 'utilisation')} />
+      )}
+      {requestsPerDot === null || speed === null ? null : (
+        <Chip text={`● ${formatQuantity(requestsPerDot, 'number')}/s`} action="Hide Requests" end={() => (trafficSpeed.value = null)}>
+          <button
+            type="button"
+            class="action"
+            aria-label={`Speed of the requests ${speed}`}
+            title="Speed"
+            onClick={() => (trafficSpeed.value = SPEEDS[(SPEEDS.indexOf(speed) + 1) % SPEEDS.length] ?? 1)}
+          >
+            {speed}×
+          </button>
+        </Chip>
+      )}
+    </div>
+  );
+}
+
+interface ChipProps {
+  readonly text: string;
+  /** Label of the button that ends the state. */
+  readonly action: string;
+  readonly end: () => void;
+  readonly children?: JSX.Element;
+}
+
+function Chip({ text, action, end, children }: ChipProps): JSX.Element {
+  return (
+    <div class="chip">
+      <span title={text}>{text}</span>
+      {children}
+      <Button icon="close" label={action} onPress={end} />
+    </div>
+  );
+}
+
+function Steps({ search }: { readonly search: Search }): JSX.Element | null {
+  const { length } = search.steps.value;
+  return length === 0 ? null : (
+    <div class="steps" role="group" aria-label="Calls of the flow">
+      <Button icon="previous" label="Previous Call" onPress={search.moveStep.bind(search, -1)} />
+      <span>{`${search.stepIndex.value + 1} / ${length}`}</span>
+      <Button icon="next" label="Next Call" onPress={search.moveStep.bind(search, 1)} />
+    </div>
+  );
+}
+
+/** Breadcrumbs from the whole diagram to the place that is shown on its own. */
+function Crumbs({ outline }: { readonly outline: Outline }): JSX.Element {
+  const places = outline.inside.value;
+  const crumbs = [{ id: null, words: 'Everything' }, ...places.map(({ id, title, name }) => ({ id, words: title ?? name }))];
+  return (
+    <nav class="crumbs" aria-label="Shown part">
+      {crumbs.map(({ id, words }, index) => (
+        <button
+          key={id}
+          type="button"
+          aria-current={index === crumbs.length - 1 ? 'location' : undefined}
+          onClick={outline.enter.bind(outline, id)}
+        >
+          {words}
+        </button>
+      ))}
+    </nav>
+  );
+}

@@ -1,0 +1,61 @@
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { consumeKey } from './keys.js';
+
+const SHORTCUTS: readonly (readonly [keys: string, action: string])[] = [
+  ['← ↑ → ↓', 'Follow a connection'],
+  ['Home End', 'First or last component'],
+  ['Enter', 'Go to source'],
+  ['/', 'Find'],
+  ['+ - 0', 'Zoom in, out or to fit'],
+  ['C', 'Collapse or expand'],
+  ['Shift+C', 'Collapse or expand all'],
+  ['D', 'Show only this place or group'],
+  ['U', 'Show the surrounding place'],
+  ['G', 'Group or ungroup components'],
+  ['I', 'Show details'],
+  ['A', 'Add component'],
+  ['L', 'Connect to'],
+  ['R', 'Rename'],
+  ['F2', 'Edit title'],
+  ['Delete', 'Delete'],
+  [navigator.userAgent.includes('Mac') ? '⌘Z ⇧⌘Z' : 'Ctrl+Z Ctrl+Y', 'Undo, redo'],
+];
+
+/** List of the diagram's keys. Escape, the question mark and a click elsewhere close it. */
+export function Shortcuts({ onClose }: { readonly onClose: () => void }): JSX.Element {
+  const element = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    element.current?.focus();
+  }, []);
+  return (
+    <div
+      ref={element}
+      class="shortcuts"
+      role="dialog"
+      aria-label="Keyboard shortcuts"
+      tabIndex={0}
+      onKeyDown={(event) => {
+        consumeKey(event);
+        if (event.key === 'Escape' || event.key === '?') onClose();
+      }}
+      onBlur={onClose}
+    >
+      <table>
+        <caption>Keyboard Shortcuts</caption>
+        <tbody>
+          {SHORTCUTS.map(([keys, action]) => (
+            <tr key={keys}>
+              <th scope="row">{action}</th>
+              <td>
+                {keys.split(' ').map((key) => (
+                  <kbd key={key}>{key}</kbd>
+                ))}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

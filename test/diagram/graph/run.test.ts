@@ -1,0 +1,75 @@
+import { beforeAll, describe, expect, test } from 'vitest';
+import { createArchServices, loadArchitecture } from '../../../language/index.js';
+import { simulateArchitecture, solveArchitecture } from '../../../src/analysis/index.js';
+import { atPoint, collapse, differencesAt, graphOf, playbackOf, type DiagramGraph, type RunPlayback } from '../../../src/diagram/index.js';
+import { LIBRARY } from '../../../src/modelling/generated/library.js';
+import { sure } from '../random.js';
+
+const TEXT = `
+region west { provider: aws  zones: 3 }
+users people { rate: 100/s }
+app_server api { in: west  replicas: 6  time: 5ms }
+sql_database db { in: west  replicas: 2 }
+flow buy { people -> api -> db: write }
+scenario calm { duration: 30s }
+scenario outage {
+  duration: 30s
+  at 5s: fail west.zone(1) for 5s
+  at 8s: fail api.replica(2) for 4s
+  at 20s: fail db for 5s
+}`;
+
+let graph: DiagramGraph;
+let outage: RunPlayback;
+let calm: RunPlayback;
+
+beforeAll(async () => {
+  const loaded = await loadArchitecture(createArchServices({ library: LIBRARY }), { uri: 'file:///run.arch', text: TEXT });
+  const architecture = sure(loaded.architecture ?? undefined);
+  graph = graphOf(architecture, { results: solveArchitecture(architecture), findings: [], view: null });
+  const run = async (scenario: string, seed: number): Promise<RunPlayback> =>
+    sure(playbackOf(await simulateArchitecture(architecture, { scenario, seed, replications: 1 })) ?? undefined);
+  [outage, calm] = [await run('outage', 1), await run('calm', 2)];
+});
+
+const pointOf = (second: number): number => Math.floor(second / outage.step);
+const badgeAt = (second: number, id: string, shown = (each: DiagramGraph): DiagramGraph => each): string | undefined =>
+  shown(atPoint(graph, outage, pointOf(second))).nodes.find((node) => node.id === id)?.badges[0]?.text;
+
+describe('a second of a run', () => {
+  test('shows the machines that the faults have stopped, each once', () => {
+    // Six replicas in three zones: the first zone has the first and the fourth.
+    expect([2, 6, 9, 11, 13].map((second) => badgeAt(second, 'api'))).toEqual(['0', '4 of 6 up', '3 of 6 up', '5 of 6 up', '0']);
+    expect([6, 22].map((second) => badgeAt(second, 'db'))).toEqual(['2 of 3 up', '0 of 3 up']);
+  });
+
+  test('shows the stopped machines of a collapsed place, and its failing edges', () => {
+    const closed = (each: DiagramGraph): DiagramGraph => collapse(each, new Set(['west']));
+    expect(badgeAt(6, 'west', closed)).toBe('6 of 9 up');
+    expect(closed(atPoint(graph, outage, pointOf(22))).edges.map(({ flowErrors }) => flowErrors)).toEqual([1]);
+  });
+
+  test('has no latency or cost of the steady state for the hover card', () => {
+    const { nodes } = atPoint(graph, outage, pointOf(6));
+    expect(graph.nodes.some(({ measured }) => measured.latency !== null)).toBe(true);
+    expect(nodes.filter(({ measured }) => measured.latency !== null || measured.cost !== null)).toEqual([]);
+  });
+});
+
+describe('a second of two runs', () => {
+  const at = (second: number, runs: readonly [RunPlayback, RunPlayback]): string[] =>
+    differencesAt(graph, runs, pointOf(second)).map(({ component, title, text }) => `${component} ${title} ${text}`);
+
+  test('has no difference before the first fault, although the seeds differ', () => {
+    expect([1, 2, 3, 4].flatMap((second) => at(second, [calm, outage]))).toEqual([]);
+  });
+
+  test('shows the errors at the users and the stopped machines, with their sign', () => {
+    expect(at(22, [calm, outage])).toEqual(['people errors +100%', 'db down +3']);
+    expect(at(22, [outage, calm])).toEqual(['people errors −100%', 'db down −3']);
+  });
+
+  test('has no difference after the end of the other run', () => {
+    expect(at(22, [{ ...calm, points: pointOf(20) }, outage])).toEqual([]);
+  });
+});

@@ -1,0 +1,18 @@
+// Operates the toolbar of a diagram, in a page of its own or in VS Code.
+import type { Locator } from 'playwright-core';
+
+type Panel = Pick<Locator, 'getByRole' | 'locator'>;
+
+/** Chooses an item of the toolbar's menu. Further labels choose in its submenu. */
+export async function choose(panel: Panel, ...labels: readonly string[]): Promise<void> {
+  await panel.getByRole('button', { name: 'More Actions…' }).click();
+  for (const label of labels) await panel.locator('[role^=menuitem]', { hasText: label }).click();
+}
+
+/** Chooses an option in the filters, and closes them. */
+export async function filter(panel: Panel, name: string, option: string): Promise<void> {
+  await panel.getByRole('button', { name: 'Filter', exact: true }).click();
+  const list = panel.getByRole('combobox', { name, exact: true });
+  await list.selectOption(option);
+  await list.press('Escape');
+}
