@@ -87,6 +87,7 @@ export class Session {
   uri: string | null = null;
   /** The document and the view of the latest graph. */
   #source: { readonly uri: string; readonly view: string | null } | null = null;
+  #isRestored = false;
   /** The orientation that edits keep, with the shape of the panel and the part for which it was chosen. */
   #kept: { readonly orientation: Orientation | undefined; readonly aspect: number; readonly scope: string } | null = null;
 
@@ -119,10 +120,11 @@ export class Session {
     this.stale.value = stale;
     if (previous?.uri === uri && previous.view === view) this.outline.update(graph);
     else {
-      const saved = this.savedState(uri);
-      const isSavedView = (saved?.shown ?? null) === view;
-      this.direction.value = isSavedView ? (saved?.direction ?? null) : null;
-      this.outline.open(graph, isSavedView ? saved : null);
+      // A restored panel gets the whole architecture before its stored view.
+      const saved = this.#isRestored ? null : this.savedState(uri);
+      this.#isRestored = (saved?.shown ?? view) === view;
+      this.direction.value = saved?.direction ?? null;
+      this.outline.open(graph, saved);
     }
     this.#showPart();
   }

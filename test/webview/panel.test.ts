@@ -160,7 +160,7 @@ describe('a changed architecture', () => {
       ),
     };
     await tell(page, { type: 'diagram', graph: calmer, stale: false, uri: URI, hash: '2', views: [], view: null });
-    await node(page, 'Shop API').getByText('11%').waitFor();
+    await node(page, 'Shop API').locator('.heat').getByText('11%').waitFor();
     expect(await page.locator('.nodes > g').evaluateAll((nodes) => nodes.map((each) => each.getAttribute('transform')))).toEqual(before);
     expect(await page.locator('[data-old]').count()).toBe(SHOP_GRAPH.nodes.length);
     expect(await page.evaluate(() => document.activeElement?.querySelector('.title')?.textContent)).toBe('Shop API');

@@ -1,6 +1,7 @@
 /** The marks of a change. Each has its own colour, shape and sign, so that none depends on colour alone. */
 import type { ChangeMark } from '../graph/graph.js';
 import type { Box, LaidOut, Point, Route } from '../layout/geometry.js';
+import { FONT } from '../layout/sizes.js';
 import { element, round, textElement, type SvgElement } from './svg.js';
 import { fitted, widthOf } from './text.js';
 import type { Theme } from './theme.js';
@@ -11,7 +12,7 @@ const DASHES: Readonly<Record<Change, string>> = { added: 'none', removed: '6 4'
 /** The radius of a sign, and the distance of an outline from its card. */
 const SIGN = 8;
 const OUTLINE = 2;
-const CAPTION = { size: 10.5, padding: 5, height: 16 } as const;
+const CAPTION = { size: FONT.label, padding: 5, height: 16 } as const;
 
 /** A change is blue, because the yellow of some light themes is close to their green. */
 function changeColour(change: Change, theme: Theme): string {
@@ -65,10 +66,10 @@ function drawNodeMark({ change, text }: ChangeMark, box: Box, isPlace: boolean, 
   return element('g', { class: `change ${change}` }, [
     change === 'removed' && !isPlace ? element('rect', { ...frame, fill: theme.canvas, opacity: 0.4 }) : null,
     element('rect', { ...frame, fill: 'none', stroke: colour, 'stroke-width': 2, 'stroke-dasharray': DASHES[change] }),
-    element('rect', { x: frame.x, y: top, width, height: CAPTION.height, rx: 4, fill: colour }),
+    element('rect', { class: 'caption', x: frame.x, y: top, width, height: CAPTION.height, rx: 4, fill: colour }),
     textElement(
       'text',
-      { x: frame.x + SIGN + CAPTION.padding, y: top + 11.7, 'font-size': CAPTION.size, 'font-weight': 600, fill: theme.canvas },
+      { x: frame.x + SIGN + CAPTION.padding, y: top + 12.2, 'font-size': CAPTION.size, 'font-weight': 600, fill: theme.canvas },
       caption,
     ),
     drawChangeSign(change, { x: frame.x, y: top + CAPTION.height / 2 }, theme),

@@ -35,6 +35,7 @@ function cardOf(place: DiagramNode, contents: readonly DiagramNode[]): DiagramNo
   const changed = largest(contents, ({ change }) => (change === undefined ? null : change > 0 ? 1 + change : -change));
   const problems = contents.map(({ problem }) => problem);
   const count = contents.length === 1 ? '1 component' : `${contents.length} components`;
+  const marked = contents.filter(({ mark }) => mark !== undefined).length;
   const down = contents.reduce((sum, { machinesDown = 0 }) => sum + machinesDown, 0);
   const machines = contents.reduce((sum, node) => sum + (node.machines ?? (node.machinesDown === undefined ? 0 : 1)), 0);
   const notable = down > 0 ? [machinesUp(machines, down)] : (changed?.badges.filter(({ level }) => level !== 'plain') ?? []);
@@ -47,6 +48,7 @@ function cardOf(place: DiagramNode, contents: readonly DiagramNode[]): DiagramNo
     heat: hottest?.heat ?? null,
     ...(hottest?.heatText === undefined ? {} : { heatText: hottest.heatText }),
     ...(changed?.change === undefined ? {} : { change: changed.change }),
+    ...(marked > 0 && !place.mark ? { mark: { change: 'changed', text: marked === 1 ? '1 change' : `${marked} changes` } } : {}),
     ...(down > 0 ? { machinesDown: down } : {}),
     problem: [place.problem, ...problems].includes('error') ? 'error' : problems.includes('warning') ? 'warning' : place.problem,
     description: [place.description, 'collapsed', count, ...notable.map(({ title, text }) => `${title} ${text}`.trim())].join(', '),
@@ -64,6 +66,12 @@ function mergedTraffic(a: DiagramEdge | undefined, b: DiagramEdge): Pick<Diagram
   const rate = measured.reduce((sum, each) => sum + each.rate, 0);
   const failed = measured.reduce((sum, each) => sum + each.rate * (each.errors ?? 0), 0);
   return { rate, errors: measured.every(({ errors }) => errors === null) ? null : rate > 0 ? failed / rate : 0 };
+}
+
+/** A merged edge is added or removed only when all its edges are. */
+function mergedMark(a: DiagramEdge | undefined, b: DiagramEdge): Pick<DiagramEdge, 'mark'> {
+  if (a && a.mark?.change !== b.mark?.change) return { mark: { change: 'changed', text: '' } };
+  return b.mark ? { mark: b.mark } : {};
 }
 
 function mergeEdges(edges: readonly DiagramEdge[], cards: ReadonlyMap<string, string>): DiagramEdge[] {
@@ -87,6 +95,7 @@ function mergeEdges(edges: readonly DiagramEdge[], cards: ReadonlyMap<string, st
       flows: [...new Set([...(existing?.flows ?? []), ...edge.flows])],
       steps: [...(existing?.steps ?? []), ...(edge.steps ?? [])],
       ...mergedTraffic(existing, edge),
+      ...mergedMark(existing, edge),
       ...(edge.flowErrors === undefined ? {} : { flowErrors: Math.max(edge.flowErrors, existing?.flowErrors ?? 0) }),
     });
   }

@@ -23,6 +23,14 @@ describe('a collapsed place', () => {
     expect(small.edges.map(({ from, to }) => [from, to])).toEqual([['users', 'region']]);
   });
 
+  test('is marked as changed when a design change touches its contents', () => {
+    const mark = { change: 'added', text: 'added' } as const;
+    const nodes = graph.nodes.map((node) => (node.id === 'db' ? { ...node, mark } : node));
+    const edges = graph.edges.map((edge) => (edge.to === 'db' ? { ...edge, mark } : edge));
+    const small = collapse({ ...graph, nodes, edges }, new Set(['region']));
+    expect([small.nodes[1]?.mark, small.edges[0]?.mark?.change]).toEqual([{ change: 'changed', text: '1 change' }, 'changed']);
+  });
+
   test('inside another place leaves the outer place expanded', () => {
     const small = collapse(graph, new Set(['zone']));
     expect(small.nodes.map(({ id }) => id)).toEqual(['users', 'region', 'zone', 'db']);
