@@ -71,6 +71,15 @@ resource "aws_ecs_service" "this" {
     expect(notes).toContain('Is db the same as orders?');
   });
 
+  test('a database of another deployment is known by its address', async () => {
+    const { calls } = await imported({
+      'main.tf': `resource "aws_lambda_function" "api" {
+  environment { variables = { DB = "postgres://app:hunter2@orders.example.com/shop", PAY_URL = "https://pay.example.com" } }
+}`,
+    });
+    expect(calls).toEqual(['api -> orders']);
+  });
+
   test('the backend of Terraform is no component', async () => {
     const { kinds } = await imported({
       'main.tf': `resource "aws_s3_bucket" "tfstate" {}

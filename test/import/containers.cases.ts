@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { addressesIn } from '../../src/import/addresses.js';
 import { interpolate } from '../../src/import/containers/variables.js';
 import { newSchedule } from '../../src/import/schedules.js';
-import { imported } from './imported.js';
+import { imported, importFiles } from './imported.js';
 
 test.each([
   ['DB_HOST', 'db', ['db']],
@@ -161,6 +161,11 @@ services:
     expect(kinds.main).toBe(kind);
   });
 
+  test.each(['\r\n', '\r'])('the line end %j gives the same design', (end) => {
+    const compose = 'services:\n  api:\n    image: api\n    scale: 2\n';
+    expect(importFiles({ 'compose.yaml': compose.replaceAll('\n', end) })).toEqual(importFiles({ 'compose.yaml': compose }));
+  });
+
   test('any name gives a valid design, also in a cycle', async () => {
     const names = ['on', 'flow', 'expect', 'import', 'kind', 'users', 'clients', '3d', 'a-b', 'a_b', '商店', '__proto__', 'x"\n} // y'];
     const services = names.map((name, index) => [
@@ -264,6 +269,12 @@ describe('Kubernetes', () => {
       workload('b'),
     );
     expect(calls).toEqual(['front -> a', 'front -> b']);
+  });
+
+  test('an overlay of Kustomize names the command that renders it', () => {
+    expect(() => importFiles({ 'prod/kustomization.yaml': 'resources: [../base]' })).toThrow(
+      'prod/kustomization.yaml:1: Kustomize is not run; import the output of `kubectl kustomize prod`',
+    );
   });
 
   test('names are resolved in their namespace, and only narrow policies show calls', async () => {

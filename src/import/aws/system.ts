@@ -1,5 +1,6 @@
 import { activeSettings, addressesIn, outsideHost } from '../addresses.js';
-import { groupBy, only, texts, unique } from '../data.js';
+import { ExternalStores } from '../containers/external-stores.js';
+import { ensure, groupBy, only, texts, unique } from '../data.js';
 import { isProgram, isQueue, isRouter, isStore } from '../kinds.js';
 import { set, type Call, type Component, type Notes, type System } from '../system.js';
 import { listed } from '../words.js';
@@ -15,6 +16,7 @@ interface Deployment {
   readonly components: ReadonlyMap<Resource, Component>;
   /** The first components that a request to these resources reaches. */
   readonly reached: (start: readonly Resource[]) => Component[];
+  readonly external: ExternalStores;
 }
 
 /** The components of AWS resources, and the calls that references, addresses and permissions show. */
@@ -27,7 +29,7 @@ export function awsSystem(all: readonly Resource[], notes: Notes): System {
     for (const resource of seen) if (!components.has(resource)) for (const next of links.get(resource) ?? []) seen.add(next);
     return unique([...seen].flatMap((resource) => components.get(resource) ?? []));
   };
-  const deployment = { resources, components, reached };
+  const deployment = { resources, components, reached, external: new ExternalStores() };
   const linked = [...components].flatMap(([resource, from]) =>
     reached(links.get(resource) ?? []).map((to): Call => ({ from, to, async: isStore(from) })),
   );
@@ -47,7 +49,10 @@ export function awsSystem(all: readonly Resource[], notes: Notes): System {
   }
   const isUsed = (component: Component): boolean =>
     !/^(?:dns|schedule)$/.test(component.kind) || calls.some(({ from }) => from === component);
-  return { components: unique(components.values()).filter(isUsed), calls: calls.filter(({ to }) => isUsed(to)) };
+  return {
+    components: [...unique(components.values()).filter(isUsed), ...deployment.external.components],
+    calls: calls.filter(({ to }) => isUsed(to)),
+  };
 }
 
 function setRouting(dns: Component, records: readonly { record: Resource; to: Component }[]): void {
@@ -69,7 +74,7 @@ function setRouting(dns: Component, records: readonly { record: Resource; to: Co
 }
 
 /** Calls by addresses in the settings of programs, and by IAM policies that only one program has. */
-function programCalls({ resources, components, reached }: Deployment): Call[] {
+function programCalls({ resources, components, reached, external }: Deployment): Call[] {
   const programs = [...components]
     .filter(([{ type }, component]) => isProgram(component) || type === 'ecs_service')
     .map(([resource, from]) => ({ resource, from, grants: grantsOf(resource, resources) }));
@@ -104,8 +109,11 @@ function programCalls({ resources, components, reached }: Deployment): Call[] {
       add(named, setting.key);
       if (named.length > 0) continue;
       if (/HOST|UR[IL]|ADDR|ENDPOINT/i.test(setting.key)) resources.askFor(setting.value);
-      for (const host of addresses.flatMap((address) => outsideHost(setting, address) ?? []))
-        resources.notes.leftOut.add(`${from.name}: ${setting.key} names ${host}, which is not in the sources`);
+      for (const address of addresses) {
+        const [store, host] = [external.at(setting, address), outsideHost(setting, address)];
+        if (store) ensure(evidence, store, () => ({ note: setting.key, indirect: false }));
+        else if (host !== undefined) resources.notes.leftOut.add(`${from.name}: ${setting.key} names ${host}, which is not in the sources`);
+      }
     }
     const deadLetters = resources.targets(resource, 'deadletterconfig');
     for (const { policy, target, receives } of grants) {

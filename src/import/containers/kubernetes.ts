@@ -209,7 +209,8 @@ function noteUnread(cluster: Cluster, pods: readonly Pods[], disk: Disk, notes: 
     );
   }
   for (const { path, value } of cluster.all('Kustomization')) {
-    if (!entries(value).some(([key]) => /^(?:patches|replicas|configMapGenerator|helmCharts|replacements)/.test(key))) continue;
-    notes.leftOut.add(`${path}: Kustomize is not run; import the output of \`kubectl kustomize ${folderOf(path)}\``);
+    const changes = entries(value).some(([key]) => /^(?:patches|replicas|configMapGenerator|helmCharts|replacements)/.test(key));
+    if (!changes && ![...texts(value, 'resources'), ...texts(value, 'bases')].some((each) => /^\.\.|:\/\//.test(each))) continue;
+    notes.leftOut.add(`${path}:1: Kustomize is not run; import the output of \`kubectl kustomize ${folderOf(path)}\``);
   }
 }

@@ -25,7 +25,7 @@ export function readText(disk: Disk, path: string): string {
     if (content.length > MAX_LENGTH)
       throw new ImportError(`${path} is larger than 64 MiB, the limit for formats other than JSON; split the file`);
   }
-  return content.replaceAll('\r\n', '\n');
+  return content.replace(/\r\n?/g, '\n');
 }
 
 /** The text of a file that a source mentions. Undefined when it is missing or is not text. */

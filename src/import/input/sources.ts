@@ -80,6 +80,12 @@ export function findSources(paths: readonly string[], disk: Disk, notes: Notes):
 function documentsOf(path: string, named: boolean, disk: Disk): [Format, unknown][] {
   const [head = ''] = disk.chunks(path);
   if (/\.(?:tf|tofu|tf\.json)$/.test(path) || (named && HCL.test(head))) return [['Terraform', null]];
+  // Kustomize needs no `kind` in its files.
+  if (/^kustomization\.ya?ml$/.test(baseName(path)))
+    return parseYaml(readText(disk, path), path).map((value) => [
+      'Kubernetes',
+      { ...Object.fromEntries(entries(value)), kind: 'Kustomization' },
+    ]);
   if (!named && !MARKER.test(head)) return [];
   if (named && /^workspace\b.*\{/m.test(head))
     throw new ImportError(`${path}:1: this is Structurizr DSL; export the workspace as JSON and import that`);
