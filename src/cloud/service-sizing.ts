@@ -1,11 +1,9 @@
 import { formatQuantity, type Architecture } from '../model/index.js';
 import type { View } from '../modelling/behaviour.js';
 import { regionOf } from '../modelling/primitives/network-distance.js';
-import { countRange, instanceRange, type Size, type SizeRange } from '../modelling/sizing.js';
+import { countRange, instanceRange, type Count, type Size, type SizeRange } from '../modelling/sizing.js';
 import { viewOf } from '../modelling/view.js';
 import { DEFAULT_TASK, machineOf, taskSizeFor } from './offerings.js';
-
-const REDUNDANT = 'one replica would be a single point of failure';
 
 /** The processors and memory that a server states apart from its `concurrency`. */
 export interface ServiceNeeds {
@@ -17,27 +15,36 @@ export interface ServiceNeeds {
 
 /** The number of replicas of a server, or the limits of its autoscaling, and the size of each replica. */
 export function serviceSizing(view: View<'placed'>, architecture: Architecture, needs: ServiceNeeds): readonly (SizeRange | null)[] {
-  const counts = view.scaling ? scalingRanges(view, view.scaling) : [replicaRange(view, architecture)];
+  const redundancy = redundancyOf(view, architecture);
+  const counts = view.scaling ? scalingRanges(view, view.scaling, redundancy) : [replicaRange(view, redundancy)];
   return [...counts, view.instance === undefined ? taskRange(view, needs) : machineRange(view, view.instance, needs)];
 }
 
-function replicaRange({ replicas, zones, zone, component }: View<'placed'>, architecture: Architecture): SizeRange {
+/** The replicas that a server keeps: two, and one in each zone that it uses. */
+function redundancyOf({ zones, zone, component }: View<'placed'>, architecture: Architecture): Pick<Count, 'least' | 'floor'> {
   const region = regionOf(architecture, component);
-  const spread = region && zone === undefined ? Math.min(replicas, zones ?? Infinity, viewOf<'region'>(region).zones) : 1;
-  const effect = (count: number): string | undefined => {
-    if (count < spread) return `it runs in ${count} zones instead of ${spread}`;
-    return count === 2 && replicas > 2 ? 'after the loss of a replica, the other one has no spare' : undefined;
-  };
-  return { ...countRange({ name: 'replicas', written: replicas, least: 2, floor: REDUNDANT, effect }), isPool: true };
+  const spread = region && zone === undefined ? Math.min(zones ?? Infinity, viewOf<'region'>(region).zones) : 1;
+  return spread > 2
+    ? { least: spread, floor: 'it keeps a replica in each of its zones' }
+    : { least: 2, floor: 'one replica would be a single point of failure' };
 }
 
-function scalingRanges({ replicas }: View<'placed'>, { min, max }: NonNullable<View<'placed'>['scaling']>): SizeRange[] {
+function replicaRange({ replicas }: View<'placed'>, redundancy: Pick<Count, 'least' | 'floor'>): SizeRange {
+  const effect = (count: number): string | undefined =>
+    count === 2 && replicas > 2 ? 'after the loss of a replica, the other one has no spare' : undefined;
+  return { ...countRange({ name: 'replicas', written: replicas, ...redundancy, effect }), isPool: true };
+}
+
+function scalingRanges(
+  { replicas }: View<'placed'>,
+  { min, max }: NonNullable<View<'placed'>['scaling']>,
+  redundancy: Pick<Count, 'least' | 'floor'>,
+): SizeRange[] {
   const lowest = countRange({
     name: 'scaling.min',
     written: min,
-    least: 2,
     most: min,
-    floor: REDUNDANT,
+    ...redundancy,
     effect: () => 'a sudden surge meets fewer replicas until autoscaling adds more',
   });
   // Scenarios start with `replicas`. It falls with the minimum, so that they test the smaller deployment.

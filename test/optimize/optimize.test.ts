@@ -127,6 +127,10 @@ flow f {
     });
   });
 
+  test('a server keeps a replica in each of its zones', async () => {
+    expect(await ranges(service('replicas: 9  in: r', 'region r "us-east-1" { zones: 3 }'))).toEqual({ 'api.replicas': '3' });
+  });
+
   const COMPOSITE = `import "base.arch"
 kind site extends placed {
   property servers: integer 3..8 = 6
