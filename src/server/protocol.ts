@@ -241,12 +241,8 @@ export type ToPanel =
     }
   /** The timeline of the latest run of the document, for playback on the diagram. Null removes it. */
   | { readonly type: 'course'; readonly course: RunPlayback | null }
-<<<<<<< Updated upstream
-  /** Differences between the components of two runs. Null ends the comparison. */
-  | { readonly type: 'differences'; readonly against: string; readonly differences: readonly Difference[] | null }
   /** The verdict on the change that the diagram shows. Null ends the comparison. */
   | { readonly type: 'review'; readonly shown: ShownReview | null }
-=======
   /** Differences between the components of two runs. Null ends the comparison. `runs` are their timelines, the other run first. */
   | {
       readonly type: 'differences';
@@ -254,7 +250,6 @@ export type ToPanel =
       readonly differences: readonly Difference[] | null;
       readonly runs?: readonly [RunPlayback, RunPlayback];
     }
->>>>>>> Stashed changes
   /** Line style of connections. */
   | { readonly type: 'edges'; readonly edges: Routing }
   | { readonly type: 'empty'; readonly message: string }
