@@ -1,4 +1,4 @@
-import { metricText } from '../../report/index.js';
+import { metricText } from '../../report/metric-text.js';
 
 /** Three to six round numbers between two limits, for the labels of an axis. */
 export function ticks(low: number, high: number, count = 4): readonly number[] {
