@@ -78,6 +78,8 @@ const REDUNDANCY = [
 ];
 
 const PEAKS = [
+  safeguard('users', 'rate count', high(null), 'sends less load, so the objectives prove less'),
+  safeguard('users', 'shape', (value) => Number(value !== 'flat'), 'has no peak, so the objectives prove less'),
   safeguard('', 'scaling', set, 'no longer adds machines in a peak'),
   safeguard('', 'scaling.max', high(Infinity), 'can add fewer machines in a peak'),
   safeguard('', 'scaling.min', high(), 'meets a peak with fewer machines'),
@@ -126,6 +128,8 @@ const DURABILITY = [
     'recovers more slowly',
   ),
   safeguard('disaster_recovery', 'scale', high(), 'has less capacity in its standby region'),
+  safeguard('disaster_recovery', 'promise', set, 'promises nothing after the loss of a region'),
+  safeguard('', 'holds content', set, 'no longer names its data, so rules and cost leave it out'),
   safeguard('disaster_recovery', 'promise.rpo promise.rto', low, 'promises less after the loss of a region'),
   safeguard('cache', 'persistence', set, 'starts empty after a failure'),
   safeguard('cache', 'write', order('back', 'around through'), 'loses acknowledged writes when it fails'),
@@ -176,7 +180,13 @@ const SECURITY = [
 ];
 
 const MONITORING = [
-  safeguard('', 'instrument scrapes exports_to receives sources', high(), 'passes on less telemetry'),
+  safeguard('', 'instrument scrapes exports_to receives sources dashboards remote_write', high(), 'passes on less telemetry'),
+  safeguard(
+    '',
+    'trace_sampling',
+    (value) => (isRecord(value) ? Number(value.share ?? 1) : null),
+    'keeps the traces of fewer failed requests',
+  ),
   safeguard('', 'scrape_interval evaluation_interval group_wait', low, 'reports an outage later'),
   safeguard('alert', 'for', low, 'fires later, and not at all in a short outage'),
   safeguard('alert', 'severity', order('info', 'ticket', 'page'), 'reaches a person later'),

@@ -1,4 +1,5 @@
 import { isKind, parseQuantity, type Component, type Expectation, type Value } from '../model/index.js';
+import { callsIn } from '../modelling/call-graph.js';
 import { componentAt } from '../modelling/view.js';
 import { boundOf, isRecord, SAME_NAMES } from './canonical.js';
 import type { Edit } from './comparison.js';
@@ -8,7 +9,7 @@ import { PROTECTIVE_KINDS, SAFEGUARDS, type Safeguard } from './safeguards.js';
 
 /** The safeguards that an edit weakens, one sentence each. */
 export function weakenedBy(edit: Edit, sides: Sides): string[] {
-  if (edit.subject === 'call') return weakenedCall(edit);
+  if (edit.subject === 'call') return [...weakenedCall(edit), ...(edit.change === 'removed' ? lostCall(edit, sides) : [])];
   if (edit.subject !== 'component' || edit.change === 'added') return [];
   const name = `\`${edit.name}\``;
   if (edit.change === 'removed') {
@@ -45,6 +46,8 @@ function firesLater(before: Component, after: Component, { matching }: Sides): b
 function weakenedCall({ name, change, properties, components: [from = '', to = ''] }: Edit): string[] {
   const isFallback = properties.some(({ before }) => before?.startsWith('on failure') === true);
   if (change === 'removed' && isFallback) return [`\`${from}\` no longer falls back to \`${to}\` when a call fails`];
+  const isSource = properties.some(({ before }) => before?.startsWith('on miss') === true);
+  if (change === 'removed' && isSource) return [`\`${from}\` no longer asks \`${to}\` after a cache miss`];
   if (change !== 'changed') return [];
   return properties.flatMap(({ name: setting, before, after }) => {
     const rise = amountOf(after) - amountOf(before);
@@ -56,6 +59,26 @@ function weakenedCall({ name, change, properties, components: [from = '', to = '
     if (setting === 'retries' && after === null) return `\`${name}\` fails at the first error`;
     if (setting === 'backoff' && rise < 0) return `\`${name}\` retries sooner, while \`${to}\` still fails`;
     return [];
+  });
+}
+
+/** Kinds that protect the components behind them. */
+const GUARDS = ['waf', 'api_gateway', 'identity_provider'];
+
+/** The effect of a removed call whose callee is still there. */
+function lostCall({ name, flows, components: [, to = ''] }: Edit, { after }: Sides): string[] {
+  const callee = componentAt(after, to);
+  if (!callee) return [];
+  const [, arrow, operation = null] = /([-~]>) [^:]*(?:: (.*))?$/.exec(name) ?? [];
+  const isChange = operation !== null && !['read', 'query', 'scan'].includes(operation);
+  return after.flows.flatMap((flow) => {
+    if (!flows.includes(flow.name)) return [];
+    const left = callsIn(flow).filter((call) => call.to === to);
+    if (GUARDS.some((kind) => isKind(callee, kind))) return left.length === 0 ? `requests of \`${flow.name}\` bypass \`${to}\`` : [];
+    if (arrow === '~>' && left.length === 0) return `\`${to}\` no longer gets the messages of \`${flow.name}\``;
+    if (arrow === '~>' && left.every(({ mode }) => mode === 'sync')) return `\`${flow.name}\` now waits for \`${to}\` and fails with it`;
+    const isLost = isChange && !left.some((call) => call.operation === operation);
+    return isLost ? `\`${to}\` no longer gets the operation \`${operation}\` of \`${flow.name}\`` : [];
   });
 }
 

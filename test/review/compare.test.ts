@@ -174,6 +174,12 @@ describe('changes that leave the steady state as it is', () => {
     expect(texts(await change(' { timeout: 1s }', ''))).toEqual(['`api` waits without a limit when `db` hangs']);
   });
 
+  it('report a removed write, and a firewall that a flow bypasses', async () => {
+    expect(texts(await change('  api -> db: write\n', ''))).toContain('`db` no longer gets the operation `write` of `buy`');
+    const guarded = `${edited(SYSTEM, 'visitors -> api', 'visitors -> filter -> api')}waf filter\n`;
+    expect(texts(await change('-> filter ', '', guarded))).toContain('requests of `buy` bypass `filter`');
+  });
+
   it('report a new finding that a comment suppresses', async () => {
     const text = edited(edited(SYSTEM, '  backup: on', ''), 'sql_database', '// arch-ignore sql/no-backup: later\nsql_database');
     expect((await compare(SYSTEM, text)).findings.added).toMatchObject([{ code: 'sql/no-backup', suppressed: 'later' }]);
