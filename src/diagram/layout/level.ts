@@ -260,8 +260,9 @@ function centredOnLine(label: Box, points: readonly Point[]): Box {
   return label;
 }
 
+/** Rounds to eighths of a pixel. Their sums are exact, so an edge ends exactly at the border of its card. */
 function pointOf(point: { readonly x?: number; readonly y?: number } | undefined): Point {
-  return { x: finite(point?.x), y: finite(point?.y) };
+  return { x: Math.round(finite(point?.x) * 8) / 8, y: Math.round(finite(point?.y) * 8) / 8 };
 }
 
 /** Rejects missing and non-finite positions. The engine accepts and returns NaN without an error. */
