@@ -12,7 +12,8 @@ import { addMissing, sortProperties } from './actions/properties.js';
 import { unknownNames } from './actions/unknown-names.js';
 import { isLibrary } from '../workspace/library.js';
 import { workspaceEdit } from './edits/changes.js';
-import { fixesOf } from './diagnostics.js';
+import { fixesOf } from '../validation/validator.js';
+import { unchangedPartOf } from './last-valid.js';
 
 /**
  * Code actions at the cursor: fixes, and changes that keep the meaning of the text. They use the diagnostics of the server, because those
@@ -78,7 +79,7 @@ function within(kind: string, other: string): boolean {
 /** The fixes of the findings at the cursor. */
 function quickFixes({ services, document, range }: ActionRequest, sent: readonly Diagnostic[]): CodeAction[] {
   const actions: CodeAction[] = [];
-  const { architecture } = services.arch.architectures.of(document);
+  const architecture = services.arch.architectures.of(document).architecture ?? unchangedPartOf(document);
   for (const diagnostic of document.diagnostics ?? []) {
     if (!touches(diagnostic.range, range)) continue;
     const fixes = fixesOf(diagnostic);

@@ -3,9 +3,10 @@ import type { Diagnostic, Range } from 'vscode-languageserver';
 import type { Finding } from '../../src/model/index.js';
 import type { LanguageContext } from '../context.js';
 import type { Architectures } from '../lowering/architectures.js';
+import { recordValid } from './last-valid.js';
 import { shiftDiagnostics } from './shifted-diagnostics.js';
 import { spanOf } from '../validation/report.js';
-import { ArchValidator, diagnosticOf, type DiagnosticData } from '../validation/validator.js';
+import { ArchValidator, diagnosticOf } from '../validation/validator.js';
 import { closureOf, documentsAt, importedUri, type ArchDocument } from '../workspace/imports.js';
 import { isLibrary, libraryUri } from '../workspace/library.js';
 import { URI } from 'langium';
@@ -35,6 +36,7 @@ export class EditorValidator extends ArchValidator {
     if (isLibrary(document.uri)) return [];
     const { insight } = this.host;
     const { architecture, findings } = this.results.of(document as ArchDocument);
+    if (architecture) recordValid(document, architecture);
     const imports = new Map<string, Range>();
     const severityPolicy = await insight?.severityPolicy?.(document.uri.toString());
     const toDiagnostics = (found: readonly Finding[], ofDesign: boolean): Diagnostic[] =>
@@ -45,7 +47,7 @@ export class EditorValidator extends ArchValidator {
     const design = architecture && insight.findings(architecture);
     if (!design) {
       const before = this.published.get(document);
-      const shifted = before ? shiftDiagnostics(before.design, before.text, text) : [];
+      const shifted = before ? shiftDiagnostics(before.design, before.text, text, document.uri.toString()) : [];
       // While a word is incomplete, the diagnostics of the rest of the design stay visible.
       if (!architecture) return [...own, ...shifted];
       const early = insight.earlyFindings?.(architecture);
@@ -87,10 +89,4 @@ export class EditorValidator extends ArchValidator {
     }
     return { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };
   }
-}
-
-/** The fixes in the data of a diagnostic. */
-export function fixesOf(diagnostic: Diagnostic): DiagnosticData['fixes'] {
-  const data: unknown = diagnostic.data;
-  return typeof data === 'object' && data !== null && 'fixes' in data ? (data as DiagnosticData).fixes : [];
 }

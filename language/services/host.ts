@@ -74,6 +74,8 @@ export interface LanguageHost {
   onEnvironmentChange(listener: (changed: { readonly files: readonly string[] } | 'settings') => void): void;
   /** Publishes the findings of all files again, because severity settings have changed. */
   revalidateAll(): Promise<void>;
+  /** The `initializationOptions` of the client. Undefined before it has connected. */
+  clientOptions(): unknown;
   /** Asks the client to request the code lenses again. */
   refreshLenses(): void;
   /** Starts to serve the connection. Call it last, because requests are processed from then on. */
@@ -90,7 +92,9 @@ export function hostLanguage(services: ArchLanguageServices): LanguageHost {
   const connection = services.shared.lsp.Connection;
   let refreshesLenses = false;
   let hasSettings = false;
-  services.shared.lsp.LanguageServer.onInitialize(({ capabilities }: InitializeParams) => {
+  let clientOptions: unknown;
+  services.shared.lsp.LanguageServer.onInitialize(({ capabilities, initializationOptions }: InitializeParams) => {
+    clientOptions = initializationOptions;
     hasSettings = capabilities.workspace?.configuration === true;
     refreshesLenses = capabilities.workspace?.codeLens?.refreshSupport === true;
   });
@@ -184,6 +188,7 @@ export function hostLanguage(services: ArchLanguageServices): LanguageHost {
       const files = documents.all.map(({ uri }) => uri).filter((uri) => !isLibrary(uri));
       await services.shared.workspace.WorkspaceLock.write((token) => builder.update(files.toArray(), [], token));
     },
+    clientOptions: () => clientOptions,
     refreshLenses: () => {
       if (refreshesLenses) void connection?.sendRequest(CodeLensRefreshRequest.type);
     },

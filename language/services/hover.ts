@@ -16,6 +16,7 @@ import {
 import type { ArchLanguageServices } from './all-services.js';
 import type { ArchDocument } from '../workspace/imports.js';
 import { isLibrary } from '../workspace/library.js';
+import { lastValidOf } from './last-valid.js';
 import { block, code, doc, sections } from './markdown.js';
 import { subjectOf } from './subjects.js';
 import { KEYWORDS } from './keywords.js';
@@ -120,7 +121,7 @@ export class ArchHover implements HoverProvider {
 
   private metrics(document: ArchDocument, subject: string | null, metric: string | null): string | null {
     if (subject === null || isLibrary(document.uri)) return null;
-    const architecture: Architecture | null = this.services.arch.architectures.of(document).architecture;
+    const architecture: Architecture | null = this.services.arch.architectures.of(document).architecture ?? lastValidOf(document);
     return architecture && (this.services.arch.context.insight?.metrics(architecture, subject, metric) ?? null);
   }
 

@@ -1,11 +1,11 @@
 import { CstUtils, type AstNode, type CstNode, type LangiumDocument } from 'langium';
 import type { InlayHintProvider } from 'langium/lsp';
 import { type InlayHint, type Position, type InlayHintParams } from 'vscode-languageserver';
-import type { Architecture } from '../../src/model/index.js';
 import type { Hint } from '../context.js';
 import { isComponent, isExpectation, type Component } from '../generated/ast.js';
 import type { ArchLanguageServices } from './all-services.js';
 import type { ArchDocument } from '../workspace/imports.js';
+import { lastValidOf } from './last-valid.js';
 import { subjectOf } from './subjects.js';
 import { RUN_COMMAND } from './code-lens.js';
 
@@ -15,19 +15,13 @@ import { RUN_COMMAND } from './code-lens.js';
  * key are hard to edit.
  */
 export class ArchInlayHints implements InlayHintProvider {
-  /** The last architecture of each open file that had no errors. */
-  readonly #lastValid = new Map<string, Architecture>();
-
-  constructor(private readonly services: ArchLanguageServices) {
-    services.shared.workspace.TextDocuments.onDidClose(({ document }) => this.#lastValid.delete(document.uri));
-  }
+  constructor(private readonly services: ArchLanguageServices) {}
 
   async getInlayHints(document: LangiumDocument, { range }: InlayHintParams): Promise<InlayHint[]> {
     const { insight } = this.services.arch.context;
     const uri = document.uri.toString();
     const now = this.services.arch.architectures.of(document as ArchDocument).architecture;
-    if (now) this.#lastValid.set(uri, now);
-    const architecture = now ?? this.#lastValid.get(uri);
+    const architecture = now ?? lastValidOf(document);
     if (!insight || !architecture || !(await insight.ready(architecture))) return [];
     const hints: InlayHint[] = [];
     const add = (cst: CstNode | undefined, hint: Hint | null): void => {

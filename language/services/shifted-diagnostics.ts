@@ -1,29 +1,28 @@
 import type { Diagnostic } from 'vscode-languageserver';
+import type { Change, Fix } from '../../src/model/index.js';
+import { fixesOf } from '../validation/validator.js';
+import { LineMap } from './line-map.js';
 
 /**
- * Converts the diagnostics of a text to those of its next version. Diagnostics before the changed lines stay, those after them move with
- * their lines, and those in them are removed.
+ * Converts the diagnostics of a file to those of a later text. They move with their lines, and those in changed lines are removed. The same
+ * holds for the text that their fixes replace.
  */
-export function shiftDiagnostics(diagnostics: readonly Diagnostic[], before: string, after: string): Diagnostic[] {
-  const previous = before.split('\n');
-  const current = after.split('\n');
-  const shortest = Math.min(previous.length, current.length);
-  let first = 0;
-  while (first < shortest && previous[first] === current[first]) first++;
-  let equalAtEnd = 0;
-  while (equalAtEnd < shortest - first && previous[previous.length - 1 - equalAtEnd] === current[current.length - 1 - equalAtEnd])
-    equalAtEnd++;
-  const last = previous.length - equalAtEnd;
-  const shift = current.length - previous.length;
+export function shiftDiagnostics(diagnostics: readonly Diagnostic[], before: string, after: string, file: string): Diagnostic[] {
+  const lines = new LineMap(before, after);
   return diagnostics.flatMap((diagnostic) => {
-    const { start, end } = diagnostic.range;
-    if (end.line < first) return [diagnostic];
-    if (start.line < last) return [];
-    return [
-      {
-        ...diagnostic,
-        range: { start: { ...start, line: start.line + shift }, end: { ...end, line: end.line + shift } },
-      },
-    ];
+    const range = lines.shift(diagnostic.range);
+    if (!range) return [];
+    const fixes = fixesOf(diagnostic).flatMap((fix) => shiftFix(fix, lines, file) ?? []);
+    return [{ ...diagnostic, range, data: { code: String(diagnostic.code), fixes } }];
   });
+}
+
+/** Null when the fix replaces text that has changed, or text of another file, which can have changed as well. */
+function shiftFix(fix: Fix, lines: LineMap, file: string): Fix | null {
+  const changes = fix.changes.flatMap((change): Change[] => {
+    if (change.change !== 'replace') return [change];
+    const source = change.source.file === file ? lines.shift(change.source) : null;
+    return source ? [{ ...change, source }] : [];
+  });
+  return changes.length === fix.changes.length ? { ...fix, changes } : null;
 }

@@ -112,6 +112,8 @@ const ALL_UNITS: readonly string[] = Object.values(UNITS).flat();
 
 const NUMBER_AND_UNIT = /^(\$?\d+(?:\.\d+)?)(\D.*)?$/;
 
+const MAX_LISTED_UNITS = 6;
+
 function describeUnknownUnit(quantity: Quantity, literal: string, dimensions: readonly Dimension[]): [string, Quantity, ...Fix[]] {
   const combined = combineUnits(literal);
   if (combined !== undefined)
@@ -129,7 +131,9 @@ function describeUnknownUnit(quantity: Quantity, literal: string, dimensions: re
     return [`A number has no exponent: \`${withCurrency}\`, found \`${literal}\``, quantity, replacementFix(quantity, withCurrency)];
   }
   const guess = SPELLINGS.get(unit.toLowerCase()) ?? nearest(unit, fitting) ?? nearest(unit, ALL_UNITS);
-  if (guess === undefined) return [`Unknown unit \`${unit}\``, quantity];
+  const units = fitting.filter((each) => each !== '').slice(0, MAX_LISTED_UNITS);
+  const allowed = units.length === 0 ? '' : `; use a unit such as ${units.map((each) => `\`${each}\``).join(', ')}`;
+  if (guess === undefined) return [`Unknown unit \`${unit}\`${allowed}`, quantity];
   return [`Unknown unit \`${unit}\`; did you mean \`${guess}\`?`, quantity, replacementFix(quantity, number + guess)];
 }
 

@@ -12,10 +12,9 @@ interface OpenBrace {
 }
 
 /**
- * Finds the opening brace that was probably meant to be closed, in a text that ends inside a body, and the fix. Null when all braces are
- * closed.
+ * Finds the opening brace that was probably meant to be closed, the end of its body, and the fix. Null when all braces are closed.
  */
-export function findUnclosedBrace(file: string, text: string): { readonly source: Span; readonly fix: Fix } | null {
+export function findUnclosedBrace(file: string, text: string): { readonly source: Span; readonly end: Position; readonly fix: Fix } | null {
   const open: OpenBrace[] = [];
   /** The first brace whose body contains a line that is not indented more than the brace, and the end of the line before. */
   let suspect: { readonly brace: OpenBrace; readonly end: Position } | null = null;
@@ -34,7 +33,10 @@ export function findUnclosedBrace(file: string, text: string): { readonly source
     if (indent < 0) {
       indent = character;
       const brace = open.at(-1);
-      if (brace && token !== '}' && !token.startsWith('/') && indent <= brace.indent) suspect ??= { brace, end };
+      const isOutside = brace && !token.startsWith('/') && (token === '}' ? indent < brace.indent : indent <= brace.indent);
+      if (isOutside) suspect ??= { brace, end };
+      // A body that is not indented, but closed at the indentation of its brace, is complete.
+      else if (token === '}' && suspect?.brace === brace) suspect = null;
     }
     if (token === '{') open.push({ line, character, indent });
     else if (token === '}') open.pop();
@@ -51,6 +53,7 @@ export function findUnclosedBrace(file: string, text: string): { readonly source
   const closing = at.line === brace.line ? ' }' : `\n${' '.repeat(brace.indent)}}`;
   return {
     source: { file, start, end: { ...start, character: brace.character + 1 } },
+    end: at,
     fix: createFix('Add the missing `}`', { change: 'replace', source: { file, start: at, end: at }, text: closing }),
   };
 }

@@ -44,18 +44,23 @@ export function checkSyntax(document: LangiumDocument<Document>, symbols: Visibl
       ...(error.replacement === undefined ? {} : { replacement: error.replacement }),
     });
   }
-  for (const error of document.parseResult.parserErrors) {
+  let unclosed: { readonly end: Position } | null = null;
+  const { parserErrors, lexerErrors } = document.parseResult;
+  const brace = parserErrors.length > 0 ? findUnclosedBrace(file, document.textDocument.getText()) : null;
+  for (const error of parserErrors) {
     const found = hasPosition(error.token) ? spanOfToken(error.token, file).start : undefined;
-    const brace = UNCLOSED.test(error.message) ? findUnclosedBrace(file, document.textDocument.getText()) : null;
-    problems.push({
-      code: 'syntax',
-      message: brace ? 'This `{` is never closed' : error.message,
-      source: brace?.source ?? errorSpan(error, file),
-      ...(found && { found }),
-      ...(brace && { fix: brace.fix }),
-    });
+    // The statements after a missing brace are read as part of its body, so their errors are consequences. An unclosed text hides braces.
+    const isAfterBody = brace !== null && lexerErrors.length === 0 && (found?.line ?? Infinity) > brace.end.line;
+    if (brace && (isAfterBody || UNCLOSED.test(error.message))) {
+      problems.push({ code: 'syntax', message: 'This `{` is never closed', source: brace.source, fix: brace.fix });
+      unclosed = brace;
+      break;
+    }
+    problems.push({ code: 'syntax', message: error.message, source: errorSpan(error, file), ...(found && { found }) });
   }
-  for (const problem of findIncomplete(document.parseResult.value, symbols, kinds, file)) problems.push(problem);
+  for (const problem of findIncomplete(document.parseResult.value, symbols, kinds, file)) {
+    if (!unclosed || problem.source.start.line <= unclosed.end.line) problems.push(problem);
+  }
 
   const text = document.textDocument.getText();
   const rows = problems.length > 0 ? text.split('\n') : [];

@@ -7,7 +7,7 @@ import type { ArchDocument } from '../workspace/imports.js';
 import { isLibrary } from '../workspace/library.js';
 
 /** The data of a diagnostic that its quick fixes need. */
-export interface DiagnosticData {
+interface DiagnosticData {
   readonly code: string;
   readonly fixes: readonly Fix[];
 }
@@ -49,6 +49,12 @@ export function diagnosticOf(finding: Finding): Diagnostic {
     ...(finding.code === 'deprecated' ? { tags: [2 as const] } : {}),
     data,
   };
+}
+
+/** The fixes in the data of a diagnostic. */
+export function fixesOf(diagnostic: Diagnostic): DiagnosticData['fixes'] {
+  const data: unknown = diagnostic.data;
+  return typeof data === 'object' && data !== null && 'fixes' in data ? (data as DiagnosticData).fixes : [];
 }
 
 const SEVERITIES: Readonly<Record<Severity, 1 | 2 | 3 | 4>> = { error: 1, warning: 2, info: 3, hint: 4 };

@@ -6,6 +6,7 @@ import { standardCatalogue } from '../../language/index.js';
 import { plainText } from '../../language/services/completion/completion.js';
 import { LIBRARY } from '../../src/modelling/generated/library.js';
 import { read } from '../language/reading.js';
+import { editor } from '../language/services/editor.js';
 
 interface Snippet {
   readonly prefix?: string;
@@ -22,9 +23,24 @@ const snippets = JSON.parse(readFileSync(path.resolve(import.meta.dirname, '../.
 const { kinds } = await standardCatalogue(LIBRARY);
 const components = kinds.filter((kind) => !kind.abstract && kind.lineage.includes('component')).map(({ name }) => name);
 
-/** Declarations that the placeholders of the snippets refer to. */
-const STAND_INS =
-  'app_server component\nsql_database database\nhadoop_cluster analytics_cluster\nregion region\nusers u { rate: 1/s }\nflow flow { u -> component }\n';
+/** Kinds that no request calls, and kinds that stand between the users and the servers. */
+const UNCALLED =
+  /^(?:users|schedule|dataset|job|alert|alertmanager|backup|disaster_recovery|region|network_link|prometheus|grafana|thanos|jaeger|loki|tempo|block_storage)$/;
+const ENTRIES = /^(?:api_gateway|cdn|dns|load_balancer|waf|web_server)$/;
+
+/** A design in which every reference of a snippet has a component that fits. The snippet is inserted in its first line. */
+const surroundings = (kind: string): string => `<|>
+load_balancer front { redundancy: active_active  tls: terminate  public: on }
+app_server api { replicas: 2 }
+sql_database db
+object_storage bucket
+hadoop_cluster hadoop
+prometheus monitor { scrapes: [api] }
+region east "us-east-1"
+region west "eu-west-1"
+users u { rate: 20/s }
+flow f { u -> ${ENTRIES.test(kind) ? 'name -> ' : ''}front -> api${ENTRIES.test(kind) || UNCALLED.test(kind) ? '' : ' -> name'} }
+`;
 
 describe("VS Code's snippets", () => {
   test('exist for every component kind', () => {
@@ -32,11 +48,23 @@ describe("VS Code's snippets", () => {
     expect(components.length).toBeGreaterThan(30);
   });
 
-  test.each(components)('%s: the inserted snippet has no errors', async (name) => {
+  test.each(components)('%s: the snippet has no errors in an empty file, and no blanks before its brace', async (name) => {
     const { body = '' } = snippets[name] ?? {};
-    const { findings } = await read(STAND_INS + plainText(body));
+    const { findings } = await read(plainText(body));
     expect(findings.filter(({ severity }) => severity === 'error').map(({ message }) => message)).toEqual([]);
-    expect(body.startsWith(`${name} \${1:name} {`)).toBe(true);
+    expect(body.startsWith(`${name} \${1:name}`)).toBe(true);
+    expect(plainText(body)).not.toMatch(/ {2}\}| $/);
+  });
+
+  test.each(components)('%s: the completed component passes the design rules', async (name) => {
+    const text = surroundings(name);
+    const { completion, change, document } = await editor(text.replace(/ -> name|name -> /, ''));
+    const snippet = plainText((await completion()).find(({ label }) => label === name)?.textEdit?.newText ?? '');
+    await change(text.replace('<|>', () => snippet));
+    const lines = snippet.split('\n').length;
+    const problems = (document.diagnostics ?? []).filter(({ range, severity = 1 }) => range.start.line < lines && severity <= 2);
+    expect(snippet).toContain(`${name} name`);
+    expect(problems.map(({ message }) => message)).toEqual([]);
   });
 
   test('each have a description', () => {

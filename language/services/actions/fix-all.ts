@@ -3,7 +3,8 @@ import type { Fix } from '../../../src/model/index.js';
 import type { EditsOf } from '../../load.js';
 import { compatibleFixes } from '../../fixes.js';
 import { workspaceEdit } from '../edits/changes.js';
-import { fixesOf } from '../diagnostics.js';
+import { fixesOf } from '../../validation/validator.js';
+import { unchangedPartOf } from '../last-valid.js';
 import { touches, type ActionRequest } from './action-request.js';
 
 /**
@@ -67,7 +68,7 @@ function fixesByRule(request: ActionRequest): ReadonlyMap<string, readonly Fix[]
 /** One action with all fixes that can be applied together and change only this file. The title contains their number. */
 function combinedAction({ services, document }: ActionRequest, title: string, kind: CodeActionKind, fixes: readonly Fix[]): CodeAction[] {
   const uri = document.uri.toString();
-  const { architecture } = services.arch.architectures.of(document);
+  const architecture = services.arch.architectures.of(document).architecture ?? unchangedPartOf(document);
   const editsOf: EditsOf = (changes) => {
     const edits = workspaceEdit(changes, architecture, services.shared.workspace.LangiumDocuments)?.changes;
     return edits && Object.keys(edits).every((file) => file === uri) ? new Map(Object.entries(edits)) : null;

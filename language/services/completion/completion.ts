@@ -54,6 +54,7 @@ const MAX_INDICES = 9;
 /** Offers what is valid at the cursor. That depends on the words before it and on the declarations that the file can use. */
 export class ArchCompletion implements CompletionProvider {
   readonly completionOptions = { triggerCharacters: ['.', ':', '(', '>', '{', '[', ' ', '"', '/'] };
+  readonly #summaries = new WeakMap<object, string>();
   readonly #services: ArchLanguageServices;
   readonly #cursors = new CursorReader();
   readonly #slots: SlotResolver;
@@ -284,8 +285,18 @@ export class ArchCompletion implements CompletionProvider {
     const offer = list === this.#shown.list && index !== undefined ? this.#shown.offers[index] : undefined;
     const comment = offer?.node && this.#services.documentation.DocumentationProvider.getDocumentation(offer.node);
     if (comment === undefined || comment === '') return item;
-    const about = offer?.node?.$type === 'KindDeclaration' ? { detail: comment.replace(/[.:][\s\S]*/, '').replace(/\s+/g, ' ') } : {};
-    return { ...item, ...about, documentation: { kind: 'markdown', value: doc(comment) } };
+    return { ...item, documentation: { kind: 'markdown', value: doc(comment) } };
+  }
+
+  /** The first sentence about a kind, or else the detail of the offer. */
+  #detail({ node, detail = '' }: Offer): string {
+    if (node?.$type !== 'KindDeclaration') return detail;
+    let summary = this.#summaries.get(node);
+    if (summary === undefined) {
+      const comment = this.#services.documentation.DocumentationProvider.getDocumentation(node) ?? '';
+      this.#summaries.set(node, (summary = comment.replace(/[.:](?:\s[\s\S]*)?$/, '').replace(/\s+/g, ' ')));
+    }
+    return summary === '' ? detail : summary;
   }
 
   #item(offer: Offer, index: number, range: Range, rest: string, document: ArchDocument): CompletionItem {
@@ -293,11 +304,12 @@ export class ArchCompletion implements CompletionProvider {
     const named = (rest.startsWith(':') && / *:/.test(offer.snippet)) || (rest.startsWith('(') && offer.snippet.includes('('));
     const snippet = named ? (/^\w+/.exec(offer.snippet)?.[0] ?? offer.snippet) : offer.snippet;
     const plain = plainText(snippet);
+    const detail = this.#detail(offer);
     const asSnippet = this.#supportsSnippets && snippet !== plain;
     return {
       label: offer.label,
       kind: offer.kind,
-      ...(offer.detail !== undefined && offer.detail !== '' && { detail: offer.detail }),
+      ...(detail !== '' && { detail }),
       // An editor shows the detail only for the selected item, and the description for every item. A name alone does not tell a cache from
       // a server.
       ...(offer.description !== undefined && { labelDetails: { description: offer.description } }),

@@ -1,89 +1,112 @@
-import type { KindDeclaration, PropertyDeclaration } from '../../generated/ast.js';
+import { AstUtils } from 'langium';
+import { isProperty, type KindDeclaration, type PropertyDeclaration } from '../../generated/ast.js';
 import type { KindTable } from '../../references/kinds.js';
 import type { Types } from '../../types/types.js';
-import { placeholder, type Samples } from '../samples.js';
-
-/** Properties that most components set, the most important first. */
-const MAIN_PROPERTIES = ['rate', 'of', 'on', 'when', 'every', 'objects', 'object_size', 'origin', 'targets', 'scrapes', 'ttl'];
-/** Properties that come after the first enumeration of the kind itself. */
-const OTHER_PROPERTIES = ['primary', 'secondary', 'replicas', 'time'];
+import { isLibrary } from '../../workspace/library.js';
+import { escapeSnippet, placeholder, type Samples } from '../samples.js';
+import { STARTER_PROPERTIES, STARTER_TITLES } from './starter-properties.js';
 
 /** The names in the current file that a snippet can refer to. */
 interface AvailableNames {
-  /** The name of a component of one of some kinds. */
-  readonly component: (kinds: readonly KindDeclaration[]) => string | undefined;
+  /** The first components of some kinds. */
+  readonly components: (kinds: readonly KindDeclaration[]) => readonly string[];
   readonly flow: string | undefined;
 }
 
-/** Maximum number of properties in a snippet. Completion offers the others inside the body. */
-const MAX_PROPERTIES = 3;
+/** Maximum number of properties that a snippet of a custom kind takes from the kind itself. Completion offers the others. */
+const MAX_OWN = 2;
+/** Maximum number of properties on one line. */
+const MAX_INLINE = 3;
 
 /**
- * The snippet of a component on one line: its name, its most important properties, and room for more. The first placeholder is the name,
- * and the last is the end of the body. The others are choices, defaults or realistic values.
+ * The snippet of a component: its name and its most important properties. The first placeholder is the name, and the last is after the
+ * body. A property that refers to a component is left out when the file has none that fits.
  */
 export function kindSnippet(table: KindTable, types: Types, samples: Samples, available: AvailableNames): string {
-  const name = table.kind.name ?? '';
-  const own = [...table.properties].filter(([, { $container, deprecated }]) => $container === table.kind && deprecated === undefined);
-  const choices = own.filter(([key, declaration]) => !MAIN_PROPERTIES.includes(key) && choicesOf(declaration, table, types) !== null);
-  const named = (keys: readonly string[]) =>
-    keys.flatMap((key) => {
-      const declaration = table.properties.get(key);
-      return declaration && declaration.deprecated === undefined ? [[key, declaration] as const] : [];
-    });
-  const stops: string[] = [];
-  for (const [key, declaration] of [...named(MAIN_PROPERTIES), ...choices.slice(0, 1), ...named(OTHER_PROPERTIES)].slice(
-    0,
-    MAX_PROPERTIES,
-  )) {
-    const index = stops.length + 2;
-    const words = choicesOf(declaration, table, types);
-    const text = words ? `\${${index}|${words.join(',')}|}` : placeholderFor(declaration, table, types, samples, available, index);
-    if (text !== null) stops.push(`${key}: ${text}`);
+  const title = STARTER_TITLES.get(table.kind.name ?? '');
+  const head = `${table.kind.name ?? ''} \${1:name}${title === undefined ? '' : ` "${placeholder(2, title)}"`}`;
+  const values = new Values(table, types, samples, available, title === undefined ? 2 : 3);
+  const properties = propertiesOf(table).flatMap(([key, proposed]) => {
+    const declaration = table.properties.get(key);
+    const value = declaration && declaration.deprecated === undefined ? values.next(declaration, proposed) : null;
+    return value === null ? [] : [`${key}: ${value}`];
+  });
+  if (properties.length === 0) return `${head}$0`;
+  return properties.length > MAX_INLINE ? `${head} {\n  ${properties.join('\n  ')}\n}$0` : `${head} { ${properties.join('  ')} }$0`;
+}
+
+/** The properties of a snippet with their proposed values. A custom kind adds its own properties and keeps its own defaults. */
+function propertiesOf({ kind, properties }: KindTable): (readonly [key: string, proposed: string | undefined])[] {
+  const custom = new Set<KindDeclaration>();
+  let base: KindDeclaration | undefined = kind;
+  for (; base && !custom.has(base) && !STARTER_PROPERTIES.has(base.name ?? ''); base = base.base?.ref) custom.add(base);
+  const isCustom = !isLibraryKind(kind);
+  const own = [...properties].filter(([, { $container }]) => isCustom && $container === kind).slice(0, MAX_OWN);
+  const starters = (STARTER_PROPERTIES.get(base?.name ?? '') ?? []).map((text) => {
+    const [key = '', ...value] = text.split(': ');
+    return [key, value.length > 0 ? value.join(': ') : undefined] as const;
+  });
+  const set = new Set(
+    [...custom].flatMap((each) =>
+      isLibraryKind(each) ? [] : each.members.filter(isProperty).map(({ declaration }) => declaration?.$refText),
+    ),
+  );
+  return [
+    ...own.map(([key]) => [key, undefined] as const),
+    ...starters.filter(([key]) => !set.has(key) && !own.some(([name]) => name === key)),
+  ];
+}
+
+function isLibraryKind(kind: KindDeclaration): boolean {
+  return isLibrary(AstUtils.getDocument(kind).uri);
+}
+
+/** Creates the numbered placeholders of a snippet. */
+class Values {
+  /** Components that earlier placeholders propose. The secondary region of a plan must differ from the primary one. */
+  readonly #proposed = new Set<string>();
+
+  constructor(
+    private readonly table: KindTable,
+    private readonly types: Types,
+    private readonly samples: Samples,
+    private readonly available: AvailableNames,
+    private index: number,
+  ) {}
+
+  /** Null when there is no useful value. */
+  next(declaration: PropertyDeclaration, proposed: string | undefined): string | null {
+    const shape = declaration.type && this.types.of(declaration.type);
+    if (!shape) return null;
+    const given = this.table.defaults.get(declaration.name ?? '');
+    if (shape.members.size > 1 && shape.quantities.length === 0) {
+      const first = proposed ?? given?.$cstNode?.text;
+      const words = [...shape.members.keys()];
+      return this.#choice([...words.filter((word) => word === first), ...words.filter((word) => word !== first)]);
+    }
+    // A flag or a group of fields needs no stop.
+    if (proposed !== undefined) return proposed === 'on' || proposed.startsWith('{') ? escapeSnippet(proposed) : this.#choice([proposed]);
+    const kinds = (shape.lists.length > 0 ? this.types.items(shape) : shape)?.kinds ?? [];
+    if (kinds.length > 0) {
+      // A link has two ends.
+      const items = Array.from({ length: declaration.name === 'between' ? 2 : 1 }, () => this.#component(kinds) ?? []).flat();
+      if (items.length === 0) return null;
+      return shape.lists.length > 0 ? `[${items.join(', ')}]` : items.join('');
+    }
+    if (shape.condition) return this.available.flow === undefined ? null : `p99(${this.#choice([this.available.flow])}) > 1s`;
+    const text = this.samples.property(declaration, given);
+    return text === '' || text.startsWith('{') ? null : this.#choice([text]);
   }
-  return `${name} \${1:name} { ${[...stops, '$0'].join('  ')} }`;
-}
 
-/** The members of an enumeration, the default first. Null for any other type. */
-function choicesOf(declaration: PropertyDeclaration, table: KindTable, types: Types): string[] | null {
-  const shape = declaration.type && types.of(declaration.type);
-  if (!shape || shape.members.size < 2 || shape.quantities.length > 0) return null;
-  const words = [...shape.members.keys()];
-  const given = table.defaults.get(declaration.name ?? '')?.$cstNode?.text;
-  return given !== undefined && words.includes(given) ? [given, ...words.filter((word) => word !== given)] : words;
-}
-
-/**
- * The placeholder for a value. For a component, it contains the name of one that fits, or else a word for its kind. Null when there is no
- * useful value.
- */
-function placeholderFor(
-  declaration: PropertyDeclaration,
-  table: KindTable,
-  types: Types,
-  samples: Samples,
-  available: AvailableNames,
-  index: number,
-): string | null {
-  const shape = declaration.type && types.of(declaration.type);
-  if (!shape) return null;
-  const kinds = (shape.lists.length > 0 ? types.items(shape) : shape)?.kinds ?? [];
-  if (kinds.length > 0) {
-    const word = placeholder(index, available.component(kinds) ?? wordFor(kinds[0]?.name));
-    return shape.lists.length > 0 ? `[${word}]` : word;
+  #component(kinds: readonly KindDeclaration[]): string | null {
+    const names = this.available.components(kinds).filter((name) => !this.#proposed.has(name));
+    if (names[0] === undefined) return null;
+    this.#proposed.add(names[0]);
+    return this.#choice(names);
   }
-  if (shape.condition) return `p99(${placeholder(index, available.flow ?? 'flow')}) > 1s`;
-  const text = samples.property(declaration, table.defaults.get(declaration.name ?? ''));
-  return text === '' || text.startsWith('{') ? null : placeholder(index, text);
-}
 
-/** Words for components of abstract kinds. The names of these kinds are not useful in a design. */
-const ABSTRACT_KINDS: ReadonlyMap<string, string> = new Map([
-  ['placed', 'component'],
-  ['data_store', 'database'],
-  ['place', 'region'],
-]);
-
-function wordFor(kind = 'component'): string {
-  return ABSTRACT_KINDS.get(kind) ?? kind;
+  #choice(words: readonly string[]): string {
+    const index = this.index++;
+    return words.length === 1 ? placeholder(index, words[0] ?? '') : `\${${index}|${words.join(',')}|}`;
+  }
 }

@@ -15,6 +15,9 @@ const NOT_IN_FLOWS = [PLACE_KIND, FACT_KIND];
 /** The kinds that declare the properties of statements. A design has no components of these kinds. */
 export const STATEMENT_KINDS = new Set(['flow', 'scenario', 'view', 'architecture', 'call']);
 
+/** Maximum number of components in a choice of a snippet. */
+const MAX_CHOICES = 20;
+
 /** Offers the beginnings of statements in a body. */
 export class StatementOffers {
   constructor(
@@ -125,11 +128,14 @@ export class StatementOffers {
 
   /** The snippet of a component, with the properties that most components of its kind set. */
   component(kind: KindDeclaration, symbols: VisibleSymbols): string {
-    const fitting = (kinds: readonly KindDeclaration[]): string | undefined => {
-      for (const component of symbols.components()) if (this.slots.is(component, kinds)) return component.name;
-      return undefined;
+    const fitting = (kinds: readonly KindDeclaration[]): string[] => {
+      const names: string[] = [];
+      for (const component of symbols.components()) {
+        if (component.name !== undefined && this.slots.is(component, kinds) && names.push(component.name) === MAX_CHOICES) break;
+      }
+      return names;
     };
-    return kindSnippet(this.slots.declared(kind), this.types, this.samples, { component: fitting, flow: flowNames(symbols)[0] });
+    return kindSnippet(this.slots.declared(kind), this.types, this.samples, { components: fitting, flow: flowNames(symbols)[0] });
   }
 
   /** A placeholder for the most likely value of a property, or a choice. */

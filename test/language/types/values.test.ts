@@ -50,6 +50,7 @@ describe('a quantity with an unknown unit or of another dimension is an error at
   test('an unknown unit is reported and fixed with the most similar one', async () => {
     expect(await problemOf('duration', '250mz')).toEqual(['unknown-unit at 250mz']);
     expect(await messageOf('duration', '250mz')).toBe('Unknown unit `mz`; did you mean `ms`?');
+    expect(await messageOf('duration', '5apples')).toMatch(/^Unknown unit `apples`; use a unit such as .*`ms`, `s`/);
     expect(await messageOf('duration', '1.5e3ms')).toBe('A number has no exponent: `1500ms`, found `1.5e3ms`');
     expect(await repairOf('duration', '250mz')).toBe('250ms');
   });

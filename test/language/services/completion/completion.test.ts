@@ -48,7 +48,7 @@ describe('completion in a component', () => {
       const own = items.map((item, index) =>
         insert(document.textDocument.getText(), item)
           .slice(design.length)
-          .replaceAll(/\b(?:mine|name)(?=[ "])/g, `$&${index}`),
+          .replaceAll(/\b(?:mine|name)(?=[\s",\]])/g, `$&${index}`),
       );
       const first = design.split('\n').length - 1;
       const { diagnostics } = await editor(design + own.join('\n'));
@@ -223,7 +223,7 @@ describe('completion of names in files that are not imported', () => {
     expect(await take('import "./b.arch"\ncache c { in: <|> }', 'far_place')).toMatchObject({
       text: 'import "./b.arch"\nimport "../orders.arch"\ncache c { in: far_place }',
     });
-    expect((await take('<|>', 'order_pump'))?.text).toBe('import "../orders.arch"\norder_pump name { replicas: 1  time: 3ms   }');
+    expect((await take('<|>', 'order_pump'))?.text).toBe('import "../orders.arch"\norder_pump name { replicas: 2  time: 3ms }');
   });
 
   test('does not offer them where they do not fit, or when they are imported already', async () => {
