@@ -90,6 +90,7 @@ const BUNDLES = [
   { in: 'src/library/index.ts', out: 'dist/library/index.mjs', options: library, build: buildLibrary },
   { in: 'src/webview/panel.tsx', out: 'dist/webview/panel.js', options: browser },
   { in: 'src/webview/results/results.tsx', out: 'dist/webview/results.js', options: browser },
+  { in: 'src/webview/results/report/report.tsx', out: 'dist/webview/report.js', options: browser },
   { in: 'src/webview/elk-worker.ts', out: 'dist/webview/elk-worker.js', options: browser },
 ];
 

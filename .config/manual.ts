@@ -224,11 +224,23 @@ The scorecard has these aspects:
 | Efficiency | Capacity that is paid for and not used. |
 | Security | The findings at trust boundaries, and the effect of ten times the load. The load comes from \`malicious\` users when there are any. |
 
+Each aspect has a verdict. The limits are estimates of this project; your own limits belong in \`expect\` lines. An aspect without the data for a verdict is not rated.
+
+| Aspect | Fails | Needs a review |
+| --- | --- | --- |
+| Scalability | The design is overloaded, or an objective on latency, utilisation or queues fails at the stated load | The load limit is below 1.5 times the stated load |
+| Concurrency | A queue grows without limit | More than 70 % of the requests in flight wait |
+| Consistency | | A single fault loses acknowledged writes, or at least 1 % of the reads of a store are stale |
+| Fault tolerance | The loss of a machine or zone breaks an objective | Only the loss of a region does, or requests keep failing after a fault |
+| Availability | An expectation on \`availability\` or \`errors\` fails, or the uptime is below 99 % | The uptime is below 99.9 % |
+| Efficiency | An expectation on cost fails | The machines are less than 20 % busy |
+| Security | A finding at a trust boundary is an error | There is such a finding, or a flow keeps less than 90 % of its throughput under attack |
+
 **Partitions.** The leader stays with a minority of the replicas. A cache without replicas, and a CDN, is separated from the data that it copies. Clients on both sides read and write one record. Refused
 requests, stale reads, diverging values and lost writes classify the store as CP, AP or neither; stale reads without a partition classify it as EL or EC (PACELC). An unreachable relational primary is
 not fenced in this run; with fencing it is consistent. Consumers of a queue are guaranteed all messages in order, but not the newest message immediately.
 
-**JSON.** \`lines\` has the aspects in this order. Each has \`figures\` (\`name\`, and \`figure\` with \`value\`, \`unit\`, \`accuracy\` and \`method\`) and \`heldBackBy\` (\`component\`, \`why\`, \`file\`, \`line\`), the worst
+**JSON.** \`lines\` has the aspects in this order. Each has a \`verdict\` (\`grade\`: \`good\`, \`warning\`, \`bad\` or \`unrated\`; \`headline\`; \`sentence\`), \`figures\` (\`name\`, and \`figure\` with \`value\`, \`unit\`, \`accuracy\` and \`method\`) and \`heldBackBy\` (\`component\`, \`why\`, \`file\`, \`line\`), the worst
 first. The tables are in \`growth\`, \`faults\`, \`stores\`, \`partitions\` and \`strategies\`.
 
 \`\`\`

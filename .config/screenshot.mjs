@@ -64,7 +64,7 @@ async function showResults(page) {
 
 async function showScorecard(page) {
   await command(page, 'Spandrel: Show Scorecard');
-  await inside(page).locator('table').first().waitFor({ timeout: 240_000 });
+  await inside(page).locator('.row').first().waitFor({ timeout: 240_000 });
 }
 
 async function command(page, title) {

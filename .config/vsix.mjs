@@ -42,6 +42,8 @@ const REQUIRED = [
   'dist/webview/panel.css',
   'dist/webview/results.js',
   'dist/webview/results.css',
+  'dist/webview/report.js',
+  'dist/webview/report.css',
   'dist/webview/elk-worker.js',
   'syntaxes/archrc.schema.json',
   'syntaxes/arch.tmLanguage.json',

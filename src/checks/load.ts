@@ -46,9 +46,12 @@ export const loadRules: readonly Rule[] = [
         if (isQueueConsumer(loaded.component, context)) continue;
         const { component, rate, load } = loaded;
         const capacity = rate / load;
+        const [offered, served] = [formatQuantity(rate, 'rate'), formatQuantity(capacity, 'rate')];
         found(
           component,
-          `${stationName(loaded)} gets ${formatQuantity(rate, 'rate')} and can serve ${formatQuantity(capacity, 'rate')} with ${capacityText(loaded)}: ${loadText(load)} its capacity`,
+          offered === served
+            ? `${stationName(loaded)} is fully busy at ${offered} with ${capacityText(loaded)}, so its queue never shrinks`
+            : `${stationName(loaded)} gets ${offered} and can serve ${served} with ${capacityText(loaded)}: ${loadText(load)} its capacity`,
           ...capacityFixes(loaded, context.architecture),
         );
       }

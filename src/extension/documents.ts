@@ -2,7 +2,8 @@ import * as vscode from 'vscode';
 
 /**
  * Finds the document of a command: the resource it was called on (a button in an editor's title passes a URI, a code lens an object with a
- * URI), the active editor, or the document of the active diagram.
+ * URI), the active editor, the document of the active diagram, or the only open architecture. The last case is that of a walkthrough
+ * or a panel with the focus.
  */
 export async function currentDocument(argument: unknown, shown: vscode.Uri | undefined): Promise<vscode.TextDocument | undefined> {
   const active = vscode.window.activeTextEditor?.document;
@@ -13,10 +14,21 @@ export async function currentDocument(argument: unknown, shown: vscode.Uri | und
         ? vscode.Uri.parse(argument.uri, true)
         : active?.languageId === 'arch'
           ? active.uri
-          : shown;
+          : (shown ?? onlyDesign());
   if (!uri) return undefined;
   const document = await vscode.workspace.openTextDocument(uri);
   return document.languageId === 'arch' ? document : undefined;
+}
+
+/** The only architecture in a visible editor, or else the only one in a tab. */
+function onlyDesign(): vscode.Uri | undefined {
+  const designs = vscode.workspace.textDocuments.filter(({ languageId }) => languageId === 'arch');
+  const visible = designs.filter((document) => vscode.window.visibleTextEditors.some((editor) => editor.document === document));
+  const tabs = vscode.window.tabGroups.all.flatMap((group) => group.tabs);
+  const open = designs.filter(({ uri }) =>
+    tabs.some(({ input }) => input instanceof vscode.TabInputText && input.uri.toString() === uri.toString()),
+  );
+  return [visible, open].find(({ length }) => length === 1)?.[0]?.uri;
 }
 
 /** File name of a document, for titles. */

@@ -1,4 +1,6 @@
 import * as vscode from 'vscode';
+import { METRICS_COMMAND } from '../server/protocol.js';
+import { showAllMetrics } from './all-metrics.js';
 import { ChangeLens } from './change-lens.js';
 import { chooseBase, commitOf, LAST_COMMIT, mayUseGit, resourceOf, type NamedBase } from './compare.js';
 import { DiagramPanels, DIAGRAM_VIEW } from './diagram-panels.js';
@@ -10,18 +12,19 @@ import { registerMcpServer } from './mcp.js';
 import { newArchitecture } from './new-architecture.js';
 import { Proposals } from './proposals.js';
 import { RESULTS_VIEW, ResultsPanel } from './results-panel.js';
-import { showReport } from './report.js';
+import { Reports } from './report.js';
 import { createServer } from './server.js';
 import { Simulations } from './simulation.js';
 import { ExpectationTests } from './tests.js';
 
 /** Called by VS Code when the first `.arch` document or diagram opens, or a command runs. */
 export function activate(context: vscode.ExtensionContext): void {
-  const output = vscode.window.createOutputChannel('Arch', { log: true });
+  const output = vscode.window.createOutputChannel('Spandrel', { log: true });
   const server = createServer(context.asAbsolutePath('dist/server.cjs'), output);
   const panels = new DiagramPanels(context.extensionUri, server, output);
   const results = new ResultsPanel(context.extensionUri, server, output);
   const simulations = new Simulations(server, results, panels);
+  const reports = new Reports(context.extensionUri, server, output);
   const proposals = new Proposals();
   context.subscriptions.push(output, server, panels, simulations, proposals, registerLibrary(server));
   context.subscriptions.push(vscode.window.registerWebviewPanelSerializer(DIAGRAM_VIEW, panels));
@@ -65,8 +68,8 @@ export function activate(context: vscode.ExtensionContext): void {
   });
   command('arch.openDiagramInNewWindow', () => panels.moveToNewWindow());
   documentCommand('arch.runSimulation', (document, argument) => simulations.run(document, argument));
-  documentCommand('arch.showScorecard', (document) => showReport(document, 'scorecard', server));
-  documentCommand('arch.compareRecovery', (document) => showReport(document, 'recovery', server));
+  documentCommand('arch.showScorecard', (document) => reports.show(document, 'scorecard'));
+  documentCommand('arch.compareRecovery', (document) => reports.show(document, 'recovery'));
   const compare = async (
     resource: unknown,
     choose: (uri: vscode.Uri) => Promise<NamedBase | undefined> | NamedBase | undefined,
@@ -93,6 +96,7 @@ export function activate(context: vscode.ExtensionContext): void {
   });
   command('arch.showResults', () => results.open());
   command('arch.openResults', () => results.openFile());
+  command(METRICS_COMMAND, (argument) => showAllMetrics(argument, server));
   command('arch.new', newArchitecture);
   command('arch.import', (clicked, selection) =>
     importSystem(Array.isArray(selection) ? selection : clicked, {

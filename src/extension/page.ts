@@ -37,6 +37,11 @@ export function cheapestPage(resources: PageResources): string {
   return page(resources, { title: 'Cheapest design', policy: [], body: '<div id="cheapest"></div>' });
 }
 
+/** Page of the scorecard and of the recovery comparison. */
+export function reportPage(resources: PageResources): string {
+  return page(resources, { title: 'Report', policy: [], body: '<div id="report"></div>' });
+}
+
 interface Page {
   readonly title: string;
   /** Content security policy for resources other than the script and the style sheet. */

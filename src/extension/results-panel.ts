@@ -1,11 +1,13 @@
-import { createHash, randomBytes } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import * as vscode from 'vscode';
 import type { FlowProgress } from '../modelling/metrics/results.js';
 import { readRunFile, RUN_VERSION, runReport, sharePage } from '../report/index.js';
 import { decodeText } from '../files/encoding.js';
-import { LOCATE, type StoredRun, type ToResults } from '../server/protocol.js';
-import { panelColumn, fileName, toRange } from './documents.js';
+import type { StoredRun, ToResults } from '../server/protocol.js';
+import { fileName } from './documents.js';
 import { resultsPage } from './page.js';
+import { pickTarget, setUpPanel, showComponent, showLine } from './panel-support.js';
+import { placeResults, untilDiagramShows } from './results-column.js';
 import { readStoredRun, readResultsMessage } from './results-messages.js';
 import { save } from './save.js';
 import type { Server } from './server.js';
@@ -30,6 +32,7 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
   #base: StoredRun | null = null;
   #runs: StoredRun[] = [];
   #runner: Runner | undefined;
+  #opening: Promise<void> | undefined;
   /** Latest progress message of a running simulation. */
   #progress: ToResults | null = null;
 
@@ -45,14 +48,21 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
   }
 
   /** Opens the panel, or brings it to the front. */
-  async open(): Promise<void> {
-    const [tab] = this.#panel ? [] : tabsOf(RESULTS_VIEW);
-    if (this.#panel) this.#panel.reveal(undefined, true);
-    else if (tab) await bringToFront(tab);
-    else {
-      const viewColumn = panelColumn();
-      this.#attach(vscode.window.createWebviewPanel(RESULTS_VIEW, 'Results', { viewColumn, preserveFocus: true }));
-    }
+  open(): Promise<void> {
+    this.#opening ??= this.#open().finally(() => {
+      this.#opening = undefined;
+    });
+    return this.#opening;
+  }
+
+  async #open(): Promise<void> {
+    const [tab] = tabsOf(RESULTS_VIEW);
+    if (tab && !this.#panel) return bringToFront(tab);
+    await placeResults(tab?.group.viewColumn ?? this.#panel?.viewColumn, (viewColumn) => {
+      if (this.#panel) this.#panel.reveal(viewColumn, true);
+      else this.#attach(vscode.window.createWebviewPanel(RESULTS_VIEW, 'Results', { viewColumn, preserveFocus: true }));
+    });
+    this.#showTitle();
   }
 
   showProgress(title: string, ratio: number, flows: readonly FlowProgress[]): void {
@@ -95,7 +105,13 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
     // The first run is shown last, so it is visible. The others are available for comparisons.
     for (const results of [...runs].reverse()) {
       const title = titleOf(results.architecture, results.scenario);
-      this.show({ id: `${file.toString()}#${results.scenario ?? ''}`, title: `${title} (${fileName(file)})`, uri: '', results });
+      this.show({
+        id: `${file.toString()}#${results.scenario ?? ''}`,
+        title: `${title} (${fileName(file)})`,
+        origin: `${results.architecture} · ${fileName(file)}`,
+        uri: '',
+        results,
+      });
     }
   }
 
@@ -111,26 +127,15 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
 
   #attach(panel: vscode.WebviewPanel): void {
     this.#panel = panel;
-    const files = vscode.Uri.joinPath(this.extension, 'dist', 'webview');
-    const { webview } = panel;
-    webview.options = { enableScripts: true, localResourceRoots: [files] };
-    const icon = (theme: string): vscode.Uri => vscode.Uri.joinPath(this.extension, 'media', `arch-${theme}.svg`);
-    panel.iconPath = { light: icon('light'), dark: icon('dark') };
     panel.onDidDispose(() => {
       this.#panel = undefined;
     });
-    webview.onDidReceiveMessage((message: unknown) => {
+    panel.webview.onDidReceiveMessage((message: unknown) => {
       this.#handleMessage(message).catch((error: unknown) => {
         this.output.error(error instanceof Error ? error : String(error));
       });
     });
-    const address = (name: string): string => webview.asWebviewUri(vscode.Uri.joinPath(files, name)).toString();
-    webview.html = resultsPage({
-      nonce: randomBytes(24).toString('base64'),
-      cspSource: webview.cspSource,
-      script: address('results.js'),
-      style: address('results.css'),
-    });
+    setUpPanel(panel, this.extension, 'results', resultsPage);
   }
 
   async #handleMessage(message: unknown): Promise<void> {
@@ -144,6 +149,12 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
       case 'again':
         if (shown) this.#runner?.repeat(shown);
         return;
+      case 'simulate':
+        await vscode.commands.executeCommand('arch.runSimulation');
+        return;
+      case 'diagram':
+        if (shown) await this.#showDiagram(shown);
+        return;
       case 'stop':
         this.#runner?.stop();
         return;
@@ -152,7 +163,7 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
         this.#sendRun();
         return;
       case 'reveal':
-        if (shown) await this.#reveal(shown.uri, request.component);
+        if (shown) await showComponent(this.server, shown.uri, request.component);
         return;
       case 'line':
         await showLine(request.file, request.line);
@@ -174,45 +185,45 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
   #sendRun(): void {
     const run = this.#shown;
     if (!run) return;
-    if (this.#panel) this.#panel.title = `Results ${titleOf(run.results.architecture, run.results.scenario)}`;
+    this.#showTitle();
     const others = this.#runs.filter(({ id }) => id !== run.id).map(({ id, title }) => ({ id, title }));
     const base = this.#base?.id === run.id ? null : this.#base;
     this.#runner?.showComparison(run, base);
     void this.#post({ type: 'run', run, base, others });
   }
 
+  #showTitle(): void {
+    const results = this.#shown?.results;
+    if (this.#panel && results) this.#panel.title = `Results ${titleOf(results.architecture, results.scenario)}`;
+  }
+
+  /** Opens the diagram, and moves the results out from under it. */
+  async #showDiagram({ uri }: StoredRun): Promise<void> {
+    const document = await vscode.workspace.openTextDocument(vscode.Uri.parse(uri));
+    const editor = vscode.window.visibleTextEditors.find((each) => each.document === document);
+    await vscode.window.showTextDocument(document, editor?.viewColumn ?? vscode.ViewColumn.One);
+    await vscode.commands.executeCommand('arch.showDiagramToSide', document.uri);
+    await untilDiagramShows();
+    await this.open();
+  }
+
   async #post(message: ToResults): Promise<void> {
     await this.#panel?.webview.postMessage(message);
   }
 
-  async #reveal(uri: string, component: string): Promise<void> {
-    const location = uri === '' ? null : await this.server.request(LOCATE, { uri, component });
-    if (!location) {
-      void vscode.window.showInformationMessage(`${component} is not in an open architecture.`);
-      return;
-    }
-    await showRange(vscode.Uri.parse(location.uri), toRange(location.range));
-  }
-
   async #save({ results, title }: StoredRun): Promise<void> {
-    const target = await this.#pickTarget(title, 'json', { 'Simulation results': ['json'] }, 'Save Simulation Results');
+    const target = await pickTarget(title, 'json', { 'Simulation results': ['json'] }, 'Save Simulation Results');
     if (target) await save(target, `${JSON.stringify({ version: RUN_VERSION, ...results }, null, 2)}\n`);
   }
 
   async #share({ results, title }: StoredRun): Promise<void> {
-    const target = await this.#pickTarget(title, 'html', { 'Web page': ['html'] }, 'Share Simulation Results');
+    const target = await pickTarget(title, 'html', { 'Web page': ['html'] }, 'Share Simulation Results');
     if (!target) return;
     const read = async (name: string): Promise<string> =>
       new TextDecoder().decode(await vscode.workspace.fs.readFile(vscode.Uri.joinPath(this.extension, 'dist', 'webview', name)));
     const [script, style] = [await read('results.js'), await read('results.css')];
     const page = sharePage({ title, results, script, style, scriptHash: hashOf(script), styleHash: hashOf(style) });
     await save(target, page);
-  }
-
-  #pickTarget(title: string, extension: string, filters: Record<string, string[]>, heading: string): Thenable<vscode.Uri | undefined> {
-    const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
-    const name = `${title.replace(/[^\w-]+/g, '-')}.${extension}`;
-    return vscode.window.showSaveDialog({ ...(folder ? { defaultUri: vscode.Uri.joinPath(folder, name) } : {}), filters, title: heading });
   }
 }
 
@@ -223,19 +234,4 @@ export function titleOf(architecture: string, scenario: string | null): string {
 
 function hashOf(text: string): string {
   return `sha256-${createHash('sha256').update(text).digest('base64')}`;
-}
-
-/** Shows a line of a file. Runs of this window refer to files by URI; runs of other machines have file names that cannot be opened. */
-async function showLine(file: string, line: number): Promise<void> {
-  if (!/^[a-z][\w+.-]*:/i.test(file)) return;
-  const position = new vscode.Position(line - 1, 0);
-  await showRange(vscode.Uri.parse(file), new vscode.Range(position, position));
-}
-
-async function showRange(uri: vscode.Uri, selection: vscode.Range): Promise<void> {
-  const visibleEditor = vscode.window.visibleTextEditors.find((editor) => editor.document.uri.toString() === uri.toString());
-  await vscode.window.showTextDocument(await vscode.workspace.openTextDocument(uri), {
-    viewColumn: visibleEditor?.viewColumn ?? vscode.ViewColumn.One,
-    selection,
-  });
 }

@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import type { LanguageClient } from 'vscode-languageclient/node';
 import {
   CHANGED,
+  METRICS_COMMAND,
   PROGRESS,
   type ChangedParams,
   type CompareParams,
@@ -19,6 +20,8 @@ import {
   type ExportResult,
   type LocateParams,
   type LocateResult,
+  type MetricsParams,
+  type MetricsResult,
   type OptimizeParams,
   type OptimizeResult,
   type NamedCommit,
@@ -31,6 +34,7 @@ import {
   type SimulateResult,
   type SizesResult,
 } from '../server/protocol.js';
+import { watchExit } from './server-exit.js';
 
 /** Glob patterns in VS Code are case-sensitive, so both cases are listed. */
 const WATCHED_FILES = '**/{*.[aA][rR][cC][hH],*.[cC][sS][vV],.archrc.json}';
@@ -43,6 +47,7 @@ interface Requests {
   readonly 'arch/locate': readonly [LocateParams, LocateResult];
   readonly 'arch/edit': readonly [EditParams, EditResult];
   readonly 'arch/details': readonly [DetailsParams, Details | null];
+  readonly 'arch/metrics': readonly [MetricsParams, MetricsResult];
   readonly 'arch/palette': readonly [DocumentParams, PaletteResult];
   readonly 'arch/outline': readonly [DocumentParams, OutlineResult];
   readonly 'arch/simulate': readonly [SimulateParams, SimulateResult];
@@ -87,13 +92,14 @@ export function createServer(module: string, output: vscode.LogOutputChannel): S
   const exitTimes: number[] = [];
   let client: Promise<LanguageClient> | undefined;
   let disposed = false;
+  let causeOfExit: (() => Promise<string>) | undefined;
 
   /** Loads the client library on first use, because it is most of the extension's code. */
   async function launch(): Promise<LanguageClient> {
     const { CloseAction, ErrorAction, LanguageClient, State, TransportKind } = await import('vscode-languageclient/node');
     const newClient = new LanguageClient(
       'arch',
-      'Arch',
+      'Spandrel',
       {
         run: { module, transport: TransportKind.ipc, options: { execArgv: [HEAP_OPTION] } },
         debug: { module, transport: TransportKind.ipc, options: { execArgv: [HEAP_OPTION, '--nolazy', '--inspect=6009'] } },
@@ -101,6 +107,8 @@ export function createServer(module: string, output: vscode.LogOutputChannel): S
       {
         documentSelector: [{ language: 'arch' }],
         outputChannel: output,
+        initializationOptions: { listsMetrics: true },
+        markdown: { isTrusted: { enabledCommands: [METRICS_COMMAND] } },
         synchronize: { fileEvents: vscode.workspace.createFileSystemWatcher(WATCHED_FILES) },
         middleware: {
           provideInlayHints: (document, range, token, next) => (inlayHintsAreOn(document) ? next(document, range, token) : []),
@@ -123,7 +131,9 @@ export function createServer(module: string, output: vscode.LogOutputChannel): S
       progress.fire(params);
     });
     newClient.onDidChangeState(({ newState }) => {
-      if (newState === State.Running) started.fire();
+      if (newState !== State.Running) return;
+      causeOfExit = newClient.serverProcess && watchExit(newClient.serverProcess);
+      started.fire();
     });
     await newClient.start();
     return newClient;
@@ -138,15 +148,14 @@ export function createServer(module: string, output: vscode.LogOutputChannel): S
   }
 
   async function reportExit(willRestart: boolean): Promise<void> {
+    const cause = (await causeOfExit?.()) ?? 'its connection closed';
+    output.error(`The language server ended: ${cause}.`);
     if (willRestart) {
-      const chosen = await vscode.window.showWarningMessage(
-        'The Arch language server ended unexpectedly and was started again.',
-        'Show Output',
-      );
+      const chosen = await vscode.window.showWarningMessage(`The Spandrel language server was restarted, because ${cause}.`, 'Show Output');
       if (chosen) output.show();
       return;
     }
-    const message = `The Arch language server ended ${exitTimes.length} times within three minutes and was not started again.`;
+    const message = `The Spandrel language server ended ${exitTimes.length} times within three minutes and was not restarted. The last time, ${cause}.`;
     const chosen = await vscode.window.showErrorMessage(message, 'Restart', 'Show Output');
     if (chosen === 'Restart') await restart();
     if (chosen === 'Show Output') output.show();
@@ -165,7 +174,10 @@ export function createServer(module: string, output: vscode.LogOutputChannel): S
       await connect();
     } catch (error) {
       output.error(error instanceof Error ? error : String(error));
-      const chosen = await vscode.window.showErrorMessage('The Arch language server could not be started.', 'Show Output');
+      const chosen = await vscode.window.showErrorMessage(
+        `The Spandrel language server could not be started: ${error instanceof Error ? error.message : String(error)}`,
+        'Show Output',
+      );
       if (chosen) output.show();
     }
   }

@@ -7,6 +7,7 @@ import { progressText, RunTime } from '../report/index.js';
 import { OUTLINE, SIMULATE, type OutlineResult, type SimulateResult, type StoredRun } from '../server/protocol.js';
 import type { DiagramPanels } from './diagram-panels.js';
 import { fileName } from './documents.js';
+import { originOf } from './panel-support.js';
 import { titleOf, type ResultsPanel } from './results-panel.js';
 import type { Server } from './server.js';
 
@@ -102,7 +103,13 @@ export class Simulations implements vscode.Disposable {
       return undefined;
     }
     const time = new Date().toLocaleTimeString([], { hour: '2-digit', minute: '2-digit', second: '2-digit' });
-    this.results.show({ id: randomUUID(), title: `${title} ${time}`, uri: document.uri.toString(), results: result.results });
+    this.results.show({
+      id: randomUUID(),
+      title: `${title} ${time}`,
+      origin: originOf(document.uri),
+      uri: document.uri.toString(),
+      results: result.results,
+    });
     this.panels.showPlayback(document.uri.toString(), playbackOf(result.results));
     return result.results;
   }
@@ -113,7 +120,7 @@ export class Simulations implements vscode.Disposable {
     const cancellation = new vscode.CancellationTokenSource();
     this.#cancellations.add(cancellation);
     const status = vscode.window.createStatusBarItem('arch.simulation', vscode.StatusBarAlignment.Left);
-    status.name = 'Arch simulation';
+    status.name = 'Spandrel simulation';
     status.text = '$(loading~spin) Simulating';
     status.tooltip = `Simulating ${title}. Click to stop.`;
     status.command = 'arch.stopSimulation';
@@ -187,10 +194,15 @@ async function showErrors(document: vscode.TextDocument, errors: number): Promis
 async function pickScenario(outline: OutlineResult): Promise<string | null | undefined> {
   if (outline.scenarios.length === 0) return null;
   const steady = { label: 'Steady state', description: 'no faults', scenario: null };
-  const items = outline.scenarios.map(({ name, title }) => ({ label: name, description: title ?? '', scenario: name }));
+  const items = outline.scenarios.map(({ name, title }) => ({
+    label: title ?? name,
+    description: title === null ? '' : name,
+    scenario: name,
+  }));
   const picked = await vscode.window.showQuickPick([...items, steady], {
     title: `Run Simulation of ${outline.name}`,
     placeHolder: 'Select a scenario',
+    matchOnDescription: true,
   });
   return picked?.scenario;
 }

@@ -128,14 +128,14 @@ export class ExpectationTests implements vscode.Disposable {
 
   #groups(uri: vscode.Uri, outline: OutlineResult, before: vscode.TestItemCollection): vscode.TestItem[] {
     const groups: Group[] = [
-      { name: STEADY, title: 'no faults', place: null, scenario: null },
+      { name: 'no faults', title: STEADY, place: null, scenario: null },
       ...outline.scenarios.map((each) => ({ ...each, scenario: each.name })),
     ];
     return groups.flatMap(({ name, title, place, scenario }) => {
       const expectations = outline.expectations.filter((each) => each.scenario === scenario);
       if (expectations.length === 0) return [];
-      const group = this.#item(`${uri.toString()}#${scenario ?? ''}`, name, place, { uri, scenario });
-      if (title !== null) group.description = title;
+      const group = this.#item(`${uri.toString()}#${scenario ?? ''}`, title ?? name, place, { uri, scenario });
+      if (title !== null) group.description = name;
       const existing = [...(before.get(group.id)?.children ?? [])].map(([, item]) => item);
       const texts = expectations.map(({ text }) => text);
       const ids = idsFor(group.id, texts, existing);

@@ -1,8 +1,7 @@
 import type { ExpectationResult, Metrics, Results } from '../modelling/metrics/results.js';
-import { formatQuantity, type Architecture } from '../model/index.js';
+import { formatQuantity } from '../model/index.js';
 import { holdCountText, mark, outcomeText, verdict, withInterval } from './metric-text.js';
 import { escaped } from './markdown.js';
-import { metricTable } from './metrics.js';
 
 /** A short text beside a line of the editor, with a Markdown tooltip. */
 export interface Hint {
@@ -15,7 +14,8 @@ export interface Hint {
 /** The hint beside a component's name: `61% · p99 24ms`. Null without results. */
 export function hintOf(results: Results | null, id: string): string | null {
   const metrics = metricsOf(results, id);
-  if (!metrics) return null;
+  // A component that no flow calls has no metrics worth a hint.
+  if (!metrics || (metrics.utilisation?.value === 0 && !metrics.throughput?.value && !metrics.errors?.value)) return null;
   const parts = [
     utilisation(metrics),
     metrics.hit_ratio?.value == null ? null : `hits ${percentText(metrics.hit_ratio.value)}`,
@@ -25,12 +25,6 @@ export function hintOf(results: Results | null, id: string): string | null {
     (metrics.errors?.value ?? 0) > 0.0005 ? metricPart(metrics, 'errors', 'errors ') : null,
   ].filter((text) => text !== null);
   return parts.length > 0 ? parts.join(' · ') : null;
-}
-
-/** The hint of a component with its metrics table as tooltip. */
-export function componentHint(architecture: Architecture, results: Results | null, id: string): Hint | null {
-  const label = hintOf(results, id);
-  return label === null ? null : { label, tooltip: metricTable(architecture, results, id, null) ?? '' };
 }
 
 /** The hint behind an expectation: `241ms, holds`. `index` counts the expectations of the results. */

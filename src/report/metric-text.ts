@@ -74,6 +74,10 @@ const ACCURACY: Readonly<Record<MetricValue['accuracy'], string>> = {
   simulated: 'simulated',
 };
 
+export function accuracyText({ accuracy }: MetricValue): string {
+  return ACCURACY[accuracy];
+}
+
 /** The difference of two values with its unit: `+12ms`, `−3%`. */
 export function changeText(before: number, after: number, unit: Unit): string {
   const sign = after > before ? '+' : after < before ? '−' : '±';

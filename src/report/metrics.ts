@@ -1,7 +1,7 @@
 import { declarationOf } from '../modelling/metrics/units.js';
 import type { MetricValue, Metrics, Results } from '../modelling/metrics/results.js';
 import type { Architecture, MetricDeclaration } from '../model/index.js';
-import { isExactZero, provenance, withInterval } from './metric-text.js';
+import { accuracyText, idleText, isExactZero, provenance, withInterval } from './metric-text.js';
 import { escaped, markdownTable } from './markdown.js';
 
 /**
@@ -28,7 +28,6 @@ function tableOf(metrics: Metrics): string | null {
   const figures = Object.entries(metrics);
   if (figures.length === 0) return null;
   const commonMethod = findCommonMethod(figures.map(([, figure]) => figure));
-  const rank = (figure: MetricValue): number => (figure.value === null && !figure.unbounded ? 2 : isExactZero(figure) ? 1 : 0);
   const rows = figures
     .sort(([, one], [, other]) => rank(one) - rank(other))
     .map(([name, figure]) => [
@@ -42,6 +41,38 @@ function tableOf(metrics: Metrics): string | null {
     rows.map((row) => row.map(escaped)),
   );
   return commonMethod === null ? table : `${table}\n\nSource of the other values: ${escaped(commonMethod)}.`;
+}
+
+function rank(figure: MetricValue): number {
+  return figure.value === null && !figure.unbounded ? 2 : isExactZero(figure) ? 1 : 0;
+}
+
+/** The metrics of a short hover, by importance. Metrics of single kinds follow when these are too few. */
+const MAIN_METRICS = ['utilisation', 'throughput', 'p99', 'hit_ratio', 'lag', 'errors', 'cost', 'mean'];
+const SHORT_TABLE_ROWS = 4;
+
+/** A Markdown table of the main metrics of a component or flow, with their accuracy. Null without metrics. */
+export function mainMetricTable(results: Results | null, subject: string): string | null {
+  const metrics = results && subjectMetrics(results, subject);
+  if (!metrics || Object.keys(metrics).length === 0) return null;
+  const rows = [...new Set([...MAIN_METRICS, ...Object.keys(metrics)])]
+    .flatMap((name) => (metrics[name] && rank(metrics[name]) < 2 ? [{ name, figure: metrics[name] }] : []))
+    .sort((a, b) => Number(a.figure.value === 0) - Number(b.figure.value === 0))
+    .slice(0, SHORT_TABLE_ROWS)
+    // The cells of a hover have no padding.
+    .map(({ name, figure }) => [`${escaped(name)}&emsp;`, escaped(valueText(name, figure)), `&emsp;${accuracyText(figure)}`]);
+  return rows.length === 0 ? '' : markdownTable(['Metric', 'Value', '&emsp;Accuracy'], ['left', 'right', 'left'], rows);
+}
+
+/** All metrics of a component or flow as text, in the order of the full table. */
+export function metricList(results: Results | null, subject: string): { name: string; text: string; from: string }[] {
+  return Object.entries((results && subjectMetrics(results, subject)) ?? {})
+    .sort(([, one], [, other]) => rank(one) - rank(other))
+    .map(([name, figure]) => ({ name, text: valueText(name, figure), from: provenance(figure) }));
+}
+
+function valueText(name: string, figure: MetricValue): string {
+  return idleText(name, figure.value) ?? withInterval(figure);
 }
 
 /** Methods up to this length are repeated in each row. */

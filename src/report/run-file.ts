@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { Results } from '../modelling/metrics/results.js';
 import { newerFormat } from '../model/index.js';
 import { RUN_VERSION } from './run-version.js';
+import type { TitledResults } from './titles.js';
 
 /** Saved runs contain no longer texts. */
 const Text = v.pipe(v.string(), v.maxLength(10_000));
@@ -26,6 +26,8 @@ const FigureShape = v.object({
   method: Text,
 });
 const MetricsShape = named(FigureShape);
+
+const TitleList = v.array(v.tuple([Text, v.nullable(v.string())]));
 
 const ResultsShape = v.object({
   architecture: Text,
@@ -93,6 +95,7 @@ const ResultsShape = v.object({
     ),
   ),
   notes: v.array(Text),
+  titles: v.exactOptional(v.object({ components: TitleList, flows: TitleList, scenarios: TitleList })),
 });
 
 /** A record with user-chosen keys, in an object without a prototype. Valibot's own record drops the keys `__proto__` and `constructor`. */
@@ -110,7 +113,7 @@ function named<const S extends v.GenericSchema>(value: S): v.GenericSchema<unkno
 }
 
 /** Validates results from a file, a page or a message. Null when they are invalid. Unknown fields are dropped. */
-export function readResults(value: unknown): Results | null {
+export function readResults(value: unknown): TitledResults | null {
   const read = v.safeParse(ResultsShape, value);
   if (!read.success) return null;
   const { bill, strategies, locations, ...results } = read.output;
@@ -124,7 +127,7 @@ const AllShape = v.object({ runs: v.pipe(v.array(v.unknown()), v.minLength(1)), 
  * Reads the runs of a file: one run that the editor saved or `spandrel simulate --format json` printed, or all runs of `spandrel simulate
  * --all --format json`, with the design without a scenario first. Returns the reason as text when the file cannot be read.
  */
-export function readRunFile(text: string): readonly Results[] | string {
+export function readRunFile(text: string): readonly TitledResults[] | string {
   let value: unknown;
   try {
     value = JSON.parse(text);

@@ -8,6 +8,8 @@ export interface Remark {
   readonly text: string;
   /** The component to highlight. Null when the sentence is about a flow or the whole architecture. */
   readonly component: string | null;
+  /** The flow or component whose id starts the sentence. */
+  readonly subject?: { readonly group: 'flows' | 'components'; readonly id: string };
 }
 
 /** Utilisation above which waiting dominates: at 80 % an M/M/1 queue quintuples the service time. */
@@ -25,7 +27,11 @@ const REMARKS = 12;
  * and the bottleneck.
  */
 export function summaryOf(results: Results): readonly Remark[] {
-  return [...failed(results), ...losses(results), ...bottleneck(results), ...undecided(results)].slice(0, REMARKS);
+  const busiest = bottleneck(results).map((remark): Remark => ({
+    ...remark,
+    subject: { group: 'components', id: remark.component ?? '' },
+  }));
+  return [...failed(results), ...losses(results), ...busiest, ...undecided(results)].slice(0, REMARKS);
 }
 
 function failed({ expectations }: Results): Remark[] {
@@ -42,8 +48,9 @@ function failed({ expectations }: Results): Remark[] {
 }
 
 /** The increase of the error ratio of each flow during the faults, and the time of its recovery. */
-function losses({ timeline, flows, faults, run }: Results): Remark[] {
+function losses({ timeline, flows, faults, run, expectations }: Results): Remark[] {
   if (!timeline) return [];
+  const allHold = expectations.length > 0 && expectations.every(({ passed }) => passed === true);
   const first = faults.length > 0 ? Math.min(...faults.map(({ at }) => at)) : 0;
   return Object.keys(flows).flatMap((flow): Remark[] => {
     const errors = timeline.series[`flows.${flow}.errors`] ?? [];
@@ -59,11 +66,15 @@ function losses({ timeline, flows, faults, run }: Results): Remark[] {
     // A fault can begin in the middle of a point.
     const startedAt = formatQuantity(Math.max(from * timeline.step, cause?.at ?? 0), 'duration');
     const recoveredAt = formatQuantity((last + 1) * timeline.step, 'duration');
-    const recovered = last + 1 < errors.length ? `it recovered after ${recoveredAt}` : 'it did not recover before the end of the run';
+    const hasRecovered = last + 1 < errors.length;
+    const hasLimit = expectations.some(({ text }) => text.startsWith(`availability(${flow})`) || text.startsWith(`errors(${flow})`));
+    const recovered = hasRecovered ? `it recovered at ${recoveredAt}` : 'it did not recover before the end of the run';
     const after = cause === null ? '' : `, after \`${cause.text}\` at ${formatQuantity(cause.at, 'duration')}`;
     return [
       {
-        tone: 'bad',
+        // A loss that the expectations allow is no failure.
+        tone: allHold && (hasRecovered || hasLimit) ? 'neutral' : 'bad',
+        subject: { group: 'flows', id: flow },
         text: `${flow} lost up to ${formatQuantity(worst, 'percent')} of its requests from ${startedAt} on${after}; ${recovered}.`,
         component: cause?.component ?? null,
       },
@@ -110,7 +121,11 @@ function bottleneck(results: Results): Remark[] {
     const text = `${id} ran out of servers at ${formatQuantity(peak.at, 'duration')}, though it is ${shown} busy on average.`;
     return [{ tone: 'bad', text, component: id }];
   }
-  const room = mean > 0 ? ` The design reaches its capacity at about ${formatQuantity(1 / mean, 'factor', 2)} this load.` : '';
+  // The mean of a run with faults says nothing about the capacity.
+  const room =
+    mean > 0 && results.faults.length === 0
+      ? ` The design reaches its capacity at about ${formatQuantity(1 / mean, 'factor', 2)} this load.`
+      : '';
   if (mean >= BUSY) {
     return [{ tone: 'bad', text: `${id} is the bottleneck, ${shown} busy: waiting times grow quickly from here.${room}`, component: id }];
   }

@@ -6,6 +6,7 @@ import { isMeasured, strategySection } from './recovery.js';
 import { summaryOf } from './run-summary.js';
 import { reportMarkdown, reportText, type Report, type Section } from './sections.js';
 import { plain, type TextFormat } from './text.js';
+import { nameText, type TitledResults } from './titles.js';
 
 /** The columns of the tables of flows and components, in this order. */
 const FLOW_COLUMNS = ['throughput', 'mean', 'p50', 'p95', 'p99', 'errors', 'availability', 'apdex'];
@@ -70,12 +71,14 @@ function reportOf(results: Results): Report {
 }
 
 /** A run in a few lines: the settings, each expectation, and remarks about components. */
-export function runLines(results: Results): string[] {
+export function runLines(results: TitledResults): string[] {
   const remarks = summaryOf(results).filter(({ component }) => component !== null);
   return [
     `${titleOf(results)}: ${provenanceOf(results)}`,
     ...expectationLines(results.expectations),
-    ...remarks.map(({ text }) => plain(text)),
+    ...remarks.map(({ text, subject }) =>
+      plain(subject ? nameText(results.titles?.[subject.group], subject.id) + text.slice(subject.id.length) : text),
+    ),
   ];
 }
 

@@ -1,11 +1,22 @@
 import type { Insight } from '../../language/context.js';
 import { RULES, SOLVED_RULES } from '../checks/index.js';
-import { componentHint, expectationHint, metricTable } from '../report/index.js';
+import type { Architecture } from '../model/index.js';
+import { expectationHint, hintOf, mainMetricTable, metricTable } from '../report/index.js';
 import type { AnalysisCache } from './analysis-cache.js';
+import { METRICS_COMMAND } from './protocol.js';
 import type { RunStore } from './run-store.js';
 
-/** The analysis results that the language services show: hints beside names and expectations, hovers, and diagnostics. */
-export function createInsight(analyses: AnalysisCache, runs?: RunStore): Insight {
+/**
+ * The analysis results that the language services show: hints beside names and expectations, hovers, and diagnostics. Hovers are
+ * short when `listsMetrics` says that the client has the command that lists all metrics.
+ */
+export function createInsight(analyses: AnalysisCache, runs?: RunStore, listsMetrics = (): boolean => false): Insight {
+  const metrics: Insight['metrics'] = (architecture, subject, metric) => {
+    const results = analyses.get(architecture)?.results ?? null;
+    if (metric !== null || !listsMetrics()) return metricTable(architecture, results, subject, metric);
+    const table = mainMetricTable(results, subject);
+    return table === null ? null : `${table}\n\n${allMetricsLink(architecture, subject)}`;
+  };
   return {
     rules: RULES,
     findings: (architecture) => analyses.get(architecture)?.findings ?? null,
@@ -14,9 +25,18 @@ export function createInsight(analyses: AnalysisCache, runs?: RunStore): Insight
       return findings && { findings, isPending: (code) => SOLVED_RULES.has(code) };
     },
     ready: async (architecture) => (await analyses.compute(architecture)) !== null,
-    hint: (architecture, component) => componentHint(architecture, analyses.get(architecture)?.results ?? null, component),
+    hint: (architecture, component) => {
+      const label = hintOf(analyses.get(architecture)?.results ?? null, component);
+      return label === null ? null : { label, tooltip: metrics(architecture, component, null) ?? '' };
+    },
     expectationHint: (architecture, index) => expectationHint(analyses.get(architecture)?.results ?? null, index),
     ...(runs && { lastRun: (architecture, scenario) => runs.last(architecture, scenario) }),
-    metrics: (architecture, subject, metric) => metricTable(architecture, analyses.get(architecture)?.results ?? null, subject, metric),
+    metrics,
   };
+}
+
+function allMetricsLink({ file }: Architecture, subject: string): string {
+  // VS Code decodes the address twice, and a parenthesis would end the link.
+  const argument = encodeURIComponent(JSON.stringify([{ uri: file, subject }]).replaceAll('%', '\\u0025'));
+  return `[All metrics](command:${METRICS_COMMAND}?${argument.replaceAll('(', '%28').replaceAll(')', '%29')})`;
 }

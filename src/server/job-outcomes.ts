@@ -1,13 +1,18 @@
+import type { Architecture } from '../model/index.js';
 import type { Results } from '../modelling/metrics/results.js';
+import { titlesOf } from '../report/index.js';
 import type { Outcome } from '../workers/worker-pool.js';
 import type { ReportResult, SimulateResult } from './protocol.js';
+import type { MeasuredReport } from './report-protocol.js';
 
 /** The answer to a request for a simulation. */
-export function simulateResult(outcome: Outcome<Results>): SimulateResult {
+export function simulateResult(outcome: Outcome<Results>, architecture: Architecture): SimulateResult {
   if (outcome.type === 'cancelled') return { ok: false, error: 'The simulation was cancelled.' };
   if (outcome.type === 'done') {
     const { result } = outcome;
-    return result.error === undefined ? { ok: true, results: result } : { ok: false, error: result.error };
+    return result.error === undefined
+      ? { ok: true, results: { ...result, titles: titlesOf(architecture) } }
+      : { ok: false, error: result.error };
   }
   const problem = { start: 'The simulator could not be started', thread: 'The simulation stopped', job: 'The simulator failed' }[
     outcome.cause
@@ -16,9 +21,9 @@ export function simulateResult(outcome: Outcome<Results>): SimulateResult {
 }
 
 /** The answer to a request for a report. */
-export function reportResult(outcome: Outcome<string>): ReportResult {
+export function reportResult(outcome: Outcome<MeasuredReport>): ReportResult {
   if (outcome.type === 'cancelled') return { ok: false, error: 'The report was cancelled.' };
-  if (outcome.type === 'done') return { ok: true, report: outcome.result };
+  if (outcome.type === 'done') return { ok: true, ...outcome.result };
   const problem = { start: 'The report could not be started', thread: 'The report stopped', job: 'The report failed' }[outcome.cause];
   return { ok: false, error: `${problem}: ${outcome.error}` };
 }

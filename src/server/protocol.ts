@@ -6,11 +6,13 @@ import type { RunPlayback } from '../diagram/graph/run-playback.js';
 import type { Difference } from '../diagram/graph/comparison.js';
 import type { DiagramGraph, Routing } from '../diagram/graph/graph.js';
 import type { Format } from '../diagram/notation/formats.js';
-import type { FlowProgress, Results } from '../modelling/metrics/results.js';
+import type { FlowProgress } from '../modelling/metrics/results.js';
 import type { DesignEdit, Range } from '../model/index.js';
 import type { Decisions, Exported } from '../export/index.js';
 import type { Answer } from '../optimize/answer.js';
 import type { Replacement } from '../optimize/design-text.js';
+import type { TitledResults } from '../report/index.js';
+import type { MeasuredReport } from './report-protocol.js';
 
 export interface DocumentParams {
   readonly uri: string;
@@ -110,6 +112,14 @@ export interface Details {
   }[];
 }
 
+/** All metrics of a component or flow. A client with `METRICS_COMMAND` sends `{ listsMetrics: true }` as its initialisation options. */
+export const METRICS = 'arch/metrics';
+export const METRICS_COMMAND = 'arch.listMetrics';
+export interface MetricsParams extends DocumentParams {
+  readonly subject: string;
+}
+export type MetricsResult = readonly { readonly name: string; readonly text: string; /** Method and accuracy. */ readonly from: string }[];
+
 /** The kinds that can be added to a design, and the flows that can be extended. */
 export const PALETTE = 'arch/palette';
 export interface PaletteResult {
@@ -146,7 +156,7 @@ export interface SimulateParams extends DocumentParams {
   /** Id of the run in progress notifications. */
   readonly run: string;
 }
-export type SimulateResult = { readonly ok: true; readonly results: Results } | { readonly ok: false; readonly error: string };
+export type SimulateResult = { readonly ok: true; readonly results: TitledResults } | { readonly ok: false; readonly error: string };
 
 /** Measures the scorecard or the recovery strategies. Its progress covers all simulations of the report. Cancelled in the same way. */
 export const REPORT = 'arch/report';
@@ -156,8 +166,7 @@ export interface ReportParams extends DocumentParams {
   /** Id of the run in progress notifications. */
   readonly run: string;
 }
-/** The report is Markdown. */
-export type ReportResult = { readonly ok: true; readonly report: string } | { readonly ok: false; readonly error: string };
+export type ReportResult = ({ readonly ok: true } & MeasuredReport) | { readonly ok: false; readonly error: string };
 
 /** Compares a design with an earlier version. While the text has errors, the last design without is compared. */
 export const COMPARE = 'arch/compare';
@@ -288,9 +297,11 @@ export interface StoredRun {
   readonly id: string;
   /** `shop, primary_lost`. */
   readonly title: string;
+  /** The file and the time of the run: `shop.arch · 17:56`. */
+  readonly origin?: string;
   /** URI of the document. Empty for a run from another machine. */
   readonly uri: string;
-  readonly results: Results;
+  readonly results: TitledResults;
 }
 
 /** From the extension to the results panel. */
@@ -310,7 +321,7 @@ export type ToResults =
 /** From the results panel to the extension, which validates each message. */
 export type FromResults =
   | { readonly type: 'ready' }
-  | { readonly type: 'again' | 'stop' | 'save' | 'share' | 'copy' }
+  | { readonly type: 'again' | 'stop' | 'save' | 'share' | 'copy' | 'simulate' | 'diagram' }
   | { readonly type: 'compare'; readonly id: string | null }
   /** Move the cursor to a component, or to a line of a file (the first line is 1). */
   | { readonly type: 'reveal'; readonly component: string }

@@ -1,10 +1,21 @@
 import type { Results } from '../modelling/metrics/results.js';
 import { simulateArchitecture } from '../analysis/index.js';
 import { removePrototypes, type Architecture, type Finding } from '../model/index.js';
-import { measureStrategies, scorecardMarkdown, scorecardOf, strategiesMarkdown, type Run } from '../report/index.js';
+import {
+  comparePlans,
+  measureStrategies,
+  scorecardHtml,
+  scorecardMarkdown,
+  scorecardOf,
+  strategiesHtml,
+  strategiesMarkdown,
+  titlesOf,
+  type Run,
+} from '../report/index.js';
 import type { SimulationPool } from '../workers/simulation.js';
 import type { WorkerPool } from '../workers/worker-pool.js';
 import type { ReportParams } from './protocol.js';
+import type { MeasuredReport } from './report-protocol.js';
 
 /** A report for a worker thread to measure. */
 export interface ReportJob {
@@ -15,8 +26,8 @@ export interface ReportJob {
   readonly seed: number;
 }
 
-/** Measures reports. The progress is a number from 0 to 1, and the result is Markdown. */
-export type ReportPool = WorkerPool<ReportJob, number, string>;
+/** Measures reports. The progress is a number from 0 to 1. */
+export type ReportPool = WorkerPool<ReportJob, number, MeasuredReport>;
 
 /** Simulations at the same time: one in the report's own thread and one in a helper thread. */
 const AT_ONCE = 2;
@@ -26,25 +37,31 @@ export async function measureReport(
   { about, architecture: received, solved, findings, seed }: ReportJob,
   onProgress: (ratio: number) => void,
   helpers: SimulationPool,
-): Promise<string> {
+): Promise<MeasuredReport> {
   const architecture = removePrototypes(received);
+  const design = { name: architecture.name, title: architecture.title, titles: titlesOf(architecture) };
   if (about === 'recovery') {
     const strategies = await measureStrategies(architecture, solved, [], (run) => simulateHere(run, seed, onProgress));
-    return strategiesMarkdown(architecture.name, strategies);
+    return {
+      report: strategiesMarkdown(architecture.name, strategies),
+      html: strategiesHtml(architecture.name, strategies),
+      content: { about, ...design, plans: comparePlans(architecture, strategies) },
+    };
   }
   helpers.prepare(1);
   let isHelperBusy = false;
   const simulate = async (run: Run): Promise<Results> => {
     if (isHelperBusy) return simulateHere(run, seed);
     isHelperBusy = true;
-    const { architecture: design, ...settings } = run;
-    const outcome = await helpers.run({ architecture: design, settings: { ...settings, seed }, threads: 1 });
+    const { architecture: variant, ...settings } = run;
+    const outcome = await helpers.run({ architecture: variant, settings: { ...settings, seed }, threads: 1 });
     isHelperBusy = false;
     if (outcome.type === 'done') return outcome.result;
     throw new Error(outcome.type === 'failed' ? `The simulator stopped: ${outcome.error}` : 'The simulator was cancelled.');
   };
   try {
-    return scorecardMarkdown(await scorecardOf({ architecture, solved, findings, atOnce: AT_ONCE, simulate, onProgress }), fileName);
+    const card = await scorecardOf({ architecture, solved, findings, atOnce: AT_ONCE, simulate, onProgress });
+    return { report: scorecardMarkdown(card, fileName), html: scorecardHtml(card, fileName), content: { about, ...design, card } };
   } finally {
     helpers.dispose();
   }

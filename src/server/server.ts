@@ -9,6 +9,7 @@ import { EXPORT_TARGETS, exportArchitecture, isExportTarget } from '../export/in
 import type { Rule } from '../modelling/rule.js';
 import { addressOf } from '../modelling/rule-sources.js';
 import { LIBRARY } from '../modelling/generated/library.js';
+import { metricList } from '../report/index.js';
 import { addComparisons, type ComparisonHost } from './comparisons.js';
 import { createDesignStore, type DesignStore } from './design-store.js';
 import type { AnalysisCache } from './analysis-cache.js';
@@ -53,8 +54,9 @@ export function startServer(
     settings: (file) => language.settings(file, 'arch.checks.severity'),
     publish: (uri, findings) => void connection.sendDiagnostics({ uri, diagnostics: findings.map(diagnosticOf) }),
   });
+  const listsMetrics = (): boolean => (Object(language.clientOptions()) as { listsMetrics?: unknown }).listsMetrics === true;
   const services = createLanguageServices(
-    { library: LIBRARY, insight: { ...createInsight(analyses, runs), severityPolicy: severitySettings.policyFor } },
+    { library: LIBRARY, insight: { ...createInsight(analyses, runs, listsMetrics), severityPolicy: severitySettings.policyFor } },
     { connection, files: files(() => language.readableFolders()) },
   );
   const language: LanguageHost = hostLanguage(services);
@@ -173,6 +175,11 @@ function addDesignRequests(
     },
   );
 
+  connection.onRequest(protocol.METRICS, async ({ uri, subject }: protocol.MetricsParams): Promise<protocol.MetricsResult> => {
+    const design = designs.get(uri);
+    return design ? metricList((await analyses.compute(design.architecture))?.results ?? null, subject) : [];
+  });
+
   connection.onRequest(
     protocol.PALETTE,
     async ({ uri }: protocol.DocumentParams, token: CancellationToken): Promise<protocol.PaletteResult> => {
@@ -244,7 +251,7 @@ function addSimulation(
         },
         signal,
       );
-      const result = simulateResult(outcome);
+      const result = simulateResult(outcome, current.architecture);
       if (result.ok) {
         runs.add(current.architecture, scenario, result.results);
         language.refreshLenses();

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Results } from '../../src/modelling/metrics/results.js';
 import { simulateArchitecture, solveArchitecture } from '../../src/analysis/index.js';
-import { measureStrategies, strategiesMarkdown, strategiesText, type Run } from '../../src/report/index.js';
+import { comparePlans, measureStrategies, strategiesMarkdown, strategiesText, type Run } from '../../src/report/index.js';
 import { design } from '../kinds/design.js';
 
 const EXAMPLE = readFileSync('examples/recovery.arch', 'utf8');
@@ -43,4 +43,22 @@ test('without a recovery plan the table is empty and a note gives the reason', a
   );
   expect(none).toEqual([]);
   expect(strategiesText('a', none)).toContain('no recovery plan');
+});
+
+test('strategies are rated against the promise of the plan, and the cheapest one that keeps it is named', async () => {
+  const compared = async (text: string) => {
+    const architecture = await design(text);
+    return comparePlans(architecture, solveArchitecture(architecture).strategies ?? [])[0];
+  };
+  const plan = await compared(EXAMPLE);
+  // Hourly backups lose more than a minute. A pilot light needs 5 + 2 + 1 minutes of the 15.
+  expect(plan?.strategies.map(({ grade }) => grade)).toEqual(['bad', 'good', 'good', 'good']);
+  expect(plan?.sentence).toMatch(/^`warm_standby` meets the objectives\. `pilot_light` also meets them for \$\d+\/mo less\.$/);
+  const strict = await compared(EXAMPLE.replace('rto: 15m', 'rto: 2m'));
+  expect(strict).toMatchObject({ grade: 'bad', cheapest: 'active_active' });
+  expect(strict?.strategies[2]?.sentence).toBe('It takes 6m to recover instead of 2m.');
+  expect(await compared(EXAMPLE.replace('rto: 15m', 'rto: 1s'))).toMatchObject({ grade: 'bad', cheapest: null });
+  // A plan without a promise is rated against the defaults of its fields.
+  const [none, empty] = [await compared(EXAMPLE.replace(/promise: .*/, '')), await compared(EXAMPLE.replace(/promise: .*/, 'promise: {}'))];
+  expect(none).toEqual({ ...empty, hasPromise: false });
 });

@@ -1,13 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { MetricValue, Results } from '../../src/modelling/metrics/results.js';
 import {
-  componentHint,
   escaped,
   expectationHint,
   expectationLines,
   metricText,
   hintOf,
+  mainMetricTable,
   metricTable,
+  titlesOf,
   runLines,
   runReport,
   runText,
@@ -31,10 +32,10 @@ describe('hints beside a line', () => {
     expect(hintOf(results, 'w')).toMatch(/ · errors 20%$/);
   });
 
-  test('are absent without metrics', async () => {
+  test('are absent without metrics, and for a component that no flow calls', async () => {
     const results = await solved('dataset d\napp_server idle\n');
     expect(hintOf(results, 'd')).toBeNull();
-    expect(hintOf(results, 'idle')).toBe('0%');
+    expect(hintOf(results, 'idle')).toBeNull();
     expect(hintOf(results, 'no such component')).toBeNull();
     expect(hintOf(null, 'd')).toBeNull();
   });
@@ -46,14 +47,22 @@ describe('hints beside a line', () => {
     expect(expectationHint(results, 1)?.tooltip).toMatch(/p99\\\(f\\\) &lt; 100ms: 230ms, fails, solved with queueing theory/);
     expect(expectationHint(results, 2)).toBeNull();
   });
+});
 
-  test('have the whole table as tooltip', async () => {
-    const architecture = await design(QUEUE);
-    expect(componentHint(architecture, await solved(QUEUE), 'api')?.tooltip).toMatch(/\| utilisation \| 80% \|/);
-  });
+test('the lines of a test run name a component by its title and its id', async () => {
+  const text = QUEUE.replace('app_server api', 'app_server api "Shop API"');
+  expect(runLines({ ...(await solved(text)), titles: titlesOf(await design(text)) }).at(-1)).toMatch(/^Shop API \(api\) /);
 });
 
 describe('the table of metrics', () => {
+  test('in a short hover has four rows, without zeros and undefined values', async () => {
+    const rows = mainMetricTable(await solved(QUEUE), 'api')
+      ?.replaceAll('&emsp;', '')
+      .split('\n');
+    expect(rows?.slice(2, 5)).toEqual(['| utilisation | 80% | exact |', '| throughput | 80/s | exact |', '| p99 | 230ms | exact |']);
+    expect(rows).toHaveLength(6);
+  });
+
   test('shows the method and the accuracy of each value', async () => {
     const table = metricTable(await design(QUEUE), await solved(QUEUE), 'api', null) ?? '';
     const [head, rule, ...rows] = table.split('\n');

@@ -50,15 +50,13 @@ describe('the summary of a run', () => {
       timeline: { step: 10, series: { 'flows.checkout.errors': errors } },
     };
     const [remark] = summaryOf(results);
-    expect(remark?.text).toBe(
-      'checkout lost up to 40% of its requests from 20s on, after `fail db.primary` at 20s; it recovered after 50s.',
-    );
+    expect(remark?.text).toBe('checkout lost up to 40% of its requests from 20s on, after `fail db.primary` at 20s; it recovered at 50s.');
     expect(remark?.component).toBe('db');
     // Requests that arrived in the second before the fault were still in flight when it began.
     const early = { ...results, faults: results.faults.map((fault) => ({ ...fault, at: 20.5 })) };
     const series = { 'flows.checkout.errors': [...Array.from({ length: 20 }, () => 0), 0.1, 1, 1, 0] };
     expect(texts({ ...early, timeline: { step: 1, series } })[0]).toMatch(
-      / from 20\.5s on, after `fail db\.primary` at 20\.5s; .* after 23s\.$/,
+      / from 20\.5s on, after `fail db\.primary` at 20\.5s; .* at 23s\.$/,
     );
     const lasting: Results = { ...results, timeline: { step: 10, series: { 'flows.checkout.errors': errors.slice(0, 5) } } };
     expect(texts(lasting)[0]).toMatch(/it did not recover before the end of the run\.$/);
@@ -67,9 +65,7 @@ describe('the summary of a run', () => {
   test('blames no fault for errors that also occur without it', () => {
     const series = { 'flows.checkout.errors': [0.01, 0.01, 0.011, 0.01] };
     const faults = [{ text: 'flush c', component: 'c', at: 20, duration: null }];
-    expect(texts({ ...CALM, faults, timeline: { step: 10, series } })).toEqual([
-      'api has the highest utilisation, 50%. The design reaches its capacity at about 2x this load.',
-    ]);
+    expect(texts({ ...CALM, faults, timeline: { step: 10, series } })).toEqual(['api has the highest utilisation, 50%.']);
   });
 
   test('takes the random errors of single seconds for noise, and finds the same ratios among many requests', () => {
@@ -80,7 +76,7 @@ describe('the summary of a run', () => {
       const series = { 'flows.checkout.errors': errors, 'flows.checkout.throughput': errors.map((each) => rate * (1 - each)) };
       return texts({ ...CALM, faults: [{ text: 'fail db', component: 'db', at: 10, duration: 2 }], timeline: { step: 1, series } })[0];
     };
-    expect(story(100)).toBe('checkout lost up to 100% of its requests from 10s on, after `fail db` at 10s; it recovered after 13s.');
+    expect(story(100)).toBe('checkout lost up to 100% of its requests from 10s on, after `fail db` at 10s; it recovered at 13s.');
     expect(story(0.5)).toMatch(/lost up to 100% of its requests from 10s on/);
     expect(story(100_000)).toMatch(/from 10s on, .* did not recover/);
   });
@@ -103,7 +99,7 @@ describe('the summary of a run', () => {
       { scenario: 'dead', replications: 2 },
     );
     const told = summaryOf(results).find(({ component }) => component === 'd')?.text;
-    expect(told).toMatch(/^f lost up to 100% of its requests from (9|10)s on, after `fail d` at 10s; it recovered after 2\ds\.$/);
+    expect(told).toMatch(/^f lost up to 100% of its requests from (9|10)s on, after `fail d` at 10s; it recovered at 2\ds\.$/);
   });
 });
 

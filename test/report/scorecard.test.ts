@@ -81,7 +81,7 @@ describe('the scorecard of an M/M/1 queue', async () => {
   });
 
   test('availability: 99 of 100 hours are two nines', () => {
-    expect(scored(queue, 'availability', /^time/).value).toBeCloseTo(0.99, 9);
+    expect(scored(queue, 'availability', /^uptime of/).value).toBeCloseTo(0.99, 9);
     expect(scored(queue, 'availability', /nines/).value).toBeCloseTo(2, 6);
   });
 
@@ -105,7 +105,7 @@ describe('faults', () => {
     expect(pair.faults.map(({ objectives }) => objectives[0]?.holds)).toEqual([true]);
     expect(scored(pair, 'fault tolerance', /survives/).value).toBe(1);
     // One of two machines is enough: 1 − 0.01².
-    expect(scored(pair, 'availability', /^time/).value).toBeCloseTo(0.9999, 9);
+    expect(scored(pair, 'availability', /^uptime of/).value).toBeCloseTo(0.9999, 9);
   });
 
   test('a store with a leader is unavailable during its failovers, and when no replica is left', async () => {
@@ -116,7 +116,7 @@ describe('faults', () => {
     // may be repaired first.
     const gap = 600 * (1 - Math.exp(-25 / 600));
     const there = (1 - (600 / 18_600) ** 3) * (18_000 / (18_000 + gap));
-    expect(scored(stores, 'availability', /^time/).value).toBeCloseTo(there, 9);
+    expect(scored(stores, 'availability', /^uptime of/).value).toBeCloseTo(there, 9);
   });
 
   test('every machine, and every zone and region with components, fails once', async () => {
@@ -168,7 +168,7 @@ describe('the printed scorecard', async () => {
   test('names each limiting component with its place, as text, Markdown and HTML', () => {
     for (const text of [scorecardText(queue, label), scorecardHtml(queue, label)]) expect(text).toContain('queue.arch:2');
     expect(scorecardMarkdown(queue, label)).toContain('| queue.arch:2 |');
-    expect(scorecardText(queue, label)).toMatch(/✗ {2}fail s\.replica\(1\) {2}✗ +not/);
+    expect(scorecardText(queue, label)).toMatch(/✗ {2}fail s\.replica\(1\) {2}✗ +never/);
   });
 
   test('as HTML runs no script and shows user text as text', () => {
@@ -206,6 +206,50 @@ test('every security concern refers to existing rules', () => {
 
 test('a design without users gives a scorecard', async () => {
   const empty = await card('app_server a {}');
-  expect(scored(empty, 'scalability', /answered/).value).toBeNull();
+  expect(scored(empty, 'scalability', /throughput/).value).toBeNull();
   expect(scored(empty, 'security', /boundaries/).value).not.toBeNull();
+});
+
+describe('verdicts', () => {
+  const verdict = (of: Scorecard, aspect: Aspect): string => Object.values(line(of, aspect).verdict).join(' | ');
+
+  test('of an M/M/1 queue agree with theory', async () => {
+    const queue = await card(QUEUE);
+    // The p99 reaches 200 ms at 77 requests per second, and 1 % of a year is 3.65 days.
+    expect(verdict(queue, 'scalability')).toMatch(/^good \| 1\.5\d× the load \| `p99\(f\) < 200ms` fails at .* when `s` is 77% busy\.$/);
+    expect(verdict(queue, 'fault tolerance')).toBe('bad | survives 0 of 1 | The loss of one machine of `s` breaks an objective.');
+    expect(verdict(queue, 'availability')).toMatch(/^warning \| 99% uptime \| `f` is down for 3\.6\d*d a year because of `s`\.$/);
+    expect(verdict(queue, 'consistency')).toMatch(/^unrated/);
+    expect(verdict(queue, 'efficiency')).toMatch(/^good \| \$100\/mo/);
+  });
+
+  test('an overloaded design fails, and its faults are not blamed for it', async () => {
+    const overloaded = await card(QUEUE.replace('50/s', '200/s'));
+    expect(verdict(overloaded, 'scalability')).toMatch(/^bad \| overloaded \| `s` is saturated at (49\.\d|50)% of the stated load/);
+    expect(verdict(overloaded, 'concurrency')).toBe('bad | growing queue | The queue of `s` grows without limit.');
+    expect(verdict(overloaded, 'fault tolerance')).toContain('fails even without a fault');
+  });
+
+  test('an objective that fails at the stated load leaves no headroom, and a missed budget fails', async () => {
+    const strict = await card(`${QUEUE.replace('200ms', '50ms')}\nexpect cost() < $50/mo`);
+    expect(verdict(strict, 'scalability')).toBe('bad | no headroom | `p99(f) < 50ms` already fails at the stated load.');
+    expect(verdict(strict, 'efficiency')).toMatch(/^bad/);
+  });
+
+  test('a failing objective that does not depend on the load leaves the headroom', async () => {
+    expect(verdict(await card(`${QUEUE}\nexpect throughput(f) > 60/s`), 'scalability')).toMatch(/^good/);
+  });
+
+  test('a design that only the loss of its region stops needs a review', async () => {
+    const zoned = await card(
+      'region r "us-east-1" { zones: 2 } users u { rate: 40/s } app_server a { in: r  replicas: 2 } flow f { u -> a }',
+    );
+    expect(verdict(zoned, 'fault tolerance')).toMatch(/^warning \| survives 3 of 4 .* not of the region `r`/);
+    expect(verdict(zoned, 'availability')).toMatch(/^unrated .* set `mtbf`/);
+  });
+
+  test('a design without requests gets no good grade for its behaviour', async () => {
+    const { lines } = await card('app_server a {}');
+    expect(lines.filter(({ verdict: { grade } }) => grade === 'good').map(({ aspect }) => aspect)).toEqual(['security']);
+  });
 });

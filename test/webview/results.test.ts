@@ -122,7 +122,7 @@ async function heard(page: Page): Promise<FromResults[]> {
 
 async function show(page: Page, base: StoredRun | null = null): Promise<void> {
   await tell(page, { type: 'run', run, base, others: [{ id: '2', title: 'order, slower' }] });
-  await page.getByRole('heading', { name: 'order, dead' }).waitFor();
+  await page.getByRole('heading', { name: /^dead/ }).waitFor();
 }
 
 const SO_FAR = [{ flow: 'order', throughput: 80, p99: 0.2, errors: null }];
@@ -199,11 +199,27 @@ describe('the results panel', () => {
     const row = page.getByRole('table', { name: 'Components' }).getByRole('row', { name: /^api/ });
     expect(await row.locator('.change.better').first().textContent()).toMatch(/^−/);
     expect(await page.locator('.series .base').count()).toBeGreaterThan(3);
+    expect(await page.getByRole('list', { name: 'Lines of the charts' }).textContent()).toContain('before: order, slower');
+    expect(await page.locator('.fault.of-base').count()).toBe(0);
+  });
+
+  test('shows the faults and the lines of a compared run with other faults and another time step', async () => {
+    const page = await open();
+    const faults = other.results.faults.map((fault) => ({ ...fault, text: 'fail api', at: 25 }));
+    await show(page, {
+      ...other,
+      results: { ...other.results, faults, timeline: { step: 20, series: { 'flows.order.errors': [0, 0.5] } } },
+    });
+    const chart = page.getByRole('figure', { name: 'Failed requests' });
+    expect(await chart.locator('.fault text').allTextContents()).toEqual(['fail db', 'before: fail api']);
+    await chart.getByRole('img').press('ArrowLeft');
+    expect(await chart.locator('.was').textContent()).toBe('before 50%');
   });
 
   test('shows the progress with a stop button, and the reason for a failure', async () => {
     const page = await open();
-    await page.getByText('No simulation has been run yet.').waitFor();
+    await page.getByRole('button', { name: 'Run Simulation…' }).click();
+    expect((await heard(page)).at(-1)).toEqual({ type: 'simulate' });
     await tell(page, { type: 'running', title: 'order, dead', ratio: 0.42, flows: SO_FAR });
     await page.getByRole('status').getByText('Simulating order, dead, 42 %').waitFor();
     const partial = page.getByRole('table', { name: 'Preliminary results' });
@@ -245,7 +261,7 @@ describe('the results panel', () => {
 
   test('restores the run after a restart', async () => {
     const page = await open('dark', { run });
-    await page.getByRole('heading', { name: 'order, dead' }).waitFor();
+    await page.getByRole('heading', { name: /^dead/ }).waitFor();
     const nothing = await open('dark', { run: { ...run, results: 'gone' } });
     await nothing.getByText('No simulation has been run yet.').waitFor();
   });
@@ -283,9 +299,9 @@ describe('a shared page', () => {
       sharePage({ title: 'order, dead', results: evil, script, style, scriptHash: hash(script), styleHash: hash(style) }),
     );
     await page.goto(pathToFileURL(file).href);
-    await page.getByRole('heading', { name: 'order, dead' }).waitFor();
+    await page.getByRole('heading', { name: /^dead/ }).waitFor();
     await page.getByRole('table', { name: 'Components' }).getByText('api').waitFor();
-    expect(await page.getByRole('button', { name: 'Run again' }).count()).toBe(0);
+    expect(await page.getByRole('button', { name: 'Run Again' }).count()).toBe(0);
     await page.getByText('2 notes').click();
     await page.getByText('<img src=x onerror=alert(1)>').waitFor();
     expect(requests).toEqual([pathToFileURL(file).href]);

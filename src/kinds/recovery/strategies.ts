@@ -11,7 +11,7 @@ import { measuredRpo, measuredRto } from './measured-recovery.js';
 import type { Strategy } from './data-copies.js';
 import { lossWithoutCopy, plannedRpo, recoverySteps } from './planned-recovery.js';
 
-const STRATEGIES: readonly Strategy[] = ['backup_restore', 'pilot_light', 'warm_standby', 'active_active'];
+export const STRATEGIES: readonly Strategy[] = ['backup_restore', 'pilot_light', 'warm_standby', 'active_active'];
 
 /** Known monthly costs of components, by id. */
 export type Costs = ReadonlyMap<string, Estimate>;

@@ -3,10 +3,15 @@ import { requiredComponents } from '../../modelling/topology.js';
 import { availabilityOf } from '../../analysis/metrics/availability.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { componentAt } from '../../modelling/view.js';
-import type { Architecture, Flow } from '../../model/index.js';
+import { SECONDS_PER_MONTH, type Architecture, type Flow } from '../../model/index.js';
+import { metricText } from '../metric-text.js';
+import { countText, verdictOf, type Verdict } from '../verdict.js';
 import { computed, heldBack, scored, type HeldBack, type ScoreLine } from './card.js';
 
 const SHOWN = 3;
+/** Uptime of a good design, and the uptime below which it fails: three and two nines (our estimate). */
+const UPTIME = { good: 0.999, least: 0.99 } as const;
+const SECONDS_PER_YEAR = 12 * SECONDS_PER_MONTH;
 
 /** The availability of a flow by its structure: the product over all components that it needs, where a component needs k of n machines. */
 interface Structure {
@@ -28,23 +33,43 @@ export function availability(architecture: Architecture, run: Results): ScoreLin
   const least = measuredFlows.sort((a, b) => a.value - b.value)[0];
   return {
     aspect: 'availability',
+    verdict: rate(run, worst, least),
     figures: [
       least
-        ? scored(`requests of ${least.flow} that are answered`, least.share)
-        : scored('requests that are answered', computed(null, 'ratio', 'no flow was measured')),
+        ? scored(`successful requests of ${least.flow}`, least.share)
+        : scored('successful requests', computed(null, 'ratio', 'no flow was measured')),
       scored(
-        worst ? `time that ${worst.flow} is there` : 'time that the worst flow is there',
+        worst ? `uptime of ${worst.flow}` : 'uptime of the worst flow',
         computed(
           worst?.availability ?? null,
           'ratio',
-          worst ? structureText(worst) : 'not defined: nothing that a flow needs says `mtbf` and `mttr`',
+          worst ? structureText(worst) : 'not defined: no component of a flow has `mtbf` and `mttr`',
           'close',
         ),
       ),
-      scored('its nines', computed(nines(worst?.availability ?? null), '1', '-log10(1 − availability)', 'close')),
+      scored('uptime in nines', computed(nines(worst?.availability ?? null), '1', '-log10(1 − availability)', 'close')),
     ],
     heldBackBy: [...(worst ? weakest(architecture, worst) : []), ...unspoken(architecture, silent)],
   };
+}
+
+/** `worst` is the flow with the lowest uptime, and `least` the one with the lowest share of successful requests. */
+function rate(run: Results, worst: Structure | undefined, least: { readonly flow: string; readonly value: number } | undefined): Verdict {
+  const succeeded = least ? `${metricText(least.value, 'ratio')} succeed` : 'no requests';
+  const failing = run.expectations.find(({ text, passed }) => passed === false && /^(?:availability|errors)\(/.test(text));
+  if (failing) return verdictOf('bad', succeeded, `\`${failing.text}\` fails even without a fault.`);
+  if (worst?.availability == null) {
+    return verdictOf('unrated', succeeded, 'The uptime is not known: set `mtbf` and `mttr` on the components of the flows.');
+  }
+  const { flow, availability: uptime, parts, silent } = worst;
+  const [weakestPart] = [...parts].sort((a, b) => a.availability - b.availability);
+  const downtime = metricText((1 - uptime) * SECONDS_PER_YEAR, 's', 'fair');
+  const cause =
+    parts.length > 1 ? `, and \`${weakestPart?.component ?? ''}\` has the largest part` : ` because of \`${weakestPart?.component ?? ''}\``;
+  const omitted = silent.length > 0 ? `; this omits ${countText(silent.length, 'component')} without \`mtbf\`` : '';
+  // Omitted components can only lower the uptime.
+  const grade = uptime < UPTIME.least ? 'bad' : uptime < UPTIME.good ? 'warning' : silent.length > 0 ? 'unrated' : 'good';
+  return verdictOf(grade, `${metricText(uptime, 'ratio')} uptime`, `\`${flow}\` is down for ${downtime} a year${cause}${omitted}.`);
 }
 
 function structuresOf(architecture: Architecture): Structure[] {
@@ -67,8 +92,8 @@ function structuresOf(architecture: Architecture): Structure[] {
 }
 
 function structureText({ parts, silent }: Structure): string {
-  const left = silent.length > 0 ? `; without ${silent.length} that do not say how often they fail` : '';
-  return `product over ${parts.length} in series, the machines of each k of n (mtbf, mttr)${left}`;
+  const left = silent.length > 0 ? `; without ${countText(silent.length, 'component')} with no failure rate` : '';
+  return `product over ${countText(parts.length, 'component')} in series, each with k of n machines (mtbf, mttr)${left}`;
 }
 
 function nines(share: number | null): number | null {
@@ -81,13 +106,13 @@ function weakest(architecture: Architecture, { parts }: Structure): HeldBack[] {
     .filter(({ availability: share }) => share < 1)
     .slice(0, SHOWN)
     .flatMap(({ component, availability: share }) =>
-      heldBack(architecture, component, `there ${Number((share * 100).toPrecision(6))} % of the time`),
+      heldBack(architecture, component, `available ${metricText(share, 'ratio')} of the time`),
     );
 }
 
 function unspoken(architecture: Architecture, silent: readonly string[]): HeldBack[] {
   const [first] = silent;
   if (first === undefined) return [];
-  const others = silent.length > 1 ? `, as do not ${silent.length - 1} others` : '';
-  return heldBack(architecture, first, `does not say how often it fails (\`mtbf\`, \`mttr\`)${others}`);
+  const others = silent.length > 1 ? `, like ${countText(silent.length - 1, 'other component')}` : '';
+  return heldBack(architecture, first, `has no failure rate (\`mtbf\`, \`mttr\`)${others}`);
 }

@@ -2,6 +2,7 @@ import type { MetricValue, StrategyFigures, Unit } from '../../modelling/metrics
 import type { PartitionOutcome } from '../../analysis/partition/index.js';
 import type { Architecture } from '../../model/index.js';
 import { componentAt } from '../../modelling/view.js';
+import type { Verdict } from '../verdict.js';
 
 /** The aspects of the scorecard, in order. */
 export const ASPECTS = ['scalability', 'concurrency', 'consistency', 'fault tolerance', 'availability', 'efficiency', 'security'] as const;
@@ -10,6 +11,7 @@ export type Aspect = (typeof ASPECTS)[number];
 /** One line of the scorecard: its metrics, of which the first summarises the aspect, and the components that limit it. */
 export interface ScoreLine {
   readonly aspect: Aspect;
+  readonly verdict: Verdict;
   readonly figures: readonly Scored[];
   /** Worst first. */
   readonly heldBackBy: readonly HeldBack[];

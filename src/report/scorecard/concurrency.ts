@@ -1,23 +1,44 @@
 import type { MetricValue, Metrics, Results } from '../../modelling/metrics/results.js';
 import type { Architecture } from '../../model/index.js';
 import { metricText } from '../metric-text.js';
+import { verdictOf, type Verdict } from '../verdict.js';
 import { computed, heldBack, measured, scored, type HeldBack, type ScoreLine } from './card.js';
 
 /** Minimum queue length that is reported. */
 const WAITING = 1;
 const SHOWN = 3;
+/** Share of the requests in flight that may wait. In an M/M/1 queue it equals the utilisation. */
+const MAX_WAITING = 0.7;
 
 /** Requests in flight: counted by the simulator, and computed by Little's law from the solved rate and response time. */
 export function concurrency(architecture: Architecture, solved: Results, run: Results): ScoreLine {
+  const heldBackBy = queues(architecture, run);
   return {
     aspect: 'concurrency',
+    verdict: rate(solved, run, heldBackBy[0]?.component),
     figures: [
       scored('requests in flight', inFlight(run, 'counted over time by the simulator, sum over the flows')),
-      scored("by Little's law", inFlight(solved, "rate × mean time, as solved (Little's law)")),
-      scored('of them waiting for a server', waiting(run)),
+      scored("in flight by Little's law", inFlight(solved, "rate × mean time, as solved (Little's law)")),
+      scored('requests waiting for a server', waiting(run)),
     ],
-    heldBackBy: queues(architecture, run),
+    heldBackBy,
   };
+}
+
+/** `longest` is the component with the longest queue. */
+function rate(solved: Results, run: Results, longest: string | undefined): Verdict {
+  const count = inFlight(run, '').value;
+  if (!count) return verdictOf('unrated', 'no requests', 'No flow was measured.');
+  const headline = `${metricText(count, '1', 'fair')} in flight`;
+  const queued = waiting(run).value ?? 0;
+  if (longest === undefined) {
+    return verdictOf('good', headline, 'Requests rarely wait: every queue holds less than one request on average.');
+  }
+  if (Object.values(solved.flows).some((metrics) => metrics.in_flight?.unbounded ?? metrics.mean?.unbounded)) {
+    return verdictOf('bad', 'growing queue', `The queue of \`${longest}\` grows without limit.`);
+  }
+  const sentence = `${metricText(queued, '1', 'fair')} requests wait on average, and \`${longest}\` has the longest queue.`;
+  return verdictOf(queued > MAX_WAITING * count ? 'warning' : 'good', headline, sentence);
 }
 
 function inFlight(results: Results, method: string): MetricValue {

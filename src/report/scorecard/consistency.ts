@@ -3,7 +3,11 @@ import type { MetricValue, Results } from '../../modelling/metrics/results.js';
 import type { PartitionOutcome } from '../../analysis/partition/index.js';
 import { isKind, type Architecture } from '../../model/index.js';
 import { metricText } from '../metric-text.js';
+import { verdictOf, type Verdict } from '../verdict.js';
 import { heldBack, measured, scored, type HeldBack, type ScoreLine, type StoreLine } from './card.js';
+
+/** Share of stale reads from which a store needs a review (our estimate). */
+const NOTABLY_STALE = 0.01;
 
 /** Stale reads of every store in a run without faults, and its largest loss of writes over all single faults. */
 export function storesOf(architecture: Architecture, run: Results, trials: readonly Results[]): readonly StoreLine[] {
@@ -37,9 +41,10 @@ export function consistency(architecture: Architecture, stores: readonly StoreLi
   const consistent = tried.filter(({ cap }) => cap === 'CP').length;
   const stale = stores.flatMap(({ staleReads }) => staleReads?.value ?? []);
   const lost = stores.flatMap(({ lostWrites }) => lostWrites?.value ?? []);
-  const nowhere = 'no store is asked in a way that could give it';
+  const nowhere = 'no store has such requests';
   return {
     aspect: 'consistency',
+    verdict: rate(stores, tried),
     figures: [
       scored('stale reads of the worst store', measured(largest(stale), 'ratio', stale.length > 0 ? 'counted without faults' : nowhere)),
       scored(
@@ -52,8 +57,8 @@ export function consistency(architecture: Architecture, stores: readonly StoreLi
           tried.length > 0 ? consistent / tried.length : null,
           'ratio',
           tried.length > 0
-            ? `${consistent} of ${tried.length}, each cut in two in a run of its own`
-            : 'no store whose copies could be cut off',
+            ? `${consistent} of ${tried.length}, each partitioned in a run of its own`
+            : 'no store has replicas to partition',
         ),
       ),
     ],
@@ -64,6 +69,27 @@ export function consistency(architecture: Architecture, stores: readonly StoreLi
       ),
     ],
   };
+}
+
+function rate(stores: readonly StoreLine[], partitions: readonly PartitionOutcome[]): Verdict {
+  const worst = (metric: 'lostWrites' | 'staleReads'): { readonly name: string; readonly value: number } | undefined =>
+    stores
+      .flatMap((store) => (store[metric]?.value == null ? [] : [{ name: `\`${store.component}\``, value: store[metric].value }]))
+      .sort((a, b) => b.value - a.value)[0];
+  const [lost, stale] = [worst('lostWrites'), worst('staleReads')];
+  if (!lost && !stale) return verdictOf('unrated', 'no stores', 'No store was measured.');
+  if (lost && lost.value > 0) {
+    const [count, noun] = [metricText(lost.value, '1'), lost.value === 1 ? 'write' : 'writes'];
+    return verdictOf('warning', `${count} lost ${noun}`, `${lost.name} loses ${count} acknowledged ${noun} in its worst single fault.`);
+  }
+  if (stale && stale.value > 0) {
+    const share = metricText(stale.value, 'ratio', 'fair');
+    const sentence = `${share} of the reads of ${stale.name} are stale, and no single fault lost a write.`;
+    return verdictOf(stale.value < NOTABLY_STALE ? 'good' : 'warning', `${share} stale reads`, sentence);
+  }
+  const diverging = partitions.find(({ cap }) => cap !== 'CP');
+  const exception = diverging ? `; only a network partition makes \`${diverging.component}\` inconsistent` : '';
+  return verdictOf('good', 'no lost writes', `No read was stale and no single fault lost a write${exception}.`);
 }
 
 function largest(values: readonly number[]): number | null {

@@ -1,10 +1,13 @@
 import type { MetricValue, Results } from '../../modelling/metrics/results.js';
 import { SECONDS_PER_MONTH, type Architecture } from '../../model/index.js';
 import { largestCosts } from '../cost.js';
-import { metricText } from '../metric-text.js';
+import { metricText, withInterval } from '../metric-text.js';
+import { verdictOf, type Verdict } from '../verdict.js';
 import { computed, heldBack, measured, scored, type HeldBack, type ScoreLine } from './card.js';
 
 const SHOWN = 3;
+/** Utilisation of the machines below which a design is oversized (our estimate). */
+const MIN_UTILISATION = 0.2;
 const UNKNOWN: MetricValue = { value: null, ci: null, unit: 'USD/mo', accuracy: 'exact', method: 'not defined' };
 
 /** The cost of the design, and the share of it that pays for idle machines. */
@@ -16,9 +19,10 @@ export function efficiency(architecture: Architecture, run: Results): ScoreLine 
   const millions = (rate * SECONDS_PER_MONTH) / 1e6;
   return {
     aspect: 'efficiency',
+    verdict: rateCost(run, cost, idle),
     figures: [
-      scored('utilisation of what is paid by the hour, weighted by cost', run.whole.efficiency ?? { ...UNKNOWN, unit: 'ratio' }),
-      scored('cost of the whole', cost),
+      scored('utilisation of the machines, weighted by cost', run.whole.efficiency ?? { ...UNKNOWN, unit: 'ratio' }),
+      scored('total cost', cost),
       scored(
         'cost of a million requests',
         measured(
@@ -28,11 +32,11 @@ export function efficiency(architecture: Architecture, run: Results): ScoreLine 
         ),
       ),
       scored(
-        'paid for what is idle',
+        'cost of idle capacity',
         measured(
           idle.reduce((sum, { money }) => sum + money, 0),
           'USD/mo',
-          'what machines cost by the hour × (1 − utilisation)',
+          'hourly cost of the machines × (1 − utilisation)',
         ),
       ),
       ...largestCosts(run).map(({ component, what, amount, share }) =>
@@ -41,6 +45,18 @@ export function efficiency(architecture: Architecture, run: Results): ScoreLine 
     ],
     heldBackBy: idle.slice(0, SHOWN).flatMap((each) => complaint(architecture, each)),
   };
+}
+
+function rateCost(run: Results, cost: MetricValue, idle: readonly Idle[]): Verdict {
+  const headline = cost.value === null && cost.atLeast === undefined ? 'no price' : withInterval({ ...cost, ci: null, accuracy: 'fair' });
+  const failing = run.expectations.find(({ unit, passed }) => passed === false && (unit === 'USD' || unit === 'USD/mo'));
+  if (failing) return verdictOf('bad', headline, `\`${failing.text}\` fails.`);
+  const utilisation = run.whole.efficiency?.value ?? null;
+  if (utilisation === null) return verdictOf('unrated', headline, 'The design has no priced machines whose utilisation was measured.');
+  const [most] = idle;
+  const waste = most ? `; \`${most.component}\` has the most idle capacity, ${metricText(most.money, 'USD/mo', 'fair')}` : '';
+  const sentence = `The machines are ${metricText(utilisation, 'ratio', 'fair')} busy${waste}.`;
+  return verdictOf(utilisation < MIN_UTILISATION ? 'warning' : 'good', headline, sentence);
 }
 
 interface Idle {
@@ -67,6 +83,6 @@ function complaint(architecture: Architecture, { component, money, utilisation }
   return heldBack(
     architecture,
     component,
-    `${metricText(money, 'USD/mo')} of its machines is idle: they are ${metricText(utilisation, 'ratio')} busy`,
+    `${metricText(money, 'USD/mo')} pays for idle capacity: its machines are ${metricText(utilisation, 'ratio')} busy`,
   );
 }

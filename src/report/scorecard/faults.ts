@@ -1,8 +1,12 @@
 import { holds } from '../../modelling/scenarios/expectations.js';
 import type { Results } from '../../modelling/metrics/results.js';
-import type { Architecture, Expectation } from '../../model/index.js';
+import { componentAt } from '../../modelling/view.js';
+import { isKind, type Architecture, type Expectation } from '../../model/index.js';
+import { metricText } from '../metric-text.js';
+import { countText, verdictOf, type Verdict } from '../verdict.js';
 import { heldBack, measured, scored, type FaultTrial, type HeldBack, type ScoreLine } from './card.js';
 import { BEFORE, courseFrom, meanOf } from './trials.js';
+import { survives } from './wording.js';
 
 /** Additional error ratio that a flow without expectations may have during a fault (our estimate). */
 const LOST = 0.01;
@@ -105,12 +109,14 @@ function lostIn(run: Results): number | null {
   return lost.length > 0 ? lost.reduce((sum, each) => sum + each, 0) : null;
 }
 
-export function faultTolerance(architecture: Architecture, trials: readonly FaultTrial[]): ScoreLine {
+/** `run` is the simulation without faults. */
+export function faultTolerance(architecture: Architecture, run: Results, trials: readonly FaultTrial[]): ScoreLine {
   const survived = trials.filter(survives);
   const times = trials.flatMap(({ servedAfter: seconds }) => seconds ?? []);
   const never = trials.filter(({ servedAfter: seconds }) => seconds === null).length;
   return {
     aspect: 'fault tolerance',
+    verdict: rate(architecture, run, trials),
     figures: [
       scored(
         'single faults that every objective survives',
@@ -125,7 +131,7 @@ export function faultTolerance(architecture: Architecture, trials: readonly Faul
         measured(
           times.length > 0 ? Math.max(...times) : null,
           's',
-          never > 0 ? `without ${never} that are not survived at all` : 'worst of the faults',
+          never > 0 ? `without ${countText(never, 'fault')} after which they are not` : 'worst of the faults',
         ),
       ),
     ],
@@ -133,8 +139,41 @@ export function faultTolerance(architecture: Architecture, trials: readonly Faul
   };
 }
 
-export function survives({ objectives }: FaultTrial): boolean {
-  return objectives.every(({ holds: kept }) => kept !== false);
+function rate(architecture: Architecture, run: Results, trials: readonly FaultTrial[]): Verdict {
+  if (trials.length === 0 || architecture.flows.length === 0) {
+    return verdictOf('unrated', 'no faults', 'The design has no flow through a machine that can fail alone.');
+  }
+  const fatal = trials.filter((trial) => !survives(trial));
+  const headline = `survives ${trials.length - fatal.length} of ${trials.length}`;
+  const isRegion = ({ fault, component }: FaultTrial): boolean => {
+    const target = componentAt(architecture, component);
+    return target != null && isKind(target, 'region') && fault === `fail ${component}`;
+  };
+  const [first, ...others] = [...fatal.filter((trial) => !isRegion(trial)), ...fatal.filter(isRegion)];
+  if (!first) {
+    const times = trials.map(({ servedAfter: seconds }) => seconds ?? Infinity);
+    const longest = Math.max(...times);
+    if (longest === Infinity) {
+      const lasting = trials[times.indexOf(longest)]?.fault ?? '';
+      return verdictOf('warning', headline, `All objectives hold, but requests keep failing after \`${lasting}\`.`);
+    }
+    const outage = longest === 0 ? 'without an outage' : `after an outage of at most ${metricText(longest, 's')}`;
+    return verdictOf('good', headline, `All objectives hold in every single fault, ${outage}.`);
+  }
+  const broken = first.objectives.filter(({ holds: kept }) => kept === false).map(({ text }) => text);
+  const always = broken.find((text) => run.expectations.some((each) => each.text === text && each.passed === false));
+  if (always !== undefined) return verdictOf('bad', headline, `\`${always}\` fails even without a fault.`);
+  if (isRegion(first)) {
+    return verdictOf(
+      'warning',
+      headline,
+      `The design survives the loss of any machine or zone, but not of the region \`${first.component}\`.`,
+    );
+  }
+  const part = first.fault.slice(`fail ${first.component}`.length);
+  const lost = part === '' ? '' : `${part.startsWith('.zone') ? 'a zone' : 'one machine'} of `;
+  const more = others.length === 0 ? '' : `, as ${others.length === 1 ? 'does' : 'do'} ${countText(others.length, 'other fault')}`;
+  return verdictOf('bad', headline, `The loss of ${lost}\`${first.component}\` breaks an objective${more}.`);
 }
 
 function complaint(architecture: Architecture, { fault, component, objectives }: FaultTrial): HeldBack[] {

@@ -67,7 +67,7 @@ export async function scorecardOf(occasion: ScorecardInput): Promise<Scorecard> 
       line,
       concurrency(architecture, solved, run),
       consistency(architecture, stores, cut),
-      faultTolerance(architecture, trials),
+      faultTolerance(architecture, run, trials),
       availability(architecture, run),
       efficiency(architecture, run),
       security(architecture, findings, underAttack ? { run: underAttack, seconds } : null),
@@ -82,11 +82,11 @@ export async function scorecardOf(occasion: ScorecardInput): Promise<Scorecard> 
 }
 
 function judgement(reactions: readonly Reaction[]): string[] {
-  if (reactions.length === 0) return ['Nothing in this design can fail alone in a simulation: faults were not tried.'];
+  if (reactions.length === 0) return ['No fault was simulated, because the design has no machine that can fail alone.'];
   const times = reactions.map(({ seconds }) => seconds);
   const [least, most] = [Math.min(...times), Math.max(...times)].map((time) => `${Number(time.toPrecision(3))}s`);
   return [
-    `Each fault happens after ${BEFORE}s and lasts; objectives are judged from ${least === most ? '' : `${least ?? ''} to `}${most ?? ''} after it, the time of the slowest failover, takeover or health check that answers it${reactions.every(({ scales }) => scales) ? '' : '; what scales by itself is not waited for under this load'}.`,
+    `Each fault happens after ${BEFORE}s and is permanent. Objectives are evaluated from ${least === most ? '' : `${least ?? ''} to `}${most ?? ''} after it, the time of the slowest failover, takeover or health check that responds to it${reactions.every(({ scales }) => scales) ? '' : '. At this load, the run does not wait for autoscaling'}.`,
   ];
 }
 

@@ -3,8 +3,9 @@ import { markCell, metricText, provenance, withInterval } from '../metric-text.j
 import { strategySection } from '../recovery.js';
 import { reportHtml, reportMarkdown, reportText, type Report, type Section } from '../sections.js';
 import type { TextFormat } from '../text.js';
+import { GRADE_LABELS } from '../verdict.js';
 import type { FaultTrial, Scorecard } from './card.js';
-import { survives } from './faults.js';
+import { SCORECARD_METHOD, servedText, survives } from './wording.js';
 
 /** Converts the URI of a file to a readable path. */
 type Label = (uri: string) => string;
@@ -24,8 +25,9 @@ export function scorecardHtml(card: Scorecard, label: Label): string {
 function reportOf(card: Scorecard, label: Label): Report {
   return {
     title: `${card.architecture}: scorecard`,
-    provenance: 'Solved at growing load, simulated as it is, with one thing failing at a time, and under attack.',
+    provenance: SCORECARD_METHOD,
     sections: [
+      verdicts(card),
       figures(card),
       holdbacks(card, label),
       growth(card),
@@ -38,9 +40,25 @@ function reportOf(card: Scorecard, label: Label): Report {
   };
 }
 
-function figures({ lines }: Scorecard): Section {
+const TONES = { good: 'good', warning: 'warning', bad: 'bad', unrated: 'detail' } as const;
+
+function verdicts({ lines }: Scorecard): Section {
   return {
     title: 'Scorecard',
+    head: ['', 'Verdict', 'Result', 'Reason'],
+    align: ['left', 'left', 'left', 'left'],
+    rows: lines.map(({ aspect, verdict: { grade, headline, sentence } }) => [
+      aspect,
+      { text: GRADE_LABELS[grade], tone: TONES[grade] },
+      headline,
+      sentence.replaceAll('`', ''),
+    ]),
+  };
+}
+
+function figures({ lines }: Scorecard): Section {
+  return {
+    title: 'Metrics',
     head: ['', 'Measured', 'Value', 'From'],
     align: ['left', 'left', 'right', 'left'],
     rows: lines.flatMap(({ aspect, figures: all }) =>
@@ -62,13 +80,13 @@ function holdbacks({ lines }: Scorecard, label: Label): Section {
 
 function growth({ growth: curve }: Scorecard): Section {
   return {
-    title: curve ? `More of ${curve.component}` : '',
-    head: ['Replicas', 'Load that still holds', 'Then breaks', 'Busiest'],
+    title: curve ? `More replicas of ${curve.component}` : '',
+    head: ['Replicas', 'Load limit', 'Fails first', 'Busiest'],
     align: ['right', 'right', 'left', 'left'],
     rows: (curve?.steps ?? []).map(({ replicas, load, objective, bottleneck }) => [
       String(replicas),
       load === null ? 'no limit found' : `${metricText(load, '1')}×`,
-      load === null ? '–' : (objective ?? `${bottleneck ?? 'a component'} can do no more`),
+      load === null ? '–' : (objective ?? `${bottleneck ?? 'a component'} is saturated`),
       bottleneck ?? '–',
     ]),
   };
@@ -79,14 +97,14 @@ function matrix(faults: readonly FaultTrial[]): Section[] {
   const objectives = [...new Set(faults.flatMap((fault) => fault.objectives.map(({ text }) => text)))];
   return [
     {
-      title: 'One thing fails at a time',
+      title: 'Single faults',
       head: ['', 'Fault', ...objectives.map((_, index) => String(index + 1)), 'Served again', 'Lost writes'],
       align: ['left', 'left', ...objectives.map(() => 'left' as const), 'right', 'right'],
       rows: faults.map((fault) => [
         markCell(survives(fault)),
         fault.fault,
         ...objectives.map((text) => markCell(fault.objectives.find((each) => each.text === text)?.holds ?? null)),
-        fault.servedAfter === null ? 'not' : fault.servedAfter === 0 ? 'always' : `after ${metricText(fault.servedAfter, 's')}`,
+        servedText(fault),
         fault.lostWrites === null ? '–' : metricText(fault.lostWrites, '1'),
       ]),
     },
@@ -121,7 +139,7 @@ function reasonOf({ method, accuracy }: MetricValue): string {
 
 function partitions({ partitions: all }: Scorecard): Section {
   return {
-    title: 'Stores cut in two',
+    title: 'Stores in a network partition',
     head: ['', 'Kind', 'CAP', 'PACELC', 'Stale reads', 'Lost writes', 'In a partition it'],
     align: ['left', 'left', 'left', 'left', 'right', 'right', 'left'],
     rows: all.map(({ component, kind, cap, pacelc, staleReads, lostWrites, text }) =>

@@ -3,6 +3,7 @@ import type { ExpectationResult, Metrics, Results } from '../../modelling/metric
 import { property, type Architecture, type Component, type Fields } from '../../model/index.js';
 import { componentAt } from '../../modelling/view.js';
 import { metricText } from '../metric-text.js';
+import { verdictOf, type Verdict } from '../verdict.js';
 import { computed, heldBack, scored, type Growth, type ScoreLine } from './card.js';
 
 /** Range of the tested loads, as multiples of the load in the design. */
@@ -12,6 +13,12 @@ const MOST = 1024;
 const PRECISION = 1.01;
 /** Multiples of the bottleneck's replicas that are tested. */
 const MULTIPLES = [2, 3, 4];
+
+/** Multiple of the load that a good design carries (our estimate). */
+const HEADROOM = 1.5;
+
+/** Objectives that fail because of load. A hit ratio or a recovery time that fails says nothing about the headroom. */
+const LOAD_OBJECTIVE = /^(?:mean|p\d+|apdex|\w*utilisation|queue_length|lag)\(/;
 
 /** The load limit of a design. */
 interface Breaking {
@@ -35,24 +42,45 @@ interface Scalability {
 export function scalability(architecture: Architecture, solved: Results): Scalability {
   const breaking = breakingLoad(architecture, solved);
   const { load, objective, bottleneck } = breaking;
-  const why = objective === null ? 'a component can do no more' : `${objective} breaks first`;
+  const why = objective === null ? 'a component is saturated first' : `${objective} fails first`;
   const component = bottleneck && componentAt(architecture, bottleneck.component);
   const growth = component && load !== null ? growthOf(architecture, component, breaking) : null;
   const line: ScoreLine = {
     aspect: 'scalability',
+    verdict: rate(breaking, solved),
     figures: [
       scored(
-        'load that still holds, times the stated one',
-        computed(load, '1', load === null ? `nothing breaks up to ${MOST} times the load` : `solved at growing load: ${why}`),
+        'load limit, as a multiple of the stated load',
+        computed(load, '1', load === null ? `nothing fails up to ${MOST} times the load` : `solved at growing load: ${why}`),
       ),
       ...(bottleneck
-        ? [scored(`utilisation of ${bottleneck.component} then`, computed(bottleneck.utilisation, 'ratio', 'solved at that load'))]
+        ? [scored(`utilisation of ${bottleneck.component} at the limit`, computed(bottleneck.utilisation, 'ratio', 'solved at that load'))]
         : []),
-      scored('requests answered at the stated load', goodput(solved)),
+      scored('throughput at the stated load', goodput(solved)),
     ],
     heldBackBy: bottleneck ? heldBack(architecture, bottleneck.component, remedy(growth, bottleneck.utilisation)) : [],
   };
   return { line, growth };
+}
+
+function rate({ load, objective, bottleneck }: Breaking, solved: Results): Verdict {
+  if (!goodput(solved).value && !busiest(solved)?.utilisation) return verdictOf('unrated', 'no load', 'No flow has requests.');
+  const times = `${metricText(load, '1', 'fair')}×`;
+  const name = bottleneck ? `\`${bottleneck.component}\`` : 'A component';
+  if (load !== null && load < 1) {
+    return verdictOf('bad', 'overloaded', `${name} is saturated at ${metricText(load, 'ratio', 'fair')} of the stated load.`);
+  }
+  const failing = objectivesOf(solved).find(({ text, passed }) => passed === false && LOAD_OBJECTIVE.test(text));
+  if (failing) return verdictOf('bad', 'no headroom', `\`${failing.text}\` already fails at the stated load.`);
+  if (load === null) return verdictOf('good', 'no limit found', `No objective starts to fail up to ${MOST} times the stated load.`);
+  const busy = bottleneck ? `, when ${name} is ${percentText(bottleneck.utilisation)} busy` : '';
+  const sentence =
+    objective === null ? `${name} is saturated at ${times} the stated load.` : `\`${objective}\` fails at ${times} the stated load${busy}.`;
+  return verdictOf(load < HEADROOM ? 'warning' : 'good', `${times} the load`, sentence);
+}
+
+function percentText(ratio: number): string {
+  return `${Math.round(100 * ratio)}%`;
 }
 
 /** Expectations that can limit the load. Costs grow with the load and are no limit of the system. */
@@ -161,10 +189,10 @@ function isFields(value: unknown): value is Record<string, unknown> {
 
 /** The effect of more replicas in words. A component that gains nothing from twice as many is limited by another one. */
 function remedy(growth: Growth | null, utilisation: number): string {
-  const busy = `${metricText(utilisation, 'ratio')} busy when the first objective breaks`;
+  const busy = `${percentText(utilisation)} busy at the load limit`;
   const [one, two] = growth?.steps ?? [];
   if (!one || !two || one.load === null) return busy;
-  if (two.load === null) return `${busy}; with ${two.replicas} replicas nothing breaks`;
+  if (two.load === null) return `${busy}; with ${two.replicas} replicas nothing fails`;
   const gain = two.load / one.load;
   return gain < 1.05
     ? `${busy}; more replicas do not help`

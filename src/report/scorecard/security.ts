@@ -1,6 +1,7 @@
 import { isKind, property, type Architecture, type Component, type FaultEvent, type Finding } from '../../model/index.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { metricText } from '../metric-text.js';
+import { countText, verdictOf, type Verdict } from '../verdict.js';
 import { computed, heldBack, measured, scored, type HeldBack, type ScoreLine, type Scored } from './card.js';
 import { BEFORE, courseFrom, eventAt, meanOf, rateOf } from './trials.js';
 
@@ -30,6 +31,8 @@ export const CONCERNS: readonly (readonly [concern: string, codes: readonly stri
 
 /** Factor by which an attack multiplies the load. */
 const ATTACK = 10;
+/** Share of its throughput that a flow must keep under attack (our estimate). */
+const MIN_KEPT = 0.9;
 
 /** Duration of a simulated attack: enough seconds and requests for queues to fill. */
 const LOOK = { seconds: [3, 10], requests: 3e5 } as const;
@@ -59,11 +62,14 @@ export function security(
   const open = CONCERNS.map(([concern, codes]) => ({ concern, found: findings.filter(({ code }) => codes.includes(code)) }));
   const all = open.flatMap(({ found }) => found);
   const missing = open.filter(({ found }) => found.length > 0).map(({ concern, found }) => `${concern} ${found.length}`);
+  const worst = attack ? worstFlow(architecture, attack.run) : undefined;
+  const saturated = attack ? overrun(architecture, attack.run) : [];
   return {
     aspect: 'security',
+    verdict: rate(open, worst, saturated[0]?.component),
     figures: [
       scored(
-        'trust boundaries with something missing',
+        'findings at trust boundaries',
         computed(
           all.length,
           '1',
@@ -73,13 +79,39 @@ export function security(
           'exact',
         ),
       ),
-      ...(attack ? underAttack(architecture, attack.run, attack.seconds) : []),
+      ...(attack ? underAttack(worst, attack.seconds) : []),
     ],
-    heldBackBy: [...all.flatMap((finding) => exposed(architecture, finding)), ...(attack ? overrun(architecture, attack.run) : [])],
+    heldBackBy: [...all.flatMap((finding) => exposed(architecture, finding)), ...saturated],
   };
 }
 
-function underAttack(architecture: Architecture, attack: Results, seconds: number): Scored[] {
+/** The throughput of a flow under attack, as a share of that before. */
+interface Kept {
+  readonly name: string;
+  readonly share: number;
+}
+
+function rate(
+  concerns: readonly { readonly concern: string; readonly found: readonly Finding[] }[],
+  worst: Kept | undefined,
+  saturated: string | undefined,
+): Verdict {
+  const open = concerns.filter(({ found }) => found.length > 0);
+  const findings = open.flatMap(({ found }) => found);
+  if (findings.length > 0) {
+    const grade = findings.some(({ severity }) => severity === 'error') ? 'bad' : 'warning';
+    const names = new Intl.ListFormat('en-GB').format(open.map(({ concern }) => concern));
+    return verdictOf(grade, countText(findings.length, 'finding'), `The checks found gaps in ${names}.`);
+  }
+  if (worst && worst.share < MIN_KEPT) {
+    const share = metricText(worst.share, 'ratio', 'fair');
+    return verdictOf('warning', 'denial of service', `Under ${ATTACK} times the load, \`${worst.name}\` keeps ${share} of its throughput.`);
+  }
+  const flood = saturated === undefined ? '' : `, though ${ATTACK} times the load saturates \`${saturated}\``;
+  return verdictOf('good', 'no findings', `The checks found no gap at a trust boundary${flood}.`);
+}
+
+function worstFlow(architecture: Architecture, attack: Results): Kept | undefined {
   const kept = architecture.flows.flatMap(({ name, origin }) => {
     const component = architecture.components.find(({ id }) => id === origin);
     // The requests of the attackers themselves do not count.
@@ -88,10 +120,15 @@ function underAttack(architecture: Architecture, attack: Results, seconds: numbe
     const [before, during] = [meanOf(courseFrom(attack, series, 0, BEFORE)), meanOf(courseFrom(attack, series, BEFORE + 1))];
     return before === null || during === null || before === 0 ? [] : [{ name, share: during / before }];
   });
-  const worst = kept.sort((a, b) => a.share - b.share)[0];
+  return kept.sort((a, b) => a.share - b.share)[0];
+}
+
+function underAttack(worst: Kept | undefined, seconds: number): Scored[] {
   return [
     scored(
-      worst ? `answers of ${worst.name} under ${ATTACK} times the load, against before` : `answers under ${ATTACK} times the load`,
+      worst
+        ? `throughput of ${worst.name} under ${ATTACK} times the load, relative to before`
+        : `throughput under ${ATTACK} times the load`,
       measured(
         worst ? worst.share : null,
         'ratio',

@@ -1,6 +1,8 @@
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import type { Unit } from '../../modelling/metrics/results.js';
 import { metricText } from '../../report/index.js';
+import type { TitleList } from '../../report/titles.js';
+import { Name } from './names.js';
 
 export interface Bar {
   readonly name: string;
@@ -9,14 +11,15 @@ export interface Bar {
 }
 
 interface BarsProps {
-  readonly title: string;
+  readonly title: ComponentChildren;
+  readonly titles?: TitleList | undefined;
   readonly unit: Unit;
   readonly bars: readonly Bar[];
   readonly onPress?: (name: string) => void;
 }
 
 /** Bar chart with one labelled bar per entry, such as cost by component. Screen readers read it as a list. */
-export function Bars({ title, unit, bars, onPress }: BarsProps): JSX.Element {
+export function Bars({ title, titles, unit, bars, onPress }: BarsProps): JSX.Element {
   const maximum = bars.reduce((high, { value, base }) => Math.max(high, value, base ?? 0), 0) || 1;
   return (
     <figure class="chart">
@@ -33,10 +36,10 @@ export function Bars({ title, unit, bars, onPress }: BarsProps): JSX.Element {
                     onPress(name);
                   }}
                 >
-                  {name}
+                  <Name id={name} titles={titles} />
                 </button>
               ) : (
-                name
+                <Name id={name} titles={titles} />
               )}
             </span>
             <svg class="bar" height={base === null ? 10 : 15} aria-hidden="true">

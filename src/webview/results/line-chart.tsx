@@ -2,7 +2,9 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Fault, Unit } from '../../modelling/metrics/results.js';
 import { metricText } from '../../report/index.js';
+import type { TitleList } from '../../report/titles.js';
 import { axisMaximum, linePath, timeTicks, ticks, timeText } from './axis.js';
+import { Name } from './names.js';
 
 export interface Series {
   readonly name: string;
@@ -17,22 +19,26 @@ interface LineChartProps {
   /** Seconds between two points. */
   readonly step: number;
   readonly series: readonly Series[];
+  readonly titles: TitleList | undefined;
   readonly faults: readonly Fault[];
+  /** Faults that only the baseline run has. */
+  readonly baseFaults: readonly Fault[];
   /** Minimum upper limit of the axis, for example 100 % for a share of time. */
   readonly top?: number;
 }
 
-const HEIGHT = 190;
+const HEIGHT = 160;
 const LEFT = 52;
 const RIGHT = 10;
 const TOP = 22;
 const BOTTOM = 22;
+const LABEL_HEIGHT = 13;
 
 /**
  * Line chart over time with shaded faults. The mouse or the arrow keys read the values at a time. A click on a name hides or shows its
  * line.
  */
-export function LineChart({ title, unit, step, series, faults, top }: LineChartProps): JSX.Element {
+export function LineChart({ title, unit, step, series, titles, faults, baseFaults, top }: LineChartProps): JSX.Element {
   const frame = useRef<HTMLDivElement>(null);
   const [width, setWidth] = useState(480);
   const [hidden, setHidden] = useState<ReadonlySet<string>>(new Set());
@@ -41,7 +47,7 @@ export function LineChart({ title, unit, step, series, faults, top }: LineChartP
     const element = frame.current;
     if (!element) return;
     const measure = (): void => {
-      setWidth(Math.max(240, Math.floor(element.clientWidth)));
+      setWidth(Math.max(200, Math.floor(element.clientWidth)));
     };
     measure();
     const observer = new ResizeObserver(measure);
@@ -60,6 +66,7 @@ export function LineChart({ title, unit, step, series, faults, top }: LineChartP
   const axisTop = Math.max(top ?? 0, unit === 'ratio' && highest <= 1 ? Math.min(1, axisMaximum(highest)) : axisMaximum(highest));
   const x = (at: number): number => LEFT + (at / (count - 1)) * (width - LEFT - RIGHT);
   const y = (value: number): number => HEIGHT - BOTTOM - (value / axisTop) * (HEIGHT - TOP - BOTTOM);
+  const above = baseFaults.length > 0 ? LABEL_HEIGHT : 0;
   const movePoint = (delta: number): void => {
     setPoint((at) => Math.min(count - 1, Math.max(0, (at ?? (delta > 0 ? -1 : count)) + delta)));
   };
@@ -90,11 +97,13 @@ export function LineChart({ title, unit, step, series, faults, top }: LineChartP
           movePoint(event.key === 'ArrowRight' ? 1 : -1);
         }}
       >
-        <svg width={width} height={HEIGHT} aria-hidden="true">
-          {faults.map((fault, index) => (
+        <svg width={width} height={HEIGHT + above} viewBox={`0 ${-above} ${width} ${HEIGHT + above}`} aria-hidden="true">
+          {[...faults, ...baseFaults].map((fault, index) => (
             <FaultSpan
               key={index}
               fault={fault}
+              isBase={index >= faults.length}
+              right={width - RIGHT}
               from={x(fault.at / step)}
               to={x(Math.min(end, fault.at + (fault.duration ?? end)) / step)}
             />
@@ -142,24 +151,48 @@ export function LineChart({ title, unit, step, series, faults, top }: LineChartP
               <svg width="18" height="8" aria-hidden="true">
                 <path d="M0 4H18" />
               </svg>
-              {name}
+              <span>
+                <Name id={name} titles={titles} />
+              </span>
               {point === null ? null : <b>{metricText(values[point] ?? null, unit)}</b>}
-              {point === null || !base ? null : <span class="was">{metricText(base[point] ?? null, unit)}</span>}
+              {point === null || !base ? null : <span class="was">before {metricText(base[point] ?? null, unit)}</span>}
             </button>
           </li>
         ))}
+        {series.some(({ base }) => base) ? (
+          <li class="before s7">
+            <svg width="18" height="8" aria-hidden="true">
+              <path class="base" d="M0 4H18" />
+            </svg>
+            before
+          </li>
+        ) : null}
       </ul>
     </figure>
   );
 }
 
-function FaultSpan({ fault, from, to }: { readonly fault: Fault; readonly from: number; readonly to: number }): JSX.Element {
-  const width = Math.max(2, to - from);
+interface FaultSpanProps {
+  readonly fault: Fault;
+  /** A fault of the baseline run has a dotted outline, like its lines, and a row of labels of its own. */
+  readonly isBase: boolean;
+  readonly from: number;
+  readonly to: number;
+  /** The right edge of the plot. */
+  readonly right: number;
+}
+
+/** Upper estimate of the width of a character of a label. */
+const CHARACTER_WIDTH = 6.2;
+
+function FaultSpan({ fault, isBase, from, to, right }: FaultSpanProps): JSX.Element {
+  const label = isBase ? `before: ${fault.text}` : fault.text;
+  const start = Math.max(0, Math.min(from, right - label.length * CHARACTER_WIDTH));
   return (
-    <g class="fault">
-      <rect x={from} y={TOP} width={width} height={HEIGHT - TOP - BOTTOM} />
-      <text x={from} y={TOP - 7}>
-        {fault.text}
+    <g class={isBase ? 'fault of-base' : 'fault'}>
+      <rect x={from} y={TOP} width={Math.max(2, to - from)} height={HEIGHT - TOP - BOTTOM} />
+      <text x={start} y={TOP - 7 - (isBase ? LABEL_HEIGHT : 0)}>
+        {label}
       </text>
     </g>
   );

@@ -12,7 +12,7 @@ const Results = v.pipe(
     return NEVER;
   }),
 );
-const Run = v.object({ id: Text, title: Text, uri: Text, results: Results });
+const Run = v.object({ id: Text, title: Text, origin: v.exactOptional(Text), uri: Text, results: Results });
 
 const FlowProgress = v.object({ flow: Text, throughput: v.number(), p99: v.nullable(v.number()), errors: v.nullable(v.number()) });
 

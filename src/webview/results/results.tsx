@@ -2,13 +2,15 @@ import { signal } from '@preact/signals';
 import { render, type ComponentChildren, type JSX } from 'preact';
 import { kindWords } from '../../diagram/graph/graph.js';
 import type { ExpectationResult, Results } from '../../modelling/metrics/results.js';
-import { metricText, holdCountText, outcomeText, provenanceOf, summaryOf } from '../../report/index.js';
+import { metricText, holdCountText, outcomeText, provenanceOf, summaryOf, type TitledResults, type Titles } from '../../report/index.js';
 import type { FromResults, ToResults } from '../../server/protocol.js';
 import './results.css';
-import { Costs, Timelines, Percentiles } from './charts.js';
+import { Button, Progress } from './button.js';
+import { ChartKey, Costs, Timelines, Percentiles } from './charts.js';
 import { MetricsTable, type Row } from './metrics-table.js';
 import { connectResults } from './host.js';
 import { Sparkline } from './line-chart.js';
+import { Name } from './names.js';
 
 type ShownRun = Extract<ToResults, { type: 'run' }>;
 type Running = Extract<ToResults, { type: 'running' }>;
@@ -45,7 +47,7 @@ function Page(): JSX.Element {
   return (
     <main aria-busy={running.value !== null}>
       {message ? null : <h1>Simulation results</h1>}
-      {running.value ? <Progress {...running.value} /> : null}
+      {running.value ? <Progress label={`Simulating ${running.value.title}`} ratio={running.value.ratio} onStop={stop} /> : null}
       {running.value && running.value.flows.length > 0 ? <PreliminaryResults flows={running.value.flows} /> : null}
       {errorMessage.value === null ? null : (
         <p class="trouble" role="alert">
@@ -55,22 +57,14 @@ function Page(): JSX.Element {
       {message ? (
         <Run {...message} />
       ) : running.value || errorMessage.value !== null ? null : (
-        <p class="empty">No simulation has been run yet.</p>
+        <div class="empty">
+          <p>No simulation has been run yet.</p>
+          <MessageButton kind="primary" message={{ type: 'simulate' }}>
+            Run Simulation…
+          </MessageButton>
+        </div>
       )}
     </main>
-  );
-}
-
-function Progress({ title, ratio }: Pick<Running, 'title' | 'ratio'>): JSX.Element {
-  const percent = Math.floor(ratio * 100);
-  return (
-    <div class="progress" role="status">
-      <span>
-        Simulating {title}, {percent} %
-      </span>
-      <progress max={1} value={ratio} aria-label={`Simulating ${title}`} />
-      <MessageButton message={{ type: 'stop' }}>Stop</MessageButton>
-    </div>
   );
 }
 
@@ -110,6 +104,7 @@ function Run({ run, base, others }: ShownRun): JSX.Element {
       <Heading run={run} base={base} others={others} />
       <Summary results={results} />
       <Expectations expectations={results.expectations} base={base?.results ?? null} />
+      {base && results.timeline && base.results.timeline ? <ChartKey title={base.title} /> : null}
       <section class="charts" aria-label="Over time">
         <Timelines results={results} base={base?.results ?? null} />
       </section>
@@ -123,6 +118,7 @@ function Run({ run, base, others }: ShownRun): JSX.Element {
         <Percentiles results={results} base={base?.results ?? null} />
         <Costs results={results} base={base?.results ?? null} {...(host.isStandalone ? {} : { onPress: reveal })} />
       </section>
+      <p class="occasion">{provenanceOf(results)}</p>
       {results.notes.length === 0 ? null : (
         <details>
           <summary>{results.notes.length === 1 ? '1 note' : `${results.notes.length} notes`}</summary>
@@ -138,54 +134,72 @@ function Run({ run, base, others }: ShownRun): JSX.Element {
 }
 
 function Heading({ run, base, others }: Omit<ShownRun, 'type'>): JSX.Element {
-  const evaluated = run.results.expectations.filter(({ passed }) => passed !== null);
+  const { expectations, scenario, titles, architecture } = run.results;
+  const evaluated = expectations.filter(({ passed }) => passed !== null);
   const passedCount = evaluated.filter(({ passed }) => passed === true).length;
   return (
     <header>
       <h1>
-        {run.title}
+        <span>{scenario === null ? 'Steady state' : <Name id={scenario} titles={titles?.scenarios} />}</span>{' '}
         {evaluated.length === 0 ? null : (
           <span class={`badge ${passedCount === evaluated.length ? 'good' : 'bad'}`}>{holdCountText(passedCount, evaluated.length)}</span>
         )}
       </h1>
-      <p class="occasion">{provenanceOf(run.results)}</p>
+      <p class="occasion">{run.origin ?? architecture}</p>
       {host.isStandalone ? null : (
         <div class="actions">
-          {run.uri === '' ? null : <MessageButton message={{ type: 'again' }}>Run again</MessageButton>}
-          <label>
-            Compare with{' '}
+          {run.uri === '' ? null : (
+            <>
+              <MessageButton message={{ type: 'again' }}>Run Again</MessageButton>
+              <MessageButton message={{ type: 'diagram' }}>Show on Diagram</MessageButton>
+            </>
+          )}
+          <MessageButton message={{ type: 'save' }}>Save…</MessageButton>
+          <MessageButton message={{ type: 'share' }} title="Share as HTML">
+            Share…
+          </MessageButton>
+          <MessageButton message={{ type: 'copy' }} title="Copy as Markdown">
+            Copy
+          </MessageButton>
+          {others.length === 0 ? null : (
             <select
+              aria-label="Compare with"
               value={base?.id ?? ''}
-              disabled={others.length === 0}
-              title={others.length === 0 ? 'Run the simulation again to compare two runs.' : ''}
               onChange={({ currentTarget }) => {
                 host.send({ type: 'compare', id: currentTarget.value === '' ? null : currentTarget.value });
               }}
             >
-              <option value="">nothing</option>
+              <option value="">{base ? 'No comparison' : 'Compare with…'}</option>
               {others.map(({ id, title }) => (
                 <option key={id} value={id}>
                   {title}
                 </option>
               ))}
             </select>
-          </label>
-          <MessageButton message={{ type: 'save' }}>Save…</MessageButton>
-          <MessageButton message={{ type: 'share' }}>Share as HTML…</MessageButton>
-          <MessageButton message={{ type: 'copy' }}>Copy as Markdown</MessageButton>
+          )}
         </div>
       )}
     </header>
   );
 }
 
-function Summary({ results }: { readonly results: Results }): JSX.Element {
+function Summary({ results }: { readonly results: TitledResults }): JSX.Element {
+  const { titles } = results;
   return (
     <ul class="story" aria-label="Summary">
-      {summaryOf(results).map(({ tone, text, component }) => (
+      {summaryOf(results).map(({ tone, text, component, subject }) => (
         <li key={text} class={tone}>
-          <span aria-hidden="true">{tone === 'good' ? '✓' : tone === 'bad' ? '✗' : '•'}</span> {withCode(text)}{' '}
-          {component === null || host.isStandalone ? null : <ComponentLink id={component}>Show {component}</ComponentLink>}
+          <span aria-hidden="true">{tone === 'good' ? '✓' : tone === 'bad' ? '✗' : '•'}</span>
+          <div>
+            {subject?.group === 'flows' ? <Name id={subject.id} titles={titles?.flows} /> : null}
+            {subject?.group === 'components' ? <ComponentLink id={subject.id} titles={titles} /> : null}
+            {withCode(text.slice(subject?.id.length ?? 0))}{' '}
+            {component === null || subject?.group === 'components' || host.isStandalone ? null : (
+              <MessageButton kind="link" message={{ type: 'reveal', component }}>
+                Show <Name id={component} titles={titles?.components} />
+              </MessageButton>
+            )}
+          </div>
         </li>
       ))}
     </ul>
@@ -252,12 +266,17 @@ function Expectations({
 const FLOW_COLUMNS = ['p99', 'errors', 'throughput', 'mean', 'p50', 'p95', 'p999', 'apdex'];
 const COMPONENT_COLUMNS = ['utilisation', 'p99', 'errors', 'throughput', 'queue_length', 'mean', 'cost'];
 
-function flowRows(results: Results, base: Results | null): Row[] {
-  return Object.entries(results.flows).map(([name, metrics]) => ({ name, head: name, metrics, base: base?.flows[name] ?? null }));
+function flowRows(results: TitledResults, base: Results | null): Row[] {
+  return Object.entries(results.flows).map(([name, metrics]) => ({
+    name,
+    head: <Name id={name} titles={results.titles?.flows} />,
+    metrics,
+    base: base?.flows[name] ?? null,
+  }));
 }
 
 /** Rows for components with traffic or cost. A region or a dataset has none. */
-function componentRows({ components, timeline }: Results, base: Results | null): Row[] {
+function componentRows({ components, timeline, titles }: TitledResults, base: Results | null): Row[] {
   return Object.entries(components)
     .filter(([, { metrics }]) => COMPONENT_COLUMNS.some((column) => (metrics[column]?.value ?? null) !== null))
     .map(([id, { kind, metrics }]) => {
@@ -266,7 +285,7 @@ function componentRows({ components, timeline }: Results, base: Results | null):
         name: id,
         head: (
           <>
-            {host.isStandalone ? id : <ComponentLink id={id}>{id}</ComponentLink>} <span class="kind">{kindWords(kind)}</span>
+            <ComponentLink id={id} titles={titles} /> <span class="kind">{kindWords(kind)}</span>
           </>
         ),
         metrics,
@@ -276,10 +295,13 @@ function componentRows({ components, timeline }: Results, base: Results | null):
     });
 }
 
-function ComponentLink({ id, children }: { readonly id: string; readonly children: ComponentChildren }): JSX.Element {
-  return (
-    <MessageButton kind="link" message={{ type: 'reveal', component: id }}>
-      {children}
+function ComponentLink({ id, titles }: { readonly id: string; readonly titles: Titles | undefined }): JSX.Element {
+  const name = <Name id={id} titles={titles?.components} />;
+  return host.isStandalone ? (
+    name
+  ) : (
+    <MessageButton kind="link" title="Go to Source" message={{ type: 'reveal', component: id }}>
+      {name}
     </MessageButton>
   );
 }
@@ -290,22 +312,25 @@ function reveal(component: string): void {
 
 interface MessageButtonProps {
   readonly message: FromResults;
-  readonly kind?: 'link';
+  readonly kind?: 'link' | 'primary';
+  readonly title?: string;
   readonly children: ComponentChildren;
 }
 
-function MessageButton({ message, kind, children }: MessageButtonProps): JSX.Element {
+function MessageButton({ message, kind, ...rest }: MessageButtonProps): JSX.Element {
   return (
-    <button
-      type="button"
-      class={kind ?? 'button'}
-      onClick={() => {
+    <Button
+      {...rest}
+      kind={kind ?? 'action'}
+      onPress={() => {
         host.send(message);
       }}
-    >
-      {children}
-    </button>
+    />
   );
+}
+
+function stop(): void {
+  host.send({ type: 'stop' });
 }
 
 render(<Page />, root);

@@ -75,9 +75,9 @@ describe('reading', () => {
       () => hover(document.uri, after(document, 'web_server w')),
       (found) => found.includes('utilisation'),
     );
-    assert.match(component, /\| Metric \| Value \| From \|/);
+    assert.match(component, /\[All metrics\]\(command:arch\.listMetrics\?/);
     // 80 requests per second of 10 ms each, among two servers that each handle eight at once.
-    assert.match(component, /\| utilisation \| 5% \|/);
+    assert.match(component, /\| utilisation&emsp; \| 5% \|/);
     assert.match(await hover(document.uri, after(document, 'flow bro')), /throughput/);
     assert.match(await hover(document.uri, after(document, 'expect p9')), /\*\*p99\*\* [\d.]+ms/);
   });

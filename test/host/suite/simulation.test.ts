@@ -31,10 +31,11 @@ describe('simulation commands', function () {
     await open('first.arch');
     const report = await vscode.commands.executeCommand<string | undefined>('arch.showScorecard');
     assert.ok(report?.includes('What holds it back'));
-    await until(
-      'the document',
-      () => vscode.workspace.textDocuments,
-      (all) => all.some((document) => document.getText() === report),
+    await until('the panel', labels, (found) => found.includes('Scorecard first.arch'));
+    // Closing the report asks for nothing.
+    assert.deepEqual(
+      vscode.workspace.textDocuments.filter(({ isUntitled, languageId }) => isUntitled && languageId === 'markdown'),
+      [],
     );
   });
 

@@ -157,7 +157,7 @@ test('a reloaded window restores the diagram with its edge routing, also from a 
   const saved = (): string => readFileSync(path.join(code.folder, 'first.arch'), 'utf8');
   await expect.poll(saved, { timeout: 30_000 }).toMatch(/replicas: 7[\s\S]*"Pages"/);
   await code.command('Spandrel: Show Scorecard');
-  await code.pageWith('.markdown-body h1');
+  await code.pageWith('#report .row');
   // The diagram stores its own state.
   await code.restore('Diagram first.arch', pathToFileURL(path.join(code.folder, 'first.arch')).href);
   const tabs = code.page.locator('.tab', { hasText: 'Diagram first.arch' });

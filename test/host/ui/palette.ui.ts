@@ -35,7 +35,7 @@ test('the command palette runs a scenario, and the results link to the source', 
   await code.text.locator('.view-line', { hasText: 'expect' }).first().waitFor();
   await expect.poll(() => code.cursor.textContent()).not.toMatch(/^Ln 1, Col 1$/);
   // A second run, compared with the first.
-  await code.panel.getByRole('button', { name: 'Run again' }).click();
+  await code.panel.getByRole('button', { name: 'Run Again' }).click();
   const compare = code.panel.getByRole('combobox', { name: 'Compare with' });
   await expect.poll(() => compare.locator('option').count(), { timeout: 60_000 }).toBe(2);
   await compare.selectOption({ index: 1 });

@@ -38,7 +38,7 @@ beforeEach(() => {
 
 const tab = (title: string) => code.page.locator('.tab', { hasText: title });
 
-/** Brings the diagram or the results to the front; both are in the column beside the source. */
+/** Brings the diagram or the results to the front. */
 const inFront = async (title: string, element: string): Promise<Frame> => {
   const isInFront = (await tab(title).getAttribute('aria-selected')) === 'true';
   if (!isInFront) await tab(title).click();
@@ -60,16 +60,19 @@ test('a scenario run from the diagram reports passed and failed expectations wit
   await choose(code.panel, 'Run Simulation…');
   await code.entry('outage').click();
   await tab('Results kiosk, outage').waitFor();
-  // The results open in the column of the diagram.
-  await expect.poll(() => code.page.locator('.editor-group-container').count()).toBe(2);
+  // The results open below the source, and the diagram with its slider stays in sight.
+  await expect.poll(() => code.page.locator('.editor-group-container').count()).toBe(3);
+  await (await code.pageWith('#panel')).getByRole('slider', { name: 'Time of the run' }).waitFor();
 
   const panel = await results();
-  await panel.getByRole('heading', { name: /^kiosk, outage .*1 of 2 holds/ }).waitFor();
+  await panel.getByRole('heading', { name: /^The desk is gone outage 1 of 2 holds/ }).waitFor();
   const expectations = panel.getByRole('table', { name: 'Expectations' });
   await expect.poll(() => expectations.getByRole('row', { name: /availability\(look\)/ }).textContent()).toMatch(/✗ fails/);
   await expect.poll(() => expectations.getByRole('row', { name: /utilisation\(front\)/ }).textContent()).toMatch(/✓ holds/);
   const story = panel.getByRole('list', { name: 'Summary' });
-  await expect.poll(() => story.textContent()).toMatch(/look lost up to 100% of its requests from 20s on, after fail desk at 20s/);
+  await expect
+    .poll(() => story.textContent())
+    .toMatch(/Look at shows look lost up to 100% of its requests from 20s on, after fail desk at 20s/);
   for (const chart of [/^Latency, 99th/, /^Failed requests/, /^Utilisation/]) await panel.getByRole('img', { name: chart }).waitFor();
   expect(code.complaints).toEqual([]);
 });
@@ -87,8 +90,7 @@ test('a chart can be read with the keyboard, point by point', async () => {
 
 test('the component table sorts by a column: descending, ascending, source order', async () => {
   const table = (await results()).getByRole('table', { name: 'Components' });
-  const order = (): Promise<string[]> =>
-    table.locator('tbody th').evaluateAll((all) => all.map((head) => head.textContent.split(' ')[0] ?? ''));
+  const order = (): Promise<string[]> => table.locator('tbody th .id').allTextContents();
   const utilisation = table.getByRole('button', { name: 'utilisation' });
   const written = ['visitors', 'front', 'desk', 'tickets'];
   await expect.poll(order).toEqual(written);
@@ -148,13 +150,14 @@ test('the diagram plays the run, pauses it and shows single seconds', async () =
 test('comparing two runs shows differences in the tables, both runs in the charts, and colours in the diagram', async () => {
   await code.type(KIOSK.replace('time: 5ms', 'time: 9ms'));
   const panel = await results();
-  const first = await panel.getByRole('heading', { level: 1 }).textContent();
-  await panel.getByRole('button', { name: 'Run again' }).click();
-  await expect.poll(() => panel.getByRole('heading', { level: 1 }).textContent()).not.toBe(first);
+  await panel.getByRole('button', { name: 'Run Again' }).click();
   const against = (page: Frame) => page.getByRole('combobox', { name: 'Compare with' });
   await against(panel).selectOption({ index: 1 });
   const components = panel.getByRole('table', { name: 'Components' });
-  const mean = components.getByRole('row', { name: /^desk/ }).getByRole('cell').nth(5);
+  const mean = components
+    .getByRole('row', { name: /^Ticket desk/ })
+    .getByRole('cell')
+    .nth(5);
   await expect.poll(() => mean.locator('.change').getAttribute('class')).toMatch(/worse/);
   await panel.getByRole('columnheader', { name: 'before' }).waitFor();
   await expect.poll(() => panel.locator('figure', { hasText: 'Utilisation' }).locator('path.base').count()).toBeGreaterThan(0);
@@ -178,19 +181,19 @@ test('a run can be saved to a file and opened again', async () => {
   await code.command('Spandrel: Open Saved Simulation Results…');
   await code.answer('Open Simulation Results', file);
   const panel = await results();
-  await panel.getByRole('heading', { name: /^kiosk, outage \(run\.json\)/ }).waitFor();
+  await panel.getByText('kiosk · run.json').waitFor();
   // A run from a file has no open design, so it cannot be repeated.
-  await expect.poll(() => panel.getByRole('button', { name: 'Run again' }).count()).toBe(0);
+  await expect.poll(() => panel.getByRole('button', { name: 'Run Again' }).count()).toBe(0);
 });
 
 test('a run can be shared as a single page that works without requests or errors', async () => {
   const file = path.join(code.folder, 'shared.html');
   const panel = await results();
-  await panel.getByRole('button', { name: 'Share as HTML…' }).click();
+  await panel.getByRole('button', { name: 'Share…' }).click();
   await code.answer('Share Simulation Results', file);
   await expect.poll(() => existsSync(file) && readFileSync(file, 'utf8').includes('</html>')).toBe(true);
   const { page: shared, said } = await code.elsewhere(pathToFileURL(file).href);
-  await shared.getByRole('heading', { name: /^kiosk, outage/ }).waitFor();
+  await shared.getByRole('heading', { name: /^The desk is gone/ }).waitFor();
   await shared.getByRole('img', { name: /^Utilisation/ }).waitFor();
   const rows = (page: typeof shared | typeof panel) =>
     page.getByRole('table', { name: 'Components' }).locator('tbody td').allTextContents();
@@ -207,7 +210,9 @@ test('the results and the diagram have no axe violations in any type of theme', 
 });
 
 test('after a window reload, a new run opens in the restored results tab and can be compared with the previous run', async () => {
-  await diagram();
+  // A tab in the background is restored only when it is shown.
+  await tab('Results kiosk').click();
+  await code.command('File: New Untitled Text File');
   await code.restore('Results kiosk', 'Diagram kiosk');
   await tab('Results kiosk').waitFor();
   await code.toText('kiosk.arch');

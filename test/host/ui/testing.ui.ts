@@ -124,8 +124,8 @@ test('the walkthrough has a picture for each step', async () => {
   await code.command('Welcome: Open Walkthrough');
   await code.entry('Get started with Spandrel').click();
   const steps = code.page.locator('.gettingStartedContainer .getting-started-step');
-  await expect.poll(() => steps.count()).toBe(4);
-  for (let at = 0; at < 4; at++) {
+  await expect.poll(() => steps.count()).toBe(6);
+  for (let at = 0; at < 6; at++) {
     await steps.nth(at).locator('.step-title').click();
     // Each picture is a separate page in the colours of the theme.
     await expect.poll(async () => (await code.pagesWith('svg[viewBox]')).length).toBe(1);
@@ -153,8 +153,9 @@ test('the status bar shows a running simulation and stops it on a click', async 
 test('the scorecard opens beside the source with its measurements', async () => {
   await code.openBeside('first.arch');
   await code.command('Spandrel: Show Scorecard');
-  await expect.poll(async () => (await code.pagesWith('.markdown-body h1')).length).toBe(1);
-  const [page] = await code.pagesWith('.markdown-body h1');
-  await expect.poll(() => page?.locator('table').count()).toBeGreaterThan(0);
+  const page = await code.pageWith('#report .row');
+  await expect.poll(() => page.getByRole('heading', { level: 2 }).count()).toBe(7);
+  await page.locator('.summary .link').first().click();
+  await expect.poll(() => code.cursor.textContent()).toMatch(/selected/);
   expect(code.complaints).toEqual([]);
 });

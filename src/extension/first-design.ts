@@ -1,0 +1,35 @@
+export const FIRST_RATE = '80/s';
+
+/** The text of a new architecture. Its comments lead to a failed objective, its fix, a fault and an export. */
+export const FIRST_DESIGN = `architecture my_system "My System"
+
+// 1. Change the rate to 250/s. The objective below fails.
+users visitors { rate: ${FIRST_RATE} }
+
+load_balancer entry {
+  redundancy: active_active
+  tls: terminate
+  rate_limit: 50/s per client
+  health_check: { interval: 10s, failures: 3 }
+}
+
+// 2. Click "web", then the light bulb, and add replicas.
+web_server web { replicas: 2  time: 10ms  concurrency: 1 }
+
+sql_database db { replicas: 1  backup: on }
+
+visitors -> entry -> web -> db
+
+expect p99(default) < 100ms
+
+// 3. Click Run. The health check finds the fault too late.
+// 4. Change its interval to 5s, and run again.
+scenario server_lost "A web server fails" {
+  duration: 90s
+  at 20s: fail web.replica(1) for 50s
+  expect availability(default) >= 95%
+}
+
+// 5. Press F1 and run "Spandrel: Export to Terraform".
+// To add a component, type its kind, such as "cache".
+`;

@@ -1,0 +1,22 @@
+/** `unrated`: the design lacks the data for a grade. */
+export type Grade = 'good' | 'warning' | 'bad' | 'unrated';
+
+/** The conclusion about a quality of a design. */
+export interface Verdict {
+  readonly grade: Grade;
+  /** The main value with its meaning: `2.65× the load`. */
+  readonly headline: string;
+  /** One sentence with the reason. Names of components and flows, and source code, are between backticks. */
+  readonly sentence: string;
+}
+
+export const GRADE_LABELS: Readonly<Record<Grade, string>> = { good: 'Good', warning: 'Review', bad: 'Fails', unrated: 'Not rated' };
+
+export function verdictOf(grade: Grade, headline: string, sentence: string): Verdict {
+  return { grade, headline, sentence };
+}
+
+/** `1 fault`, `2 faults`. */
+export function countText(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
+}

@@ -1,0 +1,38 @@
+import type { ComponentChildren, JSX } from 'preact';
+
+interface ButtonProps {
+  /** `action` is a small button in the row below a heading. */
+  readonly kind: 'button' | 'primary' | 'action' | 'link';
+  readonly title?: string;
+  readonly onPress: () => void;
+  readonly children: ComponentChildren;
+}
+
+export function Button({ kind, title, onPress, children }: ButtonProps): JSX.Element {
+  return (
+    <button type="button" class={kind === 'primary' ? 'button primary' : kind} title={title} onClick={onPress}>
+      {children}
+    </button>
+  );
+}
+
+interface ProgressProps {
+  /** `Simulating shop`. */
+  readonly label: string;
+  readonly ratio: number;
+  readonly onStop: () => void;
+}
+
+export function Progress({ label, ratio, onStop }: ProgressProps): JSX.Element {
+  return (
+    <div class="progress" role="status">
+      <span>
+        {label}, {Math.floor(ratio * 100)} %
+      </span>
+      <progress max={1} value={ratio} aria-label={label} />
+      <Button kind="button" onPress={onStop}>
+        Stop
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,84 @@
+import { render, type JSX } from 'preact';
+import { SCORECARD_METHOD } from '../../../report/scorecard/wording.js';
+import type { FromReport, ReportState } from '../../../server/report-protocol.js';
+import { Button, Progress } from '../button.js';
+import { send, state } from './host.js';
+import { RecoveryView } from './recovery.js';
+import './report.css';
+import { GradeCounts, ScorecardView } from './scorecard.js';
+
+const TEXTS = {
+  scorecard: { title: 'Scorecard', method: SCORECARD_METHOD },
+  recovery: {
+    title: 'Recovery strategies',
+    method: 'Simulated loss of the primary region, plus the time of manual steps. The line on a bar marks the objective.',
+  },
+} as const;
+
+const sender = (message: FromReport) => (): void => {
+  send(message);
+};
+
+function Page(): JSX.Element | null {
+  if (!state.value) return null;
+  const { about, content, ratio, error, isOutdated } = state.value;
+  return (
+    <main aria-busy={ratio !== null}>
+      <Heading {...state.value} />
+      {ratio === null ? null : <Progress label="Measuring" ratio={ratio} onStop={sender({ type: 'stop' })} />}
+      {error === null ? null : (
+        <p class="trouble" role="alert">
+          {error}
+        </p>
+      )}
+      {isOutdated && content && ratio === null ? (
+        <p class="outdated" role="status">
+          The text has changed since this measurement.{' '}
+          <Button kind="link" onPress={sender({ type: 'again' })}>
+            Measure Again
+          </Button>
+        </p>
+      ) : null}
+      {content?.about === 'scorecard' ? <ScorecardView card={content.card} /> : null}
+      {content?.about === 'recovery' ? <RecoveryView plans={content.plans} /> : null}
+      <p class="note">{TEXTS[about].method}</p>
+    </main>
+  );
+}
+
+function Heading({ about, origin, content, ratio }: ReportState): JSX.Element {
+  return (
+    <header>
+      <h1>
+        {TEXTS[about].title}
+        {content?.about === 'scorecard' ? <GradeCounts card={content.card} /> : null}
+      </h1>
+      <p class="occasion">
+        {content?.title ? `${content.title} · ` : null}
+        {origin}
+      </p>
+      <div class="actions">
+        {ratio === null ? (
+          <Button kind="action" onPress={sender({ type: 'again' })}>
+            Measure Again
+          </Button>
+        ) : null}
+        {content ? (
+          <>
+            <Button kind="action" onPress={sender({ type: 'share' })}>
+              Share as HTML…
+            </Button>
+            <Button kind="action" onPress={sender({ type: 'copy' })}>
+              Copy as Markdown
+            </Button>
+          </>
+        ) : null}
+      </div>
+    </header>
+  );
+}
+
+const root = document.getElementById('report');
+if (!root) throw new Error('the page has no element #report');
+render(<Page />, root);
+send({ type: 'ready' });

@@ -1,0 +1,149 @@
+// Runs the panel of the scorecard and the recovery comparison with its real bundle and content security policy.
+import { readFileSync } from 'node:fs';
+import { build } from 'esbuild';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { simulateArchitecture, solveArchitecture } from '../../src/analysis/index.js';
+import { checkArchitecture } from '../../src/checks/index.js';
+import { reportPage } from '../../src/extension/page.js';
+import { comparePlans, scorecardOf, titlesOf } from '../../src/report/index.js';
+import type { ReportContent, ReportState } from '../../src/server/report-protocol.js';
+import { design } from '../kinds/design.js';
+import { axeViolations } from '../support/axe.js';
+import { newPage } from '../support/browser.js';
+import { THEMES, type ThemeName } from './themes.js';
+
+/** The test answers all requests to this address itself. */
+const ORIGIN = 'http://127.0.0.1';
+const TITLE = '<img src=x onerror=alert(1)> `db`';
+const TEXT = `users u { rate: 50/s }
+app_server api "${TITLE}" { time: exponential(10ms)  mtbf: 99h  mttr: 1h }
+sql_database db "Orders"
+flow order "Place an order" { u -> api -> db: write }
+expect p99(order) < 200ms`;
+
+let page: Page;
+let scorecard: ReportContent;
+let recovery: ReportContent;
+
+beforeAll(async () => {
+  const { outputFiles } = await build({
+    entryPoints: ['src/webview/results/report/report.tsx'],
+    bundle: true,
+    outdir: 'out',
+    write: false,
+  });
+  page = await newPage({ viewport: { width: 320, height: 900 } });
+  await page.route(`${ORIGIN}/*`, (route) => {
+    const file = outputFiles.find(({ path }) =>
+      path.endsWith(
+        route
+          .request()
+          .url()
+          .slice(ORIGIN.length + 1),
+      ),
+    );
+    const html = reportPage({ nonce: 'bm9uY2U=', cspSource: ORIGIN, script: '/report.js', style: '/report.css' });
+    const contentType = file ? (file.path.endsWith('.css') ? 'text/css' : 'text/javascript') : 'text/html';
+    return route.fulfill({ body: file?.text ?? html, contentType });
+  });
+  await page.addInitScript(() => {
+    window.said = [];
+    window.acquireVsCodeApi = () => ({
+      postMessage: (message: never) => window.said.push(message),
+      getState: () => null,
+      setState: () => null,
+    });
+  });
+  const architecture = await design(TEXT);
+  const solved = solveArchitecture(architecture);
+  const card = await scorecardOf({
+    architecture,
+    solved,
+    findings: checkArchitecture(architecture, solved),
+    atOnce: 1,
+    simulate: (run) => Promise.resolve(simulateArchitecture(run.architecture, { ...run, seed: 1 })),
+  });
+  scorecard = { about: 'scorecard', name: 'shop', title: TITLE, titles: titlesOf(architecture), card };
+  const ledger = await design(readFileSync('examples/recovery.arch', 'utf8'));
+  const plans = comparePlans(ledger, solveArchitecture(ledger).strategies ?? []);
+  recovery = { about: 'recovery', name: 'ledger', title: null, titles: titlesOf(ledger), plans };
+});
+afterAll(() => page.close());
+
+async function show(content: ReportContent, change: Partial<ReportState> = {}): Promise<void> {
+  await page.goto(`${ORIGIN}/panel.html`);
+  const state: ReportState = {
+    type: 'report',
+    about: content.about,
+    origin: 'shop.arch',
+    content,
+    ratio: null,
+    error: null,
+    isOutdated: false,
+  };
+  await page.evaluate(
+    (message) => {
+      window.postMessage(message, '*');
+    },
+    { ...state, ...change },
+  );
+  await page.getByRole('heading', { level: 1 }).waitFor();
+}
+
+const lastMessage = (): Promise<unknown> => page.evaluate(() => window.said.at(-1));
+const row = (title: string) => page.locator('.row', { has: page.getByRole('heading', { level: 2, name: title }) });
+
+async function openAll(): Promise<void> {
+  for (const button of await page.locator('h2 button').all()) await button.dispatchEvent('click');
+}
+
+test('the scorecard has a verdict for each quality, links to components by title and id, and details on demand', async () => {
+  await show(scorecard);
+  expect(await page.locator('.row').count()).toBe(7);
+  const faults = row('Fault tolerance');
+  expect(await faults.getByRole('img').getAttribute('aria-label')).toBe('Fails');
+  expect(await faults.locator('.summary').textContent()).toContain(`The loss of one machine of ${TITLE} api breaks an objective`);
+  expect(await faults.locator('.entries').count()).toBe(0);
+  await faults.getByRole('button', { expanded: false }).press('Enter');
+  await faults.getByRole('button', { name: 'Orders db' }).click();
+  expect(await lastMessage()).toEqual({ type: 'reveal', component: 'db' });
+  expect(await page.locator('img').count()).toBe(0);
+});
+
+test('the recovery comparison marks the current and the cheapest strategy, and writes another one into the plan', async () => {
+  await show(recovery);
+  expect(await page.locator('.row .beside').allTextContents()).toEqual(['', 'best price', 'in the design', '']);
+  expect(await row('Backup and restore').locator('.gauge.bad .note').allTextContents()).toEqual(['Recovery time', 'Data loss']);
+  await row('Pilot light').getByRole('button', { expanded: false }).click();
+  await page.getByRole('button', { name: 'Use This Strategy' }).click();
+  expect(await lastMessage()).toEqual({ type: 'strategy', plan: 'plan', strategy: 'pilot_light' });
+  await show({ ...recovery, about: 'recovery', plans: [] });
+  await page.getByText('The design has no recovery plan').waitFor();
+});
+
+test('a measurement can be stopped, and a report says when it is outdated or has failed', async () => {
+  await show(scorecard, { content: null, ratio: 0.4 });
+  await page.getByRole('button', { name: 'Stop' }).click();
+  expect(await lastMessage()).toEqual({ type: 'stop' });
+  await show(scorecard, { isOutdated: true, error: 'The file has 1 error' });
+  expect(await page.getByRole('alert').textContent()).toBe('The file has 1 error');
+  await page.getByRole('status').getByRole('button', { name: 'Measure Again' }).click();
+  expect(await lastMessage()).toEqual({ type: 'again' });
+});
+
+test('both reports fit into 320 pixels and have no axe violations in any theme', async () => {
+  for (const content of [scorecard, recovery]) {
+    await show(content);
+    await openAll();
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
+    for (const theme of Object.keys(THEMES) as ThemeName[]) {
+      await page.evaluate(({ variables, class: name }) => {
+        document.documentElement.removeAttribute('style');
+        for (const [key, value] of Object.entries(variables)) document.documentElement.style.setProperty(key, value);
+        document.body.className = name;
+      }, THEMES[theme]);
+      expect(await axeViolations(page, theme === 'light' ? undefined : 'colours'), theme).toEqual([]);
+    }
+  }
+}, 60_000);
