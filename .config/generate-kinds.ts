@@ -44,7 +44,8 @@ for (const { path: file, text } of texts) {
   const { value, parserErrors, lexerErrors } = services.parser.LangiumParser.parse<Document>(text);
   const errors = [...lexerErrors, ...parserErrors];
   if (errors.length > 0) throw new Error(`${file}: ${errors.map((error) => error.message).join('; ')}`);
-  library.push({ path: file, text, tree: serializeTree(value) });
+  const words = path.join(kinds, file.replace(/\.arch$/, '.words'));
+  library.push({ path: file, text, tree: serializeTree(value), words: existsSync(words) ? readFileSync(words, 'utf8') : '' });
   for (const element of value.elements) {
     if (element.$type === 'KindDeclaration' && element.name) {
       declared.set(element.name, element);
@@ -159,7 +160,7 @@ mkdirSync(generated, { recursive: true });
 writeFileSync(path.join(generated, 'kinds.ts'), out);
 writeFileSync(
   path.join(generated, 'library.ts'),
-  `// Generated from the standard library (src/kinds/**/*.arch) by .config/generate-kinds.ts.\n\n/** The standard library's files: path below src/kinds, text, and syntax tree (see language/workspace/serialized-tree.ts). */\nexport const LIBRARY: readonly { readonly path: string; readonly text: string; readonly tree: string }[] = ${JSON.stringify(library, null, 2)};\n`,
+  `// Generated from the standard library (src/kinds/**/*.arch) by .config/generate-kinds.ts.\n\n/** The standard library's files: path below src/kinds, text, syntax tree (see language/workspace/serialized-tree.ts), and vocabulary. */\nexport const LIBRARY: readonly { readonly path: string; readonly text: string; readonly tree: string; readonly words: string }[] = ${JSON.stringify(library, null, 2)};\n`,
 );
 
 // The registrations of the kinds: each `index.ts` beside an `.arch` file exports one for each component kind of that file.

@@ -7,6 +7,8 @@ export interface LibraryFile {
   readonly text: string;
   /** The syntax tree of the text, as `workspace/serialized-tree.ts` writes it. Without it the text is parsed. */
   readonly tree?: string;
+  /** The words that other tools have for its kinds; see `vocabulary/vocabulary.ts`. */
+  readonly words?: string;
 }
 
 /** Input from the host: the files of the standard library, and its analysis of designs. */

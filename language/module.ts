@@ -28,6 +28,7 @@ import { SymbolProvider } from './references/symbol-provider.js';
 import { Evaluation } from './types/evaluate.js';
 import { ExpectedTypes } from './types/expected-types.js';
 import { Types } from './types/types.js';
+import { Vocabulary } from './vocabulary/vocabulary.js';
 import { ArchValidator } from './validation/validator.js';
 import { ArchDocumentBuilder } from './workspace/builder.js';
 import { DataFiles } from './workspace/data-files.js';
@@ -81,7 +82,7 @@ export function archModule(context: LanguageContext): Module<ArchServices, Parti
       context: () => context,
       cache: (services) => new ResultCache(services.shared),
       symbolProvider: (services) => new SymbolProvider(services.arch.cache, services.shared.workspace.LangiumDocuments),
-      kinds: (services) => new Kinds(services.arch.cache),
+      kinds: (services) => new Kinds(services.arch.cache, new Vocabulary(context.library)),
       types: (services) => new Types(services.arch.cache, services.arch.symbolProvider),
       expected: (services) => new ExpectedTypes(services.arch.types),
       descriptions: (services) => new Descriptions(() => services.workspace.AstNodeDescriptionProvider),

@@ -67,7 +67,7 @@ export class Architectures {
     checkNameConflicts(documents, symbols.documents.length > 0 ? symbols.library : [], otherFindings);
     for (const each of documents) {
       checkKinds(each, symbols, kinds, otherFindings);
-      checkNames(each, { symbols, kinds, scopes }, otherFindings);
+      checkNames(each, { symbols, kinds, types, scopes }, otherFindings);
       checkBodies(each, scopes, otherFindings);
     }
     const architecture = lower(

@@ -41,6 +41,8 @@ function subjectOf(
   const target = subject.target?.ref;
   if (target?.$type === 'Document') {
     if (ids.formsDefaultFlow) return { subject: DEFAULT_FLOW, subjectKind: 'flow' };
+    // A component of an unknown kind may be the source.
+    if ([...context.symbols.components()].some(({ kind }) => kind?.error !== undefined)) return null;
     context.report.error(
       'unknown-name',
       `There is no flow \`${DEFAULT_FLOW}\`: no connection starts at a source of requests such as \`users\``,

@@ -11,6 +11,7 @@ import type {
   Value,
 } from '../generated/ast.js';
 import type { Shape } from '../types/shape.js';
+import type { Vocabulary } from '../vocabulary/vocabulary.js';
 import type { ResultCache } from '../workspace/result-cache.js';
 
 const BOOLEANS = ['flag', 'isText', 'timeOfDay', 'operation', 'condition'] as const;
@@ -49,7 +50,10 @@ interface KindSynonyms {
 
 /** Finds the members of kinds. The results are cached until the workspace changes. */
 export class Kinds {
-  constructor(private readonly cache: ResultCache) {}
+  constructor(
+    private readonly cache: ResultCache,
+    readonly vocabulary: Vocabulary,
+  ) {}
 
   of(kind: KindDeclaration): KindTable {
     return this.cache.get('kind', kind, () => collect(lineageOf(kind)));

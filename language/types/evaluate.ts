@@ -19,6 +19,8 @@ import type { Kinds } from '../references/kinds.js';
 import type { ArchScopeProvider } from '../references/scope-provider.js';
 import type { DataFiles } from '../workspace/data-files.js';
 import { replacementFix, type Report } from '../validation/report.js';
+import { guessName } from '../vocabulary/names.js';
+import { defaultRecord } from '../vocabulary/values.js';
 import { evaluateCall, signature } from './calls.js';
 import {
   withArticle,
@@ -31,7 +33,7 @@ import {
   describeLiteral,
 } from './describe.js';
 import { evaluateQuantity } from './quantities.js';
-import { FLAG_WORDS, isLoad, suggestValues } from './value-suggestions.js';
+import { adviseField, adviseValue, FLAG_WORDS, isLoad, suggestValues } from './value-suggestions.js';
 import { checkContradictions } from './contradictions.js';
 import { fieldsOf, type Shape } from './shape.js';
 import { NO_COMPONENTS, type Evaluator, type EvaluationContext } from './evaluation-context.js';
@@ -59,7 +61,9 @@ export class Evaluation implements Evaluator {
   evaluate(value: Value, shape: Shape, context: EvaluationContext): Plain | undefined {
     const reportWrongType = (): Plain | undefined => {
       const fixes = suggestValues(value, shape, context);
-      context.report?.error('wrong-type', `Expected ${describeShape(shape)}, found ${describeValue(value)}`, value, ...fixes);
+      const advice = fixes.length > 0 || !context.report ? { text: '', fixes } : adviseValue(value, shape, this.kinds);
+      const message = `Expected ${describeShape(shape)}, found ${describeValue(value)}${advice.text}`;
+      context.report?.error('wrong-type', message, value, ...advice.fixes);
       return undefined;
     };
     switch (value.$type) {
@@ -157,14 +161,9 @@ export class Evaluation implements Evaluator {
       const field = declared.find((each) => each.name === name);
       if (!field?.type) {
         const names = declared.flatMap((each) => each.name ?? []);
-        const guess = nearest(name, names);
+        const { guess, fixes } = adviseField(entry, names, this.kinds.vocabulary);
         const where = { node: entry, property: 'key' };
-        context.report?.error(
-          'unknown-field',
-          `Unknown field \`${name}\`; expected ${oneOf(names)}${didYouMean(guess)}`,
-          where,
-          ...(guess ? [replacementFix(where, guess)] : []),
-        );
+        context.report?.error('unknown-field', `Unknown field \`${name}\`; expected ${oneOf(names)}${didYouMean(guess)}`, where, ...fixes);
         isValid = false;
         continue;
       }
@@ -193,7 +192,7 @@ export class Evaluation implements Evaluator {
       if (!key.ref) {
         const scope = this.scopes.getScope({ container: entry, property: 'key', reference: key });
         const names = [...scope.names()];
-        const guess = nearest(name, names);
+        const guess = guessName(name, names, 'field', this.kinds.vocabulary);
         const where = { node: entry, property: 'key' };
         context.report?.error(
           'unknown-name',
@@ -275,7 +274,7 @@ export class Evaluation implements Evaluator {
     }
     const kinds = [...shape.kinds, ...(this.types.items(shape)?.kinds ?? [])];
     if (FLAG_WORDS.get(text.toLowerCase()) === 'on' && shape.records.length > 0 && !shape.flag) {
-      const defaults = this.defaultRecord(shape);
+      const defaults = defaultRecord(shape)?.text ?? '';
       report?.error(
         'not-an-option',
         `Expected ${describeShape(shape)}, found \`${text}\``,
@@ -285,19 +284,10 @@ export class Evaluation implements Evaluator {
       return;
     }
     const options = [...shape.members.keys(), ...shape.calls.keys(), ...(shape.flag ? ['on', 'off'] : []), ...ids(kinds)];
-    const guess = (shape.flag ? FLAG_WORDS.get(text.toLowerCase()) : undefined) ?? nearest(text, options);
-    const fixes = guess === undefined ? [] : [replacementFix(value, guess)];
+    const advice = adviseValue(value, shape, this.kinds, nearest(text, options));
     if (kinds.length > 0 && shape.members.size === 0)
-      report?.error('unknown-name', `Unknown name \`${text}\`${didYouMean(guess)}`, value, ...fixes);
-    else report?.error('not-an-option', `Expected ${describeShape(shape)}, found \`${text}\`${didYouMean(guess)}`, value, ...fixes);
-  }
-
-  /** A record with its default values. Empty when no field has a default. */
-  private defaultRecord(shape: Shape): string {
-    const fields = shape.records
-      .flatMap(fieldsOf)
-      .flatMap(({ name, default: given }) => (given ? [`${name ?? ''}: ${given.$cstNode?.text ?? ''}`] : []));
-    return fields.length > 0 ? `{ ${fields.join(', ')} }` : '';
+      report?.error('unknown-name', `Unknown name \`${text}\`${advice.text}`, value, ...advice.fixes);
+    else report?.error('not-an-option', `Expected ${describeShape(shape)}, found \`${text}\`${advice.text}`, value, ...advice.fixes);
   }
 
   private evaluateScaled(value: Scaled, shape: Shape, context: EvaluationContext): Plain | undefined {

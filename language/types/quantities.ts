@@ -46,7 +46,7 @@ export function quantityShape(
   return { dimension, whole: limits.whole ?? false, lower: limit(limits.min), upper: limit(limits.max) };
 }
 
-function isWithinLimits(value: number, { whole, lower, upper }: QuantityShape): boolean {
+export function isWithinLimits(value: number, { whole, lower, upper }: QuantityShape): boolean {
   return (!whole || Number.isInteger(value)) && (!lower || value >= lower.value) && (!upper || value <= upper.value);
 }
 
@@ -99,6 +99,10 @@ const SPELLINGS: ReadonlyMap<string, string> = new Map([
   ['/day', '/d'],
   ['/month', '/mo'],
   ['/year', '/y'],
+  ['ki', 'KiB'],
+  ['mi', 'MiB'],
+  ['gi', 'GiB'],
+  ['ti', 'TiB'],
   ['mbit/s', 'Mbps'],
   ['gbit/s', 'Gbps'],
 ]);
@@ -158,6 +162,7 @@ function suggestQuantities(literal: string, dimensions: readonly Dimension[]): s
   const amount = number.replace('$', '');
   return dimensions.flatMap((dimension) => {
     if (dimension === 'price' && /^[kM]?$/.test(unit)) return [`$${amount}${unit}/mo`];
+    if (dimension === 'price' && /^[kM]?\/(?:h|mo|y)$/.test(unit)) return [`$${amount}${unit}`];
     if (dimension === 'money' && /^[kM]?$/.test(unit)) return [`$${amount}${unit}`];
     if (dimension === 'rate' && /^[kM]$/.test(unit)) return [`${amount}${unit}/s`];
     if (dimension === 'size' && /^[kMGT]$/.test(unit)) return [`${amount}${unit.toUpperCase()}iB`, `${amount}${unit}B`];
@@ -182,7 +187,8 @@ function suggestQuantities(literal: string, dimensions: readonly Dimension[]): s
       case 'number':
         return [amount];
       case 'size':
-        return [`${amount}GiB`];
+        // A machine has 16 GiB of memory, and a function 256 MiB.
+        return Number(amount) < 128 ? [`${amount}GiB`] : [`${amount}MiB`, `${amount}GiB`];
       case 'bandwidth':
         return [`${amount}MB/s`];
     }

@@ -1,6 +1,13 @@
-import { parseQuantity, type Dimension } from '../../src/model/index.js';
-import type { Value } from '../generated/ast.js';
-import { createFix, toSpan, replacementFix } from '../validation/report.js';
+import { parseQuantity, type Dimension, type Fix } from '../../src/model/index.js';
+import type { Entry, Value } from '../generated/ast.js';
+import type { Kinds } from '../references/kinds.js';
+import { createFix, toSpan, replacementFix, type Advice } from '../validation/report.js';
+import { productsIn } from '../vocabulary/kinds.js';
+import { guessName } from '../vocabulary/names.js';
+import { convertValue } from '../vocabulary/values.js';
+import { ANY_KIND, type Vocabulary } from '../vocabulary/vocabulary.js';
+import { splitUnit, wordsOf } from '../vocabulary/words.js';
+import { didYouMean, withArticle } from './describe.js';
 import type { Shape } from './shape.js';
 import type { EvaluationContext } from './evaluation-context.js';
 
@@ -40,7 +47,7 @@ export function suggestValues(value: Value, shape: Shape, { ids }: EvaluationCon
     const unit = RATE_WORDS.get(value.unit ?? '');
     return unit === undefined ? [] : [replacementFix(value, `${value.amount.literal ?? ''}${unit}`)];
   }
-  if (value.$type === 'List' && value.items.length === 1 && shape.lists.length === 0) {
+  if (value.$type === 'List' && value.items.length === 1 && shape.lists.length + shape.maps.length === 0) {
     const text = value.items[0]?.$cstNode?.text;
     return text === undefined ? [] : as('Remove the brackets', text);
   }
@@ -66,4 +73,36 @@ export function suggestValues(value: Value, shape: Shape, { ids }: EvaluationCon
     return sources.slice(0, 3).map((id) => replacementFix(value, `${id} * ${factor}`));
   }
   return shape.flag && (literal === '1' || literal === '0') ? [replacementFix(value, literal === '1' ? 'on' : 'off')] : [];
+}
+
+/** Says what to write instead of a value of another tool. `similar` is a word of the shape with nearly the same spelling. */
+export function adviseValue(value: Value, shape: Shape, kinds: Kinds, similar?: string): Advice {
+  const { vocabulary } = kinds;
+  const written = value.$cstNode?.text ?? '';
+  const converted = convertValue(value, shape, vocabulary);
+  const guess = converted?.text === written ? undefined : converted?.text;
+  const property = value.$container.$type === 'Property' ? (value.$container.declaration?.$refText ?? '') : '';
+  const [product] = property === 'engine' && guess === undefined ? productsIn(written, vocabulary) : [];
+  const owner = value.$container.$container;
+  if (product && owner.$type === 'Component' && owner.kind?.$refText !== product.kind)
+    return { text: `; it is ${withArticle(product.kind)}`, fixes: [] };
+  const text = guess ?? similar;
+  const lineage = owner.$type === 'Component' && owner.kind?.ref ? kinds.of(owner.kind.ref).lineage : [];
+  const notes = text === undefined ? vocabulary.find(wordsOf(property), 'value-note') : [];
+  const note = notes.find(({ kind }) => lineage.some(({ name }) => name === kind)) ?? notes.find(({ kind }) => kind === ANY_KIND);
+  if (note) return { text: `; ${note.target}`, fixes: [] };
+  return { text: didYouMean(text), fixes: text === undefined ? [] : [replacementFix(value, text)] };
+}
+
+/** The field that an unknown one stands for. The fix moves a unit from the name to the value: `interval_ms: 500`. */
+export function adviseField(entry: Entry, names: readonly string[], vocabulary: Vocabulary): { guess: string | undefined; fixes: Fix[] } {
+  const name = entry.key?.$refText ?? '';
+  const field = guessName(name, names, 'field', vocabulary);
+  if (field === undefined) return { guess: undefined, fixes: [] };
+  const unit = splitUnit(wordsOf(name))?.unit;
+  const number = entry.value?.$cstNode?.text ?? '';
+  if (unit === undefined || !/^[\d.]+$/.test(number))
+    return { guess: field, fixes: [replacementFix({ node: entry, property: 'key' }, field)] };
+  const guess = `${field}: ${number}${unit}`;
+  return { guess, fixes: [replacementFix(entry, guess)] };
 }

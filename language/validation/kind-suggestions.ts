@@ -1,40 +1,86 @@
-import { nearest } from '../../src/model/index.js';
+import { GrammarUtils } from 'langium';
+import { nearest, type Change } from '../../src/model/index.js';
+import type { Component } from '../generated/ast.js';
 import type { VisibleSymbols } from '../references/visible-symbols.js';
 import type { Kinds } from '../references/kinds.js';
+import { guessKinds, guessKindByParts } from '../vocabulary/kinds.js';
+import type { Entry } from '../vocabulary/vocabulary.js';
+import { isSameName, isSlip, wordsOf } from '../vocabulary/words.js';
+import { createFix, spanOf, toSpan, type Advice, type Where } from './report.js';
 
 /** Maximum number of suggestions. */
 const MAX_SUGGESTIONS = 4;
 
-/** Kinds that an unknown word may stand for. */
-interface KindSuggestions {
+/** Properties that only a source of requests has. */
+const LOAD = /^(?:rate|rps|qps|vus|think_time)$/;
+
+/** Kinds that an unknown word may stand for, and the engine that it names. */
+interface Suggestions {
   readonly kinds: readonly string[];
-  /** The property that sets the product that the word names: ` { engine: postgres }`. Empty when there is none. */
-  readonly setting: string;
+  readonly engine?: string | undefined;
+}
+
+/** Says which kind to write instead of an unknown word. `component` is null where a kind is extended or selected. */
+export function adviseKind(word: string, component: Component | null, where: Where, symbols: VisibleSymbols, kinds: Kinds): Advice {
+  // The kind exists, and is private to another file.
+  if ([...symbols.kinds()].some(({ name }) => name === word)) return { text: '', fixes: [] };
+  const found = suggestKinds(word, component, symbols, kinds);
+  if (typeof found === 'string') return { text: `; ${found}`, fixes: [] };
+  if (found.kinds.length === 0)
+    return { text: component && symbols.kind('app_server') ? '; no kind is similar, and any service is an `app_server`' : '', fixes: [] };
+  const isSet = component?.members.some(
+    (each) => each.$type === 'Property' && ['engine', 'type'].includes(each.declaration?.$refText ?? ''),
+  );
+  const engine = isSet === true ? undefined : found.engine;
+  const setting = engine === undefined ? '' : ` { engine: ${engine} }`;
+  const added = component && engine !== undefined ? insertion(component, `engine: ${engine}`) : [];
+  return {
+    text: `; did you mean ${found.kinds.map((kind) => `\`${kind}${setting}\``).join(', ')}?`,
+    fixes: found.kinds.map((text) => createFix(`Replace with \`${text}\``, { change: 'replace', source: toSpan(where), text }, ...added)),
+  };
 }
 
 /**
- * Suggests kinds for an unknown word, in this order: kinds with the word in their name (`queue`, `lb`), the kind with the most similar
- * name, the kind with such an engine (`postgres`), kinds whose description mentions the word (`S3`), and kinds that share a part of the
- * name (`search_index`, `redis_cache`). A component cannot have an abstract kind, so none is suggested for one.
+ * Suggests kinds, or returns a note. It tries, in this order: the same name in another style, the vocabulary of other tools, a word of a
+ * kind's name (`lb`), a typing error, the parts of the word, a similar name, and a mention in the description of a kind. A component cannot
+ * have an abstract kind, so none is suggested for one.
  */
-export function suggestKinds(word: string, symbols: VisibleSymbols, kinds: Kinds, isComponent: boolean): KindSuggestions {
-  const concrete = [...symbols.kinds()].filter(({ abstract, name }) => name !== undefined && !(abstract && isComponent));
+function suggestKinds(word: string, component: Component | null, symbols: VisibleSymbols, kinds: Kinds): Suggestions | string {
+  const concrete = [...symbols.kinds()].filter(({ abstract, name }) => name !== undefined && !(abstract && component));
   const names = concrete.flatMap(({ name }) => name ?? []);
   const lower = word.toLowerCase();
-  const byWord = concrete.filter((kind) => kinds.synonyms(kind).name.has(lower)).flatMap(({ name }) => name ?? []);
-  if (byWord.length > 0) return { kinds: byWord.slice(0, MAX_SUGGESTIONS), setting: '' };
+  const ofEntry = (entry: Entry | undefined): Suggestions | string | undefined =>
+    entry && (entry.type === 'kind-note' ? entry.target : { kinds: [entry.kind], engine: entry.value });
+  const some = (found: readonly string[]): Suggestions | undefined =>
+    found.length > 0 ? { kinds: found.slice(0, MAX_SUGGESTIONS) } : undefined;
+  const having = (set: 'name' | 'engines' | 'mentioned'): string[] =>
+    concrete.filter((kind) => kinds.synonyms(kind)[set].has(lower)).flatMap(({ name }) => name ?? []);
+  const known = guessKinds(word, component, kinds.vocabulary);
+  const knownKinds = [...new Set(known.map(({ kind }) => kind))];
   const similar = nearest(word, names);
-  if (similar !== undefined) return { kinds: [similar], setting: '' };
-  const engine = concrete.find((kind) => kinds.synonyms(kind).engines.has(lower));
-  if (engine) return { kinds: [engine.name ?? ''], setting: ` { engine: ${lower} }` };
-  const mentioned = concrete
-    .filter((kind) => lower.length > 1 && kinds.synonyms(kind).mentioned.has(lower))
-    .flatMap(({ name }) => name ?? []);
-  if (mentioned.length > 0 && mentioned.length <= MAX_SUGGESTIONS) return { kinds: mentioned, setting: '' };
-  const parts = lower.split(/[_-]/).filter((part) => part.length > 2);
-  if (parts.length < 2) return { kinds: [], setting: '' };
-  const byEngine = parts.map((part) => [part, concrete.find((kind) => kinds.synonyms(kind).engines.has(part))?.name] as const);
-  for (const [part, kind] of byEngine) if (kind !== undefined) return { kinds: [kind], setting: ` { engine: ${part} }` };
-  const byPart = concrete.filter((kind) => parts.some((part) => kinds.synonyms(kind).name.has(part))).flatMap(({ name }) => name ?? []);
-  return { kinds: byPart.length <= MAX_SUGGESTIONS ? byPart : [], setting: '' };
+  const [ofEngine] = having('engines');
+  const mentioned = lower.length > 1 ? having('mentioned') : [];
+  return (
+    some(names.filter((name) => isSameName(name, wordsOf(word)))) ??
+    (knownKinds.length > 1 ? some(knownKinds) : ofEntry(known[0])) ??
+    some(having('name')) ??
+    (ofEngine === undefined ? undefined : { kinds: [ofEngine], engine: lower }) ??
+    some(similar !== undefined && isSlip(word, similar) ? [similar] : []) ??
+    ofEntry(guessKindByParts(word, component, names, kinds.vocabulary)) ??
+    some(component?.members.some((each) => each.$type === 'Property' && LOAD.test(each.declaration?.$refText ?? '')) ? ['users'] : []) ??
+    some(similar === undefined ? [] : [similar]) ?? { kinds: mentioned.length <= MAX_SUGGESTIONS ? mentioned : [] }
+  );
+}
+
+/** Inserts a property at the start of a component's body. */
+function insertion(component: Component, property: string): Change[] {
+  const span = spanOf(component);
+  const brace = GrammarUtils.findNodeForKeyword(component.$cstNode, '{');
+  const end = brace?.range.end ?? span.end;
+  const next = component.members[0]?.$cstNode?.range.start;
+  const source = { ...span, start: end, end };
+  if (!brace) return [{ change: 'replace', source, text: ` { ${property} }` }];
+  if (!next || next.line === end.line) return [{ change: 'replace', source, text: ` ${property} ` }];
+  const newline = brace.root.fullText.includes('\r\n') ? '\r\n' : '\n';
+  return [{ change: 'replace', source: { ...span, start: next, end: next }, text: `${property}${newline}${' '.repeat(next.character)}` }];
 }

@@ -1,10 +1,11 @@
-import type { AstNode, ReferenceInfo } from 'langium';
+import { AstUtils, type AstNode, type ReferenceInfo } from 'langium';
 import { nearest } from '../../src/model/index.js';
 import {
   isComponent,
   isExpectation,
   isHop,
   isKindDeclaration,
+  isNameValue,
   isPartDeclaration,
   isPath,
   isProperty,
@@ -13,68 +14,93 @@ import {
   type Path,
   type Property,
 } from '../generated/ast.js';
-import type { Kinds } from '../references/kinds.js';
 import type { NameScope } from '../references/scope.js';
 import type { ArchScopeProvider } from '../references/scope-provider.js';
-import type { VisibleSymbols } from '../references/visible-symbols.js';
 import type { ArchDocument } from '../workspace/imports.js';
 import { withArticle, capitalise, didYouMean } from '../types/describe.js';
-import { suggestKinds } from './kind-suggestions.js';
-import { replacementFix, type Report } from './report.js';
+import { guessName } from '../vocabulary/names.js';
+import type { EntryType } from '../vocabulary/vocabulary.js';
+import { wordsOf } from '../vocabulary/words.js';
+import { adviseKind } from './kind-suggestions.js';
+import { replacementFix, type Advice, type Report, type Where } from './report.js';
 import { typoAt } from './syntax.js';
+import { adviseMetric, adviseSubject } from './unknown-metrics.js';
+import { adviseProperty, listNames, type Declarations } from './unknown-properties.js';
 
 /** Everything that a name can refer to. */
-interface Names {
-  readonly symbols: VisibleSymbols;
-  readonly kinds: Kinds;
+interface Names extends Declarations {
   readonly scopes: ArchScopeProvider;
 }
 
 /** Reports unknown names. The evaluation of values reports those in values, because it knows the expected type. */
-export function checkNames(document: ArchDocument, { symbols, kinds, scopes }: Names, report: Report): void {
+export function checkNames(document: ArchDocument, names: Names, report: Report): void {
   for (const reference of document.references) {
     if (report.isFull) return;
-    if (reference.error) reportUnknown(document, reference.error.info, { symbols, kinds, scopes }, report);
+    if (reference.error) reportUnknown(document, reference.error.info, names, report);
   }
 }
 
-function reportUnknown(document: ArchDocument, info: ReferenceInfo, { symbols, kinds, scopes }: Names, report: Report): void {
+function reportUnknown(document: ArchDocument, info: ReferenceInfo, names: Names, report: Report): void {
+  const { symbols, kinds, scopes } = names;
   const { container, property, index, reference } = info;
-  const name = reference.$refText;
-  const error = errorFor(container, name, scopes);
+  const error = errorFor(container, reference.$refText, scopes);
   if (!error) return;
   const where = { node: container, property, ...(index === undefined ? {} : { index }) };
-  if (error.code === 'unknown-kind') {
-    // A value with unexpected words after it looks like the beginning of a component: `5/s for client`.
-    const typo =
-      isComponent(container) && info.reference.$refNode ? typoAt(document, info.reference.$refNode.range.start, symbols, kinds) : null;
-    if (typo) {
-      report.error('syntax', typo.message, typo.place, ...typo.fixes);
-      return;
-    }
-    const { kinds: suggested, setting } = suggestKinds(name, symbols, kinds, isComponent(container));
-    const suggestion = suggested.length > 0 ? `; did you mean ${suggested.map((kind) => `\`${kind}${setting}\``).join(', ')}?` : '';
-    report.error(error.code, error.message + suggestion, where, ...suggested.map((kind) => replacementFix(where, kind)));
+  // A value with unexpected words after it looks like the beginning of a component: `5/s for client`.
+  const typo = isComponent(container) && reference.$refNode ? typoAt(document, reference.$refNode.range.start, symbols, kinds) : null;
+  if (typo) {
+    report.error('syntax', typo.message, typo.place, ...typo.fixes);
     return;
   }
-  const scope = scopes.getScope(info);
-  const guess = suggestPart(container, name, scope) ?? nearest(name, scope.names());
-  const others = guess === undefined && LISTS_NAMES.has(error.code) ? listNames([...scope.names()]) : '';
-  report.error(
-    error.code,
-    `${error.message}${others}${didYouMean(guess)}`,
-    where,
-    ...(guess === undefined ? [] : [replacementFix(where, guess)]),
-  );
+  const value = isPath(container) ? AstUtils.getContainerOfType(container, isNameValue) : undefined;
+  const declared = value && isProperty(value.$container) ? value.$container.declaration : undefined;
+  // The value of an unknown property is not checked, and `t3.medium` is a text without its quotes.
+  if (declared && !declared.ref) return;
+  if (value && declared?.ref?.type && names.types.of(declared.ref.type).isText) {
+    const quoted = JSON.stringify(value.$cstNode?.text);
+    report.error('wrong-type', `A text needs quotation marks: \`${quoted}\``, value, replacementFix(value, quoted));
+    return;
+  }
+  const { text, fixes } = advise(error.code, info, where, names);
+  report.error(error.code, error.message + text, where, ...fixes);
 }
 
-/** Errors whose message lists all valid names. */
-const LISTS_NAMES: ReadonlySet<string> = new Set(['unknown-metric', 'unknown-operation', 'unknown-part']);
+/** The entries of the vocabulary for each error. The messages of these errors list the valid names when none is similar. */
+const ENTRIES: Readonly<Record<string, EntryType>> = {
+  'unknown-metric': 'metric',
+  'unknown-operation': 'operation',
+  'unknown-part': 'part',
+};
 
-function listNames(names: readonly string[]): string {
-  if (names.length === 0) return '';
-  const shown = names.slice(0, 8).map((name) => `\`${name}\``);
-  return `; it has ${shown.join(', ')}${names.length > shown.length ? ', …' : ''}`;
+/** Maximum number of names that a message lists. */
+const MAX_NAMES = 8;
+
+function advise(code: string, info: ReferenceInfo, where: Where, names: Names): Advice {
+  const { symbols, kinds, scopes } = names;
+  const { container, reference } = info;
+  const name = reference.$refText;
+  if (code === 'unknown-kind') return adviseKind(name, isComponent(container) ? container : null, where, symbols, kinds);
+  const table = isProperty(container) ? scopes.ownerTable(container) : null;
+  if (table && isProperty(container)) return adviseProperty(container, table, names);
+
+  const scope = scopes.getScope(info);
+  const type = ENTRIES[code];
+  const subject = isExpectation(container) ? scopes.subjectTable(container) : null;
+  const sections = subject?.lineage.map((kind) => kind.name ?? '');
+  const opposite = subject ? kinds.vocabulary.find(wordsOf(name), 'opposite').find(({ target }) => subject.metrics.has(target)) : undefined;
+  // A fix would keep the limit, and so reverse the meaning.
+  if (opposite) return { text: `; set a limit for its opposite, \`${opposite.target}\``, fixes: [] };
+  const guess =
+    suggestPart(container, name, scope) ??
+    (type ? guessName(name, [...scope.names()], type, kinds.vocabulary, sections) : nearest(name, scope.names()));
+  if (guess !== undefined) {
+    // A part that exists several times needs its number.
+    const part = scope.getElement(guess)?.node;
+    const text = isPartDeclaration(part) && part.count && isPath(container) && !container.index ? `${guess}(1)` : guess;
+    return { text: didYouMean(text), fixes: [replacementFix(where, text)] };
+  }
+  const other = isExpectation(container) ? adviseMetric(container, names) : adviseSubject(container, symbols);
+  return other ?? { text: type ? listNames([...scope.names()], MAX_NAMES) : '', fixes: [] };
 }
 
 /** Suggests `zone(1)` for `zone1`. */

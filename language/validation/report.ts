@@ -77,6 +77,12 @@ export class Report {
   }
 }
 
+/** The end of a message about an unknown word, with its separator, and the fixes. */
+export interface Advice {
+  readonly text: string;
+  readonly fixes: readonly Fix[];
+}
+
 /** A fix that replaces the text at a position. */
 export function replacementFix(where: Where, text: string, title?: string): Fix {
   return { title: title ?? `Replace with \`${text}\``, changes: [{ change: 'replace', source: toSpan(where), text }] };

@@ -1,5 +1,6 @@
 import type { AstNode, LangiumDocument } from 'langium';
 import { nearest } from '../../src/model/index.js';
+import { guessName } from '../vocabulary/names.js';
 import type { Fix, Position, Span } from '../../src/model/index.js';
 import { isComponent, type Component, type Document } from '../generated/ast.js';
 import type { LexerError } from '../parser/lexer-error.js';
@@ -226,7 +227,7 @@ function withColon(component: Component, symbols: VisibleSymbols, kinds: Kinds):
   const { $cstNode: cst, kind } = component;
   const word = kind?.$refText ?? '';
   if (!cst || symbols.kind(word) || !isPropertyOf(component, kinds)) return undefined;
-  return /^[ \t]+["\d$[]/.test(cst.root.fullText.slice(cst.offset + word.length, cst.offset + word.length + 20)) ? `${word}:` : undefined;
+  return /^[ \t]+["\d$[{]/.test(cst.root.fullText.slice(cst.offset + word.length, cst.offset + word.length + 20)) ? `${word}:` : undefined;
 }
 
 function suggestWord(component: Component, symbols: VisibleSymbols, kinds: Kinds): string | undefined {
@@ -234,6 +235,10 @@ function suggestWord(component: Component, symbols: VisibleSymbols, kinds: Kinds
   if (symbols.kind(word)) return undefined;
   const owner = component.$container;
   const kind = isComponent(owner) ? owner.kind?.ref : undefined;
-  if (kind) return kinds.of(kind).properties.has(word) ? undefined : nearest(word, kinds.of(kind).properties.keys());
+  if (kind) {
+    const { properties, lineage } = kinds.of(kind);
+    const sections = lineage.map(({ name }) => name ?? '');
+    return properties.has(word) ? undefined : guessName(word, [...properties.keys()], 'property', kinds.vocabulary, sections);
+  }
   return nearest(word, [...STATEMENTS, ...[...symbols.kinds()].flatMap(({ name }) => name ?? [])]);
 }

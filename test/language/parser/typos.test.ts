@@ -117,9 +117,9 @@ const MISTAKES: readonly (readonly [written: string, message: RegExp, right: str
   ['region r\nweb_server w { in: r.zone2 }', /did you mean `zone\(2\)`/, 'region r\nweb_server w { in: r.zone(2) }'],
   ['queue q', /did you mean `message_queue`/, 'message_queue q'],
   ['lb b', /did you mean `load_balancer`/, 'load_balancer b'],
-  ['redis_cache d', /did you mean `cache \{ engine: redis \}`/, 'cache d'],
+  ['redis_cache d', /did you mean `cache \{ engine: redis \}`/, 'cache d { engine: redis }'],
   ['search_index d', /did you mean `search_engine`/, 'search_engine d'],
-  ['postgres d', /did you mean `sql_database \{ engine: postgres \}`/, 'sql_database d'],
+  ['postgres d', /did you mean `sql_database \{ engine: postgres \}`/, 'sql_database d { engine: postgres }'],
   ['s3 pictures', /did you mean `object_storage`/, 'object_storage pictures'],
   [scenario('fail w at 60s'), /An event begins with its time/, scenario('at 60s: fail w')],
   [scenario('fail w for 30s'), /begins with its time: `at 60s: fail w for 30s`$/, scenario('at 60s: fail w for 30s')],
@@ -138,8 +138,8 @@ const WITHOUT_FIX: readonly (readonly [written: string, message: RegExp])[] = [
   ['web_server w:\n', /Put the properties of a component in braces: `web_server w \{ … \}`/],
   [`${FLOW}u ->`, /Expected a component after `->`/],
   [`${FLOW}u -> w ->`, /Expected a component after `->`/],
-  [`${DESIGN}expect latency(f) < 1s`, /has no metric `latency`; it has `throughput`/],
-  [`${FLOW}flow f { u -> w -> c: get }`, /has no operation `get`; it has `read`/],
+  [`${DESIGN}expect beauty(f) < 1s`, /has no metric `beauty`; it has `throughput`/],
+  [`${FLOW}flow f { u -> w -> c: melt }`, /has no operation `melt`; it has `read`/],
 ];
 
 describe('frequent mistakes in the syntax', () => {

@@ -1,0 +1,31 @@
+import { AstUtils } from 'langium';
+import type { Document, Property } from '../generated/ast.js';
+import type { VisibleSymbols } from '../references/visible-symbols.js';
+import { didYouMean } from '../types/describe.js';
+import { createFix, replacementFix, spanOf, type Advice } from './report.js';
+
+/** The name of an AWS region, also with `_` for `-`. */
+const REGION = /^"?([a-z]{2}(?:[-_][a-z]+){1,2}[-_]\d)"?$/;
+
+/** Replaces `region: "eu-west-1"` with `in`, and declares the region unless the design has it. Undefined for any other value. */
+export function adviseRegion(property: Property, symbols: VisibleSymbols): Advice | undefined {
+  const title = REGION.exec(property.value?.$cstNode?.text ?? '')?.[1]?.replaceAll('_', '-');
+  if (title === undefined) return undefined;
+  const declared = [...symbols.components()].find((each) => each.kind?.$refText === 'region' && each.title === title)?.name;
+  const name = declared ?? title.replaceAll('-', '_');
+  const text = `in: ${name}`;
+  if (declared !== undefined) return { text: didYouMean(text), fixes: [replacementFix(property, text)] };
+  const [first] = (AstUtils.findRootNode(property) as Document).elements;
+  if (!first?.$cstNode || symbols.component(name)) return undefined;
+  const declaration = `region ${name} "${title}"`;
+  const { start, file } = spanOf(first);
+  const newline = first.$cstNode.root.fullText.includes('\r\n') ? '\r\n' : '\n';
+  // The change replaces a character, so that two fixes that declare a region are not applied at once.
+  const source = { file, start, end: { ...start, character: start.character + 1 } };
+  const fix = createFix(
+    `Write \`${text}\` and declare the region`,
+    { change: 'replace', source, text: declaration + newline + first.$cstNode.text.charAt(0) },
+    { change: 'replace', source: spanOf(property), text },
+  );
+  return { text: `; write \`${text}\`, and declare \`${declaration}\``, fixes: [fix] };
+}

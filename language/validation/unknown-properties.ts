@@ -1,0 +1,125 @@
+import type { Change, Fix } from '../../src/model/index.js';
+import { isProperty, type Property } from '../generated/ast.js';
+import type { Kinds, KindTable } from '../references/kinds.js';
+import type { VisibleSymbols } from '../references/visible-symbols.js';
+import { didYouMean, withArticle } from '../types/describe.js';
+import type { Types } from '../types/types.js';
+import { PropertyGuesser, type Replacement } from '../vocabulary/properties.js';
+import { adviseRegion } from './region-suggestion.js';
+import { createFix, replacementFix, spanOf, type Advice } from './report.js';
+
+export interface Declarations {
+  readonly symbols: VisibleSymbols;
+  readonly kinds: Kinds;
+  readonly types: Types;
+}
+
+/** Maximum number of names that a message lists. */
+const MAX_NAMES = 6;
+
+/** Maximum number of properties that a fix compares. */
+const MAX_SIBLINGS = 50;
+
+/** Says what to write instead of an unknown property, or that Spandrel has nothing in its place. */
+export function adviseProperty(property: Property, table: KindTable, { symbols, kinds, types }: Declarations): Advice {
+  const name = property.declaration?.$refText ?? '';
+  const guesser = new PropertyGuesser(table, types, kinds.vocabulary);
+  const guess = guesser.guess(property);
+  if (guess?.is === 'property') return replace(property, guess, guesser);
+  if (guess?.is === 'note') {
+    const region = table.properties.has('in') && guess.text.includes('`in: ') ? adviseRegion(property, symbols) : undefined;
+    if (region) return region;
+    const owner = property.$container;
+    return { text: `; ${guess.text.replaceAll('NAME', ('name' in owner ? owner.name : undefined) ?? 'NAME')}`, fixes: [] };
+  }
+  if (guess?.is === 'absent') return { text: '; Spandrel does not model it, so leave it out', fixes: commentOut(property) };
+
+  if (table.metrics.has(name)) return { text: `; \`${name}\` is a metric, which \`expect\` can limit`, fixes: [] };
+  const owners = [...symbols.kinds()].filter((kind) =>
+    kind.members.some((member) => member.$type === 'PropertyDeclaration' && member.name === name),
+  );
+  const [other] = owners;
+  if (other && owners.length === 1 && !other.abstract) return { text: `; only ${withArticle(other.name ?? '')} has it`, fixes: [] };
+  const own = table.lineage.flatMap(({ members }) =>
+    members.flatMap((each) => (each.$type === 'PropertyDeclaration' ? (each.name ?? []) : [])),
+  );
+  return { text: own.length === 0 ? '' : `, and nothing like it${listNames(own)}`, fixes: [] };
+}
+
+export function listNames(names: readonly string[], most = MAX_NAMES): string {
+  if (names.length === 0) return '';
+  const shown = names.slice(0, most).map((name) => `\`${name}\``);
+  return `; it has ${shown.join(', ')}${names.length > shown.length ? ', …' : ''}`;
+}
+
+function replace(property: Property, guess: Replacement, guesser: PropertyGuesser): Advice {
+  const { name, field, value } = guess;
+  const siblings = siblingsOf(property);
+  const existing = siblings.find(({ declaration }) => declaration?.$refText === name);
+  if (field !== undefined) return replaceField(property, guess, existing, siblings, guesser);
+  const isSame = (other: Property): boolean => {
+    const found = other.declaration?.ref ? undefined : guesser.guess(other);
+    return found?.is === 'property' && found.name === name;
+  };
+  // Only the first of two unknown properties with the same meaning gets a fix.
+  if (siblings.slice(0, Math.max(0, siblings.indexOf(property))).some(isSame)) return { text: didYouMean(name), fixes: [] };
+  if (existing) return { text: `; Arch calls it \`${name}\`, which is set already`, fixes: [] };
+  if (!value || value.text === property.value?.$cstNode?.text)
+    return { text: didYouMean(name), fixes: [replacementFix({ node: property, property: 'declaration' }, name)] };
+  const text = `${name}: ${value.text}`;
+  return { text: didYouMean(text), fixes: [replacementFix(property, text)] };
+}
+
+/** Moves a property into a record, together with the other unknown properties that belong there. */
+function replaceField(
+  property: Property,
+  guess: Replacement,
+  existing: Property | undefined,
+  siblings: readonly Property[],
+  guesser: PropertyGuesser,
+): Advice {
+  const fields = new Map<string, { readonly property: Property; readonly text: string }>();
+  for (const each of siblings.includes(property) ? siblings : [property]) {
+    const found = each === property ? guess : each.declaration?.ref ? undefined : guesser.guess(each);
+    if (found?.is !== 'property' || found.name !== guess.name || found.field === undefined) continue;
+    const text = `${found.field}: ${found.value?.text ?? each.value?.$cstNode?.text ?? ''}`;
+    if (each === property || !fields.has(found.field)) fields.set(found.field, { property: each, text });
+  }
+  const moved = [...fields.values()];
+  const record = existing?.value?.$type === 'Entries' ? existing.value : undefined;
+  const entries = [...(record?.entries.map((entry) => entry.$cstNode?.text ?? '') ?? []), ...moved.map(({ text }) => text)];
+  const text = `${guess.name}: { ${entries.join(', ')} }`;
+  const isSet = existing && (!record || record.entries.some(({ key }) => fields.has(key?.$refText ?? '')));
+  if (isSet) return { text: `; Arch calls it \`${guess.field ?? ''}\` in \`${guess.name}\`, which is set already`, fixes: [] };
+  const [first = property, ...others] = [...(existing ? [existing] : []), ...moved.map((each) => each.property)];
+  const changes = [{ change: 'replace' as const, source: spanOf(first), text }, ...others.map((each) => removal(each))];
+  return { text: didYouMean(text), fixes: [createFix(`Replace with \`${text}\``, ...changes)] };
+}
+
+function siblingsOf({ $container: owner }: Property): Property[] {
+  const all: readonly unknown[] = owner.$type === 'Hop' ? owner.options : 'members' in owner ? owner.members : owner.properties;
+  return all.slice(0, MAX_SIBLINGS).filter(isProperty);
+}
+
+/** Replaces a property and the comma after it. An empty replacement also takes the spaces or the line break before it. */
+function removal(property: Property, text = ''): Change {
+  const span = spanOf(property);
+  const { offset = 0, end = 0, root } = property.$cstNode ?? {};
+  const all = root?.fullText ?? '';
+  const after = /^[ \t]*,/.exec(all.slice(end, end + 20))?.[0].length ?? 0;
+  const line = all.slice(offset - span.start.character, offset);
+  const before = text === '' ? line.length - line.trimEnd().length : 0;
+  const isAlone = text === '' && line.trim() === '' && /^,?\r?\n/.test(all.slice(end, end + 3));
+  const source = {
+    ...span,
+    start: { ...span.start, character: span.start.character - before },
+    end: isAlone ? { line: span.end.line + 1, character: 0 } : { ...span.end, character: span.end.character + after },
+  };
+  return { change: 'replace', source, text };
+}
+
+/** A comment keeps the information, also when `check --fix` applies the fix unseen. */
+function commentOut(property: Property): Fix[] {
+  const text = property.$cstNode?.text ?? '';
+  return text.includes('*/') ? [] : [createFix('Turn it into a comment', removal(property, `/* ${text} */`))];
+}

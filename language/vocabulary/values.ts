@@ -1,0 +1,118 @@
+import { parseQuantity } from '../../src/model/index.js';
+import type { Value } from '../generated/ast.js';
+import { isWithinLimits, suggestUnit } from '../types/quantities.js';
+import { fieldsOf, type Shape } from '../types/shape.js';
+import type { Vocabulary } from './vocabulary.js';
+import { isSameName, partsOf, wordsOf } from './words.js';
+
+/** A value as Arch writes it. It is not complete when it still needs a decision, such as its unit. */
+export interface Converted {
+  readonly text: string;
+  readonly isComplete: boolean;
+}
+
+const complete = (text: string): Converted => ({ text, isComplete: true });
+
+/** Converts a value of another tool to a shape. `unit` is the unit of a plain number. Undefined when the value cannot mean that shape. */
+export function convertValue(value: Value, shape: Shape, vocabulary: Vocabulary, unit?: string): Converted | undefined {
+  const written = value.$cstNode?.text ?? '';
+  const unchanged = (fits: boolean): Converted | undefined => (fits ? complete(written) : undefined);
+  switch (value.$type) {
+    case 'Quantity':
+      if (shape.isText && /^[\d.]+$/.test(written)) return { text: `"${written}"`, isComplete: false };
+      return convertQuantity(written, shape, unit) ?? convertWord(written, shape, vocabulary);
+    case 'Text':
+      return unchanged(shape.isText) ?? convertQuantity(value.text ?? '', shape, unit) ?? convertWord(value.text ?? '', shape, vocabulary);
+    case 'Flag':
+    case 'NameValue': {
+      const word = convertWord(written, shape, vocabulary);
+      if (word || isOff(value) || isOn(value)) return word ?? (isOn(value) ? defaultRecord(shape) : undefined);
+      if (shape.isText) return complete(JSON.stringify(written));
+      return unchanged(shape.kinds.length > 0 && value.$type === 'NameValue' && value.path?.target?.ref?.$type === 'Component');
+    }
+    case 'List':
+      if (shape.lists.length > 0) return complete(written);
+      // A list of zones or nodes stands for their number.
+      return value.items.length > 1 && shape.quantities.some(({ whole }) => whole)
+        ? convertQuantity(String(value.items.length), shape)
+        : undefined;
+    case 'Entries':
+      return unchanged(shape.records.length + shape.maps.length > 0);
+    case 'Call':
+      return unchanged(shape.calls.has(value.function?.$refText ?? ''));
+    case 'Per':
+      return unchanged(shape.per.length > 0 || shape.quantities.some(({ dimension }) => dimension === 'rate'));
+    case 'TimeOfDay':
+      return unchanged(shape.timeOfDay);
+    case 'Condition':
+      return unchanged(shape.condition);
+    case 'Scaled':
+    case 'Sum':
+    case 'Everything':
+    case 'KindSelector':
+      return undefined;
+  }
+}
+
+export function isOn(value: Value): boolean {
+  return /^"?(?:true|yes|on|enabled)"?$/i.test(value.$cstNode?.text ?? '');
+}
+
+export function isOff(value: Value): boolean {
+  return /^"?(?:false|no|off|disabled|none|0)"?$/i.test(value.$cstNode?.text ?? '');
+}
+
+/** A record with its default values. Undefined when no field has a default. */
+export function defaultRecord(shape: Shape): Converted | undefined {
+  const fields = shape.records
+    .flatMap(fieldsOf)
+    .flatMap(({ name, default: given }) => (given ? [`${name ?? ''}: ${given.$cstNode?.text ?? ''}`] : []));
+  return fields.length > 0 ? complete(`{ ${fields.join(', ')} }`) : undefined;
+}
+
+/** The word of a shape that a written word, or a part of it, stands for: `least_connections` for `leastconn`. */
+export function convertWord(written: string, shape: Shape, vocabulary: Vocabulary): Converted | undefined {
+  const options = [...shape.members.keys(), ...(shape.flag ? ['on', 'off'] : [])];
+  const words = wordsOf(written);
+  // A part of a number means nothing, and a part of `not_sticky` means the opposite.
+  const parts = /^[\d$]/.test(written) || words.some((word) => /^no[nt]?$/.test(word)) ? [] : partsOf(words).flat();
+  for (const phrase of [words, ...parts]) {
+    const others = vocabulary.find(phrase, 'value', 'product').map(({ type, target, value = '' }) => (type === 'value' ? target : value));
+    const found = options.find((option) => isSameName(option, phrase)) ?? others.find((word) => options.includes(word));
+    if (found !== undefined) return complete(found);
+  }
+  return undefined;
+}
+
+/** ECS counts 1,024 units for one processor. No container has as many processors as its smallest size has units. */
+const CPU_UNITS = { perProcessor: 1024, least: 128 };
+
+function convertQuantity(literal: string, shape: Shape, unit?: string): Converted | undefined {
+  const [, number, own = ''] = /^(\d+(?:\.\d+)?) ?(\D.*)?$/.exec(literal) ?? [];
+  const fits = (text: string): boolean => {
+    const read = parseQuantity(text);
+    return 'value' in read && shape.quantities.some((each) => each.dimension === read.dimension && isWithinLimits(read.value, each));
+  };
+  if (number === undefined) return [literal + (unit ?? ''), `${literal}/mo`].filter(fits).map(complete)[0];
+  const amount = Number(number);
+  const has = (dimension: string): boolean => shape.quantities.some((each) => each.dimension === dimension);
+  const isPlain = /^[kM]?$/.test(own);
+  const scaled = (factor: number): string => String(Number((amount * factor).toPrecision(12)));
+  const candidates = [
+    ...(isPlain && unit !== undefined ? [number + own + unit] : []),
+    ...(unit === 'cpu' && own === '' && amount >= CPU_UNITS.least ? [scaled(1 / CPU_UNITS.perProcessor)] : []),
+    // A stated unit rules out a plain number.
+    ...(isPlain && unit !== undefined && unit !== 'cpu' ? [] : [number + own]),
+    ...(unit === 'cpu' && own === 'm' ? [scaled(1 / 1000)] : []),
+    // `5m` is no misspelt `5M`, and Docker writes sizes as `512m`.
+    ...('error' in parseQuantity(number + own) ? [number + (suggestUnit(own) ?? own)] : []),
+    ...(own === '' ? [] : [`${number}${own.toUpperCase()}B`]),
+    ...(isPlain && unit === undefined ? [`${number}${own}/s`, `$${number}${own}/mo`] : []),
+    ...(own === '' && unit === undefined ? [amount <= 1 ? `${scaled(100)}%` : `${number}%`, `${number}x`] : []),
+  ];
+  const found = candidates.find(fits);
+  if (found !== undefined) return complete(found);
+  return own === '' && unit === undefined && (has('duration') || has('size') || has('bandwidth'))
+    ? { text: number, isComplete: false }
+    : undefined;
+}
