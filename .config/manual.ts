@@ -58,6 +58,7 @@ function index(kinds: readonly KindDeclaration[], families: readonly string[]): 
     '- [Metrics](metrics.md): where they come from and how accurate they are',
     '- [Cost](cost.md): what the bill contains, and where its prices come from',
     '- [Import](import.md): a design from deployment files, traces and metrics',
+    '- [Design review](review.md): the effects of a change, in the terminal, in pull requests and in VS Code',
     '- [Exports](exports.md): contents and limits',
     '- [Coding agents](agents.md): the MCP server, the skill and their benchmark',
     '- [Troubleshooting](troubleshooting.md): symptoms, causes and solutions',
@@ -159,6 +160,8 @@ const VERBS = [
   'solve',
   'simulate',
   'report',
+  'diff',
+  'ci',
   'diagram',
   'export',
   'format',
@@ -173,6 +176,12 @@ const VERBS = [
 
 /** Explanations that the help of a verb has no room for. */
 const GUIDES: Readonly<Record<string, string>> = {
+  diff: `
+[Design review](review.md) describes what is compared, the conditions of \`--fail-on\`, and the JSON.
+`,
+  ci: `
+[Design review](review.md#pull-requests) has the GitHub Action and the GitLab template.
+`,
   import: `
 [Import](import.md) describes the formats, the evidence for calls, and updates.
 `,
