@@ -68,6 +68,7 @@ const library = { ...browser, format: 'esm', splitting: true, outExtension: { '.
 const THREADS = {
   'simulation-thread': 'src/server/simulation-thread.ts',
   'design-thread': 'src/server/design-thread.ts',
+  'optimize-thread': 'src/server/optimize-thread.ts',
   'mcp-thread': 'src/cli/mcp/thread.ts',
 };
 /** Options that convert a part of a split bundle. esbuild can only split ES modules. */
@@ -90,6 +91,7 @@ const BUNDLES = [
   { in: 'src/library/index.ts', out: 'dist/library/index.mjs', options: library, build: buildLibrary },
   { in: 'src/webview/panel.tsx', out: 'dist/webview/panel.js', options: browser },
   { in: 'src/webview/results/results.tsx', out: 'dist/webview/results.js', options: browser },
+  { in: 'src/webview/cheapest/cheapest.tsx', out: 'dist/webview/cheapest.js', options: browser },
   { in: 'src/webview/results/report/report.tsx', out: 'dist/webview/report.js', options: browser },
   { in: 'src/webview/elk-worker.ts', out: 'dist/webview/elk-worker.js', options: browser },
 ];

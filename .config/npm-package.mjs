@@ -25,6 +25,7 @@ const REQUIRED = [
   'dist/server.cjs',
   'dist/simulation-thread.cjs',
   'dist/design-thread.cjs',
+  'dist/optimize-thread.cjs',
   'dist/mcp.cjs',
   'dist/mcp-thread.cjs',
   'dist/webview/results.js',

@@ -3,6 +3,7 @@ import { METRICS_COMMAND } from '../server/protocol.js';
 import { showAllMetrics } from './all-metrics.js';
 import { ChangeLens } from './change-lens.js';
 import { chooseBase, commitOf, LAST_COMMIT, mayUseGit, resourceOf, type NamedBase } from './compare.js';
+import { findCheapest } from './cheapest.js';
 import { DiagramPanels, DIAGRAM_VIEW } from './diagram-panels.js';
 import { currentDocument } from './documents.js';
 import { exportArchitecture } from './export.js';
@@ -84,6 +85,7 @@ export function activate(context: vscode.ExtensionContext): void {
   command('arch.compareWith', (resource) => compare(resource, (uri) => chooseBase(uri, server)));
   command('arch.compareWithLastCommit', (resource) => compare(resource, () => LAST_COMMIT));
   command('arch.compareWithCommit', (item, resource) => compare(resource, () => commitOf(item)));
+  documentCommand('arch.findCheapest', (document) => findCheapest(document, server, context.extensionUri));
   documentCommand('arch.exportTerraform', (document, argument) => exportArchitecture(document, 'terraform', argument, server, proposals));
   documentCommand('arch.exportCdk', (document, argument) => exportArchitecture(document, 'cdk', argument, server, proposals));
   documentCommand('arch.exportCompose', (document, argument) => exportArchitecture(document, 'compose', argument, server, proposals));
