@@ -57,6 +57,7 @@ function index(kinds: readonly KindDeclaration[], families: readonly string[]): 
     '- [Diagrams](diagrams.md): reading, editing and saving them',
     '- [Metrics](metrics.md): where they come from and how accurate they are',
     '- [Cost](cost.md): what the bill contains, and where its prices come from',
+    '- [Optimize](optimize.md): the cheapest design, sweeps, and runs on several machines',
     '- [Import](import.md): a design from deployment files, traces and metrics',
     '- [Design review](review.md): the effects of a change, in the terminal, in pull requests and in VS Code',
     '- [Exports](exports.md): contents and limits',

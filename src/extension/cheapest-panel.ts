@@ -6,6 +6,7 @@ import { resizesText, savingsText } from '../optimize/answer-text.js';
 import type { FromCheapest, Optimization, ToCheapest } from '../server/protocol.js';
 import { fileName, panelColumn, toRange } from './documents.js';
 import { cheapestPage } from './page.js';
+import { save } from './save.js';
 
 const Message: v.GenericSchema<FromCheapest> = v.variant('type', [
   v.strictObject({ type: v.picklist(['ready', 'preview']) }),
@@ -26,7 +27,7 @@ export function showCheapest({ uri }: vscode.TextDocument, optimization: Optimiz
   panel.iconPath = { light: icon('light'), dark: icon('dark') };
   const { webview } = panel;
   const handle = async (message: FromCheapest): Promise<void> => {
-    if (message.type === 'open') await openDesign(optimization, message.design, column);
+    if (message.type === 'open') await openDesign(uri, optimization, message.design, column);
     else if (message.type === 'preview') await previewEdits(uri, optimization, column);
     else await webview.postMessage({ type: 'answer', answer: optimization.answer } satisfies ToCheapest);
   };
@@ -47,14 +48,29 @@ export function showCheapest({ uri }: vscode.TextDocument, optimization: Optimiz
 }
 
 /** Opens a design of the chart as a new document, which has metrics, findings and a diagram like any other. */
-async function openDesign({ text, designs }: Optimization, index: number, viewColumn: vscode.ViewColumn): Promise<void> {
+async function openDesign(
+  source: vscode.Uri,
+  { text, designs, answer, readsFiles }: Optimization,
+  index: number,
+  viewColumn: vscode.ViewColumn,
+): Promise<void> {
   const replacements = designs[index];
   if (!replacements) return;
   const content = TextDocument.applyEdits(TextDocument.create('untitled:design', 'arch', 0, text), [...replacements]);
-  await vscode.window.showTextDocument(await vscode.workspace.openTextDocument({ language: 'arch', content }), {
-    viewColumn,
-    preview: false,
+  const options = { viewColumn, preview: false };
+  if (!readsFiles) {
+    await vscode.window.showTextDocument(await vscode.workspace.openTextDocument({ language: 'arch', content }), options);
+    return;
+  }
+  // A document without a file has no folder from which it could import.
+  const name = `${fileName(source).replace(/\.arch$/i, '')}_${Math.round(answer.designs[index]?.cost ?? 0)}.arch`;
+  const file = await vscode.window.showSaveDialog({
+    title: 'Save the Design Beside Its Imports',
+    defaultUri: vscode.Uri.joinPath(source, '..', name),
   });
+  if (!file) return;
+  await save(file, content);
+  await vscode.window.showTextDocument(file, options);
 }
 
 /** Opens the edits in the refactor preview, where each can be deselected. */

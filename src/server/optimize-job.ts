@@ -31,7 +31,11 @@ export function runOptimizeJob(
   onProgress: (progress: OptimizeProgress) => void,
   simulate: (job: SimulationJob, onProgress: (progress: SimulationProgress) => void) => Promise<Results>,
 ): Promise<OptimizeResult> {
-  const read: Disk['read'] = (file) => unsaved.find((each) => each.uri === file)?.text ?? disk.read(file);
+  let readsFiles = false;
+  const read: Disk['read'] = (file) => {
+    readsFiles = true;
+    return unsaved.find((each) => each.uri === file)?.text ?? disk.read(file);
+  };
   let runs = 0;
   return withDesignText<OptimizeResult>(
     { uri, text },
@@ -50,7 +54,7 @@ export function runOptimizeJob(
         },
       });
       const replacements = (all: typeof editChanges) => all.map((changes) => design.replacements(changes));
-      return { ok: true, answer, text, edits: replacements(editChanges), designs: replacements(designChanges) };
+      return { ok: true, answer, text, readsFiles, edits: replacements(editChanges), designs: replacements(designChanges) };
     },
     ([error]) => ({ ok: false, error: `The design has an error: ${error?.message ?? ''}` }),
   );

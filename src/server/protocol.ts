@@ -351,6 +351,8 @@ export interface Optimization {
   readonly text: string;
   readonly edits: readonly (readonly Replacement[])[];
   readonly designs: readonly (readonly Replacement[])[];
+  /** True when the text imports other files or reads measured values from them. */
+  readonly readsFiles: boolean;
 }
 
 /** Messages to and from the panel that shows the cheapest design. */

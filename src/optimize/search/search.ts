@@ -37,7 +37,7 @@ export class Search {
     return yield* this.restore(best);
   }
 
-  /** Of two designs with the same cost, the one that is nearer to the written design is better. */
+  /** A design is better when it is cheaper, or as cheap and nearer to the written design. */
   private isBetter(one: Candidate, other: Candidate): boolean {
     const distance = ({ choice }: Candidate): number =>
       choice.reduce((sum, index, variable) => sum + Math.abs(index - (this.space.written[variable] ?? 0)), 0);
