@@ -14,4 +14,4 @@ for (const [page, text] of await manual()) {
   mkdirSync(path.dirname(file), { recursive: true });
   writeFileSync(file, text);
 }
-writeFileSync(path.join(docs, '../llms.txt'), llmsText((await standardCatalogue(LIBRARY)).kinds));
+writeFileSync(path.join(docs, '../llms.txt'), await llmsText((await standardCatalogue(LIBRARY)).kinds));

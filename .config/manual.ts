@@ -35,7 +35,7 @@ export async function manual(): Promise<ReadonlyMap<string, string>> {
     pages.set(`kinds/${family}.md`, familyPage(family, members, kinds, pageOf));
   }
   for (const [page, text] of await rulePages(NOTE)) pages.set(page, text);
-  pages.set(SKILL_PAGE, skillPage(kinds, NOTE));
+  pages.set(SKILL_PAGE, await skillPage(kinds, NOTE));
   pages.set('cli.md', await cliPage());
   pages.set('README.md', index(kinds, families));
   return pages;

@@ -1,7 +1,10 @@
 // The skill for coding agents and llms.txt. The examples, the values and the faults come from docs/language.md, and the properties from the
 // standard library.
 import { readFileSync } from 'node:fs';
+import { createArchServices, loadArchitecture } from '../language/index.js';
+import { solveArchitecture } from '../src/analysis/index.js';
 import type { KindDeclaration, PropertyDeclaration } from '../src/model/index.js';
+import { LIBRARY } from '../src/modelling/generated/library.js';
 
 /** The page of the skill, below docs/. */
 export const SKILL_PAGE = 'skills/spandrel/SKILL.md';
@@ -63,17 +66,17 @@ export const MISTAKE_CONTEXT = 'users u { rate: 1/s }\napp_server api\nsql_datab
 const DESCRIPTION =
   'Write, check, size and simulate designs of distributed systems in the Arch language (.arch files) with Spandrel. Use it for questions about capacity, latency, availability, failover or cost of an architecture.';
 
-export function skillPage(kinds: readonly KindDeclaration[], note: string): string {
-  return `---\nname: spandrel\ndescription: ${DESCRIPTION}\n---\n\n${note}\n# Spandrel\n\n${guide(kinds)}`;
+export async function skillPage(kinds: readonly KindDeclaration[], note: string): Promise<string> {
+  return `---\nname: spandrel\ndescription: ${DESCRIPTION}\n---\n\n${note}\n# Spandrel\n\n${await guide(kinds)}`;
 }
 
 /** The format is that of llmstxt.org: a title, a summary, text without headings, and lists of links. */
-export function llmsText(kinds: readonly KindDeclaration[]): string {
+export async function llmsText(kinds: readonly KindDeclaration[]): Promise<string> {
   return `# Spandrel
 
 > Spandrel checks, solves and simulates distributed systems that are described in the Arch language (.arch files).
 
-${guide(kinds).replace(/^## (.+)$/gm, '**$1**')}
+${(await guide(kinds)).replace(/^## (.+)$/gm, '**$1**')}
 ## Docs
 
 - [Language](docs/language.md): the full manual
@@ -88,7 +91,22 @@ ${guide(kinds).replace(/^## (.+)$/gm, '**$1**')}
 `;
 }
 
-function guide(kinds: readonly KindDeclaration[]): string {
+/** Kinds whose price the skill states. */
+const PRICED = ['app_server', 'cache', 'sql_database', 'message_queue', 'search_engine'];
+
+/** The monthly prices of components with their defaults, with one significant digit, so that a new price list rarely changes them. */
+async function prices(): Promise<string> {
+  const text = PRICED.map((kind) => `${kind} a_${kind}`).join('\n');
+  const { architecture } = await loadArchitecture(createArchServices({ library: LIBRARY }), { uri: 'file:///prices.arch', text });
+  const components = architecture && solveArchitecture(architecture).components;
+  return PRICED.map((kind) => {
+    const cost = components?.[`a_${kind}`]?.metrics.cost?.value;
+    if (typeof cost !== 'number') throw new Error(`The skill needs the price of ${kind}`);
+    return `\`${kind}\` $${Number(cost.toPrecision(1))}`;
+  }).join(', ');
+}
+
+async function guide(kinds: readonly KindDeclaration[]): Promise<string> {
   const manual = readFileSync(new URL('../docs/language.md', import.meta.url), 'utf8').replaceAll('\r\n', '\n');
   /** The first match in a section of the manual. */
   const from = (heading: string, pattern: RegExp): string => {
@@ -114,7 +132,7 @@ function guide(kinds: readonly KindDeclaration[]): string {
 3. Simulate its scenarios: the tool \`simulate\`, or \`spandrel simulate FILE --all\`.
 4. Report the verdicts and the assumed defaults. Never change a given number or an objective to make it hold.
 
-Look up properties with the tool \`describe\` or with \`spandrel kinds NAME\`; do not guess them. Size for a utilisation of 50% to 70%, also after a fault: p99 is at least 4.6 times an exponential \`time\`, and grows quickly above 80%. Cost grows with \`replicas\` × \`concurrency\`.
+Look up properties with the tool \`describe\` or with \`spandrel kinds NAME\`; do not guess them. Size for a utilisation of 50% to 70%, also after a fault: p99 is at least 4.6 times an exponential \`time\`, and grows quickly above 80%.
 
 ## Components and flows
 
@@ -149,9 +167,18 @@ ${Object.entries(ESSENTIALS)
 ${from('Scenarios and expectations', /^expect [\s\S]+?^\}$/m)}
 \`\`\`
 
-Metrics of flows and components: ${metricsOf('flow')}. Components also have ${ownMetrics.map(({ name }) => `\`${name}\``).join(' ')} and those of their kind, such as \`hit_ratio\` and \`lost_writes\`. \`cost()\` is the total.
+Comparisons: \`<\` \`<=\` \`>\` \`>=\` \`==\`. Metrics of flows and components: ${metricsOf('flow')}. Components also have ${ownMetrics.map(({ name }) => `\`${name}\``).join(' ')} and those of their kind, such as \`hit_ratio\` and \`lost_writes\`. \`cost()\` is the total.
 
 Faults: ${codeIn(from('Scenarios and expectations', /^Faults:[\s\S]*?, each with/m))}. X can be a part: \`web.replica(1)\`, \`db.primary\`, \`home.zone(1)\`.
+
+## Behaviour
+
+- With their defaults, components cost about this much a month: ${await prices()}. A server's cost grows with \`replicas\` × \`concurrency\`.
+- Without a balancer, the remaining replicas take the requests of a dead one. Behind a balancer, its share fails for \`interval\` × \`failures\`, unless a retry reaches another replica.
+- Autoscaling keeps the utilisation near \`target\`, and a new replica serves after 90 s. Without faults, the bill is that of the settled number of replicas.
+- Caches start warm. The default \`time\` of caches, balancers and queues is below a millisecond.
+- With \`semi_sync\`, a commit waits for one replica, and with \`sync\` for all; commits stall while such a replica is down.
+- Each \`jobs ~> worker\` line is a consumer group that gets every message. \`lag_time\` is the mean wait in the slowest group.
 
 ## Common mistakes
 

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
@@ -152,4 +152,13 @@ test('the runner asks a command and counts the outcomes', async () => {
   const { stdout } = await promisify(execFile)(process.execPath, [...node, ...args], { cwd: ROOT });
   expect(stdout).toContain('1 of 3 tasks pass; incomplete: 1; unanswered: 1');
   expect(readFileSync(path.join(folder, '01-size-a-service.md'), 'utf8')).toContain(text);
+});
+
+test('the model-written answers pass, as docs/agents.md says', async () => {
+  const folder = path.join(ROOT, 'test/bench/agents/answers');
+  const outcomes: string[] = [];
+  const files = readdirSync(folder).slice(0, isCampaign ? undefined : 2);
+  for (const file of files)
+    outcomes.push((await judge(await named(file.slice(0, 2)), readFileSync(path.join(folder, file), 'utf8'))).outcome);
+  expect(outcomes).toEqual(Array.from({ length: isCampaign ? 11 : 2 }, () => 'passes'));
 });

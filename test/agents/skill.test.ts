@@ -10,7 +10,7 @@ import { ROOT } from '../support/bundle.js';
 const textOf = (file: string): string => readFileSync(path.join(ROOT, file), 'utf8').replaceAll('\r\n', '\n');
 
 test('llms.txt is up to date (if not: `npm run docs`)', async () => {
-  expect(textOf('llms.txt')).toBe(llmsText((await standardCatalogue(LIBRARY)).kinds));
+  expect(textOf('llms.txt')).toBe(await llmsText((await standardCatalogue(LIBRARY)).kinds));
 });
 
 test('the skill has the name of its folder, and fits on two pages', () => {
