@@ -112,7 +112,8 @@ function findings({ findings: { added, resolved } }: Comparison): Section {
 
 function difference({ before, after, unit }: MetricChange): string {
   const [old, value] = [numberOf(before) ?? NaN, numberOf(after) ?? NaN];
-  return Number.isFinite(value - old) ? changeText(0, Number((value - old).toPrecision(2)), unit) : '';
+  // The difference of two percentages is in percentage points.
+  return Number.isFinite(value - old) ? changeText(0, Number((value - old).toPrecision(2)), unit).replace('%', ' pp') : '';
 }
 
 function metrics(comparison: Comparison): Section {

@@ -74,8 +74,9 @@ function editTexts({ edits, objectives, consequences }: Comparison, shown: reado
     subject === 'call' && (components.some((each) => whole.has(each)) || (flows.length > 0 && flows.every((each) => whole.has(each))));
   return [
     ...edits.flatMap((edit) => {
+      // A call has two ends, so it is the less likely cause: it follows the components of all shown consequences.
       const names = edit.subject === 'scenario' ? [edit.name] : [edit.name, ...edit.components, ...edit.flows];
-      return isImplied(edit) ? [] : { text: editText(edit), position: position(names) };
+      return isImplied(edit) ? [] : { text: editText(edit), position: position(names) + (edit.subject === 'call' ? SHOWN - 0.5 : 0) };
     }),
     ...objectives.flatMap((each) => {
       const text = objectiveEditText(each);

@@ -36,9 +36,10 @@ export function changeGraph(before: DiagramGraph, after: DiagramGraph, { renamed
     }),
     ...oldEdges
       .filter((edge) => !has.has(keyOf(edge)))
-      .map((edge): DiagramEdge => ({ ...edge, id: `removed ${edge.id}`, flows: [], steps: [], rate: null, errors: null, mark: REMOVED })),
+      .map((edge): DiagramEdge => ({ ...edge, id: `removed ${edge.id}`, flows: [], steps: [], errors: null, mark: REMOVED })),
   ];
-  return { ...after, nodes, edges };
+  // The captions take the room of the call rates.
+  return { ...after, nodes, edges: edges.map((edge) => ({ ...edge, rate: null })) };
 }
 
 const ADDED: ChangeMark = { change: 'added', text: 'added' };

@@ -1,7 +1,9 @@
-import { readFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { repository, SHOP, SMALLER_SHOP } from '../../review/repository.js';
+import { axeViolations } from '../../support/axe.js';
 import { choose, filter } from '../../support/diagram-controls.js';
 import { drawingIn } from './drawing.js';
 import { middle, Workbench } from './workbench.js';
@@ -168,4 +170,17 @@ test('a reloaded window restores the diagram with its edge routing, also from a 
   await expect.poll(() => tabs.count()).toBe(1);
   await code.page.locator('.editor-instance .monaco-editor.focused').waitFor();
   await expectCurved();
+});
+
+test('a code lens reports an unsaved change that breaks an objective, and opens the picture of the change', async () => {
+  cpSync(repository({ 'reviewed.arch': SHOP }).cwd, code.folder, { recursive: true });
+  await code.open('reviewed.arch');
+  await code.type(SMALLER_SHOP);
+  await code.page.locator('.codelens-decoration a', { hasText: /Since the last commit: breaks utilisation\(api\)/ }).click();
+  await code.panel.getByRole('region', { name: 'Comparison with the last commit' }).getByText('breaks 1 objective').waitFor();
+  await code.panel.locator('.change.changed', { hasText: 'replicas 3 → 2' }).waitFor();
+  await code.panel.locator('.review summary').click();
+  expect(await axeViolations(await code.pageWith('#panel'))).toEqual([]);
+  await code.panel.getByRole('button', { name: 'End Comparison' }).click();
+  await code.panel.locator('.change').waitFor({ state: 'detached' });
 });
