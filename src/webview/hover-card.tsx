@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { kindWords, type Box, type RunPlayback, type DiagramEdge, type DiagramNode } from '../diagram/index.js';
-import { metricText, idleText } from '../report/index.js';
+import { metricText, idleText } from '../report/metric-text.js';
 
 /** The element under the mouse, and its box on the screen. */
 export interface Hovered {

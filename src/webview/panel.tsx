@@ -16,6 +16,7 @@ import { Menu, type OpenMenu } from './menu.js';
 import { contextMenu, moreMenu } from './menus.js';
 import { Minimap } from './minimap.js';
 import { FrameThrottle } from './frame-throttle.js';
+import { Empty, Note } from './notes.js';
 import { Palette } from './palette.js';
 import { copyPicture, pngPicture, textPicture } from './picture.js';
 import { Scrubber } from './scrubber.js';
@@ -282,42 +283,6 @@ function Editors({ stage }: { readonly stage: { readonly current: Stage | null }
       ) : null}
       {box === null ? null : <TitleInput editing={editing} title={title} box={box} onClose={focusStage} />}
     </>
-  );
-}
-
-function Note({ kind, children }: { readonly kind: string; readonly children: string }): JSX.Element {
-  return (
-    <div class={`note ${kind}`}>
-      {kind === 'working' || kind === 'hint' ? null : (
-        <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true">
-          <path
-            d="M8 2 14.5 13.5h-13zM8 6.5v3M8 11.5v.01"
-            fill="none"
-            stroke="currentColor"
-            stroke-width="1.4"
-            stroke-linejoin="round"
-            stroke-linecap="round"
-          />
-        </svg>
-      )}
-      {children}
-    </div>
-  );
-}
-
-function Empty({ message }: { readonly message: string }): JSX.Element {
-  return (
-    <div class="empty">
-      <svg viewBox="0 0 24 24" width="48" height="48" aria-hidden="true">
-        <g fill="none" stroke="currentColor" stroke-width="1.2" stroke-linejoin="round" stroke-linecap="round">
-          <rect x="2.5" y="9" width="6" height="6" rx="1.5" />
-          <rect x="15.5" y="3.5" width="6" height="6" rx="1.5" />
-          <rect x="15.5" y="14.5" width="6" height="6" rx="1.5" />
-          <path d="M8.5 12h3.5M15.5 6.5H12v11h3.5" />
-        </g>
-      </svg>
-      <p>{message}</p>
-    </div>
   );
 }
 

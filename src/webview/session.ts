@@ -18,7 +18,6 @@ import {
   type Heat,
   type LaidOut,
   type LevelCache,
-  type Orientation,
   type Routing,
 } from '../diagram/index.js';
 import type { Engine } from './engine.js';
@@ -88,8 +87,8 @@ export class Session {
   /** The document and the view of the latest graph. */
   #source: { readonly uri: string; readonly view: string | null } | null = null;
   #isRestored = false;
-  /** The orientation that edits keep, with the shape of the panel and the part for which it was chosen. */
-  #kept: { readonly orientation: Orientation | undefined; readonly aspect: number; readonly scope: string } | null = null;
+  /** The shape of the panel and the part for which the orientation was chosen. Edits keep the orientation. */
+  #kept: { readonly aspect: number; readonly scope: string } | null = null;
 
   readonly #cache: LevelCache = new Map();
   #structure: string | null = null;
@@ -243,7 +242,7 @@ export class Session {
     const size = frameSize();
     const scope = JSON.stringify([this.#source, this.outline.inside.peek().at(-1)?.id, drawing.collapsed.size > 0, graph.direction]);
     const kept = this.#kept?.scope === scope ? this.#kept : null;
-    const laidOut = await layout(graph, this.#engineFor(request), this.#cache, { size, previous: kept?.orientation });
+    const laidOut = await layout(graph, this.#engineFor(request), this.#cache, { size, previous: (kept && last) ?? undefined });
     // Drawing is a separate task.
     await pause();
     timers.forEach(clearTimeout);
@@ -254,7 +253,7 @@ export class Session {
       this.notice.value = 'The layout of this change took too long. The diagram shows the previous version.';
       return;
     }
-    this.#kept = { orientation: laidOut.geometry.orientation, aspect: kept?.aspect ?? size.width / size.height, scope };
+    this.#kept = { aspect: kept?.aspect ?? size.width / size.height, scope };
     this.#accept(laidOut, newest, structure);
   }
 

@@ -1,4 +1,4 @@
-import { near, type Box, type Geometry, type Orientation, type Point, type Route } from './geometry.js';
+import { near, type Box, type Geometry, type LaidOut, type Orientation, type Point, type Route } from './geometry.js';
 import type { DiagramGraph } from '../graph/graph.js';
 import { reversedEdges } from '../order/reversed-edges.js';
 import { orderOf } from '../order/order.js';
@@ -10,7 +10,9 @@ interface Settings {
   readonly elk: Elk;
   readonly cache: LevelCache;
   readonly frame: Size;
-  readonly isTrial: boolean;
+  readonly isTrial?: boolean;
+  /** An earlier layout whose layers and order are kept. */
+  readonly anchor?: LaidOut;
 }
 
 /**
@@ -21,7 +23,7 @@ interface Settings {
 export async function layeredGeometry(
   original: DiagramGraph,
   course: Orientation,
-  { elk, cache, frame, isTrial }: Settings,
+  { elk, cache, frame, isTrial = false, anchor }: Settings,
 ): Promise<Geometry> {
   const reversed = reversedEdges(levelsOf(original));
   await elk.pause?.();
@@ -31,6 +33,8 @@ export async function layeredGeometry(
   const order = course.alternating ? null : await orderOf(graph, levels, elk.pause?.bind(elk));
   // Few different values keep the cache valid when the frame changes a little.
   const aspect = Math.max(0.5, Math.round((4 * frame.width) / frame.height) / 4);
+  const earlier = new Map(anchor?.graph.nodes.map(({ id }, index) => [id, anchor.geometry.nodes[index]]));
+  const anchors = anchor ? graph.nodes.map(({ id }) => earlier.get(id)).map((box) => box && { x: box.x + 1, y: box.y + 1 }) : null;
   const done = new Map<number, Level>();
   const sizes: Size[] = graph.nodes.map((node) => (node.container ? placeSize(node) : cardSize(node)));
 
@@ -38,7 +42,17 @@ export async function layeredGeometry(
   for (let place = graph.nodes.length - 1; place >= OUTERMOST; place--) {
     if (!levels.children.has(place)) continue;
     await elk.pause?.();
-    const level = await layoutLevel(graph, levels, place, { aspect, isTrial, sizes, done, orientation: course, elk, cache, order });
+    const level = await layoutLevel(graph, levels, place, {
+      aspect,
+      isTrial,
+      anchors,
+      sizes,
+      done,
+      orientation: course,
+      elk,
+      cache,
+      order,
+    });
     done.set(place, level);
     if (place !== OUTERMOST) sizes[place] = { width: level.width, height: level.height };
   }

@@ -53,8 +53,8 @@ export async function layout(graph: DiagramGraph, elk: Elk, cache: LevelCache = 
   if (isDenseOverview(graph)) return { graph, geometry: gridOf(graph, frame.size), notice: null };
   try {
     await elk.pause?.();
-    const geometry = await bestGeometry(graph, frame, (orientation, isTrial) =>
-      layeredGeometry(graph, orientation, { elk, cache, frame: frame.size, isTrial }),
+    const geometry = await bestGeometry(graph, frame, (orientation, effort) =>
+      layeredGeometry(graph, orientation, { elk, cache, frame: frame.size, ...effort }),
     );
     await elk.pause?.();
     const rated = withRates(graph, geometry);

@@ -41,6 +41,12 @@ const UNORDERED: LayoutOptions = { 'elk.layered.considerModelOrder.strategy': 'N
 /** Distance between two layers. A rate above a horizontal line needs more; the engine gives a label with words a layer of its own. */
 const LAYER_GAP = { usual: 30, forRates: 52 } as const;
 
+const ANCHORED: LayoutOptions = {
+  'elk.layered.layering.strategy': 'INTERACTIVE',
+  'elk.layered.crossingMinimization.semiInteractive': 'true',
+  'elk.layered.considerModelOrder.strategy': 'NONE',
+};
+
 const DIRECTIONS: Readonly<Record<Direction, { readonly name: string; readonly in: string; readonly out: string }>> = {
   right: { name: 'RIGHT', in: 'WEST', out: 'EAST' },
   down: { name: 'DOWN', in: 'NORTH', out: 'SOUTH' },
@@ -61,6 +67,8 @@ export interface LevelContext {
   readonly aspect: number;
   /** True when the layout only serves to choose an orientation. */
   readonly isTrial: boolean;
+  /** Earlier position of each node, from which the engine takes the layers and their order; null for a layout from scratch. */
+  readonly anchors: readonly (Point | undefined)[] | null;
   readonly sizes: readonly Size[];
   readonly done: ReadonlyMap<number, Level>;
   readonly orientation: Orientation;
@@ -112,7 +120,16 @@ export async function layoutLevel(graph: DiagramGraph, levels: Levels, place: nu
     const priority = connected.has(node) && connected.size < nodes.length ? { 'elk.priority': '1' } : {};
     const shared = new Set([...trunks.values()].flatMap((trunk) => (trunk.node === node ? trunk.name : [])));
     for (const name of shared) ports.push({ id: `${numbers.get(node) ?? ''}${name}`, width: 0, height: 0 });
-    return { id: numbers.get(node) ?? '', width: size.width, height: size.height, ports, layoutOptions: { ...fixed, ...priority } };
+    const at = context.anchors?.[node];
+    const anchor = at && { 'elk.position': `(${at.x},${at.y})` };
+    return {
+      id: numbers.get(node) ?? '',
+      ...at,
+      width: size.width,
+      height: size.height,
+      ports,
+      layoutOptions: { ...fixed, ...priority, ...anchor },
+    };
   });
   const ranks = order && clockwiseRanks(place, gates, outerSides, order);
   const border = gates.map(({ edge, way }, gate): ElkPort => {
@@ -125,7 +142,7 @@ export async function layoutLevel(graph: DiagramGraph, levels: Levels, place: nu
     layoutOptions: {
       ...optionsFor(nodes.length + pieces.length),
       'elk.direction': sides.name,
-      ...layeringFor(context.orientation, nodes.length),
+      ...(context.anchors ? ANCHORED : layeringFor(context.orientation, nodes.length)),
       'elk.layered.spacing.nodeNodeBetweenLayers': gap.toString(),
       // Unconnected components fill the shape of the frame. The engine multiplies the square root of their area, without gaps, by this.
       'elk.aspectRatio': (1.35 * Math.sqrt(context.aspect)).toFixed(2),
@@ -146,7 +163,7 @@ export async function layoutLevel(graph: DiagramGraph, levels: Levels, place: nu
   };
   const run = async (graph: ElkNode): Promise<Level> => levelFrom(await runEngine(graph, context), nodes, gates, pieces);
   let best = await run(input);
-  if (!order || context.isTrial || nodes.length + pieces.length >= MIN_DRAFT) return best;
+  if (!order || context.isTrial || context.anchors || nodes.length + pieces.length >= MIN_DRAFT) return best;
   for (let attempt = 1; attempt <= ATTEMPTS && crossingsOf(best) > order.crossings(place); attempt++) {
     const other = await run({ ...input, layoutOptions: { ...input.layoutOptions, ...UNORDERED, 'elk.randomSeed': attempt.toString() } });
     if (crossingsOf(other) < crossingsOf(best)) best = other;

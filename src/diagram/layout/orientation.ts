@@ -1,11 +1,11 @@
-import { countCrossings, type Geometry, type Orientation } from './geometry.js';
+import { centre, countCrossings, type Geometry, type LaidOut, type Orientation } from './geometry.js';
 import type { DiagramGraph, Direction } from '../graph/graph.js';
 import type { Size } from './sizes.js';
 
-/** The space for a diagram, and the orientation that the diagram had there before an edit. */
+/** The space for a diagram, and its layout there before an edit. */
 export interface Frame {
   readonly size: Size;
-  readonly previous?: Orientation | undefined;
+  readonly previous?: LaidOut | undefined;
 }
 
 /** Space of a diagram in a file: a page or a slide. */
@@ -19,31 +19,59 @@ const MAX_NODES_FOR_TRIALS = 120;
 const READABLE_ZOOM = 0.95;
 /** Factor by which another orientation must be more readable to replace a simpler one. */
 const MIN_GAIN = 1.1;
+/** After an edit, cards that move less than this on average are easy to find again. */
+const SMALL_MOVEMENT = 40;
+/** Factor by which a layout that moves less may be less readable. */
+const MAX_LOSS = 1.25;
 /** An edited diagram turns only below this zoom, and only when it becomes more readable by this factor. */
 const TURN = { zoom: 0.4, gain: 1.5 } as const;
 
 /** Space of a card with its gap and its share of the lines, at the zoom at which a narrowed diagram is meant to be shown. */
 const COLUMN = 150;
 
-/**
- * Lays out a graph in the orientation that is most readable in the frame. An edit keeps the previous orientation.
- *
- * @param layOut - A trial spends less time on crossings than the final layout.
- */
-export async function bestGeometry(
-  graph: DiagramGraph,
-  { size, previous }: Frame,
-  layOut: (orientation: Orientation, isTrial: boolean) => Promise<Geometry>,
-): Promise<Geometry> {
+type LayOut = (orientation: Orientation, options: { readonly isTrial?: boolean; readonly anchor?: LaidOut }) => Promise<Geometry>;
+
+/** Lays out a graph in the orientation that is most readable in the frame. An edit keeps the previous orientation. */
+export async function bestGeometry(graph: DiagramGraph, { size, previous }: Frame, layOut: LayOut): Promise<Geometry> {
   const isLarge = graph.nodes.length > MAX_NODES_FOR_TRIALS;
   const candidates = candidatesFor(graph, size, isLarge);
   const [first = { direction: 'right', alternating: false }] = candidates;
-  if (isLarge || candidates.length === 1) return layOut(previous ?? first, false);
-  const kept = previous && (await layOut(previous, false));
-  if (kept && zoomOf(kept, size) >= TURN.zoom) return kept;
-  const best = await bestTrial(candidates, size, (orientation) => layOut(orientation, true));
+  const earlier = previous?.geometry.orientation;
+  if (isLarge) return layOut(earlier ?? first, {});
+  const kept = previous && earlier && (await afterEdit(graph, previous, size, (options) => layOut(earlier, options)));
+  if (kept && (zoomOf(kept, size) >= TURN.zoom || candidates.length === 1)) return kept;
+  if (candidates.length === 1) return layOut(first, {});
+  const best = await bestTrial(candidates, size, (orientation) => layOut(orientation, { isTrial: true }));
   if (kept && (!best || readability(best, size) < TURN.gain * readability(kept, size))) return kept;
-  return layOut(best?.orientation ?? first, false);
+  return layOut(best?.orientation ?? first, {});
+}
+
+/** Lays out an edited graph from scratch. When that moves the cards far, it keeps their layers and their order if that is about as readable. */
+async function afterEdit(
+  graph: DiagramGraph,
+  previous: LaidOut,
+  size: Size,
+  layOut: (options: { readonly anchor?: LaidOut }) => Promise<Geometry>,
+): Promise<Geometry> {
+  const fresh = await layOut({});
+  const distance = meanDistance(previous, { graph, geometry: fresh });
+  if (distance <= SMALL_MOVEMENT) return fresh;
+  const anchored = await layOut({ anchor: previous }).catch(() => fresh);
+  const isReadable = MAX_LOSS * readability(anchored, size) >= readability(fresh, size);
+  return isReadable && meanDistance(previous, { graph, geometry: anchored }) < distance ? anchored : fresh;
+}
+
+/** Mean distance by which the cards of both layouts move, relative to the centres of the layouts. */
+function meanDistance(...layouts: readonly Pick<LaidOut, 'graph' | 'geometry'>[]): number {
+  const [before, after] = layouts.map(({ graph, geometry: { nodes, width, height } }) => {
+    const centres = nodes.map(centre).map(({ x, y }) => ({ x: x - width / 2, y: y - height / 2 }));
+    return new Map(graph.nodes.flatMap(({ id, container }, index) => (container ? [] : [[id, centres[index]]])));
+  });
+  const distances = [...(before ?? [])].flatMap(([id, from]) => {
+    const to = after?.get(id);
+    return from && to ? [Math.hypot(to.x - from.x, to.y - from.y)] : [];
+  });
+  return distances.reduce((sum, each) => sum + each, 0) / Math.max(1, distances.length);
 }
 
 async function bestTrial(

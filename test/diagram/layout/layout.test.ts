@@ -63,6 +63,28 @@ describe('the layout', () => {
     expect([...misplaced(laidOut), ...crossing(laidOut), ...crooked(laidOut, boxes(laidOut))]).toEqual([]);
   });
 
+  test('after an edit moves the cards less than a layout from scratch, and has no overlaps', async () => {
+    const size = { width: 540, height: 770 };
+    const moved = { edited: 0, fresh: 0 };
+    for (let seed = 1; seed <= 6; seed++) {
+      const random = randomGraph(12, seed);
+      const nodes = random.nodes.flatMap((node) => (node.container ? [] : [{ ...node, parent: null }]));
+      const graph = { ...random, direction: 'down' as const, nodes };
+      const larger = { ...graph, nodes: [...nodes, nodeOf('added')], edges: [...graph.edges, edgeOf('c2', 'added')] };
+      const cache: LevelCache = new Map();
+      const previous = await layout(graph, elk, cache, { size });
+      const after = { edited: await layout(larger, elk, cache, { size, previous }), fresh: await layout(larger, elk, cache, { size }) };
+      expect([...misplaced(after.edited), ...crossing(after.edited), ...crooked(after.edited, boxes(after.edited))]).toEqual([]);
+      for (const name of ['edited', 'fresh'] as const) {
+        for (const [index, { x, y }] of previous.geometry.nodes.entries()) {
+          const box = sure(after[name].geometry.nodes[index]);
+          moved[name] += Math.hypot(box.x - x, box.y - y);
+        }
+      }
+    }
+    expect(moved.edited).toBeLessThan(moved.fresh);
+  });
+
   test('is deterministic, with and without a cache', async () => {
     const cache = new Map() as LevelCache;
     await layout(randomGraph(30, 5), elk, cache);
