@@ -131,6 +131,9 @@ function directRoundTrip(from: Place, to: Place): number {
   return 0.002 + 0.015e-3 * kilometres(from, to);
 }
 
+/** Possible error of a round trip that is estimated from a distance, as a ratio of it. */
+export const ESTIMATE_ERROR = 0.2;
+
 /** True when the round trip between two regions is estimated from their distance. */
 export function isEstimated(from: string, to: string): boolean {
   const pair = [from, to].sort().join(' ');

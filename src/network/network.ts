@@ -151,6 +151,8 @@ export interface Limiter {
   readonly burst: number;
   /** Number of buckets, over which requests are spread evenly. 1 is a limit on the total. */
   readonly clients: number;
+  /** Tokens in each bucket at the start of a simulation. The bucket is full when absent. */
+  readonly tokens?: number;
 }
 
 /**
@@ -225,8 +227,8 @@ export type Step =
    * 7) is for stations with priority: the lowest goes first, and equal ranks go in order of arrival.
    */
   | { readonly do: 'serve'; readonly station: number; readonly time: Distribution; readonly router: number | null; readonly rank?: number }
-  /** Time without a server: network, resolver, think time. */
-  | { readonly do: 'delay'; readonly time: Distribution }
+  /** Time without a server: network, resolver, think time. `error` is the possible error of an estimated time, as a ratio of it. */
+  | { readonly do: 'delay'; readonly time: Distribution; readonly error?: number }
   /** Looks up a random key of the store. On a miss, `miss` runs and fills the entry. */
   | { readonly do: 'lookup'; readonly store: number; readonly hit: Step; readonly miss: Step }
   /** Writes a random key of the store: fills the entry (`put`) or removes it (`invalidate`). */

@@ -6,6 +6,7 @@ import {
   storeState,
   visits,
   type Experiment,
+  type Limiter,
   type Network,
   type Visits,
 } from '../network/index.js';
@@ -26,6 +27,8 @@ export interface Plan {
   readonly relaxation: readonly number[];
   /** Initial replicas of each station. For a steady state these are the numbers after scaling. */
   readonly initialReplicas: readonly number[];
+  /** Initial tokens in the buckets of each limiter. For a steady state this is their mean. */
+  readonly initialTokens: readonly number[];
   /** Lookups per second of each store, for its initial content. */
   readonly lookups: readonly number[];
   /** Expected events of all replications together. */
@@ -94,6 +97,7 @@ export function plan(network: Network, experiment: Experiment, options: Simulati
     initialReplicas: network.stations.map((station, index) =>
       terminating ? station.replicas : replicasFor(network, index, load.stations[index]?.work ?? 0),
     ),
+    initialTokens: network.limiters.map((limiter, index) => (terminating ? limiter.burst : meanTokens(limiter, load.limiters[index] ?? 0))),
     lookups: load.lookups,
     events: duration * replications * rate,
     notes,
@@ -128,7 +132,17 @@ function replicasFor({ stations, scalers = [] }: Network, station: number, work:
   return scaler ? targetReplicas(scaler, servers, work) : replicas;
 }
 
-interface PlannedLoad extends Pick<Visits, 'steps' | 'stations'> {
+/**
+ * Mean tokens of a bucket in the steady state. They are a Brownian motion between 0 and the size of the bucket, with an exponential density.
+ * A full bucket just above its rate would take very long to empty.
+ */
+function meanTokens({ rate, burst, clients }: Limiter, requests: number): number {
+  const slope = 2 * burst * ((rate * Math.max(1, clients)) / requests - 1);
+  if (!(slope < Infinity)) return burst;
+  return Math.abs(slope) < 1e-6 ? burst / 2 : Math.max(0, burst * (-1 / Math.expm1(-slope) - 1 / slope));
+}
+
+interface PlannedLoad extends Pick<Visits, 'steps' | 'stations' | 'limiters'> {
   readonly sent: number;
   readonly lookups: readonly number[];
   /** Seconds that a request of the slowest source takes without waiting. */
@@ -156,23 +170,32 @@ function plannedLoad(network: Network, experiment: Experiment): PlannedLoad {
   const first = visits(network, rates, (store) => ratios[store] ?? 0);
   ratios = network.stores.map((store, index) => storeState(store, first.stores[index] ?? 0).hitRatio);
   const all = visits(network, rates, (store) => ratios[store] ?? 0);
-  const closed = network.sources.some(({ load }) => load.type === 'closed');
-  const overloaded = all.stations.flatMap((demand, index) => {
-    const station = network.stations[index];
-    const ratio = station ? demand.work / (replicasFor(network, index, demand.work) * station.servers) : 0;
-    // A full queue rejects requests and waiting users send none, so neither queue grows without limit.
-    return station && ratio >= 1 && station.capacity === null && !closed
-      ? [{ name: station.role ? `${station.owner} (${station.role})` : station.owner, ratio }]
-      : [];
-  });
+  // Users who wait for answers send no more requests, so only the others can make a queue grow without limit.
+  const unwaiting = rates.map((rate, source) => (network.sources[source]?.load.type === 'open' ? rate : 0));
+  const open = network.sources.every(({ load }) => load.type === 'open') ? all : visits(network, unwaiting, (store) => ratios[store] ?? 0);
   return {
     steps: all.steps,
     stations: all.stations,
+    limiters: all.limiters,
     sent: rates.reduce((sum, each) => sum + each, 0),
     lookups: all.stores,
     time: Math.max(0, ...times),
-    overloaded,
+    overloaded: overloadsOf(network, open),
   };
+}
+
+/** Stations and pools whose queues grow without limit. A limited queue rejects requests instead. */
+function overloadsOf(network: Network, { stations, pools }: Visits): PlannedLoad['overloaded'] {
+  const atStations = network.stations.flatMap(({ owner, role, servers, capacity }, index) => {
+    const work = stations[index]?.work ?? 0;
+    return capacity === null
+      ? [{ name: role ? `${owner} (${role})` : owner, ratio: work / (replicasFor(network, index, work) * servers) }]
+      : [];
+  });
+  const atPools = (network.pools ?? []).flatMap(({ owner, size, waiting }, index) =>
+    waiting === null ? [{ name: `The pool of threads or connections of ${owner}`, ratio: (pools[index]?.work ?? 0) / size }] : [],
+  );
+  return [...atStations, ...atPools].filter(({ ratio }) => ratio >= 1);
 }
 
 /**
@@ -234,7 +257,7 @@ function settlingTime(network: Network, load: PlannedLoad, relaxation: readonly 
   const thinking = network.sources.map(({ load: each }) =>
     each.type === 'closed' ? mean(each.think) * (1 + squaredVariation(each.think)) : 0,
   );
-  // A token bucket starts full and reaches its steady state within the time that it takes to fill.
+  // A token bucket starts at the mean of the planned load, and adapts to the real one within the time that it takes to fill.
   const buckets = network.limiters.map(({ rate, burst }) => (rate > 0 ? burst / rate / 4 : 0));
   return 4 * Math.max(0, load.time, ...buckets, ...relaxation, ...thinking.filter(Number.isFinite));
 }

@@ -234,6 +234,7 @@ export function startSimulation(
   const initialNetwork = {
     ...run,
     stations: run.stations.map((station, index) => ({ ...station, replicas: planned.initialReplicas[index] ?? station.replicas })),
+    limiters: run.limiters.map((limiter, index) => ({ ...limiter, tokens: planned.initialTokens[index] ?? limiter.burst })),
   };
   return new Simulation(initialNetwork, experiment, options.seed, { ...planned, notes }, options.compiled ?? true, share);
 }

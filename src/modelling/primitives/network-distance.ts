@@ -1,6 +1,15 @@
 import { isKind, memoise, type Architecture, type Component } from '../../model/index.js';
 import type { Step } from '../../network/index.js';
-import { CROSS_ZONE_RTT, isEstimated, LOCATIONS, REGIONS, regionRoundTrip, roundTrip, SAME_ZONE_RTT } from '../geography.js';
+import {
+  CROSS_ZONE_RTT,
+  ESTIMATE_ERROR,
+  isEstimated,
+  LOCATIONS,
+  REGIONS,
+  regionRoundTrip,
+  roundTrip,
+  SAME_ZONE_RTT,
+} from '../geography.js';
 import { choose, delay } from './steps.js';
 import { componentAt, entries, viewOf } from '../view.js';
 
@@ -55,15 +64,22 @@ export function networkDelay(
   }
   const here = regionOf(architecture, from);
   if (!here) return null;
-  if (here.id !== there.id) return delay(regionRoundTrip(regionName(here), regionName(there)) ?? 0);
+  if (here.id !== there.id) return withDistanceError(delay(regionRoundTrip(regionName(here), regionName(there)) ?? 0), here, there);
   return withinRegion(sameZoneShare(zonesOf(from.id), zonesOf(to.id)), messagesPerTrip(from, to));
+}
+
+/** Marks a delay between two regions as an estimate when their round trip is not measured. */
+export function withDistanceError(step: Step, here: Component | null, there: Component | null): Step {
+  return step.do === 'delay' && here && there && isEstimated(regionName(here), regionName(there))
+    ? { ...step, error: ESTIMATE_ERROR }
+    : step;
 }
 
 /** The note for a call between regions without a measured round trip. Null for other calls. */
 export function distanceNote(architecture: Architecture, from: Component, to: Component): string | null {
   const [here, there] = [regionOf(architecture, from), regionOf(architecture, to)];
   if (!here || !there || here === there || !isEstimated(regionName(here), regionName(there))) return null;
-  return `The round trip between ${[here.id, there.id].sort().join(' and ')} is estimated from their distance. The accuracy of latencies does not include its error`;
+  return `The round trip between ${[here.id, there.id].sort().join(' and ')} is estimated from their distance. The accuracy of solved latencies includes its error, and simulated intervals do not`;
 }
 
 /** The round trip within a region. Equal round trips are one step, so that the solver computes each once. */

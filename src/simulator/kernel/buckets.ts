@@ -26,6 +26,8 @@ export class Buckets {
   private buckets: i32 = 0;
   private readonly rate: number;
   private readonly burst: number;
+  /** Tokens of each bucket at time 0. */
+  private readonly initial: number;
   private readonly stream: i32;
   private requests: number = 0;
   private refused: number = 0;
@@ -38,10 +40,11 @@ export class Buckets {
     this.stream = image.int();
     this.rate = image.real();
     this.burst = image.real();
+    this.initial = image.real();
     const isSparse = this.clients > FIRST_BUCKETS;
     const buckets: i32 = isSparse ? FIRST_BUCKETS : this.clients;
     this.tokens = newReals(buckets);
-    this.tokens.fill(this.burst);
+    this.tokens.fill(this.initial);
     this.filled = newReals(buckets);
     this.table = new KeyTable(this.clients, isSparse ? buckets : 0);
     this.clientOf = newInts(isSparse ? buckets : 0);
@@ -61,13 +64,13 @@ export class Buckets {
     return passes;
   }
 
-  /** The bucket of a client. A new one is full. */
+  /** The bucket of a client. A new one has been filling since time 0. */
   private bucketOf(client: i32): i32 {
     const known = this.table.get(client);
     if (known >= 0) return known;
     if (this.buckets === this.tokens.length) this.grow();
     const bucket = this.buckets++;
-    this.tokens[bucket] = this.burst;
+    this.tokens[bucket] = this.initial;
     this.clientOf[bucket] = client;
     this.table.set(client, bucket);
     return bucket;

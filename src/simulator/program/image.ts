@@ -58,10 +58,10 @@ export function imageOf(model: Model, seed: number, replication: number, horizon
     writeStore(writer, each, model.storeSizes[index] ?? storeSize(each), streams.keys[index] ?? 0, streams.eviction[index] ?? 0);
   });
   writer.int(network.limiters.length);
-  network.limiters.forEach(({ clients, rate, burst }, index) => {
+  network.limiters.forEach(({ clients, rate, burst, tokens = burst }, index) => {
     // With more clients than this, each sends so little that the number of buckets makes no difference.
     writer.int(Math.max(1, Math.min(LIMITS.buckets, Math.round(clients))), streams.buckets[index] ?? 0);
-    writer.real(rate, burst);
+    writer.real(rate, burst, tokens);
   });
   writer.int(network.replicaSets.length);
   network.replicaSets.forEach((set, index) => {

@@ -127,15 +127,18 @@ function lruEntry(p: number, time: number): EntryModel {
 }
 
 /** LFU in a full store. The entries with the highest counters are kept, so that the time since the last use stands for the counter. */
-function lfuEntry({ held, counter }: LfuOccupancy, life: number): EntryModel {
+function lfuEntry({ held, evicted, counter }: LfuOccupancy, life: number): EntryModel {
   return {
     probability: held,
     draw: (chance) => {
       chance.used = MAX_COUNTER - Math.floor(counter + chance.uniform());
-      chance.filled = life === Infinity ? 0 : chance.uniform() * life;
+      chance.filled = life === Infinity ? 0 : chance.below(evicted / held, life);
     },
   };
 }
+
+/** Uses of a key within the characteristic time, below which its entry has few uses in all. */
+const FEW_USES = 1.5;
 
 /** LRU with a TTL: the age has the density of the probability of surviving it, and the last use lies at any time since then. */
 function lruEntryWithTtl(p: number, time: number, life: number): EntryModel {
@@ -145,6 +148,14 @@ function lruEntryWithTtl(p: number, time: number, life: number): EntryModel {
   return {
     probability: heldProbability('lru', p, time, life),
     draw: (chance) => {
+      if (time < life && p * time < FEW_USES) {
+        // Follows the uses back to the first one after an eviction.
+        let age = (chance.used = chance.below(p, time));
+        for (let gap = chance.below(p, Infinity); gap < time; gap = chance.below(p, Infinity)) age += gap;
+        chance.filled = age % life;
+        chance.used = Math.min(chance.filled, chance.used);
+        return;
+      }
       const old = chance.uniform() * (full + tail) > full;
       chance.filled = old ? time + chance.below(1 / rest, life - time) : chance.uniform() * full;
       chance.used = Math.min(chance.filled, chance.below(p, full));

@@ -7,6 +7,7 @@ import { copyRole } from '../../../modelling/primitives/remote-copies.js';
 import { COPY, FLUSH } from '../../../modelling/primitives/leader-replication.js';
 import { primaryRole } from '../../../modelling/primitives/leader-roles.js';
 import { sequence, spawn } from '../../../modelling/primitives/steps.js';
+import { regionOf, withDistanceError } from '../../../modelling/primitives/network-distance.js';
 import { linkTransfers } from '../../../modelling/primitives/network-links.js';
 
 type Database = View<'sql_database'>;
@@ -47,14 +48,17 @@ export function replicatedSteps(leader: Database, bytes: number, net: NetworkBui
   const transfers = (follower: Database): Step[] => linkTransfers(leader.component, follower.component, bytes, net);
   const waits = followers
     .filter(({ replication }) => replication !== 'async')
-    .map((follower): Step =>
-      sequence(...transfers(follower), { do: 'delay', time: acknowledgementOf(follower, leader, net.architecture) }),
-    );
+    .map((follower): Step => sequence(...transfers(follower), acknowledgement(follower, leader, net.architecture)));
   const [wait] = waits;
   return sequence(
     waits.length > 1 ? { do: 'fork', branches: waits, need: waits.length } : (wait ?? null),
     ...followers.map((follower) => spawn(sequence(...(follower.replication === 'async' ? transfers(follower) : []), write(follower)))),
   );
+}
+
+function acknowledgement(follower: Database, leader: Database, architecture: Architecture): Step {
+  const wait: Step = { do: 'delay', time: acknowledgementOf(follower, leader, architecture) };
+  return withDistanceError(wait, regionOf(architecture, follower.component), regionOf(architecture, leader.component));
 }
 
 /** Time for which a write waits for a follower: the network round trip and the follower's flush to disk. */
