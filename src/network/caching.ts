@@ -232,18 +232,23 @@ function sumOverKeys(
 
 /**
  * LRU: a hit renews the idle time and never the TTL. `p` is the use rate of the key and times are in lookups. An entry that ends only when
- * it is idle lives (e^(p·time) − 1) / p on average and at least `time`. The excess is taken as exponential, so that the TTL can end it.
+ * it is idle lives (e^(p·time) − 1) / p on average and at least `time`. Up to twice that age it is still there with the probability
+ * 1 − e^(−p·time) (1 + p (age − time)). The rest of its life is taken as exponential.
  */
 function lruOccupancy(p: number, time: number, life: number): Occupancy {
   if (time >= life) return fifoOccupancy(p, Infinity, life);
   const hit = -Math.expm1(-p * time);
   if (life === Infinity) return { hit, evicted: 1 - hit, expired: 0 };
-  const rest = residualLifetime(p, time);
-  const ended = rest > 0 ? -Math.expm1(-(life - time) / rest) : 1;
-  const outlives = 1 - ended;
-  const hits = p * (time + rest * ended);
+  const early = Math.min(time, life - time);
+  const left = Math.max(0, hit - (1 - hit) * p * early);
+  const lived = (early * (hit + left)) / 2;
+  // The difference has no precision for rare keys, whose rest is a third of the time.
+  const rest = p * time < 1e-3 ? time / 3 : (residualLifetime(p, time) - lived) / left;
+  const ended = life > 2 * time ? -Math.expm1(-(life - 2 * time) / rest) : 0;
+  const outlives = left * (1 - ended);
+  const hits = p * (time + lived + left * ended * rest);
   const miss = 1 / (1 + hits);
-  return { hit: hits * miss, evicted: miss * ended, expired: miss * outlives };
+  return { hit: hits * miss, evicted: miss * (1 - outlives), expired: miss * outlives };
 }
 
 /**

@@ -60,16 +60,32 @@ export function lfuOccupancy(groups: readonly KeyGroup[], size: number, life: nu
     // A rate matters as long as it is not far below that of the decay.
     if (next.every((rate, counter) => Math.abs(rate - (rates[counter] ?? 0)) <= PRECISION * Math.max(rate, 1 / decay))) break;
   }
-  return chainsOf(groups, hazard).map((own) => {
+  return chainsOf(groups, hazard).map((own, group) => {
     const sumOf = (values: (counter: number) => number): number => own.reduce((sum, each, counter) => sum + each * values(counter), 0);
     const held = sumOf(() => 1);
+    const removed = sumOf((counter) => hazard[counter] ?? 0) + held / life;
+    const expired = life < Infinity ? removed * survival(groups[group]?.probability ?? 0, hazard, life, decay) : 0;
     return {
       held,
-      evicted: sumOf((counter) => hazard[counter] ?? 0),
-      expired: held / life,
+      evicted: removed - expired,
+      expired,
       counter: sumOf((counter) => counter) / held,
     };
   });
+}
+
+/** Exponential stages that stand for the constant TTL. */
+const STAGES = 8;
+
+/** Probability that a new entry is not evicted before its TTL. */
+function survival(use: number, eviction: Float64Array, life: number, decay: number): number {
+  let alive: Float64Array = new Float64Array(TOP + 1).fill(1, LFU.initial, LFU.initial + 1);
+  for (let stage = 0; stage < STAGES; stage++)
+    alive = timesAt(alive, use, eviction, STAGES / life, 1 / decay).map((time) => (time * STAGES) / life);
+  return Math.min(
+    1,
+    alive.reduce((sum, each) => sum + each, 0),
+  );
 }
 
 /** Joins neighbouring groups whose popularity differs by less than a fifth. The rates of eviction hardly depend on it. */
@@ -115,10 +131,16 @@ function evictionRates(groups: readonly KeyGroup[], chains: readonly Float64Arra
 }
 
 /**
- * Probability of each counter of a key with `use` uses per use of the store. The rest to 1 is the probability that it is not stored. Solves the
- * balance equations, which are tridiagonal.
+ * Probability of each counter of a key with `use` uses per use of the store. The rest to 1 is the probability that it is not stored.
  */
 function counters(use: number, eviction: Float64Array, expiry: number, decay: number): Float64Array {
+  const found = timesAt(new Float64Array(TOP + 1).fill(use, LFU.initial, LFU.initial + 1), use, eviction, expiry, decay);
+  const all = 1 + found.reduce((sum, each) => sum + each, 0);
+  return found.map((each) => each / all);
+}
+
+/** Mean time with each counter, for entries that start with the counters of `start`. Solves the balance equations, which are tridiagonal. */
+function timesAt(start: Float64Array, use: number, eviction: Float64Array, expiry: number, decay: number): Float64Array {
   const found = new Float64Array(TOP + 1);
   const ratio = new Float64Array(TOP + 1);
   let rise = 0;
@@ -127,11 +149,10 @@ function counters(use: number, eviction: Float64Array, expiry: number, decay: nu
     const leaves = risesHere + (counter > 0 ? decay : 0) + (eviction[counter] ?? 0) + expiry;
     const pivot = leaves - rise * (ratio[counter - 1] ?? 0);
     ratio[counter] = decay / pivot;
-    found[counter] = ((counter === LFU.initial ? use : 0) + rise * (found[counter - 1] ?? 0)) / pivot;
+    found[counter] = ((start[counter] ?? 0) + rise * (found[counter - 1] ?? 0)) / pivot;
     rise = risesHere;
   }
   for (let counter = TOP - 1; counter >= 0; counter--)
     found[counter] = (found[counter] ?? 0) + (ratio[counter] ?? 0) * (found[counter + 1] ?? 0);
-  const all = 1 + found.reduce((sum, each) => sum + each, 0);
-  return found.map((each) => each / all);
+  return found;
 }

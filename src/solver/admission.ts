@@ -4,6 +4,9 @@ import type { Offered, Shed } from './stations/offered-load.js';
 import { addGuardLoad, gapsOf, isIgnored, noGuardLoad, NOTHING_SHED, shedding, type GuardLoad } from './stations/shedder.js';
 import { admitted, limitAccuracy, type Stream } from './stations/stream.js';
 
+/** Smallest variation of arrivals within one service, once random delays have closed the gaps between evenly spaced requests. */
+const SHORT_GAPS = 0.5;
+
 /** Solves the rate limiters and load shedders of a network. */
 export class Admission {
   /** Ratio of the requests that each limiter refuses. */
@@ -43,7 +46,7 @@ export class Admission {
     const load = this.shedderLoads[index];
     const shed = this.sheds[index];
     if (!load || !shed) return stream;
-    addGuardLoad(load, stream, this.services[index] ?? Infinity);
+    addGuardLoad(load, stream, this.services[index] ?? Infinity, stream.pattern.gap > (this.services[index] ?? 0) ? 0 : SHORT_GAPS);
     if (isIgnored(shed)) return limitAccuracy(stream, 'rough', 1);
     return admitted({ ...stream, poisson: stream.poisson && shed.refused === 0 }, 1 - shed.refused, shed.accuracy);
   }

@@ -6,7 +6,7 @@ import { refusalAccuracy } from './stations/limiter.js';
 import { noGuardLoad } from './stations/shedder.js';
 import { accuracyOf, worse } from './latency-distribution.js';
 import { FREE, type PoolWait } from './stations/pool-wait.js';
-import { lossOf } from './stations/disciplines.js';
+import { lossOf, type Arrivers } from './stations/disciplines.js';
 import { lossAccuracy } from './stations/wait-error.js';
 import type { Admission } from './admission.js';
 
@@ -16,7 +16,12 @@ export interface InTime {
   readonly failed: readonly number[];
   /** Possible error of the latencies that the ratios come from. */
   readonly error?: number;
+  /** A retry is late with the probability of a first try to this power. It is below 1 when the retry finds the same long queue. */
+  readonly recovery?: number;
 }
+
+/** Probability that is within the rounding errors of the others. */
+const ROUNDING = 1e-13;
 
 const TIMEOUT = CAUSES.indexOf('timeout');
 const REJECTED = CAUSES.indexOf('rejected');
@@ -41,7 +46,7 @@ interface State {
   readonly stores: readonly StoreState[];
   readonly settled: readonly Offered[];
   readonly admission: Admission;
-  readonly batched: ReadonlySet<Step>;
+  readonly arrivers: Arrivers;
   readonly pools: { readonly waits: readonly PoolWait[] };
 }
 
@@ -71,10 +76,11 @@ export class Outcomes {
         const served = this.state.stations[step.station];
         if (!served) return SUCCESS;
         const { unserved, down = 0 } = served;
-        const loss = lossOf(served, step, this.state.batched);
+        const loss = lossOf(served, step, this.state.arrivers);
         if (loss === 0 && unserved === 0 && down === 0) return SUCCESS;
         const accuracy = lossAccuracy(served, this.state.settled[step.station]);
-        const queued = { ok: (1 - loss) * (1 - unserved), failed: failureOnly(REJECTED, loss), unserved: (1 - loss) * unserved, accuracy };
+        const failed = failureOnly(served.isDropped ? REFUSED : REJECTED, loss);
+        const queued = { ok: (1 - loss) * (1 - unserved), failed, unserved: (1 - loss) * unserved, accuracy };
         return down === 0 ? queued : inSequence({ ok: 1 - down, failed: failureOnly(UNAVAILABLE, down), unserved: 0, accuracy }, queued);
       }
       case 'limit':
@@ -169,18 +175,24 @@ export class Outcomes {
     const closed = 1 - open;
     const fails = attempt.failed.reduce((sum, each) => sum + each, 0);
     const tries = closed * (fails < 1 ? (1 - fails ** (call.retries + 1)) / (1 - fails) : call.retries + 1);
-    const once = fails ** (call.retries + 1);
+    const independent = fails ** (call.retries + 1);
+    const same = call.retries > 0 && fails > 0 ? this.sameFailure(call, attempt) / fails : 0;
+    const once = same > 0 ? fails * (fails + same * attempt.ok) ** call.retries : independent;
     // A hedged call fails only when the second one does too.
     const late = closed * (call.hedgeAfter === undefined ? once : once ** 2);
-    const all = call.hedgeAfter === undefined ? tries : tries * (1 + once);
+    const all = call.hedgeAfter === undefined ? tries : tries * (1 + independent);
     const fallbackRatio = late + open;
+    // Retries hide most rare timeouts completely, which spares the callers all sums.
+    if (fallbackRatio + attempt.unserved < ROUNDING) return { attempt, result: SUCCESS, tries, fallbackRatio: 0 };
     // A request in an endless queue is stuck in one of the tries.
     const retried: Outcome = {
-      ok: attempt.ok * all,
+      ok: Math.max(0, attempt.ok * all - late + closed * (call.hedgeAfter === undefined ? independent : independent ** 2)),
       failed: attempt.failed.map((each, cause) => (fails > 0 ? (each / fails) * late : 0) + (cause === REFUSED ? open : 0)),
       unserved: attempt.unserved * all,
       accuracy:
-        open > 0 ? 'rough' : worse(attempt.accuracy, call.retries > 0 || call.hedgeAfter !== undefined ? repeated(attempt) : 'exact'),
+        open > 0 || once > 1.1 * independent
+          ? 'rough'
+          : worse(attempt.accuracy, call.retries > 0 || call.hedgeAfter !== undefined ? repeated(attempt) : 'exact'),
     };
     if (!call.onFailure || fallbackRatio === 0) return { attempt, result: retried, tries, fallbackRatio };
     const rescue = this.of(call.onFailure);
@@ -191,6 +203,19 @@ export class Outcomes {
       accuracy: worse(retried.accuracy, rescue.accuracy),
     };
     return { attempt, result, tries, fallbackRatio };
+  }
+
+  /** Probability that a try fails and its retry finds the same long or full queue. */
+  private sameFailure(call: Call, { failed }: Outcome): number {
+    const timeouts = failed[TIMEOUT] ?? 0;
+    const slow =
+      timeouts > 0 && timeouts < 1 ? (timeouts * (timeouts ** (this.inTime.get(call)?.recovery ?? 1) - timeouts)) / (1 - timeouts) : 0;
+    if (!failed[REJECTED]) return slow;
+    const station = firstStation(call.body) ?? -1;
+    const { loss = 0, utilisation = 0 } = this.state.stations[station] ?? {};
+    const departures = ((this.state.settled[station]?.rate ?? 0) * (1 - loss)) / utilisation;
+    // A full queue has no place until its next departure.
+    return departures > 0 ? slow + Math.min(loss, failed[REJECTED]) / (1 + (call.backoff * departures) / 2) : slow;
   }
 
   /** Outcome of a single try. */

@@ -121,6 +121,7 @@ export class Consumers {
       queueLength: offered.rate * meanWait,
       accuracy: 'rough',
       tail: 'rough',
+      errors: null,
       method: `M/M/c with at most ${members} consumers`,
     };
   }

@@ -6,7 +6,6 @@ import {
   type Call,
   type Network,
   type Source,
-  type Station,
   type Step,
   type Store,
   type StoreState,
@@ -14,17 +13,13 @@ import {
 import type { State } from './mean-time.js';
 import type { PoolWait } from './stations/pool-wait.js';
 import { programFacts } from './program.js';
-import type { Served } from './stations/offered-load.js';
 import { isIgnored, NOTHING_SHED } from './stations/shedder.js';
-import { waitProbability } from './stations/station.js';
 import type { Admission } from './admission.js';
 
 /** Ratio of a breaker's error threshold, or of a retry budget, below which failures and retries have no visible effect. */
 const RARE_FAILURES = 0.5;
 /** Ratio of the misses that wait for the load of another one, below which the error of their latency is part of its accuracy. */
 const RARE_COALESCING = 0.1;
-/** Ratio of refused requests that has no visible effect. */
-const RARE_REFUSALS = 1e-4;
 
 /** The state that decides which guards matter. */
 interface Load extends State {
@@ -35,7 +30,7 @@ interface Load extends State {
 
 /**
  * Finds the features that the solver ignores and that matter under the current load: timeouts at overloaded pools, load
- * shedders without a solution, active CoDel, breakers that may open, retry budgets that may be used up, possible retry storms, random
+ * shedders without a solution, CoDel without a solution, breakers that may open, retry budgets that may be used up, possible retry storms, random
  * machine failures, and coalesced misses. A result that depends on one of them is `rough`, however accurate the rest is.
  */
 export class IgnoredGuards {
@@ -113,7 +108,7 @@ export class IgnoredGuards {
       return `that retries meet the same outage of ${this.network.owners[step.owner] ?? ''}`;
     if (step.do === 'shed' && this.isIgnored(step)) return `the load shedding of ${this.network.shedders?.[step.shedder]?.owner ?? ''}`;
     if (step.do === 'serve' && this.unknownLoads.has(step.station)) return this.unknownLoads.get(step.station) ?? null;
-    if (step.do === 'serve' && shedsByDelay(this.network.stations[step.station], this.traffic.stations[step.station]))
+    if (step.do === 'serve' && this.traffic.stations[step.station]?.ignoresCodel)
       return `the load shedding of ${this.network.stations[step.station]?.owner ?? ''} by CoDel`;
     if (step.do === 'lookup' && this.traffic.saturating.has(step.store))
       return `that the misses of ${this.network.stores[step.store]?.owner ?? ''} queue until enough of them share a load`;
@@ -138,7 +133,7 @@ export class IgnoredGuards {
         return (
           this.unknownLoads.has(step.station) ||
           station?.breakdowns !== undefined ||
-          shedsByDelay(station, this.traffic.stations[step.station])
+          this.traffic.stations[step.station]?.ignoresCodel === true
         );
       }
       case 'lookup':
@@ -184,19 +179,4 @@ export function waitsForLoads(store: Store | undefined, state: StoreState | unde
 /** Ratio of the misses that wait while another request loads the same value. */
 export function coalescedRatio(store: Store | undefined, state: StoreState | undefined): number {
   return store?.coalesced === true && state ? 1 - state.firstMisses : 0;
-}
-
-/**
- * Returns true when CoDel may refuse requests at the station. The solver has only an upper estimate for that: one request in each interval for
- * which the waits stay above the target. A long queue lasts for about the relaxation time.
- */
-export function shedsByDelay(station: Station | undefined, served: Served | undefined): boolean {
-  if (!station?.codel || !served || served.meanWait === 0) return false;
-  const { target, interval } = station.codel;
-  const { wait, meanWait, utilisation, queueLength } = served;
-  if (meanWait > target) return true;
-  const waits = waitProbability(wait, utilisation);
-  const relaxation = ((meanWait / waits) * (1 - utilisation)) / (1 - Math.sqrt(utilisation)) ** 2;
-  const requests = ((queueLength / meanWait) * interval) / (station.queueing === 'central' ? 1 : station.replicas);
-  return !(waits * Math.exp((-target * waits) / meanWait - interval / relaxation) < RARE_REFUSALS * Math.max(1, requests));
 }

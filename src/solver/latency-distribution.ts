@@ -73,6 +73,27 @@ export function limitQuality({ mean, tail }: Quality, accuracy: Accuracy): Quali
   return { mean: Math.max(mean, ERRORS[accuracy]), tail: Math.max(tail, ERRORS[accuracy]) };
 }
 
+/** Quality of two times in sequence. Their errors partly cancel, so they add up as between equal and independent ones. */
+export function qualityOfSum(first: LatencyDistribution, second: LatencyDistribution): Quality {
+  const [one, other] = [first.ok, second.ok];
+  if (!one || !other || !(one.mean + other.mean > 0 && one.mean + other.mean < Infinity))
+    return new QualityBlend().with(1, one, first.quality).with(1, other, second.quality).quality;
+  const [early, late] = [slowTime(one), slowTime(other)];
+  return {
+    mean: partlyCancelled(one.mean * first.quality.mean, other.mean * second.quality.mean) / (one.mean + other.mean),
+    tail: partlyCancelled(early * first.quality.tail, late * second.quality.tail) / (early + late),
+  };
+}
+
+function partlyCancelled(one: number, other: number): number {
+  return Math.sqrt(one * one + one * other + other * other);
+}
+
+/** Seconds that a slow request takes. */
+function slowTime({ mean, shift }: Pick<TimeDistribution, 'mean' | 'shift'>): number {
+  return shift + 3 * (mean - shift);
+}
+
 /** Quality of a time that consists of several parts. Variable parts count more for percentiles than for means. */
 export class QualityBlend {
   private time = 0;
@@ -85,7 +106,7 @@ export class QualityBlend {
     if (!dist || !Number.isFinite(dist.mean)) return this;
     this.time += weight * dist.mean;
     this.mean += weight * dist.mean * quality.mean;
-    const late = weight * (dist.shift + 3 * (dist.mean - dist.shift));
+    const late = weight * slowTime(dist);
     this.longest += late;
     this.tail += late * quality.tail;
     return this;

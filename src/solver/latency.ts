@@ -9,7 +9,7 @@ import { withHedging } from './distributions/hedging.js';
 import type { Wait } from './stations/queue.js';
 import { waitProbability } from './stations/station.js';
 import { joinLatencies, type Branch } from './distributions/join.js';
-import { QualityBlend, withError, errorOf, EXACT, type Quality, type LatencyDistribution } from './latency-distribution.js';
+import { QualityBlend, qualityOfSum, withError, errorOf, EXACT, type Quality, type LatencyDistribution } from './latency-distribution.js';
 import { LatencySums } from './latency-sums.js';
 import type { Traffic } from './traffic.js';
 import { toTimeDistribution, truncate } from './distributions/transforms.js';
@@ -60,7 +60,7 @@ export class Latencies {
       case 'serve':
         return this.serve(step);
       case 'delay':
-        return { ok: this.time(step.time), failed: null, quality: EXACT, queues: 0, isUnbounded: false };
+        return { ok: this.time(step.time), failed: null, quality: withError(EXACT, step.error ?? 0), queues: 0, isUnbounded: false };
       case 'limit':
         return this.refusal(this.traffic.admission.refusals[step.limiter] ?? 0);
       case 'shed':
@@ -139,7 +139,7 @@ export class Latencies {
       .slice(0, Math.max(1, Math.min(steps.length, replicas * servers)));
     const joined = joinLatencies(this.lattice, this.network, this.traffic, inService, inService.length);
     const wait = waitDistribution(this.lattice, last, noLoad(), (each) => this.time(each));
-    const quality = { mean: waitError(served.accuracy, served, offered), tail: waitError(served.tail, served, offered) };
+    const quality = { mean: waitError('mean', served, offered), tail: waitError('tail', served, offered) };
     const latency = this.sums.after({ ok: wait, failed: null, quality, queues: 1, isUnbounded: false }, joined);
     return { step: { do: 'fork', branches: steps, need: steps.length }, latency };
   }
@@ -182,7 +182,8 @@ export class Latencies {
       wait.type === 'exponential' ? waitDistribution(this.lattice, { wait, meanWait }, noLoad(), (each) => this.time(each)) : null;
     const after = (part: TimeDistribution | null): TimeDistribution | null =>
       part && scaled(dist ? convolve(this.lattice, dist, part) : part, 1 - loss);
-    const error = { mean: errorOf(accuracy), tail: errorOf(accuracy) };
+    // The wait depends on the whole time of the calls, and on its distribution.
+    const error = withError(EXACT, 2 * errorOf(accuracy));
     return {
       ...body,
       ok: after(body.ok),
@@ -210,7 +211,7 @@ export class Latencies {
       return { ok: null, failed: null, quality: EXACT, queues: 1, isUnbounded: true };
     }
     const service = this.time(time);
-    const waits = waitsOf(served, step, this.traffic.batched);
+    const waits = waitsOf(served, step, this.traffic.arrivers);
     // Requests without a rank or class share one distribution of the wait.
     const wait = waits === served ? this.waits.get(station) : undefined;
     const dist = wait === undefined ? this.computeWait(station, waits, offered, waits === served) : wait;
@@ -220,13 +221,13 @@ export class Latencies {
     // When other requests slow a service down, its time is only as accurate as the wait.
     const slowed = this.network.stations[station]?.slowdown !== undefined;
     const share = slowed ? 1 : dist && waits.meanWait > 0 ? waits.meanWait / (waits.meanWait + service.mean) : 0;
-    const unseen = unseenWait(served, offered);
+    const unseen = unseenWait(served, offered, this.network.stations[station]?.servers ?? 1);
     const quality: Quality = {
-      mean: unseen + waitError(served.accuracy, served, offered) * share,
+      mean: unseen + waitError('mean', served, offered) * share,
       tail:
         2 * unseen +
         edgeError(time, dist !== null && waits.meanWait > 1e-4 * service.mean) +
-        waitError(served.tail, served, offered) * (slowed ? 1 : tailShare(waits, served.utilisation, service.mean)),
+        waitError('tail', served, offered) * (slowed ? 1 : tailShare(waits, served.utilisation, service.mean)),
     };
     return { ok: scaled(ok, 1 - loss), failed, quality, queues: dist ? 1 : 0, isUnbounded: false };
   }
@@ -275,7 +276,7 @@ export class Latencies {
       sum = {
         ok: next.ok && convolve(this.lattice, sum.ok, next.ok),
         failed: this.sums.combine(sum.failed, failed),
-        quality: new QualityBlend().with(1, sum.ok, sum.quality).with(1, next.ok, next.quality).quality,
+        quality: qualityOfSum(sum, next),
         queues: sum.queues + next.queues,
         isUnbounded: sum.isUnbounded || next.isUnbounded,
       };
@@ -303,7 +304,7 @@ export class Latencies {
     const scv = served.wait.type === 'exponential' ? served.wait.scv : undefined;
     const wait: Wait = { type: 'exponential', probability, mean, ...(scv === undefined ? {} : { scv }) };
     const ok = waitDistribution(this.lattice, { wait, meanWait: probability * mean }, noLoad(), (each) => this.time(each));
-    const quality = { mean: waitError(served.accuracy, served, offered), tail: waitError(served.tail, served, offered) };
+    const quality = { mean: waitError('mean', served, offered), tail: waitError('tail', served, offered) };
     const rest = this.sums.repeated(this.withoutWaitAt(station).of(body), times);
     return ok ? this.sums.after(this.sums.repeated({ ok, failed: null, quality, queues: 1, isUnbounded: false }, groups), rest) : rest;
   }

@@ -1,9 +1,10 @@
 import { memoiseByObject } from '../model/index.js';
 import { joinTime, mean, variance, type Step, type StoreState } from '../network/index.js';
-import { waitsOf } from './stations/disciplines.js';
+import { firstStation, firstStations } from './stations/arrivals.js';
+import { waitsOf, type Arrivers } from './stations/disciplines.js';
 import type { Outcomes } from './call-outcomes.js';
 import type { PoolWait } from './stations/pool-wait.js';
-import type { Served } from './stations/offered-load.js';
+import type { BatchWaits, Served } from './stations/offered-load.js';
 
 /** The solved state that times are computed from. */
 export interface State {
@@ -11,8 +12,7 @@ export interface State {
   readonly stores: readonly StoreState[];
   readonly outcomes: Outcomes;
   readonly pools: { readonly waits: readonly PoolWait[] };
-  /** Steps whose requests arrive in batches. */
-  readonly batched: ReadonlySet<Step>;
+  readonly arrivers: Arrivers;
 }
 
 /**
@@ -26,7 +26,7 @@ export function meanTime(traffic: State, step: Step): number {
       let reached = 1;
       let previous: Step | null = null;
       for (const each of step.steps) {
-        if (previous) reached *= traffic.outcomes.of(previous).ok;
+        if (previous && previous.do !== 'delay') reached *= traffic.outcomes.of(previous).ok;
         if (reached === 0) break;
         sum += reached * meanTime(traffic, each);
         previous = each;
@@ -35,7 +35,7 @@ export function meanTime(traffic: State, step: Step): number {
     }
     case 'serve': {
       const served = traffic.stations[step.station];
-      return served ? (mean(step.time) + waitsOf(served, step, traffic.batched).meanWait) * (1 - served.loss) : mean(step.time);
+      return served ? (mean(step.time) + waitsOf(served, step, traffic.arrivers).meanWait) * (1 - served.loss) : mean(step.time);
     }
     case 'delay':
       return mean(step.time);
@@ -43,17 +43,17 @@ export function meanTime(traffic: State, step: Step): number {
       const hit = traffic.stores[step.store]?.hitRatio ?? 0;
       return (hit > 0 ? hit * meanTime(traffic, step.hit) : 0) + (hit < 1 ? (1 - hit) * meanTime(traffic, step.miss) : 0);
     }
-    case 'choose':
-      return step.choices.reduce(
-        (sum, choice) => (choice.probability > 0 ? sum + choice.probability * meanTime(traffic, choice.step) : sum),
-        0,
-      );
+    case 'choose': {
+      let sum = 0;
+      for (const choice of step.choices) if (choice.probability > 0) sum += choice.probability * meanTime(traffic, choice.step);
+      return sum;
+    }
     case 'repeat': {
       const once = traffic.outcomes.of(step.body).ok;
       return meanTime(traffic, step.body) * (once < 1 ? (1 - once ** step.times) / (1 - once) : step.times);
     }
     case 'fork': {
-      const times = step.branches.map((branch) => meanTime(traffic, branch));
+      const times = branchTimes(traffic, step);
       // Only the variable parts of the branches make the slowest one slower than the mean.
       const fixed = step.need > 0 ? times.reduce((least, time) => Math.min(least, time), fixedTime(step.branches)) : 0;
       return (
@@ -85,6 +85,26 @@ export function meanTime(traffic: State, step: Step): number {
     case 'read':
       return 0;
   }
+}
+
+/** Mean times of the branches of a fork. Branches that wait for each other at a station count as one, which ends with the last of them. */
+function branchTimes(traffic: State, { branches, need }: Extract<Step, { do: 'fork' }>): number[] {
+  if (need < branches.length || traffic.arrivers.batched.size === 0) return branches.map((branch) => meanTime(traffic, branch));
+  const times: number[] = [];
+  const groups = new Map<BatchWaits, number[]>();
+  for (const branch of branches) {
+    const time = meanTime(traffic, branch);
+    const waits = (firstStations(branches).get(branch) ?? 1) > 1 && traffic.stations[firstStation(branch) ?? -1]?.waitsByRequest?.batches;
+    if (!waits) times.push(time);
+    else groups.set(waits, [...(groups.get(waits) ?? []), Math.max(0, time - waits.batched.meanWait)]);
+  }
+  for (const [{ last, servers }, rests] of groups) {
+    const inService = rests.sort((a, b) => b - a).slice(0, servers);
+    const fixed = Math.min(fixedTime(branches), ...inService);
+    const varying = inService.map((time) => time - fixed);
+    times.push(last.meanWait + fixed + joinTime(varying, varying.length));
+  }
+  return times;
 }
 
 /** Squared coefficient of variation of the time of a step without waits, when it succeeds at the first try and every cache misses. */

@@ -1,6 +1,4 @@
 import {
-  keyGroups,
-  mean,
   type Accuracy,
   type Call,
   type CallMeasure,
@@ -9,7 +7,6 @@ import {
   type LatencyMeasure,
   type Measurements,
   type Network,
-  type ReplicaSetMeasure,
   type StationMeasure,
 } from '../network/index.js';
 import type { Closed } from './stations/closed.js';
@@ -20,7 +17,9 @@ import { refusalAccuracy } from './stations/limiter.js';
 import { noGuardLoad } from './stations/shedder.js';
 import { logMeasures } from './stations/logs.js';
 import { estimate, latencyOf, withUnbounded } from './estimates.js';
-import { IgnoredGuards, shedsByDelay } from './ignored-guards.js';
+import { replicaSetMeasure, unmeasured } from './replica-sets.js';
+import { possibleCauses } from './possible-causes.js';
+import { IgnoredGuards } from './ignored-guards.js';
 import { isOverloaded, Methods } from './methods.js';
 import type { Times, CallTimes } from './times.js';
 import { accuracyOf, combined, limitOf, limitQuality, withError, worse } from './latency-distribution.js';
@@ -54,10 +53,13 @@ export function measure(solved: Solved): Measurements {
       const rateAccuracy = worse(worse(accuracy, solved.closed.accuracy), traffic.lookupAccuracy[store] ?? 'exact');
       const used = rate + (traffic.changes[store]?.writes ?? 0);
       const toEstimate = (value: number | undefined): Estimate => estimate(value ?? null, rateAccuracy, state?.method ?? '');
+      // A load that fails stores nothing.
+      const load = traffic.loads[store];
+      const failed = load && (state?.evictions ?? 0) > 0 ? 1 - traffic.outcomes.of(load).ok : 0;
       // The split between evictions and expirations depends on the whole distribution of the lifetimes.
       const removals = (own: number, other: number): Estimate => ({
-        ...toEstimate(used * own),
-        accuracy: own > 0 ? worse(rateAccuracy, accuracyOf(other / own)) : rateAccuracy,
+        ...toEstimate((used - rate * failed) * own),
+        accuracy: own > 0 ? worse(rateAccuracy, accuracyOf(other / own + 2 * failed)) : rateAccuracy,
       });
       return {
         lookups: toEstimate(rate),
@@ -88,7 +90,7 @@ export function measure(solved: Solved): Measurements {
         'M/D/1 with finite capacity (token bucket)',
       ),
     })),
-    replicaSets: network.replicaSets.map((_, set) => replicaSetMeasure(solved, set)),
+    replicaSets: network.replicaSets.map((_, set) => replicaSetMeasure(network, traffic, set)),
     ...(network.logs
       ? {
           logs: logMeasures(
@@ -117,6 +119,7 @@ function flowMeasure({ network, traffic, times, closed }: Solved, flow: number, 
     rateAccuracy: traffic.flowAccuracy[flow] ?? 'exact',
     ignored: ignored.affects(program.body),
     feature: ignored.mainFeature(program.body),
+    causes: ignored.affects(program.body) ? possibleCauses(network, program.body) : 0,
     closed,
     method: closed.method ?? methods.of(program.body),
   });
@@ -132,6 +135,8 @@ interface Calls {
   readonly ignored: boolean;
   /** The feature among them that can change the results by factors. */
   readonly feature: string | null;
+  /** Causes of failures that such features can change, as bits in the order of `CAUSES`. */
+  readonly causes: number;
   readonly closed: Closed;
   readonly method: string;
 }
@@ -187,13 +192,14 @@ function areEqual(one: Calls, other: Calls): boolean {
     one.rateAccuracy === other.rateAccuracy &&
     one.ignored === other.ignored &&
     one.feature === other.feature &&
+    one.causes === other.causes &&
     one.method === other.method &&
     one.closed.accuracy === other.closed.accuracy &&
     equalOutcomes(one.outcome, other.outcome)
   );
 }
 
-function computeMeasure({ times, outcome: ended, rate, rateAccuracy: offered, ignored, closed, method }: Calls): CallMeasure {
+function computeMeasure({ times, outcome: ended, rate, rateAccuracy: offered, ignored, causes, closed, method }: Calls): CallMeasure {
   const rateAccuracy = worse(offered, closed.accuracy);
   const found = withError(times.quality, CLOSED_SOURCE_ERRORS[closed.accuracy]);
   // Which requests an overloaded queue answers depends on how long it has grown.
@@ -202,21 +208,28 @@ function computeMeasure({ times, outcome: ended, rate, rateAccuracy: offered, ig
   const latencyMethod = times.isUnbounded ? `${method}: latency grows without end` : method;
   const { latency, apdex } = latencyOf(times.summary, { quality, queues: times.queues }, latencyMethod);
   const hasCalls = rate > 0;
+  // In a queue that grows without limit no request is fast, and the number inside is as certain as the overload.
+  const isEndless = times.isUnbounded && !ignored && ended.accuracy !== 'rough';
   // Shared by all causes that never happen.
-  const never = estimate(hasCalls ? 0 : null, ignored ? 'rough' : 'exact', method);
+  const never = estimate(hasCalls ? 0 : null, 'exact', method);
   // An error in the ratio of the failures hardly changes that of the answers when there are few.
-  const answered = ignored || outcome.ok === 0 ? outcome.accuracy : accuracyOf((limitOf(outcome.accuracy) * (1 - outcome.ok)) / outcome.ok);
+  const answered = ignored || outcome.ok === 0 ? outcome.accuracy : answeredAccuracy(outcome);
   return {
     arrivalRate: estimate(rate, rateAccuracy, 'traffic equations'),
     throughput: estimate(rate * outcome.ok, worse(answered, rateAccuracy), method),
-    inFlight: estimate(rate * times.busy, worse(accuracyOf(combined(quality.mean)), rateAccuracy), `${method}; Little's law`),
+    inFlight: estimate(
+      rate * times.busy,
+      worse(isEndless ? 'fair' : accuracyOf(combined(quality.mean)), rateAccuracy),
+      `${method}; Little's law`,
+    ),
     latency:
       times.isUnbounded && outcome.unserved > 0
         ? withUnbounded(latency, 1 - times.summary.mass / (outcome.ok + outcome.unserved), latencyMethod)
         : latency,
     errors: byCause((cause) => {
       const failed = outcome.failed[cause] ?? 0;
-      return hasCalls && failed > ROUNDING ? estimate(failed, outcome.accuracy, method) : never;
+      if (hasCalls && failed > ROUNDING) return estimate(failed, outcome.accuracy, method);
+      return (causes & (1 << cause)) === 0 ? never : { ...never, accuracy: 'rough' };
     }),
     availability: estimate(
       hasCalls ? outcome.ok : null,
@@ -225,8 +238,20 @@ function computeMeasure({ times, outcome: ended, rate, rateAccuracy: offered, ig
     ),
     apdex: !hasCalls
       ? estimate(null, 'exact', method)
-      : { ...apdex, accuracy: times.isUnbounded || isOverloaded(method) ? 'rough' : worse(apdex.accuracy, answered) },
+      : {
+          ...apdex,
+          accuracy:
+            isEndless && apdex.value === 0 ? 'fair' : times.isUnbounded || isOverloaded(method) ? 'rough' : worse(apdex.accuracy, answered),
+        },
   };
+}
+
+/** Factor by which a rough ratio of rare failures may be too low. */
+const RARE_FAILURE_FACTOR = 4;
+
+function answeredAccuracy({ ok, accuracy }: Outcome): Accuracy {
+  const error = (limitOf(accuracy) * (1 - ok)) / ok;
+  return accuracyOf(accuracy === 'rough' ? Math.max(error, Math.min(limitOf('fair'), RARE_FAILURE_FACTOR * error)) : error);
 }
 
 /** Measures each owner over all calls that reach it, weighted with the rate of their tries. */
@@ -244,13 +269,19 @@ function ownerMeasures({ network, traffic, times, closed }: Solved, methods: Met
     const rate = reached.reduce((sum, each) => sum + each.rate, 0);
     if (rate === 0) return noCalls('no calls');
     const parts = reached.map(({ call, rate: part }) => ({ call, weight: part / rate }));
+    const [only] = reached;
+    const isIgnored = reached.some(({ call }) => ignored.affects(call));
     return callMeasure({
       times: times.calls(parts),
-      outcome: mixOutcomes(parts.map(({ call, weight }) => [weight, traffic.outcomes.ofCall(call).attempt])),
+      outcome:
+        only && reached.length === 1
+          ? traffic.outcomes.ofCall(only.call).attempt
+          : mixOutcomes(parts.map(({ call, weight }) => [weight, traffic.outcomes.ofCall(call).attempt])),
       rate,
       rateAccuracy: reached.reduce<Accuracy>((all, { accuracy }) => worse(all, accuracy), 'exact'),
-      ignored: reached.some(({ call }) => ignored.affects(call)),
-      feature: reached.reduce<string | null>((found, { call }) => found ?? ignored.mainFeature(call), null),
+      ignored: isIgnored,
+      feature: isIgnored ? reached.reduce<string | null>((found, { call }) => found ?? ignored.mainFeature(call), null) : null,
+      causes: isIgnored ? reached.reduce((all, { call }) => all | possibleCauses(network, call), 0) : 0,
       closed,
       method: closed.method ?? methods.of(...parts.map(({ call }) => call.body)),
     });
@@ -277,12 +308,15 @@ function stationMeasure({ network, traffic, closed }: Solved, station: number): 
   // Closed sources that are solved by their rates have the waits of open queues.
   const isSolved =
     (closed.accuracy === 'exact' || traffic.fixed.get(station) === served) &&
-    !shedsByDelay(network.stations[station], served) &&
+    !served.ignoresCodel &&
     (offered.shed?.accuracy ?? 'exact') === 'exact';
-  const accuracy = worse(accuracyOf(isSolved ? waitError(served.accuracy, served, offered) : 1), rateAccuracy);
+  const accuracy = worse(accuracyOf(isSolved ? waitError('mean', served, offered) : 1), rateAccuracy);
   const carried = network.stations[station]?.breakdowns
     ? accuracy
-    : worse(rateAccuracy, accuracyOf(served.loss * limitOf(lossAccuracy(served, offered))));
+    : worse(
+        served.ignoresCodel ? worse(rateAccuracy, 'fair') : rateAccuracy,
+        accuracyOf(served.loss * limitOf(lossAccuracy(served, offered))),
+      );
   const method = closed.method ?? 'traffic equations';
   const before = stationCache.get(served);
   if (before) {
@@ -305,61 +339,6 @@ function stationMeasure({ network, traffic, closed }: Solved, station: number): 
   };
   stationCache.set(served, { key: [rate, rateAccuracy, carried, method], measure });
   return measure;
-}
-
-function replicaSetMeasure({ network, traffic }: Solved, index: number): ReplicaSetMeasure {
-  const set = network.replicaSets[index];
-  const none = estimate(null, 'exact', 'no failover in the steady state');
-  if (!set) return unmeasured(none);
-  const lag = mean(set.lag);
-  const accuracy = set.primaries.some((primary) => network.stations[primary]?.breakdowns) ? 'rough' : 'exact';
-  const commits = traffic.commits[index] ?? [];
-  const reads = traffic.reads[index] ?? [];
-  const read = reads.reduce((sum, rate) => sum + rate, 0);
-  const groups = keyGroups(set.popularity ?? { type: 'uniform' }, Math.max(1, set.records ?? 1));
-  const written = commits.reduce((sum, rate) => sum + rate, 0);
-  /** Probability that a record changes within the lag, when reads and writes have the same popularity. */
-  const changeProbability = (shard: number): number => {
-    const within = (commits[shard] ?? 0) * lag;
-    return groups.reduce((sum, { count, probability }) => sum - count * probability * Math.expm1(-within * probability), 0);
-  };
-  const others = 1 - 1 / (set.leaders ?? 1);
-  const conflicts = commits.reduce(
-    (sum, rate, shard) => sum + (others > 0 && written > 0 ? (rate / written) * others * changeProbability(shard) : 0),
-    0,
-  );
-  let stale = 0;
-  reads.forEach((rate, shard) => {
-    const followers = set.leaders === undefined ? (network.stations[set.followers[shard] ?? -1]?.replicas ?? 0) : set.leaders - 1;
-    // A semi-synchronous commit has waited for one of the followers.
-    const behind = set.replication === 'sync' || followers === 0 ? 0 : set.replication === 'semi_sync' ? 1 - 1 / followers : 1;
-    stale += read > 0 && behind > 0 ? (rate / read) * behind * changeProbability(shard) : 0;
-  });
-  return {
-    writes: estimate(written, 'exact', 'traffic equations'),
-    lostWrites: estimate(0, accuracy, 'no failover in the steady state'),
-    staleReads: estimate(read > 0 ? stale : null, 'fair', 'Poisson writes within the mean lag'),
-    conflicts: estimate(written > 0 ? conflicts : null, 'fair', 'Poisson writes to other leaders within the mean lag'),
-    lag: estimate(set.replication === 'sync' ? 0 : lag, 'exact', 'mean of its distribution'),
-    failoverTime: none,
-    failovers: estimate(0, accuracy, 'no failover in the steady state'),
-    leaderless: estimate(0, accuracy, 'no failover in the steady state'),
-    copyAge: none,
-  };
-}
-
-function unmeasured(none: Estimate): ReplicaSetMeasure {
-  return {
-    writes: none,
-    lostWrites: none,
-    staleReads: none,
-    conflicts: none,
-    lag: none,
-    failoverTime: none,
-    failovers: none,
-    leaderless: none,
-    copyAge: none,
-  };
 }
 
 /** Returns measurements without values and with an error. Every list has its normal length and every value is null. */

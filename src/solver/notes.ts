@@ -1,7 +1,7 @@
 import { formatQuantity } from '../model/index.js';
 import type { Experiment, Network, Scaler } from '../network/index.js';
 import { guardNotes } from './stations/guards.js';
-import { shedsByDelay, waitsForLoads } from './ignored-guards.js';
+import { waitsForLoads } from './ignored-guards.js';
 import { stormFactors, type Storm } from './retry-storms.js';
 import type { Traffic } from './traffic.js';
 
@@ -20,8 +20,7 @@ export function notesOf(network: Network, experiment: Experiment, traffic: Traff
     const offered = traffic.offered[index];
     if (!served || !offered) return;
     const name = station.role ? `${station.owner} (${station.role})` : station.owner;
-    if (shedsByDelay(station, served))
-      notes.push(`The results ignore the load shedding of ${name} by CoDel. Simulate the design to include it.`);
+    if (served.ignoresCodel) notes.push(`The results ignore the load shedding of ${name} by CoDel. Simulate the design to include it.`);
     if (served.unserved > 0) {
       const growth = formatQuantity(offered.rate * served.unserved, 'number', 2);
       const grows = `its queue grows by ${growth} ${growth === '1' ? 'request' : 'requests'} per second, without end`;
@@ -58,15 +57,16 @@ function stormNotes(network: Network, traffic: Traffic, storms: readonly Storm[]
   return network.stations.flatMap((station, index) => {
     const served = traffic.stations[index];
     const factor = factors[index] ?? 1;
-    if (!served || served.loss > 0 || factor <= 1 || station.capacity !== null) return [];
+    if (!served || factor <= 1) return [];
     const storm = storms.find((each) => each.station === index);
+    if (!storm && station.capacity !== null) return [];
     const name = station.role ? `${station.owner} (${station.role})` : station.owner;
     const after = formatQuantity(storm?.after ?? 0, 'duration', 2);
     if (storm?.hasBreaker)
       return storm.after < YEAR
         ? [`Random load peaks overload ${name} about every ${after}. Circuit breakers then refuse its calls until it has recovered.`]
         : [];
-    if (served.wait.type === 'endless') {
+    if (served.wait.type === 'endless' || (served.loss > 0 && served.utilisation > 0.99)) {
       if (!storm) return [];
       const burst = storm.after > 0 ? `, until a load peak causes timeouts and retries, after about ${after}` : '';
       return [`Retries keep ${name} overloaded. Without them it handles its load${burst}.`];

@@ -1,10 +1,11 @@
 import { awaitedDemand, type Network, type Pool, type Step } from '../network/index.js';
 import { worse } from './latency-distribution.js';
 import { meanTime, timeVariation, type State } from './mean-time.js';
+import { withFirstWait } from './stations/batches.js';
 import { erlangB, erlangC } from './stations/erlang.js';
 import { FREE, type PoolWait } from './stations/pool-wait.js';
 import { ratesByUsers } from './stations/mean-value-analysis.js';
-import type { Offered, Served } from './stations/offered-load.js';
+import type { BatchWaits, Offered, Served } from './stations/offered-load.js';
 import { admitted, withDoubt, withLimit, type Stream } from './stations/stream.js';
 import { dispersionOf } from './stations/dispersion.js';
 import { waitProbability } from './stations/station.js';
@@ -169,7 +170,10 @@ export class Pools {
       const within = Math.max(0, limited.inside / limited.rate - held);
       // Where the pool removes little of the wait of M/M/c, it removes little of the real one.
       const kept = open > 0 && served.meanWait < Infinity ? Math.min(1, within / open) ** 4 : 0;
-      const now = limitWait(served, offered, (1 - kept) * (longer + within / busiest.visits) + (kept > 0 ? kept * served.meanWait : 0));
+      const batches = parallelCalls(served, offered);
+      const now = batches
+        ? limitFirstWait(served, offered, batches, within)
+        : limitWait(served, offered, (1 - kept) * (longer + within / busiest.visits) + (kept > 0 ? kept * served.meanWait : 0));
       this.unlimited.set(now, served);
       // Several pools may limit one station.
       if (now.meanWait < present.meanWait || this.limitedBy[busiest.index] === index) {
@@ -183,8 +187,14 @@ export class Pools {
   /** The state without endless waits at pools. A pool around an overloaded one lets in fewer calls, which may end that overload. */
   private withoutOverload(traffic: State): State {
     if (this.waits.every(({ meanWait }) => meanWait < Infinity)) return traffic;
-    const { stations, stores, outcomes, batched } = traffic;
-    return { stations, stores, outcomes, batched, pools: { waits: this.waits.map((found) => (found.meanWait < Infinity ? found : FREE)) } };
+    const { stations, stores, outcomes, arrivers } = traffic;
+    return {
+      stations,
+      stores,
+      outcomes,
+      arrivers,
+      pools: { waits: this.waits.map((found) => (found.meanWait < Infinity ? found : FREE)) },
+    };
   }
 
   /** The station with the least spare capacity for the calls of a pool. `through` is the ratio of them that got a connection until now. */
@@ -207,13 +217,17 @@ export class Pools {
       const others = Math.max(0, (traffic.offered[index]?.work ?? 0) - own);
       // The pool does not limit the queue of requests that do not pass it.
       if (others > own) continue;
-      const servers = Math.max(1, Math.round(all - others));
+      // Parallel calls take several servers at once.
+      const offered = traffic.offered[index];
+      const width =
+        offered && parallelCalls(traffic.stations[index], offered) ? Math.min(all, 1 + (2 * offered.batchAhead) / offered.rate) : 1;
+      const servers = Math.max(1, Math.round((all - others) / width));
       const utilisation = (rate * work) / Math.max(1e-9, all - others);
       if (utilisation <= highest) continue;
       highest = utilisation;
       // With a part of a server free, services take longer.
-      const service = (work / visits) * (servers / Math.max(1e-9, all - others));
-      found = { index, visits, servers, service, stretch: Math.max(0, service - work / visits) };
+      const service = (work / visits) * ((servers * width) / Math.max(1e-9, all - others));
+      found = { index, visits: visits / width, servers, service, stretch: Math.max(0, service - work / visits) };
     }
     return found;
   }
@@ -223,8 +237,10 @@ export class Pools {
 function withoutWait<Result>(index: number, traffic: Load, compute: () => Result): Result {
   const before = traffic.stations.slice();
   before.forEach((served, station) => {
-    if (station === index || served.wait.type === 'endless' || served.wait.type === 'uniform')
-      traffic.stations[station] = { ...served, wait: { type: 'none' }, meanWait: 0, unserved: 0, waitsByRequest: {} };
+    if (station !== index && served.wait.type !== 'endless' && served.wait.type !== 'uniform') return;
+    const batches = parallelCalls(served, traffic.offered[station]);
+    const waitsByRequest = batches ? { batches: withFirstWait(batches, 0) } : {};
+    traffic.stations[station] = { ...served, wait: { type: 'none' }, meanWait: 0, unserved: 0, waitsByRequest };
   });
   const found = compute();
   before.forEach((served, station) => (traffic.stations[station] = served));
@@ -298,6 +314,18 @@ function limitWait(served: Served, offered: Offered, meanWait: number): Served {
     queueLength: offered.rate * meanWait,
     accuracy: meanWait < 0.8 * served.meanWait ? 'rough' : worse(served.accuracy, 'fair'),
     tail: 'rough',
+    errors: null,
     method: `${served.method}, limited by a pool`,
   };
+}
+
+/** The waits of parallel calls at a station. Undefined without such calls. They wait for each other however small a pool is. */
+function parallelCalls(served: Served | undefined, offered: Offered | undefined): BatchWaits | undefined {
+  return offered?.isPeriodic === false && !offered.overflow ? served?.waitsByRequest?.batches : undefined;
+}
+
+/** Limits the time for which parallel calls wait for those of other requests. */
+function limitFirstWait(served: Served, offered: Offered, batches: BatchWaits, seconds: number): Served {
+  const limited = limitWait(served, offered, Math.max(0, served.meanWait - batches.single.meanWait + seconds));
+  return limited === served ? served : { ...limited, waitsByRequest: { batches: withFirstWait(batches, seconds) } };
 }

@@ -2,6 +2,7 @@ import { awaitedDemand, type Call, type Network, type RouterPolicy, type Station
 import { meanTime } from './mean-time.js';
 import { programFacts } from './program.js';
 import type { Offered, Waits } from './stations/offered-load.js';
+import { RARE_LOSS } from './stations/queue.js';
 import { waitProbability } from './stations/station.js';
 import type { Traffic } from './traffic.js';
 
@@ -37,7 +38,7 @@ export function findStorms(network: Network, traffic: Traffic): readonly Storm[]
   const factors = stormFactors(network);
   const atRisk = network.stations.map(({ capacity }, index) => {
     const served = traffic.stations[index];
-    return served?.loss === 0 && capacity === null && served.utilisation * (factors[index] ?? 1) >= 1;
+    return served !== undefined && served.loss < RARE_LOSS && capacity !== 0 && served.utilisation * (factors[index] ?? 1) >= 1;
   });
   if (!atRisk.includes(true)) return [];
   const retryingCalls = network.stations.map((): RetryingCall[] => []);
@@ -50,6 +51,7 @@ export function findStorms(network: Network, traffic: Traffic): readonly Storm[]
         if (atRisk[station] !== true) continue;
         const wait = traffic.stations[station]?.meanWait ?? 0;
         const patience = wait < Infinity ? (after - meanTime(traffic, call.body) + visits * wait) / Math.max(1, visits) : 0;
+        if (patience >= longestWait(network.stations[station], work / visits)) continue;
         retryingCalls[station]?.push({
           call,
           work: rate * work,
@@ -75,6 +77,12 @@ export function findStorms(network: Network, traffic: Traffic): readonly Storm[]
   });
 }
 
+/** Seconds that a request waits in a full queue. A limited queue causes no timeouts beyond that. */
+function longestWait(station: Station | undefined, service: number): number {
+  if (!station || station.capacity === null) return Infinity;
+  return (station.capacity * service) / (station.servers * (station.queueing === 'central' ? station.replicas : 1));
+}
+
 /** Calls that are sent again after some seconds without an answer. */
 function repeatedCalls(
   body: Step,
@@ -91,6 +99,29 @@ function repeatedCalls(
       : [{ call, after: call.timeout, repeats: call.retries, repeated: 1 - 1 / outcomes.ofCall(call).tries }],
   );
   return hedges.length > 0 ? [...hedges, ...retries] : retries;
+}
+
+/**
+ * Power of the probability of a timeout that gives that of its retry. The retry finds the queue shorter only by the idle capacity during
+ * the timeout and the backoff, and other retries take a part of that. With an exponential tail of the waits the power is that idle ratio.
+ * It is 1 when the call is late by its own service, or when the retry goes to another queue.
+ */
+export function recoveryOf(network: Network, traffic: Traffic, call: Call): number {
+  let recovery = 1;
+  const whole = meanTime(traffic, call.body);
+  const rate = traffic.tries.get(call)?.rate ?? 0;
+  for (const [index, demand] of awaitedDemand(call.body, (store) => traffic.stores[store]?.hitRatio ?? 0)) {
+    const station = network.stations[index];
+    const served = traffic.stations[index];
+    if (!station || !served || !(served.meanWait > 0 && whole < Infinity)) continue;
+    const waited = (demand.rate * served.meanWait) / Math.max(0.05, waitProbability(served.wait, served.utilisation));
+    const cause = waited / (waited + Math.max(0, whole - demand.rate * served.meanWait));
+    const retried = (call.retries * rate * demand.work) / (station.replicas * station.servers);
+    const idle = Math.max(0, 1 - served.utilisation - retried) * (1 + call.backoff / 2 / (call.timeout ?? 1));
+    const queues = station.queueing === 'central' ? 1 : station.replicas;
+    recovery = Math.min(recovery, 1 - (Math.max(0, 1 - idle) * cause) / queues);
+  }
+  return recovery;
 }
 
 /**

@@ -5,7 +5,7 @@ import { meanTime } from './mean-time.js';
 import { measure, unsolved } from './measure.js';
 import { withScaledReplicas } from './stations/scaling.js';
 import { withSlowdown } from './slowdown.js';
-import { openRatio, findStorms } from './retry-storms.js';
+import { openRatio, findStorms, recoveryOf } from './retry-storms.js';
 import { NO_FAILURES } from './step-outcome.js';
 import type { InTime } from './call-outcomes.js';
 import { Traffic } from './traffic.js';
@@ -60,7 +60,7 @@ export function solve(design: Network, experiment: Experiment): Measurements {
   }
   for (const { calls, after } of storms) if (after < NEGLIGIBLE_STORM) for (const call of calls) traffic.outcomes.unsettled.add(call);
   for (const { station, calls } of expectedStorms)
-    if ((traffic.stations[station]?.utilisation ?? 1) < 0.99) for (const call of calls) traffic.outcomes.relapsing.add(call);
+    if ((traffic.stations[station]?.utilisation ?? 1) < 0.998) for (const call of calls) traffic.outcomes.relapsing.add(call);
   return measure({ network, traffic, ...solved, notes: notesOf(network, experiment, traffic, storms) });
 }
 
@@ -93,7 +93,8 @@ function timesOf(network: Network, traffic: Traffic): CallTimes {
  * Computes for every call with a timeout which ratio is answered in time, and for every hedged call which ratio is sent a second time. Returns
  * the largest change.
  */
-function applyTimeouts({ flows }: Network, traffic: Traffic, times: CallTimes): number {
+function applyTimeouts(network: Network, traffic: Traffic, times: CallTimes): number {
+  const { flows } = network;
   const cut = flows.flatMap((flow) => {
     const calls = times.inTime(flow.body);
     // When no call is late, the flow keeps these latencies. Its times are computed now, while the distributions are in memory.
@@ -117,6 +118,7 @@ function applyTimeouts({ flows }: Network, traffic: Traffic, times: CallTimes): 
     const now: InTime = {
       ok: inTime.ok,
       error: inTime.error,
+      recovery: call.retries > 0 && inTime.ok + inTime.failed < 1 - 1e-6 ? recoveryOf(network, traffic, call) : 1,
       failed: failing > 0 ? outcome.failed.map((each) => each * share) : NO_FAILURES,
     };
     const old = before?.ok ?? outcome.ok;
@@ -126,7 +128,7 @@ function applyTimeouts({ flows }: Network, traffic: Traffic, times: CallTimes): 
       call,
       before
         ? {
-            error: inTime.error,
+            ...now,
             ok: (now.ok + before.ok) / 2,
             failed: now.failed.map((each, cause) => (each + (before.failed[cause] ?? 0)) / 2),
           }

@@ -10,6 +10,7 @@ import {
   type StoreState,
 } from '../network/index.js';
 import { Consumers } from './consumers.js';
+import { Encounters } from './encounters.js';
 import { IgnoredGuards } from './ignored-guards.js';
 import { arrivesTogether, spreadBy, firstStation, firstStations, isDelay, sameCallees } from './stations/arrivals.js';
 import { meanTime, timeVariation } from './mean-time.js';
@@ -38,7 +39,7 @@ import {
   type Stream,
 } from './stations/stream.js';
 import { accuracyOf, worse } from './latency-distribution.js';
-import { behindBatches, paced } from './stations/dispersion.js';
+import { afterBatch, behindBatches, paced } from './stations/dispersion.js';
 import { lossOf } from './stations/disciplines.js';
 import { superpose } from './stations/superposition.js';
 import { lossAccuracy } from './stations/wait-error.js';
@@ -74,8 +75,7 @@ export class Traffic {
   readonly pools: Pools;
   /** Stations whose machines are chosen by the caller, such as the nodes of a ring. Branches of a fork go to different ones. */
   private readonly spreads: readonly boolean[];
-  /** Steps whose requests arrive in batches. */
-  readonly batched = new Set<Step>();
+  readonly arrivers: Encounters;
   flows: number[] = [];
   /** Accuracy of the flow rates, which is that of their sources. */
   flowAccuracy: Accuracy[] = [];
@@ -96,7 +96,7 @@ export class Traffic {
   /** Rate, including changes, and load time for which each store was solved. */
   private readonly solvedAt: ({ readonly all: number; readonly loadTime: number } | undefined)[] = [];
   /** The step that loads a missing value, by store. A store with several has about the same time in each. */
-  private readonly loads: (Step | undefined)[] = [];
+  readonly loads: (Step | undefined)[] = [];
   /**
    * The load for which each station was solved at its first request in a round. Most stations have one calling step, so the following steps
    * already see the load that passes the station.
@@ -112,6 +112,7 @@ export class Traffic {
     this.admission = new Admission(network);
     this.consumers = new Consumers(network);
     this.pools = new Pools(network);
+    this.arrivers = new Encounters(network, experiment, this);
     const routed = new Set(network.routers.map(({ station }) => station));
     this.spreads = network.stations.map(
       ({ queueing, replicas }, station) => queueing === 'per_replica' && replicas > 1 && !routed.has(station),
@@ -126,6 +127,8 @@ export class Traffic {
     let change = Infinity;
     this.saturating.clear();
     for (let round = 0; round < rounds && change > 1e-6; round++) change = this.round(rates, round > 8);
+    // The last round has changed the stations after their outcomes were computed.
+    if (change > 1e-6) this.outcomes.clearCache();
     return change;
   }
 
@@ -169,6 +172,7 @@ export class Traffic {
         if (!program) continue;
         add(this.flows, flow, rate * share);
         this.flowAccuracy[flow] = worse(this.flowAccuracy[flow] ?? 'exact', accuracy);
+        this.arrivers.startFlow();
         this.walk(program.body, thinned(stream, share));
       }
     });
@@ -225,7 +229,10 @@ export class Traffic {
     const all = rate + changes.writes + changes.removals;
     const solved = this.solvedAt[index];
     const load = this.loads[index];
-    const loadTime = load ? Math.min(MAX_LOAD_TIME, meanTime(this, load)) / (store.represents ?? 1) : 0;
+    // A value is missing until one of its loads succeeds.
+    const loadTime = load
+      ? Math.min(MAX_LOAD_TIME, meanTime(this, load) / Math.max(1e-9, this.outcomes.of(load).ok)) / (store.represents ?? 1)
+      : 0;
     if (solved && Math.abs(all - solved.all) <= 1e-6 * all && Math.abs(loadTime - solved.loadTime) <= 1e-4 * loadTime) return;
     const state = storeState(store, rate, changes, load && { time: loadTime, variation: timeVariation(load) });
     this.stores[index] = loadTime >= MAX_LOAD_TIME / (store.represents ?? 1) ? { ...state, accuracy: 'rough' } : state;
@@ -280,7 +287,8 @@ export class Traffic {
           renewal: null,
           poisson: stream.poisson && step.times <= 1,
         };
-        const { pattern, poisson } = this.walk(step.body, limitAccuracy(again, accuracy, 1 - rounds / step.times));
+        const load = limitAccuracy(again, accuracy, 1 - rounds / step.times);
+        const { pattern, poisson } = this.arrivers.repeating(step.body, () => this.walk(step.body, load));
         return admitted({ ...stream, pattern, poisson, renewal: null }, once ** step.times, accuracy);
       }
       case 'fork': {
@@ -292,11 +300,15 @@ export class Traffic {
           const isSpread = count > called && this.spreads[firstStation(branch) ?? -1] === true;
           return this.walk(branch, inBranch(stream, Math.max(count, called), isSpread));
         });
+        // The slowest branches of a quorum are still served afterwards.
+        if (step.need < step.branches.length) this.arrivers.leaveWork(firstStation(step.branches[0] ?? step) ?? -1);
         const { ok, accuracy } = this.outcomes.of(step);
         return limitAccuracy(joined(stream, ends, ok), accuracy, 1 - ok);
       }
       case 'spawn':
-        this.consumers.withConsumers(null, 0, step.body, rate, () => this.walk(step.body, withLimit(stream, Infinity)));
+        this.consumers.withConsumers(null, 0, step.body, rate, () =>
+          this.arrivers.inBackground(() => this.walk(step.body, withLimit(stream, Infinity))),
+        );
         return stream;
       case 'publish':
         add(this.published, step.log, rate);
@@ -332,8 +344,7 @@ export class Traffic {
 
     const batch = stream.batch && spreadBy(stream.batch, step, station);
     const isBatched = stream.batch !== null && arrivesTogether(stream.batch, step, station);
-    if (isBatched) this.batched.add(step);
-    else if (this.batched.size > 0) this.batched.delete(step);
+    this.arrivers.add(step, stream, isBatched, offered);
     this.consumers.addLoad(step.station, addStream(offered, step, stream, isBatched));
     if (step.router !== null) {
       add(this.routed, step.router, rate);
@@ -345,11 +356,13 @@ export class Traffic {
       this.stations[step.station] = this.solveStation(step.station, station, offered);
     }
     const served = this.stations[step.station] ?? idle(station);
-    const through = (1 - lossOf(served, step, this.batched)) * (1 - served.unserved) * (1 - (served.down ?? 0));
+    const through = (1 - lossOf(served, step, this.arrivers)) * (1 - served.unserved) * (1 - (served.down ?? 0));
     const pattern = paced(stream.pattern, step.station, served.pacing);
     const left: Stream = {
       rate,
-      pattern: isBatched ? pattern : behindBatches(pattern, served.pacing),
+      pattern: isBatched
+        ? afterBatch(pattern, served.pacing)
+        : behindBatches(pattern, served.pacing, this.settled[step.station]?.overflow ?? null),
       rounds: stream.rounds,
       poisson: served.poissonOut && stream.poisson,
       renewal: null,

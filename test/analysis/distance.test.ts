@@ -121,3 +121,16 @@ test('Dublin reaches Tokyo by the detour that was measured from London, and a no
   expect(value(results, 'flows.f.mean')).toBeCloseTo(0.242, 2);
   expect(results.notes.join()).toContain('between dublin and tokyo is estimated');
 });
+
+test('the accuracy of a latency includes the error of an estimated round trip', async () => {
+  const accuracy = async (region: string, time: string): Promise<readonly (string | undefined)[]> => {
+    const { flows } = await solved(`region here "${region}" region tokyo "ap-northeast-1" users u { rate: 1/s }
+      app_server a { in: here  time: constant(0ms) } app_server b { in: tokyo  time: constant(${time})  concurrency: 99 } flow f { u -> a -> b }`);
+    return [flows.f?.mean?.accuracy, flows.f?.p99?.accuracy];
+  };
+  expect(await accuracy('eu-west-1', '0ms')).toEqual(['rough', 'rough']);
+  // The round trip is a fifth of the latency.
+  expect(await accuracy('eu-west-1', '1s')).toEqual(['fair', 'fair']);
+  // London to Tokyo is measured.
+  expect(await accuracy('eu-west-2', '0ms')).toEqual(['exact', 'exact']);
+});

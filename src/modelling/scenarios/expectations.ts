@@ -13,9 +13,12 @@ const QUEUEING_METRICS = /^(?:mean|p\d+|errors|availability|apdex|throughput|uti
 
 /** Possible error of a solved value, as a ratio of it. In random designs, 99 of 100 simulated latencies are below 1.5 times the rough solved one. */
 const MARGINS: Readonly<Record<Accuracy, number>> = { exact: 0, close: 0.02, fair: 0.1, rough: 0.5, simulated: 0 };
-/** The same for a rough ratio of failures below `RARE`, which depends exponentially on the load. */
-const RARE_MARGIN = 4;
-const RARE = 0.01;
+/**
+ * A rough ratio of failures depends exponentially on the load, so its logarithm has the error: it may be as high as its own power. Retries
+ * after timeouts add to the load when it is high already.
+ */
+const FAILURE_POWER = 0.65;
+const TIMEOUT_POWER = 0.5;
 
 /**
  * Evaluates an expectation. It neither passes nor fails with an unknown metric, with a metric that ignores an important feature, or when the run
@@ -79,12 +82,14 @@ function doubtAbout(expectation: Expectation, value: number, found: MetricValue,
     return 'requests wait at an overloaded component until they time out; simulate the design';
   // The availability is as uncertain as the ratio of the errors.
   const { accuracy } = metric === 'availability' ? (errors ?? found) : found;
-  const isRare = (metric === 'availability' || metric === 'errors') && (errors?.value ?? 1) < RARE;
-  const margin = isRare && accuracy === 'rough' ? RARE_MARGIN : MARGINS[accuracy];
+  const failures = (metric === 'availability' || metric === 'errors') && accuracy === 'rough' ? (errors?.value ?? 0) : 0;
+  const late = find({ ...expectation, metric: 'timed_out' }, figures)?.value ?? 0;
+  const power = late > failures / 2 ? TIMEOUT_POWER : FAILURE_POWER;
+  const margin = Math.max(MARGINS[accuracy], failures > 0 ? failures ** (power - 1) - 1 : 0);
   const isHighest = comparison === '<' || comparison === '<=';
   const worst = metric === 'availability' ? 1 - (1 - value) * (1 + margin) : isHighest ? value * (1 + margin) : value / (1 + margin);
   if (margin === 0 || comparison === '==' || holds(worst, comparison, limit)) return null;
-  return `the limit is within the possible error of the solved value (${Math.round(100 * margin)}%); simulate the design`;
+  return `the limit is within the possible error of the solved value (${margin > 1 ? `a factor of ${Number((1 + margin).toPrecision(2))}` : `${Math.round(100 * margin)}%`}); simulate the design`;
 }
 
 function find({ metric, subject, subjectKind }: Expectation, figures: Figures): MetricValue | undefined {

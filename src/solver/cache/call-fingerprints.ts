@@ -92,6 +92,7 @@ export class CallFingerprints {
         break;
       case 'delay':
         sum.time(step.time);
+        if (step.error !== undefined) sum.number(step.error);
         break;
       case 'limit':
         sum.number(this.traffic.admission.refusals[step.limiter] ?? 0);
@@ -152,7 +153,7 @@ export class CallFingerprints {
     const offered = this.traffic.offered[step.station];
     if (!served || !offered) return;
     sum.time(step.time).print((this.stations[step.station] ??= this.station(step.station, served, offered)));
-    const waits = waitsOf(served, step, this.traffic.batched);
+    const waits = waitsOf(served, step, this.traffic.arrivers);
     if (waits !== served) addWaits(waits, offered, sum);
   }
 
@@ -165,9 +166,9 @@ export class CallFingerprints {
       .number(served.waitsByRequest?.waitRatio ?? -1)
       .number((station?.replicas ?? 0) * (station?.servers ?? 0))
       .number(offered.services.length)
-      .number(waitError(served.accuracy, served, offered))
-      .number(waitError(served.tail, served, offered))
-      .number(station?.slowdown ? -1 : unseenWait(served, offered));
+      .number(waitError('mean', served, offered))
+      .number(waitError('tail', served, offered))
+      .number(station?.slowdown ? -1 : unseenWait(served, offered, station?.servers ?? 1));
     addWaits(served, offered, sum);
     return sum.finish();
   }
@@ -176,7 +177,12 @@ export class CallFingerprints {
 /** Fingerprint of a choice between delays, which does not depend on the load. */
 const delayFingerprint = memoiseByObject(({ choices }: Extract<Step, { do: 'choose' }>): Fingerprint64 => {
   const sum = new Fingerprint();
-  for (const { probability, step } of choices) if (step.do === 'delay') sum.number(probability).time(step.time);
+  for (const { probability, step } of choices)
+    if (step.do === 'delay')
+      sum
+        .number(probability)
+        .time(step.time)
+        .number(step.error ?? 0);
   return sum.finish();
 });
 
@@ -195,6 +201,7 @@ function addWaits({ wait, meanWait, loss = 0 }: Waits, offered: Offered, sum: Fi
       break;
     case 'uniform':
       sum.number(wait.probability).number(wait.max);
+      if (wait.rest) addWaits(wait.rest, offered, sum);
       break;
     case 'pollaczek_khinchine':
       sum.number(wait.rate).number(offered.rate).number(offered.work);

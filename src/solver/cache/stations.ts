@@ -36,6 +36,10 @@ function fingerprintOf(station: Station, offered: Offered): Fingerprint64 {
     .number(offered.shed?.maxRequests ?? -1)
     .number(offered.shed ? rankOf(offered.shed.accuracy) : -1)
     .number((offered.poisson ? 8 : 0) + (offered.renewal ? 4 : 0));
+  if (offered.isPeriodic || offered.returning > 0)
+    sum.number(offered.isPeriodic ? Math.min(1e15, offered.users) : -1).number(offered.returning);
+  if (offered.overflow) sum.number(offered.overflow.probability).number(offered.overflow.max);
+  if (station.codel) sum.number(station.codel.target).number(station.codel.interval);
   if (offered.renewal) sum.time(offered.renewal);
   if (offered.router) addRouter(offered.router, sum);
   for (const { time, rate, rank } of offered.services) sum.time(time).number(rate).number(rank);

@@ -31,7 +31,8 @@ export function withHedging(
     ...once,
     ok: dist,
     failed: failed && mass < 1 ? scaled(failed, (1 - mass) / failed.mass) : null,
-    quality: withError(once.quality, hedged * errorOf('fair')),
+    // A second call fails more often after a failed first one.
+    quality: withError(once.quality, hedged * errorOf('fair') + 2 * (1 - ok.mass)),
   };
   return { hedged, result };
 }

@@ -25,11 +25,14 @@ export function waitDistribution(
       return wait.scv === undefined
         ? atomAndExponential(lattice, wait.probability, wait.mean)
         : atomAndStages(lattice, wait.probability, wait.mean, wait.scv);
-    case 'uniform':
-      return mixture(lattice, [
+    case 'uniform': {
+      const backlog = mixture(lattice, [
         { weight: 1 - wait.probability, dist: constant(0) },
         { weight: wait.probability, dist: timeOf({ type: 'uniform', min: 0, max: wait.max }) },
       ]);
+      const rest = wait.rest && waitDistribution(lattice, wait.rest, offered, timeOf);
+      return backlog && rest ? convolve(lattice, backlog, rest) : backlog;
+    }
     case 'pollaczek_khinchine': {
       const parts = offered.services.map(({ time, rate }) => ({ weight: rate / offered.rate, dist: timeOf(time) }));
       const service = mixture(lattice, parts);

@@ -1,5 +1,5 @@
 import { erlangC } from './erlang.js';
-import type { BatchWaits, Waits } from './offered-load.js';
+import type { BatchWaits, Offered, Waits } from './offered-load.js';
 import type { Queue, Wait, Waiting } from './queue.js';
 
 /** Largest number of requests inside that is considered, and ratio of the probability that is ignored beyond. */
@@ -66,27 +66,40 @@ const LARGE_BURST = 10;
  * the time in which the burst is served, and so does another request that arrives until the queue is empty again. Null when bursts overlap,
  * or when waits between them matter as well.
  */
-function solveBurst(of: Queue, batchRate: number, size: number): ReturnType<typeof solveBatches> | null {
+function solveBurst(of: Queue, batchRate: number, size: number, users: number): ReturnType<typeof solveBatches> | null {
   const { rate, servers, service } = of;
   const singles = Math.max(0, rate - batchRate);
   const others = (singles * service) / servers;
   const max = (size * service) / servers;
   const busy = (max * batchRate) / size / (1 - others);
   const between = (erlangC(servers, singles * service) * service) / (servers * (1 - others));
-  if (others >= 1 || busy >= 0.9 || between > 0.1 * busy * max) return null;
+  // Users who wait for their answers send at most one request each during a burst.
+  const few = singles > 0 && others < 1 ? (users * batchRate) / size / singles : Infinity;
+  if (others >= 1 || (few === Infinity && (busy >= 0.9 || between > 0.1 * busy * max))) return null;
   const waitsWith = (probability: number): Waits => ({ wait: { type: 'uniform', probability, max }, meanWait: (probability * max) / 2 });
-  const byRequest = { single: waitsWith(busy), batched: waitsWith(1), last: { wait: waitsWith(1).wait, meanWait: max } };
+  const byRequest = {
+    single: few < Infinity ? behindBurst(Math.min(1, few, busy), max * Math.max(1, 2 - few / busy), between, others) : waitsWith(busy),
+    batched: waitsWith(1),
+    last: { wait: waitsWith(1).wait, meanWait: max },
+    servers,
+  };
   const meanWait = (singles * byRequest.single.meanWait + batchRate * byRequest.batched.meanWait) / rate;
   const waiting: Waiting = {
     loss: 0,
     wait: singles > batchRate ? byRequest.single.wait : byRequest.batched.wait,
     meanWait,
     queueLength: rate * meanWait,
-    accuracy: 'fair',
-    tail: 'fair',
+    accuracy: few < Infinity ? 'rough' : 'fair',
+    tail: few < Infinity ? 'rough' : 'fair',
     method: 'bursts (fluid limit)',
   };
   return { waiting, byRequest };
+}
+
+/** Wait for a burst with a probability, and for the other requests with their mean wait and their utilisation. */
+function behindBurst(probability: number, max: number, meanWait: number, utilisation: number): Waits {
+  const wait: Wait = { type: 'exponential', probability: utilisation, mean: meanWait / utilisation };
+  return { wait: { type: 'uniform', probability, max, rest: { wait, meanWait } }, meanWait: (probability * max) / 2 + meanWait };
 }
 
 /**
@@ -98,11 +111,11 @@ export function solveBatches(
   of: Queue,
   batchRate: number,
   size: number,
-  deviation: number,
+  { deviation, relief, isPeriodic, users }: Pick<Offered, 'deviation' | 'relief' | 'isPeriodic' | 'users'>,
 ): { readonly waiting: Waiting; readonly byRequest: BatchWaits } {
   const { rate, servers, service } = of;
   const batch = Math.max(2, Math.round(size));
-  const burst = of.places === null && size >= LARGE_BURST * servers ? solveBurst(of, batchRate, size) : null;
+  const burst = of.places === null && size >= LARGE_BURST * servers ? solveBurst(of, batchRate, size, isPeriodic ? users : Infinity) : null;
   if (burst) return burst;
   const limit = servers + (of.places ?? Infinity);
   const singles = Math.max(0, rate - batchRate);
@@ -143,13 +156,24 @@ export function solveBatches(
   const usual = 1 + ((batch - 1) * batchRate) / rate;
   const scv = Number.isFinite(of.scv) ? of.scv : 20;
   const alone = single.waits(drain);
-  // Variations of the services and of the times between batches change the wait of the first request only.
-  const more = alone.meanWait * ((Math.max(0, usual + deviation) + scv) / (usual + 1) - 1);
-  const byRequest = { single: single.waits(drain, more), batched: batched.waits(drain, more), last: last.waits(drain, more) };
+  // Variations of the services, the times between batches and pools change the wait of the first request only.
+  const more = alone.meanWait * (((1 - relief) * (Math.max(0, usual + deviation) + scv)) / (usual + 1) - 1);
   const share = batchRate / rate;
+  // Batches at regular intervals rarely meet each other.
+  const own = isPeriodic && of.places === null ? (alone.meanWait + more) * ((usual - 1) / (usual + Math.max(0, deviation) + scv)) : 0;
+  const busy = Math.min(1, (rate * service) / servers);
+  const overlap = (share * busy) / (1 - (1 - share) * busy || 1);
+  const first = more - own * (1 - overlap ** 3);
+  const byRequest = {
+    single: single.waits(drain, more - own * overlap),
+    batched: batched.waits(drain, first),
+    last: last.waits(drain, first),
+    servers,
+  };
   const loss = of.places === null ? 0 : (1 - share) * single.loss + share * batched.loss;
   const meanWait = (1 - share) * byRequest.single.meanWait + share * byRequest.batched.meanWait;
-  const isMarkovian = Math.abs(scv - 1) < 0.3 && Math.abs(deviation) < 0.2 * usual && Math.abs(batch - size) < 0.05 * size;
+  const isMarkovian =
+    !isPeriodic && relief < 0.1 && Math.abs(scv - 1) < 0.3 && Math.abs(deviation) < 0.2 * usual && Math.abs(batch - size) < 0.05 * size;
   const waiting: Waiting = {
     loss,
     wait: share > 0.5 ? byRequest.batched.wait : byRequest.single.wait,
@@ -160,4 +184,27 @@ export function solveBatches(
     method: `M[X]/M/${servers === 1 ? '1' : 'c'}${of.places === null ? '' : '/K'}`,
   };
   return { waiting, byRequest };
+}
+
+/** Waits of requests that arrive in a batch with a probability, and alone otherwise. */
+export function partlyBatched({ single, batched, last, servers }: BatchWaits, probability: number): BatchWaits {
+  const mixed = (other: Waits): Waits => {
+    const meanWait = (1 - probability) * single.meanWait + probability * other.meanWait;
+    const loss = (1 - probability) * (single.loss ?? 0) + probability * (other.loss ?? 0);
+    if (other.wait.type !== 'exponential') return other;
+    const waits =
+      (1 - probability) * (single.wait.type === 'exponential' ? single.wait.probability : 0) + probability * other.wait.probability;
+    return { wait: { ...other.wait, probability: waits, mean: meanWait / waits }, meanWait, loss };
+  };
+  return { single, batched: probability < 1 - 1e-9 ? mixed(batched) : batched, last: probability < 1 - 1e-9 ? mixed(last) : last, servers };
+}
+
+/** The waits of batches whose first request waits for other seconds. The requests of a batch wait for each other as before. */
+export function withFirstWait({ single, batched, last, servers }: BatchWaits, seconds: number): BatchWaits {
+  const changed = (found: Waits): Waits => {
+    const meanWait = Math.max(0, found.meanWait - single.meanWait + seconds);
+    if (found.wait.type !== 'exponential' || meanWait === 0) return { ...found, wait: { type: 'none' }, meanWait: 0 };
+    return { ...found, wait: { ...found.wait, mean: meanWait / found.wait.probability }, meanWait };
+  };
+  return { single: changed(single), batched: changed(batched), last: changed(last), servers };
 }

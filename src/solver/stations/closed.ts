@@ -9,7 +9,7 @@ import {
   type Step,
 } from '../../network/index.js';
 import { meanTime } from '../mean-time.js';
-import type { Offered, Served } from './offered-load.js';
+import type { Offered, Served, Waits } from './offered-load.js';
 import { meanValueAnalysis, twoMomentAnalysis, type Ahead, type Visited } from './mean-value-analysis.js';
 import type { Traffic } from '../traffic.js';
 import { NO_PACING } from './dispersion.js';
@@ -46,6 +46,8 @@ export function solveRates(network: Network, experiment: Experiment, traffic: Tr
   // The slowdown is computed at the mean number in service. The rate is 11% too low when eight users share eight servers.
   const accuracy =
     !isBalanced ||
+    // The users who have waited for a burst are in step afterwards.
+    traffic.stations.some(({ wait }) => wait.type === 'uniform') ||
     network.stations.some(({ slowdown, servers }) => slowdown !== undefined && servers > 1) ||
     traffic.pools.waits.some(({ wait }) => waitProbability(wait, 1) > 0.5)
       ? 'rough'
@@ -64,7 +66,8 @@ const MAX_DOUBLINGS = 40;
 function approximateRates(network: Network, traffic: Traffic, rates: number[], closed: readonly number[]): boolean {
   const users = network.sources.map(({ load }, source) => (load.type === 'closed' ? load.count * traffic.loadFactor(source) : 0));
   const all = users.reduce((sum, each) => sum + each, 0);
-  const others = all > 1 ? (all - 1) / all : 0;
+  // The parallel calls of a single user still meet each other.
+  const others = all > 1 ? (all - 1) / all : 1e-9;
   const settle = (): void => {
     traffic.settle(
       rates.map((rate, source) => (closed.includes(source) ? rate * others : rate)),
@@ -92,8 +95,10 @@ function approximateRates(network: Network, traffic: Traffic, rates: number[], c
       settle();
       return sum(sources, (source) => (rates[source] ?? 0) * round(source));
     };
-    // Without requests every cache is empty. With more requests it answers more of them, and cycles become shorter.
-    for (let step = 0; network.stores.length > 0 && step < MAX_DOUBLINGS && usersAt(high) < wanted; step++) {
+    // Without requests every cache is empty. With more requests it answers more of them, and cycles become shorter. A smaller
+    // part of the requests meets a burst as well.
+    const mayShorten = network.stores.length > 0 || traffic.offered.some(({ isPeriodic }) => isPeriodic);
+    for (let step = 0; mayShorten && step < MAX_DOUBLINGS && usersAt(high) < wanted; step++) {
       low = high;
       high *= 2;
     }
@@ -126,7 +131,9 @@ function fixWaits(network: Network, traffic: Traffic, rates: number[], closed: r
     if (!station || !offered) return served;
     const alone = offered.services.every(({ stream }) => closed.includes(stream.pattern.source));
     const corrected = alone ? withClosedVariation(served, station, offered, users) : served;
-    return isEvenlyRouted(station, offered) ? { ...corrected, accuracy: 'rough' as const, tail: 'rough' as const } : corrected;
+    return isEvenlyRouted(station, offered)
+      ? { ...corrected, accuracy: 'rough' as const, tail: 'rough' as const, errors: null }
+      : corrected;
   });
   found.forEach((served, index) => traffic.fixed.set(index, served));
   traffic.pools.fix(users, closed);
@@ -174,7 +181,19 @@ function withClosedVariation(served: Served, station: Station, { rate, work, squ
   const { probability, scv: open = 1 } = wait.type === 'exponential' ? wait : { probability: utilisation };
   // The smaller limit dominates.
   const scv = Math.max(MIN_VARIATION, 1 / (1 / open + 1 / closed));
-  return { ...served, wait: { type: 'exponential', probability, mean: meanWait / probability, scv } };
+  const { batches } = served.waitsByRequest ?? {};
+  const narrower = (found: Waits): Waits =>
+    found.wait.type === 'exponential' ? { ...found, wait: { ...found.wait, scv: Math.min(scv, found.wait.scv ?? 1) } } : found;
+  return {
+    ...served,
+    errors: null,
+    wait: { type: 'exponential', probability, mean: meanWait / probability, scv },
+    ...(batches && {
+      waitsByRequest: {
+        batches: { ...batches, single: narrower(batches.single), batched: narrower(batches.batched), last: narrower(batches.last) },
+      },
+    }),
+  };
 }
 
 /**

@@ -5,18 +5,29 @@ import type { Wait } from './queue.js';
 
 type Serve = Extract<Step, { do: 'serve' }>;
 
-/** Wait of the requests that this step serves. `batched` contains the steps whose requests arrive in batches. */
-export function waitsOf(served: Served, step: Serve, batched: ReadonlySet<Step>): Waits {
-  const { ranks, waitRatio, batches } = served.waitsByRequest ?? {};
+/** Steps whose requests find a queue in another state than single ones do. */
+export interface Arrivers {
+  /** Steps whose requests arrive in batches. */
+  readonly batched: Set<Step>;
+  /** By step at a limited queue, the ratio of its requests that have just left the queue and find their place still free. */
+  readonly returning: Map<Step, number>;
+}
+
+/** Wait of the requests that this step serves. */
+export function waitsOf(served: Served, step: Serve, { batched, returning }: Arrivers): Waits {
+  if (!served.waitsByRequest) return served;
+  const { ranks, waitRatio, batches, firstLoss } = served.waitsByRequest;
   if (batches) return batched.has(step) ? batches.batched : batches.single;
+  if (firstLoss !== undefined)
+    return { wait: served.wait, meanWait: served.meanWait, loss: 1 - (1 - firstLoss) ** (1 - (returning.get(step) ?? 0)) };
   if (waitRatio === undefined || served.wait.type !== 'exponential') return ranks?.get(step.rank ?? 0) ?? served;
   const meanWait = mean(step.time) * waitRatio;
   return { wait: { type: 'exponential', probability: served.wait.probability, mean: meanWait / served.wait.probability }, meanWait };
 }
 
 /** Ratio of the requests of this step that a full queue rejects. */
-export function lossOf(served: Served, step: Serve, batched: ReadonlySet<Step>): number {
-  return served.loss > 0 && served.waitsByRequest?.batches ? (waitsOf(served, step, batched).loss ?? served.loss) : served.loss;
+export function lossOf(served: Served, step: Serve, arrivers: Arrivers): number {
+  return served.loss > 0 ? (waitsOf(served, step, arrivers).loss ?? served.loss) : served.loss;
 }
 
 /** Points and weights of the Gauss–Laguerre quadrature for an exponential density of mean 1 (Abramowitz & Stegun, table 25.9). */

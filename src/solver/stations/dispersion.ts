@@ -23,6 +23,17 @@ export interface Pattern {
   readonly limit: number;
   /** Possible error of waits from effects that the pattern lacks, such as those of a full pool. A ratio of the wait. */
   readonly doubt: number;
+  /** The backlog that the requests form behind the batches of others. Null without one. */
+  readonly backlog: Backlog | null;
+}
+
+/** Requests that a batch holds up, and that then leave as fast as they are served. */
+export interface Backlog {
+  /** Seconds for which they are held up, and batches per second. */
+  readonly time: number;
+  readonly rate: number;
+  /** Rate at which they leave, as a multiple of their mean rate. */
+  readonly peak: number;
 }
 
 /** Requests that arrive together, and the seconds over which they have spread since. */
@@ -50,8 +61,9 @@ export interface Pacing {
   /** Standard deviation of the service time, in seconds. */
   readonly jitter: number;
   readonly gap: number;
-  /** Seconds for which a batch holds up other requests, which then leave together, and batches per second. */
-  readonly backlog?: { readonly time: number; readonly rate: number };
+  readonly backlog?: Backlog;
+  /** Seconds by which the ends of two batches are apart. */
+  readonly batchGap?: number;
 }
 
 export const NO_PACING: Pacing = { strength: 0, deviation: 0, memory: 0, jitter: 0, gap: 0 };
@@ -69,6 +81,7 @@ export function sourcePattern(source: number, rate: number, scv: number): Patter
     gap: rate > 0 ? Math.max(0, 1 - scv) / rate : 0,
     limit: Infinity,
     doubt: 0,
+    backlog: null,
   };
 }
 
@@ -128,14 +141,22 @@ export function paced(before: Pattern, station: number, { strength, deviation, m
     gap: before.gap > gap ? Math.max(gap, before.gap ** 2 / (before.gap + jitter)) : gap,
     limit: before.limit,
     doubt: before.doubt,
+    backlog: before.backlog,
   };
 }
 
-/** Pattern of single requests that have waited behind batches. */
-export function behindBatches(before: Pattern, { backlog }: Pacing): Pattern {
-  if (!backlog) return before;
+/** Pattern of requests whose parallel calls have been served as a batch. */
+export function afterBatch(before: Pattern, { batchGap = 0 }: Pacing): Pattern {
+  return batchGap > before.gap ? { ...before, gap: batchGap } : before;
+}
+
+/** Pattern of single requests that have waited behind batches. A station that cannot keep up with an earlier backlog lowers its peak. */
+export function behindBatches(before: Pattern, { backlog }: Pacing, overflow: { readonly peak: number } | null): Pattern {
+  const earlier = before.backlog && overflow ? { ...before.backlog, peak: Math.min(before.backlog.peak, overflow.peak) } : before.backlog;
+  if (!backlog) return earlier === before.backlog ? before : { ...before, backlog: earlier };
   return {
     ...before,
+    backlog: earlier && earlier.time > backlog.time ? earlier : backlog,
     burstiness: before.burstiness + backlog.rate * backlog.time ** 2,
     blur: Math.max(backlog.time / 2, before.burstiness === 0 ? 0 : before.blur),
   };

@@ -1,6 +1,6 @@
 import { memoiseByObject } from '../../model/index.js';
 import { mean, variance, type Accuracy, type Distribution, type Router, type Step } from '../../network/index.js';
-import type { Pacing } from './dispersion.js';
+import type { Backlog, Pacing } from './dispersion.js';
 import type { Wait } from './queue.js';
 import type { Stream } from './stream.js';
 
@@ -11,6 +11,15 @@ export interface Shed {
   readonly accuracy: Accuracy;
   /** Maximum number of requests at the station, none of which waits. Null when the station is solved without the shedder. */
   readonly maxRequests: number | null;
+}
+
+/** A recurring queue that rises and falls evenly. */
+export interface Overflow {
+  /** Ratio of the requests that wait in it, and their longest wait in seconds. */
+  readonly probability: number;
+  readonly max: number;
+  /** Rate at which the requests of the backlog leave, as a multiple of their mean rate. */
+  readonly peak: number;
 }
 
 /** Load that a station receives from all its callers. */
@@ -44,6 +53,18 @@ export interface Offered {
   /** Requests per second that arrive in batches, and that rate × the mean number of requests of the same batch that each finds ahead of it. */
   batchRate: number;
   batchAhead: number;
+  /** True when the batches come at regular intervals. */
+  isPeriodic: boolean;
+  /** Number of users who send the other requests and wait for their answers. Infinity with an open source. */
+  users: number;
+  /** Requests per second that have just left a limited queue and find their place still free. */
+  returning: number;
+  /** Requests per second that may wait for background work which they have started themselves. */
+  trailing: number;
+  /** The longest backlog of the callers. Null without one. */
+  backlog: Backlog | null;
+  /** The queue that builds up when a backlog of the callers arrives faster than it is served. Null without one. */
+  overflow: Overflow | null;
   /** Effect of the load shedder before the station. Null without one. */
   shed: Shed | null;
   /** Possible error of the rate, as a ratio of it. */
@@ -65,6 +86,12 @@ export function noLoad(): Offered {
     router: null,
     batchRate: 0,
     batchAhead: 0,
+    isPeriodic: false,
+    users: 0,
+    returning: 0,
+    trailing: 0,
+    backlog: null,
+    overflow: null,
     shed: null,
     error: 0,
   };
@@ -85,6 +112,8 @@ export function addStream(offered: Offered, { time, rank }: Extract<Step, { do: 
     offered.batchRate += rate;
     offered.batchAhead += (rate * (stream.batch.size - 1)) / 2;
   }
+  const { backlog } = stream.pattern;
+  if (backlog && backlog.time > (offered.backlog?.time ?? 0)) offered.backlog = backlog;
   offered.services.push({ time, rate, rank: rank ?? 0, stream, isBatched });
   return rate * centre;
 }
@@ -105,6 +134,10 @@ export interface Served {
   readonly utilisation: number;
   /** Ratio of requests that a full queue rejects. */
   readonly loss: number;
+  /** True when they are refused by CoDel instead. */
+  readonly isDropped?: boolean;
+  /** True when CoDel refuses requests and the result does not include that. */
+  readonly ignoresCodel?: boolean;
   /** Ratio of requests that are never served, because the queue grows without limit. */
   readonly unserved: number;
   /** Ratio of requests that find no running machine, because of random failures. 0 when absent. */
@@ -121,7 +154,16 @@ export interface Served {
   /** Accuracy of the mean wait, and of the distribution of waits. */
   readonly accuracy: Accuracy;
   readonly tail: Accuracy;
+  /** More precise errors than these classes, where the formula has them. */
+  readonly errors?: WaitErrors | null;
   readonly method: string;
+}
+
+/** Possible errors of the mean and the tail of a wait as ratios of them, and that of waits which a formula misses as a ratio of the latency. */
+export interface WaitErrors {
+  readonly mean: number;
+  readonly tail: number;
+  readonly unseen: number;
 }
 
 /** Distribution and mean of a wait. */
@@ -139,6 +181,8 @@ export interface BatchWaits {
   readonly batched: Waits;
   /** Wait of the last request of each batch. */
   readonly last: Waits;
+  /** Number of requests of a batch that are served at the same time. */
+  readonly servers: number;
 }
 
 /** Differences between requests at a station that does not serve first in, first out. */
@@ -147,6 +191,8 @@ interface WaitsByRequest {
   readonly ranks?: ReadonlyMap<number, Waits>;
   /** With batches: the waits of requests that arrive alone, and of those in a batch. */
   readonly batches?: BatchWaits;
+  /** With requests that return at once: the ratio of the others that are rejected. */
+  readonly firstLoss?: number;
   /** With processor sharing: the wait as a ratio of the request's own service time. */
   readonly waitRatio?: number;
 }
@@ -170,6 +216,8 @@ export function sameLoad(first: Offered, second: Offered): boolean {
     first.renewal === second.renewal &&
     first.batchRate === second.batchRate &&
     first.batchAhead === second.batchAhead &&
+    first.returning === second.returning &&
+    first.overflow?.max === second.overflow?.max &&
     first.shed?.maxRequests === second.shed?.maxRequests &&
     first.shed?.accuracy === second.shed?.accuracy &&
     first.router === second.router
@@ -185,11 +233,13 @@ export function rescale(offered: Offered, work: number): void {
   offered.square *= factor;
   offered.batchRate *= factor;
   offered.batchAhead *= factor;
+  offered.returning *= factor;
 }
 
 /** Change in the variation of the arrivals. 1 when the type of the arrivals changes. */
 export function arrivalChange(before: Offered, now: Offered): number {
   if (before.poisson !== now.poisson || Math.abs(before.error - now.error) > 0.1 * now.error) return 1;
+  if (Math.abs((before.overflow?.max ?? 0) - (now.overflow?.max ?? 0)) > SMALL_CHANGE * (now.overflow?.max ?? 0)) return 1;
   const change = Math.abs(now.deviation - before.deviation);
   return change > SMALL_CHANGE ? change : 0;
 }

@@ -1,6 +1,7 @@
-import type { Accuracy } from '../../network/index.js';
-import { erlangC } from './erlang.js';
-import type { Wait } from './queue.js';
+import { interarrivalTime, type Accuracy, type RouterPolicy } from '../../network/index.js';
+import { erlangC, finiteQueue } from './erlang.js';
+import { renewalWait } from './renewal.js';
+import type { Queue, Wait, Waiting } from './queue.js';
 
 /** Policies that compare the open requests or the response times of the replicas. */
 export const BALANCING_POLICIES: ReadonlySet<string> = new Set(['least_connections', 'least_response_time', 'power_of_two']);
@@ -37,8 +38,11 @@ export function shortestQueue(of: ParallelQueues): ParallelWait {
   const ratio = (of.rate * service) / all;
   const spare = replicas * (1 - ratio);
   const rarer = 1 + ((0.3 * ratio ** 2 * (2.8 - 1.8 / Math.sqrt(servers)) * spare) / (spare + 0.7)) * spare;
-  const probability = erlangC(all, of.rate * service) / rarer;
-  const meanIfAny = (variability(of) * service) / (servers * (1 - ratio ** replicas));
+  const probability = allBusy(of) / rarer;
+  // Bursts lengthen the queues only as far as they lengthen a shared one.
+  const bursts = Math.max(0, of.arrivals - 1) / 2;
+  const even = variability(of, Math.min(1, of.arrivals));
+  const meanIfAny = (even * service) / (servers * (1 - ratio ** replicas)) + (bursts * ratio * service) / (all * (1 - ratio));
   return {
     wait: exponential(probability, meanIfAny),
     meanWait: probability * meanIfAny,
@@ -46,6 +50,12 @@ export function shortestQueue(of: ParallelQueues): ParallelWait {
     tail: isMarkovian(of) ? 'fair' : 'rough',
     method: `join the shortest of ${replicas} queues (M/M/c with a fitted probability of waiting)`,
   };
+}
+
+/** Probability that a request finds all servers busy, when they share one queue. */
+function allBusy({ replicas, servers, rate, service, arrivals }: ParallelQueues): number {
+  const bursty = arrivals > 1.05 && renewalWait(interarrivalTime({ type: 'bursty', scv: arrivals }), 1 / rate, service, replicas * servers);
+  return bursty ? bursty.probability : erlangC(replicas * servers, rate * service);
 }
 
 /**
@@ -61,7 +71,7 @@ export function powerOfTwo(of: ParallelQueues): ParallelWait {
   const ratio = load / servers;
   const longer = meanField(load, servers);
   const few = 1 + ((0.36 * (1 + 3.4 / replicas ** 2)) / replicas) * (1 - ratio) ** -0.8;
-  const stage = (variability(of) * service) / servers;
+  const stage = (variability(of, 1 + (of.arrivals - 1) * ratio) * service) / servers;
   // A request that finds servers + j − 1 requests waits for j departures.
   let mean = 0;
   const levels = longer.slice(servers).map((share, index, rest) => {
@@ -89,21 +99,24 @@ const NEGLIGIBLE = 0.02;
  * was fitted to simulations of 2 to 16 replicas at utilisations of 50 to 95%, with errors of up to 10% of the wait. Below that, and with other
  * service times than exponential ones, the errors are larger.
  */
-export function withUnanswered(found: ParallelWait, of: ParallelQueues, seconds: number, seesAll: boolean): ParallelWait {
+export function withUnanswered(found: ParallelWait, of: ParallelQueues, seconds: number, policy: RouterPolicy): ParallelWait {
   const { replicas, servers, service } = of;
   const rate = of.rate / replicas;
   const ratio = (rate * service) / servers;
-  if (!(seconds > 0) || !(ratio < 1) || ratio === 0) return found;
+  if (!(ratio < 1) || ratio === 0) return found;
   const waits = erlangC(servers, rate * service);
   const spread = servers * ratio + (waits * ratio * (2 - ratio)) / (1 - ratio) ** 2;
   const hidden = (rate * seconds) / spread;
-  const odds = 0.8 * hidden + 0.6 * Math.sqrt(hidden);
+  const odds = 0.6 * hidden + 0.45 * Math.sqrt(hidden);
   // A router that sees all replicas is never wrong while one of them has fewer open requests than servers.
-  const crowded = seesAll ? Math.sqrt(erlangC(replicas * servers, of.rate * (service + seconds))) : 1;
-  const blind = (crowded * odds) / (1 + odds);
-  const random = (waits * variability(of) * service) / (servers * (1 - ratio));
-  if (blind < NEGLIGIBLE || !(random > found.meanWait)) return found;
-  const meanWait = found.meanWait + blind * (random - found.meanWait);
+  const crowded = policy !== 'power_of_two' ? Math.sqrt(erlangC(replicas * servers, of.rate * (service + seconds))) : 1;
+  // A mean of the latest response times follows chance as much as the queues when services vary much.
+  const misled = policy === 'least_response_time' ? Math.min(0.5, (0.18 * Math.max(0, of.scv - 1)) / servers) : 0;
+  const blind = 1 - (1 - (crowded * odds) / (1 + odds)) * (1 - misled);
+  const random = (waits * variability(of, 1 + (of.arrivals - 1) / replicas) * service) / (servers * (1 - ratio));
+  const balanced = found.meanWait / Math.max(1, variability(of, of.arrivals) / variability(of, 1));
+  if (blind < NEGLIGIBLE || !(random > balanced)) return found;
+  const meanWait = found.meanWait + blind * (random - balanced);
   const before = found.wait.type === 'exponential' ? found.wait.probability : Math.min(waits, found.meanWait / service);
   return {
     wait: exponential(before + blind * (waits - before), meanWait / (before + blind * (waits - before))),
@@ -150,10 +163,42 @@ function exponential(probability: number, mean: number): Wait {
 }
 
 /** Factor on waits when service or interarrival times are not exponential (Allen & Cunneen). */
-function variability({ scv, arrivals }: ParallelQueues): number {
+function variability({ scv }: ParallelQueues, arrivals: number): number {
   return Number.isFinite(scv) ? (arrivals + scv) / 2 : Infinity;
 }
 
 function isMarkovian({ scv, arrivals }: ParallelQueues): boolean {
   return Math.abs(scv - 1) < 0.05 && Math.abs(arrivals - 1) < 0.05;
+}
+
+/**
+ * Replicas with limited queues behind a balancer that chooses the shortest one. All queues then fill together, so the loss is that of one queue
+ * with the places of all replicas. An accepted request waits for the requests in its own queue, which has one `replicas`th of the waiting
+ * requests.
+ */
+export function withBalancedCapacity(of: Queue, replicas: number, places: number): Waiting {
+  const ratio = (of.rate * of.service) / of.servers;
+  const together = finiteQueue(of.rate, of.service, of.servers, replicas * places);
+  const decay = ratio ** replicas;
+  const drain = (of.service * replicas) / of.servers;
+  // Sums over the lengths of the own queue: of their probabilities, and of these with the number of services until the request starts.
+  let probability = 0;
+  let stages = 0;
+  for (let ahead = 0, weight = 1; ahead < places; ahead++, weight *= decay) {
+    probability += weight;
+    stages += (ahead + 1) * weight;
+  }
+  const accepted = 1 - together.loss;
+  // The accepted requests that find no free server.
+  const full = probability > 0 ? (together.waitProbability * accepted) / probability : 0;
+  const meanWait = accepted > 0 ? ((full * stages) / accepted) * drain : 0;
+  return {
+    loss: together.loss,
+    wait: meanWait > 0 ? { type: 'finite', full, loss: together.loss, ratio: decay, drain, places } : { type: 'none' },
+    meanWait,
+    queueLength: of.rate * accepted * meanWait,
+    accuracy: 'rough',
+    tail: 'rough',
+    method: `M/M/c/K over ${replicas} balanced queues`,
+  };
 }

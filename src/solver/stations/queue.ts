@@ -1,5 +1,6 @@
 import { interarrivalTime, type Accuracy, type Distribution } from '../../network/index.js';
 import { erlangC, finiteQueue } from './erlang.js';
+import { limitedSingleServer } from './embedded-chain.js';
 import { normalBelow, normalDensity } from '../distributions/normal.js';
 import { renewalLoss, renewalWait } from './renewal.js';
 import { lessAccurate } from '../latency-distribution.js';
@@ -20,8 +21,13 @@ export type Wait =
       readonly drain: number;
       readonly places: number;
     }
-  /** With a probability, a time between 0 and a maximum. Otherwise 0. */
-  | { readonly type: 'uniform'; readonly probability: number; readonly max: number }
+  /** With a probability, a time between 0 and a maximum. Otherwise 0. `rest` is a wait that follows it. */
+  | {
+      readonly type: 'uniform';
+      readonly probability: number;
+      readonly max: number;
+      readonly rest?: { readonly wait: Wait; readonly meanWait: number };
+    }
   /** 1, 2, … exponential stages with the mean `drain`, with the probability of each. */
   | { readonly type: 'stages'; readonly levels: readonly number[]; readonly drain: number }
   | { readonly type: 'endless' };
@@ -281,7 +287,10 @@ function halfinWhitt(beta: number): number {
 }
 
 /** Ratio of rejected requests that hardly changes the waits of the others. */
-const RARE_LOSS = 1e-4;
+export const RARE_LOSS = 1e-4;
+
+/** Ratio of rejected requests above which the waits depend on more than those of the unlimited queue. */
+const FREQUENT_LOSS = 0.01;
 
 /** Utilisation above which the unlimited queue says too little about the limited one. */
 const MAX_UTILISATION = 0.95;
@@ -293,7 +302,10 @@ const MAX_UTILISATION = 0.95;
  */
 function finite(of: Queue, ratio: number, places: number): Waiting {
   if (places === 0 && !of.poisson && Math.abs(of.arrivals - 1) > 0.01) return lossSystem(of);
-  if ((of.poisson && of.exponential) || places === 0 || ratio >= MAX_UTILISATION) return finiteMarkov(of, ratio, places);
+  if ((of.poisson && of.exponential) || places === 0) return finiteMarkov(of, ratio, places);
+  const single = singleServer(of, places);
+  if (single && single.loss >= RARE_LOSS) return single;
+  if (ratio >= MAX_UTILISATION) return finiteMarkov(of, ratio, places);
   const open = solveQueue({ ...of, places: null });
   const mean = open.wait.type === 'none' ? 0 : open.meanWait;
   if (!Number.isFinite(mean)) return finiteMarkov(of, ratio, places);
@@ -301,6 +313,23 @@ function finite(of: Queue, ratio: number, places: number): Waiting {
   const found = withCapacity(open, { rate: of.rate, ratio, probability, places });
   // A queue that is almost never full has the waits of one without a limit.
   return found.loss < RARE_LOSS ? { ...open, loss: found.loss, method: found.method } : found;
+}
+
+/** M/G/1/K. Null for other queues. */
+function singleServer({ rate, service, servers, scv, arrivals }: Queue, places: number): Waiting | null {
+  const found = servers === 1 && Math.abs(arrivals - 1) < 0.1 ? limitedSingleServer(rate * service, scv, places) : null;
+  if (!found) return null;
+  const { loss, probability, mean, variation } = found;
+  const waiting = withWait(
+    rate * (1 - loss),
+    probability,
+    mean * service,
+    scv > 1.5 ? 'rough' : 'fair',
+    'M/G/1/K (embedded chain)',
+    variation,
+    'rough',
+  );
+  return { ...waiting, loss };
 }
 
 /** GI/G/c/c. The more even the services are, the more of the variation of the arrivals shows in the number of busy servers. */
@@ -342,41 +371,9 @@ export function withCapacity(
     wait: { type: 'finite', full, loss, ratio: decay, drain, places },
     meanWait,
     queueLength: rate * (1 - loss) * meanWait,
-    accuracy: lessAccurate(open.accuracy),
+    accuracy: loss > FREQUENT_LOSS ? 'rough' : lessAccurate(open.accuracy),
     tail: 'rough',
     method: `${open.method}, finite capacity (Tijms)`,
-  };
-}
-
-/**
- * Replicas with limited queues behind a balancer that chooses the shortest one. All queues then fill together, so the loss is that of one queue
- * with the places of all replicas. An accepted request waits for the requests in its own queue, which has one `replicas`th of the waiting
- * requests.
- */
-export function withBalancedCapacity(of: Queue, replicas: number, places: number): Waiting {
-  const ratio = (of.rate * of.service) / of.servers;
-  const together = finiteQueue(of.rate, of.service, of.servers, replicas * places);
-  const decay = ratio ** replicas;
-  const drain = (of.service * replicas) / of.servers;
-  // Sums over the lengths of the own queue: of their probabilities, and of these with the number of services until the request starts.
-  let probability = 0;
-  let stages = 0;
-  for (let ahead = 0, weight = 1; ahead < places; ahead++, weight *= decay) {
-    probability += weight;
-    stages += (ahead + 1) * weight;
-  }
-  const accepted = 1 - together.loss;
-  // The accepted requests that find no free server.
-  const full = probability > 0 ? (together.waitProbability * accepted) / probability : 0;
-  const meanWait = accepted > 0 ? ((full * stages) / accepted) * drain : 0;
-  return {
-    loss: together.loss,
-    wait: meanWait > 0 ? { type: 'finite', full, loss: together.loss, ratio: decay, drain, places } : { type: 'none' },
-    meanWait,
-    queueLength: of.rate * accepted * meanWait,
-    accuracy: 'rough',
-    tail: 'rough',
-    method: `M/M/c/K over ${replicas} balanced queues`,
   };
 }
 

@@ -35,10 +35,10 @@ export function noGuardLoad(): GuardLoad {
   return { rate: 0, variability: 0, poisson: true, accuracy: 'exact' };
 }
 
-/** `interval` is the time in seconds over which the variation of the arrivals matters. */
-export function addGuardLoad(guardLoad: GuardLoad, stream: Stream, interval: number): void {
+/** `interval` is the time in seconds over which the variation of the arrivals matters, and `least` is its minimum. */
+export function addGuardLoad(guardLoad: GuardLoad, stream: Stream, interval: number, least = 0): void {
   guardLoad.rate += stream.rate;
-  guardLoad.variability += stream.rate * dispersionOf(stream, interval);
+  guardLoad.variability += stream.rate * Math.max(least, dispersionOf(stream, interval));
   guardLoad.poisson &&= stream.poisson;
   guardLoad.accuracy = worse(guardLoad.accuracy, accuracyOf(stream.error));
 }

@@ -1,12 +1,23 @@
 import { CLIENTS, hashShares, mean, type Accuracy, type Distribution, type Router, type Station } from '../../network/index.js';
 import { formatQuantity } from '../../model/index.js';
+import { withCodel } from './codel.js';
 import { downRatio } from './breakdowns.js';
-import { BALANCING_POLICIES, powerOfTwo, shortestQueue, withUnanswered, type ParallelQueues } from './parallel-queues.js';
+import {
+  BALANCING_POLICIES,
+  powerOfTwo,
+  shortestQueue,
+  withBalancedCapacity,
+  withUnanswered,
+  type ParallelQueues,
+} from './parallel-queues.js';
 import { applyDiscipline } from './disciplines.js';
 import type { Offered, Served, Shed, Waits } from './offered-load.js';
-import { withBalancedCapacity, withCapacity, solveQueue, type Queue, type Wait, type Waiting } from './queue.js';
+import { formulaErrors } from './wait-error.js';
+import { RARE_LOSS, withCapacity, solveQueue, type Queue, type Wait, type Waiting } from './queue.js';
 import { worse } from '../latency-distribution.js';
-import { solveBatches } from './batches.js';
+import { withOverflow } from './overflow.js';
+import { withReturns } from './returns.js';
+import { partlyBatched, solveBatches } from './batches.js';
 import { solveTrace } from './trace.js';
 import { NO_PACING, pacingOf, type Pacing } from './dispersion.js';
 
@@ -24,10 +35,13 @@ export function idle({ breakdowns, slowdown }: Station): Served {
 /** Solves a station for its load. */
 export function solveStation(station: Station, offered: Offered): Served {
   if (offered.rate === 0) return idle(station);
-  const served = solveQueueing(station, offered);
+  const queued = solveQueueing(station, offered);
+  const served = station.codel ? withCodel(station, offered, queued, waitProbability(queued.wait, queued.utilisation)) : queued;
   // A service that is slowed down by earlier requests depends on their number, which the formulas ignore.
-  if (station.breakdowns) return { ...served, down: downRatio(station, offered.router), accuracy: 'rough', tail: 'rough' };
-  return station.slowdown ? { ...served, accuracy: worse(served.accuracy, 'fair'), tail: worse(served.tail, 'fair') } : served;
+  if (station.breakdowns) return { ...served, down: downRatio(station, offered.router), accuracy: 'rough', tail: 'rough', errors: null };
+  return station.slowdown
+    ? { ...served, errors: null, accuracy: worse(served.accuracy, 'fair'), tail: worse(served.tail, 'fair') }
+    : served;
 }
 
 function solveQueueing(station: Station, offered: Offered): Served {
@@ -57,7 +71,8 @@ function solveQueueing(station: Station, offered: Offered): Served {
   // The square of a tiny service time can underflow to 0.
   const square = rate * service ** 2;
   const scv = sharing ? 1 : square > 0 ? Math.max(0, offered.square / square - 1) : 0;
-  const arrivals = Math.max(0, 1 + offered.deviation);
+  // Gaps and pools keep bursts from filling a limited queue.
+  const arrivals = Math.max(0, 1 + offered.deviation * (station.capacity !== null && offered.deviation > 0 ? 1 - offered.relief : 1));
   const queues = station.queueing === 'central' ? 1 : station.replicas;
   // Requests that return take turns as with processor sharing, where the variation of the services has no effect.
   const returns = offered.batchAhead > 0 || offered.poisson ? 0 : (offered.visits - 1) * Math.min(1, utilisation);
@@ -76,7 +91,11 @@ function solveQueueing(station: Station, offered: Offered): Served {
   };
   const solved = (queue: Queue, deviation: number): Waiting =>
     queues === 1 ? solveQueue(queue) : perReplicaQueues(station, queue, offered.router, deviation, shares);
-  const plain = solved(combined, offered.deviation);
+  const returned =
+    offered.returning > 0 && offered.batchAhead === 0
+      ? withReturns(offered.returning / rate, (factor) => solved({ ...combined, rate: factor * rate }, offered.deviation))
+      : null;
+  const plain = returned?.waiting ?? solved(combined, offered.deviation);
   const alone =
     offered.relief < MIN_RELIEF
       ? plain
@@ -86,6 +105,16 @@ function solveQueueing(station: Station, offered: Offered): Served {
   const carried = utilisation * (1 - waiting.loss);
   const { loss, wait, meanWait, queueLength, accuracy, tail, method } = waiting;
   const pacing = pacingOf(rate * (1 - loss), service, exponential ? 1 : scv, servers / queues, queues, carried);
+  const policy = queues > 1 ? (offered.router?.policy ?? 'random') : 'random';
+  const isPlain = !batches && !shares && loss < RARE_LOSS && !BALANCING_POLICIES.has(policy) && (station.discipline ?? 'fifo') === 'fifo';
+  const queue = {
+    servers: servers / queues,
+    utilisation,
+    scv,
+    deviation: offered.deviation / queues,
+    isRoundRobin: policy.endsWith('round_robin'),
+  };
+  const hasErrors = isPlain && tail !== 'exact' && wait.type !== 'finite' && offered.renewal?.type !== 'empirical' && scv < Infinity;
   const inOrder: Served = {
     utilisation: Math.min(1, carried),
     loss,
@@ -94,13 +123,20 @@ function solveQueueing(station: Station, offered: Offered): Served {
     meanWait,
     queueLength,
     imbalance: peak,
-    pacing: batches ? { ...pacing, backlog: backlogOf(offered, combined) } : pacing,
+    pacing: batches ? { ...pacing, ...batchPacing(offered, combined, queues) } : pacing,
     poissonOut: offered.poisson && offered.batchAhead === 0 && exponential && loss === 0 && accuracy === 'exact',
     accuracy,
     tail,
+    errors: hasErrors ? formulaErrors(queue, waiting, offered) : null,
     method,
-    ...(batches ? { waitsByRequest: { batches: batches.byRequest } } : {}),
+    ...(batches
+      ? { waitsByRequest: { batches: batches.byRequest } }
+      : returned
+        ? { waitsByRequest: { firstLoss: returned.firstLoss } }
+        : {}),
   };
+  if (offered.overflow && station.capacity === null && (station.discipline ?? 'fifo') === 'fifo')
+    return withOverflow(inOrder, offered.overflow, rate);
   return applyDiscipline(station, inOrder, offered, scv);
 }
 
@@ -125,10 +161,20 @@ function atMost(found: Waiting, meanWait: number, utilisation: number): Waiting 
   };
 }
 
-/** The backlog that batches cause for other requests. */
-function backlogOf({ batchRate, batchAhead }: Offered, { service, servers }: Queue): NonNullable<Pacing['backlog']> {
+/** The backlog that batches cause for other requests, and the gap between their own ends. */
+function batchPacing(
+  { batchRate, batchAhead }: Offered,
+  { rate, service, servers, scv, places }: Queue,
+  queues: number,
+): Pick<Pacing, 'backlog' | 'batchGap'> {
   const size = 1 + (2 * batchAhead) / batchRate;
-  return { time: (Math.max(0, size - servers) * service) / servers, rate: batchRate / size };
+  const time = (Math.min(servers + (places ?? Infinity), Math.max(0, size - servers)) * service) / servers;
+  // Separate queues are not empty at the same time.
+  const peak = 1 + (servers / Math.max(1e-9, (rate - batchRate) * service) - 1) * (queues > 1 ? 0.55 : 1);
+  return {
+    backlog: { time, rate: batchRate / size, peak },
+    batchGap: queues === 1 ? Math.floor(size / servers) * service * Math.max(0, 1 - (scv * servers) / size) : 0,
+  };
 }
 
 /** A station behind a load shedder, which accepts no request that would have to wait. */
@@ -157,14 +203,15 @@ function withBatches(
   alone: Waiting,
   { replicas, servers, queueing }: Station,
   of: Queue,
-  { batchRate, batchAhead, router, deviation }: Offered,
+  { batchRate, batchAhead, router, deviation, relief, isPeriodic, users }: Offered,
 ): ReturnType<typeof solveBatches> {
   const separate = queueing === 'per_replica' && !BALANCING_POLICIES.has(router?.policy ?? 'random') ? replicas : 1;
   // A batch has at least two requests, so fewer of them arrive in batches when the mean is smaller.
   const size = Math.max(2, 1 + (2 * batchAhead) / batchRate);
   const together = (2 * batchAhead) / (size - 1);
   if (separate === 1) {
-    const shared = solveBatches(of, together, size, deviation);
+    const whole = solveBatches(of, together, size, { deviation, relief, isPeriodic, users });
+    const shared = { waiting: whole.waiting, byRequest: partlyBatched(whole.byRequest, together / batchRate) };
     // Balanced queues are less efficient than a shared one.
     if (queueing === 'central' || replicas === 1) return shared;
     const { single, batched, last } = shared.byRequest;
@@ -172,14 +219,22 @@ function withBatches(
       found.meanWait < alone.meanWait ? { ...found, wait: alone.wait, meanWait: alone.meanWait, queueLength: alone.queueLength } : found;
     return roughly({
       waiting: longer(shared.waiting),
-      byRequest: { single: longer(single), batched: longer(batched), last: longer(last) },
+      byRequest: { single: longer(single), batched: longer(batched), last: longer(last), servers: of.servers },
     });
   }
   const each: Queue = { ...of, rate: of.rate / separate, servers };
   const others = (size - 1) / separate;
-  const found = solveBatches(each, (together * Math.min(1, others)) / separate, Math.max(2, 1 + others), deviation / separate);
+  const found = solveBatches(each, (together * Math.min(1, others)) / separate, Math.max(2, 1 + others), {
+    deviation: deviation / separate,
+    relief,
+    isPeriodic,
+    users: users / separate,
+  });
   const longer = Math.max(alone.meanWait, found.waiting.meanWait);
-  return roughly({ ...found, waiting: { ...found.waiting, meanWait: longer, queueLength: of.rate * (1 - found.waiting.loss) * longer } });
+  return roughly({
+    byRequest: { ...partlyBatched(found.byRequest, (together * Math.min(1, others)) / batchRate), servers: of.servers },
+    waiting: { ...found.waiting, meanWait: longer, queueLength: of.rate * (1 - found.waiting.loss) * longer },
+  });
 }
 
 function roughly({ waiting, byRequest }: ReturnType<typeof solveBatches>): ReturnType<typeof solveBatches> {
@@ -236,7 +291,7 @@ function perReplicaQueues(
         policy === 'power_of_two' ? powerOfTwo(load) : shortestQueue(load),
         load,
         router?.unanswered ?? 0,
-        policy !== 'power_of_two',
+        policy,
       );
       if (combined.places === null) return { loss: 0, ...found, queueLength: combined.rate * found.meanWait };
       const ratio = (combined.rate * combined.service) / combined.servers;

@@ -116,9 +116,12 @@ export function joined(stream: Stream, ends: readonly Stream[], ok: number): Str
     (most, end) => (Math.abs(end.pattern.pacing) * end.pattern.memory > Math.abs(most.pattern.pacing) * most.pattern.memory ? end : most),
     ends[0] ?? stream,
   );
+  // The slowest branch limits the rate of a backlog.
+  let { backlog } = pattern;
+  for (const end of ends) if (backlog && end.pattern.backlog && end.pattern.backlog.peak < backlog.peak) ({ backlog } = end.pattern);
   return {
     ...thinned(stream, ok),
-    pattern: { ...pattern, gap: pattern.gap * 0.7 },
+    pattern: { ...pattern, gap: pattern.gap * 0.7, backlog },
     renewal: null,
     poisson: stream.poisson && ends.length === 1,
   };

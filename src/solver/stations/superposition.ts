@@ -1,5 +1,6 @@
 import type { Station } from '../../network/index.js';
 import { pacedDeviation, sourceDeviation, timeScale, type Arrivals } from './dispersion.js';
+import { overflowOf } from './overflow.js';
 import type { Offered } from './offered-load.js';
 
 /** Possible error of an estimated effect of the arrivals on a wait, as a ratio of that effect. */
@@ -9,13 +10,18 @@ const ESTIMATE_ERROR = 0.7;
  * Computes the variation of all arrivals of a station. Deviations from Poisson arrivals with the same cause add up, and those with different
  * causes are averaged. With n visits of each request, a queue holds (n + 1) / 2 services for each request in it, which divides their effect.
  */
-export function superpose(offered: Offered, { replicas, servers, queueing }: Station): void {
+export function superpose(offered: Offered, { replicas, servers, queueing, capacity }: Station): void {
   const { rate: total, work, services } = offered;
   if (!(work > 0 && work < Infinity) || replicas * servers === 0) return;
   const queues = queueing === 'central' ? 1 : replicas;
   const each = (replicas * servers) / queues;
   const utilisation = work / (replicas * servers);
-  const interval = timeScale(work / total, each, utilisation);
+  // A limited queue forgets its past within a few times its length.
+  const interval = Math.min(
+    timeScale(work / total, each, utilisation),
+    (work / total) * (1 + (1 + (capacity ?? Infinity)) ** 2 / each / 2),
+  );
+  offered.overflow = offered.backlog && overflowOf(offered, offered.backlog, replicas * servers);
   const bySource = ratesBy('source', offered);
   const byStation = ratesBy('station', offered);
   let deviation = 0;
@@ -26,7 +32,9 @@ export function superpose(offered: Offered, { replicas, servers, queueing }: Sta
   for (const { stream, isBatched } of services) {
     const { rate, pattern, rounds, batch } = stream;
     const related = bySource?.get(pattern.source) ?? total;
-    const seen = related * sourceDeviation(stream, interval);
+    // An overflow has the waits that the backlog causes.
+    const held = offered.overflow && pattern.backlog ? pattern.backlog.rate * pattern.backlog.time ** 2 : 0;
+    const seen = related * (sourceDeviation(stream, interval) - (rate * held) / (1 + pattern.blur / interval));
     const paced = (byStation?.get(pattern.station) ?? total) * pacedDeviation(stream, interval);
     const clumped = batch && !isBatched ? (rate * (batch.size - 1)) / (1 + batch.spread / interval) : 0;
     deviation += seen + paced + clumped;
@@ -34,12 +42,16 @@ export function superpose(offered: Offered, { replicas, servers, queueing }: Sta
     doubt += rate * pattern.doubt;
     const returns = Math.max(1 + (rounds - 1) / queues, related / pattern.sourceRate / queues / (batch?.size ?? 1));
     visits += rate * returns;
-    if (batch || utilisation >= 1) continue;
+    if ((batch && offered.isPeriodic) || utilisation >= 1) continue;
     const spaced =
-      pattern.gap > 0 && !offered.renewal ? related * spacingRelief(stream, offered, each, utilisation, Math.max(rounds, returns)) : 0;
+      pattern.gap > 0 && !batch && !offered.renewal
+        ? related * spacingRelief(stream, offered, each, utilisation, Math.max(rounds, returns))
+        : 0;
     // A request of a pool finds only the others of that pool, and the longest queues do not occur.
     const limited =
-      pattern.limit < Infinity ? rate * (1 - (1 - 1 / pattern.limit) * (1 - utilisation ** Math.max(0, pattern.limit - each))) : 0;
+      pattern.limit < Infinity
+        ? rate * (1 - (1 - 1 / pattern.limit) * (1 - utilisation ** Math.max(0, pattern.limit - each / (batch?.size ?? 1))))
+        : 0;
     relief += (rate * Math.max(spaced, limited)) / total;
   }
   const weight = 2 / (visits + total);

@@ -1,0 +1,84 @@
+import { handlingTime, mean, type Experiment, type Network, type Step, type StoreState } from '../network/index.js';
+import { burstSize } from './stations/arrivals.js';
+import type { Arrivers } from './stations/disciplines.js';
+import type { Offered } from './stations/offered-load.js';
+import type { Stream } from './stations/stream.js';
+
+interface State {
+  readonly stores: readonly StoreState[];
+  /** The load of the last complete round. */
+  readonly settled: readonly Offered[];
+}
+
+/** Finds the requests that meet related work at a station: their batch, their own previous visit, or background work that they started. */
+export class Encounters implements Arrivers {
+  readonly batched = new Set<Step>();
+  readonly returning = new Map<Step, number>();
+  /** The step that is being repeated. */
+  private repeated: Step | null = null;
+  /** By station, the last flow that has started background work at it. Flows are counted over all rounds. */
+  private readonly backgrounds: Int32Array;
+  private flow = 0;
+  private isBackground = false;
+  /** By source, whether it sends bursts at regular intervals, and the number of its users who wait for answers. Infinity when it is open. */
+  private readonly periodic: readonly boolean[];
+  private readonly hasPeriodic: boolean;
+  private readonly users: readonly number[];
+
+  constructor(
+    private readonly network: Network,
+    experiment: Experiment,
+    private readonly state: State,
+  ) {
+    this.backgrounds = new Int32Array(network.stations.length);
+    this.periodic = network.sources.map((source) => burstSize(source) > 1);
+    this.hasPeriodic = this.periodic.includes(true);
+    this.users = network.sources.map(({ load }, source) =>
+      load.type === 'closed' ? load.count * (experiment.load[source] ?? 1) : Infinity,
+    );
+  }
+
+  startFlow(): void {
+    this.flow++;
+  }
+
+  /** Adds the load of a step that is repeated. */
+  repeating(body: Step, walk: () => Stream): Stream {
+    const outer = this.repeated;
+    this.repeated = body;
+    const left = walk();
+    this.repeated = outer;
+    return left;
+  }
+
+  /** Adds the load of work for which the request does not wait. */
+  inBackground(walk: () => Stream): Stream {
+    const { isBackground } = this;
+    this.isBackground = true;
+    const left = walk();
+    this.isBackground = isBackground;
+    return left;
+  }
+
+  /** Notes that the request goes on while a station still works for it. */
+  leaveWork(station: number): void {
+    if (station >= 0) this.backgrounds[station] = this.flow;
+  }
+
+  /** Adds the encounters of a stream to the load of its station. */
+  add(step: Extract<Step, { do: 'serve' }>, { rate, rounds, pattern }: Stream, isBatched: boolean, offered: Offered): void {
+    const { station } = step;
+    if (isBatched) this.batched.add(step);
+    else if (this.batched.size > 0) this.batched.delete(step);
+    if (isBatched && this.periodic[pattern.source]) offered.isPeriodic = true;
+    else if (this.hasPeriodic) offered.users += this.users[pattern.source] ?? Infinity;
+    if (this.isBackground) this.leaveWork(station);
+    else if (this.backgrounds[station] === this.flow) offered.trailing += rate;
+    if (!this.repeated || this.network.stations[station]?.capacity === null) return;
+    // A request that returns to a limited queue finds its place free, unless another one has arrived meanwhile.
+    const away = Math.max(0, handlingTime(this.repeated, (store) => this.state.stores[store]?.hitRatio ?? 0) - mean(step.time));
+    const ratio = (1 - 1 / rounds) / (1 + (away * (this.state.settled[station]?.rate ?? rate)) / rounds);
+    this.returning.set(step, ratio);
+    offered.returning += rate * ratio;
+  }
+}

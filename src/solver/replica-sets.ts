@@ -1,0 +1,59 @@
+import { keyGroups, mean, type Estimate, type Network, type ReplicaSetMeasure } from '../network/index.js';
+import { estimate } from './estimates.js';
+import type { Traffic } from './traffic.js';
+
+/** Measures the replication of a store. */
+export function replicaSetMeasure(network: Network, traffic: Traffic, index: number): ReplicaSetMeasure {
+  const set = network.replicaSets[index];
+  const none = estimate(null, 'exact', 'no failover in the steady state');
+  if (!set) return unmeasured(none);
+  const lag = mean(set.lag);
+  const accuracy = set.primaries.some((primary) => network.stations[primary]?.breakdowns) ? 'rough' : 'exact';
+  const commits = traffic.commits[index] ?? [];
+  const reads = traffic.reads[index] ?? [];
+  const read = reads.reduce((sum, rate) => sum + rate, 0);
+  const groups = keyGroups(set.popularity ?? { type: 'uniform' }, Math.max(1, set.records ?? 1));
+  const written = commits.reduce((sum, rate) => sum + rate, 0);
+  /** Probability that a record changes within the lag, when reads and writes have the same popularity. */
+  const changeProbability = (shard: number): number => {
+    const within = (commits[shard] ?? 0) * lag;
+    return groups.reduce((sum, { count, probability }) => sum - count * probability * Math.expm1(-within * probability), 0);
+  };
+  const others = 1 - 1 / (set.leaders ?? 1);
+  const conflicts = commits.reduce(
+    (sum, rate, shard) => sum + (others > 0 && written > 0 ? (rate / written) * others * changeProbability(shard) : 0),
+    0,
+  );
+  let stale = 0;
+  reads.forEach((rate, shard) => {
+    const followers = set.leaders === undefined ? (network.stations[set.followers[shard] ?? -1]?.replicas ?? 0) : set.leaders - 1;
+    // A semi-synchronous commit has waited for one of the followers.
+    const behind = set.replication === 'sync' || followers === 0 ? 0 : set.replication === 'semi_sync' ? 1 - 1 / followers : 1;
+    stale += read > 0 && behind > 0 ? (rate / read) * behind * changeProbability(shard) : 0;
+  });
+  return {
+    writes: estimate(written, 'exact', 'traffic equations'),
+    lostWrites: estimate(0, accuracy, 'no failover in the steady state'),
+    staleReads: estimate(read > 0 ? stale : null, 'fair', 'Poisson writes within the mean lag'),
+    conflicts: estimate(written > 0 ? conflicts : null, 'fair', 'Poisson writes to other leaders within the mean lag'),
+    lag: estimate(set.replication === 'sync' ? 0 : lag, 'exact', 'mean of its distribution'),
+    failoverTime: none,
+    failovers: estimate(0, accuracy, 'no failover in the steady state'),
+    leaderless: estimate(0, accuracy, 'no failover in the steady state'),
+    copyAge: none,
+  };
+}
+
+export function unmeasured(none: Estimate): ReplicaSetMeasure {
+  return {
+    writes: none,
+    lostWrites: none,
+    staleReads: none,
+    conflicts: none,
+    lag: none,
+    failoverTime: none,
+    failovers: none,
+    leaderless: none,
+    copyAge: none,
+  };
+}

@@ -1,0 +1,103 @@
+import { describe, expect, test } from 'vitest';
+import { figure, simulated, solved, value } from '../kinds/design.js';
+
+/** Expects solved metrics within a ratio of the simulated ones, beyond their 95% intervals. */
+async function agrees(text: string, duration: number, tolerances: Readonly<Record<string, number>>): Promise<void> {
+  const [formulas, run] = [await solved(text), await simulated(text, { duration, replications: 4 })];
+  for (const [place, tolerance] of Object.entries(tolerances)) {
+    const [found, measured] = [value(formulas, place), value(run, place)];
+    const [low = measured, high = measured] = figure(run, place).ci ?? [];
+    expect(Math.abs(found - measured), `${place}: solved ${found}, simulated ${measured}`).toBeLessThan(
+      (high - low) / 2 + tolerance * measured,
+    );
+  }
+}
+
+const CALLER = 'app_server api { time: 0ms  concurrency: 1000 }';
+
+describe('limited queues', () => {
+  test('M/D/1 with one waiting place loses 1 − 1 / (e^−ρ + ρ) of the requests', async () => {
+    const results = await solved('users u { rate: 120/s } app_server s { time: constant(10ms)  queue: 1 } flow f { u -> s }');
+    expect(value(results, 'flows.f.errors')).toBeCloseTo(1 - 1 / (Math.exp(-1.2) + 1.2), 6);
+  });
+
+  test('the rest of a variable service decides the wait at a short queue', async () => {
+    const text = 'users u { rate: 177/s } app_server s { time: hyperexponential(mean: 4.85ms, scv: 4)  queue: 1 } flow f { u -> s }';
+    await agrees(text, 100, { 'flows.f.errors': 0.02, 'components.s.queue_length': 0.02 });
+  });
+
+  test('repeated calls keep their connection: ten succeed as often as one call that takes ten times as long', async () => {
+    const database = (time: string): string =>
+      `users u { rate: 170/s } ${CALLER} sql_database db { time: { read: ${time} }  concurrency: 3  connections: 6 }`;
+    const repeated = await solved(`${database('1.3ms')} flow f { u -> api  repeat 10 { api -> db: read } }`);
+    const single = await solved(`${database('13ms')} flow f { u -> api -> db: read }`);
+    // The second design is M/M/c/K, which is exact. The first has the error of a two-moment formula.
+    expect(Math.abs(value(repeated, 'flows.f.errors') / value(single, 'flows.f.errors') - 1)).toBeLessThan(0.2);
+  });
+
+  test('a retry after a short backoff often finds the queue still full', async () => {
+    const text = `users u { rate: 50/s } ${CALLER} app_server s { time: 10ms  queue: 4 } flow f { u -> api  api -> s { retries: 1, backoff: 5ms } }`;
+    await agrees(text, 400, { 'flows.f.errors': 0.3 });
+  });
+});
+
+describe('bursts of a schedule', () => {
+  const BURSTS =
+    'schedule nightly { every: 20s  count: 300 } app_server api { concurrency: 2  time: uniform(7ms, 21ms) } flow reports { nightly -> api }';
+
+  test('requests that a burst has held up overload the next component', async () => {
+    const text = `users u { rate: 45/s } ${BURSTS} app_server s { time: constant(14ms) } flow f { u -> api -> s }`;
+    await agrees(text, 400, { 'components.s.mean': 0.25, 'components.s.p99': 0.25 });
+  });
+
+  test('each of a few users waits for a burst only once', async () => {
+    await agrees(`users u { count: 4  think: 100ms } ${BURSTS} flow f { u -> api }`, 400, { 'flows.f.throughput': 0.15 });
+  });
+});
+
+describe('CoDel', () => {
+  const server = (rate: number): string =>
+    `users u { rate: ${rate}/s } app_server s { time: 10ms  codel: { } } flow f { u -> s } expect p99(f) < 2s`;
+
+  test.each([60, 85])('refusals and latency at %i%% of the capacity match the simulation', async (rate) => {
+    await agrees(server(rate), 300, { 'flows.f.refused': 0.3, 'flows.f.mean': 0.1 });
+    expect((await solved(server(rate))).expectations[0]?.passed).toBe(true);
+  });
+
+  test('expectations are unknown during an overload', async () => {
+    expect((await solved(server(110))).expectations[0]).toMatchObject({ passed: null, reason: expect.stringContaining('CoDel') as string });
+  });
+});
+
+describe('removals of a cache', () => {
+  test('LRU entries reach a TTL just above their idle time only after a hit', async () => {
+    const text = `users u { rate: 138/s } ${CALLER} app_server s { time: 0ms } cache c { keys: 27000  capacity: 1700KiB  entry_size: 1KiB  ttl: 15s  popularity: uniform }
+      flow f { u -> api  api -> c: read  on miss -> s }`;
+    await agrees(text, 100, { 'components.c.expirations': 0.1, 'components.c.evictions': 0.02 });
+  });
+
+  test('a load that fails evicts nothing', async () => {
+    const text = `users u { rate: 100/s } ${CALLER} app_server s { time: 5ms  queue: 0 } cache c { keys: 10000  capacity: 100KiB  entry_size: 1KiB  popularity: uniform }
+      flow f { u -> api  api -> c: read  on miss -> s }`;
+    await agrees(text, 100, { 'components.c.evictions': 0.02 });
+  });
+});
+
+describe('the start of a simulation', () => {
+  test('a rate limit just below the load refuses requests from the start', async () => {
+    // A full bucket would last for 100 s.
+    const text =
+      'users u { rate: 1000/s  arrivals: constant } api_gateway g { rate_limit: 990/s } app_server s { time: 0ms } flow f { u -> g -> s }';
+    expect(value(await simulated(text, { duration: 20, replications: 2 }), 'flows.f.refused')).toBeGreaterThan(0.007);
+  });
+
+  test.each([
+    ['threads', 'users u { rate: 380/s } app_server s { concurrency: 6  threads: 6  time: 20ms } flow f { u -> s }'],
+    [
+      'a server beside waiting users',
+      'users u { rate: 110/s } users v { count: 5  think: 1s } app_server s { time: 10ms } flow f { u -> s } flow g { v -> s }',
+    ],
+  ])('a note says that there is no steady state when open requests overload %s', async (_, text) => {
+    expect((await simulated(text, { duration: 5, replications: 2 })).notes.join()).toContain('There is no steady state');
+  });
+});
