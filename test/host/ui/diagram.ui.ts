@@ -224,7 +224,7 @@ test('a hostile title is shown as text', async () => {
   );
   await code.open('hostile.arch');
   await code.command('Spandrel: Show Diagram to the Side');
-  await code.panel.locator('g.node', { hasText: 'onerror=alert(1)' }).first().waitFor();
+  await node(title).locator('.title', { hasText: '<img src=x onerror' }).waitFor({ state: 'attached' });
   await expect.poll(() => code.panel.locator('img').count()).toBe(0);
   await node('constructor').waitFor();
   expect(code.complaints).toEqual([]);
