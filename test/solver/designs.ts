@@ -126,8 +126,8 @@ export const designs: readonly Design[] = [
     within: 0.02,
   },
   {
-    name: 'a retry at half an erlang and one server without a queue: B = a / (1 + a) with a = (1 + B) / 2',
-    text: `${users(50)}${caller}app_server s { time: exponential(10ms)  queue: 0 }\nflow f { u -> a -> s { retries: 1 } }`,
+    name: 'a much later retry at half an erlang and one server without a queue: B = a / (1 + a) with a = (1 + B) / 2',
+    text: `${users(50)}${caller}app_server s { time: exponential(10ms)  queue: 0 }\nflow f { u -> a -> s { retries: 1, backoff: 1h } }`,
     figures: { 'components.s.errors': lost, 'flows.f.errors': lost ** 2 },
   },
   {

@@ -107,7 +107,7 @@ export function withUnanswered(found: ParallelWait, of: ParallelQueues, seconds:
   const waits = erlangC(servers, rate * service);
   const spread = servers * ratio + (waits * ratio * (2 - ratio)) / (1 - ratio) ** 2;
   const hidden = (rate * seconds) / spread;
-  const odds = 0.6 * hidden + 0.45 * Math.sqrt(hidden);
+  const odds = (0.8 * hidden + 0.6 * Math.sqrt(hidden)) * Math.min(1, 0.5 + 0.6 * ratio);
   // A router that sees all replicas is never wrong while one of them has fewer open requests than servers.
   const crowded = policy !== 'power_of_two' ? Math.sqrt(erlangC(replicas * servers, of.rate * (service + seconds))) : 1;
   // A mean of the latest response times follows chance as much as the queues when services vary much.
