@@ -169,7 +169,7 @@ test('the guide, the kinds and the rules are resources', async () => {
   for (const { uri } of resources) expect(await textOf(uri)).toContain('cache');
   expect(await textOf('spandrel://kinds/cache')).toContain('`capacity: size = 1GiB`');
   expect(await textOf('spandrel://rules/sql/no-backup')).toContain('backup: on');
-  await expect(textOf('spandrel://kinds/cahce')).rejects.toThrow('did you mean cache?');
+  await expect(textOf('spandrel://kinds/cahce')).rejects.toThrow('did you mean `cache`?');
   expect((await mcp.call('describe', { topic: 'guide' })).markdown).toMatch(/^# Spandrel/);
 });
 
@@ -186,6 +186,7 @@ describe('refusals', () => {
     ['what_if', { text: QUEUE }, 'Pass a change'],
     ['what_if', { text: QUEUE, set: [{ component: 'a', property: 'replica', value: 2 }] }, 'did you mean `replicas'],
     ['what_if', { text: QUEUE, replace: [{ old: 'a', new: 'b' }] }, 'it must occur once'],
+    ['describe', { topic: 'postgres' }, 'did you mean `sql_database'],
     ['describe', { topic: '../../package' }, 'There is no topic'],
   ] as const)('%s with %j says: %s', async (tool, input, message) => {
     expect(await mcp.refusal(tool, input)).toContain(message);

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -105,4 +106,42 @@ test('a simulation can be cancelled from its notification', async () => {
   await toast.waitFor({ state: 'hidden', timeout: 5_000 });
   await code.page.locator('.statusbar', { hasText: 'Simulating' }).waitFor({ state: 'hidden' });
   await expect.poll(() => code.page.locator('.tab', { hasText: 'Results' }).count()).toBe(0);
+});
+
+/** Number of running MCP servers for the folder of this window. */
+function mcpServers(): number {
+  const processes = execFileSync('ps', ['-A', '-ww', '-o', 'args'], { encoding: 'utf8' }).split('\n');
+  return processes.filter((line) => line.includes('mcp.cjs') && line.includes(code.folder)).length;
+}
+
+// This test closes the window, so it comes last.
+test('the MCP server is listed, starts on demand and stops with the window', async () => {
+  await code.open('first.arch');
+  // The chat features of VS Code must not reach their services.
+  await code.page.route(
+    ({ hostname }) => hostname !== '127.0.0.1',
+    (route) => route.abort(),
+  );
+  const file = path.join(code.folder, '../user-data/User/settings.json');
+  writeFileSync(file, JSON.stringify({ ...(JSON.parse(readFileSync(file, 'utf8')) as object), 'chat.disableAIFeatures': false }));
+  const list = async (state: string): Promise<void> => {
+    await code.command('MCP: List Servers');
+    await code.entry('Spandrel').filter({ hasText: state }).waitFor();
+  };
+  // The keyboard selects, because a tooltip of the list covers its rows.
+  const choose = async (text: string): Promise<void> => {
+    await code.page.locator('.quick-input-widget input').first().fill(text);
+    await code.page.locator('.quick-input-list .monaco-list-row.focused', { hasText: text }).waitFor();
+    await code.page.keyboard.press('Enter');
+  };
+  await list('Stopped');
+  expect(mcpServers()).toBe(0);
+  await choose('Spandrel');
+  await code.entry('Start Server').waitFor();
+  await choose('Start Server');
+  await expect.poll(mcpServers).toBe(1);
+  await code.page.locator('.panel .view-line', { hasText: /Discovered\s6\stools/ }).waitFor();
+  await list('Running');
+  await code.page.goto('about:blank');
+  await expect.poll(mcpServers).toBe(0);
 });

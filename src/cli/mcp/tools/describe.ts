@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { standardCatalogue } from '../../../../language/index.js';
+import { createArchServices, loadArchitecture, standardCatalogue } from '../../../../language/index.js';
 import { RULES } from '../../../checks/index.js';
 import type { Catalogue, KindDeclaration } from '../../../model/index.js';
 import { LIBRARY } from '../../../modelling/generated/library.js';
@@ -25,8 +25,15 @@ export async function describe({ topic }: Input<'describe'>, manual: URL): Promi
   if (topic === 'kinds') return { markdown: kinds.map(({ name, doc }) => `- \`${name}\`: ${firstSentence(doc)}`).join('\n') };
   const kind = kinds.find(({ name }) => name === topic);
   if (kind) return { markdown: kindPage(kind) };
-  const guess = didYouMean(topic.slice(0, 100), [...kinds.map(({ name }) => name), ...PAGES.keys()]);
+  const guess = (await kindAdvice(topic)) || didYouMean(topic.slice(0, 100), [...PAGES.keys()]);
   throw new CommandError(`There is no topic ${topic.slice(0, 100)}${guess || '; the topics `kinds` and `rules` list all names'}`);
+}
+
+/** The kind that the language suggests for a word such as `postgres`. Empty when there is none. */
+async function kindAdvice(word: string): Promise<string> {
+  if (!/^\w{1,100}$/.test(word)) return '';
+  const { findings } = await loadArchitecture(createArchServices({ library: LIBRARY }), { uri: 'file:///topic.arch', text: `${word} x` });
+  return /; did you mean .*/.exec(findings.find(({ code }) => code === 'unknown-kind')?.message ?? '')?.[0] ?? '';
 }
 
 /** Removes the front matter of a skill and the note on a generated page. */
