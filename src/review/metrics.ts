@@ -57,8 +57,9 @@ function changesOf(
 ): MetricChange[] {
   return Object.entries(after ?? {}).flatMap(([metric, value]) => {
     const old = before?.[metric];
-    // The availability of a flow is the complement of its errors.
-    if (!old || DERIVED.has(metric) || (metric === 'availability' && of.subjectKind === 'flow') || !hasMoved(metric, old, value)) return [];
+    // Only the solved availability of a component tells more than its errors.
+    const isComplement = metric === 'availability' && (of.subjectKind === 'flow' || value.accuracy === 'simulated');
+    if (!old || DERIVED.has(metric) || isComplement || !hasMoved(metric, old, value)) return [];
     return [{ ...of, metric, unit: value.unit, before: old, after: value, direction: directionOf(metric, old, value, of.subjectKind) }];
   });
 }
