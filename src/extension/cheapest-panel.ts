@@ -84,11 +84,8 @@ async function previewEdits(uri: vscode.Uri, { text, answer, edits }: Optimizati
     for (const { range, newText } of edits[index] ?? [])
       edit.replace(uri, toRange(range), newText, { label, description: each.effects.join('; '), needsConfirmation: false });
   }
-  // VS Code shows the preview only for an edit that needs confirmation, and it deselects that edit. This one changes nothing.
-  edit.insert(uri, new vscode.Position(0, 0), '', {
-    label: 'The edits were simulated together',
-    description: 'simulate again if you apply only some',
-    needsConfirmation: true,
-  });
+  // VS Code shows the preview only for an edit that needs confirmation, and it deselects that edit. The comment is therefore the optional one.
+  const comment = `// Sized for ${answer.headroom} times the load.\n`;
+  edit.insert(uri, new vscode.Position(0, 0), comment, { label: 'Add a comment about the headroom', needsConfirmation: true });
   await vscode.workspace.applyEdit(edit, { isRefactoring: true });
 }

@@ -1,4 +1,5 @@
-import { existsSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { solveArchitecture } from '../../src/analysis/solve.js';
@@ -6,6 +7,7 @@ import type { Answer } from '../../src/optimize/answer.js';
 import { changesFor, designMaker, variablesOf } from '../../src/optimize/search/variables.js';
 import { workspace } from '../cli/run.js';
 import { design, simulated, solved, value } from '../kinds/design.js';
+import { build, CLI } from '../support/built.js';
 import { optimized, withText } from './designs.js';
 
 /** The offered load is 2.1 servers. */
@@ -247,6 +249,17 @@ describe('the command line', () => {
     expect([exit, existsSync(path.join(cwd, 'cheaper.arch'))]).toEqual([2, false]);
     expect(out).toMatch(/No design was found that meets the objectives\.\n\nObstacles\n {2}remains {2}p99/);
   });
+
+  test('-o rewrites the file itself, and keeps its encoding and line ends', async () => {
+    await build();
+    const stored = (replicas: number): Buffer =>
+      Buffer.from(`\ufeff${service(`replicas: ${replicas}`).replaceAll('\n', '\r\n')}`, 'utf16le');
+    const file = path.join(cwd, 'wide.arch');
+    writeFileSync(file, stored(12));
+    const { status, stdout } = spawnSync(process.execPath, [CLI, 'optimize', file, '-o', file], { encoding: 'utf8' });
+    expect([status, stdout]).toEqual([0, expect.stringMatching(/api {2}replicas 12 → 4 {2}saves \$\d+\/mo/)]);
+    expect(readFileSync(file)).toEqual(stored(4));
+  }, 120_000);
 
   test('an empty design has nothing to change', async () => {
     expect((await spandrel('optimize empty.arch --format json')).json).toMatchObject({ version: 1, verdict: 'unchanged', edits: [] });

@@ -67,6 +67,25 @@ export function Designs({ answer, onOpen }: { readonly answer: Answer; readonly 
       <p class="described" aria-live="polite">
         {described ? descriptionOf(described) : 'Each point opens as a design. The values are those of the solver.'}
       </p>
+      {/* Points of similar designs can cover each other. */}
+      <details>
+        <summary>All {designs.length} designs as a list</summary>
+        <ul>
+          {designs.map((design, index) => (
+            <li key={index}>
+              <button
+                type="button"
+                class="link"
+                onClick={() => {
+                  onOpen(index);
+                }}
+              >
+                {descriptionOf(design)}
+              </button>
+            </li>
+          ))}
+        </ul>
+      </details>
     </div>
   );
 }

@@ -1,4 +1,4 @@
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -183,4 +183,40 @@ test('a code lens reports an unsaved change that breaks an objective, and opens 
   expect(await axeViolations(await code.pageWith('#panel'))).toEqual([]);
   await code.panel.getByRole('button', { name: 'End Comparison' }).click();
   await code.panel.locator('.change').waitFor({ state: 'detached' });
+});
+
+test('the cheapest design leaves deselected sizes, opens its points as designs, and applies through the refactor preview', async () => {
+  writeFileSync(path.join(code.folder, 'guests.arch'), 'users guests { rate: 21/s }\n');
+  const lavish = `import "guests.arch"
+web_server front { replicas: 7  concurrency: 4 }
+app_server desk { replicas: 12  time: 100ms }
+guests -> front -> desk
+expect p99(default) < 2s
+`;
+  writeFileSync(path.join(code.folder, 'lavish.arch'), lavish);
+  await code.open('lavish.arch');
+  await code.command('Spandrel: Find the Cheapest Design');
+  await code.entry('front.concurrency').click();
+  await code.page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
+  await code.entry('1.5 times the load').click();
+  const panel = await code.pageWith('#cheapest');
+  await panel.getByText(/^The cheapest design found costs/).waitFor();
+  await panel
+    .getByRole('group', { name: /^p99 of default/ })
+    .getByRole('button', { name: /proposal$/ })
+    .click();
+  await code.answer('Save the Design Beside Its Imports', path.join(code.folder, 'lean.arch'));
+  await says(/desk \{ replicas: 4 /);
+
+  await panel.getByRole('button', { name: 'Preview Edits…' }).click();
+  await code.page
+    .locator('.bulk-edit-panel')
+    .getByText(/app_server desk/)
+    .waitFor();
+  await code.page.locator('.bulk-edit-panel').getByRole('button', { name: 'Apply' }).click();
+  await says(/replicas: 2 {2}concurrency: 4.*\n.*replicas: 4 {2}time/);
+  await panel.getByRole('button', { name: 'Preview Edits…' }).click();
+  await code.page.getByText('lavish.arch has changed since the search').first().waitFor();
+  expect(code.complaints).toEqual([]);
+  expect(await axeViolations(panel)).toEqual([]);
 });
