@@ -217,3 +217,6 @@ export interface RunFacts {
   /** Simulated seconds after which a replication was aborted, because too much work had accumulated. Absent when all were completed. */
   readonly abortedAt?: number;
 }
+
+/** Start of the name of an ignored feature that only ever adds latency and errors. */
+export const RECURRING_STORMS = 'recurring storms of repeated calls';

@@ -62,6 +62,8 @@ export class Outcomes {
   readonly unsettled = new Set<Call>();
   /** Calls whose storms are expected and end again, for example because a pool limits them. Results describe the time between. */
   readonly relapsing = new Set<Call>();
+  /** Stations at which those storms arise. They delay the calls of other flows too. */
+  readonly relapsingStations = new Set<number>();
   private readonly cache = new Map<Call, CallOutcome>();
   /** True when every known call succeeds at once. The outcomes then do not depend on the routes of the requests. */
   allSucceed = true;

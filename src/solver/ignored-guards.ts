@@ -2,6 +2,7 @@ import {
   awaitedDemand,
   CAUSES,
   children,
+  RECURRING_STORMS,
   type Accuracy,
   type Call,
   type Network,
@@ -75,6 +76,11 @@ export class IgnoredGuards {
           for (const station of awaitedDemand(step.body, () => 0.5).keys()) this.unknownLoads.set(station, this.pooledBy(step));
   }
 
+  /** The ignored feature that leaves the load of a station unknown. Null when the load is known. */
+  unknownLoad(station: number): string | null {
+    return this.unknownLoads.get(station) ?? null;
+  }
+
   private pooledBy({ pool, owner }: Call): string {
     const name = this.network.pools?.[pool ?? -1]?.owner ?? this.network.owners[owner] ?? '';
     return `calls that give up while they wait for a free thread, connection or lock of ${name}`;
@@ -103,11 +109,13 @@ export class IgnoredGuards {
     if (step.do === 'call' && this.isBlocked(step))
       return `that calls of an overloaded component hold the threads or connections of ${this.network.pools?.[step.pool ?? -1]?.owner ?? ''}`;
     if (step.do === 'call' && this.traffic.outcomes.relapsing.has(step) && !this.isStuck(step))
-      return `recurring storms of repeated calls to ${this.network.owners[step.owner] ?? ''}`;
+      return `${RECURRING_STORMS} to ${this.network.owners[step.owner] ?? ''}`;
     if (step.do === 'call' && step.retries > 0 && this.traffic.outcomes.ofCall(step).attempt.failed[CAUSES.indexOf('unavailable')])
       return `that retries meet the same outage of ${this.network.owners[step.owner] ?? ''}`;
     if (step.do === 'shed' && this.isIgnored(step)) return `the load shedding of ${this.network.shedders?.[step.shedder]?.owner ?? ''}`;
-    if (step.do === 'serve' && this.unknownLoads.has(step.station)) return this.unknownLoads.get(step.station) ?? null;
+    if (step.do === 'serve' && this.unknownLoads.has(step.station)) return this.unknownLoad(step.station);
+    if (step.do === 'serve' && this.traffic.outcomes.relapsingStations.has(step.station))
+      return `${RECURRING_STORMS} to ${this.network.stations[step.station]?.owner ?? ''}`;
     if (step.do === 'serve' && this.traffic.stations[step.station]?.ignoresCodel)
       return `the load shedding of ${this.network.stations[step.station]?.owner ?? ''} by CoDel`;
     if (step.do === 'lookup' && this.traffic.saturating.has(step.store))
@@ -132,6 +140,7 @@ export class IgnoredGuards {
         const station = this.network.stations[step.station];
         return (
           this.unknownLoads.has(step.station) ||
+          this.traffic.outcomes.relapsingStations.has(step.station) ||
           station?.breakdowns !== undefined ||
           this.traffic.stations[step.station]?.ignoresCodel === true
         );

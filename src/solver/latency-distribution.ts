@@ -46,7 +46,7 @@ export function accuracyOf(error: number): Accuracy {
 
 /** Error of a latency from the sum of the errors of its parts. Large errors of different parts partly cancel, as random designs show. */
 export function combined(sum: number): number {
-  return sum > ERRORS.fair ? 0.8 * sum : sum;
+  return sum > ERRORS.fair ? 0.9 * sum : sum;
 }
 
 export function worse(first: Accuracy, second: Accuracy): Accuracy {

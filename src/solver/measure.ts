@@ -45,7 +45,7 @@ export function measure(solved: Solved): Measurements {
     engine: 'solver',
     flows: network.flows.map((_, flow) => flowMeasure(solved, flow, methods, ignored)),
     owners: ownerMeasures(solved, methods, ignored),
-    stations: network.stations.map((_, station) => stationMeasure(solved, station)),
+    stations: network.stations.map((_, station) => withUnknownLoad(stationMeasure(solved, station), ignored.unknownLoad(station))),
     stores: network.stores.map((each, store) => {
       const state = traffic.stores[store];
       const rate = traffic.lookups[store] ?? 0;
@@ -339,6 +339,13 @@ function stationMeasure({ network, traffic, closed }: Solved, station: number): 
   };
   stationCache.set(served, { key: [rate, rateAccuracy, carried, method], measure });
   return measure;
+}
+
+/** Names the ignored feature in the estimates of a station that depend on its load. */
+function withUnknownLoad(measure: StationMeasure, ignores: string | null): StationMeasure {
+  if (ignores === null) return measure;
+  const { utilisation, queueLength, wait } = measure;
+  return { ...measure, utilisation: { ...utilisation, ignores }, queueLength: { ...queueLength, ignores }, wait: { ...wait, ignores } };
 }
 
 /** Returns measurements without values and with an error. Every list has its normal length and every value is null. */

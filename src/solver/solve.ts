@@ -59,8 +59,11 @@ export function solve(design: Network, experiment: Experiment): Measurements {
     solved = solveSteadyState(network, experiment, traffic);
   }
   for (const { calls, after } of storms) if (after < NEGLIGIBLE_STORM) for (const call of calls) traffic.outcomes.unsettled.add(call);
-  for (const { station, calls } of expectedStorms)
-    if ((traffic.stations[station]?.utilisation ?? 1) < 0.998) for (const call of calls) traffic.outcomes.relapsing.add(call);
+  for (const { station, calls } of expectedStorms) {
+    if ((traffic.stations[station]?.utilisation ?? 1) >= 0.998) continue;
+    traffic.outcomes.relapsingStations.add(station);
+    for (const call of calls) traffic.outcomes.relapsing.add(call);
+  }
   return measure({ network, traffic, ...solved, notes: notesOf(network, experiment, traffic, storms) });
 }
 

@@ -1,5 +1,5 @@
 import { formatQuantity, type Comparison, type Expectation } from '../../model/index.js';
-import type { Accuracy } from '../../network/index.js';
+import { RECURRING_STORMS, type Accuracy } from '../../network/index.js';
 import type { ExpectationResult, MetricValue, Metrics } from '../metrics/results.js';
 
 interface Figures {
@@ -31,6 +31,7 @@ export function evaluate(expectation: Expectation, figures: Figures, abortedAt?:
   const value =
     found?.unbounded === true || (found?.value === null && timesOutAlways(expectation, figures)) ? Infinity : (found?.value ?? bound);
   const doubt = found === undefined || value === null ? null : doubtAbout(expectation, value, found, figures);
+  const isIgnored = found?.ignores !== undefined && !(value !== null && failsWithoutStorms(expectation, value, found.ignores));
   return {
     text: expectation.text,
     ...(value === Infinity ? { value: null, unbounded: true } : { value }),
@@ -38,7 +39,7 @@ export function evaluate(expectation: Expectation, figures: Figures, abortedAt?:
     unit: found?.unit ?? '1',
     ...(found && value !== null ? { accuracy: found.accuracy } : {}),
     passed:
-      value === null || found?.ignores !== undefined || abortedAt !== undefined || doubt !== null
+      value === null || isIgnored || abortedAt !== undefined || doubt !== null
         ? null
         : holds(value, expectation.comparison, expectation.limit),
     ...(doubt === null ? {} : { uncertain: true }),
@@ -46,7 +47,9 @@ export function evaluate(expectation: Expectation, figures: Figures, abortedAt?:
     file: expectation.source.file,
     reason:
       abortedAt === undefined
-        ? (reasonOf(expectation, found) ?? doubt)
+        ? found?.ignores !== undefined && !isIgnored
+          ? null
+          : (reasonOf(expectation, found) ?? doubt)
         : `the run was aborted after ${formatQuantity(abortedAt, 'duration', 2)}, because too much work had accumulated`,
   };
 }
@@ -56,12 +59,24 @@ const LATENCIES = /^(?:mean|p\d+)$/;
 /** Ratio of failed requests above which the latency of the others says little: during an overload they take longer and longer. */
 const MOST = 0.5;
 
-/** Returns true for the solved latency of requests of which none is answered before its timeout. No limit on it holds. */
+/** Returns true when an upper limit on a latency or on errors fails even between the storms that the solver ignores. */
+function failsWithoutStorms({ metric, comparison, limit }: Expectation, value: number, ignores: string): boolean {
+  return (
+    ignores.startsWith(RECURRING_STORMS) &&
+    (LATENCIES.test(metric) || metric === 'errors') &&
+    comparison.startsWith('<') &&
+    value > 2 * limit
+  );
+}
+
+/** Returns true for the solved latency of requests of which none is answered before its timeout, or by an overloaded component. No limit on it holds. */
 function timesOutAlways(expectation: Expectation, figures: Figures): boolean {
   if (!LATENCIES.test(expectation.metric)) return false;
   const errors = find({ ...expectation, metric: 'errors' }, figures);
   const late = find({ ...expectation, metric: 'timed_out' }, figures);
-  return errors?.accuracy !== 'simulated' && (errors?.value ?? 0) > 1 - 1e-6 && (late?.value ?? 0) > 0;
+  if (errors?.accuracy === 'simulated') return false;
+  const isOverloaded = find(expectation, figures)?.method.endsWith(' overloaded') === true && (errors?.value ?? 0) > 0;
+  return isOverloaded || ((errors?.value ?? 0) > 1 - 1e-6 && (late?.value ?? 0) > 0);
 }
 
 /** The reason why an expectation that holds for a solved value may fail all the same. Null when it fails, or holds in any case. */
