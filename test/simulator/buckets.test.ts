@@ -9,7 +9,7 @@ const BURST = 2;
 
 test.each([10, 1024, 1025, 20_000])('a limit for each of %i clients refuses the same requests as a bucket for each of them', (clients) => {
   const streams = () => new Streams(seeds(3, 0, ['clients']));
-  const buckets = new Buckets(new Image(Int32Array.of(clients, 0), Float64Array.of(RATE, BURST)), streams());
+  const buckets = new Buckets(new Image(Int32Array.of(clients, 0), Float64Array.of(RATE, BURST, BURST)), streams());
   const drawn = streams();
   const tokens = new Float64Array(clients).fill(BURST);
   const filled = new Float64Array(clients);
