@@ -186,6 +186,7 @@ export class Session {
 
   /** Starts or ends a comparison. It starts with the totals of both runs. */
   setComparison(comparison: Comparison | null): void {
+    if (comparison === this.comparison.value) return;
     batch(() => {
       this.comparison.value = comparison;
       this.point.value = null;

@@ -265,6 +265,9 @@ describe('the playback of a run', () => {
     // Edge rates at a single point in time are unknown.
     expect(await rates()).toBe(0);
     await slider.fill('3');
+    // Results that open later report that nothing is compared.
+    await tell(page, { type: 'differences', against: '', differences: null });
+    await draw(page, { ...SHOP_GRAPH, title: 'Same shop', edges: SHOP_GRAPH.edges.map((edge) => ({ ...edge, rate: 1200 })) });
     expect(await card.locator('.metric').textContent()).toBe('15 of 20 up');
     await slider.fill('4');
     expect(await card.locator('.mark.error').count()).toBe(0);
