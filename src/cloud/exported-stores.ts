@@ -47,6 +47,10 @@ export interface StoreSettings {
   readonly resharded?: boolean;
   readonly enterprise?: boolean;
   readonly clustered?: boolean;
+  /** True for a cache without cluster mode that the export can migrate to it. */
+  readonly migratable?: boolean;
+  /** The node type of a cache before its migration to cluster mode. */
+  readonly migratedFrom?: string;
   readonly persistent?: boolean;
   readonly objectLock?: boolean;
   readonly deadLetters?: boolean;
@@ -95,6 +99,8 @@ const VALIDATORS: Readonly<Record<keyof StoreSettings, (value: unknown) => boole
   resharded: isFlag,
   enterprise: isFlag,
   clustered: isFlag,
+  migratable: isFlag,
+  migratedFrom: isName,
   persistent: isFlag,
   objectLock: isFlag,
   deadLetters: isFlag,

@@ -130,6 +130,8 @@ export interface KafkaPlan extends Managed {
   /** Broker settings: the defaults for its topics. */
   readonly settings: readonly (readonly [string, string])[];
   readonly topics: readonly TopicPlan[];
+  /** True if it has a topic for the messages that functions could not process. */
+  readonly deadLetters: boolean;
 }
 
 /** A Kafka topic. */
@@ -320,6 +322,8 @@ export interface CdnOriginPlan {
   readonly key: string;
   readonly to: string;
   readonly on: 'bucket' | 'balancer';
+  /** The key of the region of a bucket, if it is not that of the first origin. */
+  readonly region?: string;
   /** The domain name under which CloudFront calls a load balancer, as on its certificate: from a domain in the design, or from a variable. */
   readonly name: { readonly from: 'domain'; readonly domain: string } | { readonly from: 'given' } | null;
   /** Null for the default entry. */

@@ -85,6 +85,16 @@ export interface RegionPlan {
   readonly alarms: readonly AlarmPlan[];
   /** The allowed connections. All others are blocked. */
   readonly access: readonly AccessRule[];
+  readonly sharedGroups?: readonly SharedGroup[];
+}
+
+/** Default quota of the inbound rules of a security group, and of its outbound ones (docs.aws.amazon.com/vpc/latest/userguide/amazon-vpc-limits.html). */
+export const RULES_PER_GROUP = 60;
+
+/** A security group that several services and functions have besides their own. Rules refer to it as to a component. */
+export interface SharedGroup {
+  readonly origin: Origin;
+  readonly members: readonly string[];
 }
 
 /** The response to an alarm: page the on-call engineer, create a ticket, or only show it. */
@@ -275,6 +285,8 @@ export interface CachePlan {
   readonly shards: number;
   /** True for cluster mode. It stays on when one shard is left. */
   readonly clustered: boolean;
+  /** For a cache that was created without cluster mode and has it now: its node type before the migration. */
+  readonly migratedFrom?: string;
   /** Replicas of each shard; 0 for Memcached. */
   readonly replicas: number;
   readonly multiAz: boolean;

@@ -14,6 +14,10 @@ export interface PreviousExport {
   readonly stores?: readonly ExportedStore[];
   /** For each export that changed stores, their states before it. The oldest is first. */
   readonly history?: readonly (readonly EarlierState[])[];
+  /** Settings of resources without data that are hard to change, as `KEY=VALUE`. */
+  readonly fixed?: readonly string[];
+  /** The current and earlier event sources in the CDK, as `FUNCTION=SOURCE`. */
+  readonly sources?: readonly string[];
   /** Terraform addresses of resources that must not be destroyed when they leave the design. */
   readonly retained?: readonly string[];
   /** The current and earlier regions of the components in Terraform, as `KEY@REGION`. */
@@ -86,6 +90,8 @@ export function readPreviousExport(value: unknown): PreviousExport {
     components: components.filter(({ key }, index) => components.findIndex((each) => each.key === key) === index),
     stores: readStores(entriesOf(value, 'stores')),
     ...(history.length > 0 && { history }),
+    fixed: textsOf(value, 'fixed', /^\w+=\w+$/),
+    sources: textsOf(value, 'sources', /^\w+=\w+$/),
     retained: textsOf(value, 'retained', /^aws_\w+\.[a-z]\w*$/),
     places: textsOf(value, 'places', /^\w+@[\w-]+$/),
     providers: textsOf(value, 'providers', /^[a-z]\w*@[\w-]+$/),

@@ -3,13 +3,14 @@ import type { Plan, PlanNote } from '../cloud/plan.js';
 import type { PreviousExport } from '../cloud/previous-export.js';
 import { divide, divisionNotes, withDivision } from './cdk/division.js';
 import { cdkFiles, cdkNotes } from './cdk/index.js';
+import { sourceOrder } from './cdk/source-order.js';
 import { costSection } from './cost.js';
 import { assess, type Decisions } from './edits/assessment.js';
 import type { DataLoss } from './edits/losses.js';
 import type { Tool } from './edits/stores.js';
 import type { ExportFile } from './files.js';
 import { keptIn, pathsIn } from './manifest.js';
-import { quotaNotes } from './service-quotas.js';
+import { quotaNotes } from './resource-quotas.js';
 import { terraformModule } from './terraform/index.js';
 
 interface AwsExport {
@@ -31,7 +32,12 @@ export function awsExport(architecture: Architecture, tool: Tool, manifest: stri
   }
   const division = tool === 'cdk' ? divide(resources, earlier) : null;
   const toolNotes = division ? [...divisionNotes(resources, division), ...cdkNotes(resources)] : [];
-  const planned = { ...resources, notes: [...resources.notes, ...quotaNotes(resources), ...toolNotes] };
+  const sources = division ? sourceOrder(resources, earlier.sources ?? []) : [];
+  const planned = {
+    ...resources,
+    kept: { ...resources.kept, sources },
+    notes: [...resources.notes, ...quotaNotes(resources, tool), ...toolNotes],
+  };
   const notes = notesOf([...planned.notes, ...edit.notes]);
   const cost = costSection(planned, architecture);
   if (division)

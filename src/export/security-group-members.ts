@@ -1,11 +1,21 @@
 import { isCluster, isInNetwork, type DocumentsPlan, type GraphPlan } from '../cloud/managed-services.js';
 import type { DatabasePlan, Origin, Plan, RegionPlan, ServicePlan } from '../cloud/plan.js';
 
-/** The components of a region that have a security group: all that run in its network. */
-export function securityGroupMembers(region: RegionPlan): readonly Origin[] {
-  return [...region.balancers, ...region.services, ...region.caches, ...region.databases, ...region.managed.filter(isInNetwork)].map(
-    ({ origin }) => origin,
-  );
+/** The security groups of a region: one for each component that runs in its network, and the shared ones. */
+export function securityGroupMembers({
+  balancers,
+  services,
+  caches,
+  databases,
+  managed,
+  sharedGroups = [],
+}: RegionPlan): readonly Origin[] {
+  return [...balancers, ...services, ...caches, ...databases, ...managed.filter(isInNetwork), ...sharedGroups].map(({ origin }) => origin);
+}
+
+/** The keys of the security groups of a service or a function, its own first. */
+export function groupsOf({ sharedGroups = [] }: RegionPlan, key: string): string[] {
+  return [key, ...sharedGroups.filter(({ members }) => members.includes(key)).map(({ origin }) => origin.key)];
 }
 
 /** Databases that replicate one in another region, and take writes after their promotion. */
@@ -19,8 +29,11 @@ export function cdnReadersOf({ regions }: Pick<Plan, 'regions'>, here: RegionPla
   for (const region of regions) {
     for (const plan of region.managed) {
       if (plan.is !== 'cdn') continue;
-      for (const { to, on, spare } of plan.origins) {
-        const read = [...(on === 'bucket' && region === here ? [to] : []), ...(spare?.region === here.key ? [spare.key] : [])];
+      for (const { to, on, spare, region: elsewhere } of plan.origins) {
+        const read = [
+          ...(on === 'bucket' && (elsewhere ?? region.key) === here.key ? [to] : []),
+          ...(spare?.region === here.key ? [spare.key] : []),
+        ];
         for (const bucket of read) served.set(bucket, [...(served.get(bucket) ?? []), plan.origin.key]);
       }
     }
@@ -35,6 +48,7 @@ export function originsOf(plan: Plan): Origin[] {
     ...[...region.balancers, ...region.services, ...region.caches, ...region.databases, ...region.managed, ...region.alarms].map(
       ({ origin }) => origin,
     ),
+    ...(region.sharedGroups ?? []).map(({ origin }) => origin),
   ]);
   const byKey = new Map([...built, ...plan.domains.map(({ origin }) => origin)].map((origin) => [origin.key, origin] as const));
   return [...byKey.values()];

@@ -1,13 +1,13 @@
 import { UNRESERVED } from '../cloud/function-quota.js';
-import type { Plan, PlanNote, RegionPlan, ServicePlan } from '../cloud/plan.js';
+import type { Plan, RegionPlan, ServicePlan } from '../cloud/plan.js';
 import { table } from './markdown.js';
-import { securityGroupMembers } from './security-group-members.js';
+import { quotasToRaise } from './resource-quotas.js';
 
 /** Factor for the tasks of a service during a deployment: new tasks start before the old ones stop. */
 const WHILE_DEPLOYED = 2;
 
 /** The quotas that a region needs, by their names in Service Quotas. */
-function quotasOf({ services, managed, databases, network, functionQuota }: RegionPlan): (readonly [string, number])[] {
+function quotasOf({ services, balancers, caches, managed, databases, network, functionQuota }: RegionPlan): (readonly [string, number])[] {
   const sum = (all: readonly number[]): number => all.reduce((total, each) => total + each, 0);
   const vcpus = (all: readonly ServicePlan[]): number =>
     Math.ceil(
@@ -19,6 +19,7 @@ function quotasOf({ services, managed, databases, network, functionQuota }: Regi
       ) * WHILE_DEPLOYED,
     );
   const functions = managed.flatMap((each) => (each.is === 'function' ? [each.reserved] : []));
+  const cdns = managed.filter((each) => each.is === 'cdn');
   const reserved = sum(functions.map((each) => each ?? 0)) + UNRESERVED;
   return (
     [
@@ -30,54 +31,15 @@ function quotasOf({ services, managed, databases, network, functionQuota }: Regi
         'Lambda: Concurrent executions',
         functions.length === 0 ? 0 : functions.includes(null) ? Math.max(functionQuota, reserved) : reserved,
       ],
+      ['ELB: Application Load Balancers per Region', balancers.filter(({ type }) => type === 'application').length],
+      ['ELB: Network Load Balancers per Region', balancers.filter(({ type }) => type === 'network').length],
+      ['CloudFront: Cache policies per AWS account', sum(cdns.map(({ origins }) => new Set(origins.map(({ on }) => on)).size))],
+      ['CloudFront: Cache behaviors per distribution', Math.max(0, ...cdns.map(({ origins }) => origins.length))],
+      ['ElastiCache: Nodes per Region', sum(caches.map(({ shards, replicas }) => shards * (1 + replicas)))],
+      ['MSK: Brokers per account', sum(managed.map((each) => (each.is === 'kafka' ? each.brokers : 0)))],
       ['RDS: DB instances', sum(databases.map(({ shards, replicas }) => shards.length * (1 + replicas)))],
     ] as const
   ).filter(([, needed]) => needed > 0);
-}
-
-type Demand = readonly [component: string, quota: string, needed: number, byDefault: number];
-
-/** The components that exceed a default quota for one resource. */
-function exceededIn(region: RegionPlan): Demand[] {
-  const rules = new Map<string, number>();
-  for (const rule of region.access)
-    for (const side of ['from', 'to'] as const) {
-      const party = rule[side];
-      if (party.party === 'component') rules.set(`${side} ${party.key}`, (rules.get(`${side} ${party.key}`) ?? 0) + 1);
-    }
-  const rulesOf = (key: string): number => Math.max(rules.get(`from ${key}`) ?? 0, rules.get(`to ${key}`) ?? 0);
-  return [
-    ...securityGroupMembers(region).map(({ component, key }): Demand => [
-      component,
-      'VPC: Inbound or outbound rules per security group',
-      rulesOf(key),
-      60,
-    ]),
-    ...region.caches.map(({ origin, shards, replicas }): Demand => [
-      origin.component,
-      'ElastiCache: Nodes per cluster',
-      shards * (1 + replicas),
-      90,
-    ]),
-    ...region.managed
-      .filter((each) => each.is === 'kafka')
-      .map(({ origin, brokers }): Demand => [origin.component, 'MSK: Brokers per cluster', brokers, 30]),
-  ].filter(([, , needed, byDefault]) => needed > byDefault);
-}
-
-function highestOf(demands: readonly Demand[]): Map<string, number> {
-  const highest = new Map<string, number>();
-  for (const [, quota, needed] of demands) highest.set(quota, Math.max(needed, highest.get(quota) ?? 0));
-  return highest;
-}
-
-/** Notes on components that cannot be deployed with the default quotas of an account. */
-export function quotaNotes({ regions }: Plan): PlanNote[] {
-  return regions.flatMap(exceededIn).map(([component, quota, needed, byDefault]) => ({
-    component,
-    message: `It needs ${needed} of the quota “${quota}”, whose default is ${byDefault}. Raise the quota before you deploy.`,
-    warning: 'action',
-  }));
 }
 
 /** The section on quotas and settings of the account. Without them, AWS rejects a deployment half way. */
@@ -112,7 +74,7 @@ export function accountNeeds(plan: Plan): string {
     table(
       ['Region', 'Quota', 'Required'],
       plan.regions.flatMap((region) =>
-        [...quotasOf(region), ...highestOf(exceededIn(region))].map(([name, needed]) => [region.code, name, String(needed)]),
+        [...quotasOf(region), ...quotasToRaise(region)].map(([name, needed]) => [region.code, name, String(needed)]),
       ),
     ),
     ...(settings.length > 0 ? [settings.join('\n')] : []),

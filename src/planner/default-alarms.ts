@@ -191,7 +191,9 @@ function managedAlarms(plan: ManagedPlan): DefaultAlarm[] {
         ),
         above('refusals', 'is throttled at its concurrency limit', 'AWS/Lambda', 'Throttles', 'Sum', 0),
       ];
-    case 'kafka':
+    case 'kafka': {
+      const parts = Array.from({ length: plan.brokers }, (_, index) => String(index + 1));
+      const deadLetters = above('dead_letters', 'has new messages in its dead-letter topic', 'AWS/Kafka', 'MessagesInPerSec', 'Maximum', 0);
       return [
         {
           ...above(
@@ -202,9 +204,11 @@ function managedAlarms(plan: ManagedPlan): DefaultAlarm[] {
             'Maximum',
             BASELINE.alarms.brokerStorage,
           ),
-          parts: Array.from({ length: plan.brokers }, (_, index) => String(index + 1)),
+          parts,
         },
+        ...(plan.deadLetters ? [{ ...deadLetters, parts, part: DEAD_LETTERS }] : []),
       ];
+    }
     case 'documents':
       return [tooHigh('cpu', CPU, 'AWS/DocDB', 'CPUUtilization', 'Average')];
     case 'graph':

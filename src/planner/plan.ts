@@ -32,6 +32,7 @@ import { sitesOf, type Sites } from '../cloud/regions.js';
 import { trafficOf, type Traffic } from './traffic.js';
 import { addEventSources, deadLetterAfter } from './event-sources.js';
 import { accessOf, mergePermissions, permissionsFor } from '../cloud/permissions.js';
+import { withSharedGroups } from './shared-groups.js';
 import { isSameStore } from '../cloud/exported-stores.js';
 
 /** Length limits of the project prefix and its short form. The name of a load balancer has 32 characters, for prefix, environment and component. */
@@ -138,7 +139,7 @@ class Planner {
       source: fileName(architecture.file),
       project,
       short: kebab(shorten(project, PROJECT_LENGTH.short)),
-      regions,
+      regions: regions.map((region) => withSharedGroups(region, this.keys)),
       domains,
       peerings,
       budget,

@@ -219,7 +219,7 @@ function noteUnreplicated(from: RegionPlan, code: string, note: (message: string
       );
   for (const { origin } of from.managed.filter(({ is }) => is === 'bucket'))
     note(
-      `S3 replicates only new objects of \`${origin.component}\` to ${code}. If the bucket already has objects, copy them once with S3 Batch Replication.`,
+      `S3 replicates only new objects of \`${origin.component}\` to ${code}. If the bucket already has objects, run the command in its output for S3 Batch Replication once.`,
     );
   for (const { origin } of from.balancers.filter(({ signIn }) => signIn?.users))
     note(`The user pool of \`${origin.component}\` is not in ${code}. The load balancer there needs the settings of an OIDC provider.`);

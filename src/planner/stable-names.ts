@@ -48,7 +48,21 @@ export function matchPreviousExport(architecture: Architecture, kept: PreviousEx
     component: component.id,
     message: `It is new, and \`${former.id}\`, of the same kind, is no longer in the design: AWS will delete that one with its data. If it was only renamed, write \`${component.id}\` for \`${former.id}\` in .spandrel.json and export again.`,
   }));
-  return { known: reserved(known, keys), notes, warnings };
+  const valid = reserved(known, keys);
+  // Other parts, such as alarms, keep these keys if no new component wants them.
+  const wanted = new Set(added.map(({ id }) => slug(id)));
+  for (const key of partKeys(kept)) if (wanted.has(key)) keys.reserve(key);
+  return { known: valid, notes, warnings };
+}
+
+/** The keys of existing dead-letter queues, log buckets and vaults. A new component with such a key would take over their Terraform address. */
+function partKeys({ components, stores = [], home }: PreviousExport): string[] {
+  return [
+    ...stores.flatMap(({ key, type, settings }) =>
+      settings.deadLetters ? [`${key}_dead_letters`] : type === 'copies' ? [`${key}_copies`] : [],
+    ),
+    ...components.filter(({ kind, key }) => kind === 'cdn' || (kind === 'region' && key !== home)).map(({ key }) => `${key}_logs`),
+  ];
 }
 
 /** Reserves the keys and labels of known components. Keys that are reserved or in use are dropped. */

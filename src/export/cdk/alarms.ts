@@ -1,3 +1,4 @@
+import { DEAD_LETTER_TOPIC } from '../../cloud/dead-letter-topic.js';
 import {
   BUDGET_SEVERITY,
   DEAD_LETTERS,
@@ -159,6 +160,7 @@ function dimensions(region: RegionPlan, alarm: AlarmPlan, part: string | null): 
       return [
         ['Cluster Name', path(`${at}.clusterName`)],
         ['Broker ID', part ?? ''],
+        ...(alarm.part === DEAD_LETTERS ? ([['Topic', DEAD_LETTER_TOPIC]] as const) : []),
       ];
     case 'documents':
     case 'graph':

@@ -3,7 +3,7 @@ import type { MachinePlan, RegionPlan, ServicePlan } from '../../cloud/plan.js';
 import type { ExportFile } from '../files.js';
 import { alarmStatements } from './alarms.js';
 import { createBalancer, forwardStatements } from './balancer.js';
-import { cdnStatements } from './cdns.js';
+import { cdnStatements, remoteBuckets } from './cdns.js';
 import { recordStatements } from './domains.js';
 import {
   call,
@@ -25,7 +25,7 @@ import { environmentOf, grantsOf, loginsOf, managedPath, needsData, secretsOf } 
 import { functionStatements, scheduleStatements } from './functions.js';
 import { gatewayStatements, gatewayTargets } from './gateways.js';
 import { cdnsOf, functionsOf, gatewaysOf, isRunning, schedulesOf } from './managed.js';
-import { needsHealthCommand } from '../security-group-members.js';
+import { groupsOf, needsHealthCommand } from '../security-group-members.js';
 import { mountPath, mountsOf } from '../file-system-mounts.js';
 import { hasData } from './data-stack.js';
 import { lastDataStack, lastNetworkStack } from './stack-parts.js';
@@ -44,6 +44,7 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
   const domains = scope.domainsOf(region);
   const usesData = needsData(region);
   const hasCdn = cdnsOf(region).length > 0;
+  const buckets = [...remoteBuckets(region).keys()];
   const network = lastNetworkStack(scope, region);
   const data = lastDataStack(scope, region);
   if (region.balancers.some(({ logs }) => logs)) scope.recordConstruct(region.origin, 'AccessLogs');
@@ -100,6 +101,7 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
           ] as const)
         : []),
       ...(domains.length > 0 ? ([['names', 'NamesStack']] as const) : []),
+      ...(buckets.length > 0 ? ([['buckets', `{ ${buckets.map((key) => `readonly ${camel(key)}: Bucket`).join('; ')} }`]] as const) : []),
       ...(hasCdn ? ([['edge', 'EdgeStack']] as const) : []),
     ],
     fields: [],
@@ -109,6 +111,7 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
       ...(usesData ? [data.className] : []),
       ...(region.distant.length > 0 ? ['Database'] : []),
       ...(domains.length > 0 ? ['NamesStack'] : []),
+      ...(buckets.length > 0 ? ['Bucket'] : []),
       ...(hasCdn ? ['EdgeStack'] : []),
     ],
     modules: new Map([
@@ -116,6 +119,7 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
       [data.className, data.module],
       ['Database', `${scope.pathToLib(region)}constructs/database`],
       ['DistantDatabase', `${scope.pathToLib(region)}constructs/distant-database`],
+      ['Bucket', `${scope.pathToLib(region)}constructs/bucket`],
       ['Budget', `${scope.pathToLib(region)}constructs/budget`],
       ['Cdn', `${scope.pathToLib(region)}constructs/cdn`],
       ['EdgeStack', `${scope.pathToLib(region)}edge-stack`],
@@ -257,7 +261,7 @@ function serviceStatements(scope: Scope, region: RegionPlan, service: ServicePla
         : undefined,
     ],
     ['availabilityZones', service.zones.length < region.network.zones.length ? service.zones : undefined],
-    ['securityGroup', path(`groups.${camel(origin.key)}`)],
+    ['securityGroups', groupsOf(region, origin.key).map((key) => path(`groups.${camel(key)}`))],
     ['stopTimeout', seconds(service.stopTimeout)],
     // ECS rejects it for a service without a load balancer.
     ['grace', service.grace === null || !hasBalancer ? undefined : seconds(service.grace)],

@@ -1,3 +1,4 @@
+import { listenerRules } from '../listener-rules.js';
 import { BASELINE } from '../../planner/security-defaults.js';
 import { kebab } from '../../cloud/names.js';
 import type { BalancerPlan, RegionPlan, TargetPlan } from '../../cloud/plan.js';
@@ -85,7 +86,7 @@ export function forwardStatements(balancer: BalancerPlan, gatewayTargets: Readon
     ...balancer.targets.flatMap((target) => targetStatements(balancer, target)),
     ...(needsName ? [constant(listener, created)] : [perform(created)]),
     ...(application ? [] : [tagged(listener, origin)]),
-    ...others.map((target, index) =>
+    ...listenerRules(balancer).map(({ target, priority }) =>
       perform(
         create(
           'elbv2.ApplicationListenerRule',
@@ -93,7 +94,7 @@ export function forwardStatements(balancer: BalancerPlan, gatewayTargets: Readon
           `${pascal(target.key)}Rule`,
           object([
             ['listener', path(listener)],
-            ['priority', (index + 1) * 10],
+            ['priority', priority],
             ['conditions', [call('elbv2.ListenerCondition.pathPatterns', [target.path ?? '/*'])]],
             ['action', afterSignIn(balancer, forward(balancer, target))],
           ]),

@@ -154,7 +154,7 @@ export function needsData(region: RegionPlan): boolean {
     region.balancers.some(({ signIn }) => signIn?.users) ||
     gatewaysOf(region).some(({ authorization }) => authorization?.by === 'tokens') ||
     schedulesOf(region).some(({ target }) => inData(target)) ||
-    cdnsOf(region).some(({ origins }) => origins.some(({ on }) => on === 'bucket')) ||
+    cdnsOf(region).some(({ origins }) => origins.some(({ on, to }) => on === 'bucket' && inData(to))) ||
     region.alarms.some(({ watches }) => inData(watches))
   );
 }

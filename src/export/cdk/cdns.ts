@@ -1,6 +1,7 @@
 import type { CdnOriginPlan, CdnPlan } from '../../cloud/managed-services.js';
+import type { RegionPlan } from '../../cloud/plan.js';
 import { constant, inline, create, object, path, sum, type Code, type Statement } from './code.js';
-import { managedName } from './managed.js';
+import { cdnsOf, managedName } from './managed.js';
 import { replicaName } from './recovery.js';
 import { camel, pascal, tagged, type Scope } from './scope.js';
 import { cdnsWithEdgeLogs } from './edge-stack.js';
@@ -9,6 +10,12 @@ import { cdnsWithEdgeLogs } from './edge-stack.js';
 function replicaDomain(scope: Scope, { spare }: CdnOriginPlan): Code | undefined {
   const region = scope.plan.regions.find(({ key }) => key === spare?.region);
   return spare && region ? sum(replicaName(scope, spare.key), `.s3.${region.code}.amazonaws.com`) : undefined;
+}
+
+/** The buckets in other regions that the distributions of a region read: the key of the region by that of the bucket. */
+export function remoteBuckets(region: RegionPlan): ReadonlyMap<string, string> {
+  const origins = cdnsOf(region).flatMap((cdn) => cdn.origins);
+  return new Map(origins.flatMap(({ to, region: key }) => (key === undefined ? [] : [[to, key] as const])));
 }
 
 export function cdnStatements(scope: Scope, plan: CdnPlan): Statement[] {
@@ -20,7 +27,10 @@ export function cdnStatements(scope: Scope, plan: CdnPlan): Statement[] {
       'origins',
       plan.origins.map((each) =>
         inline([
-          ['bucket', each.on === 'bucket' ? path(`props.data.managed.${camel(each.to)}`) : undefined],
+          [
+            'bucket',
+            each.on === 'bucket' ? path(`props.${each.region === undefined ? 'data.managed' : 'buckets'}.${camel(each.to)}`) : undefined,
+          ],
           [
             'domainName',
             each.name ? path(`config.domains.${camel(each.name.from === 'domain' ? each.name.domain : each.key)}`) : undefined,

@@ -1,18 +1,25 @@
-import { STREAM_RETRIES, type FunctionPlan, type SchedulePlan } from '../../cloud/managed-services.js';
+import { DEAD_LETTER_TOPIC } from '../../cloud/dead-letter-topic.js';
+import { STREAM_RETRIES, type FunctionPlan, type ManagedPlan, type SchedulePlan } from '../../cloud/managed-services.js';
 import type { RegionPlan } from '../../cloud/plan.js';
 import { mountPath, mountsOf } from '../file-system-mounts.js';
+import { groupsOf } from '../security-group-members.js';
 import { environmentOf, grantsOf, loginsOf, managedPath, secretsOf } from './callers.js';
-import { call, constant, inline, create, object, path, type Statement } from './code.js';
+import { call, constant, inline, create, object, path, type Code, type Given, type Statement } from './code.js';
 import { managedName } from './managed.js';
+import { sourceNumber } from './source-order.js';
 import { camel, pascal, tagged, type Scope } from './scope.js';
 
 export function functionStatements(scope: Scope, region: RegionPlan, plan: FunctionPlan): Statement[] {
   const { origin } = plan;
   scope.recordConstruct(origin, pascal(origin.key));
-  const sources = plan.sources.flatMap(({ key, topic }) =>
+  const sources = plan.sources.flatMap((source) =>
     region.managed
-      .filter((each) => each.origin.key === key)
-      .map((from) => ({ from, topic: from.is === 'kafka' ? from.topics.find(({ origin }) => origin.key === topic) : undefined })),
+      .filter((each) => each.origin.key === source.key)
+      .map((from) => ({
+        id: `Source${sourceNumber(scope.plan.kept.sources ?? [], plan, source)}`,
+        from,
+        topic: from.is === 'kafka' ? from.topics.find(({ origin }) => origin.key === source.topic) : undefined,
+      })),
   );
   const [files] = mountsOf(region, plan);
   const props = object([
@@ -24,23 +31,19 @@ export function functionStatements(scope: Scope, region: RegionPlan, plan: Funct
     ['provisioned', plan.provisioned],
     ['vpc', path('network.vpc')],
     ['availabilityZones', plan.zones.length < region.network.zones.length ? plan.zones : undefined],
-    ['securityGroup', path(`groups.${camel(origin.key)}`)],
+    ['securityGroups', groupsOf(region, origin.key).map((key) => path(`groups.${camel(key)}`))],
     ['environment', object(environmentOf(region, plan))],
     ['secrets', object(secretsOf(region, plan))],
     ['grants', grantsOf(region, plan)],
     ['logins', loginsOf(region, plan)],
     [
       'sources',
-      sources.map(({ from, topic }) =>
+      sources.map(({ id, from, topic }) =>
         inline([
+          ['id', id],
           ['arn', { is: 'member', of: managedPath(from), name: 'sourceArn' }],
           ['stream', from.is !== 'queue'],
-          ...(from.is === 'stream' && from.deadLetters
-            ? ([
-                ['deadLetters', { is: 'member', of: managedPath(from), name: 'deadLetters' }],
-                ['retries', STREAM_RETRIES],
-              ] as const)
-            : []),
+          ...failureHandling(from),
           [
             'topic',
             topic &&
@@ -70,6 +73,16 @@ export function functionStatements(scope: Scope, region: RegionPlan, plan: Funct
     ...scope.createNestedStack(origin.key),
     constant(name, create('ImageFunction', scope.scopeOf(origin.key), pascal(origin.key), props)),
     tagged(name, origin),
+  ];
+}
+
+/** The properties of an event source that isolate a record that always fails. */
+function failureHandling(from: ManagedPlan): (readonly [string, Given])[] {
+  if ((from.is !== 'stream' && from.is !== 'kafka') || !from.deadLetters) return [];
+  const member = (name: string): Code => ({ is: 'member', of: managedPath(from), name });
+  return [
+    ['deadLetters', from.is === 'stream' ? member('deadLetters') : call(member('destination'), DEAD_LETTER_TOPIC)],
+    ['retries', STREAM_RETRIES],
   ];
 }
 

@@ -1,3 +1,4 @@
+import { deadLetterTopics } from '../../cloud/dead-letter-topic.js';
 import { ENVIRONMENT_LENGTH, kebab, shorten } from '../../cloud/names.js';
 import type {
   BackupPlan,
@@ -280,7 +281,7 @@ function propsOf(scope: Scope, region: RegionPlan, store: Store): Props {
         [
           'topics',
           object(
-            store.topics.map(({ name, partitions, replication, settings }) => [
+            [...store.topics, ...deadLetterTopics(store)].map(({ name, partitions, replication, settings }) => [
               name,
               inline([
                 ['partitions', partitions],

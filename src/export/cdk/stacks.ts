@@ -4,6 +4,7 @@ import { homeOf, type Plan, type RegionPlan } from '../../cloud/plan.js';
 import type { ExportFile } from '../files.js';
 import { hasApp } from './app-stack.js';
 import { needsData } from './callers.js';
+import { remoteBuckets } from './cdns.js';
 import { edgeNeedsNames } from './edge-stack.js';
 import { cdnsOf } from './managed.js';
 import { dataIn, dataParts, networkParts, partName } from './stack-parts.js';
@@ -62,7 +63,8 @@ function stacksOf(scope: Scope, region: RegionPlan): StackInstance[] {
 function inOrder(scope: Scope): StackInstance[] {
   const { regions } = scope.plan;
   const all = regions.flatMap((region) => stacksOf(scope, region));
-  if (scope.plan.peerings.length === 0 && !regions.some((region) => followerOf(scope, region) !== null)) return all;
+  if (scope.plan.peerings.length === 0 && !regions.some((region) => followerOf(scope, region) !== null || remoteBuckets(region).size > 0))
+    return all;
   const rank = ({ kind, region }: StackInstance): number =>
     kind === 'data' && needsSource(region) ? 3 : { network: 0, replicas: 1, data: 2, app: 4 }[kind];
   return all.sort((a, b) => rank(a) - rank(b));
@@ -122,6 +124,10 @@ export function stacksFile(scope: Scope): ExportFile {
     const follower = kind === 'data' ? followerOf(scope, contents) : null;
     const replicas = replicaBuckets(contents).length > 0 ? nameOf(region, 'replicas') : '';
     const before = stacks.slice(0, index).findLast((each) => each.kind === kind && each.region === region)?.name;
+    const buckets = [...remoteBuckets(region)].map(([key, place]) => {
+      const there = plan.regions.find((each) => each.key === place) ?? null;
+      return `${camel(key)}: ${nameOf(there, 'data')}.managed.${camel(key)}`;
+    });
     const extra = [
       ...(kind === 'network' ? [] : [property('network', nameOf(region, 'network'))]),
       ...(before === undefined ? [] : [property(kind === 'network' ? 'network' : 'more', before)]),
@@ -145,6 +151,7 @@ export function stacksFile(scope: Scope): ExportFile {
               .join(', ')} }`,
           ]
         : []),
+      ...(kind === 'app' && buckets.length > 0 ? [`buckets: { ${buckets.join(', ')} }`] : []),
       ...(follower ? [`recoveryKey: ${nameOf(follower, 'network')}.network.dataKey`] : []),
       ...(kind === 'data' && needsSource(contents) ? [`source: ${nameOf(sourceOf(scope, region), 'data')}`] : []),
       ...(kind === 'data' && replicas !== '' ? [property('replicas', replicas)] : []),

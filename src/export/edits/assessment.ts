@@ -4,6 +4,7 @@ import type { Plan, PlanNote } from '../../cloud/plan.js';
 import type { PreviousExport } from '../../cloud/previous-export.js';
 import { plan } from '../../planner/plan.js';
 import { ExportRefused } from '../export-lock.js';
+import { fixedSettings } from './fixed-settings.js';
 import { deployableStores, historyAfter, keysOf, withoutLastChange } from './history.js';
 import { lossesBetween, type DataLoss } from './losses.js';
 import { manualSteps } from './manual-steps.js';
@@ -27,7 +28,7 @@ export interface Assessment {
   /** The losses that the user has not accepted, also those of earlier exports. */
   readonly losses: readonly DataLoss[];
   /** For the next manifest. */
-  readonly kept: Pick<PreviousExport, 'stores' | 'history'>;
+  readonly kept: Pick<PreviousExport, 'stores' | 'history' | 'fixed'>;
 }
 
 interface Attempt {
@@ -70,16 +71,18 @@ export function assess(architecture: Architecture, tool: Tool, last: PreviousExp
   };
   const stores = withRemoved(after, earlier.stores ?? []);
   const history = historyAfter(earlier, { ...current.plan.kept, stores }, (before) => lossesOf(before, false).length > 0);
+  const { fixed, notes } = fixedSettings(current.plan, tool, earlier);
   const deployable = deployableStores(earlier);
   return {
     plan: current.plan,
     earlier,
     notes: [
       ...manualSteps(earlier.stores ?? [], after),
+      ...notes,
       ...lossesOf(deployable, true).map(({ component, message }) => ({ component, message: `${message} This loss is accepted.` })),
     ],
     losses: lossesOf(deployable, false),
-    kept: { stores, ...(history.length > 0 && { history }) },
+    kept: { stores, ...(history.length > 0 && { history }), fixed },
   };
 }
 

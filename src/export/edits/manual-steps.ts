@@ -11,16 +11,25 @@ export function manualSteps(previous: readonly ExportedStore[], current: readonl
   });
 }
 
-function stepsBetween({ type, settings: before }: ExportedStore, { settings: after }: ExportedStore): string[] {
+function stepsBetween({ key, type, settings: before }: ExportedStore, { settings: after }: ExportedStore): string[] {
   const growth = (name: 'shards' | 'brokers' | 'partitions'): number => (after[name] ?? 1) / (before[name] ?? after[name] ?? 1);
+  // Limits of Kinesis: docs.aws.amazon.com/kinesis/latest/APIReference/API_UpdateShardCount.html
   const steps: (readonly [isNeeded: boolean, message: string])[] = [
     [
       type === 'stream' && (growth('shards') > 2 || growth('shards') < 0.5),
-      `Kinesis at most doubles or halves the shards in one update. Deploy the change from ${before.shards ?? 1} to ${after.shards ?? 1} partitions in such steps.`,
+      `Kinesis at most doubles or halves the shards in one update. Deploy the change from ${before.shards ?? 1} to ${after.shards ?? 1} partitions in such steps, at most 10 a day.`,
     ],
     [
       after.layout !== undefined && growth('shards') > 1,
       'Its new shards start empty. The application has to move their rows from the existing shards.',
+    ],
+    [
+      before.migratedFrom === undefined && after.migratedFrom !== undefined,
+      `ElastiCache enables cluster mode in steps. Apply with \`${key}_cluster_step\` at 1, 2, 3 and 4 in turn: variables.tf describes them. The cache must have keys only in database 0. Afterwards, check that its alarms name the existing nodes.`,
+    ],
+    [
+      type === 'bucket' && before.replicated !== true && after.replicated === true,
+      'S3 replicates only new objects. To copy the existing ones, run the command in its output for S3 Batch Replication once after the deployment.',
     ],
     [growth('brokers') > 1, 'Its new brokers start empty. Reassign partitions to them after the deployment.'],
     [growth('partitions') > 1, 'With more partitions, a key can go to another partition, so its new messages can overtake the old ones.'],

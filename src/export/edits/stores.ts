@@ -38,10 +38,17 @@ function databaseStore(plan: DatabasePlan, region: string): ExportedStore {
   });
 }
 
-function cacheStore({ origin, clustered, nodeType, snapshots, replicas }: CachePlan, region: string, tool: Tool): ExportedStore {
+function cacheStore(
+  { origin, clustered, migratedFrom, nodeType, snapshots, replicas }: CachePlan,
+  region: string,
+  tool: Tool,
+): ExportedStore {
   // CloudFormation replaces a group whose `ReplicasPerNodeGroup` changes. Terraform changes it in place.
   const fixed = clustered && tool === 'cdk' ? { replicas } : {};
-  return store(origin, 'valkey', region, { clustered, instance: nodeType, persistent: snapshots > 0, ...fixed });
+  // A migration needs a replica. CloudFormation would replace the group for the `ReplicasPerNodeGroup` that cluster mode needs.
+  const migration =
+    migratedFrom === undefined ? { ...(!clustered && replicas > 0 && tool === 'terraform' && { migratable: true }) } : { migratedFrom };
+  return store(origin, 'valkey', region, { clustered, instance: nodeType, persistent: snapshots > 0, ...fixed, ...migration });
 }
 
 function managedStores(plan: ManagedPlan, region: string): ExportedStore[] {
@@ -50,7 +57,7 @@ function managedStores(plan: ManagedPlan, region: string): ExportedStore[] {
     case 'table':
       return [store(origin, plan.is, region, { replicated: plan.replicatesTo.length > 0 })];
     case 'bucket':
-      return [store(origin, plan.is, region, { objectLock: plan.objectLock })];
+      return [store(origin, plan.is, region, { objectLock: plan.objectLock, replicated: plan.replicatesTo.length > 0 })];
     case 'files':
       return [store(origin, plan.is, region, { zones: plan.zones })];
     case 'volume':
@@ -61,7 +68,7 @@ function managedStores(plan: ManagedPlan, region: string): ExportedStore[] {
       return [store(origin, plan.is, region, { shards: plan.shards, deadLetters: plan.deadLetters })];
     case 'kafka':
       return [
-        store(origin, plan.is, region, { zones: plan.zones, brokers: plan.brokers, storage: plan.storage }),
+        store(origin, plan.is, region, { zones: plan.zones, brokers: plan.brokers, storage: plan.storage, deadLetters: plan.deadLetters }),
         ...plan.topics.map((topic) =>
           store(topic.origin, 'topic', region, { source: origin.key, partitions: topic.partitions, replicas: topic.replication }),
         ),

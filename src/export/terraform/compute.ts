@@ -12,7 +12,7 @@ import { subnetIds } from './network.js';
 import { assumedBy, policy, statement } from './policy.js';
 import { printMachines } from './machines.js';
 import { printScaling } from './scaling.js';
-import { keyArn } from './security.js';
+import { groupIds, keyArn } from './security.js';
 import type { Scope } from './scope.js';
 import { tasks } from './small.js';
 
@@ -336,7 +336,7 @@ function printRunning(scope: Scope, region: RegionPlan, service: ServicePlan): v
     ]),
     nested('network_configuration', [
       ['subnets', subnetIds(scope, region, 'private', service.zones)],
-      ['security_groups', list([ref(`aws_security_group.${key}.id`)])],
+      ['security_groups', groupIds(region, key)],
       ['assign_public_ip', false],
     ]),
     ...fronts.map(({ target }): Item =>

@@ -1,5 +1,6 @@
 import type { CachePlan, RegionPlan } from '../../cloud/plan.js';
 import { smallNode } from '../small-environment.js';
+import { fromStep } from './cluster-migration.js';
 import { printDatabase, printMonitoringRole } from './database.js';
 import { comment, list, nested, ref, template, type Body } from './hcl.js';
 import { cacheAddress, hasToken } from './links.js';
@@ -50,8 +51,9 @@ function printCache(scope: Scope, region: RegionPlan, cache: CachePlan): void {
     'aws_elasticache_parameter_group',
     key,
     [
-      // The name has the family, because Terraform cannot replace a parameter group in use by one of the same name.
-      ['name', template(scope.named(key), `-${cache.family.replaceAll('.', '-')}`)],
+      // The name has the family, because Terraform cannot replace a parameter group in use by one of the same name. A migration to cluster
+      // mode needs another group too.
+      ['name', template(scope.named(key), `-${cache.family.replaceAll('.', '-')}${cache.migratedFrom === undefined ? '' : '-cluster'}`)],
       ['family', cache.family],
       ['description', `Settings of ${describedAs(origin)}`],
       null,
@@ -70,7 +72,7 @@ function printCache(scope: Scope, region: RegionPlan, cache: CachePlan): void {
   const common: Body = [
     ['engine', cache.engine],
     ['engine_version', cache.version],
-    ['node_type', sized(smallNode(cache), cache.nodeType)],
+    ['node_type', sized(smallNode(cache), fromStep(cache, 'shards', cache.nodeType, cache.migratedFrom ?? cache.nodeType))],
     ['port', cache.port],
     ['parameter_group_name', ref(`aws_elasticache_parameter_group.${key}.name`)],
     ['subnet_group_name', ref(`aws_elasticache_subnet_group.${scope.label(region)}.name`)],
@@ -130,7 +132,8 @@ function printCache(scope: Scope, region: RegionPlan, cache: CachePlan): void {
 function nodes(cache: CachePlan): Body {
   if (!cache.clustered) return [['num_cache_clusters', cache.replicas > 0 ? sized(1, 1 + cache.replicas) : 1]];
   return [
-    ['num_node_groups', cache.shards],
+    ['cluster_mode', cache.migratedFrom === undefined ? undefined : fromStep(cache, 'enabled', 'enabled', 'compatible')],
+    ['num_node_groups', fromStep(cache, 'shards', cache.shards, 1)],
     ['replicas_per_node_group', cache.replicas > 0 ? sized(0, cache.replicas) : 0],
   ];
 }

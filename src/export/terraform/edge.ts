@@ -1,6 +1,7 @@
 import { BASELINE } from '../../planner/security-defaults.js';
 import { kebab } from '../../cloud/names.js';
 import type { BalancerPlan, RegionPlan, TargetPlan } from '../../cloud/plan.js';
+import { listenerRules } from '../listener-rules.js';
 import { printCertificate } from './certificate.js';
 import { comment, list, nested, object, ref, template, type Body, type Expression, type Item } from './hcl.js';
 import { printLogBucket } from './log-bucket.js';
@@ -121,7 +122,7 @@ function printTargetGroup(scope: Scope, region: RegionPlan, balancer: BalancerPl
 function printListeners(scope: Scope, region: RegionPlan, balancer: BalancerPlan): void {
   const { origin, listener } = balancer;
   const encrypted = listener.protocol === 'HTTPS' || listener.protocol === 'TLS';
-  const [first, ...others] = balancer.targets;
+  const [first] = balancer.targets;
   if (!first) return;
   scope.resource(
     FILE,
@@ -144,29 +145,27 @@ function printListeners(scope: Scope, region: RegionPlan, balancer: BalancerPlan
     ],
     region,
   );
-  others
-    .filter(({ path }) => path !== null)
-    .forEach((target, index) => {
-      scope.resource(
-        FILE,
-        'aws_lb_listener_rule',
-        target.key,
-        [
-          ['listener_arn', ref(`aws_lb_listener.${origin.key}_main.arn`)],
-          ['priority', (index + 1) * 10],
-          null,
-          ['tags', scope.tags(origin)],
-          nested('condition', [nested('path_pattern', [['values', list([target.path ?? '/*'])]])]),
-          signInAction('action', balancer),
-          nested('action', [
-            ['type', 'forward'],
-            ['order', balancer.signIn ? 2 : undefined],
-            ['target_group_arn', ref(`aws_lb_target_group.${target.key}.arn`)],
-          ]),
-        ],
-        region,
-      );
-    });
+  for (const { target, priority } of listenerRules(balancer)) {
+    scope.resource(
+      FILE,
+      'aws_lb_listener_rule',
+      target.key,
+      [
+        ['listener_arn', ref(`aws_lb_listener.${origin.key}_main.arn`)],
+        ['priority', priority],
+        null,
+        ['tags', scope.tags(origin)],
+        nested('condition', [nested('path_pattern', [['values', list([target.path ?? '/*'])]])]),
+        signInAction('action', balancer),
+        nested('action', [
+          ['type', 'forward'],
+          ['order', balancer.signIn ? 2 : undefined],
+          ['target_group_arn', ref(`aws_lb_target_group.${target.key}.arn`)],
+        ]),
+      ],
+      region,
+    );
+  }
   if (!balancer.redirect) return;
   scope.resource(
     FILE,

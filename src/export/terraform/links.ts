@@ -1,7 +1,8 @@
 import { kebab } from '../../cloud/names.js';
 import type { UsePlan } from '../../cloud/managed-services.js';
 import type { CachePlan, DatabasePlan, Dependency, RegionPlan, ServicePlan } from '../../cloud/plan.js';
-import { call, choice, forEach, list, object, ref, template, type Expression } from './hcl.js';
+import { fromStep } from './cluster-migration.js';
+import { expression, call, choice, forEach, list, object, ref, template, type Expression } from './hcl.js';
 import { arnsOf, linksOf } from './managed-links.js';
 import { statement } from './policy.js';
 import { keyArn } from './security.js';
@@ -179,7 +180,8 @@ export function cacheAddress(cache: CachePlan): Expression {
   const { key } = cache.origin;
   // `configuration_endpoint` already includes the port.
   if (cache.engine === 'memcached') return ref(`aws_elasticache_cluster.${key}.cluster_address`);
-  return ref(`aws_elasticache_replication_group.${key}.${cache.clustered ? 'configuration_endpoint_address' : 'primary_endpoint_address'}`);
+  const endpoint = (type: string): Expression => ref(`aws_elasticache_replication_group.${key}.${type}_endpoint_address`);
+  return cache.clustered ? expression(fromStep(cache, 'clients', endpoint('configuration'), endpoint('primary'))) : endpoint('primary');
 }
 
 /**

@@ -215,8 +215,9 @@ function dimensions(
     return [['DBInstanceIdentifier', ref(parts === null ? `aws_db_instance.${key}_primary.identifier` : 'each.value.identifier')]];
   if (region.caches.some(({ origin }) => origin.key === key))
     return [['CacheClusterId', template(ref(`aws_elasticache_replication_group.${key}.id`), '-', ref('each.key'))]];
-  if (part === DEAD_LETTERS) return [['QueueName', ref(`aws_sqs_queue.${key}_dead_letters.name`)]];
-  switch (region.managed.find(({ origin }) => origin.key === key)?.is) {
+  const type = region.managed.find(({ origin }) => origin.key === key)?.is;
+  if (part === DEAD_LETTERS && type !== 'kafka') return [['QueueName', ref(`aws_sqs_queue.${scope.partLabel(key, 'dead_letters')}.name`)]];
+  switch (type) {
     case 'queue':
       return [['QueueName', ref(`aws_sqs_queue.${key}.name`)]];
     case 'stream':
@@ -225,6 +226,7 @@ function dimensions(
       return [
         ['Cluster Name', ref(`aws_msk_cluster.${key}.cluster_name`)],
         ['Broker ID', ref('each.key')],
+        ...(part === DEAD_LETTERS ? ([['Topic', ref(`aws_msk_topic.${key}__dead_letters.name`)]] as const) : []),
       ];
     case 'documents':
       return [['DBClusterIdentifier', ref(`aws_docdb_cluster.${key}.cluster_identifier`)]];

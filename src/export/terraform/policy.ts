@@ -42,8 +42,8 @@ export function policy(statements: readonly Expression[]): Expression {
   );
 }
 
-/** A trust policy for one AWS service. */
-export function assumedBy(service: string): Expression {
+/** A trust policy for one AWS service, or for several. */
+export function assumedBy(service: string | readonly string[]): Expression {
   return policy([
     object([
       ['Effect', 'Allow'],

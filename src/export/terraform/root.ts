@@ -27,6 +27,7 @@ import type { Scope } from './scope.js';
 import { hasGeneratedPasswords } from './secret.js';
 import { standsBy, takeOverVariable } from './take-over.js';
 import type { Input } from './input.js';
+import { migrationInputs } from './cluster-migration.js';
 import { signInInputs } from './sign-in.js';
 import { isCluster } from '../../cloud/managed-services.js';
 
@@ -185,7 +186,7 @@ function inputsOf(scope: Scope): Input[] {
     });
   }
   for (const region of plan.regions) {
-    inputs.push(...region.balancers.flatMap(signInInputs));
+    inputs.push(...region.balancers.flatMap(signInInputs), ...region.caches.flatMap(migrationInputs));
     for (const { origin, certificate } of region.balancers) {
       if (certificate?.from !== 'given') continue;
       const name = `${origin.key}_certificate_arn`;

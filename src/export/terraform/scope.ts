@@ -49,6 +49,7 @@ export class Scope {
   private shortened = false;
   /** The region of the default provider. */
   readonly home: string;
+  private readonly managedKeys: ReadonlySet<string>;
 
   /** `relocated` has the keys of the components that have changed their region. */
   constructor(
@@ -56,6 +57,7 @@ export class Scope {
     private readonly relocated: ReadonlySet<string>,
   ) {
     this.home = homeOf(plan)?.key ?? '';
+    this.managedKeys = new Set(plan.regions.flatMap(({ managed }) => managed.map(({ origin }) => origin.key)));
   }
 
   /**
@@ -64,7 +66,13 @@ export class Scope {
    */
   label(region: RegionPlan, what = 'main'): string {
     if (region.key === this.plan.home) return what;
-    return what === 'main' ? region.key : `${region.key}_${what}`;
+    return what === 'main' ? region.key : this.partLabel(region.key, what);
+  }
+
+  /** The label of a part of a component. It gets a second underscore if it is the key of a managed service, which can have the same resource type. */
+  partLabel(key: string, part: string): string {
+    const label = `${key}_${part}`;
+    return this.managedKeys.has(label) ? `${key}__${part}` : label;
   }
 
   /** The provider of a region; undefined for the default provider. */

@@ -1,6 +1,6 @@
 import { BASELINE } from '../../planner/security-defaults.js';
 import { homeOf, type AccessRule, type Origin, type Party, type RegionPlan } from '../../cloud/plan.js';
-import { securityGroupMembers, cdnReadersOf } from '../security-group-members.js';
+import { securityGroupMembers, cdnReadersOf, groupsOf } from '../security-group-members.js';
 import { budgetsMay } from './budget.js';
 import { list, nested, object, ref, template, type Expression } from './hcl.js';
 import { encryptedOnly, policy, statement } from './policy.js';
@@ -12,6 +12,11 @@ const FILE = 'security.tf';
 /** The ARN of the KMS key for the data or logs of a region. */
 export function keyArn(scope: Scope, region: RegionPlan, what: 'data' | 'logs'): Expression {
   return ref(`aws_kms_key.${scope.label(region, what)}.arn`);
+}
+
+/** The IDs of the security groups of a service or a function. */
+export function groupIds(region: RegionPlan, key: string): Expression {
+  return list(groupsOf(region, key).map((group) => ref(`aws_security_group.${group}.id`)));
 }
 
 export function printSecurity(scope: Scope, region: RegionPlan): void {

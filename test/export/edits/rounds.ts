@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { exportArchitecture, reconcile, type Exported } from '../../../src/export/index.js';
 import type { Tool } from '../../../src/export/edits/stores.js';
 import { design } from '../design.js';
-import { SUBJECTS, SURROUNDINGS, type Properties, type Subject } from './subjects.js';
+import { componentText, SUBJECTS, SURROUNDINGS, type Properties, type Subject } from './subjects.js';
 
 export const TOOLS = ['terraform', 'cdk'] as const;
 export type Exports = Readonly<Record<Tool, Exported>>;
@@ -22,10 +22,7 @@ export function propertiesText(properties: Properties): string {
 }
 
 export function designWith(editOf: (subject: Subject) => Properties | undefined, subjects = SUBJECTS): string {
-  const components = subjects.map((subject) => {
-    const properties = Object.entries({ ...subject.before, ...editOf(subject) }).filter(([, value]) => value !== null);
-    return `${subject.kind} ${subject.id} {\n${properties.map(([name, value]) => `${name}: ${value}\n`).join('')}}`;
-  });
+  const components = subjects.map((subject) => componentText(subject, editOf(subject)));
   return `architecture edits\nregion home "us-east-1" { zones: 3 }\n${SURROUNDINGS}\n${components.join('\n')}`;
 }
 

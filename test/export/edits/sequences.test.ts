@@ -77,11 +77,36 @@ test.each([
   expect((await after(text)).code).toContain(expected);
 });
 
-test('a security group with more than 60 rules gets a note on its quota', async () => {
-  const callers = Array.from({ length: 61 }, (_, index) => `worker w${index} {} w${index} -> s`);
-  const { said, files } = await after(`sql_database s {} ${callers.join('\n')}`);
-  expect(said).toContain('s: It needs 61 of the quota');
-  expect(files.at(-1)?.text).toContain('rules per security group | 61 |');
+test('a cache with a replica is migrated to cluster mode in steps, and keeps its node type until it has the shards', async () => {
+  const cache = (shards: number): string => `cache s { replicas: 2 capacity: 16GiB shards: ${shards} } worker w {} w -> s`;
+  const migrated = await after(cache(1), cache(4));
+  expect(migrated.warnings).toMatchObject([{ message: expect.stringContaining('`s_cluster_step` at 1, 2, 3 and 4') }]);
+  for (const line of [
+    'cluster_mode = var.s_cluster_step >= 3 ? "enabled" : "compatible"',
+    'num_node_groups = var.s_cluster_step >= 4 ? 4 : 1',
+    'var.s_cluster_step >= 4 ? "cache.m7g.large" : "cache.r7g.xlarge"',
+    'var.s_cluster_step >= 2 ? aws_elasticache_replication_group.s.configuration_endpoint_address : aws_elasticache_replication_group.s.primary_',
+    '-valkey8-cluster"',
+  ])
+    expect(migrated.code).toContain(line);
+  expect(await after(cache(1), cache(4), cache(4))).toMatchObject({ files: migrated.files, warnings: [] });
+});
+
+test('a bucket that gets a replica has a warning and a command for its existing objects', async () => {
+  const bucket = 'region away "eu-west-1" {} object_storage s { in: home }';
+  const replicated = `${bucket} disaster_recovery d { strategy: pilot_light primary: home secondary: away }`;
+  const { warnings, code } = await after(bucket, replicated);
+  expect(warnings).toMatchObject([{ component: 's', message: expect.stringContaining('S3 Batch Replication') }]);
+  expect(code).toMatch(/output "s_batch_replication" \{[^}]*aws s3control create-job --region us-east-1/);
+  for (const permission of ['batchoperations.s3.amazonaws.com', 's3:InitiateReplication', 's3:PutInventoryConfiguration'])
+    expect(code).toContain(permission);
+  expect((await after(replicated)).warnings).toEqual([]);
+});
+
+test('the dead-letter topic of a cluster stays when its last function is removed', async () => {
+  const cluster = 'message_queue s {} message_queue t { in: s } worker w {} w ~> t';
+  const { code } = await after(`${cluster} function f {} t ~> f`, cluster);
+  expect(code).toContain('resource "aws_msk_topic" "s__dead_letters"');
 });
 
 test('invalid stores and addresses in a manifest are ignored', async () => {

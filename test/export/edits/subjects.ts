@@ -20,9 +20,15 @@ function propertiesIn(text: string): Properties {
   return Object.fromEntries(entries.map(([, name, value]) => [name, value === '-' ? null : value]));
 }
 
-/** A store. `edits` has one edit on each line, or several with ` | ` between them. */
-function subject(kind: string, id: string, before: string, edits: string): Subject {
+/** A component. `edits` has one edit on each line, or several with ` | ` between them. */
+export function subject(kind: string, id: string, before: string, edits: string): Subject {
   return { id, kind, before: propertiesIn(before), edits: edits.split(/\n| \| /).map((each) => propertiesIn(each.trim())) };
+}
+
+/** The declaration of a component after an edit. */
+export function componentText({ kind, id, before }: Subject, edit: Properties | undefined): string {
+  const properties = Object.entries({ ...before, ...edit }).filter(([, value]) => value !== null);
+  return `${kind} ${id} {\n${properties.map(([name, value]) => `${name}: ${value}\n`).join('')}}`;
 }
 
 export const SUBJECTS: readonly Subject[] = [

@@ -113,6 +113,11 @@ function applied(type: string, planned: Values | null, block: ReturnType<typeof 
       state[name] = /policy$|policies$|^fifo_|^deduplication_scope$|^stream_view_type$/.test(name) ? '' : value.replaceAll('_', '-');
   }
   if (type === 'aws_msk_configuration') state.latest_revision = 1;
+  if (type === 'aws_acm_certificate')
+    for (const option of state.domain_validation_options as Values[]) option.resource_record_type = 'CNAME';
+  if (type === 'aws_lb_target_group' && String(state.protocol).startsWith('HTTP')) state.protocol_version = 'HTTP1';
+  if (type === 'aws_lb_target_group')
+    for (const check of state.health_check as Values[]) if (check.protocol === 'TCP') Object.assign(check, { matcher: '', path: '' });
   if (type === 'aws_cognito_user_pool') state.id = 'us-east-1_pool';
   if (type === 'aws_db_instance') {
     const source = databases.get(state.replicate_source_db);

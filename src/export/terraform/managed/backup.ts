@@ -60,7 +60,7 @@ export function printBackup(scope: Scope, region: RegionPlan, plan: BackupPlan):
         nested('lifecycle', retention(plan)),
         copyTo !== null &&
           nested('copy_action', [
-            ['destination_vault_arn', ref(`aws_backup_vault.${key}_copies.arn`)],
+            ['destination_vault_arn', ref(`aws_backup_vault.${scope.partLabel(key, 'copies')}.arn`)],
             nested('lifecycle', retention(plan)),
           ]),
       ]),
@@ -91,7 +91,7 @@ function retention({ keepDays }: BackupPlan): Body {
 
 /** A vault in another region, with its own KMS key. The argument `region` makes a second provider unnecessary. */
 function printCopies(scope: Scope, { origin }: BackupPlan, code: string): void {
-  const label = `${origin.key}_copies`;
+  const label = scope.partLabel(origin.key, 'copies');
   scope.resource(FILE, 'aws_kms_key', label, [
     ['region', code],
     ['description', template('Copies in another region of ', ref('local.name'))],

@@ -19,7 +19,7 @@ export function printCdn(scope: Scope, region: RegionPlan, plan: CdnPlan): void 
   scope.heading(FILE, origin, 'CloudFront');
   printAcl(scope, region, origin, firewall, { scope: 'CLOUDFRONT', key: edgeKey(scope, region, plan, regionArgument), regionArgument });
   if (domains.length > 0) printCertificate(scope, region, origin, domains, regionArgument);
-  const logs = `${key}_logs`;
+  const logs = scope.partLabel(key, 'logs');
   const part = printLogBucket(scope, region, FILE, {
     label: logs,
     suffix: 'cdn-logs',

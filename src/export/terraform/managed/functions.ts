@@ -8,7 +8,7 @@ import { calledFunction } from '../managed-links.js';
 import { printLogGroup } from '../log-group.js';
 import { subnetIds } from '../network.js';
 import { assumedBy, policy, statement } from '../policy.js';
-import { keyArn } from '../security.js';
+import { groupIds, keyArn } from '../security.js';
 import type { Scope } from '../scope.js';
 
 const FILE = 'compute.tf';
@@ -49,7 +49,7 @@ export function printFunction(scope: Scope, region: RegionPlan, plan: FunctionPl
       ]),
       nested('vpc_config', [
         ['subnet_ids', subnetIds(scope, region, 'private', plan.zones)],
-        ['security_group_ids', list([ref(`aws_security_group.${key}.id`)])],
+        ['security_group_ids', groupIds(region, key)],
       ]),
       files !== undefined &&
         nested('file_system_config', [
@@ -113,7 +113,7 @@ function printSource(scope: Scope, region: RegionPlan, plan: FunctionPlan, { key
       ['topics', topic && list([ref(`aws_msk_topic.${topic.origin.key}.name`)])],
       ['batch_size', from.is === 'queue' ? 10 : 100],
       ['starting_position', from.is === 'queue' ? undefined : 'LATEST'],
-      ...deadLettersOf(region, key).flatMap(failureHandling),
+      ...deadLettersOf(scope, region, key).flatMap(failureHandling),
       null,
       ['tags', scope.tags(plan.origin)],
       ...(topic
@@ -130,19 +130,36 @@ function printSource(scope: Scope, region: RegionPlan, plan: FunctionPlan, { key
   );
 }
 
-/** The ARN of the dead-letter queue of a stream; empty for other sources. */
-function deadLettersOf({ managed }: RegionPlan, key: string): Expression[] {
-  return managed.some((each) => each.origin.key === key && each.is === 'stream' && each.deadLetters)
-    ? [ref(`aws_sqs_queue.${key}_dead_letters.arn`)]
-    : [];
+/** The place for the failing records of a source, and the permission to write there. */
+interface DeadLetters {
+  readonly destination: Expression;
+  readonly permission: Expression;
 }
 
-/** Isolates a record that always fails. By default it blocks its shard until it expires. */
-function failureHandling(deadLetters: Expression): Body {
+/** The dead-letter queue of a stream, or the dead-letter topic of a Kafka cluster; empty for other sources. */
+function deadLettersOf(scope: Scope, { managed }: RegionPlan, key: string): DeadLetters[] {
+  const source = managed.find(({ origin }) => origin.key === key);
+  if ((source?.is !== 'stream' && source?.is !== 'kafka') || !source.deadLetters) return [];
+  const [queue, topic] = [ref(`aws_sqs_queue.${scope.partLabel(key, 'dead_letters')}.arn`), `aws_msk_topic.${key}__dead_letters`];
+  return [
+    source.is === 'stream'
+      ? { destination: queue, permission: statement(['sqs:SendMessage'], [queue]) }
+      : {
+          destination: template('kafka://', ref(`${topic}.name`)),
+          permission: statement(['kafka-cluster:WriteData'], [ref(`${topic}.arn`)]),
+        },
+  ];
+}
+
+/**
+ * Isolates a record that always fails. By default it blocks its shard or partition until it expires. Kafka needs provisioned pollers for this
+ * (docs.aws.amazon.com/lambda/latest/dg/kafka-retry-configurations.html).
+ */
+function failureHandling({ destination }: DeadLetters): Body {
   return [
     ['bisect_batch_on_function_error', true],
     ['maximum_retry_attempts', STREAM_RETRIES],
-    nested('destination_config', [nested('on_failure', [['destination_arn', deadLetters]])]),
+    nested('destination_config', [nested('on_failure', [['destination_arn', destination]])]),
   ];
 }
 
@@ -190,7 +207,9 @@ function printRole(scope: Scope, region: RegionPlan, plan: FunctionPlan): void {
           : []),
         ...grantsOf(scope, region, plan),
         ...loginsOf(region, plan),
-        ...plan.sources.flatMap((source) => deadLettersOf(region, source.key)).map((arn) => statement(['sqs:SendMessage'], [arn])),
+        ...[...new Set(plan.sources.map((source) => source.key))]
+          .flatMap((source) => deadLettersOf(scope, region, source))
+          .map(({ permission }) => permission),
       ]),
     ],
   ]);

@@ -6,6 +6,7 @@ import { subnetIds } from '../network.js';
 import { encryptedOnly, policy } from '../policy.js';
 import { keyArn } from '../security.js';
 import { PREVENT_DESTROY, type Scope } from '../scope.js';
+import { deadLetterTopics } from '../../../cloud/dead-letter-topic.js';
 import { describedAs } from '../../../cloud/plan-parts.js';
 
 const FILE = 'messaging.tf';
@@ -57,7 +58,7 @@ function printSqsQueue(scope: Scope, region: RegionPlan, origin: Origin, { label
 
 function printDeadLetters(scope: Scope, region: RegionPlan, origin: Origin, fifo: boolean): void {
   const settings: Body = [['message_retention_seconds', DEAD_LETTER_SECONDS]];
-  printSqsQueue(scope, region, origin, { label: `${origin.key}_dead_letters`, name: `${origin.key}-dead`, fifo, settings });
+  printSqsQueue(scope, region, origin, { label: scope.partLabel(origin.key, 'dead_letters'), name: `${origin.key}-dead`, fifo, settings });
 }
 
 export function printQueue(scope: Scope, region: RegionPlan, queue: QueuePlan): void {
@@ -66,7 +67,7 @@ export function printQueue(scope: Scope, region: RegionPlan, queue: QueuePlan): 
   scope.heading(FILE, origin, 'Queue');
   if (queue.deadLetters) printDeadLetters(scope, region, origin, fifo);
   const redrive = object([
-    ['deadLetterTargetArn', ref(`aws_sqs_queue.${queue.deadLetterQueue ?? `${key}_dead_letters`}.arn`)],
+    ['deadLetterTargetArn', ref(`aws_sqs_queue.${queue.deadLetterQueue ?? scope.partLabel(key, 'dead_letters')}.arn`)],
     ['maxReceiveCount', queue.maxReceives],
   ]);
   const settings: Body = [
@@ -178,7 +179,9 @@ export function printKafka(scope: Scope, region: RegionPlan, kafka: KafkaPlan): 
     ],
     region,
   );
-  for (const topic of kafka.topics) printTopic(scope, region, key, topic);
+  for (const topic of kafka.topics) printTopic(scope, region, key, topic, topic.origin.key);
+  scope.about(origin);
+  for (const topic of deadLetterTopics(kafka)) printTopic(scope, region, key, topic, `${key}__dead_letters`);
   scope.output(
     `${key}_brokers`,
     `Bootstrap brokers of ${origin.component}, for clients with IAM authentication.`,
@@ -191,12 +194,13 @@ function printTopic(
   region: RegionPlan,
   cluster: string,
   { origin, name, partitions, replication, settings }: TopicPlan,
+  label: string,
 ): void {
   if (origin.key !== cluster) scope.heading(FILE, origin, 'Topic');
   scope.resource(
     FILE,
     'aws_msk_topic',
-    origin.key,
+    label,
     [
       ['cluster_arn', ref(`aws_msk_cluster.${cluster}.arn`)],
       ['name', name],

@@ -1,6 +1,6 @@
 import type { BucketPlan } from '../../../cloud/managed-services.js';
 import type { Followed, RegionPlan } from '../../../cloud/plan.js';
-import { list, nested, ref, template } from '../hcl.js';
+import { list, nested, ref, template, type Expression } from '../hcl.js';
 import { assumedBy, policy, statement } from '../policy.js';
 import { keyArn } from '../security.js';
 import type { Scope } from '../scope.js';
@@ -13,7 +13,7 @@ const FILE = 'storage.tf';
  */
 const MINUTES = 15;
 
-/** Replicates new objects of a bucket to one in another region, with the role for it. */
+/** Replicates new objects of a bucket to one in another region, with the role for it. The role can also replicate the existing ones. */
 export function printReplication(scope: Scope, region: RegionPlan, { origin }: BucketPlan, to: Followed): void {
   const { key } = origin;
   const target = scope.plan.regions.find((each) => each.key === to.region);
@@ -24,7 +24,7 @@ export function printReplication(scope: Scope, region: RegionPlan, { origin }: B
   const below = (bucket: string) => template(ref(bucket), '/*');
   scope.resource(FILE, 'aws_iam_role', label, [
     ['name', scope.named(label, 64)],
-    ['assume_role_policy', assumedBy('s3.amazonaws.com')],
+    ['assume_role_policy', assumedBy(['batchoperations.s3.amazonaws.com', 's3.amazonaws.com'])],
     null,
     ['tags', scope.tags(origin)],
   ]);
@@ -34,7 +34,7 @@ export function printReplication(scope: Scope, region: RegionPlan, { origin }: B
     [
       'policy',
       policy([
-        statement(['s3:GetReplicationConfiguration', 's3:ListBucket'], [ref(source)]),
+        statement(['s3:GetReplicationConfiguration', 's3:ListBucket', 's3:PutInventoryConfiguration'], [ref(source)]),
         statement(
           [
             's3:GetObjectLegalHold',
@@ -42,6 +42,7 @@ export function printReplication(scope: Scope, region: RegionPlan, { origin }: B
             's3:GetObjectVersionAcl',
             's3:GetObjectVersionForReplication',
             's3:GetObjectVersionTagging',
+            's3:InitiateReplication',
           ],
           [below(source)],
         ),
@@ -77,5 +78,23 @@ export function printReplication(scope: Scope, region: RegionPlan, { origin }: B
       ['depends_on', list([ref(`aws_s3_bucket_versioning.${key}`), ref(`aws_s3_bucket_versioning.${to.key}`)])],
     ],
     region,
+  );
+  scope.output(
+    `${key}_batch_replication`,
+    `Command for S3 Batch Replication, which copies the objects of ${origin.component} that are older than its replication.`,
+    batchCommand(region.code, ref(source), ref(`aws_iam_role.${label}.arn`)),
+  );
+}
+
+/** Neither Terraform nor CloudFormation has a resource for the job (docs.aws.amazon.com/AmazonS3/latest/userguide/s3-batch-replication-existing-config.html). */
+function batchCommand(code: string, bucket: Expression, role: Expression): Expression {
+  return template(
+    `aws s3control create-job --region ${code} --account-id `,
+    ref('data.aws_caller_identity.current.account_id'),
+    ' --role-arn ',
+    role,
+    ` --priority 1 --no-confirmation-required --report Enabled=false --operation '{"S3ReplicateObject":{}}' --manifest-generator '{"S3JobManifestGenerator":{"SourceBucket":"`,
+    bucket,
+    `","EnableManifestOutput":false,"Filter":{"EligibleForReplication":true,"ObjectReplicationStatuses":["NONE","FAILED"]}}}'`,
   );
 }

@@ -1,8 +1,8 @@
 import { cloudKind, OPERATIONS_PROPERTIES } from '../../../cloud/cloud-kind.js';
 import { describeService, planService } from '../../../cloud/container-service.js';
 
-export const appServerOnAws = cloudKind<'app_server'>({
-  kind: 'app_server',
+/** The effect on AWS of the properties that application servers and workers have. */
+export const SERVER_PROPERTIES = {
   exported: [
     'in',
     'replicas',
@@ -27,6 +27,11 @@ export const appServerOnAws = cloudKind<'app_server'>({
     threads: 'is a setting of the application in the container',
     timeout: 'is a setting of the application in the container',
   },
+} as const;
+
+export const appServerOnAws = cloudKind<'app_server'>({
+  kind: 'app_server',
+  ...SERVER_PROPERTIES,
   plan: planService,
   describe: describeService,
 });

@@ -1,33 +1,12 @@
-import { cloudKind, OPERATIONS_PROPERTIES } from '../../../cloud/cloud-kind.js';
+import { cloudKind } from '../../../cloud/cloud-kind.js';
 import { describeService, planService } from '../../../cloud/container-service.js';
+import { SERVER_PROPERTIES } from '../app_server/aws.js';
 
 export const workerOnAws = cloudKind<'worker'>({
   kind: 'worker',
-  exported: [
-    'in',
-    'replicas',
-    'zones',
-    'zone',
-    'scaling',
-    'instance',
-    'concurrency',
-    'cpu_share',
-    'memory',
-    'public',
-    'encryption',
-    'owner',
-    'tags',
-  ],
-  modelOnly: ['cost', 'time', 'unauthenticated', 'contention', 'coherency', 'idempotent', ...OPERATIONS_PROPERTIES],
-  external: {
-    authentication: 'is up to the application in the container',
-    batch: 'is a setting of the application in the container',
-    codel: 'is up to the application in the container',
-    connection_pool: 'is a setting of the application in the container',
-    queue: 'is a setting of the application in the container',
-    threads: 'is a setting of the application in the container',
-    timeout: 'is a setting of the application in the container',
-  },
+  exported: SERVER_PROPERTIES.exported,
+  modelOnly: [...SERVER_PROPERTIES.modelOnly, 'idempotent'],
+  external: { ...SERVER_PROPERTIES.external, batch: 'is a setting of the application in the container' },
   plan: planService,
   describe: describeService,
 });

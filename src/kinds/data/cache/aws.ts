@@ -78,7 +78,8 @@ function valkey(view: Cache, context: PlanContext): CachePlan {
   const { zones } = context.placeOf(component);
   noteZone(component, 'ElastiCache', context);
   context.note(component, 'Redis is exported as Valkey 8, which has the same protocol. ElastiCache supports Redis only up to version 7.1.');
-  const { shards, clustered, replicas, nodeType } = nodesOf(view, context);
+  const nodes = nodesOf(view, context);
+  const { clustered, replicas, nodeType } = nodes;
   if (view.replicas > 6) context.note(component, `ElastiCache supports at most 6 nodes per shard: 6 instead of ${view.replicas}.`);
   if (view.persistence)
     context.note(
@@ -90,11 +91,8 @@ function valkey(view: Cache, context: PlanContext): CachePlan {
     engine: 'valkey',
     version: '8.0',
     family: 'valkey8',
-    nodeType,
     port: 6379,
-    shards,
-    clustered,
-    replicas,
+    ...nodes,
     multiAz: replicas > 0 && zones.length > 1,
     parameters: [
       { name: 'maxmemory-policy', value: evictionOf(view, nodeType, context), apply: 'immediate' },
@@ -104,15 +102,21 @@ function valkey(view: Cache, context: PlanContext): CachePlan {
   };
 }
 
-/** The nodes of a Valkey cache. Cluster mode and data tiering stay as they were created (docs.aws.amazon.com/AmazonElastiCache/latest/dg/modify-cluster-mode.html). */
-function nodesOf(view: Cache, context: PlanContext): Pick<CachePlan, 'shards' | 'clustered' | 'replicas' | 'nodeType'> {
+/** The nodes of a Valkey cache. Data tiering stays as it was created, and cluster mode needs a migration (docs.aws.amazon.com/AmazonElastiCache/latest/dg/modify-cluster-mode.html). */
+function nodesOf(view: Cache, context: PlanContext): Pick<CachePlan, 'shards' | 'clustered' | 'replicas' | 'nodeType' | 'migratedFrom'> {
   const { component } = view;
   const previous = context.previous(component, 'valkey');
-  const clustered = previous.clustered ?? view.shards > 1;
+  const isMigrating = previous.migratable === true && view.shards > 1 && view.replicas >= 2;
+  const migratedFrom = previous.migratedFrom ?? (isMigrating ? previous.instance : undefined);
+  const clustered = migratedFrom !== undefined || (previous.clustered ?? view.shards > 1);
   const shards = clustered ? view.shards : 1;
   if (shards !== view.shards)
-    noteKept(component, `1 shard instead of ${view.shards}, because ElastiCache cannot enable cluster mode in one update`, context);
-  if (clustered && shards === 1) context.note(component, 'It has 1 shard in cluster mode, because ElastiCache cannot disable that mode.');
+    noteKept(
+      component,
+      `1 shard instead of ${view.shards}, because only a Terraform export with \`replicas: 2\` or more can be migrated to cluster mode`,
+      context,
+    );
+  if (clustered && shards === 1) noteKept(component, 'cluster mode with 1 shard, because ElastiCache cannot disable that mode', context);
   const wanted = Math.min(5, Math.max(0, Math.round(view.replicas) - 1));
   const replicas = previous.replicas ?? wanted;
   if (replicas !== wanted)
@@ -122,7 +126,7 @@ function nodesOf(view: Cache, context: PlanContext): Pick<CachePlan, 'shards' | 
     previous.instance !== undefined && hasDataTiering(previous.instance) !== hasDataTiering(chosen) ? previous.instance : chosen;
   if (nodeType !== chosen)
     noteKept(component, `the node type \`${nodeType}\`, because a change of data tiering would replace the cache`, context);
-  return { shards, clustered, replicas, nodeType };
+  return { shards, clustered, replicas, nodeType, ...(migratedFrom !== undefined && { migratedFrom }) };
 }
 
 /** The eviction policy. Data tiering supports LRU, LFU and none (docs.aws.amazon.com/AmazonElastiCache/latest/dg/data-tiering.html). */

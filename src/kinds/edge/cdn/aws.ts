@@ -65,14 +65,8 @@ function planCdn(view: Cdn, context: PlanContext): PlannedResource {
       context.note(component, `\`${to}\` is not an origin of CloudFront, because it is not a public load balancer of layer 7 with TLS.`);
       continue;
     }
-    region ??= context.placeOf(callee).key;
-    if (on === 'bucket' && context.placeOf(callee).key !== region) {
-      context.note(
-        component,
-        `\`${to}\` is not exported as an origin, because the export gives CloudFront access only to buckets in the region of its first origin.`,
-      );
-      continue;
-    }
+    const place = context.placeOf(callee).key;
+    region ??= place;
     const path = `/${kebab(slug(callee.name))}/*`;
     if (origins.length > 0) context.note(component, `Requests under \`${path}\` go to \`${to}\`, because the flows contain no paths.`);
     const { key } = context.originOf(callee);
@@ -81,6 +75,7 @@ function planCdn(view: Cdn, context: PlanContext): PlannedResource {
       key: context.newKey(`${origin.key}_${key}`),
       to: key,
       on,
+      ...(on === 'bucket' && place !== region && { region: place }),
       name: on === 'bucket' ? null : domain === undefined ? { from: 'given' } : { from: 'domain', domain },
       path: origins.length === 0 ? null : path,
       spare: null,

@@ -14,6 +14,7 @@ import { STREAM_RETRIES, type KafkaPlan, type TopicPlan } from '../../../cloud/m
 import { viewOf } from '../../../modelling/view.js';
 import { brokersFor } from './brokers.js';
 import { neverLess, noteKept } from '../../../cloud/kept-settings.js';
+import { DEAD_LETTER_TOPIC } from '../../../cloud/dead-letter-topic.js';
 import { accessOf } from '../../../cloud/permissions.js';
 
 type Queue = View<'message_queue'>;
@@ -118,10 +119,11 @@ function kafka(view: Queue, context: PlanContext): KafkaPlan {
   const storage = Math.min(MAX_STORAGE, Math.max(1, size));
   if (storage !== size)
     context.note(component, `MSK supports 1 to ${MAX_STORAGE} GiB of storage per broker: ${storage} instead of ${size} GiB.`);
-  if (invokesFunctions(view, context))
+  const hasFunctions = [view, ...topicsOn(view, context)].some((topic) => invokesFunctions(topic, context));
+  if (hasFunctions)
     context.note(
       component,
-      'Lambda retries a failing message until it expires, which blocks its partition. The function has to catch such messages.',
+      `Lambda skips a message after ${STREAM_RETRIES} retries, and writes it to the topic \`${DEAD_LETTER_TOPIC}\`, which has an alarm.`,
     );
   const own = topicOf(view, zones, context);
   const others = topicsOn(view, context).map((topic) => topicOf(topic, zones, context));
@@ -145,6 +147,7 @@ function kafka(view: Queue, context: PlanContext): KafkaPlan {
     ],
     // A queue that contains other queues, and that no flow calls, is a cluster and not a topic.
     topics: others.length > 0 && !context.isCalled(view.id) ? others : [own, ...others],
+    deadLetters: hasFunctions || previous.deadLetters === true,
   };
 }
 

@@ -1,4 +1,4 @@
-import { Duration, RemovalPolicy, Stack, Validations } from 'aws-cdk-lib';
+import { CfnOutput, Duration, RemovalPolicy, Stack, Validations } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import type * as kms from 'aws-cdk-lib/aws-kms';
 import * as s3 from 'aws-cdk-lib/aws-s3';
@@ -84,14 +84,36 @@ export class Bucket extends Managed {
   }
 }
 
+/** The command that replicates the existing objects. CloudFormation has no resource for this job. */
+function batchCommand(bucket: s3.Bucket, role: iam.Role): string {
+  const { region, account } = Stack.of(bucket);
+  const filter = { EligibleForReplication: true, ObjectReplicationStatuses: ['NONE', 'FAILED'] };
+  const objects = { S3JobManifestGenerator: { SourceBucket: bucket.bucketArn, EnableManifestOutput: false, Filter: filter } };
+  return [
+    'aws s3control create-job --region ' + region + ' --account-id ' + account + ' --role-arn ' + role.roleArn,
+    '--priority 1 --no-confirmation-required --report Enabled=false',
+    "--operation '" + JSON.stringify({ S3ReplicateObject: {} }) + "'",
+    "--manifest-generator '" + JSON.stringify(objects) + "'",
+  ].join(' ');
+}
+
 /** Replicates new objects to a bucket in another region, within the 15 minutes of S3 Replication Time Control. */
 function replicate(bucket: s3.Bucket, key: kms.IKey, to: { readonly bucket: string; readonly keyArn: string }): void {
   const stack = Stack.of(bucket);
   const cfn = bucket.node.defaultChild as s3.CfnBucket;
   const destination = 'arn:aws:s3:::' + to.bucket;
-  const role = new iam.Role(bucket, 'Replication', { assumedBy: new iam.ServicePrincipal('s3.amazonaws.com') });
+  const role = new iam.Role(bucket, 'Replication', {
+    assumedBy: new iam.CompositePrincipal(
+      new iam.ServicePrincipal('batchoperations.s3.amazonaws.com'),
+      new iam.ServicePrincipal('s3.amazonaws.com'),
+    ),
+  });
+  new CfnOutput(bucket, 'BatchReplication', {
+    value: batchCommand(bucket, role),
+    description: 'Command for S3 Batch Replication, which copies the objects that are older than the replication.',
+  });
   const may = (actions: string[], resources: string[]): boolean => role.addToPolicy(new iam.PolicyStatement({ actions, resources }));
-  may(['s3:GetReplicationConfiguration', 's3:ListBucket'], [bucket.bucketArn]);
+  may(['s3:GetReplicationConfiguration', 's3:ListBucket', 's3:PutInventoryConfiguration'], [bucket.bucketArn]);
   may(
     [
       's3:GetObjectLegalHold',
@@ -99,6 +121,7 @@ function replicate(bucket: s3.Bucket, key: kms.IKey, to: { readonly bucket: stri
       's3:GetObjectVersionAcl',
       's3:GetObjectVersionForReplication',
       's3:GetObjectVersionTagging',
+      's3:InitiateReplication',
     ],
     [bucket.bucketArn + '/*'],
   );

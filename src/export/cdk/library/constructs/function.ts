@@ -10,6 +10,9 @@ import type * as secretsmanager from 'aws-cdk-lib/aws-secretsmanager';
 import type { Construct } from 'constructs';
 import { allowLogin, type Grant, type Logins, Managed } from './managed';
 
+/** An SQS queue, or a topic in the Kafka cluster of the source. */
+type DeadLetters = { readonly queueArn: string } | { readonly topicName: string; readonly topicArn: string };
+
 export interface ImageFunctionProps {
   /** Image in ECR, with a tag or digest. */
   readonly image: string;
@@ -23,17 +26,19 @@ export interface ImageFunctionProps {
   readonly vpc: ec2.IVpc;
   /** Default: all zones of the network. */
   readonly availabilityZones?: string[];
-  readonly securityGroup: ec2.ISecurityGroup;
+  readonly securityGroups: ec2.ISecurityGroup[];
   readonly environment: Record<string, string>;
   readonly secrets: Record<string, secretsmanager.ISecret>;
   readonly grants: Grant[];
   readonly logins?: Logins;
   /** Event sources: queues, streams and Kafka topics. */
   readonly sources: {
+    /** Construct ID. Lambda rejects the deployment if that of an existing source changes. */
+    readonly id: string;
     readonly arn: string;
     readonly stream: boolean;
-    /** Receives the position of a record that still fails after `retries`. Without it, such a record blocks its shard until it expires. */
-    readonly deadLetters?: { readonly queueArn: string };
+    /** Receives records that still fail after `retries`. Without it, such a record blocks its shard or partition until it expires. */
+    readonly deadLetters?: DeadLetters;
     readonly retries?: number;
     readonly topic?: { readonly name: string; readonly partitions: number };
   }[];
@@ -109,7 +114,7 @@ export class ImageFunction extends Managed {
       environmentEncryption: kms.Key.fromKeyArn(this, 'DataKey', props.dataKey.keyArn),
       vpc: props.vpc,
       vpcSubnets: { subnetGroupName: 'private', availabilityZones: props.availabilityZones },
-      securityGroups: [props.securityGroup],
+      securityGroups: props.securityGroups,
       tracing: lambda.Tracing.ACTIVE,
       loggingFormat: lambda.LoggingFormat.JSON,
       logGroup,
@@ -129,16 +134,16 @@ export class ImageFunction extends Managed {
           });
     if (props.logins) allowLogin(role, props.logins);
     const acknowledged = Managed.grant(role, props.grants);
-    props.sources.forEach(({ arn, stream, topic, deadLetters, retries }, index) => {
-      if (deadLetters) role.addToPolicy(new iam.PolicyStatement({ actions: ['sqs:SendMessage'], resources: [deadLetters.queueArn] }));
-      called.addEventSourceMapping('Source' + index, {
+    props.sources.forEach(({ id: sourceId, arn, stream, topic, deadLetters, retries }) => {
+      const destination = deadLetters && allowDeadLetters(role, deadLetters);
+      called.addEventSourceMapping(sourceId, {
         eventSourceArn: arn,
         batchSize: stream ? 100 : 10,
         ...(stream && { startingPosition: lambda.StartingPosition.LATEST }),
-        ...(deadLetters && {
+        ...(destination && {
           bisectBatchOnError: true,
           retryAttempts: retries,
-          onFailure: { bind: () => ({ destination: deadLetters.queueArn }) },
+          onFailure: { bind: () => ({ destination }) },
         }),
         // Provisioned pollers reach Lambda from subnets without a route to the internet.
         ...(topic && {
@@ -159,4 +164,11 @@ export class ImageFunction extends Managed {
       ...acknowledged,
     );
   }
+}
+
+/** Allows a role to write dead letters, and returns their destination for Lambda. */
+function allowDeadLetters(role: iam.Role, to: DeadLetters): string {
+  const [action, arn] = 'queueArn' in to ? ['sqs:SendMessage', to.queueArn] : ['kafka-cluster:WriteData', to.topicArn];
+  role.addToPolicy(new iam.PolicyStatement({ actions: [action], resources: [arn] }));
+  return 'queueArn' in to ? to.queueArn : 'kafka://' + to.topicName;
 }

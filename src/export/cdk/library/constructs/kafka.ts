@@ -34,6 +34,7 @@ export interface KafkaProps {
 export class Kafka extends Managed {
   readonly clusterName: string;
   readonly sourceArn: string;
+  private readonly topics = new Map<string, msk.CfnTopic>();
 
   constructor(scope: Construct, id: string, props: KafkaProps) {
     super(scope, id);
@@ -90,11 +91,19 @@ export class Kafka extends Managed {
         configs: Fn.base64(JSON.stringify(settings)),
       });
       topic.applyRemovalPolicy(RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE);
+      this.topics.set(topicName, topic);
     }
     this.sourceArn = cluster.attrArn;
     this.links.CLUSTER_ARN = cluster.attrArn;
     this.arns.push(cluster.attrArn);
     this.grantNamed('kafka', 'topic/' + clusterName + '/*', 'Applications can create further topics.');
     this.grantNamed('kafka', 'group/' + clusterName + '/*', 'The application chooses the names of consumer groups.');
+  }
+
+  /** A topic as the destination of messages that a function could not process. */
+  destination(name: string): { readonly topicName: string; readonly topicArn: string } {
+    const topic = this.topics.get(name);
+    if (!topic) throw new Error('The cluster has no topic ' + name);
+    return { topicName: name, topicArn: topic.attrTopicArn };
   }
 }

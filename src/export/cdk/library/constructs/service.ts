@@ -37,7 +37,7 @@ export interface ServiceProps {
     readonly cooldown: Duration;
   };
   readonly availabilityZones: string[];
-  readonly securityGroup: ec2.ISecurityGroup;
+  readonly securityGroups: ec2.ISecurityGroup[];
   readonly stopTimeout: Duration;
   /** Health check grace period after the start of a task. */
   readonly grace?: Duration;
@@ -156,7 +156,7 @@ export class Service extends Construct {
           ? ecs.AvailabilityZoneRebalancing.ENABLED
           : ecs.AvailabilityZoneRebalancing.DISABLED,
       vpcSubnets: { subnetGroupName: 'private', availabilityZones: props.availabilityZones },
-      securityGroups: [props.securityGroup],
+      securityGroups: props.securityGroups,
       assignPublicIp: false,
       enableExecuteCommand: false,
       enableECSManagedTags: true,
