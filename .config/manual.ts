@@ -264,7 +264,7 @@ files have no such limit.
 **Embedded design.** An SVG contains the text that it was drawn from, also after Inkscape has saved it. \`spandrel new shop.svg\` writes that text to a file.
 `,
   export: `
-**Your changes.** \`.spandrel.json\` in the folder lists the exported files with their digests. A file that you changed is never overwritten without \`--force\`.
+**Your changes.** \`.spandrel.json\` in the folder has the exported texts. The next export [merges](exports.md#export-again) its changes with yours. Only \`--force\` discards them.
 
 **Interruptions.** After a kill or on a full disk, run the same command again: it finishes the export. Two exports into one folder run one after the other.
 `,

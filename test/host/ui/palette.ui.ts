@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Workbench } from './workbench.js';
 
@@ -76,7 +77,7 @@ test('an export writes a separate folder next to the architecture', async () => 
   expect(readdirSync(path.join(code.folder, 'infra', 'terraform'))).toContain('compute.tf');
 });
 
-test('files edited during the confirmation of an export are not overwritten', async () => {
+test('an edit during the confirmation of an export is merged', async () => {
   const design = path.join(code.folder, 'first.arch');
   const generated = path.join(code.folder, 'infra', 'terraform', 'compute.tf');
   writeFileSync(design, readFileSync(design, 'utf8').replace('replicas: 2', 'replicas: 3'));
@@ -85,13 +86,45 @@ test('files edited during the confirmation of an export are not overwritten', as
   await code.command('Spandrel: Export to Terraform…');
   await code.entry('infra/terraform').click();
   await code.page.locator('.monaco-dialog-box').getByRole('button', { name: 'Show Changes' }).click();
-  const question = code.page.locator('.notification-toast', { hasText: 'to terraform?' });
+  const question = code.page.locator('.notification-toast', { hasText: 'to infra/terraform?' });
   await question.waitFor();
   writeFileSync(generated, `${readFileSync(generated, 'utf8')}# Mine\n`);
   await question.getByRole('button', { name: 'Write' }).click();
-  await code.page.locator('.notification-toast', { hasText: '1 skipped' }).waitFor();
+  await code.page.locator('.notification-toast', { hasText: '1 merged with your edits' }).waitFor();
   await code.pageWith('.markdown-body h1');
-  expect(readFileSync(generated, 'utf8')).toMatch(/# Mine\n$/);
+  expect(readFileSync(generated, 'utf8')).toMatch(/\? 1 : 3\n[\s\S]*# Mine\n$/);
+});
+
+/** Changes first.arch, and exports it up to the first dialog. `shown` is a part of the new text. */
+async function exportEdited(edit: (text: string) => string, shown: string): Promise<Locator> {
+  const design = path.join(code.folder, 'first.arch');
+  writeFileSync(design, edit(readFileSync(design, 'utf8')));
+  await code.open('first.arch');
+  await code.text.locator('.view-line', { hasText: shown }).waitFor();
+  await code.command('Spandrel: Export to Terraform…');
+  await code.entry('infra/terraform').click();
+  return code.page.locator('.monaco-dialog-box');
+}
+
+test('an export announces a loss, and opens a conflict in the merge editor', async () => {
+  const generated = path.join(code.folder, 'infra', 'terraform', 'compute.tf');
+  writeFileSync(generated, readFileSync(generated, 'utf8').replace('? 1 : 3', '? 2 : 3'));
+  const dialog = await exportEdited(
+    (text) => text.replace('replicas: 3', 'replicas: 4').replace('sql_database', 'document_database'),
+    'replicas: 4',
+  );
+  await dialog.getByText('would be replaced by an empty DocumentDB cluster').waitFor();
+  await dialog.getByRole('button', { name: 'Accept Loss…' }).click();
+  await code.page.locator('.quick-input-list .monaco-list-row').first().click();
+  await code.page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
+  await dialog.getByText('Both have changed the same lines: compute.tf').waitFor();
+  await dialog.getByRole('button', { name: 'Merge' }).click();
+  const accept = code.page.locator('.merge-editor').getByText('Accept New Export', { exact: true });
+  await accept.waitFor();
+  await accept.click();
+  await code.command('File: Save');
+  await expect.poll(() => readFileSync(generated, 'utf8')).not.toContain('<<<<<<<');
+  expect(readFileSync(generated, 'utf8')).toMatch(/\? 1 : 4\n[\s\S]*# Mine\n$/);
 });
 
 test('a simulation can be cancelled from its notification', async () => {
