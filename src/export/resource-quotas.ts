@@ -17,7 +17,7 @@ import { securityGroupMembers } from './security-group-members.js';
 interface Quota {
   readonly name: string;
   readonly limit: number;
-  /** What to do about a quota that AWS does not raise. */
+  /** The remedy for a quota that AWS does not raise. */
   readonly remedy?: string;
   /** True if the need is an estimate, because it includes values that AWS generates. */
   readonly isEstimate?: boolean;

@@ -23,7 +23,7 @@ export const CONFLICT_CAUSES: Readonly<Record<Conflict['cause'], string>> = {
   unknown: 'differs from the export',
 };
 
-/** Prints what the user has to know before the files are written. */
+/** Prints the warnings and losses, before the files are written. */
 export function printWarnings({ losses, warnings }: Exported, terminal: Terminal): void {
   const names = (all: readonly { readonly component: string }[]): string => [...new Set(all.map(({ component }) => component))].join(',');
   for (const { component, message } of warnings) terminal.error(`warning: ${component}: ${message}`);

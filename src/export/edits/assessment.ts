@@ -10,7 +10,7 @@ import { lossesBetween, type DataLoss } from './losses.js';
 import { manualSteps } from './manual-steps.js';
 import { storesIn, withRemoved, type Tool } from './stores.js';
 
-/** What the user knows about the deployment, as names of components. */
+/** Statements of the user about the deployment, as names of components. */
 export interface Decisions {
   /** The earlier exports that cause a kept setting, a manual step or a new loss of these components were never deployed. */
   readonly notDeployed?: readonly string[] | undefined;
