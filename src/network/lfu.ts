@@ -64,7 +64,7 @@ export function lfuOccupancy(groups: readonly KeyGroup[], size: number, life: nu
     const sumOf = (values: (counter: number) => number): number => own.reduce((sum, each, counter) => sum + each * values(counter), 0);
     const held = sumOf(() => 1);
     const removed = sumOf((counter) => hazard[counter] ?? 0) + held / life;
-    const expired = life < Infinity ? removed * survival(groups[group]?.probability ?? 0, hazard, life, decay) : 0;
+    const expired = life < Infinity ? Math.min(held / life, removed * survival(groups[group]?.probability ?? 0, hazard, life, decay)) : 0;
     return {
       held,
       evicted: removed - expired,

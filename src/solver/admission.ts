@@ -1,4 +1,4 @@
-import type { Network } from '../network/index.js';
+import type { Accuracy, Network } from '../network/index.js';
 import { refusalAccuracy, refusedRatio } from './stations/limiter.js';
 import type { Offered, Shed } from './stations/offered-load.js';
 import { addGuardLoad, gapsOf, isIgnored, noGuardLoad, NOTHING_SHED, shedding, type GuardLoad } from './stations/shedder.js';
@@ -11,6 +11,8 @@ const SHORT_GAPS = 0.5;
 export class Admission {
   /** Ratio of the requests that each limiter refuses. */
   readonly refusals: number[];
+  /** Accuracy of these ratios. */
+  readonly accuracies: Accuracy[];
   readonly sheds: Shed[];
   limiterLoads: GuardLoad[] = [];
   private shedderLoads: GuardLoad[] = [];
@@ -22,6 +24,7 @@ export class Admission {
 
   constructor(private readonly network: Network) {
     this.refusals = network.limiters.map(() => 0);
+    this.accuracies = network.limiters.map(() => 'close');
     this.sheds = (network.shedders ?? []).map(() => NOTHING_SHED);
     this.gaps = gapsOf(network);
   }
@@ -61,6 +64,7 @@ export class Admission {
     this.network.limiters.forEach((limiter, index) => {
       const load = this.limiterLoads[index] ?? noGuardLoad();
       const { rate, variability } = load;
+      this.accuracies[index] = refusalAccuracy(load);
       const before = this.limitedAt[index];
       const difference = Math.abs(rate - (before?.rate ?? 0));
       if (before && difference <= 1e-6 * rate && Math.abs(variability - before.variability) <= 1e-2 * rate) return;

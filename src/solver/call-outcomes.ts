@@ -2,8 +2,6 @@ import { CAUSES, type Accuracy, type Call, type Step, type StoreState } from '..
 import { inSequence, joinOutcomes, mixOutcomes, failureOnly, refusal, SUCCESS, type Outcome } from './step-outcome.js';
 import type { Offered, Served } from './stations/offered-load.js';
 import { firstStation, firstStations, isDelay } from './stations/arrivals.js';
-import { refusalAccuracy } from './stations/limiter.js';
-import { noGuardLoad } from './stations/shedder.js';
 import { accuracyOf, worse } from './latency-distribution.js';
 import { FREE, type PoolWait } from './stations/pool-wait.js';
 import { lossOf, type Arrivers } from './stations/disciplines.js';
@@ -86,10 +84,7 @@ export class Outcomes {
         return down === 0 ? queued : inSequence({ ok: 1 - down, failed: failureOnly(UNAVAILABLE, down), unserved: 0, accuracy }, queued);
       }
       case 'limit':
-        return refusal(
-          this.state.admission.refusals[step.limiter] ?? 0,
-          refusalAccuracy(this.state.admission.limiterLoads[step.limiter] ?? noGuardLoad()),
-        );
+        return refusal(this.state.admission.refusals[step.limiter] ?? 0, this.state.admission.accuracies[step.limiter] ?? 'close');
       case 'shed': {
         const shed = this.state.admission.sheds[step.shedder];
         return refusal(shed?.refused ?? 0, shed?.accuracy ?? 'rough');
@@ -192,7 +187,7 @@ export class Outcomes {
       failed: attempt.failed.map((each, cause) => (fails > 0 ? (each / fails) * late : 0) + (cause === REFUSED ? open : 0)),
       unserved: attempt.unserved * all,
       accuracy:
-        open > 0 || once > 1.1 * independent
+        open > 0 || once > 1.1 * independent || call.hedgeAfter !== undefined
           ? 'rough'
           : worse(attempt.accuracy, call.retries > 0 || call.hedgeAfter !== undefined ? repeated(attempt) : 'exact'),
     };

@@ -55,7 +55,7 @@ export function measure(solved: Solved): Measurements {
       const toEstimate = (value: number | undefined): Estimate => estimate(value ?? null, rateAccuracy, state?.method ?? '');
       // A load that fails stores nothing.
       const load = traffic.loads[store];
-      const failed = load && (state?.evictions ?? 0) > 0 ? 1 - traffic.outcomes.of(load).ok : 0;
+      const failed = load ? 1 - traffic.outcomes.of(load).ok : 0;
       // The split between evictions and expirations depends on the whole distribution of the lifetimes.
       const removals = (own: number, other: number): Estimate => ({
         ...toEstimate((used - rate * failed) * own),

@@ -47,6 +47,9 @@ import { lossAccuracy } from './stations/wait-error.js';
 /** Seconds that a load takes at most. An overloaded store never answers, and the caches in front of it then load each value all the time. */
 const MAX_LOAD_TIME = 60;
 
+/** Smallest ratio of loads that succeed. */
+const MIN_LOADED = 1e-3;
+
 /** Tries of a call per second, and the accuracy of that rate. */
 interface Tries {
   rate: number;
@@ -93,8 +96,8 @@ export class Traffic {
   readonly fixed = new Map<number, Served>();
   /** True when calls that succeeded before may fail now. */
   private mayFail = false;
-  /** Rate, including changes, and load time for which each store was solved. */
-  private readonly solvedAt: ({ readonly all: number; readonly loadTime: number } | undefined)[] = [];
+  /** Rate, including changes, load time and ratio of successful loads for which each store was solved. */
+  private readonly solvedAt: ({ readonly all: number; readonly loadTime: number; readonly ok: number } | undefined)[] = [];
   /** The step that loads a missing value, by store. A store with several has about the same time in each. */
   readonly loads: (Step | undefined)[] = [];
   /**
@@ -229,14 +232,20 @@ export class Traffic {
     const all = rate + changes.writes + changes.removals;
     const solved = this.solvedAt[index];
     const load = this.loads[index];
-    // A value is missing until one of its loads succeeds.
-    const loadTime = load
-      ? Math.min(MAX_LOAD_TIME, meanTime(this, load) / Math.max(1e-9, this.outcomes.of(load).ok)) / (store.represents ?? 1)
-      : 0;
-    if (solved && Math.abs(all - solved.all) <= 1e-6 * all && Math.abs(loadTime - solved.loadTime) <= 1e-4 * loadTime) return;
-    const state = storeState(store, rate, changes, load && { time: loadTime, variation: timeVariation(load) });
+    const ok = load && store.ttl !== null ? Math.max(MIN_LOADED, this.outcomes.of(load).ok) : 1;
+    const loadTime = load ? Math.min(MAX_LOAD_TIME, meanTime(this, load)) / (store.represents ?? 1) : 0;
+    if (
+      solved &&
+      Math.abs(ok - solved.ok) <= 1e-4 &&
+      Math.abs(all - solved.all) <= 1e-6 * all &&
+      Math.abs(loadTime - solved.loadTime) <= 1e-4 * loadTime
+    )
+      return;
+    // A value is missing until one of its loads succeeds, which lowers the hit ratio as much as a shorter TTL.
+    const shortened = ok < 1 - 1e-4 && store.ttl !== null ? { ...store, ttl: store.ttl * ok } : store;
+    const state = storeState(shortened, rate, changes, load && { time: loadTime, variation: timeVariation(load) });
     this.stores[index] = loadTime >= MAX_LOAD_TIME / (store.represents ?? 1) ? { ...state, accuracy: 'rough' } : state;
-    this.solvedAt[index] = { all, loadTime };
+    this.solvedAt[index] = { all, loadTime, ok };
   }
 
   /** Adds the load of a stream to everything on its way. Returns the stream of requests that succeeded. */

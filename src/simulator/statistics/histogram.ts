@@ -32,6 +32,9 @@ export function sumOf(histograms: readonly Histogram[]): Histogram {
   return { first, bins, total };
 }
 
+/** Factor on the counts of its neighbours above which a bin holds a constant time. The middle of the bin is nearest to any such time. */
+const PEAK = 20;
+
 /** Value below which a ratio of the counted values lies, interpolated within its bin. Null without values. */
 export function quantileOf({ first, bins, total }: Histogram, ratio: number): number | null {
   if (total === 0) return null;
@@ -40,7 +43,10 @@ export function quantileOf({ first, bins, total }: Histogram, ratio: number): nu
   for (let index = 0; index < bins.length; index++) {
     const count = bins[index]!;
     const bin = first + index;
-    if (count > 0 && below + count >= rank) return edge(bin) + (edge(bin + 1) - edge(bin)) * ((rank - below) / count);
+    if (count > 0 && below + count >= rank) {
+      const isConstant = count > PEAK * (1 + (bins[index - 1] ?? 0) + (bins[index + 1] ?? 0));
+      return edge(bin) + (edge(bin + 1) - edge(bin)) * (isConstant ? 0.5 : (rank - below) / count);
+    }
     below += count;
   }
   return null;

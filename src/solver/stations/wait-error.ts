@@ -12,6 +12,8 @@ const ARRIVAL_ERROR = 0.17;
 const DOUBT_WEIGHT = 0.35;
 /** Possible error of a latency when the request may wait for its own background work at a single server. */
 const TRAILING_ERROR = 0.2;
+/** The same for a busy single server behind a balancer that compares its replicas. */
+const MISROUTING_ERROR = 0.08;
 
 /** Possible error of a wait that comes from the load of its station instead of its formula, as a ratio of the wait. */
 function loadError({ utilisation, loss, unserved, accuracy }: Served, { error, doubt, visits, poisson, shed }: Offered): number {
@@ -79,12 +81,16 @@ export function lossAccuracy(served: Served, offered: Offered | undefined): Accu
 /** Possible error of a latency from waits that the solver takes as nearly 0: behind a load shedder, after evenly spaced departures, in uneven batches, or behind the request's own background work. */
 export function unseenWait(
   { utilisation, accuracy, waitsByRequest, errors }: Served,
-  { shed, relief, trailing, rate }: Offered,
+  { shed, relief, trailing, rate, router }: Offered,
   servers: number,
 ): number {
   if (shed) return shed.accuracy === 'exact' ? 0 : errorOf(shed.accuracy) * Math.sqrt(shed.refused);
   const own = trailing > 0 ? (TRAILING_ERROR * trailing) / rate / servers ** 2 : 0;
-  return own + (errors?.unseen ?? (0.25 * relief ** 2 + (waitsByRequest?.batches && accuracy === 'rough' ? 0.15 : 0)) * utilisation);
+  // A balancer that counts unanswered requests sends some to a busy replica while another one is free.
+  const misrouted = router?.unanswered && !errors && accuracy !== 'exact' ? (MISROUTING_ERROR * utilisation) / servers : 0;
+  return (
+    own + misrouted + (errors?.unseen ?? (0.25 * relief ** 2 + (waitsByRequest?.batches && accuracy === 'rough' ? 0.15 : 0)) * utilisation)
+  );
 }
 
 /**
