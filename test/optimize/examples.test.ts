@@ -44,7 +44,7 @@ test.each(EXAMPLES)(
   3_600_000,
 );
 
-test.each(isCampaign ? ['social_network.arch', 'web_application.arch'] : ['shop.arch'])(
+test.each(isCampaign ? ['social_network.arch', 'web_application.arch'] : ['data.arch'])(
   'the search for %s takes less than 30 s of processor time and saves money',
   async (name) => {
     const architecture = await design(textOf(name));
