@@ -1,5 +1,5 @@
 import { contextOf } from '../checks/context.js';
-import { isKind, property, type Component } from '../model/index.js';
+import { isKind, memoiseByObject, property, type Component } from '../model/index.js';
 import { familyOf } from '../modelling/declarations.js';
 import type { RuleContext } from '../modelling/rule.js';
 import { machinesOf, zonesOf } from '../modelling/topology.js';
@@ -14,10 +14,13 @@ import type { Matching } from './matching.js';
 /** Uncertainty of a load limit: it follows from solved values that are within 10 %. */
 const CAPACITY_UNCERTAINTY = 0.1;
 
+/** The old design of several comparisons is searched once. */
+const loadLimitOf = memoiseByObject(({ architecture, results }: Design) => ({ load: breakingLoad(architecture, results).load }));
+
 /** The load limits of both designs, as in the scorecard. Null when they are the same within their uncertainty. */
 export function capacityChange(before: Design, after: Design): CapacityChange | null {
   if (before.architecture.flows.length === 0 || after.architecture.flows.length === 0) return null;
-  const old = breakingLoad(before.architecture, before.results).load;
+  const old = loadLimitOf(before).load;
   const { load, objective, bottleneck } = breakingLoad(after.architecture, after.results, old);
   const ratio = (load ?? Infinity) / (old ?? Infinity);
   if (old === load || Math.max(ratio, 1 / ratio) <= 1 + CAPACITY_UNCERTAINTY) return null;

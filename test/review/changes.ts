@@ -1,7 +1,7 @@
 /** Model-written, model-labelled changes to the examples. A harmful one lists the components of which a review has to name one. */
 import { readFileSync } from 'node:fs';
-import { reviewsMarkdown, type Design } from '../../src/review/index.js';
-import { design, edited, example, review } from './designs.js';
+import { reviewsMarkdown } from '../../src/review/index.js';
+import { edited, example, review } from './designs.js';
 
 export interface Change {
   readonly name: string;
@@ -16,15 +16,11 @@ export function readChanges(file: string | URL): Change[] {
   return JSON.parse(readFileSync(file, 'utf8')) as Change[];
 }
 
-const originals = new Map<string, Design>();
-
 /** The comment on a change, without a simulation, and whether it is the right one. */
 export async function judge(change: Change): Promise<{ readonly isRight: boolean; readonly lines: readonly string[] }> {
   const text = example(change.example);
-  const before = originals.get(change.example) ?? (await design(text));
-  originals.set(change.example, before);
   const after = change.edits.reduce((each, { find, replace, all }) => edited(each, find, replace, all), text);
-  const comment = reviewsMarkdown([{ review: await review(before, after), picture: null }]);
+  const comment = reviewsMarkdown([{ review: await review(text, after), picture: null }]);
   const lines = comment.split('\n').slice(0, 3);
   if (!change.components) return { isRight: comment === '', lines };
   // The lines have to warn, tell the edit and its effect, and name an affected part.

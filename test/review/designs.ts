@@ -6,10 +6,17 @@ import { compareDesigns, designOf, reviewOf, type Comparison, type Design, type 
 const services = createArchServices({ library: LIBRARY });
 const label = (): string => 'design.arch';
 
+const designs = new Map<string, Design>();
+
+/** Loads, solves and checks a text, once for all tests. */
 export async function design(text: string): Promise<Design> {
+  const known = designs.get(text);
+  if (known) return known;
   const { architecture, findings } = await loadArchitecture(services, { uri: 'file:///design.arch', text });
   if (!architecture) throw new Error(`the design has errors: ${findings.map(({ message }) => message).join('; ')}`);
-  return designOf(architecture);
+  const solved = designOf(architecture);
+  designs.set(text, solved);
+  return solved;
 }
 
 export function example(name: string): string {
