@@ -29,7 +29,7 @@ async function templatesOf({ cdk }: Exports, text: string) {
 
 /** The resources in the errors of a plan. */
 function rejections(error: unknown): (readonly [string, string])[] {
-  const found = [...String(error).matchAll(/^aws_\w+\.(\w+).*/gm)].map(([line, label]) => [label!, `reject ${line}`] as const);
+  const found = [...String(error).matchAll(/^aws_\w+\.(\w+)\b.*/gm)].map(([line, label]) => [label!, `reject ${line}`] as const);
   if (found.length === 0) throw error;
   return found;
 }
