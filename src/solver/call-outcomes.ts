@@ -189,7 +189,7 @@ export class Outcomes {
       accuracy:
         open > 0 || once > 1.1 * independent || call.hedgeAfter !== undefined
           ? 'rough'
-          : worse(attempt.accuracy, call.retries > 0 || call.hedgeAfter !== undefined ? repeated(attempt) : 'exact'),
+          : worse(attempt.accuracy, call.retries > 0 ? repeated(attempt) : 'exact'),
     };
     if (!call.onFailure || fallbackRatio === 0) return { attempt, result: retried, tries, fallbackRatio };
     const rescue = this.of(call.onFailure);
