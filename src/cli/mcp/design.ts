@@ -96,7 +96,7 @@ export function changeDraft(draft: Draft, changes: readonly Change[], workspace:
 }
 
 /** The design with another text in its own file. */
-export function withText(draft: Draft, change: (text: string) => string): Draft {
+function withText(draft: Draft, change: (text: string) => string): Draft {
   return { ...draft, texts: new Map([...draft.texts, [draft.uri, change(draft.texts.get(draft.uri) ?? '')]]) };
 }
 

@@ -35,8 +35,11 @@ export const INPUTS = {
         v.array(
           input({
             component: v.string(),
-            property: v.string(),
-            value: about(v.nullable(v.union([v.string(), v.number()])), 'Arch value, such as `6` or `30m`. Null removes the property.'),
+            property: about(v.string(), 'A property such as `replicas`, or a field such as `scaling.max`.'),
+            value: about(
+              v.nullable(v.union([v.string(), v.number(), v.boolean()])),
+              'Arch value, such as `6` or `30m`. Null removes the property.',
+            ),
           }),
         ),
         'Properties to change.',
@@ -44,7 +47,10 @@ export const INPUTS = {
     ),
     load: v.optional(about(v.pipe(v.number(), v.minValue(0.001), v.maxValue(10_000)), 'Factor for the load of all users.')),
     replace: v.optional(
-      about(v.array(input({ old: v.string(), new: v.string() })), 'Text to replace, such as a call. Each `old` must occur once.'),
+      about(
+        v.array(input({ old: v.string(), new: v.string() })),
+        'Text to replace, such as a call. Each `old` must occur once, in the file or else in its imports.',
+      ),
     ),
     add: v.optional(about(v.string(), 'Statements to append: components, connections, flows, expectations.')),
     ...size,
@@ -104,7 +110,7 @@ const difference = {
   ),
   changes: about(texts, 'Differences between the designs.'),
   expectations: about(
-    v.array(v.object({ expect: v.string(), before: v.string(), after: v.string() })),
+    v.array(v.object({ expect: v.string(), scenario: v.optional(v.string()), before: v.string(), after: v.string() })),
     'Those whose verdict or limit changed.',
   ),
   metrics: about(v.array(v.object({ metric: v.string(), before: v.string(), after: v.string() })), 'Changes beyond the solver’s error.'),

@@ -109,6 +109,39 @@ describe('what_if and compare', () => {
     );
   });
 
+  test('what_if sets flags and single fields of records', async () => {
+    const text = `${QUEUE}sql_database db\napp_server b { scaling: { min: 2  max: 9 } }\na -> db\na -> b\n`;
+    const set = [
+      { component: 'db', property: 'backup', value: true },
+      { component: 'db', property: 'failover.detect', value: '5s' },
+      { component: 'b', property: 'scaling.max', value: 4 },
+      { component: 'b', property: 'scaling.target', value: '50%' },
+    ];
+    const changed = applied(text, (await mcp.call('what_if', { text, set })).edits);
+    for (const part of ['backup: on', 'failover: { detect: 5s, promote: 30s }', 'scaling: { min: 2, max: 4, target: 50% }'])
+      expect(changed).toContain(part);
+  });
+
+  test('what_if replaces lines of a file with CRLF, and text of an import', async () => {
+    const text = `import "parts/db.arch"\n${QUEUE}a -> db\n`.replaceAll('\n', '\r\n');
+    const replace = [
+      { old: 'a -> db\n', new: 'a -> db\nexpect cost() < $1/mo\n' },
+      { old: 'sql_database', new: 'document_database' },
+    ];
+    const { edits } = await mcp.call('what_if', { text, replace });
+    const own = edits.filter(({ file }) => file === undefined);
+    expect(applied(text, own)).toBe(`${text}expect cost() < $1/mo\r\n`);
+    expect(edits).toContainEqual(expect.objectContaining({ file: 'parts/db.arch', new: 'document_database' }));
+  });
+
+  test('what_if tells that it does not judge scenarios, and names the scenario of an expectation', async () => {
+    const text = `${QUEUE}scenario crash { at 5s: fail a\nexpect availability(default) > 90% }\n`;
+    const answer = await mcp.call('what_if', { text, replace: [{ old: '90%', new: '50%' }] });
+    expect(answer.summary).toContain('Only `simulate` judges the expectations of scenarios: `crash`.');
+    expect(answer.expectations).toMatchObject([{ scenario: 'crash', before: 'not known', after: 'not known' }]);
+    expect(answer.changes).toEqual([expect.stringContaining('→ `availability(default) > 50%`')]);
+  });
+
   test('compare names a broken objective', async () => {
     const answer = await mcp.call('compare', { before: { text: QUEUE.replace('80/s', '50/s') }, after: { file: 'queue.arch' } });
     expect(answer.effects[0]).toEqual({ effect: 'breaking', text: expect.stringContaining('mean(default)') as string });

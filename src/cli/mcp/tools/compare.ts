@@ -1,7 +1,7 @@
 import type { Finding } from '../../../model/index.js';
 import type { Comparison, Outcome } from '../../../review/comparison.js';
 import { compareDesigns, summaryOf } from '../../../review/index.js';
-import { editText } from '../../../review/wording.js';
+import { code, editText, firstOf, listed, objectiveEditText } from '../../../review/wording.js';
 import { assumptions } from '../answer/assumptions.js';
 import { fitted, rows, section, type Section } from '../answer/budget.js';
 import { busiestFirst, costOf, valueText, verdictSummary } from '../answer/results.js';
@@ -29,17 +29,22 @@ export function differenceOf(
   const comparison = compareDesigns(before, after, { label });
   const { consequences, edits, renames, objectives, metrics, findings } = comparison;
   const review = { file: label(after.architecture.file), renamedFrom: null, status: 'compared' as const, errors: [], comparison };
-  const isAdded = ({ code, message, severity }: Finding): boolean =>
-    severity !== 'hint' && findings.added.some((each) => each.code === code && each.message === message);
+  const isAdded = ({ code: rule, message, severity }: Finding): boolean =>
+    severity !== 'hint' && findings.added.some((each) => each.code === rule && each.message === message);
   const edited = new Set(edits.flatMap(({ components }) => components));
   const components = busiestFirst(after.architecture, after.results).sort((a, b) => Number(edited.has(b.id)) - Number(edited.has(a.id)));
   return {
-    summary: `${summaryOf(review).verdict}. ${verdictSummary(after.results)}`,
+    summary: `${summaryOf(review).verdict}. ${verdictSummary(after.results)}${scenarioNote(after)}`,
     sections: {
       effects: section(4, consequences, ({ direction, isBreaking, text }) => ({ effect: isBreaking ? 'breaking' : direction, text })),
-      changes: rows(2, [...edits.map(editText), ...renames.map((each) => `\`${each.before}\` is now \`${each.after}\``)]),
+      changes: rows(2, [
+        ...edits.map(editText),
+        ...objectives.flatMap((each) => objectiveEditText(each) ?? []),
+        ...renames.map((each) => `\`${each.before}\` is now \`${each.after}\``),
+      ]),
       expectations: section(2, objectives, (each) => ({
         expect: (each.after ?? each.before)?.text ?? '',
+        ...(each.scenario !== null && { scenario: each.scenario }),
         before: outcomeText(each.before),
         after: outcomeText(each.after),
       })),
@@ -58,9 +63,16 @@ export function differenceOf(
   };
 }
 
+/** A change can break the expectations of a scenario while all others hold. */
+function scenarioNote({ architecture: { scenarios } }: Solved): string {
+  const names = scenarios.filter(({ expectations }) => expectations.length > 0).map(({ name }) => code(name));
+  return names.length === 0 ? '' : ` Only \`simulate\` judges the expectations of scenarios: ${listed(firstOf(names, 5))}.`;
+}
+
 function outcomeText(outcome: Outcome | null): string {
   if (!outcome) return 'absent';
-  return `${outcome.passed === null ? 'not known' : outcome.passed ? 'holds' : 'fails'} (${outcome.measured})`;
+  const verdict = outcome.passed === null ? 'not known' : outcome.passed ? 'holds' : 'fails';
+  return outcome.measured === '–' ? verdict : `${verdict} (${outcome.measured})`;
 }
 
 function costRow(before: Solved, after: Solved): Lists['metrics'] {
@@ -68,6 +80,6 @@ function costRow(before: Solved, after: Solved): Lists['metrics'] {
   return old === current ? [] : [{ metric: 'cost()', before: old, after: current }];
 }
 
-function resolvedText({ code, component }: Comparison['findings']['resolved'][number]): string {
-  return component === null ? code : `${code}: ${component}`;
+function resolvedText({ code: rule, component }: Comparison['findings']['resolved'][number]): string {
+  return component === null ? rule : `${rule}: ${component}`;
 }

@@ -1,14 +1,12 @@
 import { isKind, type Architecture, type Change } from '../../../model/index.js';
-import { didYouMean } from '../../did-you-mean.js';
 import { CommandError } from '../../host.js';
 import { fitted, rows } from '../answer/budget.js';
 import { lineEdits } from '../answer/edits.js';
-import { changeDraft, solveDraft, withStatements, withText } from '../design.js';
+import { changeDraft, solveDraft, withStatements } from '../design.js';
 import type { Input, Output } from '../schemas.js';
-import type { Workspace } from '../workspace.js';
+import { changesOf } from '../settings.js';
+import type { Draft, Workspace } from '../workspace.js';
 import { differenceOf } from './compare.js';
-
-type Setting = NonNullable<Input<'what_if'>['set']>[number];
 
 /** The tool `what_if`: compares a design with a changed copy of it. */
 export async function whatIf(input: Input<'what_if'>, workspace: Workspace): Promise<Output<'what_if'>> {
@@ -17,16 +15,14 @@ export async function whatIf(input: Input<'what_if'>, workspace: Workspace): Pro
     throw new CommandError('Pass a change: `set`, `load`, `replace` or `add`');
   const draft = await workspace.open(input);
   const current = await solveDraft(draft, workspace);
-  // The last value of a property counts.
-  const settings = new Map(set.map((each) => [`${each.component} ${each.property}`, each]));
-  const changes = [...settings.values()].map((each) => changeOf(each, current.architecture));
+  const changes = changesOf(set, current.architecture);
   const { before, after: withSettings } = await changeDraft(draft, changes, workspace);
   let after = withSettings;
   if (load !== undefined) {
     const { architecture } = changes.length > 0 ? await solveDraft(after, workspace, 'The changed design') : current;
     ({ after } = await changeDraft(after, loadChanges(architecture, load), workspace));
   }
-  for (const each of replace) after = withText(after, (text) => replaced(text, each.old, each.new));
+  for (const each of replace) after = replaced(after, each.old, each.new);
   after = withStatements(after, add);
 
   const { summary, sections } = differenceOf(current, await solveDraft(after, workspace, 'The changed design'), workspace);
@@ -34,20 +30,6 @@ export async function whatIf(input: Input<'what_if'>, workspace: Workspace): Pro
     lineEdits(before.texts.get(uri) ?? '', text).map((edit) => ({ ...(uri !== draft.uri && { file: workspace.label(uri) }), ...edit })),
   );
   return fitted({ summary }, { ...sections, edits: rows(3, edits) }, input.max_tokens);
-}
-
-function changeOf({ component, property, value }: Setting, { components }: Architecture): Change {
-  const found = components.find(({ id }) => id === component);
-  if (!found) {
-    const guess = didYouMean(
-      component,
-      components.map(({ id }) => id),
-    );
-    throw new CommandError(`The design has no component ${component}${guess || '; `replace` changes flows and calls'}`);
-  }
-  if (value !== null) return { change: 'set', component, property, value: String(value) };
-  if (!found.written.some(({ name }) => name === property)) throw new CommandError(`${component} does not set \`${property}\``);
-  return { change: 'remove', component, property };
 }
 
 /** Multiplies the rate of open users and the number of closed ones. */
@@ -64,9 +46,19 @@ function loadChanges({ components }: Architecture, factor: number): Change[] {
   return changes;
 }
 
-function replaced(text: string, old: string, replacement: string): string {
-  const parts = old === '' ? [text] : text.split(old);
-  if (parts.length !== 2)
-    throw new CommandError(`\`${old.slice(0, 200)}\` occurs ${parts.length - 1} times in the design; it must occur once`);
-  return parts.join(replacement);
+/** Replaces a text in the design's own file, or else in its imports. Line endings follow the file. */
+function replaced(draft: Draft, old: string, replacement: string): Draft {
+  const files = [...draft.texts].map(([uri, text]) => {
+    const spelt = (part: string): string => part.replace(/\r?\n/g, text.includes('\r\n') ? '\r\n' : '\n');
+    // A file can have both line endings.
+    const parts = old === '' ? [text] : text.split(text.includes(old) && !old.startsWith('\n') ? old : spelt(old));
+    return { uri, count: parts.length - 1, changed: parts.join(spelt(replacement)) };
+  });
+  const found = files.filter(({ count }) => count > 0);
+  const own = found.filter(({ uri }) => uri === draft.uri);
+  const matches = own.length > 0 ? own : found;
+  const count = matches.reduce((sum, each) => sum + each.count, 0);
+  const [match] = matches;
+  if (!match || count > 1) throw new CommandError(`\`${old.slice(0, 200)}\` occurs ${count} times in the design; it must occur once`);
+  return { ...draft, texts: new Map([...draft.texts, [match.uri, match.changed]]) };
 }
