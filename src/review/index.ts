@@ -9,7 +9,7 @@ export { reviewsHtml } from './print/html.js';
 export { reviewsJson } from './print/json.js';
 export { reviewsMarkdown } from './print/markdown.js';
 export { reviewText } from './print/text.js';
-export { comparedDesigns, reviewOf, versionOf, type Review, type Version } from './review.js';
+export { isRelevant, comparedDesigns, reviewOf, versionOf, type Review, type Version } from './review.js';
 export { sectionsOf } from './sections.js';
 export type { Simulate } from './simulation.js';
 export { summaryOf, worstFirst } from './summary.js';

@@ -34,15 +34,17 @@ export async function changeOfFiles(beforeName: string, afterName: string, host:
   const [old, current] = [await inputOf(beforeName), await inputOf(afterName)];
   const main = current ?? old;
   if (!main) throw new CommandError(`both files are ${NO_FILE}`);
-  const services = createArchServices({ library: LIBRARY });
   const { severities } = await configurationFor(main, host);
   const version = async (input: Input | null): Promise<Version> =>
-    input && versionOf(await load(services, input.path, input.text, diskFor(input.path, host)), severities);
+    input && versionOf(await load(input.path, input.text, diskFor(input.path, host)), severities);
   const label = labelOf([main, old ?? main], host);
   return { file: main.label, renamedFrom: null, before: await version(old), after: await version(current), label };
 }
 
-function load(services: ArchServices, file: string, text: string, disk: Disk): Promise<LoadResult> {
+let services: ArchServices | null = null;
+
+function load(file: string, text: string, disk: Disk): Promise<LoadResult> {
+  services ??= createArchServices({ library: LIBRARY });
   return loadArchitecture(services, { uri: uriOfPath(file), text }, disk);
 }
 
@@ -68,7 +70,6 @@ export async function changesSince(base: string, names: readonly string[], host:
 }
 
 async function changesIn(revision: Revision, names: readonly string[], host: Host): Promise<FileChange[]> {
-  const services = createArchServices({ library: LIBRARY });
   const deleted = new Set(await deletedDesigns(revision));
   const isNamed = (file: string, by = names): boolean => by.some((name) => selects(name, file, host));
   const loaded: Loaded[] = [];
@@ -76,7 +77,7 @@ async function changesIn(revision: Revision, names: readonly string[], host: Hos
     const input = await readInput(file, host);
     if (!revision.covers(input.path)) throw new CommandError(`${file} is outside the repository of ${names[0] ?? ''}`);
     const { disk, reads } = recording(diskFor(input.path, host));
-    loaded.push({ input, reads, result: await load(services, input.path, input.text, disk) });
+    loaded.push({ input, reads, result: await load(input.path, input.text, disk) });
   }
   const label = labelOf(
     loaded.map(({ input }) => input),
@@ -89,7 +90,7 @@ async function changesIn(revision: Revision, names: readonly string[], host: Hos
     if ('error' in read && read.missing) return null;
     if ('error' in read) throw new CommandError(`${label(uriOfPath(file))} of ${revision.commit.slice(0, 7)} ${read.error}`);
     const { disk, reads } = recording(oldDisk(file));
-    const result = await load(services, file, read.text, disk);
+    const result = await load(file, read.text, disk);
     for (const [, uri] of reads) imported.add(uri);
     return result;
   };

@@ -1,5 +1,14 @@
 import type { DiagramGraph } from '../../diagram/index.js';
-import { commentPicture, comparedDesigns, pictureOf, readPolicy, reviewOf, reviewsMarkdown, violations } from '../../review/index.js';
+import {
+  commentPicture,
+  comparedDesigns,
+  isRelevant,
+  pictureOf,
+  readPolicy,
+  reviewOf,
+  reviewsMarkdown,
+  violations,
+} from '../../review/index.js';
 import type { Condition, Review, Simulate } from '../../review/index.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import type { Terminal } from '../output/terminal.js';
@@ -15,8 +24,8 @@ export interface ReviewSettings {
 
 export interface Reviewed {
   readonly review: Review;
-  /** The picture of the change. Null without a valid design. */
-  readonly graph: DiagramGraph | null;
+  /** Computes the picture of the change, which most outputs do not need. Null without a valid design. */
+  readonly graph: () => DiagramGraph | null;
 }
 
 export function policyOf({ failOn }: ReviewSettings): readonly Condition[] {
@@ -54,7 +63,7 @@ export async function reviewAll(
     for (const { before, after, ...options } of changes) {
       const review = await reviewOf(before, after, { ...options, simulate: simulate ?? undefined });
       const designs = comparedDesigns(before, after);
-      all.push({ review, graph: designs && review.comparison && pictureOf(...designs, review.comparison) });
+      all.push({ review, graph: () => designs && review.comparison && pictureOf(...designs, review.comparison) });
     }
     return all;
   } finally {
@@ -65,7 +74,12 @@ export async function reviewAll(
 }
 
 export function commentOf(all: readonly Reviewed[]): string {
-  return reviewsMarkdown(all.map(({ review, graph }) => ({ review, picture: graph && commentPicture(graph) })));
+  return reviewsMarkdown(
+    all.map(({ review, graph }) => {
+      const drawn = isRelevant(review) ? graph() : null;
+      return { review, picture: drawn && commentPicture(drawn) };
+    }),
+  );
 }
 
 /** The exit code of a review. Prints the reason when it is not 0. */

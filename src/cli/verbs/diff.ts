@@ -27,7 +27,7 @@ export async function diff(names: readonly string[], options: DiffOptions, host:
     throw new CommandError(`--picture shows one design, and ${changes.length} changed; name one of them, or use --format html`);
   const all = await reviewAll(changes, options, host, terminal);
   await print(all, options, terminal);
-  if (picture !== undefined) await savePicture(all[0]?.graph ?? null, picture, host, terminal);
+  if (picture !== undefined) await savePicture(all[0]?.graph() ?? null, picture, host, terminal);
   return exitOf(all, policy, terminal);
 }
 
@@ -44,7 +44,10 @@ async function print(all: readonly Reviewed[], { format, base = '' }: DiffOption
   else if (format === 'markdown') terminal.raw(commentOf(all));
   else if (format === 'html') {
     const pages = [];
-    for (const { review, graph } of all) pages.push({ review, picture: graph && (await svgOf(graph)) });
+    for (const { review, graph } of all) {
+      const drawn = graph();
+      pages.push({ review, picture: drawn && (await svgOf(drawn)) });
+    }
     terminal.raw(reviewsHtml(pages));
   } else if (all.length === 0) terminal.note(`No design differs from ${base}`);
   else
