@@ -1,7 +1,7 @@
 import { sidesOf } from './compare.js';
 import { LARGE_COST } from './consequences.js';
 import type { Design } from './design.js';
-import { costChange, costRatio } from './metrics.js';
+import { costChange, costRatio } from './cost.js';
 import { objectiveChanges } from './objectives.js';
 import { costDifference, firstOf, listed } from './wording.js';
 
@@ -10,7 +10,10 @@ type Solved = Pick<Design, 'architecture' | 'results'>;
 /** The objectives that a change breaks, and its cost if that moves by more than 10 %, in one line. Null without either. */
 export function alertOf(before: Solved, after: Solved): string | null {
   const { matching, label } = sidesOf(before.architecture, after.architecture, (uri) => uri);
-  const expected = ({ architecture: { expectations }, results }: Solved): Parameters<typeof objectiveChanges>[0] => ({ expectations, results });
+  const expected = ({ architecture: { expectations }, results }: Solved): Parameters<typeof objectiveChanges>[0] => ({
+    expectations,
+    results,
+  });
   const broken = objectiveChanges(expected(before), expected(after), null, matching.names, label).flatMap(({ change, after: outcome }) =>
     change === 'fails' && outcome ? outcome.text : [],
   );

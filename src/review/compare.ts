@@ -2,12 +2,13 @@ import type { Architecture } from '../model/index.js';
 import { canonical, SAME_NAMES, settingsOf } from './canonical.js';
 import type { Comparison, ObjectiveChange } from './comparison.js';
 import { consequencesOf } from './consequences.js';
+import { costChange } from './cost.js';
 import type { Design, Label } from './design.js';
 import { aligned, editsOf, type Sides } from './edits.js';
 import { findingChanges } from './findings.js';
 import { infrastructureChanges } from './infrastructure.js';
 import { match, renamesOf } from './matching.js';
-import { costChange, metricChanges } from './metrics.js';
+import { metricChanges } from './metrics.js';
 import { objectiveChanges } from './objectives.js';
 import { capacityChange, faultChanges } from './resilience.js';
 import { simulateBoth, type Simulate } from './simulation.js';
@@ -80,6 +81,7 @@ function solvedComparison(before: Design, after: Design, sides: Sides): Comparis
   const isSameSystem = metrics.length === 0 && edits.every(({ subject }) => subject === 'scenario');
   // A rule that reports one of several equal components can name another one after a reordering.
   const isSame = isSameSystem && edits.length === 0 && objectives.length === 0;
+  const isDeleted = after.architecture.components.length === 0 && after.findings.length === 0;
   return {
     architecture: after.architecture.name,
     consequences: [],
@@ -87,9 +89,9 @@ function solvedComparison(before: Design, after: Design, sides: Sides): Comparis
     renames: renamesOf(matching),
     objectives,
     metrics,
-    findings: isSame ? { added: [], resolved: [] } : findingChanges(before, after, matching, label),
+    findings: isSame || isDeleted ? { added: [], resolved: [] } : findingChanges(before, after, matching, label),
     cost: costChange(before.results, after.results, matching),
-    capacity: isSameSystem ? null : capacityChange(before, after),
+    capacity: isSameSystem ? null : capacityChange(before, after, matching),
     faults: faultChanges(before, after, matching),
     infrastructure: infrastructureChanges(sides),
     simulated: null,

@@ -109,7 +109,15 @@ export interface CostChange {
   readonly before: number;
   readonly after: number;
   /** The largest difference first. */
-  readonly components: readonly { readonly component: string; readonly before: number; readonly after: number }[];
+  readonly components: readonly ComponentCost[];
+}
+
+interface ComponentCost {
+  readonly component: string;
+  readonly before: number;
+  readonly after: number;
+  /** The line of the bill that moved most, such as `2 → 3 × postgres db.m7g.large`. Null unless both designs bill the component. */
+  readonly reason: string | null;
 }
 
 /** Multiples of the design's load at which an objective fails or a component is saturated. Null when no load does that. */

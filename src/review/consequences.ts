@@ -1,6 +1,7 @@
 import type { Comparison, Consequence, Direction, FindingChange, MetricChange, ObjectiveChange, Topic } from './comparison.js';
+import { costRatio } from './cost.js';
 import type { Sides } from './edits.js';
-import { costRatio, numberOf } from './metrics.js';
+import { numberOf } from './metrics.js';
 import { weakenedBy } from './weakened.js';
 import { capacitySentence, code, costSentence, editText, faultSentence, metricSentence, objectiveText } from './wording.js';
 

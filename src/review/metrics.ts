@@ -1,6 +1,6 @@
 import type { MetricValue, Metrics, Results, Unit } from '../modelling/metrics/results.js';
 import { changeOf } from '../report/comparison.js';
-import type { CostChange, Direction, MetricChange } from './comparison.js';
+import type { Direction, MetricChange } from './comparison.js';
 import type { Matching } from './matching.js';
 
 /** Relative uncertainty of a value by its label. Exact values have the one of `close`, because a smaller change matters to nobody. */
@@ -83,20 +83,4 @@ function directionOf(metric: string, before: MetricValue, after: MetricValue, su
   if (NEUTRAL.test(metric) || (subjectKind === 'flow' && metric === 'throughput')) return 'neutral';
   const hasRisen = (numberOf(after) ?? 0) > (numberOf(before) ?? 0);
   return hasRisen === HIGHER_IS_BETTER.has(metric) ? 'better' : 'worse';
-}
-
-/** The monthly cost of both designs, and of each component whose cost moved by a dollar or more. */
-export function costChange(before: Results, after: Results, { names }: Matching): CostChange {
-  const amount = (cost: MetricValue | undefined): number => cost?.value ?? cost?.atLeast ?? 0;
-  const old = new Map(Object.entries(before.components).map(([id, { metrics }]) => [names.component(id), amount(metrics.cost)]));
-  const components = [...new Set([...Object.keys(after.components), ...old.keys()])]
-    .map((component) => ({ component, before: old.get(component) ?? 0, after: amount(after.components[component]?.metrics.cost) }))
-    .filter((each) => Math.abs(each.after - each.before) >= SMALLEST['USD/mo'])
-    .sort((a, b) => Math.abs(b.after - b.before) - Math.abs(a.after - a.before));
-  return { before: amount(before.whole.cost), after: amount(after.whole.cost), components };
-}
-
-/** The relative change of the cost. Null when the old design was free. */
-export function costRatio({ before, after }: Pick<CostChange, 'before' | 'after'>): number | null {
-  return before > 0 ? after / before - 1 : null;
 }

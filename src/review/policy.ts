@@ -1,6 +1,6 @@
 import { parseQuantity } from '../model/index.js';
 import type { Comparison, Consequence, Topic } from './comparison.js';
-import { costRatio } from './metrics.js';
+import { costRatio } from './cost.js';
 import type { Review } from './review.js';
 
 /** A condition under which a change is rejected. */

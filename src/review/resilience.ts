@@ -1,12 +1,13 @@
 import { contextOf } from '../checks/context.js';
 import { isKind, memoiseByObject, property, type Component } from '../model/index.js';
 import { familyOf } from '../modelling/declarations.js';
+import type { Results } from '../modelling/metrics/results.js';
 import type { RuleContext } from '../modelling/rule.js';
 import { machinesOf, zonesOf } from '../modelling/topology.js';
 import { hasTrait } from '../modelling/traits.js';
 import { metricText } from '../report/metric-text.js';
 import { breakingLoad } from '../report/scorecard/scalability.js';
-import { isRecord } from './canonical.js';
+import { canonical, conditionText, isRecord, SAME_NAMES, type Names } from './canonical.js';
 import type { CapacityChange, FaultChange } from './comparison.js';
 import type { Design } from './design.js';
 import type { Matching } from './matching.js';
@@ -14,17 +15,36 @@ import type { Matching } from './matching.js';
 /** Uncertainty of a load limit: it follows from solved values that are within 10 %. */
 const CAPACITY_UNCERTAINTY = 0.1;
 
-/** The old design of several comparisons is searched once. */
-const loadLimitOf = memoiseByObject(({ architecture, results }: Design) => ({ load: breakingLoad(architecture, results).load }));
+/** The old design of several comparisons is searched once for each set of objectives. */
+const loadLimitsOf = memoiseByObject((_: Design) => new Map<string, number | null>());
 
-/** The load limits of both designs, as in the scorecard. Null when they are the same within their uncertainty. */
-export function capacityChange(before: Design, after: Design): CapacityChange | null {
+/**
+ * The load limits of both designs. Null when they are the same within their uncertainty. Only objectives that hold in both designs count:
+ * one that fails at the stated load sets no limit, so breaking it would raise the limit.
+ */
+export function capacityChange(before: Design, after: Design, { names }: Matching): CapacityChange | null {
   if (before.architecture.flows.length === 0 || after.architecture.flows.length === 0) return null;
-  const old = loadLimitOf(before).load;
-  const { load, objective, bottleneck } = breakingLoad(after.architecture, after.results, old);
+  const [held, holding] = [metObjectives(before, names), metObjectives(after, SAME_NAMES)];
+  const [was, is] = [withShared(before.results, held, holding), withShared(after.results, holding, held)];
+  const [known, key] = [loadLimitsOf(before), canonical(was.expectations.map(({ text }) => text))];
+  if (!known.has(key)) known.set(key, breakingLoad(before.architecture, was).load);
+  const old = known.get(key) ?? null;
+  const { load, objective, bottleneck } = breakingLoad(after.architecture, is, old);
   const ratio = (load ?? Infinity) / (old ?? Infinity);
   if (old === load || Math.max(ratio, 1 / ratio) <= 1 + CAPACITY_UNCERTAINTY) return null;
   return { before: old, after: load, objective, bottleneck: bottleneck?.component ?? null };
+}
+
+/** The conditions that the solved values meet, by the text of their expectation. */
+function metObjectives({ architecture, results }: Design, names: Names): Map<string, string> {
+  const met = new Set(results.expectations.flatMap(({ text, passed, uncertain }) => (passed === true || uncertain === true ? text : [])));
+  return new Map(architecture.expectations.filter(({ text }) => met.has(text)).map((each) => [each.text, conditionText(each, names)]));
+}
+
+/** The results with only those expectations that the other design meets as well. */
+function withShared(results: Results, own: ReadonlyMap<string, string>, other: ReadonlyMap<string, string>): Results {
+  const conditions = new Set<string | undefined>(other.values());
+  return { ...results, expectations: results.expectations.filter(({ text }) => conditions.has(own.get(text))) };
 }
 
 /** The losses of one machine or one zone that a component survives in only one of the designs. */
@@ -44,6 +64,8 @@ export function faultChanges(before: Design, after: Design, matching: Matching):
 
 /** The largest number of replicas in the language. */
 const MOST_MACHINES = 100_000;
+
+const SATURATED = 0.999;
 
 /** For each fault, the reason why the component does not survive it. Null when it does. */
 interface Failures {
@@ -69,6 +91,8 @@ function failuresOf(id: string, context: RuleContext): Failures | null {
     if (running <= 1) return Number(property(component, 'shards') ?? 1) > 1 ? 'each shard has one machine' : 'it has one machine';
     const load = busy / (machines - lost);
     if (load < 1) return null;
+    // The utilisation ends at 100 %, so it does not tell the load of a saturated component.
+    if (busy >= running * SATURATED) return `its ${machines} machines are saturated even without a fault`;
     return `the other ${machines - lost} of its ${machines} machines would be ${metricText(load, 'ratio', 'fair')} busy`;
   };
   if (zones === null) return { machine: without(1), zone: undefined };

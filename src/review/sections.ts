@@ -137,8 +137,9 @@ function cost({ cost: total }: Comparison): Section {
     money(each.after),
     costDifference(each),
   ];
-  const rows = total.components.map((each) => row(code(each.component), each));
-  return table('Cost', ['Component', 'Before', 'After', 'Change'], rows.length > 0 ? [row('total', total), ...rows] : []);
+  const rows = total.components.map((each) => [...row(code(each.component), each), each.reason ?? '']);
+  const head = ['Component', 'Before', 'After', 'Change', total.components.some(({ reason }) => reason !== null) ? 'Largest part' : ''];
+  return table('Cost', head, rows.length > 0 ? [[...row('total', total), ''], ...rows] : []);
 }
 
 function edits({ edits: all, renames }: Comparison): Section {

@@ -42,10 +42,19 @@ export function worstFirst<T extends { readonly review: Review }>(all: readonly 
   return all.toSorted((a, b) => position(a) - position(b));
 }
 
+/** True when the change does no harm, apart from a higher cost. The reviewer then needs to know what the money buys. */
+function isOnlyCostWorse(consequences: readonly Consequence[]): boolean {
+  return consequences.every(({ direction, topic }) => direction !== 'worse' || topic === 'cost');
+}
+
 /** The first consequence of each topic comes before the second of any, so that three lines cover as much as possible. */
 function mostSerious(consequences: readonly Consequence[]): Consequence[] {
   const effects = consequences.filter(({ topic }) => topic !== 'structure');
-  const main = effects.filter((each) => each.direction === effects[0]?.direction && !isRepetition(each, effects));
+  const hasHarm = !isOnlyCostWorse(effects);
+  // A manual step that keeps stored data is neither harm nor gain.
+  const isMain = ({ direction, topic }: Consequence): boolean =>
+    topic === 'data' || direction === effects[0]?.direction || (direction === 'better' && !hasHarm);
+  const main = effects.filter((each) => isMain(each) && !isRepetition(each, effects));
   const firsts = main.filter((each) => main.find(({ topic }) => topic === each.topic) === each);
   const chosen = new Set([...new Set([...firsts, ...main])].slice(0, SHOWN));
   return main.filter((each) => chosen.has(each));
@@ -103,7 +112,9 @@ function verdictOf(name: string, status: Review['status'], comparison: Compariso
     const isEdited = edits.length > 0 || objectives.length > 0;
     return `${name}: ${isEdited ? 'the change has no measurable effect' : renames.length > 0 ? 'only names change' : 'the design is the same'}`;
   }
-  const effects = [harmOf(comparison), gainOf(comparison)].find((each) => each.length > 0) ?? ['leaves objectives and metrics as they are'];
+  const [harm, gain] = [harmOf(comparison), gainOf(comparison)];
+  const all = isOnlyCostWorse(consequences) ? [...harm, ...gain] : harm;
+  const effects = all.length > 0 ? all : ['leaves objectives and metrics as they are'];
   return `${name}: the change ${listed(effects.slice(0, SHOWN))}`;
 }
 

@@ -9,7 +9,10 @@ import { PROTECTIVE_KINDS, SAFEGUARDS, type Safeguard } from './safeguards.js';
 
 /** The safeguards that an edit weakens, one sentence each. */
 export function weakenedBy(edit: Edit, sides: Sides): string[] {
-  if (edit.subject === 'call') return [...weakenedCall(edit), ...(edit.change === 'removed' ? lostCall(edit, sides) : [])];
+  if (edit.subject === 'call') {
+    const isFlowRemoved = edit.flows.length > 0 && !sides.after.flows.some(({ name }) => edit.flows.includes(name));
+    return isFlowRemoved ? [] : [...weakenedCall(edit), ...(edit.change === 'removed' ? lostCall(edit, sides) : [])];
+  }
   if (edit.subject !== 'component' || edit.change === 'added') return [];
   const name = `\`${edit.name}\``;
   if (edit.change === 'removed') {

@@ -2,7 +2,8 @@
 import type { MetricValue } from '../modelling/metrics/results.js';
 import { changeText, metricText } from '../report/metric-text.js';
 import type { CapacityChange, CostChange, Edit, FaultChange, MetricChange, ObjectiveChange, PropertyChange } from './comparison.js';
-import { costRatio, numberOf } from './metrics.js';
+import { costRatio } from './cost.js';
+import { numberOf } from './metrics.js';
 
 export function code(text: string): string {
   return `\`${text.replaceAll('`', "'")}\``;
@@ -98,7 +99,7 @@ export function costDifference(cost: Pick<CostChange, 'before' | 'after'>): stri
 export function costSentence(cost: CostChange): string {
   const { before, after, components } = cost;
   const largest = components.find((each) => each.after > each.before === after > before);
-  const where = largest ? `, most at ${code(largest.component)}` : '';
+  const where = largest ? `, most at ${code(largest.component)}${largest.reason === null ? '' : ` (${largest.reason})`}` : '';
   if (before === 0) return `the cost is ${money(after)}${where}`;
   return `the cost ${after > before ? 'rises' : 'falls'} from ${money(before)} to ${money(after)}${where}`;
 }

@@ -136,6 +136,13 @@ describe('spandrel ci', () => {
     expect(headings()).toEqual([expect.stringContaining('shop.arch')]);
     expect(await ci(github(clone('feature', '--depth=1')))).toMatchObject({ exit: 64, log: expect.stringContaining('needs more history') });
   });
+
+  it('refuses a checkout of the target, where it would see no change', async () => {
+    const { github, clone } = pullRequest();
+    const job = github(clone('main'));
+    const event = { GITHUB_EVENT_NAME: 'pull_request_target', GITHUB_SHA: git(job.cwd, 'rev-parse', 'HEAD') };
+    expect(await ci(job, event)).toMatchObject({ exit: 64, log: expect.stringContaining('run the job on `pull_request`') });
+  });
 });
 
 describe('the definitions of the jobs', () => {

@@ -45,6 +45,39 @@ describe('metrics', () => {
   });
 });
 
+describe('the load limit', () => {
+  // The objective fails at 1.1 times the load, and the server is saturated at twice the load.
+  const queue = 'users u { rate: 50/s }\napp_server s { time: 10ms }\nu -> s\nexpect utilisation(s) < 55%\n';
+
+  it('falls when a change breaks the objective that set it, and rises with the repair', async () => {
+    const slower = edited(queue, '10ms', '12.5ms');
+    expect((await compare(queue, slower)).capacity).toMatchObject({ before: expect.closeTo(2, 1), after: expect.closeTo(1.6, 1) });
+    expect((await compare(slower, queue)).capacity).toMatchObject({ before: expect.closeTo(1.6, 1), after: expect.closeTo(2, 1) });
+  });
+
+  it('is set by an objective that holds in both designs, also after a rename', async () => {
+    const { capacity } = await compare(queue, edited(queue, '10ms', '5ms').replace(/\bs\b(?<!\/s)/g, 'server'));
+    expect(capacity).toMatchObject({ before: expect.closeTo(1.1, 1), after: expect.closeTo(2.2, 1) });
+  });
+});
+
+describe('a higher cost', () => {
+  it('names the line of the bill that moved', async () => {
+    // On RDS a synchronous replica is the standby, and an asynchronous one needs a standby besides.
+    const { cost } = await change('  replication: sync', '  replication: async', example('failover.arch'));
+    expect(cost.components).toMatchObject([{ component: 'safe', reason: '2 → 3 × postgres db.m7g.large' }]);
+    const larger = await change('backup: on', 'backup: on  instance: "r7g.xlarge"');
+    expect(texts(larger).join()).toContain('most at `db` (postgres db.m7g.large → postgres db.r7g.xlarge)');
+  });
+
+  it('is summarised with what it buys', async () => {
+    const slow = edited(SYSTEM, '10ms', '28ms');
+    const { verdict, consequence } = summaryOf(await review(slow, edited(slow, 'replicas: 3', 'replicas: 9')));
+    expect(verdict).toMatch(/the change costs \+\$.*, meets 1 more objective/);
+    expect(consequence).toMatch(/^the cost rises .*; `p99\(buy\) < 200ms` now holds/);
+  });
+});
+
 describe('edits', () => {
   it('name the property with both values and its line', async () => {
     const { edits } = await change('replicas: 3', 'replicas: 4');
@@ -145,6 +178,17 @@ describe('changes that leave the steady state as it is', () => {
     ]);
   });
 
+  it('state no utilisation after a fault for a saturated component', async () => {
+    const { faults } = await change('10ms', '40ms');
+    expect(faults[0]?.reason).toBe('its 3 machines are saturated even without a fault');
+  });
+
+  it('report neither lost calls nor resolved findings of a deleted design', async () => {
+    const text = `${edited(SYSTEM, 'api -> db: read', 'api -> pages: read\n    on miss -> db: read')}cache pages\n`;
+    const { comparison } = await reviewOf(await design(text), null, { file: 'design.arch' });
+    expect(new Set(comparison?.consequences.map(({ topic }) => topic))).toEqual(new Set(['data', 'requirement', 'cost', 'structure']));
+  });
+
   it('count the machines that an autoscaler can add after the loss of a zone', async () => {
     const { faults } = await change('max: 60', 'max: 10', example('shop.arch'));
     // 8.1 busy machines on the 6 that two zones hold.
@@ -166,8 +210,9 @@ describe('changes that leave the steady state as it is', () => {
   });
 
   it('name the step for a renamed store that an export would replace', async () => {
-    const { infrastructure } = await compare(SYSTEM, edited(edited(SYSTEM, 'db', 'orders', true), 'replicas: 1', 'replicas: 2'));
-    expect(infrastructure).toMatchObject([{ component: 'orders', effect: 'step', message: expect.stringContaining('.spandrel.json') }]);
+    const renamed = await review(SYSTEM, edited(edited(SYSTEM, 'db', 'orders', true), 'replicas: 1', 'replicas: 2'));
+    expect(renamed.comparison?.infrastructure).toMatchObject([{ component: 'orders', effect: 'step' }]);
+    expect(summaryOf(renamed).consequence).toContain('replace db by orders in .spandrel.json');
   });
 
   it('report a call without a timeout', async () => {

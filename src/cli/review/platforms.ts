@@ -29,6 +29,8 @@ async function onGitHub({ env, cwd }: Host): Promise<PullRequest | null> {
   const { GITHUB_API_URL: api = '', GITHUB_REPOSITORY: repository = '', GITHUB_TOKEN: token = '' } = env;
   return {
     base: async () => {
+      if (env.GITHUB_EVENT_NAME === 'pull_request_target' && (await commitOf(cwd, 'HEAD')) === env.GITHUB_SHA)
+        throw new CommandError('`pull_request_target` has checked out the target, which lacks the change; run the job on `pull_request`');
       // By default GitHub checks out a merge of the pull request into its target. The first parent is the target.
       const [, first, second] = /^parent (\w+)\nparent (\w+)$/m.exec((await gitLine(cwd, ['cat-file', 'commit', 'HEAD'])) ?? '') ?? [];
       return first !== undefined && second === head.sha ? fetched(first, cwd) : `${await fetched(base.sha, cwd)}...`;

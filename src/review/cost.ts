@@ -1,0 +1,49 @@
+import { HOURS_PER_MONTH } from '../cloud/prices.js';
+import { groupBy } from '../modelling/group-by.js';
+import type { Charge, MetricValue, Results } from '../modelling/metrics/results.js';
+import { metricText } from '../report/metric-text.js';
+import type { CostChange } from './comparison.js';
+import type { Matching } from './matching.js';
+
+/** The monthly cost of both designs, and of each component whose cost moved by a dollar or more. */
+export function costChange(before: Results, after: Results, { names }: Matching): CostChange {
+  const amount = (cost: MetricValue | undefined): number => cost?.value ?? cost?.atLeast ?? 0;
+  const old = new Map(Object.entries(before.components).map(([id, { metrics }]) => [names.component(id), amount(metrics.cost)]));
+  const oldBill = groupBy(before.bill ?? [], ({ component }) => names.component(component));
+  const bill = groupBy(after.bill ?? [], ({ component }) => component);
+  const components = [...new Set([...Object.keys(after.components), ...old.keys()])]
+    .map((component) => ({ component, before: old.get(component) ?? 0, after: amount(after.components[component]?.metrics.cost) }))
+    .filter((each) => Math.abs(each.after - each.before) >= 1)
+    .map((each) => ({ ...each, reason: reasonOf(oldBill.get(each.component), bill.get(each.component), each.after > each.before) }))
+    .sort((a, b) => Math.abs(b.after - b.before) - Math.abs(a.after - a.before));
+  return { before: amount(before.whole.cost), after: amount(after.whole.cost), components };
+}
+
+/** The relative change of the cost. Null when the old design was free. */
+export function costRatio({ before, after }: Pick<CostChange, 'before' | 'after'>): number | null {
+  return before > 0 ? after / before - 1 : null;
+}
+
+/** The line of a component's bill that moved most in the direction of its cost. Null unless both designs bill the component. */
+function reasonOf(before: readonly Charge[] | undefined, after: readonly Charge[] | undefined, hasRisen: boolean): string | null {
+  if (!before || !after) return null;
+  const total = (charges: readonly Charge[], { what }: Charge, field: 'amount' | 'quantity'): number =>
+    charges.reduce((sum, each) => sum + (each.what === what ? each[field] : 0), 0);
+  const move = (line: Charge): number => (total(after, line, 'amount') - total(before, line, 'amount')) * (hasRisen ? 1 : -1);
+  const lines = [...after, ...before].sort((a, b) => move(b) - move(a));
+  const [line] = lines;
+  if (!line) return null;
+  const isIn = (charges: readonly Charge[], each: Charge): boolean => charges.some(({ what }) => what === each.what);
+  // Another type of machine is another line.
+  const [gone, added] = [
+    lines.find((each) => each.unit === line.unit && !isIn(after, each)),
+    lines.find((each) => each.unit === line.unit && !isIn(before, each)),
+  ];
+  if (gone && added && (line === gone || line === added)) return `${gone.what} → ${added.what}`;
+  const isMachine = line.hired && line.unit === 'hour';
+  const [old, current] = [before, after].map((charges) =>
+    metricText(total(charges, line, 'quantity') / (isMachine ? HOURS_PER_MONTH : 1), '1', 'fair'),
+  );
+  if (old === current) return line.what;
+  return isMachine ? `${old} → ${current} × ${line.what}` : `${line.what}: ${old} → ${current} ${line.unit}`;
+}
