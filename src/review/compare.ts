@@ -81,6 +81,7 @@ function solvedComparison(before: Design, after: Design, sides: Sides): Comparis
   const isSameSystem = metrics.length === 0 && edits.every(({ subject }) => subject === 'scenario');
   // A rule that reports one of several equal components can name another one after a reordering.
   const isSame = isSameSystem && edits.length === 0 && objectives.length === 0;
+  const isWithoutLoad = edits.length > 0 && [before, after].every(({ architecture }) => architecture.flows.length === 0);
   const isDeleted = after.architecture.components.length === 0 && after.findings.length === 0;
   return {
     architecture: after.architecture.name,
@@ -95,7 +96,7 @@ function solvedComparison(before: Design, after: Design, sides: Sides): Comparis
     faults: faultChanges(before, after, matching),
     infrastructure: infrastructureChanges(sides),
     simulated: null,
-    notes: [],
+    notes: isWithoutLoad ? ['The design has no flows, so it has no load. Compare the designs that import it.'] : [],
   };
 }
 

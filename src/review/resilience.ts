@@ -16,7 +16,7 @@ import type { Matching } from './matching.js';
 const CAPACITY_UNCERTAINTY = 0.1;
 
 /** The old design of several comparisons is searched once for each set of objectives. */
-const loadLimitsOf = memoiseByObject((_: Design) => new Map<string, number | null>());
+const loadLimitsOf = memoiseByObject<Design, Map<string, number | null>>(() => new Map());
 
 /**
  * The load limits of both designs. Null when they are the same within their uncertainty. Only objectives that hold in both designs count:

@@ -38,6 +38,11 @@ describe('metrics', () => {
     expect(comparison.consequences).toEqual([]);
   });
 
+  it('are missing for a file without flows, and a note says so', async () => {
+    const { notes } = await change('10ms', '90ms', 'app_server s { time: 10ms }\n');
+    expect(notes).toEqual([expect.stringContaining('Compare the designs that import it')]);
+  });
+
   it('give the load limit of M/M/1', async () => {
     const { capacity } = await change('50/s', '25/s', queue);
     expect(capacity?.before).toBeCloseTo(2, 1);
