@@ -31,7 +31,7 @@ function redundancyOf({ zones, zone, component }: View<'placed'>, architecture: 
 
 function replicaRange({ replicas }: View<'placed'>, redundancy: Pick<Count, 'least' | 'floor'>): SizeRange {
   const effect = (count: number): string | undefined =>
-    count === 2 && replicas > 2 ? 'after the loss of a replica, the other one has no spare' : undefined;
+    count === 2 && replicas > 2 ? 'after the loss of a replica, a single one remains' : undefined;
   return { ...countRange({ name: 'replicas', written: replicas, ...redundancy, effect }), isPool: true };
 }
 

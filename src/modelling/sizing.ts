@@ -140,5 +140,10 @@ export function instanceRange(view: View<'placed'>, { usual, perCore = 1, leastC
       const memory = own < cores ? `, and ${formatQuantity(own / cores, 'percent')} of the memory, which the metrics ignore` : '';
       return { text, settings: [{ property: 'instance', value: instance, text }], effect: `${own} vCPUs instead of ${cores}${memory}` };
     });
-  return { name: 'instance', sizes, floor: 'a smaller type has too few processors or too little memory' };
+  const isHalved =
+    leastCores === undefined && cores > 4 && sizes[0]?.text === JSON.stringify(offered.find((each) => coresOfInstance(each) === cores / 2));
+  const floor = isHalved
+    ? 'one search removes at most half of the memory, because the metrics ignore it'
+    : 'the family has no smaller type with enough processors and memory';
+  return { name: 'instance', sizes, floor };
 }

@@ -48,10 +48,11 @@ export interface Obstacle {
   /**
    * - `overload`, `objective`: the design as written has it at its load.
    * - `headroom`: the design as written has it at the higher load.
+   * - `finding`: the checks report an error, with and without the edits.
    * - `price`: a component has no price.
    * - `simulation`: an expectation fails in the simulation, or a scenario cannot be simulated.
    */
-  readonly type: 'overload' | 'objective' | 'headroom' | 'price' | 'simulation';
+  readonly type: 'overload' | 'objective' | 'headroom' | 'finding' | 'price' | 'simulation';
   readonly text: string;
   /** True when the edits remove it. */
   readonly isRemoved: boolean;

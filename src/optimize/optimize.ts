@@ -8,7 +8,7 @@ import { chartedDesigns } from './search/chart.js';
 import { budgetOf, cheapestDesign, spaceOf } from './search/cheapest.js';
 import { valueText } from './search/conditions.js';
 import { editsOf, keptOf } from './search/edits.js';
-import { CENT } from './search/space.js';
+import { CENT, type Candidate, type Space } from './search/space.js';
 import { changesFor, isNamedBy, variablesOf } from './search/variables.js';
 import { Verification, type RunPair } from './search/verification.js';
 
@@ -61,15 +61,16 @@ export async function optimize(
   const accepted = verified && 'candidate' in verified && (needsRepair || verified.candidate.cost < written.cost - CENT) ? verified : null;
   const proposal = accepted?.candidate ?? null;
   const verdict = !best || (needsRepair && !proposal) ? 'impossible' : !proposal ? 'unchanged' : needsRepair ? 'repaired' : 'cheaper';
+  const final = proposal ?? written;
   const obstacles: Obstacle[] = [
     ...step.value.obstacles.map((each) => ({ ...each, isRemoved: each.isRemoved && proposal !== null })),
+    ...(verdict === 'impossible' ? [] : errorObstacles(space, final)),
     ...priceObstacles(solved),
     ...(verified && 'text' in verified
       ? [{ type: 'simulation' as const, text: `with the edits, ${verified.text}`, isRemoved: false }]
       : []),
     ...(accepted?.runs.flatMap(simulationObstacles) ?? []),
   ];
-  const final = proposal ?? written;
   const edits = proposal ? editsOf(space, proposal, verification.limits) : [];
   const kept = verdict === 'impossible' ? [] : keptOf(space, final, verification.limits);
   const charted = chartedDesigns(space, proposal, verification.rejected);
@@ -92,6 +93,16 @@ export async function optimize(
     editChanges: edits.map(({ changes }) => changes),
     designChanges: charted.map(({ candidate }) => changesFor(variables, candidate.choice)),
   };
+}
+
+/** The errors of the checks that remain, such as a load beyond the quota of a managed service. */
+function errorObstacles(space: Space, { choice }: Candidate): Obstacle[] {
+  const design = space.designOf(choice);
+  return space.judge
+    .findingsOf(design, solveArchitecture(design))
+    .flatMap(({ severity, message, code }): Obstacle[] =>
+      severity === 'error' ? [{ type: 'finding', text: `${message} (${code})`, isRemoved: false }] : [],
+    );
 }
 
 function priceObstacles({ components }: Results): Obstacle[] {

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -7,12 +6,19 @@ import type { Answer } from '../../src/optimize/answer.js';
 import { changesFor, designMaker, variablesOf } from '../../src/optimize/search/variables.js';
 import { workspace } from '../cli/run.js';
 import { design, simulated, solved, value } from '../kinds/design.js';
-import { build, CLI } from '../support/built.js';
 import { optimized, withText } from './designs.js';
+import { withoutThreads } from './threads.js';
 
 /** The offered load is 2.1 servers. */
 const service = (body: string, more = 'expect p99(default) < 2s'): string =>
   `users u { rate: 21/s }\napp_server api { time: 100ms  ${body} } // the only service\nu -> api\n${more}\n`;
+
+const consumers = (partitions: number): string => `users u { rate: 20/s }
+message_queue jobs { partitions: ${partitions} }
+worker w { replicas: 12  time: 5ms }
+sql_database db { time: 98ms }
+flow f { u -> jobs -> w -> db: read }
+`;
 
 const sizesOf = ({ edits }: Answer): string[] =>
   edits.flatMap(({ component, sizes }) => sizes.map(({ name, to }) => `${component}.${name} ${to}`));
@@ -67,6 +73,15 @@ expect p99(default) < 1s
       /^with 4, availability\(default\) >= 77% is .* in the scenario lost/,
     );
     expect((await simulated(proposal, { scenario: 'lost', seed: 99 })).expectations[0]?.passed).toBe(true);
+  });
+
+  test('consumers keep up with headroom, with their partitions and the calls for which they wait', async () => {
+    const { answer } = await optimized(consumers(12), { keep: ['jobs', 'db'] });
+    // A message takes 103 ms in all. At 30/s, a consumer with 4 of 12 partitions gets 10/s.
+    expect(sizesOf(answer)).toEqual(['w.replicas 4']);
+    expect(answer.edits[0]?.sizes[0]?.limit).toMatch(
+      /^with 3, w gets 30\/s at 1.5 times the load .* 3 consumers on 12 partitions of jobs$/,
+    );
   });
 
   test('a component that a scenario overloads already gets no smaller', async () => {
@@ -191,6 +206,19 @@ describe('obstacles', () => {
     ]);
   });
 
+  test('consumers that their partitions limit are named', async () => {
+    const { answer } = await optimized(consumers(2));
+    expect([answer.verdict, obstaclesOf(answer)]).toEqual([
+      'impossible',
+      expect.stringMatching(/^overload: w gets 20\/s and can serve 19.4\/s with 12 consumers on 2 partitions of jobs; /),
+    ]);
+  });
+
+  test('an error of the checks that remains is named', async () => {
+    const { answer } = await optimized(service('replicas: 12', 'message_queue jobs { ordered: on  partitions: 2 }\napi -> jobs'));
+    expect([answer.verdict, obstaclesOf(answer)]).toEqual(['cheaper', expect.stringMatching(/^finding: jobs .*\(queue\/order-lost\)$/m)]);
+  });
+
   test('an objective below the service time is named with the best value', async () => {
     const { answer } = await optimized(service('replicas: 3', 'expect p99(default) < 100ms'));
     // The 99th percentile of the service time alone is 461 ms.
@@ -242,7 +270,12 @@ describe('obstacles', () => {
 });
 
 describe('the command line', () => {
-  const { cwd, spandrel } = workspace({ 'slow.arch': service('replicas: 3', 'expect p99(default) < 100ms'), 'empty.arch': '' });
+  const { cwd, spandrel } = workspace({
+    'slow.arch': service('replicas: 3', 'expect p99(default) < 100ms'),
+    'empty.arch': '',
+    'uses.arch': 'import "slow.arch"',
+    'other/.keep': '',
+  });
 
   test('an impossible objective exits with 2 and writes nothing', async () => {
     const { exit, out } = await spandrel('optimize slow.arch -o cheaper.arch');
@@ -251,15 +284,22 @@ describe('the command line', () => {
   });
 
   test('-o rewrites the file itself, and keeps its encoding and line ends', async () => {
-    await build();
     const stored = (replicas: number): Buffer =>
       Buffer.from(`\ufeff${service(`replicas: ${replicas}`).replaceAll('\n', '\r\n')}`, 'utf16le');
     const file = path.join(cwd, 'wide.arch');
     writeFileSync(file, stored(12));
-    const { status, stdout } = spawnSync(process.execPath, [CLI, 'optimize', file, '-o', file], { encoding: 'utf8' });
-    expect([status, stdout]).toEqual([0, expect.stringMatching(/api {2}replicas 12 → 4 {2}saves \$\d+\/mo/)]);
+    const { exit, out } = await withoutThreads(() => spandrel('optimize wide.arch -o wide.arch'));
+    expect([exit, out]).toEqual([0, expect.stringMatching(/api {2}replicas 12 → 4 {2}saves \$\d+\/mo/)]);
     expect(readFileSync(file)).toEqual(stored(4));
-  }, 120_000);
+  });
+
+  test.each([
+    ['other/cheaper.arch', 'other/cheaper.arch would not find slow.arch, which the design reads'],
+    ['slow.arch', 'uses.arch reads slow.arch; choose another file'],
+  ])('a design with an import is not written to %s', async (output, message) => {
+    const { exit, err } = await spandrel(`optimize uses.arch -o ${output}`);
+    expect([exit, err]).toEqual([64, expect.stringContaining(message)]);
+  });
 
   test('an empty design has nothing to change', async () => {
     expect((await spandrel('optimize empty.arch --format json')).json).toMatchObject({ version: 1, verdict: 'unchanged', edits: [] });

@@ -1,3 +1,4 @@
+import { realpathSync } from 'node:fs';
 import path from 'node:path';
 import { solveArchitecture } from '../../analysis/solve.js';
 import { encodeText } from '../../files/encoding.js';
@@ -38,8 +39,10 @@ export async function optimizeDesign(file: string, options: OptimizeOptions, hos
   checkKept(keep, architecture);
   const { severities } = await configurationFor(input, host);
   const pool = simulationPool();
+  const read: string[] = [];
   const { answer, text } = await interruptible(host, terminal, ({ signal, pause }) =>
-    withEditable(input, host, async (design) => {
+    withEditable(input, { ...host, onRead: (each) => read.push(each) }, async (design) => {
+      if (output !== undefined) checkBeside(output, input, read, host);
       let runs = 0;
       const optimized = await optimize(
         design,
@@ -70,6 +73,19 @@ export async function optimizeDesign(file: string, options: OptimizeOptions, hos
   if (output !== undefined) await write(output, text, input, host, terminal);
   else if (answer.edits.length > 0) terminal.note('Nothing was written. Add -o FILE to write the design with these edits.');
   return EXIT.fine;
+}
+
+/** Refuses an output that would lose the files that the design reads, or replace one of them. */
+function checkBeside(output: string, input: Input, read: readonly string[], host: Host): void {
+  const file = path.resolve(host.cwd, output);
+  const others = read.filter((each) => each !== input.path);
+  if (others.includes(file)) throw new CommandError(`${input.label} reads ${output}; choose another file with -o`);
+  const [first] = others;
+  const folder = path.dirname(input.path);
+  if (first !== undefined && realpathSync(path.dirname(file)) !== realpathSync(folder))
+    throw new CommandError(
+      `${output} would not find ${path.relative(folder, first)}, which the design reads; choose a file in the folder of ${input.label}`,
+    );
 }
 
 function checkKept(patterns: readonly string[], architecture: Architecture): void {

@@ -1,9 +1,9 @@
-import { capacityText, stationName, worstStations } from '../../checks/load.js';
 import { formatQuantity, isDeepEqual, type Architecture, type Expectation, type Finding } from '../../model/index.js';
 import type { ExpectationResult, Results } from '../../modelling/metrics/results.js';
 import type { RuleContext } from '../../modelling/rule.js';
 import { zonesOf } from '../../modelling/topology.js';
 import { metricText } from '../../report/metric-text.js';
+import { bottlenecksOf } from './bottlenecks.js';
 
 /** A requirement on a design, with the distance of one design from it. */
 export interface Condition {
@@ -91,14 +91,14 @@ export function capacityConditions(context: RuleContext, factor: number, load: L
   if (context.compiled.network.sources.every((source) => source.load.type === 'closed')) return [];
   // A load of exactly 100% has no steady state, also when it is rounded down.
   const ratioOfLoad = (share: number): number => Math.min(FAR, share * factor + 1e-9);
-  return worstStations(context).map((loaded) => ({
-    key: `${load.words} capacity ${loaded.component.id}`,
+  return bottlenecksOf(context).map(({ id, name, rate, load: share, capacity }) => ({
+    key: `${load.words} capacity ${id}`,
     type: load.type,
-    isMet: ratioOfLoad(loaded.load) < 1,
-    ratio: ratioOfLoad(loaded.load),
-    subject: loaded.component.id,
+    isMet: ratioOfLoad(share) < 1,
+    ratio: ratioOfLoad(share),
+    subject: id,
     isCapacity: true,
-    text: `${stationName({ ...loaded, component: { ...loaded.component, name: loaded.component.id } })} gets ${formatQuantity(loaded.rate * factor, 'rate', 3)}${load.words} and can serve ${formatQuantity(loaded.rate / loaded.load, 'rate', 3)} with ${capacityText(loaded)}`,
+    text: `${name} gets ${formatQuantity(rate * factor, 'rate', 3)}${load.words} and can serve ${formatQuantity(rate / share, 'rate', 3)} with ${capacity}`,
   }));
 }
 

@@ -111,7 +111,7 @@ export class Judge {
     ].filter((condition) => this.isViolated(condition));
   }
 
-  private findingsOf(design: Architecture, results: Results): readonly Finding[] {
+  findingsOf(design: Architecture, results: Results): readonly Finding[] {
     return applySeverities(checkArchitecture(design, results), this.severities);
   }
 }

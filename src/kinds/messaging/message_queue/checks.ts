@@ -1,16 +1,13 @@
-import { formatQuantity, isKind, property, type Change } from '../../../model/index.js';
-import type { Demand } from '../../../network/index.js';
-import { MAIN } from '../../../modelling/primitives/server.js';
-import { groupRole, LOG } from '../../../modelling/primitives/log-roles.js';
+import { formatQuantity, property, type Change } from '../../../model/index.js';
 import { TARGET_UTILISATION } from '../../../modelling/target-utilisation.js';
 import { selector } from '../../../modelling/selector.js';
 import { faultsOn, unusedName } from '../../../modelling/design-index.js';
-import { at, repair, rule, see, setProperty, type Rule, type RuleContext } from '../../../modelling/rule.js';
+import { at, repair, rule, see, setProperty, type Rule } from '../../../modelling/rule.js';
 import { entries, viewsOf } from '../../../modelling/view.js';
 import { ADDING_TOPICS, brokerRules } from './broker-checks.js';
 import { brokersFor } from './brokers.js';
-import { lagGrowth, isShared, partitionsOf } from './behaviour.js';
-import { groupsOf, largestShare, partitionsFor, unevenText } from './consumers.js';
+import { lagGrowth, isShared } from './behaviour.js';
+import { groupLoads, groupsOf, largestShare, partitionsFor, unevenText } from './consumers.js';
 
 const ON = 'message_queue';
 /** Maximum number of consumers and partitions in the standard library. */
@@ -183,16 +180,8 @@ export const messageQueueRules: readonly Rule[] = [
       safe: false,
     },
     (queue, found, context) => {
-      for (const { component, members } of groupsOf(queue, context)) {
-        // A function scales automatically. Another rule covers its limit.
-        if (isKind(component, 'function')) continue;
-        const index = context.compiled.builder.lookup(component.id, MAIN);
-        const served = index === null ? undefined : context.offered().stations[index];
-        if (index === null || !served) continue;
-        const demand = consumerLoad(queue.id, component.id, served, context);
-        const { servers } = context.compiled.builder.stationAt(index);
-        const partitions = partitionsOf(queue, members);
-        if (members === 0 || !Number.isFinite(demand.work) || demand.work * largestShare(members, partitions) < 1) continue;
+      for (const { component, members, partitions, servers, demand, load } of groupLoads(queue, context)) {
+        if (load < 1) continue;
         const growth = lagGrowth(demand.rate, demand.rate / demand.work, members, partitions);
         // Adds consumers until the busiest one has spare capacity.
         let replicas = Math.ceil(demand.work / TARGET_UTILISATION / servers - 1e-9);
@@ -310,14 +299,6 @@ export const messageQueueRules: readonly Rule[] = [
     },
   ),
 ];
-
-/** The load of a queue on a consumer, which is busy until all its calls have returned. The load of all callers is used when it is higher. */
-function consumerLoad(queue: string, consumer: string, served: Demand, context: RuleContext): Omit<Demand, 'square'> {
-  const { builder } = context.compiled;
-  const published = context.offered().logs[builder.lookup(queue, LOG) ?? -1];
-  const work = published?.work[builder.lookup(queue, groupRole(consumer)) ?? -1] ?? 0;
-  return published && work > served.work * (1 + 1e-9) ? { rate: published.rate, work } : served;
-}
 
 /** The dead-letter queues of other queues. */
 const deadLetterQueues = selector((architecture) => new Set(viewsOf(architecture, 'message_queue').map(({ dead_letter: to }) => to)));

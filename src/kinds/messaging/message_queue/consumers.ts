@@ -1,4 +1,7 @@
 import { isKind, type Component } from '../../../model/index.js';
+import { groupRole, LOG } from '../../../modelling/primitives/log-roles.js';
+import { MAIN } from '../../../modelling/primitives/server.js';
+import type { Demand } from '../../../network/index.js';
 import type { View } from '../../../modelling/behaviour.js';
 import type { RuleContext } from '../../../modelling/rule.js';
 import { viewOf } from '../../../modelling/view.js';
@@ -31,4 +34,36 @@ export function groupsOf(queue: View<'message_queue'>, context: RuleContext): Gr
     .callees(queue.id)
     .filter((component) => isKind(component, 'placed') && component.id !== queue.dead_letter)
     .map((component) => ({ component, members: membersOf(queue, viewOf<'placed'>(component)) }));
+}
+
+export interface GroupLoad extends Group {
+  readonly partitions: number;
+  /** Consumers of each replica. */
+  readonly servers: number;
+  readonly demand: Omit<Demand, 'square'>;
+  /** The load of the consumer with the most partitions. From 1 on, its lag grows. */
+  readonly load: number;
+}
+
+/** The loads of the consuming components of a queue. Functions are left out, because they scale automatically. */
+export function groupLoads(queue: View<'message_queue'>, context: RuleContext): GroupLoad[] {
+  return groupsOf(queue, context).flatMap(({ component, members }): GroupLoad[] => {
+    if (members === 0 || isKind(component, 'function')) return [];
+    const index = context.compiled.builder.lookup(component.id, MAIN);
+    const served = index === null ? undefined : context.offered().stations[index];
+    if (index === null || !served) return [];
+    const demand = consumerLoad(queue.id, component.id, served, context);
+    if (!Number.isFinite(demand.work)) return [];
+    const { servers } = context.compiled.builder.stationAt(index);
+    const partitions = partitionsOf(queue, members);
+    return [{ component, members, partitions, servers, demand, load: demand.work * largestShare(members, partitions) }];
+  });
+}
+
+/** The load of a queue on a consumer, which is busy until all its calls have returned. The load of all callers is used when it is higher. */
+function consumerLoad(queue: string, consumer: string, served: Demand, context: RuleContext): Omit<Demand, 'square'> {
+  const { builder } = context.compiled;
+  const published = context.offered().logs[builder.lookup(queue, LOG) ?? -1];
+  const work = published?.work[builder.lookup(queue, groupRole(consumer)) ?? -1] ?? 0;
+  return published && work > served.work * (1 + 1e-9) ? { rate: published.rate, work } : served;
 }
