@@ -42,8 +42,10 @@ export async function savePart<Job, Result>(
   host: Host,
   terminal: Terminal,
 ): Promise<void> {
-  // The machines of a run may have the design in different folders.
-  const hash = digest(JSON.stringify(architecture, (key, value: unknown) => (key === 'file' ? undefined : value)));
+  // The machines of a run may have the design in different folders, and with different line ends.
+  const portable = (key: string, value: unknown): unknown =>
+    key === 'file' ? undefined : typeof value === 'string' ? value.replace(/\r\n?/g, '\n') : value;
+  const hash = digest(JSON.stringify(architecture, portable));
   const text = partText(
     { spandrel: VERSION, design: { name: architecture.name, hash }, ...part, job: part.shard.index === 1 ? job : null },
     digest,

@@ -10,11 +10,16 @@ import { design } from '../kinds/design.js';
 
 const QUEUE = `users u { rate: 50/s }
 app_server a { replicas: 1  time: 10ms }
-app_server b { scaling: { min: 1, max: 4 } }
+app_server b { scaling: { min: 1,
+  max: 4 } }
 u -> a
 expect utilisation(a) < 70%
 `;
-const { cwd, spandrel } = workspace({ 'q.arch': QUEUE, 'other/q.arch': QUEUE.replace('10ms', '11ms') });
+const { cwd, spandrel } = workspace({
+  'q.arch': QUEUE,
+  'other/q.arch': QUEUE.replace('10ms', '11ms'),
+  'windows/q.arch': QUEUE.replaceAll('\n', '\r\n'),
+});
 const SWEEP = 'sweep q.arch --vary u.rate=20/s,80/s,120/s --vary a.replicas=1..2';
 
 describe('sweep', () => {
@@ -91,6 +96,11 @@ describe('merge', () => {
     expect((await spandrel(`merge p3.json p1.json p4.json p2.json --format ${format}`)).out).toBe(
       (await spandrel(`${SWEEP} --format ${format}`)).out,
     );
+  });
+
+  test('a machine with other line ends writes the same part', async () => {
+    await spandrel(`${SWEEP.replace('q.arch', 'windows/q.arch')} --shard 2/4 -o windows.json`);
+    expect(readFileSync(path.join(cwd, 'windows.json'), 'utf8')).toBe(readFileSync(path.join(cwd, 'p2.json'), 'utf8'));
   });
 
   test.each([
