@@ -19,10 +19,10 @@ export function workspace(files: Readonly<Record<string, string | Uint8Array>> =
   }
   return {
     cwd,
-    spandrel: async (args: string, stdin: string | Uint8Array = ''): Promise<Outcome> => {
+    spandrel: async (args: string | readonly string[], stdin: string | Uint8Array = ''): Promise<Outcome> => {
       let out = '';
       let err = '';
-      const exit = await run(args === '' ? [] : args.split(' '), {
+      const exit = await run(typeof args !== 'string' ? [...args] : args === '' ? [] : args.split(' '), {
         cwd,
         env: {},
         terminal: { out: false, err: false },

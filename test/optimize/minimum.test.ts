@@ -45,7 +45,7 @@ function textOf({ rate, web, api, third, shards }: Shape): string {
 }
 
 /** Sizes above the written one that a variable keeps, so that all combinations can be tried. */
-const ABOVE = { replicas: 4, other: 1 };
+const ABOVE = isCampaign ? { replicas: 4, other: 1 } : { replicas: 0, other: 0 };
 const SHAPES = fc.sample(shape, { seed: 26, numRuns: 20 });
 
 test.each(isCampaign ? [...SHAPES.keys()] : [2])(
