@@ -13,9 +13,12 @@ interface Snippet {
   readonly prefix?: string;
   readonly body: string;
   readonly description: string;
-  readonly include?: string;
-  readonly exclude?: string;
+  readonly include?: readonly string[];
+  readonly exclude?: readonly string[];
 }
+
+/** Files in which the server completes. A new design has no extension until it is saved. */
+const DESIGNS = ['**/*.arch', 'Untitled-*'];
 
 const services = createLanguageServices({ library: LIBRARY }, { files: EmptyFileSystem.fileSystemProvider() });
 const { LangiumDocuments, DocumentBuilder, WorkspaceManager } = services.shared.workspace;
@@ -35,9 +38,9 @@ for (const item of items) {
   const { documentation } = provider.resolve(item);
   const text = typeof documentation === 'object' ? documentation.value : detail;
   const snippet = { body: textEdit.newText, description: /^[\s\S]+?[.:](?=\s)/.exec(text)?.[0].replace(/\s+/g, ' ') ?? text };
-  // In .arch files the server already offers these completions. Without a prefix the snippets appear only in the list of snippets.
-  snippets[label] = { ...snippet, include: '**/*.arch' };
-  snippets[`${label} in other files`] = { ...snippet, prefix: label, exclude: '**/*.arch' };
+  // In designs the server already offers these completions. Without a prefix the snippets appear only in the list of snippets.
+  snippets[label] = { ...snippet, include: DESIGNS };
+  snippets[`${label} in other files`] = { ...snippet, prefix: label, exclude: DESIGNS };
 }
 if (Object.keys(snippets).length < 20) throw new Error('The completion in an empty file offers fewer than 20 snippets.');
 

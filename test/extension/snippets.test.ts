@@ -12,8 +12,8 @@ interface Snippet {
   readonly prefix?: string;
   readonly body: string;
   readonly description: string;
-  readonly include?: string;
-  readonly exclude?: string;
+  readonly include?: readonly string[];
+  readonly exclude?: readonly string[];
 }
 
 const [contributed] = manifest.contributes.snippets;
@@ -72,7 +72,8 @@ describe("VS Code's snippets", () => {
   });
 
   test('in .arch files come only from the completion, without duplicates', () => {
+    const designs = ['**/*.arch', 'Untitled-*'];
     for (const { prefix, include, exclude } of Object.values(snippets).flatMap((each) => each ?? []))
-      expect([include, exclude]).toEqual(prefix === undefined ? ['**/*.arch', undefined] : [undefined, '**/*.arch']);
+      expect([include, exclude]).toEqual(prefix === undefined ? [designs, undefined] : [undefined, designs]);
   });
 });
