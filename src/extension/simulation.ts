@@ -111,6 +111,8 @@ export class Simulations implements vscode.Disposable {
       results: result.results,
     });
     this.panels.showPlayback(document.uri.toString(), playbackOf(result.results));
+    // Completes the step of the walkthrough. A code lens does not raise `onCommand`.
+    void vscode.commands.executeCommand('setContext', 'arch.hasSimulated', true);
     return result.results;
   }
 
@@ -126,6 +128,7 @@ export class Simulations implements vscode.Disposable {
     status.command = 'arch.stopSimulation';
     status.show();
     let shown = 0;
+    let shownAt = -Infinity;
     try {
       return await vscode.window.withProgress(
         { location: vscode.ProgressLocation.Notification, title: `Simulating ${title}`, cancellable: true },
@@ -138,6 +141,9 @@ export class Simulations implements vscode.Disposable {
             if (event.run !== run) return;
             const percent = Math.floor(event.ratio * 100);
             const timeLeft = runTime.remainingText(event.ratio);
+            // Each update repaints three places. A slow window falls behind with ten updates per second.
+            if (percent === shown && performance.now() - shownAt < 1000) return;
+            shownAt = performance.now();
             report.report({ increment: percent - shown, message: timeLeft === null ? `${percent} %` : `${percent} %, ${timeLeft} left` });
             status.text = `$(loading~spin) Simulating ${percent} %`;
             const flows = event.flows ?? [];
