@@ -89,7 +89,8 @@ function usualErrorLimit(before: readonly (number | null)[], answers: number): n
   const requests = answers / (1 - baseline);
   // Errors that are rarer than one among all these requests would not have been seen.
   const ratio = Math.max(baseline, 1 / (1 + requests * before.length));
-  const noise = BEYOND_NOISE * Math.sqrt((ratio * (1 - ratio)) / requests);
+  // A count of rare errors has a longer upper tail than a normal distribution. The second term corrects for that (Cornish-Fisher).
+  const noise = BEYOND_NOISE * Math.sqrt((ratio * (1 - ratio)) / requests) + (((BEYOND_NOISE ** 2 - 1) / 6) * (1 - 2 * ratio)) / requests;
   // The loss of half of the answers counts, however few requests there are.
   return baseline + Math.max(NOTABLE_LOSS, Math.min(noise, (1 - baseline) / 2));
 }

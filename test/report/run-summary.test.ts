@@ -81,6 +81,14 @@ describe('the summary of a run', () => {
     expect(story(100_000)).toMatch(/from 10s on, .* did not recover/);
   });
 
+  test('takes a rare peak of few errors for noise', () => {
+    // With 12 errors in a second, 31 or more come once in 300,000 seconds. A normal distribution says once in 50 million.
+    const errors = [...Array.from({ length: 20 }, () => 12), 1300, 1300, 12, 12, 31, 12].map((count) => count / 1300);
+    const series = { 'flows.checkout.errors': errors, 'flows.checkout.throughput': errors.map((each) => 1300 * (1 - each)) };
+    const faults = [{ text: 'fail db', component: 'db', at: 20, duration: 2 }];
+    expect(texts({ ...CALM, faults, timeline: { step: 1, series } })[0]).toMatch(/it recovered at 22s/);
+  });
+
   test('describes the bottleneck by its utilisation: low, high, saturated, and saturated for a moment', () => {
     const at = (utilisation: number, queue = 0): Results => ({
       ...CALM,
