@@ -43,7 +43,7 @@ describe('an update', () => {
     ['engine: redis', 'engine: redis  ttl: 1m', 'pages is no longer in the sources'],
     ['// Assumed', 'expect hit_ratio(pages) > 1%\n// Assumed', 'pages is no longer in the sources'],
     ['// Assumed', 'scenario s { at 1s: fail pages for 5s }\n// Assumed', 'pages is no longer in the sources'],
-    ['api -> pages', 'api -> pages: read', 'the sources add `api -> index`, remove `api -> pages`'],
+    ['pages: read', 'pages: read { timeout: 1s }', 'the sources add `api -> index`, remove `api -> pages: read`'],
   ])('keeps and reports an edit of `%s` that conflicts', async (part, edited, message) => {
     const { text, conflicts } = updateDesign(before, before.replace(part, edited), after);
     expect(text).toContain(edited);

@@ -86,8 +86,9 @@ export function flowsOf(components: Component[], calls: readonly Call[], routes:
 }
 
 /** Reads and writes of a cache. The sources show no operations, and a cache without writes would never hit. */
-function cacheCalls(read: CallStep, observed: number | undefined): Step[] {
-  const write = { ...read, operation: 'write', note: 'assumed: the share of writes' };
+function cacheCalls(call: CallStep, observed: number | undefined): Step[] {
+  const read = { ...call, operation: 'read' };
+  const write = { ...call, operation: 'write', note: 'assumed: the share of writes' };
   return [observed === undefined ? read : repeated(read, observed * (1 - CACHE_WRITES)), repeated(write, (observed ?? 1) * CACHE_WRITES)];
 }
 
