@@ -63,7 +63,7 @@ describe('On Kubernetes', () => {
 
   test('an export over single pods says that their data has to move', () => {
     const warned = (paths: readonly string[]): string[] => {
-      const manifest = manifestText({ source: '', kept: null, files: new Map(paths.map((path) => [path, digest('')])) });
+      const manifest = manifestText({ source: '', kept: null, files: new Map(paths.map((path) => [path, { sha256: digest('') }])) });
       return exportArchitecture(architecture, 'kubernetes', manifest).notes.flatMap(
         (note) => /^(\w+): .*Dump its data/.exec(note)?.[1] ?? [],
       );
