@@ -149,7 +149,6 @@ function mcpServers(): number {
 
 // This test closes the window, so it comes last.
 test('the MCP server is listed, starts on demand and stops with the window', async () => {
-  await code.open('first.arch');
   // The chat features of VS Code must not reach their services.
   await code.page.route(
     ({ hostname }) => hostname !== '127.0.0.1',
@@ -157,6 +156,9 @@ test('the MCP server is listed, starts on demand and stops with the window', asy
   );
   const file = path.join(code.folder, '../user-data/User/settings.json');
   writeFileSync(file, JSON.stringify({ ...(JSON.parse(readFileSync(file, 'utf8')) as object), 'chat.disableAIFeatures': false }));
+  // An open window does not notice a change of this file.
+  await code.restore();
+  await code.open('first.arch');
   const list = async (state: string): Promise<void> => {
     await code.command('MCP: List Servers');
     await code.entry('Spandrel').filter({ hasText: state }).waitFor();
