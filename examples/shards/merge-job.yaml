@@ -16,13 +16,13 @@ spec:
         - name: merge
           # The image of the shards: a merge refuses parts of another version.
           image: registry.example.com/spandrel:0.1.0
-          workingDir: /work
+          workingDir: /data
           command: [sh, -c, 'exec spandrel merge parts/part-*.json --format csv']
           resources:
             requests: { cpu: 500m, memory: 512Mi }
             limits: { memory: 2Gi }
           volumeMounts:
-            - { name: parts, mountPath: /work/parts, readOnly: true }
+            - { name: parts, mountPath: /data/parts, readOnly: true }
       volumes:
         - name: parts
           persistentVolumeClaim: { claimName: spandrel-parts }

@@ -50,7 +50,7 @@ spec:
         - name: shard
           # Replace it with the address of your image; see Dockerfile.
           image: registry.example.com/spandrel:0.1.0
-          workingDir: /work
+          workingDir: /data
           env:
             - name: SHARDS
               value: '3'
@@ -67,8 +67,8 @@ spec:
             requests: { cpu: '2', memory: 1Gi }
             limits: { memory: 2Gi }
           volumeMounts:
-            - { name: design, mountPath: /work/design, readOnly: true }
-            - { name: parts, mountPath: /work/parts }
+            - { name: design, mountPath: /data/design, readOnly: true }
+            - { name: parts, mountPath: /data/parts }
       volumes:
         - name: design
           configMap: { name: spandrel-design }

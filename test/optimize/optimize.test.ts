@@ -39,7 +39,7 @@ describe('the gates', () => {
 
   test('the remaining replicas carry the load after the loss of a zone', async () => {
     const { answer } = await optimized(service('replicas: 12  in: r', 'region r "us-east-1" { zones: 2 }\nexpect p99(default) < 2s'));
-    // Of 5 replicas in 2 zones, 2 can remain.
+    // The loss of one of 2 zones leaves 2 of 5 replicas.
     expect(sizesOf(answer)).toEqual(['api.replicas 6']);
     expect(answer.edits[0]?.sizes[0]?.limit).toBe('with 5, api is overloaded after the loss of a zone');
   });
