@@ -1,4 +1,5 @@
 /** Settings of resources without data that one deployment cannot change, or only with an outage. The manifest lists them as `KEY=SETTING_VALUE`. */
+import type { ManagedPlan } from '../../cloud/managed-services.js';
 import type { BalancerPlan, Origin, Plan, PlanNote } from '../../cloud/plan.js';
 import type { PreviousExport } from '../../cloud/previous-export.js';
 import type { Tool } from './stores.js';
@@ -15,6 +16,8 @@ const CHANGES = {
     'Terraform replaces a load balancer of layer 4 that loses a zone, and its deletion protection stops that. Remove the subnet in AWS before you deploy.',
   listener:
     'CloudFormation creates its new listener before it deletes the one on the same port, which ELB rejects. Delete the listener in AWS before you deploy.',
+  alias:
+    'A function that gets or loses `provisioned` is called at another address, and the permission of the gateway is replaced. Requests can fail until the deployment ends. Deploy at a quiet time.',
 } as const;
 
 const REMOVAL = 'Its load balancer has deletion protection. Deploy the earlier export without it first.';
@@ -27,7 +30,7 @@ interface FixedSetting {
 
 function settingsOf({ regions, domains }: Plan, tool: Tool): FixedSetting[] {
   return [
-    ...regions.flatMap(({ balancers, services }): FixedSetting[] => [
+    ...regions.flatMap(({ balancers, services, managed }): FixedSetting[] => [
       ...balancers.map(({ origin, type, public: open }) => ({
         origin,
         of: 'balancer' as const,
@@ -35,6 +38,7 @@ function settingsOf({ regions, domains }: Plan, tool: Tool): FixedSetting[] {
       })),
       ...balancers.flatMap((balancer) => networkSettings(balancer, tool)),
       ...services.map(({ origin, machine }) => ({ origin, of: 'service' as const, value: machine ? 'instances' : 'fargate' })),
+      ...aliasSettings(managed),
     ]),
     ...domains.flatMap(({ origin, records: [first] }): FixedSetting[] =>
       first ? [{ origin, of: 'routing', value: first.routing.policy }] : [],
@@ -47,6 +51,19 @@ function networkSettings({ origin, type, zones, listener }: BalancerPlan, tool: 
   if (type !== 'network') return [];
   if (tool === 'terraform') return [{ origin, of: 'zones', value: zones.map((zone) => zone.slice(-1)).join('') }];
   return listener.port === 443 ? [{ origin, of: 'listener', value: listener.protocol }] : [];
+}
+
+/** For each gateway with functions, the keys of those that it calls through the alias of their provisioned instances. */
+function aliasSettings(managed: readonly ManagedPlan[]): FixedSetting[] {
+  const provisioned = new Set(managed.flatMap((each) => (each.is === 'function' && each.provisioned > 0 ? [each.origin.key] : [])));
+  return managed.flatMap((each): FixedSetting[] => {
+    const functions = each.is === 'gateway' ? each.routes.filter(({ on }) => on === 'function').map(({ to }) => to) : [];
+    const value = functions
+      .filter((key) => provisioned.has(key))
+      .sort()
+      .join('_');
+    return functions.length > 0 ? [{ origin: each.origin, of: 'alias', value: value === '' ? 'none' : value }] : [];
+  });
 }
 
 /** The fixed settings of a plan for its manifest, and warnings on those that differ from the last export. */

@@ -32,7 +32,7 @@ describe('a route and an event source before the existing ones', async () => {
 
 test.each([
   ['edit 11', { front: 'replaces the load balancer' }],
-  ['edit 4', { inner: 'replaces the load balancer', names: 'different routing policies' }],
+  ['edit 4', { inner: 'replaces the load balancer', gate: 'permission of the gateway', names: 'different routing policies' }],
   ['edit 6', { web: 'replace the ECS service', api: 'replace the ECS service' }],
   ['edit 1', { front: 'replaces the load balancer', inner: 'loses a zone' }],
   ['region with a zone more', {}],
