@@ -175,7 +175,16 @@ test('the MCP server is listed, starts on demand and stops with the window', asy
   await code.entry('Start Server').waitFor();
   await choose('Start Server');
   await expect.poll(mcpServers).toBe(1);
-  await code.page.locator('.panel .view-line', { hasText: /Discovered\s6\stools/ }).waitFor();
+  // The output panel can show the log of the window instead, so the test asks for that of the server.
+  const showsTools = async (): Promise<boolean> => {
+    await list('Spandrel');
+    await choose('Spandrel');
+    await code.entry('Show Output').waitFor();
+    await choose('Show Output');
+    await code.page.locator('.panel .view-line', { hasText: /Discovered\s6\stools/ }).waitFor({ timeout: 5_000 });
+    return true;
+  };
+  await expect.poll(() => showsTools().catch(() => false), { timeout: 90_000 }).toBe(true);
   await list('Running');
   await code.page.goto('about:blank');
   await expect.poll(mcpServers).toBe(0);
