@@ -10,6 +10,12 @@ export function setField(record: string, field: string, value: string): string {
   return record.replace(new RegExp(`${fieldPattern(field).source}[^,;}\\s]+`), `$1$2$3${value}`);
 }
 
+/** Replaces the value of a field, or adds the field. */
+export function withField(record: string, field: string, value: string): string {
+  if (fieldPattern(field).test(record)) return setField(record, field, value);
+  return /^\{\s*\}$/.test(record) ? `{ ${field}: ${value} }` : record.replace(/^\{(\s*)/, `{$1${field}: ${value}, `);
+}
+
 function fieldPattern(field: string): RegExp {
   const escaped = field.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
   return new RegExp(`((?:^|[{,\\s])\\s*)("?${escaped}"?)(\\s*:\\s*)`);

@@ -10,6 +10,10 @@ export interface Log {
   readonly partitions: number;
   /** Partition of a message: round robin, or by the hash of a key. */
   readonly keys: { readonly type: 'in_turn' } | { readonly type: 'hashed'; readonly count: number; readonly popularity: Popularity };
+  /** Load of the busiest partition divided by the mean, which `keys` leads to. 1 when absent. */
+  readonly skew?: number;
+  /** Competing consumers: any idle consumer of a group takes the oldest message. Partitions then only spread the messages over the brokers. */
+  readonly competing?: boolean;
   readonly groups: readonly ConsumerGroup[];
   readonly brokers: number;
   /** Number of replicas of a partition, on consecutive brokers. The first one that is up is the leader. */
@@ -41,6 +45,10 @@ export interface ConsumerGroup {
   readonly name: string;
   /** Number of consumers. Consumers beyond the number of partitions are idle. */
   readonly consumers: number;
+  /** The station whose replicas run the consumers. Consumers leave and join the group with their replica. */
+  readonly station?: number;
+  /** Consumers of each replica of `station`. With it, autoscaling changes the number of consumers. */
+  readonly perReplica?: number;
   /**
    * Seconds until the group notices that a consumer died. Its partitions wait until then, and the other consumers continue. 0 when absent.
    */

@@ -378,8 +378,6 @@ export type Effect =
    * follower.
    */
   | { readonly effect: 'broker_down'; readonly log: number; readonly broker: number }
-  /** Kills a number of consumers of a group. The group rebalances, and again when they are back. */
-  | { readonly effect: 'consumers_down'; readonly log: number; readonly group: number; readonly count: number }
   /**
    * Moves the probabilities of the choices with this `split` linearly from the first to the last list during the effect. Among several
    * effects the latest start wins.

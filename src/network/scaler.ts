@@ -24,16 +24,24 @@ export interface Scaler {
   readonly tick: number;
 }
 
+interface Scaled {
+  readonly stations: readonly { readonly replicas: number }[];
+  readonly scalers?: readonly Scaler[];
+}
+
 /** Number of replicas that a scaler wants when a load of `busy` servers (erlangs) is spread over them. */
 export function targetReplicas({ target, min, max }: Scaler, servers: number, busy: number): number {
   return replicasWanted(busy / servers, target, min, max);
 }
 
+/** Number of replicas with which a station starts: its own, within the range of its scaler. */
+export function initialReplicas({ stations, scalers }: Scaled, station: number): number {
+  const { min = 0, max = Infinity } = scalers?.find((each) => each.station === station) ?? {};
+  return Math.min(max, Math.max(min, stations[station]?.replicas ?? 0));
+}
+
 /** Maximum number of replicas of a station, with scaling. */
-export function maxReplicas(
-  { stations, scalers }: { readonly stations: readonly { readonly replicas: number }[]; readonly scalers?: readonly Scaler[] },
-  station: number,
-): number {
+export function maxReplicas({ stations, scalers }: Scaled, station: number): number {
   const scaler = scalers?.find((each) => each.station === station);
   return Math.max(stations[station]?.replicas ?? 0, scaler?.max ?? 0);
 }

@@ -109,7 +109,7 @@ function problemOfParts(network: Network): string | null {
       return `The snapshot interval of ${set.owner} must be above 0, and the snapshot duration a number from 0.`;
   }
   for (const log of network.logs ?? []) {
-    const wrong = problemOfLog(log);
+    const wrong = problemOfLog(log, network);
     if (wrong) return `${log.owner} ${wrong}.`;
   }
   return null;
@@ -148,7 +148,7 @@ function problemOfScalers({ scalers = [], stations }: Network): string | null {
   return duplicate ? `${duplicate.owner} has two scalers.` : null;
 }
 
-function problemOfLog(log: Log): string | null {
+function problemOfLog(log: Log, { stations }: Network): string | null {
   const { keys, batch } = log;
   if (!isWhole(log.partitions) || log.partitions < 1 || log.partitions > LIMITS.partitions)
     return `has ${log.partitions} partitions, but must have 1 to ${LIMITS.partitions}`;
@@ -169,6 +169,8 @@ function problemOfLog(log: Log): string | null {
       !isPositive(group.retryAfter)
     )
       return `needs times from 0 in the group ${group.name}, and a retry interval above 0`;
+    if (group.station !== undefined && !exists(group.station, stations))
+      return `runs the group ${group.name} on a station that does not exist`;
     if (group.attempts !== null && (!isWhole(group.attempts) || group.attempts < 1))
       return `needs at least 1 attempt in the group ${group.name}`;
   }
@@ -371,11 +373,6 @@ function problemOfEffects(network: Network, experiment: Experiment): string | nu
             return `A disruption hits a broker of ${log.owner} that does not exist.`;
           break;
         }
-        case 'consumers_down':
-          if (!exists(effect.group, network.logs?.[effect.log]?.groups ?? []))
-            return 'A disruption hits a consumer group that does not exist.';
-          if (!isWhole(effect.count)) return 'The number of consumers that a disruption hits must be a whole number.';
-          break;
         case 'surge':
           if (!exists(effect.source, network.sources)) return 'A load surge uses a source that does not exist.';
           if (!isNotNegative(effect.factor)) return 'The factor of a load surge must be a number from 0.';

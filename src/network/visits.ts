@@ -18,6 +18,8 @@ export interface LogDemand {
   rate: number;
   /** By group, rate × mean handling time of a message including all waits: the mean number of busy consumers. */
   readonly work: number[];
+  /** By group, the part of `work` in which servers of the group's own station are busy. Only for stations with a scaler. */
+  readonly ownWork: number[];
 }
 
 /** Load of a connection pool. */
@@ -78,9 +80,10 @@ export function visits(
   const stations = network.stations.map((): Demand => ({ rate: 0, work: 0, square: 0 }));
   const stores = network.stores.map(() => 0);
   const limiters = network.limiters.map(() => 0);
-  const logs = (network.logs ?? []).map(({ groups }): LogDemand => ({ rate: 0, work: groups.map(() => 0) }));
+  const logs = (network.logs ?? []).map(({ groups }): LogDemand => ({ rate: 0, work: groups.map(() => 0), ownWork: groups.map(() => 0) }));
   const transfers = new Map<number, Transfer>();
   const pools = (network.pools ?? []).map((): PoolDemand => ({ rate: 0, work: 0 }));
+  const scaled = new Set(network.scalers?.map(({ station }) => station));
   let steps = 0;
   let time = 0;
   const visitor: Visitor = {
@@ -106,7 +109,12 @@ export function visits(
       const published = logs[log];
       if (!published) return;
       published.rate += rate;
-      for (const { group, body } of deliveries) published.work[group] = (published.work[group] ?? 0) + rate * handlingTime(body, hitRatio);
+      for (const { group, body } of deliveries) {
+        published.work[group] = (published.work[group] ?? 0) + rate * handlingTime(body, hitRatio);
+        const station = network.logs?.[log]?.groups[group]?.station ?? -1;
+        if (scaled.has(station))
+          published.ownWork[group] = (published.ownWork[group] ?? 0) + rate * (awaitedDemand(body, hitRatio).get(station)?.work ?? 0);
+      }
     },
     call: (step, rate) => {
       const { from, owner, pool, bytes = 0 } = step;

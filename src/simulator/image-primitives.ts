@@ -1,4 +1,4 @@
-import type { ConsumerGroup, Log } from '../network/index.js';
+import { consumersAt, initialReplicas, maxReplicas, type ConsumerGroup, type Log, type Network } from '../network/index.js';
 import { exponentOf } from './program/exponent.js';
 import type { Writer } from './image-writer.js';
 import * as consumers from './kernel/logs/consumers.js';
@@ -33,7 +33,33 @@ const DELIVERIES: Readonly<Record<ConsumerGroup['delivery'], number>> = {
   exactly_once: consumers.EXACTLY_ONCE,
 };
 
-export function writeLog(writer: Writer, { streams, copyingSampler }: Model, log: Log, index: number): void {
+/** Writes the logs, and the stations whose replicas run their consumers. */
+export function writeLogs(writer: Writer, model: Model): void {
+  const { network } = model;
+  const { logs = [] } = network;
+  writer.int(logs.length);
+  logs.forEach((log, index) => {
+    writeLog(writer, model, log, index);
+  });
+  const memberships = logs.flatMap(({ groups }, log) =>
+    groups.flatMap((group, index) => (group.station === undefined ? [] : [{ log, index, group, station: group.station }])),
+  );
+  writer.int(memberships.length);
+  for (const { log, index, group, station } of memberships) {
+    const { initial, most } = groupSize(network, group);
+    writer.int(log, index, station, initialReplicas(network, station), initial);
+    writer.real(group.perReplica ?? 0, most);
+  }
+}
+
+/** Number of consumers of a group at the start of a run, and with the most replicas. */
+function groupSize(network: Network, group: ConsumerGroup): { readonly initial: number; readonly most: number } {
+  const { station, consumers } = group;
+  if (station === undefined) return { initial: consumers, most: consumers };
+  return { initial: consumersAt(group, initialReplicas(network, station)), most: consumersAt(group, maxReplicas(network, station)) };
+}
+
+function writeLog(writer: Writer, { network, streams, copyingSampler }: Model, log: Log, index: number): void {
   const { batch, keys } = log;
   const own = streams.logs[index];
   writer.int(log.partitions, log.brokers, log.replication, log.minInSync, ACKS[log.acks]);
@@ -42,10 +68,12 @@ export function writeLog(writer: Writer, { streams, copyingSampler }: Model, log
   writer.int(copyingSampler[index] ?? 0, own?.copying ?? 0, own?.keys ?? 0);
   writer.int(keys.type === 'hashed' ? Math.max(1, Math.min(2e9, Math.round(keys.count))) : 0);
   writer.real(batch?.linger ?? 0, log.failover, keys.type === 'hashed' ? exponentOf(keys.popularity) : 0);
+  writer.int(log.competing ? 1 : 0);
   writer.real(log.retention ?? Infinity);
   writer.int(log.groups.length);
   for (const group of log.groups) {
-    writer.int(group.consumers, DELIVERIES[group.delivery]);
+    const { initial, most } = groupSize(network, group);
+    writer.int(most, initial, DELIVERIES[group.delivery]);
     writer.real(group.attempts ?? Infinity, group.missedAfter ?? 0, group.rebalance, group.commitEvery, group.retryAfter);
   }
 }
@@ -56,7 +84,7 @@ export function writeReplicaChanges(writer: Writer, { network, streams }: Model)
   const routersOf = (station: number): number[] => routers.flatMap((router, index) => (router.station === station ? [index] : []));
   writer.int(scalers.length);
   for (const { station, min, max, target, delay, cooldown, tick } of scalers) {
-    writer.int(station, min, Math.min(MAX_COUNT, max), stations[station]?.replicas ?? 0);
+    writer.int(station, min, Math.min(MAX_COUNT, max), initialReplicas(network, station));
     writer.real(target, delay, cooldown, tick);
     // The last one is the station's default router, which is numbered after all configured ones.
     writer.intList([...routersOf(station), routers.length + station]);

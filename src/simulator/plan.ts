@@ -1,5 +1,5 @@
 import {
-  targetReplicas,
+  settledReplicas,
   mean,
   sourceRates,
   squaredVariation,
@@ -94,9 +94,7 @@ export function plan(network: Network, experiment: Experiment, options: Simulati
     relaxation: terminating
       ? relaxation.map(() => 0)
       : relaxation.map((time, index) => intervalRelaxation(network, experiment, load, index, time)),
-    initialReplicas: network.stations.map((station, index) =>
-      terminating ? station.replicas : replicasFor(network, index, load.stations[index]?.work ?? 0),
-    ),
+    initialReplicas: network.stations.map((station, index) => (terminating ? station.replicas : replicasFor(network, index, load))),
     initialTokens: network.limiters.map((limiter, index) => (terminating ? limiter.burst : meanTokens(limiter, load.limiters[index] ?? 0))),
     lookups: load.lookups,
     events: duration * replications * rate,
@@ -126,10 +124,9 @@ export function routingCost(network: Network): number {
 }
 
 /** Number of replicas of a station after scaling. */
-function replicasFor({ stations, scalers = [] }: Network, station: number, work: number): number {
-  const scaler = scalers.find((each) => each.station === station);
-  const { replicas, servers } = stations[station] ?? { replicas: 0, servers: 1 };
-  return scaler ? targetReplicas(scaler, servers, work) : replicas;
+function replicasFor(network: Network, station: number, load: Pick<Visits, 'stations' | 'logs'>): number {
+  const scaler = network.scalers?.find((each) => each.station === station);
+  return scaler ? settledReplicas(network, scaler, load) : (network.stations[station]?.replicas ?? 0);
 }
 
 /**
@@ -142,7 +139,7 @@ function meanTokens({ rate, burst, clients }: Limiter, requests: number): number
   return Math.abs(slope) < 1e-6 ? burst / 2 : Math.max(0, burst * (-1 / Math.expm1(-slope) - 1 / slope));
 }
 
-interface PlannedLoad extends Pick<Visits, 'steps' | 'stations' | 'limiters'> {
+interface PlannedLoad extends Pick<Visits, 'steps' | 'stations' | 'limiters' | 'logs'> {
   readonly sent: number;
   readonly lookups: readonly number[];
   /** Seconds that a request of the slowest source takes without waiting. */
@@ -177,6 +174,7 @@ function plannedLoad(network: Network, experiment: Experiment): PlannedLoad {
     steps: all.steps,
     stations: all.stations,
     limiters: all.limiters,
+    logs: all.logs,
     sent: rates.reduce((sum, each) => sum + each, 0),
     lookups: all.stores,
     time: Math.max(0, ...times),
@@ -185,11 +183,12 @@ function plannedLoad(network: Network, experiment: Experiment): PlannedLoad {
 }
 
 /** Stations and pools whose queues grow without limit. A limited queue rejects requests instead. */
-function overloadsOf(network: Network, { stations, pools }: Visits): PlannedLoad['overloaded'] {
+function overloadsOf(network: Network, load: Visits): PlannedLoad['overloaded'] {
+  const { stations, pools } = load;
   const atStations = network.stations.flatMap(({ owner, role, servers, capacity }, index) => {
     const work = stations[index]?.work ?? 0;
     return capacity === null
-      ? [{ name: role ? `${owner} (${role})` : owner, ratio: work / (replicasFor(network, index, work) * servers) }]
+      ? [{ name: role ? `${owner} (${role})` : owner, ratio: work / (replicasFor(network, index, load) * servers) }]
       : [];
   });
   const atPools = (network.pools ?? []).flatMap(({ owner, size, waiting }, index) =>
@@ -217,7 +216,7 @@ function stationLoad(network: Network, load: PlannedLoad, index: number): { rati
   const station = network.stations[index];
   const demand = load.stations[index];
   if (!station || !demand || demand.rate === 0) return { ratio: 0, service: 0, servers: 1 };
-  const replicas = replicasFor(network, index, demand.work);
+  const replicas = replicasFor(network, index, load);
   return {
     ratio: demand.work / (replicas * station.servers),
     service: demand.work / demand.rate,
@@ -242,7 +241,7 @@ function intervalRelaxation(network: Network, experiment: Experiment, load: Plan
   const { ratio, service, servers } = stationLoad(network, load, index);
   const evened =
     station.queueing === 'per_replica' && network.routers.some((each) => each.station === index && BALANCING_POLICIES.has(each.policy));
-  const open = evened ? time / Math.max(1, replicasFor(network, index, load.stations[index]?.work ?? 0)) : time;
+  const open = evened ? time / Math.max(1, replicasFor(network, index, load)) : time;
   const users = network.sources.reduce(
     (sum, source, at) => sum + (source.load.type === 'closed' ? source.load.count * (experiment.load[at] ?? 1) : Infinity),
     0,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lagGrowth } from '../../src/kinds/messaging/message_queue/behaviour.js';
+import { backlogShare } from '../../src/network/index.js';
 import { simulated, solved, value } from './design.js';
 
 const Q = (rate: string, more = ''): string =>
@@ -25,10 +25,11 @@ test('the lag of an overloaded worker grows by the message rate minus its capaci
 test('partitions are assigned as a whole, so that a consumer with one more lags first', async () => {
   // 6 partitions of 15/s each for 4 consumers of 20/s: two have two partitions with 30/s, and their lag grows by 10/s each, although all
   // four together could process 80/s of 90/s.
-  expect(lagGrowth(90, 20, 4, 6)).toBeCloseTo(20, 9);
+  const lagGrowth = (members: number): number => 90 * backlogShare({ partitions: 6 }, members, 90 / 20);
+  expect(lagGrowth(4)).toBeCloseTo(20, 9);
   // 5 consumers of 20/s could process 100/s. The one with two partitions gets 30/s.
-  expect(lagGrowth(90, 20, 5, 6)).toBeCloseTo(10, 9);
-  expect(lagGrowth(90, 20, 6, 6)).toBe(0);
+  expect(lagGrowth(5)).toBeCloseTo(10, 9);
+  expect(lagGrowth(6)).toBe(0);
   const text = `users u { rate: 90/s } app_server s { time: constant(0s) } message_queue q { partitions: 6  time: constant(0s) }
   worker w { replicas: 5  time: 50ms } flow f { u -> s  s ~> q: publish  q ~> w } scenario z { duration: 200s }`;
   expect(value(await solved(text), 'components.q.lag_slope')).toBeCloseTo(10, 6);

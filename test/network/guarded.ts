@@ -37,6 +37,7 @@ const step = stepsWith((inner) => [
 const group: fc.Arbitrary<ConsumerGroup> = fc.record({
   name: fc.constant('group'),
   consumers: fc.integer({ min: 1, max: 4 }),
+  station: fc.nat(2),
   rebalance: seconds,
   commitEvery: fc.constantFrom(0, 0.3),
   delivery: fc.constantFrom('at_most_once', 'at_least_once', 'exactly_once'),
@@ -52,7 +53,11 @@ const log: fc.Arbitrary<Log> = fc.record({
     { type: 'hashed', count: 50, popularity: { type: 'zipf', exponent: 0.9 } },
     { type: 'hashed', count: 7, popularity: { type: 'uniform' } },
   ),
-  groups: fc.tuple(group, group),
+  competing: fc.boolean(),
+  groups: fc.tuple(
+    group,
+    group.map((each) => ({ ...each, perReplica: 2 })),
+  ),
   brokers: fc.constant(3),
   replication: fc.integer({ min: 1, max: 3 }),
   minInSync: fc.constant(1),
@@ -107,9 +112,6 @@ const effect: fc.Arbitrary<Effect> = fc.oneof(
     .record({ station: fc.nat(2), replicas: fc.option(fc.array(fc.nat(3), { maxLength: 3 })) })
     .map((each): Effect => ({ effect: 'pause', ...each })),
   fc.nat(2).map((broker): Effect => ({ effect: 'broker_down', log: 0, broker })),
-  fc
-    .record({ group: fc.nat(1), count: fc.integer({ min: 1, max: 3 }) })
-    .map((each): Effect => ({ effect: 'consumers_down', log: 0, ...each })),
   fc.record({ station: fc.nat(2), replicas: fc.array(fc.nat(3), { maxLength: 3 }) }).map((each): Effect => ({ effect: 'away', ...each })),
 );
 

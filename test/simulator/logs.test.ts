@@ -19,6 +19,7 @@ import {
 const group = (own: Partial<ConsumerGroup> = {}): ConsumerGroup => ({
   name: 'readers',
   consumers: 1,
+  station: 0,
   rebalance: 0,
   commitEvery: 0,
   delivery: 'at_least_once',
@@ -51,7 +52,7 @@ const publishing = (rate: number, handler: Step, own: Partial<Log> = {}): Networ
     { do: 'publish', log: 0, deliveries: of.groups.map((_, index) => ({ group: index, body: handler })) },
     {
       logs: [of],
-      stations: [station({ servers: 1000 })],
+      stations: [station({ replicas: of.groups[0]?.consumers ?? 1 })],
     },
   );
 };
@@ -61,6 +62,9 @@ const readers = (measured: Measurements, index = 0): GroupMeasure => {
   if (!found) throw new Error('no such group');
   return found;
 };
+
+/** Each replica of the station runs one consumer. */
+const consumerDies: Effect = { effect: 'down', station: 0, replicas: [0] };
 
 const at = (...effects: Effect[]): Experiment => ({ load: [], disruptions: [during(20, 10, ...effects)] });
 
@@ -127,7 +131,7 @@ describe('consumers that are down', () => {
   test('the lag grows by the publishing rate and disappears after rate × outage / (capacity − rate)', () => {
     // Fluid model: 80/s published, 100/s handled, 10 s without consumers: a lag of 800, which disappears 40 s later.
     const of = publishing(80, delay(constant(0.01)));
-    const { timeline } = run(of, { duration: 100, replications: 5 }, at({ effect: 'consumers_down', log: 0, group: 0, count: 1 }));
+    const { timeline } = run(of, { duration: 100, replications: 5 }, at(consumerDies));
     const lag = timeline?.lags?.[0]?.[0] ?? [];
     expect(lag[30]).toBeGreaterThan(720);
     expect(lag[30]).toBeLessThan(880);
@@ -143,7 +147,7 @@ describe('consumers that are down', () => {
       partitions: 4,
       groups: [group({ consumers: 4, rebalance: 3, commitEvery: 2 })],
     });
-    const { timeline, logs } = run(of, { duration: 60, replications: 10 }, at({ effect: 'consumers_down', log: 0, group: 0, count: 1 }));
+    const { timeline, logs } = run(of, { duration: 60, replications: 10 }, at(consumerDies));
     const reader = logs?.[0]?.groups[0];
     expect(valueOf(reader?.rebalances)).toBe(2);
     expect(timeline?.lags?.[0]?.[0]?.[22]).toBeGreaterThan(250);
@@ -155,14 +159,12 @@ describe('consumers that are down', () => {
 
   test('exactly-once delivery counts no duplicates', () => {
     const of = publishing(100, delay(constant(0.001)), { groups: [group({ consumers: 1, commitEvery: 2, delivery: 'exactly_once' })] });
-    expect(
-      valueOf(readers(run(of, { duration: 60, replications: 3 }, at({ effect: 'consumers_down', log: 0, group: 0, count: 1 }))).duplicates),
-    ).toBe(0);
+    expect(valueOf(readers(run(of, { duration: 60, replications: 3 }, at(consumerDies))).duplicates)).toBe(0);
   });
 
   test('messages older than the retention are skipped', () => {
     const of = publishing(100, delay(constant(0.001)), { retention: 4 });
-    const { dropped } = readers(run(of, { duration: 60, replications: 5 }, at({ effect: 'consumers_down', log: 0, group: 0, count: 1 })));
+    const { dropped } = readers(run(of, { duration: 60, replications: 5 }, at(consumerDies)));
     // Ten seconds without a consumer, of which the last four are still stored.
     expect(valueOf(dropped)).toBeGreaterThan(520);
     expect(valueOf(dropped)).toBeLessThan(680);
@@ -214,7 +216,7 @@ describe('failing brokers', () => {
 
 test('consumers use the stations of their handling', () => {
   const of = publishing(2, serve(0, exponential(1)), { partitions: 8, groups: [group({ consumers: 8 })] });
-  agrees(run(of, { duration: 5000 }).stations[0]?.utilisation, 2 / 1000);
+  agrees(run(of, { duration: 5000 }).stations[0]?.utilisation, 2 / 8);
 });
 
 test('the solver reports unknown values of logs', () => {

@@ -49,7 +49,7 @@ export function shedding(codel: Station['codel']): Pick<Station, 'codel'> {
 }
 
 /** The role of a component's scaler. */
-const SCALER = 'scaler';
+export const SCALER = 'scaler';
 
 /** The metrics of autoscaling: the number of replicas in service, and the time until new replicas serve requests. */
 export function scalingMetrics(replicas: number, measured: Measured): Readonly<Record<'instances' | 'scaling_lag', Estimate>> {

@@ -1,6 +1,6 @@
 import { capacityText, stationName, worstStations } from '../../checks/load.js';
-import { isShared } from '../../kinds/messaging/message_queue/behaviour.js';
 import { groupLoads } from '../../kinds/messaging/message_queue/consumers.js';
+import { isShared } from '../../kinds/messaging/message_queue/members.js';
 import type { RuleContext } from '../../modelling/rule.js';
 import { viewsOf } from '../../modelling/view.js';
 
@@ -24,10 +24,10 @@ export function bottlenecksOf(context: RuleContext): Bottleneck[] {
   }
   const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
   for (const queue of viewsOf(context.architecture, 'message_queue')) {
-    for (const { component, members, partitions, demand, load } of groupLoads(queue, context)) {
+    for (const { component, members, partitioning, demand, load } of groupLoads(queue, context)) {
       const { id } = component;
       if (load <= (worst.get(id)?.load ?? 0)) continue;
-      const capacity = `${count(members, 'consumer')} ${isShared(queue) ? '' : `on ${count(partitions, 'partition')} `}of ${queue.id}`;
+      const capacity = `${count(members, 'consumer')} ${isShared(queue) ? '' : `on ${count(partitioning.partitions, 'partition')} `}of ${queue.id}`;
       worst.set(id, { id, name: id, rate: demand.rate, load, capacity });
     }
   }

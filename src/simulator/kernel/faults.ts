@@ -4,6 +4,7 @@ import type { EventList } from './events.js';
 import type { Links } from './guards/links.js';
 import type { Image } from './image.js';
 import type { Log } from './logs/log.js';
+import type { Membership } from './logs/membership.js';
 import { newBytes, newInts, truncated } from './native.js';
 import type { Bytes, Ints, Reals } from './native.js';
 import type { Streams } from './random.js';
@@ -38,21 +39,19 @@ export const CUT = 13;
 export const ERRORS = 14;
 /** Rate limit on the calls to an owner. */
 export const THROTTLE = 15;
-/** Faults of a log: `count` is a broker, or the number of consumers of the group `amount`. */
+/** Faults of a log: `count` is a broker. */
 export const BROKER_DOWN = 16;
 export const BROKER_UP = 17;
-export const CONSUMERS_DOWN = 18;
-export const CONSUMERS_UP = 19;
-export const ERRORS_NO_MORE = 20;
+export const ERRORS_NO_MORE = 18;
 /** Pauses replicas for `amount` seconds, and resumes them. */
-export const PAUSE = 21;
-export const RESUME = 22;
+export const PAUSE = 19;
+export const RESUME = 20;
 /** Capacity of a store, as a ratio of its full capacity. */
-export const ROOM = 23;
+export const ROOM = 21;
 /** Cumulative probability of a choice. */
-export const CHANCE = 24;
+export const CHANCE = 22;
 /** Makes the entries of a store expire a number of seconds earlier. */
-export const SKEW = 25;
+export const SKEW = 23;
 
 class Step {
   readonly kind: i32;
@@ -100,6 +99,7 @@ export class Faults {
     private readonly senders: Senders,
     private readonly links: Links,
     private readonly logs: Log[],
+    private readonly memberships: Membership[],
     private readonly streams: Streams,
     private readonly ready: Ready,
     private readonly chances: Reals,
@@ -170,18 +170,13 @@ export class Faults {
         this.routing.integrateAll();
         this.stations.dead[subject]! += step.count;
         this.stations.setReplicas(subject, this.stations.replicas[subject]!);
+        this.updateConsumers(subject, false);
         break;
       case BROKER_DOWN:
         this.logs[subject]!.brokerDown(truncated(step.count));
         break;
       case BROKER_UP:
         this.logs[subject]!.partitions.brokerUp(truncated(step.count));
-        break;
-      case CONSUMERS_DOWN:
-        this.logs[subject]!.consumers.down(truncated(step.amount), truncated(step.count));
-        break;
-      case CONSUMERS_UP:
-        this.logs[subject]!.consumers.back(truncated(step.amount), truncated(step.count));
         break;
       default:
         this.actOnLinks(step);
@@ -218,12 +213,20 @@ export class Faults {
   }
 
   down(station: i32, replicas: Ints | null, count: number): void {
-    const stations = this.stations;
     this.routing.integrateAll();
-    if (stations.perReplica[station]! === 0) {
-      this.failCentral(station, count);
-      return;
-    }
+    if (this.stations.perReplica[station]! === 0) this.failCentral(station, count);
+    else this.failSeparate(station, replicas);
+    this.updateConsumers(station, true);
+  }
+
+  private updateConsumers(station: i32, hasFailed: boolean): void {
+    for (let index = 0; index < this.memberships.length; index++)
+      if (this.memberships[index]!.station === station) this.memberships[index]!.update(hasFailed);
+  }
+
+  /** Fails replicas that have their own queues. */
+  private failSeparate(station: i32, replicas: Ints | null): void {
+    const stations = this.stations;
     const first = stations.first[station]!;
     this.clearMarks();
     // Queues that are already down have no tasks to kill.
@@ -286,15 +289,16 @@ export class Faults {
     if (stations.perReplica[station]! === 0) {
       stations.dead[station] = Math.max(0, stations.dead[station]! - count);
       stations.setReplicas(station, stations.replicas[station]!);
-      return;
+    } else {
+      const back = replicas === null ? stations.queues(station) : replicas.length;
+      for (let index = 0; index < back; index++) {
+        const queue = first + (replicas === null ? index : replicas[index]!);
+        const failures = this.failures[queue]! - 1;
+        this.failures[queue] = failures;
+        if (failures <= 0) stations.setLimit(queue, stations.servers[station]!);
+      }
     }
-    const back = replicas === null ? stations.queues(station) : replicas.length;
-    for (let index = 0; index < back; index++) {
-      const queue = first + (replicas === null ? index : replicas[index]!);
-      const failures = this.failures[queue]! - 1;
-      this.failures[queue] = failures;
-      if (failures <= 0) stations.setLimit(queue, stations.servers[station]!);
-    }
+    this.updateConsumers(station, false);
   }
 
   /** Pauses replicas: their services end later by that time, and none begins. In a central queue, the affected services are selected at random. */

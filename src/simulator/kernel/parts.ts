@@ -11,6 +11,7 @@ import { Orphans } from './guards/orphans.js';
 import { Shedder } from './guards/shedder.js';
 import type { Image } from './image.js';
 import { Log } from './logs/log.js';
+import { Membership } from './logs/membership.js';
 import { Streams } from './random.js';
 import { Loads } from './loads.js';
 import type { Ints, Reals } from './native.js';
@@ -114,6 +115,8 @@ export class Parts {
     const logs = image.int();
     for (let index = 0; index < logs; index++)
       this.logs.push(new Log(image, index, clock, timers, tasks, ready, samplers, streams, this.tables));
+    const memberships: Membership[] = [];
+    for (let left = image.int(); left > 0; left--) memberships.push(new Membership(image, this.logs, stations));
     const faults = new Faults(
       image,
       events,
@@ -125,6 +128,7 @@ export class Parts {
       this.senders,
       links,
       this.logs,
+      memberships,
       streams,
       ready,
       this.chances,
@@ -133,7 +137,8 @@ export class Parts {
     const shedders = image.int();
     for (let index = 0; index < shedders; index++) this.shedders.push(new Shedder(image, stations));
     const scalers = image.int();
-    for (let index = 0; index < scalers; index++) this.scalers.push(new Scaler(image, index, clock, timers, stations, routing));
+    for (let index = 0; index < scalers; index++)
+      this.scalers.push(new Scaler(image, index, clock, timers, stations, routing, memberships));
     const breakdowns = image.int();
     for (let index = 0; index < breakdowns; index++)
       this.breakdowns.push(new Breakdowns(image, index, clock, timers, faults, routing, streams));

@@ -1,6 +1,7 @@
 import { replicasWanted, SCALING_TOLERANCE } from '../../network/replicas-wanted.js';
 import { NOW } from './events.js';
 import type { Image } from './image.js';
+import type { Membership } from './logs/membership.js';
 import { newInts, truncated } from './native.js';
 import type { Ints, Reals } from './native.js';
 import type { Routing } from './routing.js';
@@ -51,17 +52,17 @@ export class Scaler {
     private readonly timers: Timers,
     private readonly stations: Stations,
     private readonly routing: Routing,
+    private readonly memberships: Membership[],
   ) {
     this.station = image.int();
     this.min = image.int();
     this.max = image.int();
-    const begins = image.int();
+    this.serving = image.int();
     this.target = image.real();
     this.delay = image.real();
     this.cooldown = image.real();
     this.tick = image.real();
     this.routers = image.intList();
-    this.serving = begins < this.min ? this.min : begins > this.max ? this.max : begins;
     this.requested = this.serving;
     this.most = this.serving;
   }
@@ -79,7 +80,7 @@ export class Scaler {
     const busy = Math.max(0, busyArea - this.busyArea) / this.tick;
     this.busyArea = busyArea;
     const servers = this.stations.servers[this.station]!;
-    const up = this.up();
+    const up = this.stations.replicasUp(this.station, this.serving);
     // Replicas that are down do not count in the utilisation.
     const utilisation = up > 0 ? busy / (up * servers) : 0;
     const desired = truncated(replicasWanted(utilisation * this.serving, this.target, this.min, this.max));
@@ -156,24 +157,21 @@ export class Scaler {
     if (this.stations.perReplica[this.station]! === 0) {
       this.routing.integrateAll();
       this.stations.setReplicas(this.station, count);
-      return;
+    } else {
+      for (let replica = before; replica < count; replica++) this.setRouted(replica, false);
+      for (let replica = count; replica < before; replica++) this.setRouted(replica, true);
     }
-    for (let replica = before; replica < count; replica++) this.setRouted(replica, false);
-    for (let replica = count; replica < before; replica++) this.setRouted(replica, true);
+    for (let index = 0; index < this.memberships.length; index++) {
+      const membership = this.memberships[index]!;
+      if (membership.station !== this.station) continue;
+      membership.serving = count;
+      membership.update(false);
+    }
   }
 
   /** Makes routers start or stop sending requests to a replica. It finishes the requests that it has. */
   private setRouted(replica: i32, away: boolean): void {
     this.replicaList[0] = replica;
     for (let index = 0; index < this.routers.length; index++) this.routing.notice(this.routers[index]!, this.replicaList, 1, away);
-  }
-
-  private up(): number {
-    const stations = this.stations;
-    const first = stations.first[this.station]!;
-    if (stations.perReplica[this.station]! === 0) return stations.limit[first]! / stations.servers[this.station]!;
-    let up: number = 0;
-    for (let replica = 0; replica < this.serving; replica++) if (stations.limit[first + replica]! > 0) up++;
-    return up;
   }
 }

@@ -167,6 +167,15 @@ export class Stations {
     return this.first[station + 1]! - this.first[station]!;
   }
 
+  /** Number of replicas that are up, among those that autoscaling has started. */
+  replicasUp(station: i32, serving: i32): number {
+    const first = this.first[station]!;
+    if (this.perReplica[station]! === 0) return this.limit[first]! / this.servers[station]!;
+    let up: number = 0;
+    for (let replica = 0; replica < serving; replica++) if (this.limit[first + replica]! > 0) up++;
+    return up;
+  }
+
   /** Number of requests waiting and in service at a queue. @inline */
   load(queue: i32): i32 {
     return this.lines.fields[queue * LINE + BUSY]! + this.lines.fields[queue * LINE + WAITING]!;

@@ -37,7 +37,6 @@ type Happening =
   | { readonly do: 'skew'; readonly store: number; readonly seconds: number }
   | { readonly do: 'users'; readonly source: number; readonly factor: number }
   | { readonly do: 'broker_down' | 'broker_up'; readonly log: number; readonly broker: number }
-  | { readonly do: 'consumers_down' | 'consumers_up'; readonly log: number; readonly group: number; readonly count: number }
   /** Fault on calls from an owner (from all when −1) to another. `amount` is the added seconds, or the change in the number of cuts. */
   | { readonly do: 'lose'; readonly from: number; readonly to: number; readonly share: number; readonly begins: boolean }
   | { readonly do: 'delay' | 'cut'; readonly from: number; readonly to: number; readonly amount: number }
@@ -165,10 +164,6 @@ class Planner {
           case 'broker_down':
             this.add({ at, do: 'broker_down', log: effect.log, broker: effect.broker });
             this.add({ at: end, do: 'broker_up', log: effect.log, broker: effect.broker });
-            break;
-          case 'consumers_down':
-            this.add({ at, do: 'consumers_down', log: effect.log, group: effect.group, count: effect.count });
-            this.add({ at: end, do: 'consumers_up', log: effect.log, group: effect.group, count: effect.count });
             break;
           case 'surge':
             append(this.surges, effect.source, { at, end, value: effect.factor });

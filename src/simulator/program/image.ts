@@ -13,7 +13,7 @@ import { backlogs, replicationPauses } from '../primitives/backlogs.js';
 import type { Interruption } from '../primitives/replica-sets.js';
 import { profileOf, surgesOf } from '../primitives/arrivals.js';
 import { exponentOf } from './exponent.js';
-import { writeGuards, writeLog, writeReplicaChanges } from '../image-primitives.js';
+import { writeGuards, writeLogs, writeReplicaChanges } from '../image-primitives.js';
 import { Writer } from '../image-writer.js';
 import * as fault from '../kernel/faults.js';
 import type { Image } from '../kernel/image.js';
@@ -69,10 +69,7 @@ export function imageOf(model: Model, seed: number, replication: number, horizon
   });
   writeSources(writer, model, horizon);
   writeGuards(writer, model);
-  writer.int((network.logs ?? []).length);
-  network.logs?.forEach((log, index) => {
-    writeLog(writer, model, log, index);
-  });
+  writeLogs(writer, model);
   writer.int(streams.faults, model.schedule.actions.length);
   for (const action of model.schedule.actions) writeAction(writer, action, model);
   const { shedders = [] } = network;
@@ -282,12 +279,6 @@ function writeAction(writer: Writer, action: Action, { network, storeSizes }: Mo
       break;
     case 'broker_up':
       write(fault.BROKER_UP, action.log, null, action.broker, 0);
-      break;
-    case 'consumers_down':
-      write(fault.CONSUMERS_DOWN, action.log, null, action.count, action.group);
-      break;
-    case 'consumers_up':
-      write(fault.CONSUMERS_UP, action.log, null, action.count, action.group);
       break;
   }
 }

@@ -1,37 +1,49 @@
 import { estimate } from '../estimates.js';
 import {
+  consumersAt,
+  settledReplicas,
   sourceRates,
   storeState,
   visits,
-  targetReplicas,
   type Demand,
   type Experiment,
   type Network,
   type ScalerMeasure,
+  type Visits,
 } from '../../network/index.js';
 
 /**
  * Returns the network with the number of replicas that autoscaling reaches in the steady state: the number that keeps the offered load at
- * the target when no request fails. Queues until then, and oscillations, are visible only in a simulation.
+ * the target when no request fails. Queues until then, and oscillations, are visible only in a simulation. Consumer groups grow with their replicas.
  */
 export function withScaledReplicas(network: Network, experiment: Experiment): Network {
   const { scalers = [] } = network;
   if (scalers.length === 0) return network;
-  const demands = steadyDemands(network, experiment);
+  const demands = steadyVisits(network, experiment);
   const stations = [...network.stations];
   for (const scaler of scalers) {
     const station = stations[scaler.station];
-    if (station)
-      stations[scaler.station] = { ...station, replicas: targetReplicas(scaler, station.servers, demands[scaler.station]?.work ?? 0) };
+    if (station) stations[scaler.station] = { ...station, replicas: settledReplicas(network, scaler, demands) };
   }
-  return { ...network, stations };
+  const logs = network.logs?.map((log) => ({
+    ...log,
+    groups: log.groups.map((group) => {
+      const station = stations[group.station ?? -1];
+      return station ? { ...group, consumers: consumersAt(group, station.replicas) } : group;
+    }),
+  }));
+  return { ...network, stations, ...(logs ? { logs } : {}) };
 }
 
 /** Load of every station when no request fails, with the steady hit ratios of the stores. */
 export function steadyDemands(network: Network, experiment: Experiment): readonly Demand[] {
+  return steadyVisits(network, experiment).stations;
+}
+
+function steadyVisits(network: Network, experiment: Experiment): Visits {
   const rates = sourceRates(network, experiment);
   const plain = visits(network, rates, (store) => storeState({ ...(network.stores[store] ?? NO_STORE), ttl: null }, 1).hitRatio);
-  return visits(network, rates, (store) => storeState(network.stores[store] ?? NO_STORE, plain.stores[store] ?? 0).hitRatio).stations;
+  return visits(network, rates, (store) => storeState(network.stores[store] ?? NO_STORE, plain.stores[store] ?? 0).hitRatio);
 }
 
 export function scalerMeasures({ scalers = [], stations }: Network, not?: string): readonly ScalerMeasure[] {

@@ -3,13 +3,9 @@ import { callGraph } from '../../../modelling/call-graph.js';
 import { known } from '../../../modelling/metrics/estimate.js';
 import { TARGET_UTILISATION } from '../../../modelling/target-utilisation.js';
 import { LOG, readerRole } from '../../../modelling/primitives/log-roles.js';
-import { disruption, stationFault } from '../../../modelling/primitives/server.js';
 import { appServer, serversOf } from '../app_server/behaviour.js';
 
-/** More consumers than a group can have, so that all of them stop. */
-const ALL = 1e6;
-
-/** An application server whose failure also removes its consumers from their groups. */
+/** An application server that needs enough replicas for the messages that it handles at the same time. */
 export const worker: Behaviour<'worker'> = {
   ...appServer,
   measure: (view, measured) => {
@@ -24,17 +20,5 @@ export const worker: Behaviour<'worker'> = {
     const needed = Math.ceil(Math.max(0, ...busy) / serversOf(view) / TARGET_UTILISATION - 1e-9);
     if (!(needed > (metrics.replicas_needed?.value ?? 0))) return metrics;
     return { ...metrics, replicas_needed: known(needed, 'busy consumers, calls included / servers of a replica / 70 %') };
-  },
-  fault: (view, event, net) => {
-    const stations = stationFault(view.id, event, net);
-    const { part } = event.target;
-    if (stations === null || stations.length === 0 || event.fault !== 'fail' || (part !== null && part !== 'replica')) return stations;
-    const count = part === null ? ALL : serversOf(view);
-    const consumers = net.callers(view.id).flatMap((queue) => {
-      const group = net.lookup(view.id, readerRole(queue.id));
-      const log = net.lookup(queue.id, LOG);
-      return group === null || log === null ? [] : [{ effect: 'consumers_down', log, group, count } as const];
-    });
-    return consumers.length > 0 ? [disruption(event, consumers), ...stations] : stations;
   },
 };

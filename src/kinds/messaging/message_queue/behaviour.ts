@@ -1,16 +1,17 @@
 import type { CallStep, FlowStep } from '../../../model/index.js';
 import { isKind } from '../../../model/index.js';
-import type { Delivery, Disruption, Effect, Estimate, GroupMeasure, Log, Step } from '../../../network/index.js';
+import { backlogShare, consumersAt } from '../../../network/index.js';
+import type { Delivery, Disruption, Effect, Estimate, GroupMeasure, Log, Partitioning, Step } from '../../../network/index.js';
 import type { Behaviour, Measured, NetworkBuilder, View } from '../../../modelling/behaviour.js';
 import { derive, known, unknown } from '../../../modelling/metrics/estimate.js';
 import { callGraph, callsOf } from '../../../modelling/call-graph.js';
 import { groupRole, LOG, readerRole } from '../../../modelling/primitives/log-roles.js';
-import { concurrencyOf } from '../../../modelling/primitives/machine-cores.js';
 import { majorityOf, needsReplicas } from '../../../modelling/primitives/random-quorum.js';
-import { addStation, disruption, MAIN, serve, stationFault } from '../../../modelling/primitives/server.js';
+import { addStation, disruption, MAIN, SCALER, serve, stationFault } from '../../../modelling/primitives/server.js';
 import { sequence } from '../../../modelling/primitives/steps.js';
-import { componentAt, entries, viewAt, viewOf } from '../../../modelling/view.js';
+import { componentAt, viewAt, viewOf } from '../../../modelling/view.js';
 import { fillTime, brokersFor, queuesOnBrokers } from './brokers.js';
+import { groupSize, isShared, partitioningOf, runsOnReplicas } from './members.js';
 
 type Queue = View<'message_queue'>;
 
@@ -71,16 +72,17 @@ export const messageQueue: Behaviour<'message_queue'> = {
     const groups = consumersOf(view, net);
     const brokers = Math.max(1, Math.round(host.replicas));
     const replication = messageReplicas(view, brokers);
-    const partitions = partitionsOf(view, Math.max(1, ...groups.map(({ members }) => members)));
+    const partitioning = partitioningOf(view, groups);
     const log = net.log({
       owner: view.id,
-      partitions,
-      keys: keysOf(view, partitions),
-      groups: groups.map(({ id, members }) => ({
-        name: id,
-        consumers: members,
+      ...partitioning,
+      keys: keysOf(view, partitioning.partitions),
+      groups: groups.map((consumer) => ({
+        name: consumer.id,
+        ...groupSize(view, consumer),
+        ...stationOf(consumer, net),
         ...(view.session_timeout > 0 ? { missedAfter: view.session_timeout } : {}),
-        rebalance: REBALANCE,
+        rebalance: isShared(view) ? 0 : REBALANCE,
         commitEvery: 0,
         delivery: view.delivery,
         attempts: view.dead_letter === undefined ? null : ATTEMPTS,
@@ -158,18 +160,18 @@ export const messageQueue: Behaviour<'message_queue'> = {
     const host = brokersFor(view, (id) => componentAt(measured.architecture, id));
     const brokers = measured.measurements.stations[measured.index(MAIN) ?? -1];
     const groups = log.groups;
-    const partitions = partitionsOf(view, groupSizes(view, measured));
+    const partitioning = partitioningOf(view, readers(measured));
     const copies = messageReplicas(view, host.replicas);
     return {
       ...(host.id === view.id || !brokers ? {} : { utilisation: brokers.utilisation, queue_length: brokers.queueLength }),
       lag: slowest(groups, ({ lag }) => lag),
       lag_time: slowest(groups, ({ wait }) => wait),
-      lag_slope: slopeOf(view, measured, partitions),
+      lag_slope: slopeOf(view, measured, partitioning),
       end_to_end: slowest(groups, ({ latency }) => latency.mean),
       partition_throughput: derive(
         'messages per second in the busiest partition',
         [log.published, log.imbalance],
-        (rate, factor) => (rate * factor) / partitions,
+        (rate, factor) => (rate * factor) / partitioning.partitions,
       ),
       under_replicated: log.underReplicated,
       lost_messages: log.lost,
@@ -186,52 +188,17 @@ export const messageQueue: Behaviour<'message_queue'> = {
   },
 };
 
-interface Consumer {
-  readonly id: string;
-  readonly members: number;
-}
-
-function consumersOf(view: Queue, net: NetworkBuilder): Consumer[] {
+function consumersOf(view: Queue, net: NetworkBuilder): View<'placed'>[] {
   return net
     .callees(view.id)
     .filter((component) => isKind(component, 'placed') && component.id !== view.dead_letter)
-    .map((component) => ({ id: component.id, members: membersOf(view, viewOf<'placed'>(component)) }));
+    .map((component) => viewOf<'placed'>(component));
 }
 
-/** Number of consumers in a group: the value in `consumers`, or the number of messages that the component processes at the same time. */
-export function membersOf(view: Queue, consumer: View<'placed'>): number {
-  const written = entries(view.consumers).find(([id]) => id === consumer.id)?.[1];
-  return Math.max(0, Math.round(written ?? messagesAtOnce(view, consumer)));
-}
-
-function messagesAtOnce(view: Queue, consumer: View<'placed'>): number {
-  const { component, replicas } = consumer;
-  if (!isKind(component, 'function')) return Math.round(replicas) * concurrencyOf(consumer, 1);
-  // Lambda starts an instance for each waiting message, or for each partition (docs.aws.amazon.com/lambda/latest/dg/with-kafka.html).
-  const limit = Math.max(1, viewOf<'function'>(component).concurrency_limit);
-  return isShared(view) ? limit : Math.min(limit, Math.max(1, Math.round(view.partitions)));
-}
-
-/** Number of partitions. SQS and RabbitMQ deliver any message to any free consumer, which corresponds to one partition per consumer. */
-export function partitionsOf(view: Queue, members: number): number {
-  return isShared(view) ? Math.max(1, members) : Math.max(1, Math.round(view.partitions));
-}
-
-/**
- * Growth of the lag of a group, in messages per second. Each partition has one consumer: with five consumers for six partitions, one has two partitions
- * and can fall behind while the others are idle. `each` is the number of messages that one consumer processes per second.
- */
-export function lagGrowth(published: number, each: number, members: number, partitions: number): number {
-  const readers = Math.min(members, partitions);
-  if (readers === 0) return published;
-  const most = Math.ceil(partitions / readers);
-  const busiest = partitions - readers * (most - 1);
-  const behind = (count: number): number => Math.max(0, (published * count) / partitions - each);
-  return busiest * behind(most) + (readers - busiest) * behind(most - 1);
-}
-
-export function isShared({ engine }: Queue): boolean {
-  return engine === 'sqs' || engine === 'rabbitmq';
+/** The station whose replicas run the consumers of a component. */
+function stationOf(consumer: View<'placed'>, net: NetworkBuilder): { readonly station?: number } {
+  const station = runsOnReplicas(consumer) ? net.lookup(consumer.id, MAIN) : null;
+  return station === null ? {} : { station };
 }
 
 function keysOf(view: Queue, partitions: number): Log['keys'] {
@@ -293,12 +260,15 @@ function readers(measured: Measured): View<'placed'>[] {
         .flatMap(({ id }) => viewAt(measured.architecture, id, 'placed') ?? []);
 }
 
-function groupSizes(view: Queue, measured: Measured): number {
-  return Math.max(1, ...readers(measured).map((consumer) => membersOf(view, consumer)));
+/** Number of consumers of a group. With autoscaling, it follows from the mean number of replicas. */
+function membersOf(view: Queue, consumer: View<'placed'>, measured: Measured): number {
+  const size = groupSize(view, consumer);
+  const replicas = measured.measurements.scalers?.[measured.indexOf(consumer.id, SCALER) ?? -1]?.instances.value;
+  return replicas == null ? size.consumers : consumersAt(size, Math.round(replicas));
 }
 
 /** Growth of the lag by the fluid model: the published rate minus the capacity of the slowest group. A message occupies its consumer until all its calls have returned. */
-function slopeOf(view: Queue, measured: Measured, partitions: number): Estimate {
+function slopeOf(view: Queue, measured: Measured, partitioning: Partitioning): Estimate {
   const index = measured.index(LOG) ?? -1;
   const published = measured.measurements.logs?.[index]?.published;
   const all = readers(measured);
@@ -310,8 +280,8 @@ function slopeOf(view: Queue, measured: Measured, partitions: number): Estimate 
     const { engine, logs } = measured.measurements;
     // The result of the solver includes limits of the callees.
     const consumed = engine === 'solver' ? logs?.[index]?.groups[measured.index(groupRole(consumer.id)) ?? -1]?.consumed.value : null;
-    return (rate: number): number =>
-      Math.max(lagGrowth(rate, 1 / processingTime, membersOf(view, consumer), partitions), rate - (consumed ?? rate));
+    const members = membersOf(view, consumer, measured);
+    return (rate: number): number => Math.max(rate * backlogShare(partitioning, members, rate * processingTime), rate - (consumed ?? rate));
   });
   return derive('published messages - capacity of the slowest group, with the wait for its callees', [published], (rate) =>
     Math.max(...slopes.map((slope) => slope(rate))),

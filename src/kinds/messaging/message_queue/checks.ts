@@ -1,17 +1,15 @@
 import { formatQuantity, property, type Change } from '../../../model/index.js';
-import { TARGET_UTILISATION } from '../../../modelling/target-utilisation.js';
 import { selector } from '../../../modelling/selector.js';
 import { faultsOn, unusedName } from '../../../modelling/design-index.js';
 import { at, repair, rule, see, setProperty, type Rule } from '../../../modelling/rule.js';
-import { entries, viewsOf } from '../../../modelling/view.js';
+import { viewsOf } from '../../../modelling/view.js';
 import { ADDING_TOPICS, brokerRules } from './broker-checks.js';
 import { brokersFor } from './brokers.js';
-import { lagGrowth, isShared } from './behaviour.js';
-import { groupLoads, groupsOf, largestShare, partitionsFor, unevenText } from './consumers.js';
+import { groupLoads, groupsOf } from './consumers.js';
+import { lagFixes, lagText } from './lag.js';
+import { isShared } from './members.js';
 
 const ON = 'message_queue';
-/** Maximum number of consumers and partitions in the standard library. */
-const MAX_COUNT = 100_000;
 
 export const messageQueueRules: readonly Rule[] = [
   ...brokerRules,
@@ -169,7 +167,7 @@ export const messageQueueRules: readonly Rule[] = [
       severity: 'error',
       solved: true,
       title: 'Consumers are slower than publishers',
-      doc: 'Messages that arrive faster than consumers process them pile up, until the retention deletes them unread. A consumer takes the next message when all its calls have been answered. The lag grows by the difference of the two rates. The fix sets the number of consumers that keeps utilisation at or below 70%.',
+      doc: 'Messages that arrive faster than consumers process them pile up, until the retention deletes them unread. A consumer takes the next message when all its calls have been answered. The lag grows by the difference of the two rates. `scaling` adds consumers while their servers are busier than its target, so it adds none for consumers that mostly wait for their calls. The fix sets the number of consumers that keeps utilisation at or below 70%.',
       sources: [
         {
           text: 'Amazon Builders’ Library, “Avoiding insurmountable queue backlogs”',
@@ -180,30 +178,12 @@ export const messageQueueRules: readonly Rule[] = [
       safe: false,
     },
     (queue, found, context) => {
-      for (const { component, members, partitions, servers, demand, load } of groupLoads(queue, context)) {
-        if (load < 1) continue;
-        const growth = lagGrowth(demand.rate, demand.rate / demand.work, members, partitions);
-        // Adds consumers until the busiest one has spare capacity.
-        let replicas = Math.ceil(demand.work / TARGET_UTILISATION / servers - 1e-9);
-        while (demand.work * largestShare(replicas * servers, partitionsFor(queue, replicas * servers)) > TARGET_UTILISATION + 1e-9)
-          replicas += 1;
-        const wanted = replicas * servers;
-        const changes: Change[] = [];
-        if (wanted > members) changes.push({ change: 'set', component: component.id, property: 'replicas', value: String(replicas) });
-        if (partitionsFor(queue, wanted) > partitions && !isShared(queue))
-          changes.push({ change: 'set', component: queue.id, property: 'partitions', value: String(wanted) });
-        const byReplicas = !entries(queue.consumers).some(([id]) => id === component.id);
+      for (const group of groupLoads(queue, context)) {
+        if (group.load < 1) continue;
         found(
-          component,
-          `${component.name} gets ${formatQuantity(demand.rate, 'rate')} from ${queue.name} and processes ${formatQuantity(demand.rate - growth, 'rate')}${unevenText(members, partitions, demand.work)}: ${growth > 1e-6 * demand.rate ? `its lag grows by ${formatQuantity(growth, 'rate')}` : 'its backlog never shrinks'}`,
-          ...(byReplicas && changes.length > 0 && wanted <= MAX_COUNT
-            ? [
-                repair(
-                  `Run ${wanted} consumers${isShared(queue) ? '' : ` on ${Math.max(wanted, queue.partitions)} partitions`}`,
-                  ...changes,
-                ),
-              ]
-            : []),
+          group.component,
+          lagText(queue, group),
+          ...lagFixes(queue, group, context),
           see(queue.component, `${queue.name} has the backlog`),
         );
       }

@@ -1,62 +1,62 @@
 import { isKind, type Component } from '../../../model/index.js';
 import { groupRole, LOG } from '../../../modelling/primitives/log-roles.js';
 import { MAIN } from '../../../modelling/primitives/server.js';
-import type { Demand } from '../../../network/index.js';
+import { consumersAt, largestShare, settledReplicas, type Demand, type Partitioning, type Scaler } from '../../../network/index.js';
 import type { View } from '../../../modelling/behaviour.js';
 import type { RuleContext } from '../../../modelling/rule.js';
 import { viewOf } from '../../../modelling/view.js';
-import { membersOf, partitionsOf } from './behaviour.js';
+import { groupSize, partitioningOf } from './members.js';
 
 interface Group {
   readonly component: Component;
   readonly members: number;
 }
 
-/** The share of the messages of the consumer with the most partitions. */
-export function largestShare(members: number, partitions: number): number {
-  return Math.ceil(partitions / Math.min(members, partitions)) / partitions;
-}
-
-/** The number of partitions, but at least one for each consumer. */
-export function partitionsFor(queue: View<'message_queue'>, members: number): number {
-  return Math.max(partitionsOf(queue, members), members);
-}
-
-/** The reason why consumers with enough total capacity fall behind: some of them have one partition more than the others. */
-export function unevenText(members: number, partitions: number, work: number): string {
-  if (work >= Math.min(members, partitions)) return '';
-  return `, because ${members} consumers share ${partitions} partitions unevenly`;
-}
-
-/** The consuming components of a queue, with their numbers of consumers. */
+/** The consuming components of a queue, with their numbers of consumers before autoscaling. */
 export function groupsOf(queue: View<'message_queue'>, context: RuleContext): Group[] {
   return context
     .callees(queue.id)
     .filter((component) => isKind(component, 'placed') && component.id !== queue.dead_letter)
-    .map((component) => ({ component, members: membersOf(queue, viewOf<'placed'>(component)) }));
+    .map((component) => ({ component, members: groupSize(queue, viewOf<'placed'>(component)).consumers }));
 }
 
+/** A group with the consumers that autoscaling reaches when they fall behind. */
 export interface GroupLoad extends Group {
-  readonly partitions: number;
-  /** Consumers of each replica. */
-  readonly servers: number;
+  readonly partitioning: Partitioning;
+  /** Consumers of each replica. Null when their number does not follow the replicas. */
+  readonly perReplica: number | null;
+  /** The autoscaler that adds consumers. */
+  readonly scaler: Scaler | null;
   readonly demand: Omit<Demand, 'square'>;
-  /** The load of the consumer with the most partitions. From 1 on, its lag grows. */
+  /** The load of the busiest consumer. From 1 on, its lag grows. */
   readonly load: number;
 }
 
+/** A factor on the load with which no number of replicas keeps up. */
+const SATURATING = 1e6;
+
 /** The loads of the consuming components of a queue. Functions are left out, because they scale automatically. */
 export function groupLoads(queue: View<'message_queue'>, context: RuleContext): GroupLoad[] {
-  return groupsOf(queue, context).flatMap(({ component, members }): GroupLoad[] => {
-    if (members === 0 || isKind(component, 'function')) return [];
-    const index = context.compiled.builder.lookup(component.id, MAIN);
+  const { builder, network } = context.compiled;
+  const consumers = groupsOf(queue, context).map(({ component }) => viewOf<'placed'>(component));
+  const partitioning = partitioningOf(queue, consumers);
+  return consumers.flatMap((consumer): GroupLoad[] => {
+    const { component } = consumer;
+    const size = groupSize(queue, consumer);
+    if (size.consumers === 0 || isKind(component, 'function')) return [];
+    const index = builder.lookup(component.id, MAIN);
     const served = index === null ? undefined : context.offered().stations[index];
-    if (index === null || !served) return [];
+    if (!served) return [];
     const demand = consumerLoad(queue.id, component.id, served, context);
     if (!Number.isFinite(demand.work)) return [];
-    const { servers } = context.compiled.builder.stationAt(index);
-    const partitions = partitionsOf(queue, members);
-    return [{ component, members, partitions, servers, demand, load: demand.work * largestShare(members, partitions) }];
+    const { perReplica = null } = size;
+    const scaler = perReplica === null ? null : (network.scalers?.find(({ station }) => station === index) ?? null);
+    const loadOf = (members: number): number => demand.work * largestShare(partitioning, members);
+    const membersAt = (factor: number): number =>
+      scaler ? consumersAt(size, settledReplicas(network, scaler, context.offered(), factor)) : size.consumers;
+    const settled = membersAt(1);
+    const members = loadOf(settled) < 1 ? Math.max(settled, membersAt(SATURATING)) : settled;
+    return [{ component, members, partitioning, perReplica, scaler, demand, load: loadOf(members) }];
   });
 }
 

@@ -5,7 +5,9 @@ import type { Streams } from '../random.js';
 import type { Samplers } from '../samplers.js';
 import type { Tasks } from '../tasks.js';
 import type { Timers } from '../timers.js';
-import { Consumers } from './consumers.js';
+import { AssignedConsumers } from './assigned-consumers.js';
+import { CompetingConsumers } from './competing-consumers.js';
+import type { Consumers } from './consumers.js';
 import { NOT_IN_SYNC, Partitions, WAITS_FOR_LEADER } from './partitions.js';
 
 /** A log with its partitions and consumer groups. */
@@ -26,7 +28,8 @@ export class Log {
   ) {
     const partitions = new Partitions(image, index, clock, timers, tasks, ready, samplers, streams);
     this.partitions = partitions;
-    this.consumers = new Consumers(image, index, clock, timers, tasks, ready, partitions, tables);
+    if (image.int() === 1) this.consumers = new CompetingConsumers(image, index, clock, timers, tasks, ready, partitions, tables);
+    else this.consumers = new AssignedConsumers(image, index, clock, timers, tasks, ready, partitions, tables);
   }
 
   /** Publishes a message of a task. See `Partitions` for the results. */

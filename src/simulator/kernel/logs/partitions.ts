@@ -54,7 +54,7 @@ export class Partitions {
   readonly visible: Ints;
   private readonly appended: Ints;
   private readonly base: Ints;
-  readonly furthest: Ints;
+  private readonly furthest: Ints;
   private readonly times: Reals[] = [];
   private readonly tables: Ints[] = [];
   /** By partition: the leading broker, or −1 when no replica is up, and the time from which it accepts messages. */
@@ -187,9 +187,15 @@ export class Partitions {
     return tables[offset & (tables.length - 1)]!;
   }
 
-  /** Frees the memory of messages that all groups have read. */
-  forget(partition: i32, offset: i32): void {
-    this.base[partition] = offset;
+  /**
+   * Records that a group has read up to an offset, and frees the memory of messages that all groups have committed. `committed` has the
+   * offsets by group and partition.
+   */
+  wasRead(partition: i32, offset: i32, committed: Ints): void {
+    if (offset > this.furthest[partition]!) this.furthest[partition] = offset;
+    let least: i32 = committed[partition]!;
+    for (let each: i32 = partition; each < committed.length; each += this.count) if (committed[each]! < least) least = committed[each]!;
+    this.base[partition] = least;
   }
 
   /** Kills a broker. A follower becomes the leader, without the messages that were not replicated yet. */

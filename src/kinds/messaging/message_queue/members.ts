@@ -1,0 +1,53 @@
+import { isKind, property } from '../../../model/index.js';
+import { consumersAt, type ConsumerGroup, type Partitioning } from '../../../network/index.js';
+import type { View } from '../../../modelling/behaviour.js';
+import { concurrencyOf } from '../../../modelling/primitives/machine-cores.js';
+import { entries, viewOf } from '../../../modelling/view.js';
+
+type Queue = View<'message_queue'>;
+
+/** SQS and RabbitMQ have no partitions that limit their consumers. */
+export function isShared({ engine }: Queue): boolean {
+  return engine === 'sqs' || engine === 'rabbitmq';
+}
+
+/** True when each replica of a component runs consumers. Functions, stores and managed services have a number that no machine changes. */
+export function runsOnReplicas({ component }: View<'placed'>): boolean {
+  return !isKind(component, 'function') && !isKind(component, 'data_store') && property(component, 'managed') !== true;
+}
+
+/** The size of a group: the value in `consumers`, or the number of messages that the component processes at the same time. */
+export function groupSize(view: Queue, consumer: View<'placed'>): Pick<ConsumerGroup, 'consumers' | 'perReplica'> {
+  const written = entries(view.consumers).find(([id]) => id === consumer.id)?.[1];
+  if (written !== undefined) return { consumers: Math.max(0, Math.round(written)) };
+  const { component } = consumer;
+  if (isKind(component, 'function')) {
+    // Lambda starts an instance for each waiting message, or for each partition (docs.aws.amazon.com/lambda/latest/dg/with-kafka.html).
+    const limit = Math.max(1, Math.round(viewOf<'function'>(component).concurrency_limit));
+    return { consumers: isShared(view) ? limit : Math.min(limit, Math.max(1, Math.round(view.partitions))) };
+  }
+  const perReplica = concurrencyOf(consumer, 1);
+  // The `replicas` of a database do not count its primary.
+  if (!runsOnReplicas(consumer)) return { consumers: Math.max(1, Math.round(consumer.replicas)) * perReplica };
+  return { consumers: replicaRange(consumer).initial * perReplica, perReplica };
+}
+
+/** The replicas of a component at the start, and the most that autoscaling can reach. */
+function replicaRange({ replicas, scaling }: View<'placed'>): { readonly initial: number; readonly most: number } {
+  const written = Math.max(0, Math.round(replicas));
+  if (!scaling) return { initial: written, most: written };
+  const min = Math.max(1, Math.round(scaling.min));
+  const most = Math.max(min, Math.round(scaling.max ?? written));
+  return { initial: Math.min(most, Math.max(min, written)), most };
+}
+
+/**
+ * The partitions of a queue. SQS and RabbitMQ deliver any message to any free consumer. With skewed keys, they keep the messages of a key
+ * with one consumer, which corresponds to a partition for each consumer.
+ */
+export function partitioningOf(view: Queue, consumers: readonly View<'placed'>[]): Partitioning {
+  const skew = view.key === 'skewed' ? { skew: view.key_skew } : {};
+  if (!isShared(view)) return { partitions: Math.max(1, Math.round(view.partitions)), ...skew };
+  const partitions = Math.max(1, ...consumers.map((consumer) => consumersAt(groupSize(view, consumer), replicaRange(consumer).most)));
+  return { partitions, competing: view.key !== 'skewed', ...skew };
+}

@@ -1,0 +1,37 @@
+import { newReals } from '../native.js';
+import type { Reals } from '../native.js';
+
+/** A first-in, first-out queue of numbers, in a ring buffer that grows. */
+export class Fifo {
+  size: i32 = 0;
+  private head: i32 = 0;
+  private values: Reals = newReals(16);
+
+  push(value: number): void {
+    if (this.size === this.values.length) this.grow();
+    this.values[(this.head + this.size) & (this.values.length - 1)] = value;
+    this.size++;
+  }
+
+  first(): number {
+    return this.values[this.head]!;
+  }
+
+  shift(): number {
+    const value = this.first();
+    this.head = (this.head + 1) & (this.values.length - 1);
+    this.size--;
+    return value;
+  }
+
+  clear(): void {
+    this.size = 0;
+  }
+
+  private grow(): void {
+    const values = newReals(this.size * 2);
+    for (let index = 0; index < this.size; index++) values[index] = this.values[(this.head + index) & (this.size - 1)]!;
+    this.values = values;
+    this.head = 0;
+  }
+}
