@@ -1,10 +1,7 @@
-import { AstUtils, type AstNode } from 'langium';
 import { copyTable, table, type Component as Lowered, type Value, type WrittenProperty } from '../../src/model/index.js';
 import {
   isComponent,
   isKindDeclaration,
-  isNameValue,
-  isPath,
   type Component,
   type Expectation,
   type Hop,
@@ -24,6 +21,7 @@ import { withArticle } from '../types/describe.js';
 import { toSpan, spanOf } from '../validation/report.js';
 import { lowerCondition } from './expectations.js';
 import { idPrefix, type Owner, type ComponentInstance } from './component-instance.js';
+import { CompositeProperties, dependsOnComponent, isInner } from './composite-properties.js';
 import { evaluationContext, type ComponentIds, type LoweringContext } from './lowering-context.js';
 import { ZONE, zoneIn } from './zones.js';
 
@@ -37,7 +35,7 @@ export class Components implements ComponentIds {
   private readonly lowered = new Map<string, Lowered>();
   private readonly defaults = new Map<KindDeclaration, Readonly<Record<string, Value>>>();
   private readonly dependentDefaults = new Map<KindDeclaration, readonly (readonly [string, Written])[]>();
-  private readonly used = new Map<KindDeclaration, ReadonlySet<string>>();
+  private readonly compositeProperties: CompositeProperties;
   private readonly byKinds = new Map<string, readonly string[]>();
   private fixedCalls: boolean | null = null;
   private idList: string[] | null = null;
@@ -51,6 +49,7 @@ export class Components implements ComponentIds {
   private readonly evaluatedProperties = new Set<string>();
 
   constructor(private readonly context: LoweringContext) {
+    this.compositeProperties = new CompositeProperties(context.report);
     for (const document of context.documents) {
       for (const element of document.parseResult.value.elements) if (isComponent(element)) this.add(element, null, null, []);
     }
@@ -257,7 +256,7 @@ export class Components implements ComponentIds {
     }
     const zone = this.zoneOf(instance);
     if (zone !== undefined) properties[ZONE] ??= zone;
-    if (composite) this.checkComposite(instance, written);
+    if (composite) this.compositeProperties.check(instance, written);
     const place = properties[PLACE_PROPERTY];
     if (nestedIn && written.some(({ name }) => name === PLACE_PROPERTY)) {
       context.report.error('two-places', `\`${id}\` has two places: it is nested in \`${nestedIn.id}\`, and it sets \`in\``, {
@@ -335,38 +334,6 @@ export class Components implements ComponentIds {
     return known;
   }
 
-  /**
-   * Reports properties that have no effect. A composite serves no requests itself. So a property of servers has an effect only where the
-   * body of the composite's kind uses it.
-   */
-  private checkComposite({ node, id, kind }: ComponentInstance, written: readonly WrittenProperty[]): void {
-    const used = this.usedBy(kind);
-    for (const { name, source } of written) {
-      const owner = kind.properties.get(name)?.$container;
-      if (name === PLACE_PROPERTY || owner?.name !== SERVER_KIND || used.has(name)) continue;
-      this.context.report.warning(
-        'composite-property',
-        `\`${name}\` has no effect on the composite \`${id}\`: \`kind ${node.kind?.$refText ?? ''}\` passes it to none of its components`,
-        source,
-      );
-    }
-  }
-
-  /** The properties that the body of a kind refers to. */
-  private usedBy({ lineage, kind }: KindTable): ReadonlySet<string> {
-    let known = this.used.get(kind);
-    if (known) return known;
-    const names = new Set<string>();
-    for (const each of lineage.filter(({ members }) => members.some(isComponent))) {
-      for (const node of AstUtils.streamAst(each)) {
-        const target = isPath(node) ? node.target?.ref : undefined;
-        if (target?.$type === 'PropertyDeclaration' && target.name !== undefined) names.add(target.name);
-      }
-    }
-    this.used.set(kind, (known = names));
-    return known;
-  }
-
   /** Defaults that refer to other properties or to inner components. They are evaluated for each component. */
   private dependentDefaultsOf(kind: KindTable): readonly (readonly [string, Written])[] {
     let known = this.dependentDefaults.get(kind.kind);
@@ -383,19 +350,4 @@ export class Components implements ComponentIds {
     }
     return defaults;
   }
-}
-
-function dependsOnComponent(value: Written): boolean {
-  const isInnerName = (node: AstNode): boolean => {
-    const target = isNameValue(node) ? node.path?.target?.ref : undefined;
-    return target?.$type === 'PropertyDeclaration' || (isComponent(target) && isInner(target));
-  };
-  return AstUtils.streamAst(value).some(isInnerName);
-}
-
-/** True if a component belongs to the body of a kind. */
-function isInner(component: Component): boolean {
-  let owner: Component | Component['$container'] = component.$container;
-  while (isComponent(owner)) owner = owner.$container;
-  return isKindDeclaration(owner);
 }
