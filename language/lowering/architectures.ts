@@ -56,7 +56,7 @@ export class Architectures {
     const report = new Report();
     const broken = new Map<ArchDocument, Position[]>();
     for (const each of documents) {
-      const places = checkSyntax(each, symbols, kinds, report);
+      const places = checkSyntax(each, { symbols, kinds, types }, report);
       if (places.length > 0) broken.set(each, places);
     }
     for (const each of documents) checkImports(each, all, report);

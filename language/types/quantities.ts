@@ -135,10 +135,14 @@ function describeUnknownUnit(quantity: Quantity, literal: string, dimensions: re
     return [`A number has no exponent: \`${withCurrency}\`, found \`${literal}\``, quantity, replacementFix(quantity, withCurrency)];
   }
   const guess = SPELLINGS.get(unit.toLowerCase()) ?? nearest(unit, fitting) ?? nearest(unit, ALL_UNITS);
-  const units = fitting.filter((each) => each !== '').slice(0, MAX_LISTED_UNITS);
-  const allowed = units.length === 0 ? '' : `; use a unit such as ${units.map((each) => `\`${each}\``).join(', ')}`;
-  if (guess === undefined) return [`Unknown unit \`${unit}\`${allowed}`, quantity];
+  if (guess === undefined) return [`Unknown unit \`${unit}\`${unitAdvice(dimensions)}`, quantity];
   return [`Unknown unit \`${unit}\`; did you mean \`${guess}\`?`, quantity, replacementFix(quantity, number + guess)];
+}
+
+/** The end of a message that lists the units of some dimensions. Empty without a dimension. */
+export function unitAdvice(dimensions: readonly Dimension[]): string {
+  const units = [...new Set(dimensions.flatMap((dimension) => UNITS[dimension]))].slice(0, MAX_LISTED_UNITS);
+  return units.length === 0 ? '' : `; use a unit such as ${units.map((each) => `\`${each}\``).join(', ')}`;
 }
 
 /** Converts `1h30m` to the smaller of its units: `90m`. */

@@ -41,13 +41,13 @@ export function checkNames(document: ArchDocument, names: Names, report: Report)
 }
 
 function reportUnknown(document: ArchDocument, info: ReferenceInfo, names: Names, report: Report): void {
-  const { symbols, kinds, scopes } = names;
+  const { scopes } = names;
   const { container, property, index, reference } = info;
   const error = errorFor(container, reference.$refText, scopes);
   if (!error) return;
   const where = { node: container, property, ...(index === undefined ? {} : { index }) };
   // A value with unexpected words after it looks like the beginning of a component: `5/s for client`.
-  const typo = isComponent(container) && reference.$refNode ? typoAt(document, reference.$refNode.range.start, symbols, kinds) : null;
+  const typo = isComponent(container) && reference.$refNode ? typoAt(document, reference.$refNode.range.start, names) : null;
   if (typo) {
     report.error('syntax', typo.message, typo.place, ...typo.fixes);
     return;

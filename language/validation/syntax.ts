@@ -10,9 +10,11 @@ import { visitNodes } from '../references/visit.js';
 import type { VisibleSymbols } from '../references/visible-symbols.js';
 import { withArticle, capitalise } from '../types/describe.js';
 import { findUnclosedBrace } from './braces.js';
+import { findDetachedUnit } from './syntax-suggestions/detached-unit.js';
 import type { Hints } from './syntax-suggestions/other-languages.js';
 import { findTypo, type Typo } from './syntax-suggestions/typos.js';
 import { createFix, replacementFix, type Report } from './report.js';
+import type { Declarations } from './unknown-properties.js';
 
 type ParserError = LangiumDocument['parseResult']['parserErrors'][number];
 type Token = ParserError['token'];
@@ -32,7 +34,8 @@ const STATEMENTS = ['import', 'architecture', 'abstract', 'kind', 'type', 'flow'
  * Reports syntax errors, at most one per line: the first error of a line explains the others. Returns the positions of the errors. Other
  * findings about the statements there are not certain.
  */
-export function checkSyntax(document: LangiumDocument<Document>, symbols: VisibleSymbols, kinds: Kinds, report: Report): Position[] {
+export function checkSyntax(document: LangiumDocument<Document>, names: Declarations, report: Report): Position[] {
+  const { symbols, kinds } = names;
   const file = document.uri.toString();
   const problems: Problem[] = [];
   for (const error of document.parseResult.lexerErrors as readonly LexerError[]) {
@@ -76,7 +79,7 @@ export function checkSyntax(document: LangiumDocument<Document>, symbols: Visibl
     const isConsequence: boolean =
       (hasTypo && message === UNMATCHED_BRACE) || (lines.size > 0 && (ONLY_IN_BODY.test(message) || /^[ \t]*at[ \t]+\d/.test(row)));
     const typo: ReturnType<typeof typoAt> =
-      code === 'syntax' && !isConsequence && lines.size < MAX_EXPLAINED ? typoAt(document, { line, character }, symbols, kinds) : null;
+      code === 'syntax' && !isConsequence && lines.size < MAX_EXPLAINED ? typoAt(document, { line, character }, names) : null;
     lines.add(typo || isConsequence ? line : source.start.line);
     hasTypo ||= typo !== null;
     if (isConsequence) continue;
@@ -90,11 +93,12 @@ export function checkSyntax(document: LangiumDocument<Document>, symbols: Visibl
 export function typoAt(
   document: LangiumDocument<Document>,
   { line, character }: Position,
-  symbols: VisibleSymbols,
-  kinds: Kinds,
+  names: Declarations,
 ): { readonly message: string; readonly place: Span; readonly fixes: readonly Fix[] } | null {
   const row = document.textDocument.getText({ start: { line, character: 0 }, end: { line: line + 1, character: 0 } }).trimEnd();
-  const typo = findTypo(row, character, hintsOf(document, symbols, kinds));
+  const typo =
+    findTypo(row, character, hintsOf(document, names.symbols, names.kinds)) ??
+    findDetachedUnit(document.parseResult.value, row, document.textDocument.offsetAt({ line, character: 0 }), character, names);
   if (!typo) return null;
   const place = { file: document.uri.toString(), start: { line, character: typo.start }, end: { line, character: typo.end } };
   return { message: typo.message, place, fixes: fixesFor(typo, place, row.slice(typo.start, typo.end)) };

@@ -11,7 +11,7 @@ export interface Typo {
 }
 
 /** Maximum length of a line, in characters. Longer lines are not written by hand. */
-const MAX_LENGTH = 200;
+export const MAX_LENGTH = 200;
 
 /** Finds the mistake on a line that explains a syntax error at a column. Null when there is no known one. */
 export function findTypo(line: string, column: number, hints: Hints): Typo | null {

@@ -53,6 +53,7 @@ const MISTAKES: readonly (readonly [written: string, message: RegExp, right: str
     /An `expect` statement has one condition: write one statement per condition/,
     `${DESIGN}expect p95(f) < 1s\nexpect p99(f) < 2s`,
   ],
+  ['web_server w { replicas: 5 apples }', /^Unknown unit `apples`; this value is a number without a unit/, 'web_server w { replicas: 5 }'],
   ['cache c { ttl: 5 min }', /no space between a number and its unit: `5m`/, 'cache c { ttl: 5m }'],
   ['cache c { ttl: 30 seconds }', /no space between a number and its unit: `30s`/, 'cache c { ttl: 30s }'],
   ['cache c { ttl: 5m  capacity: 16 gb }', /no space between a number and its unit: `16GB`/, 'cache c { ttl: 5m  capacity: 16GB }'],
@@ -135,6 +136,15 @@ const MISTAKES: readonly (readonly [written: string, message: RegExp, right: str
 ];
 
 const WITHOUT_FIX: readonly (readonly [written: string, message: RegExp])[] = [
+  ['users u { rate: 5 apples }', /^Unknown unit `apples`; use a unit such as `\/s`, `\/min`/],
+  ['web_server w {\n  time: 8 parsecs\n}', /^Unknown unit `parsecs`; use a unit such as `us`, `ms`, `s`/],
+  ['web_server w { time: 8 parsecs  replicas: 2 }', /^Unknown unit `parsecs`; use a unit such as `us`/],
+  ['web_server w { time: exponential(8 parsecs) }', /^Unknown unit `parsecs`; use a unit such as `us`/],
+  ['load_balancer b { health_check: { interval: 8 parsecs } }', /^Unknown unit `parsecs`; use a unit such as `us`/],
+  [`${DESIGN}expect p99(f) < 5 apples`, /^Unknown unit `apples`; use a unit such as `us`/],
+  [scenario('at 5 apples: fail w'), /^Unknown unit `apples`; use a unit such as `us`/],
+  [scenario('at 5s: fail w for 5 apples'), /^Unknown unit `apples`; use a unit such as `us`/],
+  ['sql_database d { replicas: 2 shards }', /^`shards` needs a colon and a value/],
   ['web_server w:\n', /Put the properties of a component in braces: `web_server w \{ … \}`/],
   [`${FLOW}u ->`, /Expected a component after `->`/],
   [`${FLOW}u -> w ->`, /Expected a component after `->`/],
