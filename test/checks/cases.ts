@@ -242,13 +242,24 @@ export const CASES: readonly Case[] = [
     'users u { rate: 900/s } app_server s { time: 1ms  concurrency: 9 } cache c { ttl: 1h  keys: 1000 } sql_database d { time: 2ms  concurrency: 1 } flow f { u -> s  s -> c: read on miss -> d: read }',
     'users u { rate: 900/s } app_server s { time: 1ms  concurrency: 9 } cache c { ttl: 1h  keys: 1000 } sql_database d { time: 2ms  concurrency: 4 } flow f { u -> s  s -> c: read on miss -> d: read }',
   ),
-  quiet(
+  fixed(
     'cache/no-source',
-    'with a flow that loads missing values',
-    `${ENTRY} app_server s cache c { ttl: 1m } flow f { u -> s -> c: read }`,
-    `${ENTRY} app_server s cache c { ttl: 1m } sql_database d flow f { u -> s  s -> c: read on miss -> d: read }`,
+    'every flow loads missing values from the store that the reader calls',
+    `${ENTRY} app_server s cache c { ttl: 1m } sql_database e sql_database d flow f { u -> s -> c: read } flow g { u -> s -> c  s -> d: write }`,
+    `${ENTRY} app_server s cache c { ttl: 1m } sql_database e sql_database d flow f { u -> s -> c: read on miss -> d: read } flow g { u -> s -> c on miss -> d: read  s -> d: write }`,
   ),
-
+  fixed(
+    'cache/no-source',
+    'a connection loads missing values from a bucket',
+    `${ENTRY} app_server s cache c { ttl: 1m } object_storage b u -> s -> c`,
+    `${ENTRY} app_server s cache c { ttl: 1m } object_storage b u -> s -> c on miss -> b: read`,
+  ),
+  fixed(
+    'cache/no-source',
+    'a new database has the values',
+    `${ENTRY} app_server s\ncache c { ttl: 1m }\nflow f { u -> s -> c: read }`,
+    `${ENTRY} app_server s\ncache c { ttl: 1m }\nsql_database c_source\nflow f { u -> s -> c: read on miss -> c_source: read }`,
+  ),
   quiet(
     'cache/no-source',
     'with a flow that writes the values',

@@ -6,6 +6,7 @@ import { at, removeProperty, repair, rule, see, setProperty, type Rule, type Rul
 import { viewsOf } from '../../../modelling/view.js';
 import { isFilling, isLookup } from './calls.js';
 import { contentOf, entriesOf } from './content.js';
+import { missFixes } from './miss-fixes.js';
 
 const ON = 'cache';
 const GIB = 2 ** 30;
@@ -217,6 +218,8 @@ export const cacheRules: readonly Rule[] = [
           url: 'https://learn.microsoft.com/en-us/azure/architecture/patterns/cache-aside',
         },
       ],
+      fixable: true,
+      safe: false,
     },
     (cache, found, context) => {
       if (isDatabase(cache)) return;
@@ -229,6 +232,11 @@ export const cacheRules: readonly Rule[] = [
       found(
         first.call.source,
         `${flows}: a miss in ${cache.name} loads no value, and no component writes one; add \`on miss -> …: read\``,
+        ...missFixes(
+          cache,
+          alone.map(({ call }) => call),
+          context,
+        ),
         ...others.map(({ flow, call }) => see(call.source, `${flow.name} reads it here`)),
       );
     },

@@ -1,0 +1,42 @@
+import { isKind, type Architecture, type CallStep, type Change, type Component, type Fix } from '../../../model/index.js';
+import type { View } from '../../../modelling/behaviour.js';
+import { repair, type RuleContext } from '../../../modelling/rule.js';
+
+const MAX_STORES = 3;
+
+/**
+ * Fixes that load the value from a store after each of the lookups has missed. The stores of the cache's content come first, then those that
+ * a reader calls anyway. A design without a store gets a new one.
+ */
+export function missFixes(cache: View<'cache'>, lookups: readonly CallStep[], context: RuleContext): Fix[] {
+  const { architecture } = context;
+  // A kind or an imported file cannot name the stores of the design, and a caller that does not wait sees no miss.
+  const isEditable = ({ from, mode, source }: CallStep): boolean =>
+    mode === 'sync' && source.file === architecture.file && context.component(from)?.parent === null;
+  if (cache.component.parent !== null || !lookups.every(isEditable)) return [];
+  // Several flows can share one written call.
+  const ends = new Map(lookups.map(({ source }) => [`${source.end.line} ${source.end.character}`, { ...source, start: source.end }]));
+  const handlers = (store: string): Change[] =>
+    [...ends.values()].map((source) => ({ change: 'replace', source, text: ` on miss -> ${store}: read` }));
+  const called = new Set(lookups.flatMap(({ from }) => context.callees(from).map(({ id }) => id)));
+  const { content } = cache.component.properties;
+  const rank = ({ id, properties }: Component): number =>
+    (content !== undefined && [properties.holds].flat().includes(content) ? 2 : 0) + (called.has(id) ? 1 : 0);
+  const stores = architecture.components.filter((each) => each.parent === null && isKind(each, 'data_store'));
+  if (stores.length === 0) {
+    const name = unusedName(`${cache.name}_source`, architecture);
+    const addition: Change = { change: 'add', after: cache.id, text: `sql_database ${name}` };
+    return [repair(`Load missing values from a new database \`${name}\``, addition, ...handlers(name))];
+  }
+  return stores
+    .sort((a, b) => rank(b) - rank(a))
+    .slice(0, MAX_STORES)
+    .map(({ id }) => repair(`Add \`on miss -> ${id}: read\``, ...handlers(id)));
+}
+
+function unusedName(wanted: string, { components, flows }: Architecture): string {
+  const taken = new Set([...components, ...flows].map(({ name }) => name));
+  let name = wanted;
+  for (let number = 2; taken.has(name); number++) name = `${wanted}_${number}`;
+  return name;
+}
