@@ -1,6 +1,5 @@
 import * as v from 'valibot';
-import { readResults } from '../report/index.js';
-import type { FromResults, StoredRun } from '../server/protocol.js';
+import type { FromResults } from '../server/protocol.js';
 
 export const Name = v.pipe(v.string(), v.maxLength(1000));
 export const RevealMessage = v.strictObject({ type: v.literal('reveal'), component: Name });
@@ -22,15 +21,4 @@ const Message = v.variant('type', [
 export function readResultsMessage(message: unknown): FromResults | null {
   const read = v.safeParse(Message, message);
   return read.success ? read.output : null;
-}
-
-const StoredState = v.object({
-  run: v.object({ id: v.string(), title: v.string(), origin: v.exactOptional(v.string()), uri: v.string(), results: v.unknown() }),
-});
-
-/** Reads the run that a panel showed in the previous session; null without one. */
-export function readStoredRun(state: unknown): StoredRun | null {
-  const read = v.safeParse(StoredState, state);
-  const results = read.success ? readResults(read.output.run.results) : null;
-  return read.success && results ? { ...read.output.run, results } : null;
 }

@@ -1,16 +1,16 @@
-import { createHash } from 'node:crypto';
 import * as vscode from 'vscode';
-import type { FlowProgress } from '../modelling/metrics/results.js';
-import { readRunFile, RUN_VERSION, runReport, sharePage } from '../report/index.js';
+import { readRunFile, readStoredRun, RUN_VERSION, runLabel, runReport } from '../report/index.js';
 import { decodeText } from '../files/encoding.js';
 import type { StoredRun, ToResults } from '../server/protocol.js';
+import { watchDesign } from './design-watch.js';
 import { fileName } from './documents.js';
 import { resultsPage } from './page.js';
 import { pickTarget, setUpPanel, showComponent, showLine } from './panel-support.js';
 import { placeResults, untilDiagramShows } from './results-column.js';
-import { readStoredRun, readResultsMessage } from './results-messages.js';
+import { readResultsMessage } from './results-messages.js';
 import { save } from './save.js';
 import type { Server } from './server.js';
+import { saveSharedPage } from './share.js';
 import { bringToFront, tabsOf } from './tabs.js';
 
 export const RESULTS_VIEW = 'arch.results';
@@ -35,6 +35,8 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
   #opening: Promise<void> | undefined;
   /** Latest progress message of a running simulation. */
   #progress: ToResults | null = null;
+  /** Watches the design of the shown run while the panel is open. */
+  #watch: vscode.Disposable | undefined;
 
   constructor(
     private readonly extension: vscode.Uri,
@@ -65,14 +67,19 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
     this.#showTitle();
   }
 
-  showProgress(title: string, ratio: number, flows: readonly FlowProgress[]): void {
-    this.#progress = { type: 'running', title, ratio, flows };
+  showProgress(progress: Omit<Extract<ToResults, { type: 'running' }>, 'type'>): void {
+    this.#progress = { type: 'running', ...progress };
     void this.#post(this.#progress);
   }
 
   showEnd(error: string | null): void {
     this.#progress = null;
     void this.#post({ type: 'ended', error });
+  }
+
+  /** The number of the next run. */
+  get nextNumber(): number {
+    return Math.max(0, ...this.#runs.map(({ number = 0 }) => number)) + 1;
   }
 
   /** Shows a run and stores it for comparisons. */
@@ -129,6 +136,7 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
     this.#panel = panel;
     panel.onDidDispose(() => {
       this.#panel = undefined;
+      this.#watch?.dispose();
     });
     panel.webview.onDidReceiveMessage((message: unknown) => {
       this.#handleMessage(message).catch((error: unknown) => {
@@ -186,10 +194,17 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
     const run = this.#shown;
     if (!run) return;
     this.#showTitle();
-    const others = this.#runs.filter(({ id }) => id !== run.id).map(({ id, title }) => ({ id, title }));
-    const base = this.#base?.id === run.id ? null : this.#base;
+    const others = this.#runs.filter((each) => each.id !== run.id && isSameDesign(each, run)).map((each) => labelled(each, run));
+    const base = others.find(({ id }) => id === this.#base?.id) ?? null;
     this.#runner?.showComparison(run, base);
-    void this.#post({ type: 'run', run, base, others });
+    void this.#post({ type: 'run', run, base, others: others.map(({ id, title }) => ({ id, title })) });
+    this.#watchDesign(run);
+  }
+
+  #watchDesign({ uri, design }: StoredRun): void {
+    const report = (isOutdated: boolean): void => void this.#post({ type: 'outdated', isOutdated });
+    this.#watch?.dispose();
+    this.#watch = design && this.#panel && watchDesign(this.server, this.output, { uri, hash: design.hash }, report);
   }
 
   #showTitle(): void {
@@ -218,20 +233,22 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
 
   async #share({ results, title }: StoredRun): Promise<void> {
     const target = await pickTarget(title, 'html', { 'Web page': ['html'] }, 'Share Simulation Results');
-    if (!target) return;
-    const read = async (name: string): Promise<string> =>
-      new TextDecoder().decode(await vscode.workspace.fs.readFile(vscode.Uri.joinPath(this.extension, 'dist', 'webview', name)));
-    const [script, style] = [await read('results.js'), await read('results.css')];
-    const page = sharePage({ title, results, script, style, scriptHash: hashOf(script), styleHash: hashOf(style) });
-    await save(target, page);
+    if (target) await saveSharedPage(this.extension, target, { title, panel: 'results', data: results });
   }
+}
+
+/** True for runs of one file, and for those of copies and saved runs whose architecture has the same name. */
+function isSameDesign(a: StoredRun, b: StoredRun): boolean {
+  return (a.uri !== '' && a.uri === b.uri) || a.results.architecture === b.results.architecture;
+}
+
+/** An earlier run with a title that names its differences from the shown one. */
+function labelled(run: StoredRun, shown: StoredRun): StoredRun {
+  const file = run.uri === '' || run.uri === shown.uri ? '' : ` (${fileName(vscode.Uri.parse(run.uri))})`;
+  return { ...run, title: runLabel(run, shown) + file };
 }
 
 /** Title of a run, such as `shop, primary_lost`. */
 export function titleOf(architecture: string, scenario: string | null): string {
   return scenario === null ? architecture : `${architecture}, ${scenario}`;
-}
-
-function hashOf(text: string): string {
-  return `sha256-${createHash('sha256').update(text).digest('base64')}`;
 }

@@ -43,6 +43,7 @@ const WATCHED_FILES = '**/{*.[aA][rR][cC][hH],*.[cC][sS][vV],.archrc.json}';
 interface Requests {
   readonly 'arch/diagram': readonly [DiagramParams, DiagramResult];
   readonly 'arch/source': readonly [DocumentParams, string | null];
+  readonly 'arch/designHash': readonly [DocumentParams, string | null];
   readonly 'arch/componentAt': readonly [ComponentAtParams, ComponentAtResult];
   readonly 'arch/locate': readonly [LocateParams, LocateResult];
   readonly 'arch/edit': readonly [EditParams, EditResult];

@@ -3,8 +3,8 @@ import * as v from 'valibot';
 import * as vscode from 'vscode';
 import { playbackOf } from '../diagram/graph/run-playback.js';
 import type { Results } from '../modelling/metrics/results.js';
-import { progressText, RunTime } from '../report/index.js';
-import { OUTLINE, SIMULATE, type OutlineResult, type SimulateResult, type StoredRun } from '../server/protocol.js';
+import { nameText, progressText, RunTime, type TitleList } from '../report/index.js';
+import { OUTLINE, SIMULATE, type OutlineResult, type SimulateResult, type StoredRun, type Titled } from '../server/protocol.js';
 import type { DiagramPanels } from './diagram-panels.js';
 import { fileName } from './documents.js';
 import { originOf } from './panel-support.js';
@@ -55,7 +55,7 @@ export class Simulations implements vscode.Disposable {
     const parsedArgument = v.safeParse(Argument, argument);
     const scenario = parsedArgument.success ? parsedArgument.output.scenario : await pickScenario(outline);
     if (scenario === undefined) return undefined;
-    return this.#runNow(document, outline.name, parsedArgument.success ? parsedArgument.output : { scenario });
+    return this.#runNow(document, outline, parsedArgument.success ? parsedArgument.output : { scenario });
   }
 
   /** Repeats the last simulation with the current source. Before the first one, asks for a scenario. */
@@ -86,10 +86,9 @@ export class Simulations implements vscode.Disposable {
     return this.server.request(SIMULATE, this.#params(document, { scenario }, randomUUID()), token);
   }
 
-  async #runNow(document: vscode.TextDocument, name: string, argument: Argument): Promise<Results | undefined> {
+  async #runNow(document: vscode.TextDocument, outline: OutlineResult, argument: Argument): Promise<Results | undefined> {
     this.#last = { uri: document.uri, argument };
-    const title = titleOf(name, argument.scenario);
-    const result = await this.#simulate(document, title, argument).catch((error: unknown) => {
+    const result = await this.#simulate(document, outline, argument).catch((error: unknown) => {
       this.results.showEnd(messageOf(error));
       throw error;
     });
@@ -102,10 +101,11 @@ export class Simulations implements vscode.Disposable {
       void vscode.window.showErrorMessage(result.error);
       return undefined;
     }
-    const time = new Date().toLocaleTimeString([], { hour: '2-digit', minute: '2-digit', second: '2-digit' });
     this.results.show({
       id: randomUUID(),
-      title: `${title} ${time}`,
+      title: titleOf(outline.name, argument.scenario),
+      number: this.results.nextNumber,
+      design: result.design,
       origin: originOf(document.uri),
       uri: document.uri.toString(),
       results: result.results,
@@ -117,7 +117,9 @@ export class Simulations implements vscode.Disposable {
   }
 
   /** Returns undefined when the run was cancelled. */
-  async #simulate(document: vscode.TextDocument, title: string, argument: Argument): Promise<SimulateResult | undefined> {
+  async #simulate(document: vscode.TextDocument, outline: OutlineResult, argument: Argument): Promise<SimulateResult | undefined> {
+    const title = argument.scenario === null ? outline.name : nameText(titleList(outline.scenarios), argument.scenario);
+    const titles = titleList(outline.flows);
     const run = randomUUID();
     const cancellation = new vscode.CancellationTokenSource();
     this.#cancellations.add(cancellation);
@@ -147,8 +149,9 @@ export class Simulations implements vscode.Disposable {
             report.report({ increment: percent - shown, message: timeLeft === null ? `${percent} %` : `${percent} %, ${timeLeft} left` });
             status.text = `$(loading~spin) Simulating ${percent} %`;
             const flows = event.flows ?? [];
-            status.tooltip = [`Simulating ${title}. Click to stop.`, ...flows.map((flow) => `${progressText(flow)} so far`)].join('\n');
-            this.results.showProgress(title, event.ratio, flows);
+            const lines = flows.map((each) => `${progressText({ ...each, flow: nameText(titles, each.flow) })} so far`);
+            status.tooltip = [`Simulating ${title}. Click to stop.`, ...lines].join('\n');
+            this.results.showProgress({ title, ratio: event.ratio, flows, titles });
             shown = percent;
           });
           try {
@@ -211,6 +214,10 @@ async function pickScenario(outline: OutlineResult): Promise<string | null | und
     matchOnDescription: true,
   });
   return picked?.scenario;
+}
+
+function titleList(all: readonly Titled[]): TitleList {
+  return all.map(({ name, title }) => [name, title]);
 }
 
 function messageOf(error: unknown): string {

@@ -3,7 +3,7 @@ import { componentAt, viewsOf } from '../modelling/view.js';
 import type { Architecture } from '../model/index.js';
 import { provenance, withInterval } from './metric-text.js';
 import { BEFORE, eventAt, lengthOf, reactionOf, runOf, trialOf, VERDICT, type Run } from './scorecard/trials.js';
-import { reportHtml, reportMarkdown, reportText, type Report, type Section } from './sections.js';
+import { reportMarkdown, reportText, type Report, type Section } from './sections.js';
 import type { TextFormat } from './text.js';
 
 /**
@@ -61,10 +61,6 @@ export function strategiesText(architecture: string, strategies: readonly Strate
 
 export function strategiesMarkdown(architecture: string, strategies: readonly StrategyFigures[]): string {
   return reportMarkdown(reportOf(architecture, strategies));
-}
-
-export function strategiesHtml(architecture: string, strategies: readonly StrategyFigures[]): string {
-  return reportHtml(reportOf(architecture, strategies));
 }
 
 function reportOf(architecture: string, strategies: readonly StrategyFigures[]): Report {

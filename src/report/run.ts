@@ -91,8 +91,8 @@ export function expectationLines(expectations: readonly ExpectationResult[]): st
   });
 }
 
-function titleOf(results: Results): string {
-  return results.scenario === null ? results.architecture : `${results.architecture}: ${results.scenario}`;
+function titleOf({ architecture, scenario, titles }: TitledResults): string {
+  return scenario === null ? architecture : `${architecture}: ${nameText(titles?.scenarios, scenario)}`;
 }
 
 /** The settings of a run: replications, time, events, seed. */
@@ -105,12 +105,14 @@ export function provenanceOf({ engine, run, seed }: Results): string {
 }
 
 /** The main tables. With `hasCost`, the components have a cost column and a total. */
-function mainSections(results: Results, hasCost = false): Section[] {
-  const components = Object.entries(results.components).map(([id, { metrics }]) => [id, metrics] as const);
+function mainSections(results: TitledResults, hasCost = false): Section[] {
+  const { titles } = results;
+  const flows = Object.entries(results.flows).map(([id, metrics]) => [nameText(titles?.flows, id), metrics] as const);
+  const components = Object.entries(results.components).map(([id, { metrics }]) => [nameText(titles?.components, id), metrics] as const);
   return [
     expectationSection(results.expectations),
     faultSection(results),
-    metricSection('Flows', Object.entries(results.flows), FLOW_COLUMNS),
+    metricSection('Flows', flows, FLOW_COLUMNS),
     metricSection('Flows by location', locationsOf(results), FLOW_COLUMNS),
     hasCost
       ? metricSection('Components', [...components, ['total', results.whole]], [...COMPONENT_COLUMNS, 'cost'])
@@ -160,9 +162,9 @@ function faultSection({ faults }: Results): Section {
 }
 
 /** Metrics by flow and user location, with a name for each row. */
-function locationsOf({ locations = {} }: Results): (readonly [string, Metrics])[] {
+function locationsOf({ locations = {}, titles }: TitledResults): (readonly [string, Metrics])[] {
   return Object.entries(locations).flatMap(([flow, places]) =>
-    Object.entries(places).map(([location, metrics]) => [`${flow} from ${location}`, metrics] as const),
+    Object.entries(places).map(([location, metrics]) => [`${nameText(titles?.flows, flow)} from ${location}`, metrics] as const),
   );
 }
 

@@ -1,9 +1,9 @@
-import type { Results } from '../modelling/metrics/results.js';
-
 export interface SharedPage {
   readonly title: string;
-  readonly results: Results;
-  /** The bundles of the results panel, as text. */
+  /** The panel that shows the data. It is also the id of its root element. */
+  readonly panel: 'results' | 'report';
+  readonly data: unknown;
+  /** The bundles of the panel, as text. */
   readonly script: string;
   readonly style: string;
   /** Hashes of the script and the style for the content security policy: `sha256-…`. */
@@ -11,17 +11,17 @@ export interface SharedPage {
   readonly styleHash: string;
 }
 
-/** The element that holds the results of a shared page. */
+/** The element that holds the data of a shared page. */
 export const SHARED_DATA = 'spandrel-results';
 
 /**
- * Renders a run as one HTML file with the results panel and its data. The page loads nothing. Its content security policy allows only this
- * script and this style sheet, by their hashes.
+ * Renders a run or a report as one HTML file with its panel and its data. The page loads nothing. Its content security policy allows only
+ * this script and this style sheet, by their hashes.
  */
-export function sharePage({ title, results, script, style, scriptHash, styleHash }: SharedPage): string {
+export function sharePage({ title, panel, data, script, style, scriptHash, styleHash }: SharedPage): string {
   const policy = `default-src 'none'; script-src '${scriptHash}'; style-src '${styleHash}'; img-src data:`;
   // A `<` in the data could end the script element.
-  const data = JSON.stringify(results).replaceAll('<', '\\u003c');
+  const json = JSON.stringify(data, withoutFolders).replaceAll('<', '\\u003c');
   return `<!DOCTYPE html>
 <html lang="en">
 <head>
@@ -32,12 +32,17 @@ export function sharePage({ title, results, script, style, scriptHash, styleHash
 <style>${style}</style>
 </head>
 <body class="shared">
-<div id="results"></div>
-<script type="application/json" id="${SHARED_DATA}">${data}</script>
+<div id="${panel}"></div>
+<script type="application/json" id="${SHARED_DATA}">${json}</script>
 <script>${script}</script>
 </body>
 </html>
 `;
+}
+
+/** Reduces the URI of a file to its name, so that a shared page does not reveal the folders of its author. */
+function withoutFolders(key: string, value: unknown): unknown {
+  return key === 'file' && typeof value === 'string' ? value.slice(value.lastIndexOf('/') + 1) : value;
 }
 
 /** Escapes user text for HTML, also within attributes. */

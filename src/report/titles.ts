@@ -11,7 +11,7 @@ export interface Titles {
   readonly scenarios: TitleList;
 }
 
-/** Results in the editor. Those of the command line and of older files have no titles. */
+/** Results in the editor and in a shared page. The JSON of the command line and older files have no titles. */
 export interface TitledResults extends Results {
   readonly titles?: Titles;
 }
@@ -24,14 +24,19 @@ export function titlesOf({ components, flows, scenarios }: Architecture): Titles
   };
 }
 
-/** Null without a title, and when the title only repeats the id. */
-export function titleIn(list: TitleList | undefined, id: string): string | null {
-  const title = list?.find(([each]) => each === id)?.[1] ?? null;
-  return title === id || title?.trim() === '' ? null : title;
+/**
+ * The parts of a name: the title, and the id when it differs from the title in more than case and separators. Without a title, the id is the
+ * label.
+ */
+export function nameParts(list: TitleList | undefined, id: string): { readonly label: string; readonly id: string | null } {
+  const title = list?.find(([each]) => each === id)?.[1] ?? '';
+  if (title.trim() === '') return { label: id, id: null };
+  const letters = (text: string): string => text.toLowerCase().replace(/[\s_-]/g, '');
+  return { label: title, id: letters(title) === letters(id) ? null : id };
 }
 
 /** Title and id as plain text: `Storefront (web)`. */
-export function nameText(list: TitleList | undefined, id: string): string {
-  const title = titleIn(list, id);
-  return title === null ? id : `${title} (${id})`;
+export function nameText(list: TitleList | undefined, name: string): string {
+  const { label, id } = nameParts(list, name);
+  return id === null ? label : `${label} (${id})`;
 }

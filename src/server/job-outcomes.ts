@@ -2,6 +2,7 @@ import type { Architecture } from '../model/index.js';
 import type { Results } from '../modelling/metrics/results.js';
 import { titlesOf } from '../report/index.js';
 import type { Outcome } from '../workers/worker-pool.js';
+import { designHash, snapshotOf } from './design-snapshot.js';
 import type { ReportResult, SimulateResult } from './protocol.js';
 import type { MeasuredReport } from './report-protocol.js';
 
@@ -11,7 +12,7 @@ export function simulateResult(outcome: Outcome<Results>, architecture: Architec
   if (outcome.type === 'done') {
     const { result } = outcome;
     return result.error === undefined
-      ? { ok: true, results: { ...result, titles: titlesOf(architecture) } }
+      ? { ok: true, results: { ...result, titles: titlesOf(architecture) }, design: snapshotOf(architecture) }
       : { ok: false, error: result.error };
   }
   const problem = { start: 'The simulator could not be started', thread: 'The simulation stopped', job: 'The simulator failed' }[
@@ -21,9 +22,9 @@ export function simulateResult(outcome: Outcome<Results>, architecture: Architec
 }
 
 /** The answer to a request for a report. */
-export function reportResult(outcome: Outcome<MeasuredReport>): ReportResult {
+export function reportResult(outcome: Outcome<MeasuredReport>, architecture: Architecture): ReportResult {
   if (outcome.type === 'cancelled') return { ok: false, error: 'The report was cancelled.' };
-  if (outcome.type === 'done') return { ok: true, ...outcome.result };
+  if (outcome.type === 'done') return { ok: true, ...outcome.result, hash: designHash(architecture) };
   const problem = { start: 'The report could not be started', thread: 'The report stopped', job: 'The report failed' }[outcome.cause];
   return { ok: false, error: `${problem}: ${outcome.error}` };
 }

@@ -11,7 +11,7 @@ import type { DesignEdit, Range } from '../model/index.js';
 import type { Decisions, Exported } from '../export/index.js';
 import type { Answer } from '../optimize/answer.js';
 import type { Replacement } from '../optimize/design-text.js';
-import type { TitledResults } from '../report/index.js';
+import type { DesignSnapshot, TitledResults, TitleList } from '../report/index.js';
 import type { MeasuredReport } from './report-protocol.js';
 
 export interface DocumentParams {
@@ -45,6 +45,9 @@ export interface Titled {
 
 /** The text that belongs to the diagram. Null when there is no diagram. */
 export const SOURCE = 'arch/source';
+
+/** The hash of the last design without errors, as runs and reports have it. Null when there is none. */
+export const DESIGN_HASH = 'arch/designHash';
 
 /** The component at a position, and the position of a component. */
 export const COMPONENT_AT = 'arch/componentAt';
@@ -138,7 +141,8 @@ export const OUTLINE = 'arch/outline';
 export interface OutlineResult {
   readonly name: string;
   readonly scenarios: readonly { readonly name: string; readonly title: string | null; readonly place: Place }[];
-  readonly views: readonly { readonly name: string; readonly title: string | null }[];
+  readonly flows: readonly Titled[];
+  readonly views: readonly Titled[];
   /** In the order of the text, with those of scenarios. */
   readonly expectations: readonly { readonly text: string; readonly scenario: string | null; readonly place: Place }[];
   /** Number of errors in the text. Simulations need 0. */
@@ -156,7 +160,9 @@ export interface SimulateParams extends DocumentParams {
   /** Id of the run in progress notifications. */
   readonly run: string;
 }
-export type SimulateResult = { readonly ok: true; readonly results: TitledResults } | { readonly ok: false; readonly error: string };
+export type SimulateResult =
+  | { readonly ok: true; readonly results: TitledResults; readonly design: DesignSnapshot }
+  | { readonly ok: false; readonly error: string };
 
 /** Measures the scorecard or the recovery strategies. Its progress covers all simulations of the report. Cancelled in the same way. */
 export const REPORT = 'arch/report';
@@ -166,7 +172,7 @@ export interface ReportParams extends DocumentParams {
   /** Id of the run in progress notifications. */
   readonly run: string;
 }
-export type ReportResult = ({ readonly ok: true } & MeasuredReport) | { readonly ok: false; readonly error: string };
+export type ReportResult = ({ readonly ok: true; readonly hash: string } & MeasuredReport) | { readonly ok: false; readonly error: string };
 
 /** Compares a design with an earlier version. While the text has errors, the last design without is compared. */
 export const COMPARE = 'arch/compare';
@@ -297,6 +303,9 @@ export interface StoredRun {
   readonly id: string;
   /** `shop, primary_lost`. */
   readonly title: string;
+  /** Counts the runs of a window. A run from a file has neither a number nor a design. */
+  readonly number?: number;
+  readonly design?: DesignSnapshot;
   /** The file and the time of the run: `shop.arch · 17:56`. */
   readonly origin?: string;
   /** URI of the document. Empty for a run from another machine. */
@@ -306,7 +315,15 @@ export interface StoredRun {
 
 /** From the extension to the results panel. */
 export type ToResults =
-  | { readonly type: 'running'; readonly title: string; readonly ratio: number; readonly flows: readonly FlowProgress[] }
+  | {
+      readonly type: 'running';
+      readonly title: string;
+      readonly ratio: number;
+      readonly flows: readonly FlowProgress[];
+      /** The titles of the flows. */ readonly titles: TitleList;
+    }
+  /** Whether the design has changed since the shown run. */
+  | { readonly type: 'outdated'; readonly isOutdated: boolean }
   /** The run ended without results. `error` is null when the user stopped it. */
   | { readonly type: 'ended'; readonly error: string | null }
   /** Show a run, and compare it with `base` if there is one. */
@@ -314,7 +331,7 @@ export type ToResults =
       readonly type: 'run';
       readonly run: StoredRun;
       readonly base: StoredRun | null;
-      /** Other runs for a comparison, newest first. */
+      /** Other runs of the design, newest first. Their titles name their differences from `run`. */
       readonly others: readonly { readonly id: string; readonly title: string }[];
     };
 

@@ -4,10 +4,8 @@ import { removePrototypes, type Architecture, type Finding } from '../model/inde
 import {
   comparePlans,
   measureStrategies,
-  scorecardHtml,
   scorecardMarkdown,
   scorecardOf,
-  strategiesHtml,
   strategiesMarkdown,
   titlesOf,
   type Run,
@@ -44,7 +42,6 @@ export async function measureReport(
     const strategies = await measureStrategies(architecture, solved, [], (run) => simulateHere(run, seed, onProgress));
     return {
       report: strategiesMarkdown(architecture.name, strategies),
-      html: strategiesHtml(architecture.name, strategies),
       content: { about, ...design, plans: comparePlans(architecture, strategies) },
     };
   }
@@ -61,7 +58,7 @@ export async function measureReport(
   };
   try {
     const card = await scorecardOf({ architecture, solved, findings, atOnce: AT_ONCE, simulate, onProgress });
-    return { report: scorecardMarkdown(card, fileName), html: scorecardHtml(card, fileName), content: { about, ...design, card } };
+    return { report: scorecardMarkdown(card, fileName), content: { about, ...design, card } };
   } finally {
     helpers.dispose();
   }

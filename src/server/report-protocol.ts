@@ -11,12 +11,10 @@ export type ReportContent = {
 export interface MeasuredReport {
   /** The report as Markdown. */
   readonly report: string;
-  /** The report as a page without scripts. */
-  readonly html: string;
   readonly content: ReportContent;
 }
 
-/** From the extension to a report panel: its complete state. */
+/** From the extension to a report panel: its complete state. The panel stores it for the next session. */
 export interface ReportState {
   readonly type: 'report';
   readonly about: ReportContent['about'];
@@ -27,8 +25,19 @@ export interface ReportState {
   /** Progress from 0 to 1 while a measurement runs. */
   readonly ratio: number | null;
   readonly error: string | null;
-  /** True when the text has changed since the measurement. */
+  /** True when the design has changed since the measurement. */
   readonly isOutdated: boolean;
+  /** Data that only the extension reads. A shared page has none. */
+  readonly source?: ReportSource;
+}
+
+export interface ReportSource {
+  /** URI of the document. */
+  readonly uri: string;
+  /** The version of the extension. The content of another version can have another shape. */
+  readonly version: string;
+  /** The hash of the measured design, and the report as Markdown. Null before the first measurement has ended. */
+  readonly measured: { readonly hash: string; readonly markdown: string } | null;
 }
 
 /** From a report panel to the extension, which validates each message. */

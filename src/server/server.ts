@@ -11,6 +11,7 @@ import { addressOf } from '../modelling/rule-sources.js';
 import { LIBRARY } from '../modelling/generated/library.js';
 import { metricList } from '../report/index.js';
 import { addComparisons, type ComparisonHost } from './comparisons.js';
+import { designHash } from './design-snapshot.js';
 import { createDesignStore, type DesignStore } from './design-store.js';
 import type { AnalysisCache } from './analysis-cache.js';
 import { detailsOf, paletteOf, writtenFlows } from './details.js';
@@ -133,6 +134,12 @@ function addDesignRequests(
     return designs.get(uri)?.text ?? null;
   });
 
+  connection.onRequest(protocol.DESIGN_HASH, async ({ uri }: protocol.DocumentParams, token: CancellationToken): Promise<string | null> => {
+    await language.waitUntilBuilt(uri, token);
+    const design = designs.get(uri);
+    return design && designHash(design.architecture);
+  });
+
   connection.onRequest(
     protocol.COMPONENT_AT,
     async ({ uri, line, character }: protocol.ComponentAtParams, token: CancellationToken): Promise<protocol.ComponentAtResult> => {
@@ -199,6 +206,7 @@ function addDesignRequests(
       return {
         name: architecture?.name ?? '',
         scenarios: architecture?.scenarios.map((each) => ({ ...titled(each), place: placeOf(each.nameSource) })) ?? [],
+        flows: architecture?.flows.map(titled) ?? [],
         views: architecture?.views.map(titled) ?? [],
         expectations: architecture
           ? [
@@ -287,7 +295,7 @@ function addReport(
         },
         signalOf(token),
       );
-      return reportResult(outcome);
+      return reportResult(outcome, architecture);
     },
   );
 }

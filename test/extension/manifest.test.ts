@@ -13,7 +13,7 @@ const commands = contributes.commands.map((each) => each.command);
 
 describe('the manifest', () => {
   test('the extension is activated only for Arch files, its commands and its panels', () => {
-    expect(manifest.activationEvents).toEqual(['onWebviewPanel:arch.diagram', 'onWebviewPanel:arch.results']);
+    expect(manifest.activationEvents).toEqual(['diagram', 'results', 'scorecard', 'recovery'].map((view) => `onWebviewPanel:arch.${view}`));
   });
 
   test('declared and registered commands are the same', () => {

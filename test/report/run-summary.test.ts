@@ -181,7 +181,8 @@ describe('a shared page', () => {
     const evil = '</script><script>alert(1)</script><!--';
     const page = sharePage({
       title: evil,
-      results: { ...CALM, architecture: evil, notes: [evil] },
+      panel: 'results',
+      data: { ...CALM, architecture: evil, notes: [evil] },
       script: 'run()',
       style: 'b{}',
       scriptHash: 'sha256-a',

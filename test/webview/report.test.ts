@@ -3,14 +3,15 @@ import { readFileSync } from 'node:fs';
 import { build } from 'esbuild';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { simulateArchitecture, solveArchitecture } from '../../src/analysis/index.js';
-import { checkArchitecture } from '../../src/checks/index.js';
+import { solveArchitecture } from '../../src/analysis/index.js';
 import { reportPage } from '../../src/extension/page.js';
-import { comparePlans, scorecardOf, titlesOf } from '../../src/report/index.js';
+import { comparePlans, titlesOf } from '../../src/report/index.js';
 import type { ReportContent, ReportState } from '../../src/server/report-protocol.js';
 import { design } from '../kinds/design.js';
 import { axeViolations } from '../support/axe.js';
 import { newPage } from '../support/browser.js';
+import { measureScorecard } from './measured-scorecard.js';
+import { sharedPage } from './shared-page.js';
 import { THEMES, type ThemeName } from './themes.js';
 
 /** The test answers all requests to this address itself. */
@@ -23,6 +24,7 @@ flow order "Place an order" { u -> api -> db: write }
 expect p99(order) < 200ms`;
 
 let page: Page;
+let bundles: { readonly script: string; readonly style: string };
 let scorecard: ReportContent;
 let recovery: ReportContent;
 
@@ -33,6 +35,8 @@ beforeAll(async () => {
     outdir: 'out',
     write: false,
   });
+  const textOf = (ending: string): string => outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? '';
+  bundles = { script: textOf('.js'), style: textOf('.css') };
   page = await newPage({ viewport: { width: 320, height: 900 } });
   await page.route(`${ORIGIN}/*`, (route) => {
     const file = outputFiles.find(({ path }) =>
@@ -52,18 +56,11 @@ beforeAll(async () => {
     window.acquireVsCodeApi = () => ({
       postMessage: (message: never) => window.said.push(message),
       getState: () => null,
-      setState: () => null,
+      setState: (kept: unknown) => (window.kept = kept),
     });
   });
   const architecture = await design(TEXT);
-  const solved = solveArchitecture(architecture);
-  const card = await scorecardOf({
-    architecture,
-    solved,
-    findings: checkArchitecture(architecture, solved),
-    atOnce: 1,
-    simulate: (run) => Promise.resolve(simulateArchitecture(run.architecture, { ...run, seed: 1 })),
-  });
+  const card = await measureScorecard(architecture);
   scorecard = { about: 'scorecard', name: 'shop', title: TITLE, titles: titlesOf(architecture), card };
   const ledger = await design(readFileSync('examples/recovery.arch', 'utf8'));
   const plans = comparePlans(ledger, solveArchitecture(ledger).strategies ?? []);
@@ -103,10 +100,10 @@ test('the scorecard has a verdict for each quality, links to components by title
   expect(await page.locator('.row').count()).toBe(7);
   const faults = row('Fault tolerance');
   expect(await faults.getByRole('img').getAttribute('aria-label')).toBe('Fails');
-  expect(await faults.locator('.summary').textContent()).toContain(`The loss of one machine of ${TITLE} api breaks an objective`);
+  expect(await faults.locator('.summary').textContent()).toContain(`The loss of one machine of ${TITLE} (api) breaks an objective`);
   expect(await faults.locator('.entries').count()).toBe(0);
   await faults.getByRole('button', { expanded: false }).press('Enter');
-  await faults.getByRole('button', { name: 'Orders db' }).click();
+  await faults.getByRole('button', { name: 'Orders (db)' }).click();
   expect(await lastMessage()).toEqual({ type: 'reveal', component: 'db' });
   expect(await page.locator('img').count()).toBe(0);
 });
@@ -120,6 +117,7 @@ test('the recovery comparison marks the current and the cheapest strategy, and w
   expect(await lastMessage()).toEqual({ type: 'strategy', plan: 'plan', strategy: 'pilot_light' });
   await show({ ...recovery, about: 'recovery', plans: [] });
   await page.getByText('The design has no recovery plan').waitFor();
+  expect(await page.getByText('The line on a bar').count()).toBe(0);
 });
 
 test('a measurement can be stopped, and a report says when it is outdated or has failed', async () => {
@@ -130,6 +128,37 @@ test('a measurement can be stopped, and a report says when it is outdated or has
   expect(await page.getByRole('alert').textContent()).toBe('The file has 1 error');
   await page.getByRole('status').getByRole('button', { name: 'Measure Again' }).click();
   expect(await lastMessage()).toEqual({ type: 'again' });
+});
+
+test('the panel stores its report for the next session', async () => {
+  const source = { uri: 'file:///shop.arch', version: '1.0.0', measured: { hash: 'a', markdown: '# shop' } };
+  await show(recovery, { source });
+  expect(await page.evaluate(() => window.kept)).toMatchObject({ content: { name: 'ledger' }, source });
+});
+
+test('a shared report has the rows and details of the panel, and no actions, links or folders', async () => {
+  const shared = await newPage({});
+  for (const content of [scorecard, recovery]) {
+    await show(content);
+    const data: ReportState = {
+      type: 'report',
+      about: content.about,
+      origin: 'shop.arch',
+      content,
+      ratio: null,
+      error: null,
+      isOutdated: false,
+    };
+    const html = sharedPage({ title: TITLE, panel: 'report', data, ...bundles });
+    expect(html).not.toContain('file:///');
+    await shared.goto('about:blank');
+    await shared.setContent(html);
+    expect(await shared.locator('.row').allTextContents()).toEqual(await page.locator('.row').allTextContents());
+    await shared.locator('h2 button').first().click();
+    await shared.getByRole('heading', { name: 'Metrics' }).waitFor();
+    expect(await shared.locator('button:not(h2 button), img').count()).toBe(0);
+  }
+  await shared.close();
 });
 
 test('both reports fit into 320 pixels and have no axe violations in any theme', async () => {

@@ -1,5 +1,4 @@
 // Runs the results panel as in VS Code: the real bundle with its real content security policy. Also tests the shared file.
-import { createHash } from 'node:crypto';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -11,12 +10,12 @@ import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { resultsPage } from '../../src/extension/page.js';
 import type { Results } from '../../src/modelling/metrics/results.js';
-import { sharePage } from '../../src/report/index.js';
 import type { FromResults, StoredRun, ToResults } from '../../src/server/protocol.js';
 import { HOSTILE } from '../diagram/hostile.js';
 import { simulated } from '../kinds/design.js';
 import { axeViolations } from '../support/axe.js';
 import { newPage } from '../support/browser.js';
+import { sharedPage } from './shared-page.js';
 import { THEMES, type ThemeName } from './themes.js';
 
 const root = path.resolve(import.meta.dirname, '../..');
@@ -220,16 +219,27 @@ describe('the results panel', () => {
     const page = await open();
     await page.getByRole('button', { name: 'Run Simulation…' }).click();
     expect((await heard(page)).at(-1)).toEqual({ type: 'simulate' });
-    await tell(page, { type: 'running', title: 'order, dead', ratio: 0.42, flows: SO_FAR });
+    await tell(page, { type: 'running', title: 'order, dead', ratio: 0.42, flows: SO_FAR, titles: [['order', 'Buy']] });
     await page.getByRole('status').getByText('Simulating order, dead, 42 %').waitFor();
     const partial = page.getByRole('table', { name: 'Preliminary results' });
-    expect(await partial.getByRole('row', { name: /^order/ }).allTextContents()).toEqual(['order80/s200ms–']);
+    expect(await partial.getByRole('row', { name: /^Buy/ }).allTextContents()).toEqual(['Buy (order)80/s200ms–']);
     await page.getByRole('button', { name: 'Stop' }).click();
     expect((await heard(page)).at(-1)).toEqual({ type: 'stop' });
     await tell(page, { type: 'ended', error: 'The simulator failed: no memory' });
     await page.getByRole('alert').getByText('The simulator failed: no memory').waitFor();
     expect(await page.getByRole('status').count()).toBe(0);
     expect(await partial.count()).toBe(0);
+  });
+
+  test('marks a run as outdated until another one is shown, and offers to run again', async () => {
+    const page = await open();
+    await show(page);
+    await tell(page, { type: 'outdated', isOutdated: true });
+    const notice = page.getByRole('status').filter({ hasText: 'The design has changed since this run.' });
+    await notice.getByRole('button', { name: 'Run Again' }).click();
+    expect((await heard(page)).at(-1)).toEqual({ type: 'again' });
+    await tell(page, { type: 'run', run: other, base: null, others: [] });
+    await notice.waitFor({ state: 'detached' });
   });
 
   test('shows hostile names as text', async () => {
@@ -272,7 +282,7 @@ describe('the results panel', () => {
       const page = await open(theme);
       const violations = (): Promise<string[]> => axeViolations(page, theme === 'light' ? undefined : 'colours');
       expect(await violations()).toEqual([]);
-      await tell(page, { type: 'running', title: 'order, dead', ratio: 0.42, flows: SO_FAR });
+      await tell(page, { type: 'running', title: 'order, dead', ratio: 0.42, flows: SO_FAR, titles: [['order', 'Buy']] });
       await page.getByRole('status').waitFor();
       expect(await violations()).toEqual([]);
       await show(page);
@@ -291,13 +301,9 @@ describe('a shared page', () => {
     const requests: string[] = [];
     page.on('request', (request) => requests.push(request.url()));
     const [script, style] = ['results.js', 'results.css'].map((name) => readFileSync(path.join(folder, name), 'utf8')) as [string, string];
-    const hash = (text: string): string => `sha256-${createHash('sha256').update(text).digest('base64')}`;
     const evil: Results = { ...run.results, notes: ['</script><script>alert(1)</script>', '<img src=x onerror=alert(1)>'] };
     const file = path.join(folder, 'shared.html');
-    writeFileSync(
-      file,
-      sharePage({ title: 'order, dead', results: evil, script, style, scriptHash: hash(script), styleHash: hash(style) }),
-    );
+    writeFileSync(file, sharedPage({ title: 'order, dead', panel: 'results', data: evil, script, style }));
     await page.goto(pathToFileURL(file).href);
     await page.getByRole('heading', { name: /^dead/ }).waitFor();
     await page.getByRole('table', { name: 'Components' }).getByText('api').waitFor();

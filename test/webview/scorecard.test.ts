@@ -4,12 +4,11 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { checkArchitecture } from '../../src/checks/index.js';
-import { simulateArchitecture, solveArchitecture } from '../../src/analysis/index.js';
-import { scorecardHtml, scorecardOf } from '../../src/report/index.js';
+import { scorecardHtml } from '../../src/report/index.js';
 import { design } from '../kinds/design.js';
 import { axeViolations } from '../support/axe.js';
 import { newPage } from '../support/browser.js';
+import { measureScorecard } from './measured-scorecard.js';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'scorecard-'));
 const file = path.join(folder, 'scorecard.html');
@@ -20,14 +19,7 @@ beforeAll(async () => {
     `users __proto__ "${TITLE}" { rate: 50/s }\napp_server constructor "${TITLE}" { time: exponential(10ms)  cost: $100/mo }\n` +
       'flow toString { __proto__ -> constructor }\nexpect p99(toString) < 200ms',
   );
-  const solved = solveArchitecture(architecture);
-  const card = await scorecardOf({
-    architecture,
-    solved,
-    findings: checkArchitecture(architecture, solved),
-    atOnce: 1,
-    simulate: (run) => Promise.resolve(simulateArchitecture(run.architecture, { ...run, seed: 1 })),
-  });
+  const card = await measureScorecard(architecture);
   writeFileSync(
     file,
     scorecardHtml({ ...card, architecture: TITLE }, () => TITLE),

@@ -9,7 +9,7 @@ export async function resultsPage([results]: readonly Results[]): Promise<string
   if (!results) throw new CommandError('there is no run to show');
   const title = results.scenario === null ? results.architecture : `${results.architecture}, ${results.scenario}`;
   const [script, style] = [await bundle('results.js'), await bundle('results.css')];
-  return sharePage({ title, results, script, style, scriptHash: hashOf(script), styleHash: hashOf(style) });
+  return sharePage({ title, panel: 'results', data: results, script, style, scriptHash: hashOf(script), styleHash: hashOf(style) });
 }
 
 /** Reads a bundle of the results panel. The build writes it beside the command line. */

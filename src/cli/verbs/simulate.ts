@@ -1,5 +1,5 @@
 import type { Results, StrategyFigures } from '../../modelling/metrics/results.js';
-import { measureStrategies, progressText, RunTime, strategiesText, type Run } from '../../report/index.js';
+import { measureStrategies, progressText, RunTime, strategiesText, titlesOf, type Run, type Titles } from '../../report/index.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { allResultsJson, resultsJson } from '../output/json.js';
 import { junit } from '../output/junit.js';
@@ -54,7 +54,7 @@ export async function simulateAndPrint(
   const simulations = simulationPool();
   try {
     const done = await simulateAll(source, options, simulations, interrupt.signal, terminal);
-    if (options.format === 'html') terminal.raw(await resultsPage(done.runs));
+    if (options.format === 'html') terminal.raw(await resultsPage(done.runs.map((run) => ({ ...run, titles: done.titles }))));
     else print(done, options, terminal);
     const hasFailed = printFailures(
       done.runs.flatMap(({ expectations }) => expectations),
@@ -74,6 +74,7 @@ interface Simulated {
   readonly findings: readonly Finding[];
   readonly label: Label;
   readonly runs: readonly Results[];
+  readonly titles: Titles;
   /** The recovery strategies, for `--all`. */
   readonly strategies: readonly StrategyFigures[];
 }
@@ -126,6 +127,7 @@ async function simulateAll(
     findings,
     label,
     runs,
+    titles: titlesOf(architecture),
     strategies: options.all === true ? await measureStrategies(architecture, results, runs, simulateRegionLoss) : [],
   };
 }

@@ -16,6 +16,26 @@ export function Button({ kind, title, onPress, children }: ButtonProps): JSX.Ele
   );
 }
 
+/** Says that the design has changed since a run or a measurement, and offers to repeat it. */
+export function Outdated({
+  since,
+  action,
+  onPress,
+}: {
+  readonly since: string;
+  readonly action: string;
+  readonly onPress: () => void;
+}): JSX.Element {
+  return (
+    <p class="outdated" role="status">
+      The design has changed since this {since}.{' '}
+      <Button kind="link" onPress={onPress}>
+        {action}
+      </Button>
+    </p>
+  );
+}
+
 interface ProgressProps {
   /** `Simulating shop`. */
   readonly label: string;

@@ -1,6 +1,6 @@
-import { readResults, SHARED_DATA } from '../../report/index.js';
+import { readResults, readStoredRun, SHARED_DATA } from '../../report/index.js';
 import type { FromResults, StoredRun, ToResults } from '../../server/protocol.js';
-import { readStoredRun, readMessage } from './messages.js';
+import { readMessage } from './messages.js';
 
 /** Host of the results page: the extension, or none for a shared file. */
 export interface ResultsHost {

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Fault, Unit } from '../../modelling/metrics/results.js';
 import { metricText } from '../../report/index.js';
-import type { TitleList } from '../../report/titles.js';
+import { nameText, type TitleList } from '../../report/titles.js';
 import { axisMaximum, linePath, timeTicks, ticks, timeText } from './axis.js';
 import { Name } from './names.js';
 
@@ -79,7 +79,7 @@ export function LineChart({ title, unit, step, series, titles, faults, baseFault
         class="plot"
         tabIndex={0}
         role="img"
-        aria-label={`${title}. ${shown.map((each) => summary(each, unit)).join('. ')}`}
+        aria-label={`${title}. ${shown.map((each) => summary({ ...each, name: nameText(titles, each.name) }, unit)).join('. ')}`}
         onPointerMove={(event) => {
           const { left } = event.currentTarget.getBoundingClientRect();
           const at = Math.round(((event.clientX - left - LEFT) / (width - LEFT - RIGHT)) * (count - 1));
@@ -141,7 +141,7 @@ export function LineChart({ title, unit, step, series, titles, faults, baseFault
               type="button"
               class={`s${index % 8}`}
               aria-pressed={!hidden.has(name)}
-              title={hidden.has(name) ? `Show ${name}` : `Hide ${name}`}
+              title={`${hidden.has(name) ? 'Show' : 'Hide'} ${nameText(titles, name)}`}
               onClick={() => {
                 setHidden((before) =>
                   before.has(name) ? new Set([...before].filter((each) => each !== name)) : new Set([...before, name]),

@@ -1,14 +1,14 @@
 import type { JSX } from 'preact';
-import { titleIn, type TitleList } from '../../report/titles.js';
+import { nameParts, type TitleList } from '../../report/titles.js';
 
-/** A component, flow or scenario as on the diagram: its title, then its id dimmed. Without a title, the id alone. */
-export function Name({ id, titles }: { readonly id: string; readonly titles: TitleList | undefined }): JSX.Element {
-  const title = titleIn(titles, id);
-  return title === null ? (
-    <>{id}</>
+/** A component, flow or scenario: its title, then its id dimmed and in parentheses, so that a sentence reads well without the id. */
+export function Name({ id: name, titles }: { readonly id: string; readonly titles: TitleList | undefined }): JSX.Element {
+  const { label, id } = nameParts(titles, name);
+  return id === null ? (
+    <>{label}</>
   ) : (
     <>
-      {title} <span class="id">{id}</span>
+      {label} <span class="id">({id})</span>
     </>
   );
 }

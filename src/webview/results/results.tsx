@@ -5,7 +5,7 @@ import type { ExpectationResult, Results } from '../../modelling/metrics/results
 import { metricText, holdCountText, outcomeText, provenanceOf, summaryOf, type TitledResults, type Titles } from '../../report/index.js';
 import type { FromResults, ToResults } from '../../server/protocol.js';
 import './results.css';
-import { Button, Progress } from './button.js';
+import { Button, Outdated, Progress } from './button.js';
 import { ChartKey, Costs, Timelines, Percentiles } from './charts.js';
 import { MetricsTable, type Row } from './metrics-table.js';
 import { connectResults } from './host.js';
@@ -22,6 +22,7 @@ const host = connectResults();
 const shownRun = signal<ShownRun | null>(null);
 const running = signal<Running | null>(null);
 const errorMessage = signal<string | null>(null);
+const isOutdated = signal(false);
 
 host.listen((message) => {
   switch (message.type) {
@@ -33,9 +34,13 @@ host.listen((message) => {
       running.value = null;
       errorMessage.value = message.error;
       return;
+    case 'outdated':
+      isOutdated.value = message.isOutdated;
+      return;
     case 'run':
       running.value = null;
       errorMessage.value = null;
+      if (shownRun.value?.run.id !== message.run.id) isOutdated.value = false;
       shownRun.value = message;
       host.saveRun(message.run);
   }
@@ -48,7 +53,7 @@ function Page(): JSX.Element {
     <main aria-busy={running.value !== null}>
       {message ? null : <h1>Simulation results</h1>}
       {running.value ? <Progress label={`Simulating ${running.value.title}`} ratio={running.value.ratio} onStop={stop} /> : null}
-      {running.value && running.value.flows.length > 0 ? <PreliminaryResults flows={running.value.flows} /> : null}
+      {running.value && running.value.flows.length > 0 ? <PreliminaryResults {...running.value} /> : null}
       {errorMessage.value === null ? null : (
         <p class="trouble" role="alert">
           {errorMessage.value}
@@ -69,7 +74,7 @@ function Page(): JSX.Element {
 }
 
 /** Preliminary results. They change several times a second, so screen readers do not announce them. */
-function PreliminaryResults({ flows }: Pick<Running, 'flows'>): JSX.Element {
+function PreliminaryResults({ flows, titles }: Running): JSX.Element {
   return (
     <table class="so-far" aria-live="off">
       <caption>Preliminary results of one run</caption>
@@ -86,7 +91,9 @@ function PreliminaryResults({ flows }: Pick<Running, 'flows'>): JSX.Element {
       <tbody>
         {flows.map(({ flow, throughput, p99, errors }) => (
           <tr key={flow}>
-            <th scope="row">{flow}</th>
+            <th scope="row">
+              <Name id={flow} titles={titles} />
+            </th>
             <td>{metricText(throughput, '1/s')}</td>
             <td>{metricText(p99, 's')}</td>
             <td>{metricText(errors, 'ratio')}</td>
@@ -102,6 +109,7 @@ function Run({ run, base, others }: ShownRun): JSX.Element {
   return (
     <>
       <Heading run={run} base={base} others={others} />
+      {isOutdated.value && !running.value ? <Outdated since="run" action="Run Again" onPress={runAgain} /> : null}
       <Summary results={results} />
       <Expectations expectations={results.expectations} base={base?.results ?? null} />
       {base && results.timeline && base.results.timeline ? <ChartKey title={base.title} /> : null}
@@ -145,7 +153,10 @@ function Heading({ run, base, others }: Omit<ShownRun, 'type'>): JSX.Element {
           <span class={`badge ${passedCount === evaluated.length ? 'good' : 'bad'}`}>{holdCountText(passedCount, evaluated.length)}</span>
         )}
       </h1>
-      <p class="occasion">{run.origin ?? architecture}</p>
+      <p class="occasion">
+        {run.number === undefined ? null : `Run ${run.number} · `}
+        {run.origin ?? architecture}
+      </p>
       {host.isStandalone ? null : (
         <div class="actions">
           {run.uri === '' ? null : (
@@ -191,7 +202,11 @@ function Summary({ results }: { readonly results: TitledResults }): JSX.Element 
         <li key={text} class={tone}>
           <span aria-hidden="true">{tone === 'good' ? '✓' : tone === 'bad' ? '✗' : '•'}</span>
           <div>
-            {subject?.group === 'flows' ? <Name id={subject.id} titles={titles?.flows} /> : null}
+            {subject?.group === 'flows' ? (
+              <span class="subject">
+                <Name id={subject.id} titles={titles?.flows} />
+              </span>
+            ) : null}
             {subject?.group === 'components' ? <ComponentLink id={subject.id} titles={titles} /> : null}
             {withCode(text.slice(subject?.id.length ?? 0))}{' '}
             {component === null || subject?.group === 'components' || host.isStandalone ? null : (
@@ -327,6 +342,10 @@ function MessageButton({ message, kind, ...rest }: MessageButtonProps): JSX.Elem
       }}
     />
   );
+}
+
+function runAgain(): void {
+  host.send({ type: 'again' });
 }
 
 function stop(): void {

@@ -65,14 +65,14 @@ test('a scenario run from the diagram reports passed and failed expectations wit
   await (await code.pageWith('#panel')).getByRole('slider', { name: 'Time of the run' }).waitFor();
 
   const panel = await results();
-  await panel.getByRole('heading', { name: /^The desk is gone outage 1 of 2 holds/ }).waitFor();
+  await panel.getByRole('heading', { name: /^The desk is gone \(outage\) 1 of 2 holds/ }).waitFor();
   const expectations = panel.getByRole('table', { name: 'Expectations' });
   await expect.poll(() => expectations.getByRole('row', { name: /availability\(look\)/ }).textContent()).toMatch(/✗ fails/);
   await expect.poll(() => expectations.getByRole('row', { name: /utilisation\(front\)/ }).textContent()).toMatch(/✓ holds/);
   const story = panel.getByRole('list', { name: 'Summary' });
   await expect
     .poll(() => story.textContent())
-    .toMatch(/Look at shows look lost up to 100% of its requests from 20s on, after fail desk at 20s/);
+    .toMatch(/Look at shows \(look\) lost up to 100% of its requests from 20s on, after fail desk at 20s/);
   for (const chart of [/^Latency, 99th/, /^Failed requests/, /^Utilisation/]) await panel.getByRole('img', { name: chart }).waitFor();
   expect(code.complaints).toEqual([]);
 });
@@ -90,15 +90,15 @@ test('a chart can be read with the keyboard, point by point', async () => {
 
 test('the component table sorts by a column: descending, ascending, source order', async () => {
   const table = (await results()).getByRole('table', { name: 'Components' });
-  const order = (): Promise<string[]> => table.locator('tbody th .id').allTextContents();
+  const order = (): Promise<string[]> => table.locator('tbody th .link').allTextContents();
   const utilisation = table.getByRole('button', { name: 'utilisation' });
-  const written = ['visitors', 'front', 'desk', 'tickets'];
+  const written = ['Visitors', 'Front', 'Ticket desk (desk)', 'Tickets'];
   await expect.poll(order).toEqual(written);
   await utilisation.click();
-  await expect.poll(order).toEqual(['desk', 'front', 'tickets', 'visitors']);
+  await expect.poll(order).toEqual(['Ticket desk (desk)', 'Front', 'Tickets', 'Visitors']);
   await expect.poll(() => table.getByRole('columnheader', { name: 'utilisation' }).getAttribute('aria-sort')).toBe('descending');
   await code.page.keyboard.press('Enter');
-  await expect.poll(order).toEqual(['visitors', 'tickets', 'front', 'desk']);
+  await expect.poll(order).toEqual(['Visitors', 'Tickets', 'Front', 'Ticket desk (desk)']);
   await code.page.keyboard.press('Enter');
   await expect.poll(order).toEqual(written);
 });
@@ -150,7 +150,7 @@ test('the diagram plays the run, pauses it and shows single seconds', async () =
 test('comparing two runs shows differences in the tables, both runs in the charts, and colours in the diagram', async () => {
   await code.type(KIOSK.replace('time: 5ms', 'time: 9ms'));
   const panel = await results();
-  await panel.getByRole('button', { name: 'Run Again' }).click();
+  await panel.getByRole('status').filter({ hasText: 'The design has changed' }).getByRole('button', { name: 'Run Again' }).click();
   const against = (page: Frame) => page.getByRole('combobox', { name: 'Compare with' });
   await against(panel).selectOption({ index: 1 });
   const components = panel.getByRole('table', { name: 'Components' });
@@ -162,7 +162,7 @@ test('comparing two runs shows differences in the tables, both runs in the chart
   await panel.getByRole('columnheader', { name: 'before' }).waitFor();
   await expect.poll(() => panel.locator('figure', { hasText: 'Utilisation' }).locator('path.base').count()).toBeGreaterThan(0);
   const drawn = await diagram();
-  await drawn.locator('.note', { hasText: 'Compared with kiosk, outage' }).waitFor();
+  await drawn.locator('.note', { hasText: 'Compared with Run 1: desk.time was 5ms' }).waitFor();
   await expect.poll(() => drawn.locator('g.node[aria-label^="Ticket desk,"]').getAttribute('aria-label')).toMatch(/p99 \+/);
   const again = await results();
   await again.getByRole('columnheader', { name: 'before' }).waitFor();

@@ -3,7 +3,7 @@ import type { MetricValue, Unit } from '../../../modelling/metrics/results.js';
 import { metricText } from '../../../report/metric-text.js';
 import type { PlanComparison, RatedStrategy } from '../../../report/recovery-comparison.js';
 import { Button } from '../button.js';
-import { send, state } from './host.js';
+import { isStandalone, send, state } from './host.js';
 import { capitalise, ComponentLink, Entry, GradeIcon, MetricList, Part, Row, Sentence } from './parts.js';
 
 /** The names that AWS gives the strategies, and their standby resources. */
@@ -123,7 +123,7 @@ function Strategy({ plan, rated }: { readonly plan: PlanComparison; readonly rat
           ]}
         />
       </Part>
-      {strategy === plan.current || state.value?.ratio !== null ? null : (
+      {isStandalone || strategy === plan.current || state.value?.ratio !== null ? null : (
         <p>
           <Button
             kind="button"

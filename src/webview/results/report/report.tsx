@@ -1,8 +1,8 @@
 import { render, type JSX } from 'preact';
 import { SCORECARD_METHOD } from '../../../report/scorecard/wording.js';
 import type { FromReport, ReportState } from '../../../server/report-protocol.js';
-import { Button, Progress } from '../button.js';
-import { send, state } from './host.js';
+import { Button, Outdated, Progress } from '../button.js';
+import { isStandalone, send, state } from './host.js';
 import { RecoveryView } from './recovery.js';
 import './report.css';
 import { GradeCounts, ScorecardView } from './scorecard.js';
@@ -22,6 +22,7 @@ const sender = (message: FromReport) => (): void => {
 function Page(): JSX.Element | null {
   if (!state.value) return null;
   const { about, content, ratio, error, isOutdated } = state.value;
+  const hasRows = content !== null && (content.about === 'scorecard' || content.plans.length > 0);
   return (
     <main aria-busy={ratio !== null}>
       <Heading {...state.value} />
@@ -32,16 +33,11 @@ function Page(): JSX.Element | null {
         </p>
       )}
       {isOutdated && content && ratio === null ? (
-        <p class="outdated" role="status">
-          The text has changed since this measurement.{' '}
-          <Button kind="link" onPress={sender({ type: 'again' })}>
-            Measure Again
-          </Button>
-        </p>
+        <Outdated since="measurement" action="Measure Again" onPress={sender({ type: 'again' })} />
       ) : null}
       {content?.about === 'scorecard' ? <ScorecardView card={content.card} /> : null}
       {content?.about === 'recovery' ? <RecoveryView plans={content.plans} /> : null}
-      <p class="note">{TEXTS[about].method}</p>
+      {hasRows ? <p class="note">{TEXTS[about].method}</p> : null}
     </main>
   );
 }
@@ -57,23 +53,25 @@ function Heading({ about, origin, content, ratio }: ReportState): JSX.Element {
         {content?.title ? `${content.title} · ` : null}
         {origin}
       </p>
-      <div class="actions">
-        {ratio === null ? (
-          <Button kind="action" onPress={sender({ type: 'again' })}>
-            Measure Again
-          </Button>
-        ) : null}
-        {content ? (
-          <>
-            <Button kind="action" onPress={sender({ type: 'share' })}>
-              Share as HTML…
+      {isStandalone ? null : (
+        <div class="actions">
+          {ratio === null ? (
+            <Button kind="action" onPress={sender({ type: 'again' })}>
+              Measure Again
             </Button>
-            <Button kind="action" onPress={sender({ type: 'copy' })}>
-              Copy as Markdown
-            </Button>
-          </>
-        ) : null}
-      </div>
+          ) : null}
+          {content ? (
+            <>
+              <Button kind="action" onPress={sender({ type: 'share' })}>
+                Share as HTML…
+              </Button>
+              <Button kind="action" onPress={sender({ type: 'copy' })}>
+                Copy as Markdown
+              </Button>
+            </>
+          ) : null}
+        </div>
+      )}
     </header>
   );
 }

@@ -5,7 +5,7 @@ import { servedText, survives } from '../../../report/scorecard/wording.js';
 import { countText, type Grade } from '../../../report/verdict.js';
 import { Button } from '../button.js';
 import { Name } from '../names.js';
-import { send, state } from './host.js';
+import { isStandalone, send, state } from './host.js';
 import { capitalise, ComponentLink, Entry, GradeIcon, MetricList, Part, Row, Sentence } from './parts.js';
 
 const COUNT_LABELS: readonly (readonly [Grade, string])[] = [
@@ -98,6 +98,7 @@ function Quality({ line, card }: { readonly line: ScoreLine; readonly card: Scor
 /** A link to a component, or to the line of a finding outside of components. */
 function Place({ component, file, line }: HeldBack): JSX.Element {
   if (component !== '') return <ComponentLink id={component} />;
+  if (isStandalone) return <>line {line}</>;
   return (
     <Button
       kind="link"

@@ -2,18 +2,17 @@ import { randomUUID } from 'node:crypto';
 import * as v from 'valibot';
 import * as vscode from 'vscode';
 import { REPORT, type ReportParams } from '../server/protocol.js';
-import type { FromReport, MeasuredReport, ReportState } from '../server/report-protocol.js';
+import type { FromReport, ReportContent, ReportSource, ReportState } from '../server/report-protocol.js';
 import { editDesign } from './design-edits.js';
-import { fileName, panelColumn } from './documents.js';
+import { watchDesign } from './design-watch.js';
+import { fileName } from './documents.js';
 import { reportPage } from './page.js';
 import { originOf, pickTarget, setUpPanel, showComponent, showLine } from './panel-support.js';
 import { LineMessage, Name, RevealMessage } from './results-messages.js';
-import { save } from './save.js';
 import type { Server } from './server.js';
+import { saveSharedPage } from './share.js';
 
-type About = ReportParams['about'];
-
-const TITLES: Readonly<Record<About, string>> = { scorecard: 'Scorecard', recovery: 'Recovery' };
+export type About = ReportParams['about'];
 
 const Message: v.GenericSchema<unknown, FromReport> = v.variant('type', [
   v.strictObject({ type: v.picklist(['ready', 'again', 'stop', 'share', 'copy']) }),
@@ -22,68 +21,58 @@ const Message: v.GenericSchema<unknown, FromReport> = v.variant('type', [
   LineMessage,
 ]);
 
-/** The panels of the scorecard and of the recovery comparison. A file has at most one of each. */
-export class Reports {
-  readonly #panels = new Map<string, ReportPanel>();
-
-  constructor(
-    private readonly extension: vscode.Uri,
-    private readonly server: Server,
-    private readonly output: vscode.LogOutputChannel,
-  ) {}
-
-  /** Opens a report beside the source and measures it. Returns it as Markdown; undefined when it was cancelled or failed. */
-  show({ uri }: vscode.TextDocument, about: About): Promise<string | undefined> {
-    const key = `${about} ${uri.toString()}`;
-    let report = this.#panels.get(key);
-    if (report) report.panel.reveal(undefined, true);
-    else {
-      report = new ReportPanel(uri, about, this.extension, this.server, this.output);
-      report.panel.onDidDispose(() => this.#panels.delete(key));
-      this.#panels.set(key, report);
-    }
-    return report.measure();
-  }
+export interface ReportServices {
+  readonly extension: vscode.Uri;
+  /** The version of the extension. */
+  readonly version: string;
+  readonly server: Server;
+  readonly output: vscode.LogOutputChannel;
 }
 
-class ReportPanel {
-  readonly panel: vscode.WebviewPanel;
+/** The scorecard or the recovery comparison of one file. */
+export class ReportPanel {
   #state: ReportState;
-  #measured: (MeasuredReport & { readonly text: string }) | null = null;
   #running: vscode.CancellationTokenSource | null = null;
+  #watch: vscode.Disposable | undefined;
   #isClosed = false;
 
   constructor(
+    readonly panel: vscode.WebviewPanel,
     private readonly uri: vscode.Uri,
     private readonly about: About,
-    extension: vscode.Uri,
-    private readonly server: Server,
-    private readonly output: vscode.LogOutputChannel,
+    private readonly services: ReportServices,
   ) {
-    this.#state = { type: 'report', about, origin: fileName(uri), content: null, ratio: 0, error: null, isOutdated: false };
-    this.panel = vscode.window.createWebviewPanel(
-      `arch.${about}`,
-      `${TITLES[about]} ${fileName(uri)}`,
-      { viewColumn: panelColumn(), preserveFocus: true },
-      // Open details stay open while the tab is hidden.
-      { retainContextWhenHidden: true, enableFindWidget: true },
-    );
-    const changes = vscode.workspace.onDidChangeTextDocument(({ document }) => {
-      if (!this.#measured || document.uri.toString() !== uri.toString()) return;
-      const isOutdated = document.getText() !== this.#measured.text;
-      if (isOutdated !== this.#state.isOutdated) this.#update({ isOutdated });
-    });
-    this.panel.onDidDispose(() => {
+    const source = this.#source(null);
+    this.#state = { type: 'report', about, origin: fileName(uri), content: null, ratio: null, error: null, isOutdated: false, source };
+    panel.onDidDispose(() => {
       this.#isClosed = true;
       this.#running?.cancel();
-      changes.dispose();
+      this.#watch?.dispose();
     });
-    this.panel.webview.onDidReceiveMessage((message: unknown) => {
+    panel.webview.onDidReceiveMessage((message: unknown) => {
       this.#handleMessage(message).catch((error: unknown) => {
         this.#fail(error);
       });
     });
-    setUpPanel(this.panel, extension, 'report', reportPage);
+    setUpPanel(panel, services.extension, 'report', reportPage);
+  }
+
+  /** Shows a measurement, and marks it whenever the design differs from the measured one. */
+  show(content: ReportContent, origin: string, measured: NonNullable<ReportSource['measured']>): void {
+    this.#update({ content, origin, isOutdated: false, source: this.#source(measured) });
+    this.#watch?.dispose();
+    this.#watch = watchDesign(
+      this.services.server,
+      this.services.output,
+      { uri: this.uri.toString(), hash: measured.hash },
+      (isOutdated) => {
+        if (isOutdated !== this.#state.isOutdated) this.#update({ isOutdated });
+      },
+    );
+  }
+
+  #source(measured: ReportSource['measured']): ReportSource {
+    return { uri: this.uri.toString(), version: this.services.version, measured };
   }
 
   /** Measures the current text. A measurement that still runs is cancelled. */
@@ -91,22 +80,24 @@ class ReportPanel {
     this.#running?.cancel();
     const cancellation = (this.#running = new vscode.CancellationTokenSource());
     const run = randomUUID();
-    const listener = this.server.onProgress((event) => {
+    const listener = this.services.server.onProgress((event) => {
       if (event.run === run && this.#running === cancellation) this.#update({ ratio: event.ratio });
     });
     this.#update({ ratio: 0, error: null });
     try {
       const document = await vscode.workspace.openTextDocument(this.uri);
-      const text = document.getText();
       const seed = vscode.workspace.getConfiguration('arch.simulation', document).get('seed', 1);
-      const result = await this.server.request(REPORT, { uri: this.uri.toString(), about: this.about, seed, run }, cancellation.token);
+      const result = await this.services.server.request(
+        REPORT,
+        { uri: this.uri.toString(), about: this.about, seed, run },
+        cancellation.token,
+      );
       if (cancellation.token.isCancellationRequested) return undefined;
       if (!result.ok) {
         this.#update({ error: result.error });
         return undefined;
       }
-      this.#measured = { ...result, text };
-      this.#update({ content: result.content, origin: originOf(this.uri), isOutdated: document.getText() !== text });
+      this.show(result.content, originOf(this.uri), { hash: result.hash, markdown: result.report });
       return result.report;
     } catch (error) {
       // A cancelled request is rejected, but it is not an error.
@@ -136,7 +127,7 @@ class ReportPanel {
         this.#running?.cancel();
         return;
       case 'reveal':
-        await showComponent(this.server, this.uri.toString(), request.component);
+        await showComponent(this.services.server, this.uri.toString(), request.component);
         return;
       case 'line':
         await showLine(request.file, request.line);
@@ -145,34 +136,39 @@ class ReportPanel {
         await this.#useStrategy(request.plan, request.strategy);
         return;
       case 'copy':
-        if (this.#measured) await vscode.env.clipboard.writeText(this.#measured.report);
+        if (this.#state.source?.measured) await vscode.env.clipboard.writeText(this.#state.source.measured.markdown);
         return;
       case 'share':
         await this.#share();
         return;
       case undefined:
-        this.output.warn('A report panel sent an unknown message, which was ignored.');
+        this.services.output.warn('A report panel sent an unknown message, which was ignored.');
     }
   }
 
   async #useStrategy(plan: string, strategy: string): Promise<void> {
-    const outcome = await editDesign(this.uri, { edit: 'set', component: plan, property: 'strategy', value: strategy }, this.server);
+    const outcome = await editDesign(
+      this.uri,
+      { edit: 'set', component: plan, property: 'strategy', value: strategy },
+      this.services.server,
+    );
     if (outcome?.failed) this.#update({ error: outcome.text });
     else {
-      await showComponent(this.server, this.uri.toString(), plan);
+      await showComponent(this.services.server, this.uri.toString(), plan);
       await this.measure();
     }
   }
 
   async #share(): Promise<void> {
-    if (!this.#measured) return;
-    const { html, content } = this.#measured;
-    const target = await pickTarget(`${content.name}-${this.about}`, 'html', { 'Web page': ['html'] }, 'Share Report');
-    if (target) await save(target, html);
+    const { about, origin, content } = this.#state;
+    if (!content) return;
+    const target = await pickTarget(`${content.name}-${about}`, 'html', { 'Web page': ['html'] }, 'Share Report');
+    const data: ReportState = { type: 'report', about, origin, content, ratio: null, error: null, isOutdated: false };
+    if (target) await saveSharedPage(this.services.extension, target, { title: this.panel.title, panel: 'report', data });
   }
 
   #fail(error: unknown): void {
-    this.output.error(error instanceof Error ? error : String(error));
+    this.services.output.error(error instanceof Error ? error : String(error));
     this.#update({ error: error instanceof Error ? error.message : String(error) });
   }
 

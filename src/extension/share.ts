@@ -1,0 +1,20 @@
+import { createHash } from 'node:crypto';
+import * as vscode from 'vscode';
+import { sharePage, type SharedPage } from '../report/index.js';
+import { save } from './save.js';
+
+/** Writes a panel with its data into one HTML file. */
+export async function saveSharedPage(
+  extension: vscode.Uri,
+  target: vscode.Uri,
+  page: Pick<SharedPage, 'title' | 'panel' | 'data'>,
+): Promise<void> {
+  const read = async (name: string): Promise<string> =>
+    new TextDecoder().decode(await vscode.workspace.fs.readFile(vscode.Uri.joinPath(extension, 'dist', 'webview', name)));
+  const [script, style] = [await read(`${page.panel}.js`), await read(`${page.panel}.css`)];
+  await save(target, sharePage({ ...page, script, style, scriptHash: hashOf(script), styleHash: hashOf(style) }));
+}
+
+function hashOf(text: string): string {
+  return `sha256-${createHash('sha256').update(text).digest('base64')}`;
+}
