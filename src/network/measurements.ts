@@ -200,7 +200,12 @@ export interface Timeline {
     readonly p99: readonly (number | null)[];
     readonly errors: readonly number[];
   }[];
-  readonly stations: readonly { readonly utilisation: readonly number[]; readonly queueLength: readonly number[] }[];
+  readonly stations: readonly {
+    readonly utilisation: readonly number[];
+    readonly queueLength: readonly number[];
+    /** Replicas out of service at the end of each step. Only for a station with random failures. */
+    readonly stopped?: readonly number[];
+  }[];
   /** Number of replicas in service, by scaler. Absent when the network has none. */
   readonly instances?: readonly (readonly number[])[];
   /** Consumer lag in messages, by log and group. Absent when the network has no logs. */

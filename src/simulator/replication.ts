@@ -3,7 +3,7 @@ import type { Engine } from './engine.js';
 import { engineOf } from './engines.js';
 import { LAG } from './kernel/logs/consumers.js';
 import { SERVING } from './kernel/scaler.js';
-import { BUSY_AREA, WAITING_AREA } from './kernel/station-totals.js';
+import { BUSY_AREA, STOPPED, WAITING_AREA } from './kernel/station-totals.js';
 import { ANSWERED, AREA, FAILED, INSIDE } from './kernel/tally.js';
 import type { Model } from './program/model.js';
 import type { Contents } from './program/prefill.js';
@@ -17,6 +17,8 @@ export interface ReplicationTimeline {
   /** By station and step. */
   readonly utilisation: number[][];
   readonly queueLength: number[][];
+  /** By station and step: replicas out of service at the end of the step. Empty for a station without random failures. */
+  readonly stopped: number[][];
   /** By scaler and step: replicas in service at the end of the step. */
   readonly instances: number[][];
   /** By log, group and step: consumer lag in messages at the end of the step. */
@@ -66,6 +68,7 @@ export class Replication {
       errors: flows.map(() => []),
       utilisation: stations.map(() => []),
       queueLength: stations.map(() => []),
+      stopped: stations.map(() => []),
       instances: (model.network.scalers ?? []).map(() => []),
       lags: (model.network.logs ?? []).map((log) => log.groups.map(() => [])),
       inFlight: [],
@@ -154,12 +157,13 @@ export class Replication {
       instances.push(serving);
       scaled[this.model.network.scalers![scaler]!.station] = serving;
     }
-    for (const [station, { replicas, servers }] of this.model.network.stations.entries()) {
+    for (const [station, { replicas, servers, breakdowns }] of this.model.network.stations.entries()) {
       const busyArea = kernel.station(station, BUSY_AREA);
       const waitingArea = kernel.station(station, WAITING_AREA);
       const capacity = Math.max(1, (scaled[station] ?? replicas) * servers);
       course.utilisation[station]!.push(Math.min(1, Math.max(0, busyArea - this.busyArea[station]!) / step / capacity));
       course.queueLength[station]!.push(Math.max(0, waitingArea - this.waitingArea[station]!) / step);
+      if (breakdowns) course.stopped[station]!.push(kernel.station(station, STOPPED));
       this.busyArea[station] = busyArea;
       this.waitingArea[station] = waitingArea;
     }

@@ -1,20 +1,19 @@
 import type { Component } from '../../model/index.js';
 import { MAIN } from '../../modelling/primitives/server.js';
-import type { Disruption } from '../../network/index.js';
+import type { Disruption, Timeline } from '../../network/index.js';
 import type { Compiled } from '../compile.js';
 import { machinesOf } from '../machines.js';
 
 /**
- * Number of a component's machines that faults have stopped, in the middle of each step of a timeline. A component without machines of its
- * own counts as one machine. Null when no fault stops any.
+ * Number of a component's machines that are stopped at each step of a timeline. Random failures differ between replications, so their
+ * number is a mean. A component without machines of its own counts as one machine. Null when none is ever stopped.
  */
 export function machinesDown(
   component: Component,
   compiled: Compiled,
   disruptions: readonly Disruption[],
-  { step, points }: { readonly step: number; readonly points: number },
+  { step, stations: courses }: Timeline,
 ): readonly number[] | null {
-  if (disruptions.length === 0) return null;
   const stations = machineStations(component, compiled);
   const stops = disruptions.flatMap(({ at, duration, effects }) =>
     effects.flatMap((effect) =>
@@ -23,20 +22,26 @@ export function machinesDown(
         : [],
     ),
   );
-  if (stops.length === 0) return null;
-  const machines = machinesOf(compiled.architecture, component);
-  return Array.from({ length: points }, (_, point) => {
+  if (stops.length === 0 && !stations.some((station) => courses[station]?.stopped?.some((count) => count > 0))) return null;
+  const known = machinesOf(compiled.architecture, component) ?? 0;
+  const machines = Math.max(1, known);
+  return Array.from({ length: courses[0]?.utilisation.length ?? 0 }, (_, point) => {
     const time = (point + 0.5) * step;
     const active = stops.filter(({ from, until }) => from <= time && time < until);
     // The loss of whole stations includes their standbys.
-    if (stations.every((station) => active.some((stop) => stop.station === station && stop.replicas === null))) return machines ?? 1;
-    const stopped = active.flatMap(({ station, replicas }) =>
-      (replicas ?? Array.from({ length: compiled.builder.stationAt(station).replicas }, (__, replica) => replica))
-        // A station that scales also has the machines that it can add.
-        .filter((replica) => replica < (machines ?? 0))
-        .map((replica) => `${station} ${replica}`),
+    if (stations.every((station) => active.some((stop) => stop.station === station && stop.replicas === null))) return machines;
+    const stoppedAt = (station: number): number => {
+      const all = Array.from({ length: compiled.builder.stationAt(station).replicas }, (__, replica) => replica);
+      const scheduled = active.flatMap((stop) => (stop.station === station ? (stop.replicas ?? all) : []));
+      // A station that scales also has the machines that it can add.
+      const count = new Set(scheduled.filter((replica) => replica < known)).size;
+      // The simulator's count includes the scheduled faults.
+      return Math.max(count, courses[station]?.stopped?.[point] ?? 0);
+    };
+    return Math.min(
+      machines,
+      stations.reduce((sum, station) => sum + stoppedAt(station), 0),
     );
-    return Math.min(machines ?? 0, new Set(stopped).size);
   });
 }
 

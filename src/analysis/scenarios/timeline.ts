@@ -24,7 +24,7 @@ export function timelineOf(compiled: Compiled, timeline: Timeline | null, disrup
     });
     const [first] = stations;
     if (!first) continue;
-    const down = machinesDown(component, compiled, disruptions, { step: timeline.step, points: first.course.utilisation.length });
+    const down = machinesDown(component, compiled, disruptions, timeline);
     if (down) series[`components.${id}.machines_down`] = down;
     const servers = stations.reduce((sum, station) => sum + station.servers, 0);
     series[`components.${id}.utilisation`] = first.course.utilisation.map(

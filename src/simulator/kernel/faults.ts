@@ -212,6 +212,15 @@ export class Faults {
     }
   }
 
+  /** Number of a station's replicas that are out of service now, for any reason. */
+  stopped(station: i32): number {
+    const stations = this.stations;
+    if (stations.perReplica[station]! === 0) return Math.min(stations.replicas[station]!, stations.dead[station]!);
+    let count: number = 0;
+    for (let index = 0; index < stations.queues(station); index++) if (this.failures[stations.first[station]! + index]! > 0) count++;
+    return count;
+  }
+
   down(station: i32, replicas: Ints | null, count: number): void {
     this.routing.integrateAll();
     if (this.stations.perReplica[station]! === 0) this.failCentral(station, count);

@@ -21,6 +21,7 @@ import { Routing } from './routing.js';
 import { Samplers } from './samplers.js';
 import { Scaler } from './scaler.js';
 import { Senders } from './senders.js';
+import { STOPPED } from './station-totals.js';
 import { Stations } from './stations.js';
 import { Cache } from './store.js';
 import { Tally } from './tally.js';
@@ -175,7 +176,7 @@ export class Parts {
   }
 
   station(index: i32, column: i32): number {
-    return this.stations.totals.get(index, column);
+    return column === STOPPED ? this.faults.stopped(index) : this.stations.totals.get(index, column);
   }
 
   router(index: i32, column: i32): number {

@@ -16,6 +16,8 @@ export const WAITED = 4;
 export const COLUMNS = 8;
 /** Computed from the service time of each queue. */
 export const IMBALANCE = 8;
+/** Not a total: the number of replicas that are out of service now. */
+export const STOPPED = 9;
 
 /** Totals of the stations since the last restart. */
 export class StationTotals {

@@ -197,6 +197,7 @@ function timelineOf(samples: readonly Sample[], step: number): Timeline | null {
     stations: first.course.utilisation.map((_, station) => ({
       utilisation: averaged((sample) => sample.course.utilisation[station]),
       queueLength: averaged((sample) => sample.course.queueLength[station]),
+      ...(first.course.stopped[station]?.length ? { stopped: averaged((sample) => sample.course.stopped[station]) } : {}),
     })),
     ...(first.course.instances.length > 0
       ? { instances: first.course.instances.map((_, scaler) => averaged((sample) => sample.course.instances[scaler])) }
