@@ -1,28 +1,25 @@
 import { isDeepEqual } from '../model/deep-equal.js';
 import {
   cardTextSize,
-  coveredPlaces,
   detailAt,
   hasSameBareCard,
   originOf,
   elementDrawers,
-  readableSize,
   renderGround,
-  renderMap,
   type Box,
   type DiagramEdge,
-  type DiagramNode,
   type LaidOut,
-  type MapLayers,
   type ElementDrawers,
   type Point,
   type SvgElement,
 } from '../diagram/index.js';
 import { Layer, type Draw, type Decorate } from './layer.js';
-import { LevelOfDetail, groupsOf, type DetailGroup } from './level-of-detail.js';
+import { LevelOfDetail, groupsOf } from './level-of-detail.js';
 import { isTyping } from './focus.js';
-import { markEdge, markNode, moveTo, updateAttribute, fallBackTo, type Highlight, type Marks } from './marks.js';
+import { moveTo, updateAttribute, fallBackTo, type Highlight, type Marks } from './marks.js';
 import { mount, patch } from './mount.js';
+import { Decorator, type Layers } from './decorator.js';
+import { SceneMap } from './scene-map.js';
 import { Slices } from './slices.js';
 import { IN_PANEL, PANEL } from './theme.js';
 import { DetailedElements } from './detailed-elements.js';
@@ -37,9 +34,6 @@ const SLICE = 6;
 const MOVING_SLICE = 3;
 /** Milliseconds without movement before elements outside the viewport are processed. */
 const IDLE_DELAY = 200;
-/** Milliseconds that the browser needs after a change of detail, for a simplified card or a line, and for a full card. */
-const BARE_COST = 0.05;
-const FULL_COST = 0.3;
 
 /** The diagram in the page. It is built once, then only differences are applied. Nodes are identified by id. */
 export class Scene {
@@ -48,27 +42,20 @@ export class Scene {
   #svg: SVGElement | null = null;
   #size = { width: 1, height: 1 };
   #drawers: ElementDrawers | null = null;
-  #edges: Layer | null = null;
-  #nodes: Layer | null = null;
-  #labels: Layer | null = null;
+  #layers: Layers | null = null;
   /** Elements drawn in full; null when all are. */
   #detailed: DetailedElements | null = null;
   #indices = new Map<string, number>();
-  /** Places that are one card each on the map. */
-  #covered: ReturnType<typeof coveredPlaces> = new Map();
-  /** The map. It may be outdated while the diagram is zoomed in, because it is hidden then. */
-  #map: { readonly layers: MapLayers; readonly isOld: boolean } | null = null;
-  /** Font sizes of the map and of zoomed-out cards. */
-  #nameSize = 0;
+  /** Font size of zoomed-out cards. */
   #cardSize = cardTextSize(1);
-  /** Map elements of each node: the card of a place, and names. */
-  readonly #mapElements = new Map<number, SVGElement[]>();
   /** Nodes with outdated metrics. They are hidden below the card of their place. */
   readonly #outdated = new Set<number>();
   readonly #marks: Marks = { selected: null, current: null, isFallback: false, highlight: null };
   /** True when the current node takes the focus as soon as it is drawn. */
   #focusPending = false;
   readonly #level = new LevelOfDetail();
+  readonly #map = new SceneMap();
+  readonly #decorator = new Decorator(this.#marks, this.#level, this.#map);
   #isMoving = false;
   #idleTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #slices = new Slices(() => this.#drawNext());
@@ -99,10 +86,11 @@ export class Scene {
     const previous = this.#laidOut;
     const hasMoved = previous?.geometry !== laidOut.geometry;
     this.#laidOut = laidOut;
-    if (hasMoved || !this.#map || this.#level.target === 'map') this.#updateMap(laidOut);
-    else this.#map = { ...this.#map, isOld: true };
+    if (hasMoved || this.#level.target === 'map') this.#map.update(laidOut);
+    else this.#map.invalidate();
     this.#drawers = elementDrawers(laidOut, PANEL, this.#cardSize);
     this.#indices = new Map(nodes.map((node, index) => [node.id, index]));
+    this.#decorator.setGraph(laidOut.graph, this.#indices);
     if (!this.#indices.has(this.#marks.current ?? '')) fallBackTo(this.#marks, nodes[0]?.id ?? null);
     if (nodes.length < MIN_PARTIAL) this.#detailed = null;
     else this.#detailed ??= new DetailedElements();
@@ -112,57 +100,42 @@ export class Scene {
     if (hasMoved) {
       this.#outdated.clear();
       // Until they are redrawn, nodes have the level of their places, so that only one of both is visible.
-      if (this.#level.reset()) this.#nodes?.elements.forEach((node, index) => this.#decorateDetail(node, index));
+      if (this.#level.reset()) this.#layers?.nodes.elements.forEach((node, index) => this.#decorator.detail(node, index));
     }
     const isSameNode = (index: number): boolean => {
       const [old, node] = [previous?.graph.nodes[index], nodes[index]];
       if (hasMoved || !old || !node) return false;
-      if (this.#level.of(index) === 'map' && this.#isCovered(node)) {
+      const isMarked = node.id === this.#marks.selected || node.id === this.#marks.current;
+      if (this.#level.of(index) === 'map' && !isMarked && this.#decorator.isCovered(node)) {
         this.#outdated.add(index);
         return true;
       }
       return this.#detailed?.nodes.has(index) === false && !node.container ? hasSameBareCard(old, node) : isDeepEqual(old, node);
     };
     const isSameEdge = (index: number): boolean => !hasMoved && isDeepEqual(previous.graph.edges[index], edges[index]);
-    this.#edges?.refresh(edges.length, isSameEdge);
-    this.#nodes?.refresh(nodes.length, isSameNode);
-    this.#labels?.refresh(edges.length, isSameEdge);
+    this.#layers?.edges.refresh(edges.length, isSameEdge);
+    this.#layers?.nodes.refresh(nodes.length, isSameNode);
+    this.#layers?.labels.refresh(edges.length, isSameEdge);
     this.#focusPending = focused && this.#svg?.contains(document.activeElement) !== true;
     if (hasMoved) this.#findMapElements();
     this.#slices.run(this.#detailed === null ? Infinity : this.#isMoving ? MOVING_SLICE : SLICE);
   }
 
-  /** True when the card of its place covers a node on the map. */
-  #isCovered({ id, parent }: DiagramNode): boolean {
-    return (
-      parent !== null &&
-      this.#covered.has(parent) &&
-      id !== this.#marks.selected &&
-      id !== this.#marks.current &&
-      this.#marks.highlight?.nodes.has(id) !== true
-    );
-  }
-
   /** Redraws the nodes with outdated metrics. */
   #redrawOutdated(): void {
     if (this.#outdated.size === 0) return;
-    for (const index of this.#outdated) this.#nodes?.invalidate(index);
+    for (const index of this.#outdated) this.#layers?.nodes.invalidate(index);
     this.#outdated.clear();
     this.#slices.run(this.#isMoving ? MOVING_SLICE : SLICE);
   }
 
-  #updateMap(laidOut: LaidOut): void {
-    this.#covered = coveredPlaces(laidOut);
-    this.#map = { layers: renderMap(laidOut, this.#covered, PANEL, this.#nameSize), isOld: false };
-  }
-
   #drawFrame(laidOut: LaidOut): void {
-    if (!this.#map) return;
+    if (!this.#map.layers) return;
     const drawing = renderGround(laidOut, this.#map.layers, PANEL, this.#cardSize);
     this.#size = { width: Number(drawing.attributes.width), height: Number(drawing.attributes.height) };
     const frame = { ...drawing, attributes: { ...drawing.attributes, ...IN_PANEL } };
     const layered = frame.children.at(-1)?.children.some(({ attributes }) => attributes.class === 'nodes') ?? false;
-    if (this.#svg && this.#frame && layered === (this.#nodes !== null)) {
+    if (this.#svg && this.#frame && layered === (this.#layers !== null)) {
       const svg = this.#svg;
       patch(() => svg, this.#frame, frame);
     } else this.#build(frame);
@@ -171,8 +144,7 @@ export class Scene {
 
   clear(): void {
     this.parent.replaceChildren();
-    this.#svg = this.#frame = this.#laidOut = this.#drawers = this.#map = null;
-    this.#edges = this.#nodes = this.#labels = null;
+    this.#svg = this.#frame = this.#laidOut = this.#drawers = this.#layers = null;
     this.#indices.clear();
     this.#outdated.clear();
   }
@@ -221,7 +193,7 @@ export class Scene {
     if (id !== null && id !== this.#marks.current) moveTo(this.#marks, id);
     this.#decorate();
     const index = this.indexOf(this.#marks.current);
-    const node = index === null ? null : this.#nodes?.at(index);
+    const node = index === null ? null : this.#layers?.nodes.at(index);
     this.#focusPending = !node;
     node?.focus({ preventScroll: true });
   }
@@ -235,7 +207,7 @@ export class Scene {
     if (!laidOut) return;
     const detail = detailAt(zoom);
     // Redrawing the names of a large diagram would interrupt the movement, so it waits for its end.
-    const waits = this.#detailed !== null && this.#level.target === 'map' && this.#map?.isOld === false;
+    const waits = this.#detailed !== null && this.#level.target === 'map' && this.#map.isCurrent;
     if (!waits) this.#resizeMap(zoom);
     if (detail !== 'map') this.#resizeCards(laidOut, cardTextSize(zoom));
     if (detail !== 'map') this.#redrawOutdated();
@@ -243,7 +215,7 @@ export class Scene {
     const margin = VISIBLE_MARGIN / zoom;
     const [x, y] = [visibleBox.x - origin.x - margin, visibleBox.y - origin.y - margin];
     const visible = { x, y, width: visibleBox.width + 2 * margin, height: visibleBox.height + 2 * margin };
-    if (this.#level.target !== detail) this.#level.setTarget(detail, groupsOf(laidOut, this.#covered));
+    if (this.#level.target !== detail) this.#level.setTarget(detail, groupsOf(laidOut, this.#map.covered));
     const relativeFocus = { x: focusPoint.x - origin.x, y: focusPoint.y - origin.y };
     this.#level.prioritise(visible, relativeFocus);
     this.#invalidate(this.#detailed?.addVisible(laidOut, visible, relativeFocus, detail), true);
@@ -260,10 +232,7 @@ export class Scene {
   }
 
   #resizeMap(zoom: number): void {
-    const size = readableSize(zoom);
-    if (!this.#laidOut || detailAt(zoom) !== 'map' || (this.#map?.isOld === false && size === this.#nameSize)) return;
-    this.#nameSize = size;
-    this.#updateMap(this.#laidOut);
+    if (!this.#laidOut || !this.#map.resize(this.#laidOut, zoom)) return;
     this.#drawFrame(this.#laidOut);
     this.#findMapElements();
   }
@@ -274,71 +243,47 @@ export class Scene {
     this.#drawers = elementDrawers(laidOut, PANEL, size);
     this.#drawFrame(laidOut);
     laidOut.graph.nodes.forEach(({ container }, index) => {
-      if (this.#nodes?.at(index) && (container || this.#detailed?.nodes.has(index) !== false)) this.#nodes.invalidate(index, !container);
+      if (this.#layers?.nodes.at(index) && (container || this.#detailed?.nodes.has(index) !== false))
+        this.#layers.nodes.invalidate(index, !container);
     });
   }
 
   #invalidate(indices: ReturnType<DetailedElements['addVisible']> | undefined, isUrgent: boolean): void {
-    for (const index of indices?.nodes ?? []) this.#nodes?.invalidate(index, isUrgent);
-    for (const index of indices?.edges ?? []) this.#labels?.invalidate(index, isUrgent);
+    for (const index of indices?.nodes ?? []) this.#layers?.nodes.invalidate(index, isUrgent);
+    for (const index of indices?.edges ?? []) this.#layers?.labels.invalidate(index, isUrgent);
   }
 
   /** Does the most urgent piece of work. Returns the estimated browser time for it in milliseconds; null when nothing is left. */
   #drawNext(): number | null {
     const group = this.#level.next(this.#isMoving);
-    if (group) return this.#showGroup(group);
+    if (group) return this.#decorator.group(group, this.#layers);
     const { target } = this.#level;
     if (target && this.#svg) updateAttribute(this.#svg, 'data-detail', target);
-    const layers = [this.#edges, this.#nodes, this.#labels];
+    const layers = [this.#layers?.edges, this.#layers?.nodes, this.#layers?.labels];
     return layers.some((layer) => layer?.drawNext(true)) || layers.some((layer) => layer?.drawNext(false)) ? 0 : null;
-  }
-
-  #showGroup({ nodes, edges }: DetailGroup): number {
-    let cost = 0;
-    for (const index of nodes) {
-      const node = this.#nodes?.at(index);
-      if (node && this.#decorateDetail(node, index)) cost += node.classList.contains('bare') ? BARE_COST : FULL_COST;
-      for (const element of this.#mapElements.get(index) ?? []) if (this.#decorateMapElement(element, index)) cost += FULL_COST;
-    }
-    for (const index of edges) {
-      for (const layer of [this.#edges, this.#labels]) {
-        const element = layer?.at(index);
-        if (element && this.#decorateLine(element, index)) cost += BARE_COST;
-      }
-    }
-    return cost;
   }
 
   #build(frame: SvgElement): void {
     this.#svg = mount(frame);
     this.parent.replaceChildren(this.#svg);
     const svg = this.#svg;
-    const layer = (name: string, draw: Draw, decorate: Decorate): Layer | null => {
-      const parent = svg.querySelector<SVGElement>(`.drawing > .${name}`);
-      return parent && new Layer(parent, draw, decorate);
+    const [edges, nodes, labels] = ['edges', 'nodes', 'labels'].map((name) => svg.querySelector<SVGElement>(`.drawing > .${name}`));
+    const decorateEdge = this.#decorator.edge.bind(this.#decorator);
+    const drawNode: Draw = (index) =>
+      this.#detailed?.nodes.has(index) === false ? this.#drawers?.bare(index) : this.#drawers?.node(index);
+    const drawLabel: Draw = (index) => (this.#detailed?.edges.has(index) === false ? null : this.#drawers?.label(index));
+    const decorateNode: Decorate = (node, index) => {
+      this.#decorator.node(node, index);
+      if (this.#focusPending && index === this.indexOf(this.#marks.current) && !isTyping()) this.focus(this.#marks.current);
     };
-    this.#edges = layer(
-      'edges',
-      (index) => this.#drawers?.edge(index),
-      (edge, index) => {
-        this.#decorateEdge(edge, index);
-      },
-    );
-    this.#nodes = layer(
-      'nodes',
-      (index) => (this.#detailed?.nodes.has(index) === false ? this.#drawers?.bare(index) : this.#drawers?.node(index)),
-      (node, index) => {
-        this.#decorateNode(node, index);
-        if (this.#focusPending && index === this.indexOf(this.#marks.current) && !isTyping()) this.focus(this.#marks.current);
-      },
-    );
-    this.#labels = layer(
-      'labels',
-      (index) => (this.#detailed?.edges.has(index) === false ? null : this.#drawers?.label(index)),
-      (label, index) => {
-        this.#decorateEdge(label, index);
-      },
-    );
+    this.#layers =
+      edges && nodes && labels
+        ? {
+            edges: new Layer(edges, (index) => this.#drawers?.edge(index), decorateEdge),
+            nodes: new Layer(nodes, drawNode, decorateNode),
+            labels: new Layer(labels, drawLabel, decorateEdge),
+          }
+        : null;
     for (const each of svg.querySelectorAll('.edges, .labels, .grounds, .legend, .map')) each.setAttribute('aria-hidden', 'true');
   }
 
@@ -349,70 +294,11 @@ export class Scene {
   #decorate(): void {
     // Newly highlighted nodes may have been covered until now.
     this.#redrawOutdated();
-    this.#decorateMap();
-    this.#nodes?.elements.forEach((node, index) => {
-      this.#decorateNode(node, index);
-    });
-    for (const layer of [this.#edges, this.#labels]) {
-      layer?.elements.forEach((edge, index) => {
-        this.#decorateEdge(edge, index);
-      });
-    }
+    this.#decorator.all(this.#layers);
   }
 
   #findMapElements(): void {
-    this.#mapElements.clear();
-    for (const element of this.#svg?.querySelectorAll<SVGElement>('[data-cover], [data-name]') ?? []) {
-      const index = Number(element.getAttribute('data-cover') ?? element.getAttribute('data-name'));
-      this.#mapElements.set(index, [...(this.#mapElements.get(index) ?? []), element]);
-    }
-    this.#decorateMap();
-  }
-
-  #decorateMap(): void {
-    for (const [index, elements] of this.#mapElements) for (const element of elements) this.#decorateMapElement(element, index);
-  }
-
-  /** Dims a map element that is not highlighted. Returns true when its visibility changed. */
-  #decorateMapElement(element: SVGElement, index: number): boolean {
-    const id = this.#idOf(index);
-    updateAttribute(element, 'data-dim', this.#marks.highlight !== null && id !== null && !this.#marks.highlight.nodes.has(id) ? '' : null);
-    return updateAttribute(element, 'data-shown', this.#detailName(index));
-  }
-
-  /** Returns true when the level of detail of the element changed. */
-  #decorateDetail(element: SVGElement, index: number): boolean {
-    const shown = this.#detailName(index);
-    // A simplified card has no details to hide.
-    return updateAttribute(element, 'data-shown', shown === 'afar' && element.classList.contains('bare') ? null : shown);
-  }
-
-  /** Level of detail for the style sheet; null for full detail. */
-  #detailName(index: number): string | null {
-    const detail = this.#level.of(index);
-    return detail === 'near' ? null : detail;
-  }
-
-  #decorateNode(element: SVGElement, index: number): void {
-    const node = this.#laidOut?.graph.nodes[index];
-    if (!node) return;
-    markNode(element, node, this.#marks);
-    // A highlighted node is visible on top of the card that covers its place.
-    const isCovered = node.parent !== null && this.#covered.has(node.parent) && this.#marks.highlight?.nodes.has(node.id) !== true;
-    updateAttribute(element, 'data-covered', isCovered ? '' : null);
-    this.#decorateDetail(element, index);
-  }
-
-  #decorateEdge(element: SVGElement, index: number): void {
-    const edge = this.#laidOut?.graph.edges[index];
-    if (!edge) return;
-    markEdge(element, edge, this.#marks);
-    this.#decorateLine(element, index);
-  }
-
-  /** A line has the level of detail of its source. */
-  #decorateLine(element: SVGElement, index: number): boolean {
-    const source = this.indexOf(this.#laidOut?.graph.edges[index]?.from ?? null);
-    return source !== null && updateAttribute(element, 'data-shown', this.#detailName(source));
+    this.#map.findElements(this.#svg);
+    this.#decorator.wholeMap();
   }
 }
