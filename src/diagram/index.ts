@@ -1,6 +1,6 @@
 export { collapse } from './graph/collapse.js';
 export { withDifferences, differencesAt, differencesOf, pointAt, type Difference } from './graph/comparison.js';
-export { activeFaults, atPoint, playbackOf, type RunPlayback } from './graph/run-playback.js';
+export { activeFaults, atPoint, playbackOf, worstPoint, type RunPlayback } from './graph/run-playback.js';
 export { placesToCollapse, innermostPlaces, pathTo, contentsOf } from './graph/focus.js';
 export { graphOf, type GraphOptions } from './graph/graph-of.js';
 export { isGroup, withGroups, type Grouping } from './graph/groups.js';
@@ -9,6 +9,7 @@ export { HEATS, kindWords, ROUTINGS, type Heat, type Routing } from './graph/gra
 export type { Badge, DiagramEdge, DiagramGraph, DiagramNode, FlowCall, Level, Direction } from './graph/graph.js';
 export { around, overlap } from './layout/geometry.js';
 export type { Box, Geometry, LaidOut, Notice, Orientation, Point, Route } from './layout/geometry.js';
+export { FULL_DETAIL_ZOOM } from './layout/sizes.js';
 export { inRows, layout, MAX_NODES, structureOf, tooLarge } from './layout/layout.js';
 export { withSplines } from './layout/splines.js';
 export { FORMATS, isFormat, isLaidOut, isNotation, NOTATIONS, type Format, type Notation } from './notation/formats.js';

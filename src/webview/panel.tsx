@@ -83,6 +83,7 @@ function Panel(): JSX.Element {
     watchPage(newStage);
     const diagrams = new FrameThrottle((message: ToPanel & { type: 'diagram' }) => {
       views.value = { all: message.views, shown: message.view };
+      session.setHash(message.hash);
       session.show(message.graph, message.uri, message.view, message.stale);
     });
     host.listen((message) => {
@@ -140,7 +141,7 @@ function Panel(): JSX.Element {
         newStage.setTrafficSpeed(trafficSpeed.value);
       }),
       effect(() => {
-        if (editing.showsDetails.value) newStage.keepInView();
+        newStage.setDocked(editing.showsDetails.value);
       }),
       effect(() => {
         // New metrics must not scroll to the call again.

@@ -19,7 +19,7 @@ export function Scrubber({ session, playback }: { readonly session: Session; rea
   const point = session.point.value;
   useEffect(() => {
     if (!playing) return;
-    let at = session.point.peek() ?? 0;
+    let at = session.chosenPoint ?? 0;
     if (at >= lastPoint) at = 0;
     const step = Math.max(lastPoint, 1) / (PLAYBACK_TIME / FRAME_INTERVAL / speed);
     const timer = setInterval(() => {
@@ -34,6 +34,7 @@ export function Scrubber({ session, playback }: { readonly session: Session; rea
 
   const time = (at: number): string => (at === 0 ? '0s' : formatQuantity(at * playback.step, 'duration'));
   const active = point === null ? [] : activeFaults(playback, point);
+  const faults = active.map(({ text }) => text).join(', ');
   const percentAt = (seconds: number): number => 100 * Math.min(1, seconds / (Math.max(1, lastPoint) * playback.step));
   return (
     <div class="scrubber" role="group" aria-label={`Run ${playback.title}`}>
@@ -53,6 +54,7 @@ export function Scrubber({ session, playback }: { readonly session: Session; rea
         ))}
         <input
           type="range"
+          class={point === null ? 'unset' : ''}
           min={0}
           max={lastPoint}
           value={point ?? 0}
@@ -62,11 +64,30 @@ export function Scrubber({ session, playback }: { readonly session: Session; rea
             setPlaying(false);
             session.point.value = Number(currentTarget.value);
           }}
+          onPointerDown={() => (session.point.value ??= 0)}
           onKeyDown={consumeKey}
         />
       </div>
-      <span class="time">{point === null ? playback.title : time(point)}</span>
-      {active.length === 0 ? null : <span class="active">{active.map(({ text }) => text).join(', ')}</span>}
+      <div class="moment">
+        {point === null ? (
+          <span class="unset">{session.comparison.value ? 'Whole runs' : 'Calculated metrics'}</span>
+        ) : (
+          <>
+            <span class="time">{time(point)}</span>
+            <span class={faults === '' ? 'unset' : 'active'} title={faults}>
+              {faults === '' ? playback.title : faults}
+            </span>
+            <Button
+              icon="close"
+              label={session.comparison.value ? 'Compare the Whole Runs' : 'Show the Calculated Metrics'}
+              onPress={() => {
+                setPlaying(false);
+                session.point.value = null;
+              }}
+            />
+          </>
+        )}
+      </div>
       <button
         type="button"
         class="action"
@@ -78,16 +99,6 @@ export function Scrubber({ session, playback }: { readonly session: Session; rea
       >
         {speed}×
       </button>
-      {point === null ? null : (
-        <Button
-          icon="close"
-          label={session.comparison.value ? 'Compare the Whole Runs' : 'Show the Calculated Metrics'}
-          onPress={() => {
-            setPlaying(false);
-            session.point.value = null;
-          }}
-        />
-      )}
     </div>
   );
 }

@@ -14,6 +14,7 @@ import {
   type Direction,
   type Elk,
   withSplines,
+  worstPoint,
   type Geometry,
   type Heat,
   type LaidOut,
@@ -87,6 +88,10 @@ export class Session {
   /** The document and the view of the latest graph. */
   #source: { readonly uri: string; readonly view: string | null } | null = null;
   #isRestored = false;
+  /** Hash of the text of the latest graph. */
+  #hash: string | null = null;
+  /** The point at which a new run has opened; null once another one was shown. */
+  #openingPoint: number | null = null;
   /** The shape of the panel and the part for which the orientation was chosen. Edits keep the orientation. */
   #kept: { readonly aspect: number; readonly scope: string } | null = null;
 
@@ -105,7 +110,15 @@ export class Session {
     private readonly engine: Engine,
     /** Stored state of a document's panel. */
     private readonly savedState: (uri: string) => State | null,
-  ) {}
+  ) {
+    this.point.subscribe((point) => {
+      if (point !== this.#openingPoint) this.#openingPoint = null;
+    });
+    // The heat metrics are calculated ones, so choosing one leaves the run.
+    this.heat.subscribe(() => {
+      if (!this.comparison.peek()) this.point.value = null;
+    });
+  }
 
   /** State to store, so that the panel can show the same part again. */
   get savedPart(): Omit<State, 'version' | 'uri' | 'view'> {
@@ -178,10 +191,24 @@ export class Session {
     void this.#run();
   }
 
-  /** Sets the run for playback, or removes it. */
+  /** Sets the run for playback, or removes it. A run that ends while the diagram is shown opens at its worst point. */
   setPlayback(playback: RunPlayback | null): void {
-    this.playback.value = playback;
-    this.point.value = null;
+    this.#openingPoint = playback && this.laidOut.value && !this.comparison.value ? worstPoint(playback) : null;
+    batch(() => {
+      this.playback.value = playback;
+      this.point.value = this.#openingPoint;
+    });
+  }
+
+  /** The point that the user has chosen; null while the run is where it has opened. */
+  get chosenPoint(): number | null {
+    return this.#openingPoint === null ? this.point.peek() : null;
+  }
+
+  /** An edit brings back the calculated metrics, which show its effect, unless the user has chosen a point. */
+  setHash(hash: string): void {
+    if (hash !== this.#hash) this.point.value = this.chosenPoint;
+    this.#hash = hash;
   }
 
   /** Starts or ends a comparison. It starts with the totals of both runs. */
@@ -189,7 +216,7 @@ export class Session {
     if (comparison === this.comparison.value) return;
     batch(() => {
       this.comparison.value = comparison;
-      this.point.value = null;
+      this.point.value = this.#openingPoint = null;
     });
   }
 
@@ -243,7 +270,11 @@ export class Session {
     const size = frameSize();
     const scope = JSON.stringify([this.#source, this.outline.inside.peek().at(-1)?.id, drawing.collapsed.size > 0, graph.direction]);
     const kept = this.#kept?.scope === scope ? this.#kept : null;
-    const laidOut = await layout(graph, this.#engineFor(request), this.#cache, { size, previous: (kept && last) ?? undefined });
+    const laidOut = await layout(graph, this.#engineFor(request), this.#cache, {
+      size,
+      previous: (kept && last) ?? undefined,
+      isFixed: true,
+    });
     // Drawing is a separate task.
     await pause();
     timers.forEach(clearTimeout);

@@ -159,13 +159,9 @@ export class Stage {
     if (boxes.length > 0) this.#viewport.bringIntoView(around(boxes));
   }
 
-  /** Keeps the focused node in view after the panel was resized, which takes effect in the next frame. */
-  keepInView(): void {
-    requestAnimationFrame(() =>
-      requestAnimationFrame(() => {
-        if (this.current !== null) this.bringIntoView(this.current);
-      }),
-    );
+  /** Tells the stage that the details take a part of its space. The focused node stays in view. */
+  setDocked(isDocked: boolean): void {
+    this.#viewport.setDocked(isDocked, this.current === null ? null : this.#scene.boxOf(this.current));
   }
 
   /** Shows moving requests at a multiple of the normal speed; null hides them. */
@@ -320,7 +316,7 @@ export class Stage {
         this.#viewport.zoomBy(1 / ZOOM_STEP);
         return true;
       case '0':
-        this.#viewport.fit();
+        this.#viewport.showAll();
         return true;
       case 'Home':
       case 'End': {

@@ -1,6 +1,6 @@
 import { select } from 'd3-selection';
 import { zoom, zoomIdentity, zoomTransform, type D3ZoomEvent, type ZoomTransform } from 'd3-zoom';
-import { detailAt, type Box, type Point } from '../diagram/index.js';
+import { detailAt, FULL_DETAIL_ZOOM, type Box, type Point } from '../diagram/index.js';
 
 const MAX_ZOOM = 4;
 const MIN_ZOOM = 0.02;
@@ -34,6 +34,10 @@ export class Viewport {
   #scale = 0;
   /** True while the whole diagram is fitted into the panel; false after the user has moved it. */
   #isFitted = true;
+  /** True while the details take a part of the space. A fitted diagram is then cut off before it loses detail. */
+  #isDocked = false;
+  /** The box that stays in view at the next change of the panel's size. */
+  #subject: Box | null = null;
   #top = BAR_HEIGHT;
   #frame = 0;
   /** Target of the current animation. The next movement starts there, so that quick key presses add up. */
@@ -62,6 +66,8 @@ export class Viewport {
       this.#panelSize = { width: element.clientWidth, height: element.clientHeight };
       if (this.#isFitted) this.fit(false);
       else this.#notify();
+      if (this.#subject) this.bringIntoView(this.#subject, false);
+      this.#subject = null;
     }).observe(element);
   }
 
@@ -102,14 +108,30 @@ export class Viewport {
     else this.#show(zoomTransform(this.element));
   }
 
-  /** Fits the whole diagram into the panel, and keeps it fitted when the panel changes its size. */
+  /** Announces that the details open or close. `subject` stays in view. */
+  setDocked(isDocked: boolean, subject: Box | null): void {
+    this.#isDocked = isDocked;
+    this.#subject = isDocked ? subject : null;
+  }
+
+  /** Shows the whole diagram, also beside the details. */
+  showAll(): void {
+    this.#isDocked = false;
+    this.fit();
+  }
+
+  /** Fits the diagram into the panel, and keeps it fitted when the panel changes its size. */
   fit(smoothly = true): void {
     const { width, height } = this.#size;
     const panel = this.#panelSize;
+    const { x, y } = this.view;
     const viewBelow = (top: number): View => {
-      const available = panel.height - top;
-      const k = Math.max(MIN_ZOOM, Math.min(panel.width / width, available / height, MAX_FIT_ZOOM));
-      return { k, x: (panel.width - width * k) / 2, y: top + (available - height * k) / 2 };
+      const zoomIn = (space: typeof panel): number => Math.min(space.width / width, (space.height - top) / height, MAX_FIT_ZOOM);
+      const undocked = zoomIn({ width: window.innerWidth, height: window.innerHeight });
+      const k = Math.max(MIN_ZOOM, zoomIn(panel), this.#isDocked ? Math.min(FULL_DETAIL_ZOOM, undocked) : 0);
+      // A diagram that is cut off keeps its position as far as possible.
+      const offset = (spare: number, current: number): number => (spare >= 0 ? spare / 2 : Math.min(0, Math.max(spare, current)));
+      return { k, x: offset(panel.width - width * k, x), y: top + offset(panel.height - top - height * k, y - top) };
     };
     const view = viewBelow(this.#top);
     this.#isFitted = true;
@@ -146,20 +168,20 @@ export class Viewport {
   }
 
   /** Scrolls a box of the diagram into view with the smallest movement. Does nothing while the whole diagram is shown. */
-  bringIntoView(box: Box): void {
-    if (this.#isFitted) return;
+  bringIntoView(box: Box, smoothly = true): void {
+    if (this.#isFitted && !this.#isDocked) return;
     const { x, y, k } = this.#target ?? this.view;
     const margin = 24;
-    const offset = (start: number, length: number, available: number): number => {
+    const offset = (start: number, length: number, available: number, total: number): number => {
+      if (this.#isFitted && total * k <= available + 1) return 0;
       if (start >= margin && start + length <= available - margin) return 0;
       if (length > available - 2 * margin || start < margin) return margin - start;
       return available - margin - (start + length);
     };
-    const dx = offset(box.x * k + x, box.width * k, this.element.clientWidth);
-    const dy = offset(box.y * k + y - this.#top, box.height * k, this.element.clientHeight - this.#top);
+    const dx = offset(box.x * k + x, box.width * k, this.element.clientWidth, this.#size.width);
+    const dy = offset(box.y * k + y - this.#top, box.height * k, this.element.clientHeight - this.#top, this.#size.height);
     if (dx === 0 && dy === 0) return;
-    this.#isFitted = false;
-    this.#moveTo({ k, x: x + dx, y: y + dy }, true);
+    this.#moveTo({ k, x: x + dx, y: y + dy }, smoothly);
   }
 
   #moveTo(to: View, smoothly: boolean): void {

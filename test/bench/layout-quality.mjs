@@ -55,7 +55,7 @@ async function bySpandrel(graph, isExpanded) {
   const cache = new Map();
   const draw = async (source, previous) => {
     const shown = spandrel.collapse(opened.by === null ? source : spandrel.withGroups(source, true).graph, collapsed);
-    const laidOut = await spandrel.layout(shown, elk, cache, { size: panel, previous });
+    const laidOut = await spandrel.layout(shown, elk, cache, { size: panel, previous, isFixed: true });
     if (laidOut.notice) throw new Error(laidOut.notice.text);
     const drawing = spandrel.render(laidOut, spandrel.LIGHT);
     return {

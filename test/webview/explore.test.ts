@@ -249,7 +249,9 @@ describe('the playback of a run', () => {
     await tell(page, { type: 'course', course });
     const slider = page.getByRole('slider', { name: 'Time of the run' });
     await slider.waitFor();
-    expect(await card.textContent()).toBe(before);
+    // A new run opens at its worst time.
+    expect(await slider.inputValue()).toBe('3');
+    expect(await card.locator('.metric').textContent()).toBe('15 of 20 up');
     // The playback controls cover no part of the diagram.
     const top = (await page.locator('.scrubber').boundingBox())?.y ?? 0;
     const bottom = async (): Promise<number> => {
@@ -275,6 +277,19 @@ describe('the playback of a run', () => {
     expect(await card.textContent()).toBe(before);
     expect(await rates()).toBe(solved);
     expect(await slider.getAttribute('aria-valuetext')).toBe('not shown');
+  });
+
+  test('gives way to the calculated metrics after an edit, unless the user has chosen a time', async () => {
+    const page = await open();
+    await draw(page, SHOP_GRAPH);
+    await tell(page, { type: 'course', course });
+    await page.locator('.time', { hasText: '30s' }).waitFor();
+    await draw(page, { ...SHOP_GRAPH, title: 'Edited shop' });
+    await page.getByText('Calculated metrics').waitFor();
+    // The slider has no position now, and its start can be chosen.
+    await page.getByRole('slider').click({ position: { x: 2, y: 9 } });
+    await draw(page, { ...SHOP_GRAPH, title: 'Edited again' });
+    expect(await page.locator('.time').textContent()).toBe('0s');
   });
 
   test('plays to the end, and continues when the source changes', async () => {

@@ -36,6 +36,23 @@ test('no text is smaller than 9 pixels at any zoom, and the shop is complete at 
   }
 });
 
+test('the details scroll the shop to its selection, and leave its cards complete', async () => {
+  const page = await open(HALF);
+  await draw(page, { ...SHOP_GRAPH, direction: 'auto' });
+  const card = node(page, 'Product cache');
+  const position = await card.getAttribute('transform');
+  await card.click();
+  await page.keyboard.press('i');
+  await page.locator('.zoom', { hasText: '75%' }).waitFor();
+  const [box, details] = [await card.boundingBox(), await page.locator('.details').boundingBox()];
+  expect((box?.y ?? Infinity) + (box?.height ?? 0)).toBeLessThan(details?.y ?? 0);
+  expect(Math.min(...(await textSizes(page)))).toBeGreaterThanOrEqual(8.999);
+  expect(await card.locator('.detail').isVisible()).toBe(true);
+  expect(await card.getAttribute('transform')).toBe(position);
+  await page.keyboard.press('0');
+  await expect.poll(async () => parseInt((await page.locator('.zoom').textContent()) ?? '')).toBeLessThan(75);
+});
+
 describe('the direction', () => {
   const chain = (length: number): DiagramGraph => {
     const nodes = Array.from({ length }, (_, index) => nodeOf(`n${index}`));

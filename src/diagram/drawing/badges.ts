@@ -1,7 +1,7 @@
 import { DIGITS_OF, DIMENSION_OF } from '../../modelling/metrics/units.js';
 import type { MetricValue, Metrics } from '../../modelling/metrics/results.js';
 import { formatQuantity } from '../../model/index.js';
-import { levelOf, type Badge } from '../graph/graph.js';
+import { levelOf, type Badge, type DiagramNode } from '../graph/graph.js';
 
 /** Metrics for the badges of a card, most important first. A component has the first two of them. Rates are on the edges. */
 const SHOWN_METRICS: readonly (readonly [metric: string, label: string])[] = [
@@ -64,7 +64,14 @@ export function utilisationText(heat: number): string {
   return heat > 0 && heat < 0.005 ? '<1%' : `${Math.round(heat * 100)}%`;
 }
 
-/** Badge of a component with stopped machines: "2 of 8 up". */
+/** Text of the heat bar. A component without any load is "idle". */
+export function heatLabel({ heat, heatText }: Pick<DiagramNode, 'heat' | 'heatText'>): string {
+  return heat === null ? '' : (heatText ?? (heat === 0 ? 'idle' : utilisationText(heat)));
+}
+
+/** Badge of a component with stopped machines: "2 of 8 up". A mean of replications has one decimal, or is a percentage for one machine. */
 export function machinesUp(machines: number, down: number): Badge {
-  return { title: '', text: machines > 1 ? `${Math.max(0, machines - down)} of ${machines} up` : 'down', level: 'bad' };
+  const up = Math.max(0, machines - down);
+  const single = up === 0 ? 'down' : `${utilisationText(down)} down`;
+  return { title: '', text: machines > 1 ? `${Math.floor(up * 10 + 1e-6) / 10} of ${machines} up` : single, level: 'bad' };
 }

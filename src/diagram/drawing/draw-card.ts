@@ -1,9 +1,9 @@
 import { ICONS } from '../../modelling/generated/icons.js';
-import { utilisationText } from './badges.js';
+import { heatLabel } from './badges.js';
 import { borderOf, drawZoomedOutCard, drawZoomedOutHeader, keepsIcon } from './draw-zoomed-out.js';
 import type { Box, Point } from '../layout/geometry.js';
 import { levelOf, stateOf, type Badge, type DiagramNode, type Level } from '../graph/graph.js';
-import { badgeText, badgeWidth, CARD, detailOf, FONT, headingOf, PLACE } from '../layout/sizes.js';
+import { badgeText, badgeWidth, CARD, detailOf, FONT, headingOf, PLACE, placeSize } from '../layout/sizes.js';
 import { element, round, textElement, type SvgElement } from './svg.js';
 import { drawable, fitted, widthOf } from './text.js';
 import { accentOf, colourOf, type Theme } from './theme.js';
@@ -27,7 +27,7 @@ export function drawCard(node: DiagramNode, number: number, box: Box, theme: The
   const [badge] = height > CARD.header ? node.badges : [];
   const isStack = (node.machines !== null && node.machines > 1) || node.contents !== undefined;
   const textX = CARD.padding + CARD.tile + CARD.gap;
-  const heatText = node.heat === null ? '' : fitted(node.heatText ?? utilisationText(node.heat), width / 2, FONT.detail);
+  const heatText = fitted(heatLabel(node), width / 2, FONT.detail);
   const heatWidth = node.heat === null ? 0 : widthOf(heatText, FONT.detail) + (levelOf(node.heat) === 'good' ? 0 : SIGN_WIDTH) + 4;
   const tint = changeColour ?? (node.machinesDown === undefined ? null : theme.bad);
   const strength = changeColour === null ? (isDown ? 1 : 0.4) : Math.abs(node.change ?? 0);
@@ -77,7 +77,7 @@ export function drawGround(number: number, box: Box, theme: Theme): SvgElement {
 /** Draws the header of a place, above the edges: an edge that enters from above passes behind the header. */
 export function drawPlace(node: DiagramNode, number: number, box: Box, theme: Theme, afarSize: number | null): SvgElement {
   const title = headingOf(node);
-  const detail = detailOf(node);
+  const detail = box.width + 1 >= placeSize(node).width ? detailOf(node) : '';
   const [badge] = node.badges;
   const textX = CARD.padding + PLACE.tile + CARD.gap;
   const detailX = textX + widthOf(title, FONT.title, 'bold') + CARD.gap;
@@ -91,7 +91,7 @@ export function drawPlace(node: DiagramNode, number: number, box: Box, theme: Th
     drawIcon(node, CARD.padding, 8, PLACE.tile, theme),
     heading(title, textX, baseline, theme),
     textElement('text', { class: 'detail', x: detailX, y: baseline, 'font-size': FONT.detail, fill: theme.muted }, detail),
-    badge ? drawBadge(badge, { x: badgeX, y: baseline }, badgeWidth(node), theme) : null,
+    badge && badge.text !== '–' ? drawBadge(badge, { x: badgeX, y: baseline }, badgeWidth(node), theme) : null,
     afarSize === null ? null : drawZoomedOutHeader(node, box, theme, afarSize),
     node.problem === null ? null : drawMark(node.problem, box.width - 4, 3, theme),
   ]);
@@ -132,7 +132,7 @@ function drawBadge(badge: Badge, at: Point, available: number, theme: Theme): Sv
 /** Draws the heat bar with its value. A sign marks busy and overloaded components for people who cannot tell the colours apart. */
 function drawHeat(heat: number, text: string, { width, height }: Box, theme: Theme): SvgElement {
   const level = levelOf(heat);
-  const colour = colourOf(theme, level);
+  const colour = heat > 0 ? colourOf(theme, level) : theme.muted;
   const right = width - CARD.padding;
   const bar = { x: CARD.padding, y: height - 8, height: 3, rx: 1.5 };
   const length = right - CARD.padding;

@@ -73,7 +73,8 @@ export function drawEdgeLabel(edge: DiagramEdge, number: number, { points, label
   const rate = rateText(edge);
   const group = { class: 'label', 'data-label': number, 'font-size': FONT.label };
   const centred = { x: box.x + box.width / 2, y: box.y + box.height / 2 + 4.2, 'text-anchor': 'middle', fill: theme.muted };
-  if (label === '') return element('g', group, [textElement('text', { ...centred, ...alignedToLine(box, points) }, rate)]);
+  if (label === '' || box.height < LABEL.height)
+    return element('g', group, [textElement('text', { ...centred, ...alignedToLine(box, points) }, rate)]);
   const isStacked = box.height > LABEL.height && rate !== '';
   const { width, height } = labelSize(edge, isStacked) ?? box;
   const capsule = { x: box.x + (box.width - width) / 2, y: box.y + (box.height - height) / 2, width, height, rx: LABEL.height / 2 };

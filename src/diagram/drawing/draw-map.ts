@@ -1,7 +1,7 @@
 import type { Box, LaidOut } from '../layout/geometry.js';
 import { levelOf, stateOf, type DiagramNode } from '../graph/graph.js';
 import { OccupiedCells } from '../layout/occupied-cells.js';
-import { utilisationText } from './badges.js';
+import { heatLabel } from './badges.js';
 import { drawIcon } from './draw-card.js';
 import { twoLines } from './draw-zoomed-out.js';
 import { element, textElement, type SvgElement } from './svg.js';
@@ -127,7 +127,7 @@ function drawBar(heat: number, { x, y, width }: Omit<Box, 'height'>, size: numbe
   return [
     element('rect', { ...bar, width: length, fill: theme.track }),
     element('rect', { ...bar, width: Math.max(height, length * heat), fill: colour }),
-    textElement('text', { ...figure, fill: colour }, utilisationText(heat)),
+    textElement('text', { ...figure, fill: colour }, heatLabel({ heat })),
   ];
 }
 

@@ -1,7 +1,7 @@
 import type { Box } from '../layout/geometry.js';
 import { stateOf, type DiagramNode, type Level } from '../graph/graph.js';
 import { badgeText, CARD, FONT, MIN_TEXT, PLACE } from '../layout/sizes.js';
-import { utilisationText } from './badges.js';
+import { heatLabel } from './badges.js';
 import { element, textElement, type SvgElement } from './svg.js';
 import { drawable, fitted, widthOf } from './text.js';
 import { accentOf, colourOf, type Theme } from './theme.js';
@@ -66,7 +66,7 @@ function drawMetrics(node: DiagramNode, { width }: Box, y: number, size: number,
   const level = node.badges[0]?.level ?? 'plain';
   const heatLevel = stateOf({ heat: node.heat });
   const available = width - 2 * CARD.padding - 1;
-  const heat = node.heat === null ? '' : (node.heatText ?? utilisationText(node.heat));
+  const heat = heatLabel(node);
   const isFirst = heat === '' || level !== 'plain' || (node.contents !== undefined && heatLevel === 'good');
   const left = shortTexts(node).find((text) => widthOf(isFirst ? text : `${text} ${heat}`, size) <= available) ?? '';
   const fill = level === 'plain' ? theme.muted : colourOf(theme, level);
@@ -74,7 +74,13 @@ function drawMetrics(node: DiagramNode, { width }: Box, y: number, size: number,
     ...(left === '' ? [] : [textElement('text', { x: CARD.padding + 1, y, fill }, left)]),
     ...(heat === '' || widthOf(`${left} ${heat}`, size) > available
       ? []
-      : [textElement('text', { x: width - CARD.padding, y, 'text-anchor': 'end', fill: colourOf(theme, heatLevel) }, heat)]),
+      : [
+          textElement(
+            'text',
+            { x: width - CARD.padding, y, 'text-anchor': 'end', fill: node.heat === 0 ? theme.muted : colourOf(theme, heatLevel) },
+            heat,
+          ),
+        ]),
   ];
 }
 

@@ -33,7 +33,7 @@ export interface DiagramNode {
   readonly contents?: number;
   /** Number of machines, tasks or nodes; null when the kind has no replicas. */
   readonly machines: number | null;
-  /** During playback: the number of machines that a fault has stopped; absent when all are up. */
+  /** During playback: the number of stopped machines, as a mean of the replications; absent when all are up. */
   readonly machinesDown?: number;
   /** The card shows the first badge; the text alternative has all. */
   readonly badges: readonly Badge[];

@@ -30,7 +30,7 @@ interface ComponentTimeline {
   readonly utilisation: readonly (number | null)[];
   /** Number of waiting requests at each point. */
   readonly queue: readonly (number | null)[];
-  /** Number of machines that a fault has stopped at each point; absent when none ever is. */
+  /** Number of stopped machines at each point; absent when none ever is. */
   readonly down?: readonly (number | null)[];
 }
 
@@ -134,6 +134,24 @@ function withErrors(node: DiagramNode, errors: number, flows: number): DiagramNo
     problem: isFailing ? 'error' : node.problem,
     description: `${node.description}, ${title} ${text}`,
   };
+}
+
+/** The point with the most errors, then the most stopped machines, then the highest utilisation. Of equal points, the middle one. */
+export function worstPoint({ points, flows, components }: RunPlayback): number {
+  const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+  const criteria: readonly ((point: number) => number)[] = [
+    // Steps of errors keep noise from deciding.
+    (point) => sum(flows.map(({ errors }) => Math.floor((errors[point] ?? 0) / FAILING_ERRORS))),
+    (point) => sum(components.map(({ down }) => down?.[point] ?? 0)),
+    (point) => Math.max(0, ...components.map(({ utilisation }) => utilisation[point] ?? 0)),
+  ];
+  let worst = Array.from({ length: points }, (_, point) => point);
+  for (const criterion of criteria) {
+    const values = worst.map(criterion);
+    const highest = values.reduce((most, value) => Math.max(most, value), 0);
+    worst = worst.filter((_, index) => values[index] === highest);
+  }
+  return worst[Math.floor(worst.length / 2)] ?? 0;
 }
 
 /** Faults that are active at a point. */

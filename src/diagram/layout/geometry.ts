@@ -38,8 +38,12 @@ export interface Geometry {
   readonly nodes: readonly Box[];
   /** One route per edge, in the order of the graph. */
   readonly edges: readonly Route[];
-  /** Absent for plain rows and for a grid. */
+  /** Only for a layout in layers. */
   readonly orientation?: Orientation;
+  /** Only for a packed layout: the column and the row of each card, by its id. */
+  readonly cells?: ReadonlyMap<string, Point>;
+  /** For cards that were added without edges: the card that each stays next to. */
+  readonly neighbours?: ReadonlyMap<string, string>;
   /** True when unrelated edges lie on top of each other. They are drawn pale. */
   readonly sharesLanes?: boolean;
 }

@@ -1,12 +1,13 @@
 import { gridOf, isDenseOverview } from './grid.js';
 import { rowsOf } from './rows.js';
 import type { Geometry, LaidOut } from './geometry.js';
-import { bestGeometry, PAGE, type Frame } from './orientation.js';
+import { arranged } from './arrangement.js';
+import { neighboursOf } from './neighbours.js';
+import { PAGE, type Frame } from './orientation.js';
 import type { DiagramGraph, DiagramNode } from '../graph/graph.js';
 import { withRates } from './rate-labels.js';
 import { cardSize, labelSize, placeSize, type Size } from './sizes.js';
 import { levelsOf } from './levels.js';
-import { layeredGeometry } from './layered.js';
 import type { Elk, LevelCache } from './level.js';
 
 /** Limits for one diagram. The layout engine overflows its stack on a chain of 8,000 nodes. */
@@ -53,9 +54,8 @@ export async function layout(graph: DiagramGraph, elk: Elk, cache: LevelCache = 
   if (isDenseOverview(graph)) return { graph, geometry: gridOf(graph, frame.size), notice: null };
   try {
     await elk.pause?.();
-    const geometry = await bestGeometry(graph, frame, (orientation, effort) =>
-      layeredGeometry(graph, orientation, { elk, cache, frame: frame.size, ...effort }),
-    );
+    const neighbours = neighboursOf(graph, frame.previous);
+    const geometry = { ...(await arranged(graph, neighbours, elk, cache, frame)), neighbours };
     await elk.pause?.();
     const rated = withRates(graph, geometry);
     await elk.pause?.();

@@ -1,4 +1,5 @@
-import { centre, countCrossings, type Geometry, type LaidOut, type Orientation } from './geometry.js';
+import { readability, zoomOf } from './fit.js';
+import { centre, type Geometry, type LaidOut, type Orientation } from './geometry.js';
 import type { DiagramGraph, Direction } from '../graph/graph.js';
 import type { Size } from './sizes.js';
 
@@ -6,13 +7,13 @@ import type { Size } from './sizes.js';
 export interface Frame {
   readonly size: Size;
   readonly previous?: LaidOut | undefined;
+  /** True for a panel, where a diagram that is too small in layers is packed. A file can grow instead. */
+  readonly isFixed?: boolean;
 }
 
 /** Space of a diagram in a file: a page or a slide. */
 export const PAGE: Frame = { size: { width: 960, height: 840 } };
 
-/** Space around the geometry: margins, heading and legend. */
-const SURROUNDINGS: Size = { width: 40, height: 110 };
 /** Larger graphs are laid out in one orientation only, because each trial takes time. */
 const MAX_NODES_FOR_TRIALS = 120;
 /** Zoom at which a diagram is readable without further trials. */
@@ -109,14 +110,4 @@ function candidatesFor({ nodes, direction: fixed }: DiagramGraph, { width, heigh
     ...breadths.map((breadth) => ({ direction: 'down' as const, alternating: false, breadth })),
     ...(canAlternate ? directions.map((direction) => ({ direction, alternating: true })) : []),
   ];
-}
-
-/** Readability: the zoom, halved when there are two crossings per edge. */
-function readability(geometry: Geometry, frame: Size): number {
-  return zoomOf(geometry, frame) / (1 + countCrossings(geometry.edges) / Math.max(1, 2 * geometry.edges.length));
-}
-
-/** Zoom at which the whole diagram fits into the frame. */
-function zoomOf({ width, height }: Geometry, frame: Size): number {
-  return Math.min(1, frame.width / (width + SURROUNDINGS.width), frame.height / (height + SURROUNDINGS.height));
 }

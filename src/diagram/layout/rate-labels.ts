@@ -5,12 +5,14 @@ import { OccupiedCells } from './occupied-cells.js';
 
 /** Distance between a label and its line, enough for an arrowhead. */
 const OFFSET = 5;
+/** Distance by which a label may extend into the margin of the picture. */
+const OVERHANG = 12;
 /** Positions of a label on its line, preferred ones first. */
 const POSITIONS = [0.5, 0.3, 0.7] as const;
 
 /**
  * Places the labels that contain only a rate beside their lines, where they cover nothing. The layout reserves no room for them, because
- * that makes a diagram a third wider.
+ * that makes a diagram a third wider. A label with words that has no room yet goes on its line, or is reduced to its rate.
  */
 export function withRates(graph: DiagramGraph, geometry: Geometry): Geometry {
   const occupied = new OccupiedCells();
@@ -19,14 +21,17 @@ export function withRates(graph: DiagramGraph, geometry: Geometry): Geometry {
     // Only the name and the border of a place are obstacles.
     if (node) for (const part of node.container ? outlineOf(box, placeSize(node).width) : [box]) occupied.add(part, null);
   });
+  const picture = { x: -OVERHANG, y: -OVERHANG, width: geometry.width + 2 * OVERHANG, height: geometry.height + 2 * OVERHANG };
+  for (const side of outlineOf(picture, 0)) occupied.add(side, null);
   geometry.edges.forEach(({ points, label }, edge) => {
     if (label) occupied.add(label, null);
     for (const { box } of segmentsOf(points)) occupied.add(box, edge);
   });
   const edges = geometry.edges.map((route, index): Route => {
     const edge = graph.edges[index];
-    const size = edge && edgeLabel(edge) === '' ? labelSize(edge) : null;
-    const label = size && freePosition(route, size, occupied);
+    if (!edge || route.label || edgeLabel(edge) === null) return route;
+    const [words, rate] = [edgeLabel(edge) === '' ? null : labelSize(edge), labelSize({ ...edge, label: null })];
+    const label = (words && positionOnLine(route, index, words, occupied)) ?? (rate && freePosition(route, index, rate, occupied));
     if (!label) return route;
     occupied.add(label, null);
     return { ...route, label };
@@ -59,7 +64,20 @@ function segmentsOf(points: readonly Point[]): Segment[] {
   });
 }
 
-function freePosition({ points }: Route, { width, height }: Size, occupied: OccupiedCells): Box | null {
+function positionOnLine({ points }: Route, edge: number, { width, height }: Size, occupied: OccupiedCells): Box | null {
+  for (const { from, to, box, length } of segmentsOf(points).reverse()) {
+    // The corners and the arrowhead stay visible.
+    const margin = (box.width > box.height ? width : height) / 2 + 2 * OFFSET;
+    for (const distance of length < 2 * margin ? [] : [length / 2, length - margin, margin]) {
+      const share = distance / length;
+      const label = { x: from.x + (to.x - from.x) * share - width / 2, y: from.y + (to.y - from.y) * share - height / 2, width, height };
+      if (occupied.isFree(withClearance(label), edge)) return label;
+    }
+  }
+  return null;
+}
+
+function freePosition({ points }: Route, edge: number, { width, height }: Size, occupied: OccupiedCells): Box | null {
   for (const { from, to, box, length } of segmentsOf(points).sort((a, b) => b.length - a.length)) {
     const isHorizontal = box.width > box.height;
     const needed = (isHorizontal ? width : height) + 2 * LABEL.clear;
@@ -68,6 +86,9 @@ function freePosition({ points }: Route, { width, height }: Size, occupied: Occu
     for (const share of [...POSITIONS, (needed / 2 + OFFSET) / length]) {
       if (length * Math.min(share, 1 - share) < needed / 2) continue;
       const middle = { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+      // A rate beside a line that several edges share would read as their total.
+      const stretch = isHorizontal ? { width, height: 2 } : { width: 2, height };
+      if (!occupied.isFree({ x: middle.x - stretch.width / 2, y: middle.y - stretch.height / 2, ...stretch }, edge)) continue;
       const corners = isHorizontal
         ? [middle.y - OFFSET - height, middle.y + OFFSET].map((y) => ({ x: middle.x - width / 2, y }))
         : [middle.x + OFFSET, middle.x - OFFSET - width].map((x) => ({ x, y: middle.y - height / 2 }));

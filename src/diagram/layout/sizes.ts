@@ -20,6 +20,8 @@ export const LABEL = { height: 18, line: 14, padding: 6, widest: 150, clear: 2 }
 
 /** Smallest font size on the screen, in pixels. A panel shows less detail instead of smaller text. */
 export const MIN_TEXT = 9;
+/** Smallest zoom at which a panel shows all details. */
+export const FULL_DETAIL_ZOOM = MIN_TEXT / FONT.detail;
 
 /** Text widths are rounded up to a multiple of this, so that typing a name does not change the layout at every key. */
 const GRID = 8;
@@ -65,9 +67,9 @@ export function cardSize(node: DiagramNode): Size {
   };
 }
 
-/** Minimum size of a place: its header fits, and an empty place is visible. */
-export function placeSize(node: DiagramNode): Size {
-  const text = widthOf(headingOf(node), FONT.title, 'bold') + widthOf(detailOf(node), FONT.detail);
+/** Minimum size of a place: its header fits, and an empty place is visible. A narrower header omits its detail. */
+export function placeSize(node: DiagramNode, hasDetail = true): Size {
+  const text = widthOf(headingOf(node), FONT.title, 'bold') + (hasDetail ? widthOf(detailOf(node), FONT.detail) : 0);
   const badge = node.badges.length > 0 ? badgeWidth(node) + CARD.gap : 0;
   return {
     width: roundUpToGrid(Math.max(PLACE.narrowest, 2 * CARD.padding + PLACE.tile + 2 * CARD.gap + text + badge + PLACE.mark)),

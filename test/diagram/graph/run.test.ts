@@ -1,7 +1,16 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { createArchServices, loadArchitecture } from '../../../language/index.js';
 import { simulateArchitecture, solveArchitecture } from '../../../src/analysis/index.js';
-import { atPoint, collapse, differencesAt, graphOf, playbackOf, type DiagramGraph, type RunPlayback } from '../../../src/diagram/index.js';
+import {
+  atPoint,
+  collapse,
+  differencesAt,
+  graphOf,
+  playbackOf,
+  worstPoint,
+  type DiagramGraph,
+  type RunPlayback,
+} from '../../../src/diagram/index.js';
 import { LIBRARY } from '../../../src/modelling/generated/library.js';
 import { sure } from '../random.js';
 
@@ -53,6 +62,56 @@ describe('a second of a run', () => {
     const { nodes } = atPoint(graph, outage, pointOf(6));
     expect(graph.nodes.some(({ measured }) => measured.latency !== null)).toBe(true);
     expect(nodes.filter(({ measured }) => measured.latency !== null || measured.cost !== null)).toEqual([]);
+  });
+});
+
+test('the worst point of a run has the most errors, then the most stopped machines, then the highest utilisation', () => {
+  const none = [0, 0, 0, 0, 0];
+  const worst = (errors: number[], down: number[], utilisation: number[]): number =>
+    worstPoint({ ...calm, points: 5, flows: [{ name: 'buy', errors }], components: [{ id: 'api', utilisation, queue: [], down }] });
+  expect(worst([0, 1, 1, 1, 0.5], [0, 0, 0, 0, 3], none)).toBe(2);
+  // An error ratio of 1 % is noise.
+  expect(worst([0.01, 0, 0, 0, 0], [0, 0, 0, 1, 0], [0, 1, 0, 0, 0])).toBe(3);
+  expect(worst(none, none, [0.2, 0.9, 0.3, 0.2, 0.2])).toBe(1);
+});
+
+describe('random failures', () => {
+  const simulated = async (replications: number): Promise<{ graph: DiagramGraph; run: RunPlayback }> => {
+    const text = `
+      users people { rate: 2/s }
+      load_balancer front
+      app_server api { replicas: 8  time: 5ms  mtbf: 3s  mttr: 1s }
+      app_server single { replicas: 1  time: 5ms  mtbf: 3s  mttr: 1s }
+      flow buy { people -> front -> api -> single }
+      scenario long { duration: 600s }`;
+    const loaded = await loadArchitecture(createArchServices({ library: LIBRARY }), { uri: 'file:///mtbf.arch', text });
+    const architecture = sure(loaded.architecture ?? undefined);
+    const results = await simulateArchitecture(architecture, { scenario: 'long', seed: 1, replications });
+    return { graph: graphOf(architecture, { results, findings: [], view: null }), run: sure(playbackOf(results) ?? undefined) };
+  };
+  const badges = ({ graph: shown, run }: { graph: DiagramGraph; run: RunPlayback }, id: string): (string | undefined)[] =>
+    Array.from({ length: run.points }, (_, point) => atPoint(shown, run, point).nodes.find((node) => node.id === id)?.badges[0]?.text);
+
+  test('stop a share mttr / (mtbf + mttr) of the machines, and several replications show their mean', async () => {
+    const simulation = await simulated(4);
+    for (const [id, machines] of [
+      ['api', 8],
+      ['single', 1],
+    ] as const) {
+      const down = sure(simulation.run.components.find((each) => each.id === id)?.down);
+      const share = down.reduce((sum: number, each) => sum + (each ?? 0), 0) / down.length / machines;
+      // The state of a machine has a correlation time of 0.75 s, so the points are nearly independent. The limit is 4 standard errors.
+      expect(Math.abs(share - 0.25)).toBeLessThan(4 * Math.sqrt((0.25 * 0.75) / (4 * machines * down.length)));
+    }
+    expect(badges(simulation, 'api')).toContain('6.5 of 8 up');
+    expect(badges(simulation, 'single')).toContain('25% down');
+  });
+
+  test('of one replication are whole machines', async () => {
+    const simulation = await simulated(1);
+    expect(badges(simulation, 'api')).toContain('6 of 8 up');
+    expect(badges(simulation, 'api').filter((text) => text?.includes('.'))).toEqual([]);
+    expect(badges(simulation, 'single')).toContain('down');
   });
 });
 

@@ -1,0 +1,44 @@
+import type { DiagramGraph } from '../graph/graph.js';
+import { MAX_INSERTED, packedGeometry, repacked } from '../packing/packed.js';
+import { readability, zoomOf } from './fit.js';
+import type { Geometry } from './geometry.js';
+import { layeredGeometry } from './layered.js';
+import type { Elk, LevelCache } from './level.js';
+import { withNeighbourEdges } from './neighbours.js';
+import { bestGeometry, type Frame } from './orientation.js';
+import { FULL_DETAIL_ZOOM } from './sizes.js';
+
+/** Layers are easier to follow, so a diagram is packed only below this zoom, and when it becomes more readable by this factor. */
+const PACKING = { atFirst: { zoom: FULL_DETAIL_ZOOM, gain: 1.12 }, afterEdit: { zoom: 0.55, gain: 1.4 } } as const;
+/** The layers of a larger or denser graph take long and do not fit a panel, so they are not tried. */
+const CROWDED = { nodes: 40, edges: 24, edgesPerNode: 2 } as const;
+
+/** Chooses between layers and a packed layout. An edit keeps the choice while the diagram stays readable. */
+export async function arranged(
+  graph: DiagramGraph,
+  neighbours: ReadonlyMap<string, string>,
+  elk: Elk,
+  cache: LevelCache,
+  frame: Frame,
+): Promise<Geometry> {
+  const { size, previous, isFixed } = frame;
+  const inLayers = async (): Promise<Geometry> => {
+    const linked = withNeighbourEdges(graph, neighbours);
+    const geometry = await bestGeometry(linked, frame, (orientation, effort) =>
+      layeredGeometry(linked, orientation, { elk, cache, frame: size, ...effort }),
+    );
+    return { ...geometry, edges: geometry.edges.slice(0, graph.edges.length) };
+  };
+  if (!isFixed || graph.direction !== 'auto') return inLayers();
+  const settings = { frame: size, previous, pause: async (): Promise<void> => elk.pause?.() };
+  const kept = await repacked(graph, neighbours, settings);
+  if (kept) return kept;
+  const [nodes, edges] = [graph.nodes.length, graph.edges.length];
+  const isEdit = previous?.geometry.orientation !== undefined && Math.abs(previous.graph.nodes.length - nodes) <= MAX_INSERTED;
+  const isCrowded = nodes > CROWDED.nodes || edges >= Math.max(CROWDED.edges, CROWDED.edgesPerNode * nodes);
+  if (isCrowded && !isEdit) return (await packedGeometry(graph, settings)) ?? inLayers();
+  const layered = await inLayers();
+  const { zoom, gain } = PACKING[isEdit ? 'afterEdit' : 'atFirst'];
+  const packed = zoomOf(layered, size) < zoom ? await packedGeometry(graph, settings) : null;
+  return packed && readability(packed, size) > gain * readability(layered, size) ? packed : layered;
+}
