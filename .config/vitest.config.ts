@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { TEST_WORKERS } from './test-workers.js';
 
 /** The test files that take longest. */
 const LONG = /^(?:webview\/|diagram\/layout\/|cli\/(?:process|outage)\.|server\/(?:server|simulation)\.|package\/|kinds\/examples\.)/;
@@ -27,10 +28,6 @@ export default defineConfig({
     expect: { poll: { timeout: 60_000 } },
     maxWorkers: 2,
     sequence: { sequencer: LongestFirst },
-    // Node loads the modules once for all test files of a worker. That takes half the processor time of loading them for each file. A test
-    // file must therefore restore modules, environment variables and the working directory.
-    isolate: false,
-    execArgv: ['--import', new URL('typescript/register.mjs', import.meta.url).href, '--max-semi-space-size=64'],
-    experimental: { viteModuleRunner: false, nodeLoader: false },
+    ...TEST_WORKERS,
   },
 });

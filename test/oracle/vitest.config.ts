@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { TEST_WORKERS } from '../../.config/test-workers.js';
 
 /** The tests of exports with Terraform and the CDK. One worker runs both tools at once, because each needs a core and a gigabyte. */
 export default defineConfig({
@@ -11,10 +12,7 @@ export default defineConfig({
     maxWorkers: 1,
     fileParallelism: false,
     maxConcurrency: 2,
-    // As in the unit tests, modules, designs and the provider schema are loaded once.
-    isolate: false,
-    execArgv: ['--import', new URL('../../.config/typescript/register.mjs', import.meta.url).href, '--max-semi-space-size=64'],
-    experimental: { viteModuleRunner: false, nodeLoader: false },
+    ...TEST_WORKERS,
     reporters: ['default', 'json'],
     outputFile: { json: 'out/test/proof.json' },
   },
