@@ -1,20 +1,21 @@
 import type { TestUserConfig } from 'vitest/config';
 
-/**
- * V8's defaults buy short pauses and early peak speed with work on other cores. The tests keep all cores busy, so only the sum of processor
- * time counts.
- */
-const LEAST_PROCESSOR_TIME = [
-  '--min-semi-space-size=64',
-  '--initial-old-space-size=500',
-  '--single-threaded-gc',
-  '--no-flush-bytecode',
-  // A function is optimised 15 times later. Most would be deoptimised by the next test, which has objects of other shapes.
-  '--interrupt-budget=1000000',
-];
+/** Node refuses options that its V8 does not have. The limits on processor time in a campaign apply to V8 as users have it. */
+const tuned = (...options: string[]): string[] =>
+  process.version.startsWith('v20.') && process.env.SPANDREL_CAMPAIGN !== '1' ? options : [];
 
-/** `--interrupt-budget` exists only in the V8 of Node 20, and Node refuses an unknown option. */
-const tuning = LEAST_PROCESSOR_TIME.filter((option) => !option.startsWith('--interrupt-budget') || process.versions.node.startsWith('20.'));
+/** Options of Node that optimise a function 15 times later. Most functions are not used again, or the next test deoptimises them. */
+export const LATE_OPTIMISATION = tuned('--interrupt-budget=1000000');
+
+/**
+ * Options of Node for a process that serves many tests. V8's defaults buy short pauses and little memory with work on other cores. The tests
+ * keep all cores busy, so only the sum of processor time counts.
+ */
+export const LEAST_PROCESSOR_TIME = [
+  '--max-semi-space-size=64',
+  ...tuned('--min-semi-space-size=64', '--initial-old-space-size=500', '--single-threaded-gc', '--no-flush-bytecode'),
+  ...LATE_OPTIMISATION,
+];
 
 /**
  * Options of Vitest for tests that run the sources in Node. Node loads the modules once for all test files of a worker. That takes half the
@@ -22,13 +23,7 @@ const tuning = LEAST_PROCESSOR_TIME.filter((option) => !option.startsWith('--int
  */
 export const TEST_WORKERS = {
   isolate: false,
-  execArgv: [
-    '--import',
-    new URL('typescript/register.mjs', import.meta.url).href,
-    '--max-semi-space-size=64',
-    // The limits on processor time in a campaign apply to V8 as users have it.
-    ...(process.env.SPANDREL_CAMPAIGN === '1' ? [] : tuning),
-  ],
+  execArgv: ['--import', new URL('typescript/register.mjs', import.meta.url).href, ...LEAST_PROCESSOR_TIME],
   experimental: { viteModuleRunner: false, nodeLoader: false },
   globalSetup: ['.config/temporary-folder.mjs'],
 } satisfies TestUserConfig;

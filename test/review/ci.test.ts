@@ -145,8 +145,19 @@ describe('spandrel ci', () => {
   });
 });
 
+interface Action {
+  readonly inputs: Readonly<Record<string, { readonly default?: string }>>;
+  readonly runs: { readonly steps: readonly { readonly run: string; readonly env?: Variables }[] };
+}
+interface Workflow {
+  readonly jobs: { readonly review: { readonly steps: readonly [unknown, { readonly with: Variables }] } };
+}
+interface Pipeline {
+  readonly 'design-review': { readonly script: readonly string[]; readonly variables: Variables };
+}
+
 describe('the definitions of the jobs', () => {
-  const yaml = (file: string): any => parse(readFileSync(path.join(ROOT, file), 'utf8'));
+  const yaml = (file: string): unknown => parse(readFileSync(path.join(ROOT, file), 'utf8'));
   const bash = (script: string, { cwd, env }: Job): Promise<number> =>
     new Promise((resolve) => {
       const options = { cwd, env: { PATH: process.env.PATH, ...env } };
@@ -160,27 +171,30 @@ describe('the definitions of the jobs', () => {
       SHOP.replace('backup: on', `backup: on  failover: { detect: ${time}, promote: 3s }`) + scenario;
     const { github, runner } = pullRequest(detecting('2s'), detecting('12s'));
     const { cwd, env } = github();
-    const { inputs, runs } = yaml('action.yml');
+    const { inputs, runs } = yaml('action.yml') as Action;
     const given: Variables = { token: TOKEN, files: 'shop.arch\nother.arch\n' };
     const output = path.join(runner, 'output');
     const valueOf = (expression: string): string => {
       const [, input] = /^\$\{\{ inputs\.([\w-]+) \}\}$/.exec(expression) ?? [];
-      return input === undefined ? readFileSync(output, 'utf8').trim().replace('path=', '') : (given[input] ?? inputs[input].default);
+      if (input === undefined) return readFileSync(output, 'utf8').trim().replace('path=', '');
+      expect(inputs).toHaveProperty([input]);
+      return given[input] ?? inputs[input]?.default ?? '';
     };
     const exits: number[] = [];
     for (const step of runs.steps) {
-      const own = Object.fromEntries(Object.entries<string>(step.env ?? {}).map(([name, value]) => [name, valueOf(value)]));
+      const own = Object.fromEntries(Object.entries(step.env ?? {}).map(([name, value]) => [name, valueOf(value)]));
       exits.push(await bash(step.run, { cwd, env: { ...env, GITHUB_TOKEN: '', GITHUB_ACTION_PATH: ROOT, GITHUB_OUTPUT: output, ...own } }));
     }
     expect(exits).toEqual([0, 2]);
     expect(api.state.comments[0]?.body.split('\n')[2]).toContain('`failover_time(db) <= 10s` in scenario `crash` now fails');
-    expect(Object.keys(inputs)).toEqual(expect.arrayContaining(Object.keys(yaml('examples/ci/github.yml').jobs.review.steps[1].with)));
+    const { jobs } = yaml('examples/ci/github.yml') as Workflow;
+    expect(Object.keys(inputs)).toEqual(expect.arrayContaining(Object.keys(jobs.review.steps[1].with)));
   });
 
   it('the GitLab template comments', async () => {
     await build();
     const { cwd, env } = pullRequest().gitlab();
-    const { script, variables } = yaml('examples/ci/gitlab.yml')['design-review'];
+    const { script, variables } = (yaml('examples/ci/gitlab.yml') as Pipeline)['design-review'];
     expect(await bash(['spandrel() { node "$CLI" "$@"; }', ...script].join('\n'), { cwd, env: { ...env, ...variables, CLI } })).toBe(2);
     expect(headings()).toEqual([expect.stringContaining('breaks 1 objective')]);
   });

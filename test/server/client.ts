@@ -6,14 +6,12 @@ import {
   type CodeAction,
   type Diagnostic,
 } from 'vscode-languageserver/node';
+import { LATE_OPTIMISATION } from '../../.config/test-workers.js';
 import * as protocol from '../../src/server/protocol.js';
-
-/** A server of these tests ends before early optimisation of its code pays off. Only Node 20 has this flag. */
-const SHORT_LIVED = process.version.startsWith('v20.') ? ['--interrupt-budget=1000000'] : [];
 
 /** An editor that is connected to a server process by standard streams. */
 export async function connect(server: string, folder: string | null = null, uses: object = {}) {
-  const process: ChildProcess = spawn(globalThis.process.execPath, [...SHORT_LIVED, server, '--stdio'], {
+  const process: ChildProcess = spawn(globalThis.process.execPath, [...LATE_OPTIMISATION, server, '--stdio'], {
     stdio: ['pipe', 'pipe', 'pipe'],
   });
   if (!process.stdout || !process.stdin || !process.stderr) throw new Error('The server has no streams');

@@ -4,6 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { LEAST_PROCESSOR_TIME } from '../../../.config/test-workers.js';
 import type { ExportFile } from '../../../src/export/files.js';
 import { domainsOf } from '../../../src/export/cdk/project.js';
 import { kebab } from '../../../src/cloud/names.js';
@@ -92,7 +93,7 @@ let synthesiser: Synthesiser | undefined;
 
 /** Starts the process that synthesises the projects of all test files. It ends with this process. */
 function startSynthesiser(): Synthesiser {
-  const child = spawn(process.execPath, ['--max-semi-space-size=64', '--import', 'tsx', path.join(oracle, 'cdk/synth.cjs')], {
+  const child = spawn(process.execPath, [...LEAST_PROCESSOR_TIME, '--import', 'tsx', path.join(oracle, 'cdk/synth.cjs')], {
     cwd: oracle,
     env: { PATH: process.env.PATH, HOME: process.env.HOME, JSII_DEPRECATED: 'fail', JSII_SILENCE_WARNING_UNTESTED_NODE_VERSION: '1' },
     stdio: ['pipe', 'pipe', 'inherit'],
