@@ -1,12 +1,5 @@
 import path from 'node:path';
-import {
-  createArchServices,
-  loadArchitecture,
-  withArchitecture,
-  type ArchServices,
-  type EditsOf,
-  type LoadResult,
-} from '../../language/index.js';
+import { loadArchitecture, withArchitecture, type EditsOf, type LoadResult } from '../../language/index.js';
 import {
   bySeverity,
   checkArchitecture,
@@ -17,7 +10,6 @@ import {
   type Configuration,
   type SuppressedFinding,
 } from '../checks/index.js';
-import { LIBRARY } from '../modelling/generated/library.js';
 import { solveArchitecture } from '../analysis/solve.js';
 import type { Results } from '../modelling/metrics/results.js';
 import type { Architecture, Finding, Fix } from '../model/index.js';
@@ -30,6 +22,7 @@ import { printFindings } from './output/findings.js';
 import { reportedFinding, type ReportedFinding } from './output/json.js';
 import { applyFixes, type FixedText } from './fix.js';
 import type { Terminal } from './output/terminal.js';
+import { languageServices } from './services.js';
 
 /** Converts the URI of a file to the name that the user knows. */
 export type Label = (uri: string) => string;
@@ -58,7 +51,6 @@ export async function loadFindings(
   host: Host,
   { edits = false, texts = new Map(), onUnreadable }: LoadOptions = {},
 ): Promise<ReportedFinding[]> {
-  const services = createArchServices({ library: LIBRARY });
   const rules = new Map(RULES.map((rule) => [rule.code, rule.doc]));
   const inputs: Input[] = [];
   for (const file of files) {
@@ -74,7 +66,7 @@ export async function loadFindings(
   const seen = new Set<string>();
   for (const disk of inputs) {
     const input = { ...disk, text: texts.get(disk.label) ?? disk.text };
-    const found = await checkInput(input, services, host, ({ findings, suppressed }, editsOf) => {
+    const found = await checkInput(input, host, ({ findings, suppressed }, editsOf) => {
       const one = (finding: Finding): ReportedFinding => {
         const plain = reportedFinding(finding, label, rules.get(finding.code) ?? '');
         return edits ? { ...plain, fixEdits: fixEditsOf(finding, editsOf, label) } : plain;
@@ -112,15 +104,10 @@ interface CheckedDesign {
 }
 
 /** Reads, solves and checks a file. `use` can translate fixes into text edits. */
-async function checkInput<T>(
-  input: Input,
-  services: ArchServices,
-  host: Host,
-  use: (design: CheckedDesign, editsOf: EditsOf) => T,
-): Promise<T> {
+async function checkInput<T>(input: Input, host: Host, use: (design: CheckedDesign, editsOf: EditsOf) => T): Promise<T> {
   const { severities, findings: configured } = await configurationFor(input, host);
   return withArchitecture(
-    services,
+    languageServices(),
     { uri: uriOf(input), text: input.text },
     diskFor(input.path, host),
     ({ architecture, findings }, editsOf) => {
@@ -137,9 +124,8 @@ export async function loadAndFix(
   host: Host,
   choose: (finding: Finding) => Fix | null,
 ): Promise<FixedText & { readonly input: Input }> {
-  const services = createArchServices({ library: LIBRARY });
   const input = await readInput(file, host);
-  const done = await applyFixes(uriOf(input), input.text, (text, use) => checkInput({ ...input, text }, services, host, use), choose);
+  const done = await applyFixes(uriOf(input), input.text, (text, use) => checkInput({ ...input, text }, host, use), choose);
   // A file in canonical form is formatted again after the fixes. Any other file keeps its format.
   const isCanonical = canonical(input) === input.text;
   return { ...done, text: (isCanonical ? canonical({ text: done.text, form: input.form }) : null) ?? done.text, input };
@@ -170,7 +156,7 @@ export async function loadDesign(
 ): Promise<Pick<SolvedDesign, 'architecture' | 'label'> & { readonly input: Input }> {
   const input = await readInput(file, host);
   const label = labelOf([input], host);
-  const { architecture, findings } = await read(input, createArchServices({ library: LIBRARY }), host);
+  const { architecture, findings } = await read(input, host);
   if (!architecture) {
     const errors = findings.filter(({ severity }) => severity === 'error');
     printFindings(
@@ -196,8 +182,8 @@ export async function configurationFor(input: Input, host: Host): Promise<Config
   throw new CommandError(`${labelOf([], host)(file)}:${start.line + 1}:${start.character + 1}: ${error.message}`);
 }
 
-function read(input: Input, services: ArchServices, host: Host): Promise<LoadResult> {
-  return loadArchitecture(services, { uri: uriOf(input), text: input.text }, diskFor(input.path, host));
+function read(input: Input, host: Host): Promise<LoadResult> {
+  return loadArchitecture(languageServices(), { uri: uriOf(input), text: input.text }, diskFor(input.path, host));
 }
 
 function uriOf(input: Input): string {
@@ -219,7 +205,7 @@ export function labelOf(inputs: readonly Input[], host: Host): Label {
 
 /** The message of the first error in the text of a design. Null when it has none. */
 export async function firstError(input: Input, host: Host): Promise<string | null> {
-  const { findings } = await read(input, createArchServices({ library: LIBRARY }), host);
+  const { findings } = await read(input, host);
   return findings.find(({ severity }) => severity === 'error')?.message ?? null;
 }
 

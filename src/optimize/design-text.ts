@@ -3,6 +3,7 @@ import {
   createArchServices,
   loadArchitecture,
   withArchitecture,
+  type ArchServices,
   type Disk,
   type LoadResult,
   type Source,
@@ -26,6 +27,9 @@ export interface DesignText {
   load(changes: readonly Change[]): Promise<LoadResult>;
 }
 
+/** The services that load changed texts, for all designs. */
+let forChanges: ArchServices | undefined;
+
 /** Reads a design and calls `use` while it can be edited. A text with errors goes to `onErrors`. */
 export function withDesignText<T>(
   source: Source,
@@ -33,8 +37,8 @@ export function withDesignText<T>(
   use: (design: DesignText) => Promise<T>,
   onErrors: (errors: readonly Finding[]) => T,
 ): Promise<T> {
-  // The first services hold the design as written for the whole time.
-  const others = createArchServices({ library: LIBRARY });
+  // Services of its own hold the design as written for the whole time.
+  const others = (forChanges ??= createArchServices({ library: LIBRARY }));
   return withArchitecture(createArchServices({ library: LIBRARY }), source, disk, ({ architecture, findings }, editsOf) => {
     if (!architecture) return onErrors(findings.filter(({ severity }) => severity === 'error'));
     const replacements = (changes: readonly Change[]): readonly Replacement[] => {

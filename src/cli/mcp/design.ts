@@ -1,10 +1,10 @@
-import { applyEdits, createArchServices, withArchitecture, type ArchServices, type EditsOf } from '../../../language/index.js';
+import { applyEdits, withArchitecture, type EditsOf } from '../../../language/index.js';
 import { solveArchitecture } from '../../analysis/solve.js';
 import { applySeverities, bySeverity, checkArchitecture, configurationOf } from '../../checks/index.js';
 import type { Architecture, Change, Finding } from '../../model/index.js';
-import { LIBRARY } from '../../modelling/generated/library.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { CommandError } from '../host.js';
+import { languageServices } from '../services.js';
 import { lineEdits } from './answer/edits.js';
 import type { FindingRow } from './schemas.js';
 import type { Draft, Workspace } from './workspace.js';
@@ -36,10 +36,7 @@ interface Loaded {
 /** Maximum number of errors in a refusal. */
 const MAX_ERRORS = 5;
 
-let services: ArchServices | null = null;
-
 function withLoaded<T>(draft: Draft, { disk }: Workspace, use: (loaded: Loaded) => T): Promise<T> {
-  services ??= createArchServices({ library: LIBRARY });
   const texts = new Map(draft.texts);
   const read = async (uri: string): ReturnType<typeof disk.configuration> => {
     const text = texts.get(uri) ?? (await disk.read(uri));
@@ -47,7 +44,7 @@ function withLoaded<T>(draft: Draft, { disk }: Workspace, use: (loaded: Loaded) 
     return text;
   };
   const source = { uri: draft.uri, text: texts.get(draft.uri) ?? '' };
-  return withArchitecture(services, source, { read, list: disk.list }, (result, editsOf) => use({ ...result, editsOf, texts }));
+  return withArchitecture(languageServices(), source, { read, list: disk.list }, (result, editsOf) => use({ ...result, editsOf, texts }));
 }
 
 /** Reads, solves and checks a design, with the severities of its `.archrc.json`. */

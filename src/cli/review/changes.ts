@@ -1,19 +1,19 @@
 /** Finds and loads both versions of the designs that a command compares. */
 import path from 'node:path';
 import picomatch from 'picomatch';
-import { createArchServices, loadArchitecture, type ArchServices, type Disk, type LoadResult } from '../../../language/index.js';
+import { loadArchitecture, type Disk, type LoadResult } from '../../../language/index.js';
 import { existingFolder, GitError, Revision } from '../../files/git.js';
 import { isWithin } from '../../files/real-path.js';
 import { deletedDesigns, formerFile, revisionDisk } from '../../files/revision-disk.js';
 import { uriOfPath } from '../../files/uri.js';
 import { isDeepEqual } from '../../model/index.js';
-import { LIBRARY } from '../../modelling/generated/library.js';
 import { versionOf, type Version } from '../../review/index.js';
 import { diskFor } from '../disk.js';
 import { expandFiles } from '../files.js';
 import { CommandError, type Host } from '../host.js';
 import { readInput, type Input } from '../input.js';
 import { configurationFor, labelOf, type Label } from '../load.js';
+import { languageServices } from '../services.js';
 
 /** Both versions of one file. */
 export interface FileChange {
@@ -41,11 +41,8 @@ export async function changeOfFiles(beforeName: string, afterName: string, host:
   return { file: main.label, renamedFrom: null, before: await version(old), after: await version(current), label };
 }
 
-let services: ArchServices | null = null;
-
 function load(file: string, text: string, disk: Disk): Promise<LoadResult> {
-  services ??= createArchServices({ library: LIBRARY });
-  return loadArchitecture(services, { uri: uriOfPath(file), text }, disk);
+  return loadArchitecture(languageServices(), { uri: uriOfPath(file), text }, disk);
 }
 
 /** A design in the working tree, with everything that it read. */

@@ -1,10 +1,11 @@
 import { readFile } from 'node:fs/promises';
-import { createArchServices, loadArchitecture, standardCatalogue } from '../../../../language/index.js';
+import { loadArchitecture, standardCatalogue } from '../../../../language/index.js';
 import { RULES } from '../../../checks/index.js';
 import type { Catalogue, KindDeclaration } from '../../../model/index.js';
 import { LIBRARY } from '../../../modelling/generated/library.js';
 import { didYouMean } from '../../did-you-mean.js';
 import { CommandError } from '../../host.js';
+import { languageServices } from '../../services.js';
 import type { Input, Output } from '../schemas.js';
 
 /** Topics that are pages of the manual. */
@@ -32,7 +33,7 @@ export async function describe({ topic }: Input<'describe'>, manual: URL): Promi
 /** The kind that the language suggests for a word such as `postgres`. Empty when there is none. */
 async function kindAdvice(word: string): Promise<string> {
   if (!/^\w{1,100}$/.test(word)) return '';
-  const { findings } = await loadArchitecture(createArchServices({ library: LIBRARY }), { uri: 'file:///topic.arch', text: `${word} x` });
+  const { findings } = await loadArchitecture(languageServices(), { uri: 'file:///topic.arch', text: `${word} x` });
   return /; did you mean .*/.exec(findings.find(({ code }) => code === 'unknown-kind')?.message ?? '')?.[0] ?? '';
 }
 
