@@ -1,14 +1,33 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { contextOf } from '../../src/checks/context.js';
 import { checkArchitecture, checkUnsolved, RULES, SOLVED_RULES } from '../../src/checks/index.js';
 import { solveArchitecture } from '../../src/analysis/index.js';
 import { itemsOf } from '../../src/modelling/rule-sources.js';
 import { viewOf } from '../../src/modelling/view.js';
-import { isKind } from '../../src/model/index.js';
-import { design, findings, repaired } from '../kinds/design.js';
+import { isKind, type Architecture, type Finding } from '../../src/model/index.js';
+import { design, repaired } from '../kinds/design.js';
 import { CASES } from './cases.js';
 
+interface Checked {
+  readonly architecture: Architecture;
+  readonly findings: readonly Finding[];
+}
+
+/** Several tests look at each design, so that it is loaded, solved and checked once. */
+const known = new Map<string, Checked>();
+afterAll(() => known.clear());
+
+async function checked(text: string): Promise<Checked> {
+  const before = known.get(text);
+  if (before) return before;
+  const architecture = await design(text);
+  const result = { architecture, findings: checkArchitecture(architecture, solveArchitecture(architecture)) };
+  known.set(text, result);
+  return result;
+}
+
+const findings = async (text: string): Promise<readonly Finding[]> => (await checked(text)).findings;
 const codes = async (text: string): Promise<readonly string[]> => (await findings(text)).map(({ code }) => code);
 
 describe.each(CASES)('%s: %s', (code, _, wrong, right, isRepaired) => {
@@ -135,8 +154,7 @@ describe('rules that run before the design is solved', () => {
 
   test('report the same findings as after solving', async () => {
     for (const text of texts) {
-      const architecture = await design(text);
-      const whole = checkArchitecture(architecture, solveArchitecture(architecture));
+      const { architecture, findings: whole } = await checked(text);
       expect(checkUnsolved(architecture), text).toEqual(whole.filter(({ code }) => !SOLVED_RULES.has(code)));
     }
   });

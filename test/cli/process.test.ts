@@ -2,7 +2,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { build, CLI } from '../support/built.js';
+import { build, CLI, SHORT_CLI } from '../support/built.js';
 import { ROOT } from '../support/bundle.js';
 import { workspace } from './run.js';
 
@@ -13,7 +13,7 @@ const { cwd } = workspace({ 'queue.arch': QUEUE, 'lost.arch': LOST, 'shop.arch':
 beforeAll(build);
 
 function spandrel(args: string, input = ''): { exit: number | null; out: string; err: string } {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [CLI, ...args.split(' ')], {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [...SHORT_CLI, ...args.split(' ')], {
     cwd,
     input,
     encoding: 'utf8',

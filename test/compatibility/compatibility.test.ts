@@ -4,7 +4,7 @@ import path from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
 import { readRunFile } from '../../src/report/index.js';
-import { build, CLI } from '../support/built.js';
+import { build, SHORT_CLI } from '../support/built.js';
 import { workspace } from '../cli/run.js';
 import { fieldsOf, optionsOf, OUTPUTS } from './surface.mjs';
 
@@ -33,7 +33,7 @@ describe.each(RELEASES)('What worked with %s', (release) => {
   const json = async (args: readonly string[]): Promise<unknown> => {
     const all = [...args, '--format', 'json'];
     if (!THREADED.has(args[0] ?? '')) return (await spandrel(all.join(' '))).json;
-    return JSON.parse(spawnSync(process.execPath, [CLI, ...all], { cwd, encoding: 'utf8', maxBuffer: 2 ** 28 }).stdout) as unknown;
+    return JSON.parse(spawnSync(process.execPath, [...SHORT_CLI, ...all], { cwd, encoding: 'utf8', maxBuffer: 2 ** 28 }).stdout) as unknown;
   };
 
   describe('files', () => {

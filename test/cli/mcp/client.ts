@@ -2,7 +2,7 @@
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import type { Input, LineEdit, Output, ToolName } from '../../../src/cli/mcp/schemas.js';
-import { CLI } from '../../support/built.js';
+import { SHORT_CLI } from '../../support/built.js';
 
 export interface Session {
   readonly client: Client;
@@ -14,7 +14,7 @@ export interface Session {
 
 export async function connect(cwd: string, options: ConstructorParameters<typeof Client>[1] = {}): Promise<Session> {
   const client = new Client({ name: 'test', version: '1.0.0' }, options);
-  const transport = new StdioClientTransport({ command: process.execPath, args: [CLI, 'mcp'], cwd });
+  const transport = new StdioClientTransport({ command: process.execPath, args: [...SHORT_CLI, 'mcp'], cwd });
   await client.connect(transport, PATIENT);
   // The client learns the output schemas from the list.
   await client.listTools(undefined, PATIENT);

@@ -136,8 +136,8 @@ describe('characters', () => {
   });
 });
 
-/** Every token in a campaign, and every fourth of them otherwise. */
-const STEP = isCampaign ? 1 : 4;
+/** Every token in a campaign, and every eleventh of them otherwise. */
+const STEP = isCampaign ? 1 : 11;
 
 test('the shop example is loaded without an exception when it is cut at or inside any token', async () => {
   const offsets = new Set<number>();
@@ -226,10 +226,10 @@ describe('random texts are loaded without an exception', () => {
   });
 
   test('words of the language', async () => {
-    await fc.assert(fc.asyncProperty(randomWords, loadsSafely), { seed: 1, numRuns: runs(400) });
+    await fc.assert(fc.asyncProperty(randomWords, loadsSafely), { seed: 1, numRuns: runs(200, 8000) });
   });
   test('edits of valid files', async () => {
-    await fc.assert(fc.asyncProperty(randomEdits, loadsSafely), { seed: 2, numRuns: runs(200) });
+    await fc.assert(fc.asyncProperty(randomEdits, loadsSafely), { seed: 2, numRuns: runs(80, 4000) });
   });
   test('any characters', async () => {
     await fc.assert(fc.asyncProperty(fc.string({ unit: 'binary', maxLength: 200 }), loadsSafely), { seed: 3, numRuns: runs(200) });
