@@ -25,6 +25,8 @@ import type { Server } from './server.js';
 
 /** Milliseconds without cursor movement before the diagram selects the component at the cursor. */
 const CURSOR_DELAY = 60;
+/** Runs that a diagram has shown. A diagram that is opened again starts with the calculated metrics. */
+const sentRuns = new WeakSet<RunPlayback>();
 
 const NO_DIAGRAM =
   'The Arch language server returned no diagram. Its output shows the reason. The next change of the text requests it again.';
@@ -162,7 +164,14 @@ export class DiagramPanel {
   /** Sends a run for playback in the diagram. */
   showPlayback(playback: RunPlayback | null): void {
     this.#playback = playback;
-    if (this.#ready) void this.#post({ type: 'course', course: playback });
+    if (this.#ready) void this.#sendPlayback();
+  }
+
+  async #sendPlayback(): Promise<void> {
+    const course = this.#playback;
+    const isNew = course !== null && !sentRuns.has(course);
+    if (course) sentRuns.add(course);
+    await this.#post({ type: 'course', course, isNew });
   }
 
   /** Colours the diagram by the differences between two runs, or ends the comparison. */
@@ -224,7 +233,7 @@ export class DiagramPanel {
         await this.showEdges();
         await this.#openDocument();
         this.refresh();
-        if (this.#playback) await this.#post({ type: 'course', course: this.#playback });
+        if (this.#playback) await this.#sendPlayback();
         if (this.#comparison) await this.#post(this.#comparison);
         return;
       case 'view':

@@ -254,8 +254,8 @@ export type ToPanel =
       /** The view that is drawn; null is everything. */
       readonly view: string | null;
     }
-  /** The timeline of the latest run of the document, for playback on the diagram. Null removes it. */
-  | { readonly type: 'course'; readonly course: RunPlayback | null }
+  /** The timeline of the latest run of the document, for playback on the diagram. Null removes it. A new run is shown at once. */
+  | { readonly type: 'course'; readonly course: RunPlayback | null; readonly isNew?: boolean }
   /** The verdict on the change that the diagram shows. Null ends the comparison. */
   | { readonly type: 'review'; readonly shown: ShownReview | null }
   /** Differences between the components of two runs. Null ends the comparison. `runs` are their timelines, the other run first. */

@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { kindWords } from '../diagram/index.js';
 import { formatQuantity } from '../model/index.js';
+import { nameText } from '../report/titles.js';
 import { Button } from './button.js';
 import type { FiltersProps } from './filters.js';
 import type { Outline } from './outline.js';
@@ -44,7 +45,7 @@ export function ContextBar(props: ContextBarProps): JSX.Element {
       )}
       {grouping === null ? null : <Chip text={`Grouped by ${grouping}`} action="Ungroup" end={outline.toggleGroups.bind(outline)} />}
       {flow.value === null ? null : (
-        <Chip text={flow.value} action="Show All Flows" end={() => (flow.value = null)}>
+        <Chip text={nameText(search.flowTitles.value, flow.value)} action="Show All Flows" end={() => (flow.value = null)}>
           <Steps search={search} />
         </Chip>
       )}

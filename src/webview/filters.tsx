@@ -2,6 +2,7 @@ import type { Signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { HEATS, kindWords, type Heat } from '../diagram/index.js';
+import { nameText } from '../report/titles.js';
 import type { Titled } from '../server/protocol.js';
 import { Button } from './button.js';
 import { consumeKey } from './keys.js';
@@ -41,7 +42,13 @@ export function Filters({ search, views, view, heat, setView }: FiltersProps): J
       <Button icon="filter" label="Filter" isExpanded={isOpen} onPress={setOpen.bind(null, !isOpen)} />
       {isOpen ? (
         <div class="filters" role="group" aria-label="Filters" tabIndex={-1}>
-          <Choice label="Flow" all="All flows" value={flow.value} options={named(flows.value)} set={(name) => (flow.value = name)} />
+          <Choice
+            label="Flow"
+            all="All flows"
+            value={flow.value}
+            options={named(flows.value, (name) => nameText(search.flowTitles.value, name))}
+            set={(name) => (flow.value = name)}
+          />
           <Choice
             label="Kind"
             all="All kinds"

@@ -46,6 +46,7 @@ const Graph = v.object({
   direction: v.picklist(['right', 'down', 'left', 'up', 'auto']),
   nodes: v.array(Node),
   edges: v.array(Edge),
+  flowTitles: v.exactOptional(v.array(v.tuple([Text, Text]))),
 });
 
 /** Checked with a plain loop: a large design has half a million values, and one schema per value would block the page. */
@@ -54,6 +55,7 @@ const Points = v.custom<(number | null)[]>(
 );
 const Course = v.object({
   title: Text,
+  caption: v.exactOptional(Text),
   step: v.pipe(v.number(), v.gtValue(0)),
   points: v.number(),
   faults: v.array(v.object({ text: Text, component: Text, at: v.number(), duration: v.nullable(v.number()) })),
@@ -94,7 +96,7 @@ const Message = v.variant('type', [
     views: v.array(v.object({ name: Text, title: v.nullable(Text) })),
     view: v.nullable(Text),
   }),
-  v.object({ type: v.literal('course'), course: v.nullable(Course) }),
+  v.object({ type: v.literal('course'), course: v.nullable(Course), isNew: v.exactOptional(v.boolean()) }),
   v.object({
     type: v.literal('differences'),
     against: Text,

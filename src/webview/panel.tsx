@@ -93,7 +93,7 @@ function Panel(): JSX.Element {
           diagrams.push(message);
           return;
         case 'course':
-          session.setPlayback(message.course);
+          session.setPlayback(message.course, message.isNew === true);
           return;
         case 'differences':
           session.setComparison(message.differences && { ...message, differences: message.differences, runs: message.runs ?? null });

@@ -35,6 +35,7 @@ export function Scrubber({ session, playback }: { readonly session: Session; rea
   const time = (at: number): string => (at === 0 ? '0s' : formatQuantity(at * playback.step, 'duration'));
   const active = point === null ? [] : activeFaults(playback, point);
   const faults = active.map(({ text }) => text).join(', ');
+  const text = faults === '' ? (playback.caption ?? playback.title) : faults;
   const percentAt = (seconds: number): number => 100 * Math.min(1, seconds / (Math.max(1, lastPoint) * playback.step));
   return (
     <div class="scrubber" role="group" aria-label={`Run ${playback.title}`}>
@@ -74,8 +75,8 @@ export function Scrubber({ session, playback }: { readonly session: Session; rea
         ) : (
           <>
             <span class="time">{time(point)}</span>
-            <span class={faults === '' ? 'unset' : 'active'} title={faults}>
-              {faults === '' ? playback.title : faults}
+            <span class={faults === '' ? 'unset' : 'active'} title={text}>
+              {text}
             </span>
             <Button
               icon="close"

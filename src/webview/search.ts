@@ -23,6 +23,7 @@ export class Search {
   /** Current call of the flow; null while the whole flow is shown. */
   readonly step;
   readonly flows;
+  readonly flowTitles;
   readonly kinds;
   readonly tags;
   /** Ids of the matching components in source order; empty without a query or filter. */
@@ -33,6 +34,7 @@ export class Search {
     const graph = computed(() => session.laidOut.value?.graph ?? null);
     // Components in collapsed places are found too.
     const all = computed(() => session.part.value?.expanded ?? null);
+    this.flowTitles = computed(() => all.value?.flowTitles);
     this.flows = computed(() => [...new Set(all.value?.edges.flatMap(({ flows }) => flows) ?? [])]);
     this.kinds = computed(() => [...new Set(all.value?.nodes.flatMap(({ id, kind }) => (isGroup(id) ? [] : [kind])) ?? [])].sort());
     this.tags = computed(() => [...new Set(all.value?.nodes.flatMap(({ tags = [] }) => tags) ?? [])].sort());

@@ -191,9 +191,9 @@ export class Session {
     void this.#run();
   }
 
-  /** Sets the run for playback, or removes it. A run that ends while the diagram is shown opens at its worst point. */
-  setPlayback(playback: RunPlayback | null): void {
-    this.#openingPoint = playback && this.laidOut.value && !this.comparison.value ? worstPoint(playback) : null;
+  /** Sets the run for playback, or removes it. A new run opens at its worst point. */
+  setPlayback(playback: RunPlayback | null, isNew: boolean): void {
+    this.#openingPoint = playback && isNew && !this.comparison.value ? worstPoint(playback) : null;
     batch(() => {
       this.playback.value = playback;
       this.point.value = this.#openingPoint;
@@ -207,7 +207,7 @@ export class Session {
 
   /** An edit brings back the calculated metrics, which show its effect, unless the user has chosen a point. */
   setHash(hash: string): void {
-    if (hash !== this.#hash) this.point.value = this.chosenPoint;
+    if (hash !== (this.#hash ?? hash)) this.point.value = this.chosenPoint;
     this.#hash = hash;
   }
 

@@ -246,7 +246,7 @@ describe('the playback of a run', () => {
     const api = sure(SHOP_GRAPH.nodes.find(({ id }) => id === 'api'));
     const card = node(page, api.title ?? api.name);
     const before = await card.textContent();
-    await tell(page, { type: 'course', course });
+    await tell(page, { type: 'course', course, isNew: true });
     const slider = page.getByRole('slider', { name: 'Time of the run' });
     await slider.waitFor();
     // A new run opens at its worst time.
@@ -282,7 +282,7 @@ describe('the playback of a run', () => {
   test('gives way to the calculated metrics after an edit, unless the user has chosen a time', async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
-    await tell(page, { type: 'course', course });
+    await tell(page, { type: 'course', course, isNew: true });
     await page.locator('.time', { hasText: '30s' }).waitFor();
     await draw(page, { ...SHOP_GRAPH, title: 'Edited shop' });
     await page.getByText('Calculated metrics').waitFor();

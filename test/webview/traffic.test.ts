@@ -103,7 +103,7 @@ describe('metrics in the diagram', () => {
         components: [{ id: 'web', utilisation: [0.1, 0.9, 0.2], queue: [0, 4, 0] }],
       },
     });
-    await page.getByRole('button', { name: 'Show the Calculated Metrics' }).click();
+    await page.getByRole('group', { name: 'Run lost' }).waitFor();
     await node(page, 'web').hover();
     const card = page.locator('.hover-card');
     await card.waitFor();

@@ -2,7 +2,7 @@ import { ICONS } from '../../modelling/generated/icons.js';
 import { heatLabel } from './badges.js';
 import { borderOf, drawZoomedOutCard, drawZoomedOutHeader, keepsIcon } from './draw-zoomed-out.js';
 import type { Box, Point } from '../layout/geometry.js';
-import { levelOf, stateOf, type Badge, type DiagramNode, type Level } from '../graph/graph.js';
+import { isStack, levelOf, stateOf, type Badge, type DiagramNode, type Level } from '../graph/graph.js';
 import { badgeText, badgeWidth, CARD, detailOf, FONT, headingOf, PLACE, placeSize } from '../layout/sizes.js';
 import { element, round, textElement, type SvgElement } from './svg.js';
 import { drawable, fitted, widthOf } from './text.js';
@@ -25,7 +25,6 @@ export function drawCard(node: DiagramNode, number: number, box: Box, theme: The
   const changeColour = node.change === undefined || node.change === 0 ? null : node.change > 0 ? theme.bad : theme.good;
   const isDown = node.contents === undefined && node.machinesDown !== undefined && node.machinesDown >= (node.machines ?? 1);
   const [badge] = height > CARD.header ? node.badges : [];
-  const isStack = (node.machines !== null && node.machines > 1) || node.contents !== undefined;
   const textX = CARD.padding + CARD.tile + CARD.gap;
   const heatText = fitted(heatLabel(node), width / 2, FONT.detail);
   const heatWidth = node.heat === null ? 0 : widthOf(heatText, FONT.detail) + (levelOf(node.heat) === 'good' ? 0 : SIGN_WIDTH) + 4;
@@ -35,8 +34,15 @@ export function drawCard(node: DiagramNode, number: number, box: Box, theme: The
   const icon = drawIcon(node, CARD.padding, CARD.padding, CARD.tile, theme);
   return element('g', { class: `node card ${level}${isDown ? ' down' : ''}`, ...at }, [
     afarSize === null ? tooltip(node) : null,
-    element('rect', { ...frame, class: 'shadow', ...(isStack ? { x: 3, y: 5 } : { y: 2 }), fill: theme.shadow }),
-    isStack ? element('rect', { ...frame, class: 'behind', x: 3, y: 3, fill: theme.card, stroke: theme.border }) : null,
+    element('rect', {
+      ...frame,
+      class: 'shadow',
+      ...(isStack(node) ? { x: CARD.stack, y: CARD.stack + 2 } : { y: 2 }),
+      fill: theme.shadow,
+    }),
+    isStack(node)
+      ? element('rect', { ...frame, class: 'behind', x: CARD.stack, y: CARD.stack, fill: theme.card, stroke: theme.border })
+      : null,
     element('rect', {
       ...frame,
       class: 'frame',

@@ -1,13 +1,13 @@
 import type { Box, LaidOut, Point, Route } from '../layout/geometry.js';
 import { FAILING_ERRORS, type DiagramEdge, type EdgeMode } from '../graph/graph.js';
 import { metricText } from './badges.js';
-import { edgeLabel, FONT, LABEL, labelSize, rateText } from '../layout/sizes.js';
+import { CARD, edgeLabel, FONT, LABEL, labelSize, rateText } from '../layout/sizes.js';
 import { element, round, textElement, type SvgElement } from './svg.js';
 import { drawable } from './text.js';
 import type { Theme } from './theme.js';
 
 const CORNER = 8;
-const ARROW = { length: 8, half: 4 } as const;
+const ARROW = { length: 8, half: 4.5 } as const;
 const DASHES: Readonly<Record<EdgeMode, string>> = { sync: '', async: '7 5', replication: '12 3 2 3', backup: '2 4', reference: '1.5 4.5' };
 /** Call rates at which an edge has its minimum and its maximum width. */
 const THIN = { rate: 10, width: 1.25 } as const;
@@ -35,6 +35,16 @@ export function drawEdge(
     drawLine(line, edge.mode, theme, { colour, width: widthOf(edge.rate) }),
     hasArrow ? drawArrow(end, before, theme, colour) : null,
   ]);
+}
+
+/** Shortens a route that arrives from below or from the right, where the second card of a stack would cover its arrowhead. */
+export function beforeStack(route: Route): Route {
+  const shortened = (points: readonly Point[]): readonly Point[] => {
+    const [before, end] = points.slice(-2);
+    if (!before || !end || before.x + before.y <= end.x + end.y) return points;
+    return [...points.slice(0, -1), toward(end, before, Math.min(CARD.stack + 1, distance(end, before) / 2))];
+  };
+  return { ...route, points: shortened(route.points), ...(route.curve && { curve: shortened(route.curve) }) };
 }
 
 /** Line width by the logarithm of the call rate, from 10 to 10,000 calls per second. */

@@ -1,9 +1,9 @@
 import { drawCard, drawGround, drawPlace } from './draw-card.js';
 import { drawChangeBands, drawChanges } from './draw-change.js';
 import { drawBareCard } from './draw-zoomed-out.js';
-import { drawEdge, drawEdgeLabel, repeatedRates } from './draw-edge.js';
+import { beforeStack, drawEdge, drawEdgeLabel, repeatedRates } from './draw-edge.js';
 import type { Box, LaidOut } from '../layout/geometry.js';
-import type { DiagramNode } from '../graph/graph.js';
+import { isStack, type DiagramNode } from '../graph/graph.js';
 import { drawCovers, drawMapNames, type CoveredPlaces } from './draw-map.js';
 import { drawLegend } from './legend.js';
 import { FONT } from '../layout/sizes.js';
@@ -72,6 +72,7 @@ export interface ElementDrawers {
 export function elementDrawers({ graph, geometry }: LaidOut, theme: Theme, afarSize: number | null = null): ElementDrawers {
   const titles = new Map(graph.nodes.map((node) => [node.id, node.title ?? node.name]));
   const edgeTheme = geometry.sharesLanes ? { ...theme, edge: theme.border } : theme;
+  const stacks = new Set(graph.nodes.filter(isStack).map(({ id }) => id));
   let repeated: ReadonlySet<number> | undefined;
   const nodeAt = (index: number, bare: boolean): SvgElement | null => {
     const [node, box] = [graph.nodes[index], geometry.nodes[index]];
@@ -82,7 +83,9 @@ export function elementDrawers({ graph, geometry }: LaidOut, theme: Theme, afarS
   return {
     edge: (index) => {
       const [edge, route] = [graph.edges[index], geometry.edges[index]];
-      return edge && route ? drawEdge(edge, index, route, afarSize === null ? titles : null, edgeTheme) : null;
+      return edge && route
+        ? drawEdge(edge, index, stacks.has(edge.to) ? beforeStack(route) : route, afarSize === null ? titles : null, edgeTheme)
+        : null;
     },
     node: (index) => nodeAt(index, false),
     bare: (index) => nodeAt(index, true),

@@ -78,7 +78,14 @@ export function graphOf(architecture: Architecture, { results, findings, view: n
         description: describe(node, place === null ? null : titleOf(place), finding, callsOf([...(callees.get(component.id) ?? [])])),
       };
     });
-  return { title: titleFor(architecture, view), direction: directionOf(view), nodes: placesFirst(nodes), edges: visibleEdges };
+  const flowTitles = architecture.flows.flatMap(({ name: flow, title }) => (title === null ? [] : [[flow, title] as const]));
+  return {
+    title: titleFor(architecture, view),
+    direction: directionOf(view),
+    nodes: placesFirst(nodes),
+    edges: visibleEdges,
+    ...(flowTitles.length > 0 && { flowTitles }),
+  };
 }
 
 function titleFor(architecture: Architecture, view: View | null): string {

@@ -6,6 +6,8 @@ export interface DiagramGraph {
   /** In source order; a container comes before its contents. */
   readonly nodes: readonly DiagramNode[];
   readonly edges: readonly DiagramEdge[];
+  /** Titles of the flows that have one; absent when none has. */
+  readonly flowTitles?: readonly (readonly [name: string, title: string])[];
   /** Metric of the heat bars; utilisation when absent. */
   readonly heat?: Heat;
 }
@@ -135,6 +137,11 @@ export function levelOf(utilisation: number): Level {
 export function stateOf({ heat, machinesDown }: Pick<DiagramNode, 'heat' | 'machinesDown'>): Level {
   if (machinesDown !== undefined) return 'bad';
   return heat === null ? 'plain' : levelOf(heat);
+}
+
+/** True when a card is drawn as a stack: several machines, or a collapsed place. */
+export function isStack({ container, machines, contents }: DiagramNode): boolean {
+  return !container && ((machines !== null && machines > 1) || contents !== undefined);
 }
 
 /** True when the card of a node has a row for metrics. */

@@ -7,6 +7,8 @@ import { FAILING_ERRORS, hasMetrics, kindWords, type Badge, type DiagramGraph, t
 export interface RunPlayback {
   /** Scenario name, such as `primary_lost`, or the architecture's name for a run without a scenario. */
   readonly title: string;
+  /** Title of the scenario; absent without one. */
+  readonly caption?: string;
   /** Seconds between two points. `points` is their number. */
   readonly step: number;
   readonly points: number;
@@ -34,8 +36,13 @@ interface ComponentTimeline {
   readonly down?: readonly (number | null)[];
 }
 
+/** The editor adds the titles of a design to its results. */
+interface Titled {
+  readonly titles?: { readonly scenarios: readonly (readonly [name: string, title: string | null])[] };
+}
+
 /** Extracts the timeline of a run; null when the results have none. */
-export function playbackOf({ architecture, scenario, timeline, faults, components, flows }: Results): RunPlayback | null {
+export function playbackOf({ architecture, scenario, timeline, faults, components, flows, titles }: Results & Titled): RunPlayback | null {
   if (!timeline) return null;
   const timelines = Object.keys(components).flatMap((id) => {
     const utilisation = timeline.series[`components.${id}.utilisation`];
@@ -50,9 +57,18 @@ export function playbackOf({ architecture, scenario, timeline, faults, component
     return { name, errors, p99, throughput };
   });
   const points = Math.max(0, ...Object.values(timeline.series).map((values) => values.length));
+  const caption = titles?.scenarios.find(([name]) => name === scenario)?.[1];
   return points === 0
     ? null
-    : { title: scenario ?? architecture, step: timeline.step, points, faults, components: timelines, flows: flowTimelines };
+    : {
+        title: scenario ?? architecture,
+        ...(caption && { caption }),
+        step: timeline.step,
+        points,
+        faults,
+        components: timelines,
+        flows: flowTimelines,
+      };
 }
 
 /** Shorter queues than this are shown as empty. */

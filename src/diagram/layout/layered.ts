@@ -6,6 +6,9 @@ import { layoutLevel, type Elk, type Level, type LevelCache } from './level.js';
 import { levelsOf, OUTERMOST, type Levels, type Piece } from './levels.js';
 import { cardSize, placeSize, type Size } from './sizes.js';
 
+/** Largest step in a line that is straightened, in pixels. */
+const MAX_JOG = 12;
+
 interface Settings {
   readonly elk: Elk;
   readonly cache: LevelCache;
@@ -93,7 +96,19 @@ function assemble(graph: DiagramGraph, levels: Levels, sizes: readonly Size[], d
       label: routes.find((route) => route.label)?.label ?? null,
     };
   });
-  return { width: outermost?.width ?? 0, height: outermost?.height ?? 0, nodes: boxes, edges };
+  return { width: outermost?.width ?? 0, height: outermost?.height ?? 0, nodes: boxes, edges: withoutJogs(graph, edges) };
+}
+
+/** Straightens the lines that have one small step, and are alone at the card where they end. The end moves along the side of that card. */
+function withoutJogs({ nodes, edges }: DiagramGraph, routes: readonly Route[]): Route[] {
+  const degrees = new Map(nodes.flatMap(({ id, container }) => (container ? [] : [[id, 0]])));
+  for (const { from, to } of edges) for (const id of [from, to]) degrees.set(id, (degrees.get(id) ?? NaN) + 1);
+  return routes.map((route, index) => {
+    const [start, first, second, end, further] = route.points;
+    if (!start || !first || !second || !end || further || route.label || degrees.get(edges[index]?.to ?? '') !== 1) return route;
+    const [x, y] = [second.x - first.x, second.y - first.y];
+    return Math.abs(x + y) > MAX_JOG ? route : { ...route, points: [start, { x: end.x - x, y: end.y - y }] };
+  });
 }
 
 /** Sort key of a part within its edge: the parts that leave places come first, innermost first, then those that enter places. */

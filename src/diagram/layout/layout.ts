@@ -55,7 +55,7 @@ export async function layout(graph: DiagramGraph, elk: Elk, cache: LevelCache = 
   try {
     await elk.pause?.();
     const neighbours = neighboursOf(graph, frame.previous);
-    const geometry = { ...(await arranged(graph, neighbours, elk, cache, frame)), neighbours };
+    const geometry = { ...(await arranged(graph, neighbours, elk, cache, frame)), ...(neighbours.size > 0 && { neighbours }) };
     await elk.pause?.();
     const rated = withRates(graph, geometry);
     await elk.pause?.();

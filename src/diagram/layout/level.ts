@@ -47,6 +47,12 @@ const ANCHORED: LayoutOptions = {
   'elk.layered.considerModelOrder.strategy': 'NONE',
 };
 
+/** Puts a caller in the middle of its callees. Other graphs than trees get more bends from it, and narrowed ones get wider. */
+const CENTRED: LayoutOptions = {
+  'elk.layered.nodePlacement.strategy': 'BRANDES_KOEPF',
+  'elk.layered.nodePlacement.bk.fixedAlignment': 'BALANCED',
+};
+
 const DIRECTIONS: Readonly<Record<Direction, { readonly name: string; readonly in: string; readonly out: string }>> = {
   right: { name: 'RIGHT', in: 'WEST', out: 'EAST' },
   down: { name: 'DOWN', in: 'NORTH', out: 'SOUTH' },
@@ -141,6 +147,7 @@ export async function layoutLevel(graph: DiagramGraph, levels: Levels, place: nu
     id: 'border',
     layoutOptions: {
       ...optionsFor(nodes.length + pieces.length),
+      ...(isTree(nodes, pieces) && context.orientation.breadth === undefined ? CENTRED : {}),
       'elk.direction': sides.name,
       ...(context.anchors ? ANCHORED : layeringFor(context.orientation, nodes.length)),
       'elk.layered.spacing.nodeNodeBetweenLayers': gap.toString(),
@@ -169,6 +176,11 @@ export async function layoutLevel(graph: DiagramGraph, levels: Levels, place: nu
     if (crossingsOf(other) < crossingsOf(best)) best = other;
   }
   return best;
+}
+
+/** True for a small level in which no node has two callers. */
+function isTree(nodes: readonly number[], pieces: readonly Piece[]): boolean {
+  return nodes.length + pieces.length <= MAX_FLAT && new Set(pieces.map(({ to }) => to.node)).size === pieces.length;
 }
 
 function crossingsOf({ pieces }: Level): number {

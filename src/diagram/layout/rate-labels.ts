@@ -7,6 +7,8 @@ import { OccupiedCells } from './occupied-cells.js';
 const OFFSET = 5;
 /** Distance by which a label may extend into the margin of the picture. */
 const OVERHANG = 12;
+/** Width around a line that is free of other lines where its rate stands. The rate would otherwise read as the total of them all. */
+const CORRIDOR = { layered: 2, packed: 26 } as const;
 /** Positions of a label on its line, preferred ones first. */
 const POSITIONS = [0.5, 0.3, 0.7] as const;
 
@@ -31,7 +33,9 @@ export function withRates(graph: DiagramGraph, geometry: Geometry): Geometry {
     const edge = graph.edges[index];
     if (!edge || route.label || edgeLabel(edge) === null) return route;
     const [words, rate] = [edgeLabel(edge) === '' ? null : labelSize(edge), labelSize({ ...edge, label: null })];
-    const label = (words && positionOnLine(route, index, words, occupied)) ?? (rate && freePosition(route, index, rate, occupied));
+    const label =
+      (words && positionOnLine(route, index, words, occupied)) ??
+      (rate && freePosition(route, index, rate, occupied, geometry.cells ? CORRIDOR.packed : CORRIDOR.layered));
     if (!label) return route;
     occupied.add(label, null);
     return { ...route, label };
@@ -77,7 +81,7 @@ function positionOnLine({ points }: Route, edge: number, { width, height }: Size
   return null;
 }
 
-function freePosition({ points }: Route, edge: number, { width, height }: Size, occupied: OccupiedCells): Box | null {
+function freePosition({ points }: Route, edge: number, { width, height }: Size, occupied: OccupiedCells, corridor: number): Box | null {
   for (const { from, to, box, length } of segmentsOf(points).sort((a, b) => b.length - a.length)) {
     const isHorizontal = box.width > box.height;
     const needed = (isHorizontal ? width : height) + 2 * LABEL.clear;
@@ -86,8 +90,7 @@ function freePosition({ points }: Route, edge: number, { width, height }: Size, 
     for (const share of [...POSITIONS, (needed / 2 + OFFSET) / length]) {
       if (length * Math.min(share, 1 - share) < needed / 2) continue;
       const middle = { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
-      // A rate beside a line that several edges share would read as their total.
-      const stretch = isHorizontal ? { width, height: 2 } : { width: 2, height };
+      const stretch = isHorizontal ? { width, height: corridor } : { width: corridor, height };
       if (!occupied.isFree({ x: middle.x - stretch.width / 2, y: middle.y - stretch.height / 2, ...stretch }, edge)) continue;
       const corners = isHorizontal
         ? [middle.y - OFFSET - height, middle.y + OFFSET].map((y) => ({ x: middle.x - width / 2, y }))

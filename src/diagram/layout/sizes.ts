@@ -14,6 +14,8 @@ export const CARD = {
   metrics: 16,
   heat: 6,
   radius: 9,
+  /** Offset of the second card of a stack, to the right and down. */
+  stack: 3,
 } as const;
 export const PLACE = { header: 38, padding: 16, tile: 24, mark: 18, narrowest: 176, lowest: 72, radius: 12 } as const;
 export const LABEL = { height: 18, line: 14, padding: 6, widest: 150, clear: 2 } as const;
@@ -77,9 +79,9 @@ export function placeSize(node: DiagramNode, hasDetail = true): Size {
   };
 }
 
-/** Label of an edge. References have none: their property is in the tooltip, because most diagrams lack the room. */
+/** Label of an edge. References and backups have none: their property is in the tooltip, because most diagrams lack the room. */
 export function edgeLabel(edge: DiagramEdge): string | null {
-  if (edge.mode === 'reference') return null;
+  if (edge.mode === 'reference' || edge.mode === 'backup') return null;
   const label = edge.label === null ? '' : fitted(edge.label, LABEL.widest, FONT.label);
   return label === '' && edge.rate === null ? null : label;
 }

@@ -4,7 +4,7 @@ import type { Item, Items, Link, Shape } from './items.js';
 import type { Run } from './tracks.js';
 
 /** Distances in pixels: between two tracks in a channel, between two ends at a card, and from a track to the next card or border. */
-const SPACING = { tracks: 8, ports: 16, clearance: 16 } as const;
+const SPACING = { tracks: 8, ports: 16, clearance: 17 } as const;
 /** Minimum distance between two cards, and the most that a channel grows to fill the frame. */
 const GAP = { minimum: 28, forLabel: 46, maxGrowth: 36 } as const;
 

@@ -17,7 +17,7 @@ const COST = {
   /** Per cell of a place. */
   area: 0.25,
   /** Per cell between a card and its earlier position. */
-  movement: 0.5,
+  movement: 1.3,
 } as const;
 /** Weight of an edge that is not a call. */
 const MINOR = 0.6;

@@ -63,6 +63,13 @@ describe('the layout', () => {
     expect([...misplaced(laidOut), ...crossing(laidOut), ...crooked(laidOut, boxes(laidOut))]).toEqual([]);
   });
 
+  test('of a tree has each caller in the middle of its callees', async () => {
+    const nodes = ['a', 'b', 'c', 'd'].map((id) => nodeOf(id));
+    const edges = [edgeOf('a', 'b'), edgeOf('b', 'c'), edgeOf('b', 'd')];
+    const { geometry } = await layout({ title: '', direction: 'down', nodes, edges }, elk);
+    for (const { x, width } of geometry.nodes.slice(0, 2)) expect(x + width / 2).toBeCloseTo(geometry.width / 2, 0);
+  });
+
   test('after an edit moves the cards less than a layout from scratch, and has no overlaps', async () => {
     const size = { width: 540, height: 770 };
     const moved = { edited: 0, fresh: 0 };
