@@ -68,7 +68,7 @@ export interface LanguageHost {
   readableFolders(): readonly string[];
   /** The text of a file, or the reason why it cannot be read. Undefined when it does not exist, or when designs have no access to it. */
   readText(uri: string): Promise<string | ReadFailure | undefined>;
-  /** The client's settings for a file in a section. Null when there are none. */
+  /** The client's settings for a file in a section. Null when there are none, or when the client rejects the request. */
   settings(uri: string, section: string): Promise<unknown>;
   /** Calls the listener when the settings change, and when watched files change. */
   onEnvironmentChange(listener: (changed: { readonly files: readonly string[] } | 'settings') => void): void;
@@ -108,6 +108,11 @@ export function hostLanguage(services: ArchLanguageServices): LanguageHost {
     const uris = affected.map(({ uri }) => uri);
     void services.shared.workspace.WorkspaceLock.write((token) => builder.update(uris, [], token));
   });
+  // An editor can reject requests, for example while its window reloads. That must not end the server.
+  const logRejection = (error: unknown): null => {
+    connection?.console.warn(`The editor rejected a request: ${error instanceof Error ? error.message : String(error)}`);
+    return null;
+  };
   const find = (uri: string): LangiumDocument | undefined => documents.getDocument(URI.parse(uri));
   return {
     onBuilt: (listener) => {
@@ -175,7 +180,7 @@ export function hostLanguage(services: ArchLanguageServices): LanguageHost {
       }
     },
     settings: async (uri, section) =>
-      (hasSettings ? await connection?.workspace.getConfiguration({ scopeUri: uri, section }) : null) as unknown,
+      (hasSettings ? await connection?.workspace.getConfiguration({ scopeUri: uri, section }).catch(logRejection) : null) as unknown,
     onEnvironmentChange: (listener) => {
       services.shared.workspace.ConfigurationProvider.onConfigurationSectionUpdate(() => {
         listener('settings');
@@ -190,7 +195,7 @@ export function hostLanguage(services: ArchLanguageServices): LanguageHost {
     },
     clientOptions: () => clientOptions,
     refreshLenses: () => {
-      if (refreshesLenses) void connection?.sendRequest(CodeLensRefreshRequest.type);
+      if (refreshesLenses) connection?.sendRequest(CodeLensRefreshRequest.type).catch(logRejection);
     },
     listen: () => {
       if (connection) addRequests(connection, services);

@@ -26,6 +26,11 @@ setFlagsFromString('--heap-growing-percent=50');
 
 const start = <Job, Reply>(name: string): Thread<Job, Reply> => nodeThread(beside(name), { background: true });
 
+// Langium does not handle every rejection of the editor, such as that of a registration. The error goes to the log, and the server continues.
+process.on('unhandledRejection', (error) => {
+  process.stderr.write(`${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
+});
+
 startServer(createConnection(ProposedFeatures.all), {
   files: nodeFiles,
   rulePage,

@@ -133,3 +133,28 @@ describe('a simulation', () => {
     expect(graph?.nodes.map(({ id }) => id)).toEqual(['constructor', '__proto__']);
   });
 });
+
+test('the server keeps working when the editor rejects its requests', async () => {
+  client = await connect(server, null, { capabilities: { workspace: { configuration: true, codeLens: { refreshSupport: true } } } });
+  const rejected = new Set<string>();
+  for (const method of ['client/registerCapability', 'workspace/configuration', 'workspace/codeLens/refresh']) {
+    client.connection.onRequest(method, () => {
+      rejected.add(method);
+      throw new Error('Canceled');
+    });
+  }
+  const exit = new Promise<never>((_, reject) =>
+    client.process.once('exit', () => {
+      reject(new Error(client.errors()));
+    }),
+  );
+  const work = async (): Promise<void> => {
+    await client.open(FILE, QUEUE);
+    const params: protocol.SimulateParams = { uri: FILE, scenario: null, seed: 1, replications: 1, duration: 1, run: 'one' };
+    expect(await client.ask(protocol.SIMULATE, params)).toMatchObject({ ok: true });
+    await client.change(FILE, 'cache c');
+  };
+  await Promise.race([work(), exit]);
+  expect(client.diagnostics(FILE).map(({ code }) => code)).toContain('cache/no-ttl');
+  expect(rejected.size).toBe(3);
+});
