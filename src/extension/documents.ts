@@ -54,5 +54,15 @@ function hasUri(argument: unknown): argument is { readonly uri: string } {
 export function panelColumn(): vscode.ViewColumn {
   const { all, activeTabGroup } = vscode.window.tabGroups;
   const isPanel = activeTabGroup.activeTab?.input instanceof vscode.TabInputWebview;
-  return isPanel && all.length > 1 ? activeTabGroup.viewColumn : vscode.ViewColumn.Beside;
+  if (isPanel && all.length > 1) return activeTabGroup.viewColumn;
+  // The column beside a walkthrough has the source, which the panel must not cover.
+  const next = vscode.window.visibleTextEditors.find(({ viewColumn }) => viewColumn === activeTabGroup.viewColumn + 1);
+  return showsWalkthrough(activeTabGroup) && next?.document.languageId === 'arch'
+    ? activeTabGroup.viewColumn + 2
+    : vscode.ViewColumn.Beside;
+}
+
+/** True when a group shows a page of VS Code itself, such as a walkthrough. The API has no type for their tabs. */
+export function showsWalkthrough({ activeTab }: vscode.TabGroup): boolean {
+  return activeTab !== undefined && activeTab.input === undefined;
 }

@@ -37,6 +37,10 @@ export interface ExportOutcome {
 /** Exports the design into a folder. */
 type Run = (folder: vscode.Uri, options: Options<Exported> & { readonly decisions: Decisions }) => ReturnType<typeof exportInto<Exported>>;
 
+/** The folder of the last export of each document and target in this window. */
+const lastFolders = new Map<string, vscode.Uri>();
+const keyOf = ({ uri }: vscode.TextDocument, target: Target): string => `${target} ${uri.toString()}`;
+
 /** Exports an architecture into a folder. Returns undefined when it has errors or the user cancels. */
 export async function exportArchitecture(
   document: vscode.TextDocument,
@@ -66,7 +70,10 @@ export async function exportArchitecture(
       },
       { ...options, source: fileName(document.uri), mayWrite },
     );
-  return parsedArgument.success ? exportSilently(run, folder) : exportWithQuestions(run, folder, target, proposals);
+  if (parsedArgument.success) return exportSilently(run, folder);
+  const outcome = await exportWithQuestions(run, folder, target, proposals);
+  if (outcome && outcome.written.length > 0) lastFolders.set(keyOf(document, target), outcome.folder);
+  return outcome;
 }
 
 async function exportSilently(run: Run, folder: vscode.Uri): Promise<ExportOutcome> {
@@ -140,16 +147,21 @@ function outcomeOf(folder: vscode.Uri, { write, unchanged, conflicts, marked }: 
   return { folder, written, unchanged, conflicts: [...conflicts, ...marked].map(({ path }) => path) };
 }
 
-/** Asks for the target folder. The default is a separate folder, never the one with the architecture files. */
+/** Asks for the target folder. The default is that of the last export, or else a separate folder, never the one with the architecture files. */
 async function pickFolder(document: vscode.TextDocument, target: Target): Promise<vscode.Uri | undefined> {
   const home = vscode.workspace.getWorkspaceFolder(document.uri) ?? vscode.workspace.workspaceFolders?.[0];
   const base = document.uri.scheme === 'untitled' ? home?.uri : vscode.Uri.joinPath(document.uri, '..');
-  const defaultFolder = base && vscode.Uri.joinPath(base, 'infra', target);
+  const last = lastFolders.get(keyOf(document, target));
+  const defaultFolder = last ?? (base && vscode.Uri.joinPath(base, 'infra', target));
   if (defaultFolder) {
     const label = vscode.workspace.asRelativePath(defaultFolder, false);
     const chosen = await vscode.window.showQuickPick(
       [
-        { label: `$(folder) ${label}`, description: 'a separate folder for this export', folder: defaultFolder },
+        {
+          label: `$(folder) ${label}`,
+          description: last ? 'the folder of the last export' : 'a separate folder for this export',
+          folder: defaultFolder,
+        },
         { label: '$(folder-opened) Another folder…', description: '', folder: null },
       ],
       { title: TITLES[target], placeHolder: 'Select the target folder' },

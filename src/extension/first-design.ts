@@ -14,7 +14,11 @@ load_balancer entry {
 }
 
 // 2. Click "web", then the light bulb, and add replicas.
-web_server web { replicas: 2  time: 10ms  concurrency: 1 }
+web_server web {
+  replicas: 2
+  time: 10ms
+  concurrency: 1
+}
 
 sql_database db { replicas: 1  backup: on }
 

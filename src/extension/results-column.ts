@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { DIAGRAM_VIEW } from './diagram-panels.js';
-import { panelColumn } from './documents.js';
+import { panelColumn, showsWalkthrough } from './documents.js';
 
 /**
  * Shows the results without covering a diagram, whose slider plays the same run. Beside a visible diagram they open below the source, so
@@ -20,7 +20,7 @@ export async function placeResults(current: vscode.ViewColumn | undefined, show:
     show(panelColumn());
     return;
   }
-  const free = groups.find((group) => !diagrams.includes(group) && group.viewColumn !== source?.viewColumn);
+  const free = groups.find((group) => !diagrams.includes(group) && !showsWalkthrough(group) && group.viewColumn !== source?.viewColumn);
   if (free) {
     show(free.viewColumn);
     return;

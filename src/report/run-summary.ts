@@ -69,7 +69,8 @@ function losses({ timeline, flows, faults, run, expectations }: Results): Remark
     const hasRecovered = last + 1 < errors.length;
     const hasLimit = expectations.some(({ text }) => text.startsWith(`availability(${flow})`) || text.startsWith(`errors(${flow})`));
     const recovered = hasRecovered ? `it recovered at ${recoveredAt}` : 'it did not recover before the end of the run';
-    const after = cause === null ? '' : `, after \`${cause.text}\` at ${formatQuantity(cause.at, 'duration')}`;
+    const causedAt = formatQuantity(cause?.at ?? 0, 'duration');
+    const after = cause === null ? '' : `, after \`${cause.text}\`${causedAt === startedAt ? '' : ` at ${causedAt}`}`;
     return [
       {
         // A loss that the expectations allow is no failure.

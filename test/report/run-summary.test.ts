@@ -50,14 +50,12 @@ describe('the summary of a run', () => {
       timeline: { step: 10, series: { 'flows.checkout.errors': errors } },
     };
     const [remark] = summaryOf(results);
-    expect(remark?.text).toBe('checkout lost up to 40% of its requests from 20s on, after `fail db.primary` at 20s; it recovered at 50s.');
+    expect(remark?.text).toBe('checkout lost up to 40% of its requests from 20s on, after `fail db.primary`; it recovered at 50s.');
     expect(remark?.component).toBe('db');
     // Requests that arrived in the second before the fault were still in flight when it began.
     const early = { ...results, faults: results.faults.map((fault) => ({ ...fault, at: 20.5 })) };
     const series = { 'flows.checkout.errors': [...Array.from({ length: 20 }, () => 0), 0.1, 1, 1, 0] };
-    expect(texts({ ...early, timeline: { step: 1, series } })[0]).toMatch(
-      / from 20\.5s on, after `fail db\.primary` at 20\.5s; .* at 23s\.$/,
-    );
+    expect(texts({ ...early, timeline: { step: 1, series } })[0]).toMatch(/ from 20\.5s on, after `fail db\.primary`; .* at 23s\.$/);
     const lasting: Results = { ...results, timeline: { step: 10, series: { 'flows.checkout.errors': errors.slice(0, 5) } } };
     expect(texts(lasting)[0]).toMatch(/it did not recover before the end of the run\.$/);
   });
@@ -76,7 +74,7 @@ describe('the summary of a run', () => {
       const series = { 'flows.checkout.errors': errors, 'flows.checkout.throughput': errors.map((each) => rate * (1 - each)) };
       return texts({ ...CALM, faults: [{ text: 'fail db', component: 'db', at: 10, duration: 2 }], timeline: { step: 1, series } })[0];
     };
-    expect(story(100)).toBe('checkout lost up to 100% of its requests from 10s on, after `fail db` at 10s; it recovered at 13s.');
+    expect(story(100)).toBe('checkout lost up to 100% of its requests from 10s on, after `fail db`; it recovered at 13s.');
     expect(story(0.5)).toMatch(/lost up to 100% of its requests from 10s on/);
     expect(story(100_000)).toMatch(/from 10s on, .* did not recover/);
   });
@@ -107,7 +105,7 @@ describe('the summary of a run', () => {
       { scenario: 'dead', replications: 2 },
     );
     const told = summaryOf(results).find(({ component }) => component === 'd')?.text;
-    expect(told).toMatch(/^f lost up to 100% of its requests from (9|10)s on, after `fail d` at 10s; it recovered at 2\ds\.$/);
+    expect(told).toMatch(/^f lost up to 100% of its requests from 10s on, after `fail d`; it recovered at 2\ds\.$/);
   });
 });
 

@@ -198,7 +198,7 @@ describe('the results panel', () => {
     const row = page.getByRole('table', { name: 'Components' }).getByRole('row', { name: /^api/ });
     expect(await row.locator('.change.better').first().textContent()).toMatch(/^−/);
     expect(await page.locator('.series .base').count()).toBeGreaterThan(3);
-    expect(await page.getByRole('list', { name: 'Lines of the charts' }).textContent()).toContain('before: order, slower');
+    expect(await page.getByRole('list', { name: 'Lines of the charts' }).textContent()).toContain('before · order, slower');
     expect(await page.locator('.fault.of-base').count()).toBe(0);
   });
 

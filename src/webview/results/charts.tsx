@@ -107,7 +107,7 @@ export function ChartKey({ title }: { readonly title: string }): JSX.Element {
         <svg width="22" height="8" aria-hidden="true">
           <path class="base" d="M0 4H22" />
         </svg>
-        before: {title}
+        before · {title}
       </li>
     </ul>
   );

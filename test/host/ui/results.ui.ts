@@ -72,7 +72,7 @@ test('a scenario run from the diagram reports passed and failed expectations wit
   const story = panel.getByRole('list', { name: 'Summary' });
   await expect
     .poll(() => story.textContent())
-    .toMatch(/Look at shows \(look\) lost up to 100% of its requests from 20s on, after fail desk at 20s/);
+    .toMatch(/Look at shows \(look\) lost up to 100% of its requests from 20s on, after fail desk; it recovered/);
   for (const chart of [/^Latency, 99th/, /^Failed requests/, /^Utilisation/]) await panel.getByRole('img', { name: chart }).waitFor();
   expect(code.complaints).toEqual([]);
 });

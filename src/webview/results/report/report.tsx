@@ -19,10 +19,14 @@ const sender = (message: FromReport) => (): void => {
   send(message);
 };
 
+/** False before the first measurement, and for a design without a recovery plan. */
+function hasRows(content: ReportState['content']): boolean {
+  return content !== null && (content.about === 'scorecard' || content.plans.length > 0);
+}
+
 function Page(): JSX.Element | null {
   if (!state.value) return null;
   const { about, content, ratio, error, isOutdated } = state.value;
-  const hasRows = content !== null && (content.about === 'scorecard' || content.plans.length > 0);
   return (
     <main aria-busy={ratio !== null}>
       <Heading {...state.value} />
@@ -37,7 +41,7 @@ function Page(): JSX.Element | null {
       ) : null}
       {content?.about === 'scorecard' ? <ScorecardView card={content.card} /> : null}
       {content?.about === 'recovery' ? <RecoveryView plans={content.plans} /> : null}
-      {hasRows ? <p class="note">{TEXTS[about].method}</p> : null}
+      {hasRows(content) ? <p class="note">{TEXTS[about].method}</p> : null}
     </main>
   );
 }
@@ -60,7 +64,7 @@ function Heading({ about, origin, content, ratio }: ReportState): JSX.Element {
               Measure Again
             </Button>
           ) : null}
-          {content ? (
+          {hasRows(content) ? (
             <>
               <Button kind="action" onPress={sender({ type: 'share' })}>
                 Share as HTML…
