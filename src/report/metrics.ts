@@ -61,7 +61,9 @@ export function mainMetricTable(results: Results | null, subject: string): strin
     .slice(0, SHORT_TABLE_ROWS)
     // The cells of a hover have no padding.
     .map(({ name, figure }) => [`${escaped(name)}&emsp;`, escaped(valueText(name, figure)), `&emsp;${accuracyText(figure)}`]);
-  return rows.length === 0 ? '' : markdownTable(['Metric', 'Value', '&emsp;Accuracy'], ['left', 'right', 'left'], rows);
+  return rows.length === 0
+    ? ''
+    : markdownTable(['Metric', 'Value', '&emsp;Accuracy'], ['left with heading', 'right', 'left with heading'], rows);
 }
 
 /** All metrics of a component or flow as text, in the order of the full table. */

@@ -110,6 +110,7 @@ test('the scorecard has a verdict for each quality, links to components by title
 
 test('the recovery comparison marks the current and the cheapest strategy, and writes another one into the plan', async () => {
   await show(recovery);
+  expect(await page.locator('.conclusion .subject').allTextContents()).toEqual(['Warm standby', 'Pilot light']);
   expect(await page.locator('.row .beside').allTextContents()).toEqual(['', 'best price', 'in the design', '']);
   expect(await row('Backup and restore').locator('.gauge.bad .note').allTextContents()).toEqual(['Recovery time', 'Data loss']);
   await row('Pilot light').getByRole('button', { expanded: false }).click();

@@ -148,7 +148,7 @@ function Heading({ run, base, others }: Omit<ShownRun, 'type'>): JSX.Element {
   return (
     <header>
       <h1>
-        <span>{scenario === null ? 'Steady state' : <Name id={scenario} titles={titles?.scenarios} />}</span>{' '}
+        <span class="name">{scenario === null ? 'Steady state' : <Name id={scenario} titles={titles?.scenarios} />}</span>{' '}
         {evaluated.length === 0 ? null : (
           <span class={`badge ${passedCount === evaluated.length ? 'good' : 'bad'}`}>{holdCountText(passedCount, evaluated.length)}</span>
         )}
@@ -183,7 +183,7 @@ function Heading({ run, base, others }: Omit<ShownRun, 'type'>): JSX.Element {
               <option value="">{base ? 'No comparison' : 'Compare with…'}</option>
               {others.map(({ id, title }) => (
                 <option key={id} value={id}>
-                  {title}
+                  {id === base?.id ? `Compared with ${title}` : title}
                 </option>
               ))}
             </select>

@@ -40,11 +40,23 @@ export function ComponentLink({ id }: { readonly id: string }): JSX.Element {
   );
 }
 
+interface SentenceProps {
+  readonly text: string;
+  /** Titles of other words between backticks. */
+  readonly terms?: ReadonlyMap<string, string>;
+}
+
 /** A sentence of a report. Between backticks, a component becomes a link, a flow gets its title, and other text is source code. */
-export function Sentence({ text }: { readonly text: string }): JSX.Element {
+export function Sentence({ text, terms }: SentenceProps): JSX.Element {
   const titles = state.value?.content?.titles;
   const parts = text.split('`').map((part, index) => {
     if (index % 2 === 0) return part;
+    if (terms?.has(part))
+      return (
+        <span key={index} class="subject">
+          {terms.get(part)}
+        </span>
+      );
     if (titles?.components.some(([id]) => id === part)) return <ComponentLink key={index} id={part} />;
     if (titles?.flows.some(([id, title]) => id === part && title !== null)) return <Name key={index} id={part} titles={titles.flows} />;
     return <code key={index}>{part}</code>;

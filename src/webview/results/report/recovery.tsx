@@ -13,6 +13,7 @@ const STRATEGIES: ReadonlyMap<string, readonly [title: string, standby: string]>
   ['warm_standby', ['Warm standby', 'The second region runs a smaller system.']],
   ['active_active', ['Active-active', 'The second region runs the full system and serves requests.']],
 ]);
+const STRATEGY_TITLES: ReadonlyMap<string, string> = new Map([...STRATEGIES].map(([id, [title]]) => [id, title]));
 
 const EXAMPLE = `disaster_recovery plan {
   primary: virginia
@@ -45,12 +46,13 @@ function Plan({ plan }: { readonly plan: PlanComparison }): JSX.Element {
       <div class="story conclusion">
         <GradeIcon grade={plan.grade} />
         <p>
-          <Sentence text={plan.sentence} />
+          <Sentence text={plan.sentence} terms={STRATEGY_TITLES} />
         </p>
         <p class="note">
-          <ComponentLink id={primary} /> is lost and <ComponentLink id={secondary} /> takes over. <ComponentLink id={plan.plan} />{' '}
-          <Sentence text={plan.hasPromise ? 'allows' : 'has no `promise`; the default allows'} /> {metricText(objectives.rto, 's')} of
-          downtime (RTO) and {metricText(objectives.rpo, 's')} of lost data (RPO).
+          <ComponentLink id={primary} /> is lost and <ComponentLink id={secondary} /> takes over.{' '}
+          {plan.hasPromise ? 'The promise of ' : null}
+          <ComponentLink id={plan.plan} /> <Sentence text={plan.hasPromise ? 'allows' : 'has no `promise`; the default allows'} />{' '}
+          {metricText(objectives.rto, 's')} of downtime (RTO) and {metricText(objectives.rpo, 's')} of lost data (RPO).
         </p>
       </div>
       <ul class="rows" aria-label="Strategies">
