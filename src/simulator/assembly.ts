@@ -83,7 +83,7 @@ interface Filled {
 const filledStores = new WeakMap<Contents, Filled>();
 
 /** Number of whole-number lists of a store. */
-const LIST_COUNT = 8;
+const LIST_COUNT = 6;
 
 /**
  * Creates a WebAssembly kernel from an image and the initial content of its stores. Null where WebAssembly is missing or a page's policy

@@ -18,8 +18,8 @@ const FIRST_BUCKETS = 1024;
  */
 export class Buckets {
   private readonly clients: i32;
-  private tokens: Reals;
-  private filled: Reals;
+  /** Two neighbouring numbers for each bucket, which the processor loads together: its tokens, and the time of that count. */
+  private state: Reals;
   /** Buckets of clients, for more than `FIRST_BUCKETS`. */
   private table: KeyTable;
   private clientOf: Ints;
@@ -43,9 +43,8 @@ export class Buckets {
     this.initial = image.real();
     const isSparse = this.clients > FIRST_BUCKETS;
     const buckets: i32 = isSparse ? FIRST_BUCKETS : this.clients;
-    this.tokens = newReals(buckets);
-    this.tokens.fill(this.initial);
-    this.filled = newReals(buckets);
+    this.state = newReals(buckets * 2);
+    for (let bucket = 0; bucket < buckets; bucket++) this.state[bucket * 2] = this.initial;
     this.table = new KeyTable(this.clients, isSparse ? buckets : 0);
     this.clientOf = newInts(isSparse ? buckets : 0);
   }
@@ -53,13 +52,14 @@ export class Buckets {
   /** Returns true when the request may pass. */
   take(now: number): boolean {
     const client = this.clients > 1 ? this.streams.below(this.stream, this.clients) : 0;
-    const bucket = this.clients > FIRST_BUCKETS ? this.bucketOf(client) : client;
-    const tokens = Math.min(this.burst, this.tokens[bucket]! + (now - this.filled[bucket]!) * this.rate);
-    this.filled[bucket] = now;
+    const at = 2 * (this.clients > FIRST_BUCKETS ? this.bucketOf(client) : client);
+    const state = this.state;
+    const tokens = Math.min(this.burst, state[at]! + (now - state[at + 1]!) * this.rate);
+    state[at + 1] = now;
     this.requests++;
     // The tolerance absorbs rounding errors, because many small additions do not sum up to exactly 1.
     const passes = tokens >= 1 - 1e-9;
-    this.tokens[bucket] = passes ? tokens - 1 : tokens;
+    state[at] = passes ? tokens - 1 : tokens;
     if (!passes) this.refused++;
     return passes;
   }
@@ -68,19 +68,18 @@ export class Buckets {
   private bucketOf(client: i32): i32 {
     const known = this.table.get(client);
     if (known >= 0) return known;
-    if (this.buckets === this.tokens.length) this.grow();
+    if (this.buckets === this.clientOf.length) this.grow();
     const bucket = this.buckets++;
-    this.tokens[bucket] = this.initial;
+    this.state[bucket * 2] = this.initial;
     this.clientOf[bucket] = client;
     this.table.set(client, bucket);
     return bucket;
   }
 
   private grow(): void {
-    this.tokens = doubledReals(this.tokens);
-    this.filled = doubledReals(this.filled);
+    this.state = doubledReals(this.state);
     this.clientOf = doubledInts(this.clientOf);
-    this.table = new KeyTable(this.clients, this.tokens.length);
+    this.table = new KeyTable(this.clients, this.clientOf.length);
     for (let bucket: i32 = 0; bucket < this.buckets; bucket++) this.table.set(this.clientOf[bucket]!, bucket);
   }
 

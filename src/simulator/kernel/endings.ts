@@ -27,9 +27,10 @@ export class Endings extends Parts {
           if (this.calling.guarded[call]! === 1 && this.calling.end(task, call, failure)) return -1;
           this.handled(task, call, failure);
           if (parent < 0) return -1;
-          if (failure === 0) return this.nextStep(parent);
-          const next = this.retryOrFail(parent, call);
-          if (next !== CALL_FAILED) return next;
+          if (failure > 0) {
+            const next = this.retryOrFail(parent, call);
+            if (next !== CALL_FAILED) return next;
+          } else if (!this.isAtEnd(this.nextStep(parent))) return parent;
           task = parent;
           break;
         }
@@ -65,6 +66,12 @@ export class Endings extends Parts {
     this.tasks.ints[at + t.PC]! += op.WIDTH;
     this.tasks.ints[at + t.TRIES] = 0;
     return task;
+  }
+
+  /** True when a task has no step left. Most callers end with their last call, so a chain of them ends in one loop. @inline */
+  private isAtEnd(task: i32): boolean {
+    const ints = this.tasks.ints;
+    return this.code[ints[task * t.STRIDE + t.PC]!]! === op.END && ints[task * t.STRIDE + t.FAILURE]! === 0;
   }
 
   /** Records the end of a call's handling. A call that its caller gave up was recorded as timed out before. */

@@ -4,6 +4,7 @@ import { Frequencies } from './frequencies.js';
 import type { Image } from './image.js';
 import { KeySampler } from './key-sampler.js';
 import { KeyTable } from './keys.js';
+import { LinkedList } from './linked-list.js';
 import { newInts, newReals, truncated } from './native.js';
 import type { Ints, Reals } from './native.js';
 import type { Streams } from './random.js';
@@ -101,10 +102,10 @@ export class Cache {
     }
     if (this.eviction === LFU) this.frequencies.grow(slots, this.keyOf);
     // The free slots end with the number of slots, so the new ones follow them.
-    for (let slot: i32 = this.slots; slot < slots; slot++) this.evictionOrder.after[slot] = slot + 1;
+    for (let slot: i32 = this.slots; slot < slots; slot++) this.evictionOrder.setAfter(slot, slot + 1);
     this.slots = slots;
     this.table = new KeyTable(this.keyCount, slots);
-    for (let slot: i32 = this.evictionOrder.front; slot >= 0; slot = this.evictionOrder.after[slot]!)
+    for (let slot: i32 = this.evictionOrder.front; slot >= 0; slot = this.evictionOrder.after(slot))
       this.table.set(this.keyOf[slot]!, slot);
   }
 
@@ -186,7 +187,7 @@ export class Cache {
     if (this.held >= this.capacity && !this.evict(now)) return;
     if (this.free === this.slots) this.reserve(this.slots + 1);
     slot = this.free;
-    this.free = this.evictionOrder.after[slot]!;
+    this.free = this.evictionOrder.after(slot);
     this.integrate(now);
     this.held++;
     this.keyOf[slot] = key;
@@ -227,7 +228,7 @@ export class Cache {
   flushNode(node: i32, nodes: i32, now: number): void {
     let slot: i32 = this.evictionOrder.front;
     while (slot >= 0) {
-      const next = this.evictionOrder.after[slot]!;
+      const next = this.evictionOrder.after(slot);
       if (hash32(this.keyOf[slot]!) % nodes === node) this.drop(slot, now);
       slot = next;
     }
@@ -237,7 +238,7 @@ export class Cache {
   flushShare(share: number, now: number): void {
     let slot: i32 = this.evictionOrder.front;
     while (slot >= 0) {
-      const next = this.evictionOrder.after[slot]!;
+      const next = this.evictionOrder.after(slot);
       if (this.streams.uniform(this.stream) < share) this.drop(slot, now);
       slot = next;
     }
@@ -277,7 +278,7 @@ export class Cache {
     this.fillOrder.clear();
     this.frequencies.clear();
     this.held = 0;
-    for (let slot = 0; slot < this.slots; slot++) this.evictionOrder.after[slot] = slot + 1;
+    for (let slot = 0; slot < this.slots; slot++) this.evictionOrder.setAfter(slot, slot + 1);
     this.free = 0;
   }
 
@@ -320,7 +321,7 @@ export class Cache {
     this.evictionOrder.remove(slot);
     if (this.hasTtl) this.fillOrder.remove(slot);
     if (this.eviction === LFU) this.frequencies.remove(slot);
-    this.evictionOrder.after[slot] = this.free;
+    this.evictionOrder.setAfter(slot, this.free);
     this.free = slot;
   }
 
@@ -333,50 +334,4 @@ export class Cache {
 
 function smaller(a: i32, b: i32): i32 {
   return a < b ? a : b;
-}
-
-/** A doubly linked list over slots. */
-export class LinkedList {
-  after: Ints;
-  before: Ints;
-  front: i32 = -1;
-  back: i32 = -1;
-
-  constructor(slots: i32) {
-    this.after = newInts(slots);
-    this.before = newInts(slots);
-  }
-
-  grow(slots: i32): void {
-    this.after = grownInts(this.after, slots);
-    this.before = grownInts(this.before, slots);
-  }
-
-  clear(): void {
-    this.front = -1;
-    this.back = -1;
-  }
-
-  pushBack(slot: i32): void {
-    this.before[slot] = this.back;
-    this.after[slot] = -1;
-    if (this.back >= 0) this.after[this.back] = slot;
-    else this.front = slot;
-    this.back = slot;
-  }
-
-  remove(slot: i32): void {
-    const before = this.before[slot]!;
-    const after = this.after[slot]!;
-    if (before >= 0) this.after[before] = after;
-    else this.front = after;
-    if (after >= 0) this.before[after] = before;
-    else this.back = before;
-  }
-
-  moveToBack(slot: i32): void {
-    if (slot === this.back) return;
-    this.remove(slot);
-    this.pushBack(slot);
-  }
 }

@@ -49,10 +49,8 @@ function list(store: i32, part: i32): StaticArray<i32> | null {
   if (part == 1) return cache.table.slots;
   if (part == 2) return cache.table.keys;
   if (part == 3) return cache.keyOf;
-  if (part == 4) return cache.evictionOrder.after;
-  if (part == 5) return cache.evictionOrder.before;
-  if (part == 6) return cache.fillOrder.after;
-  if (part == 7) return cache.fillOrder.before;
+  if (part == 4) return cache.evictionOrder.links;
+  if (part == 5) return cache.fillOrder.links;
   return null;
 }
 
