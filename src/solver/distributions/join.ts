@@ -1,4 +1,5 @@
 import type { Network, Step } from '../../network/index.js';
+import { atLeastCorrelated, replicaCorrelation } from './common-arrivals.js';
 import { atLeast } from './counting.js';
 import { Curve } from './curve.js';
 import { constant, scaled } from './time-distribution.js';
@@ -10,6 +11,11 @@ import { fromCurve, narrowest } from './transforms.js';
 /** Relative error of a mean that is computed from cells of a few percent width. */
 const CELL_ERROR = 0.002;
 
+/** Correlation of branches below which it changes no percentile by 1%. */
+const MIN_CORRELATION = 0.01;
+/** Correlation above which the copula is rough: queues with constant service times are nearly identical. */
+const HIGH_CORRELATION = 0.6;
+
 export interface Branch {
   readonly step: Step;
   readonly latency: LatencyDistribution;
@@ -18,7 +24,7 @@ export interface Branch {
 /**
  * Time until `need` of the branches have succeeded. Branches are taken as independent. Branches that are single queues fed only by this
  * fork see the same arrivals and are dependent. Their maximum is corrected by the formula of Nelson & Tantawi ("Approximate analysis of
- * fork/join synchronization", IEEE Trans. Computers 37(6), 1988).
+ * fork/join synchronization", IEEE Trans. Computers 37(6), 1988). Branches at different replicas of one station are correlated.
  */
 export function joinLatencies(
   lattice: Lattice,
@@ -33,7 +39,24 @@ export function joinLatencies(
   // Branches at the same machine wait for each other instead of running in parallel.
   const shared = stations.filter((station) => (network.stations[station]?.replicas ?? 1) < branches.length || hasRouter(network, station));
   const sharesStation = new Set(shared).size < shared.length;
-  const error = sharesStation ? errorOf('rough') : waiting ? errorOf('fair') / 2 : branches.length > 1 ? CELL_ERROR : 0;
+  // Failures count as independent, so the correlation applies only where they are rare.
+  const succeeds = branches[0]?.latency.ok?.mass ?? 0;
+  const correlation =
+    waiting && succeeds > 0.99
+      ? replicaCorrelation(
+          network,
+          traffic,
+          branches.map(({ step }) => step),
+        )
+      : 0;
+  const error =
+    sharesStation || correlation > HIGH_CORRELATION
+      ? errorOf('rough')
+      : waiting
+        ? errorOf('fair') / 2
+        : branches.length > 1
+          ? CELL_ERROR
+          : 0;
   const worst = (read: (quality: Quality) => number): number => Math.max(0, ...branches.map(({ latency }) => read(latency.quality)));
   const quality = withError({ mean: worst(({ mean }) => mean), tail: worst(({ tail }) => tail) }, error);
   const wanted = Math.min(need, branches.length);
@@ -60,7 +83,8 @@ export function joinLatencies(
       const curve = curves[at];
       chances[at] = curve ? curve.mass - curve.beyond(time) : 0;
     }
-    return atLeast(chances, wanted);
+    if (correlation < MIN_CORRELATION) return atLeast(chances, wanted);
+    return mass * atLeastCorrelated((chances[0] ?? 0) / succeeds, chances.length, wanted, correlation);
   };
   const ok = {
     ...fromCurve(lattice, below, { mass, shift, width: Math.min(...dists.map(narrowest)) / dists.length }),
