@@ -2,10 +2,11 @@ import { at, rule, setProperty, type RuleContext, wholeRule, type Rule } from '.
 import { formatQuantity, isKind, property, type Architecture, type Component, type Fix } from '../model/index.js';
 import { has } from '../modelling/declarations.js';
 import { machinesOf } from '../modelling/topology.js';
-import { maxReplicas, targetReplicas, type Station } from '../network/index.js';
+import { poolSizeAt, steadyReplicas, targetReplicas, type Station } from '../network/index.js';
 import { POOL } from '../modelling/primitives/guard-roles.js';
 import { viewOf, viewsOf } from '../modelling/view.js';
 import { PACE } from '../kinds/storage/behaviour.js';
+import { withField } from '../modelling/record-text.js';
 import { TARGET_UTILISATION } from '../modelling/target-utilisation.js';
 
 /** A station with its request rate and its load. */
@@ -15,6 +16,8 @@ export interface Loaded {
   readonly rate: number;
   /** Offered load divided by the number of servers. At 1 or more there is no steady state. */
   readonly load: number;
+  /** True when an autoscaler sets the number of replicas. `station` then has its maximum. */
+  readonly scales?: boolean;
 }
 
 const HIGH = 0.85;
@@ -57,14 +60,16 @@ export const loadRules: readonly Rule[] = [
       }
       for (const { component, threads } of viewsOf(context.architecture, 'app_server')) {
         const pool = context.compiled.builder.lookup(component.id, POOL);
-        const size = context.compiled.network.pools?.[pool ?? -1]?.size;
+        const { network } = context.compiled;
+        const own = network.pools?.[pool ?? -1];
+        const size = own && poolSizeAt(own, (station) => steadyReplicas(network, station, context.offered()));
         const held = context.offered().pools[pool ?? -1];
         if (threads === undefined || size === undefined || !held || !Number.isFinite(held.work) || held.work < size) continue;
         if (isQueueConsumer(component, context)) continue;
         const wanted = Math.ceil((threads * held.work) / size / TARGET_UTILISATION - 1e-9);
         found(
           at({ component }, 'threads'),
-          `${component.name} gets ${formatQuantity(held.rate, 'rate')}, and its ${size === 1 ? 'one thread carries' : `${size} threads carry`} ${formatQuantity((held.rate * size) / held.work, 'rate')}: each is held for ${formatQuantity(held.work / held.rate, 'duration')}, calls included`,
+          `${component.name} gets ${formatQuantity(held.rate, 'rate')}, and its ${size === 1 ? 'one thread carries' : `${size} threads carry`} ${formatQuantity((held.rate * size) / held.work, 'rate')}: each is held for ${formatQuantity(held.work / held.rate, 'duration')}, calls included${own && size < own.size ? '. Waiting threads keep no server busy, so autoscaling adds too few replicas' : ''}`,
           ...(wanted <= MAX_THREADS ? [setProperty(component, 'threads', String(wanted))] : []),
         );
       }
@@ -191,17 +196,24 @@ export function worstStations(context: RuleContext): Loaded[] {
   const { stations } = context.offered();
   const worst = new Map<string, Loaded>();
   const { network } = context.compiled;
+  const maxima = new Map(network.scalers?.map(({ station, max }) => [station, max]));
   network.stations.forEach((station, index) => {
     const component = context.component(station.owner);
     const demand = stations[index];
-    const replicas = maxReplicas(network, index);
+    const replicas = maxima.get(index) ?? station.replicas;
     const servers = replicas * station.servers;
     if (!component || !isKind(component, 'placed') || !demand || servers === 0) return;
     // A managed service scales by itself, up to limits that have their own rules.
     if (property(component, 'managed') === true) return;
     // The limits of a disk have their own rule, and more disks do not fix it.
     if (station.role === PACE && isKind(component, 'storage')) return;
-    const loaded: Loaded = { component, station: { ...station, replicas }, rate: demand.rate, load: demand.work / servers };
+    const loaded: Loaded = {
+      component,
+      station: { ...station, replicas },
+      rate: demand.rate,
+      load: demand.work / servers,
+      scales: maxima.has(index),
+    };
     if (loaded.load > (worst.get(component.id)?.load ?? 0)) worst.set(component.id, loaded);
   });
   return [...worst.values()];
@@ -224,7 +236,7 @@ export function loadText(load: number): string {
 }
 
 /** Fixes that add capacity: more replicas, shards, nodes or concurrency. */
-export function capacityFixes({ component, station, load }: Loaded, architecture: Architecture): Fix[] {
+export function capacityFixes({ component, station, load, scales }: Loaded, architecture: Architecture): Fix[] {
   // The tolerance keeps a rounding error from adding one more.
   const scaled = (count: number): string => String(Math.max(1, Math.ceil((count * load) / TARGET_UTILISATION - 1e-9)));
   if (!Number.isFinite(load) || !isKind(component, 'placed')) return [];
@@ -242,6 +254,8 @@ export function capacityFixes({ component, station, load }: Loaded, architecture
     return [setProperty(component, 'concurrency', scaled(station.servers))];
   }
   if (Number(scaled(station.replicas)) > 100_000) return [];
+  const scaling = component.written.findLast(({ name }) => name === 'scaling')?.text;
+  if (scaling?.startsWith('{') && scales) return [setProperty(component, 'scaling', withField(scaling, 'max', scaled(station.replicas)))];
   // The `replicas` of a search engine are copies of its shards. Its machines are `nodes`.
   return [setProperty(component, isKind(component, 'search_engine') ? 'nodes' : 'replicas', scaled(station.replicas))];
 }

@@ -1,5 +1,6 @@
 import { isKind, property, type Architecture, type Component } from '../model/index.js';
 import { callGraph } from './call-graph.js';
+import { replicaRange } from './primitives/server.js';
 import { componentAt, viewOf } from './view.js';
 
 /** The connections that all replicas of a caller open to a database. */
@@ -21,8 +22,9 @@ export function connectionsTo(database: string, architecture: Architecture): rea
     .flatMap((id): Connections[] => {
       const caller = componentAt(architecture, id);
       if (!caller || !isKind(caller, 'app_server')) return [];
-      const { connection_pool: each, replicas, scaling } = viewOf<'app_server'>(caller);
-      return each === undefined ? [] : [{ caller, replicas: Math.max(1, Math.round(scaling?.max ?? replicas)), each }];
+      const view = viewOf<'app_server'>(caller);
+      const each = view.connection_pool;
+      return each === undefined ? [] : [{ caller, replicas: Math.max(1, replicaRange(view).most), each }];
     });
 }
 

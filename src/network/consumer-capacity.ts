@@ -1,9 +1,5 @@
 import type { ConsumerGroup, Log } from './log.js';
-import type { Network } from './network.js';
-import { replicasWanted, SCALING_TOLERANCE } from './replicas-wanted.js';
-import { initialReplicas, targetReplicas, type Scaler } from './scaler.js';
 import { LIMITS } from './validity.js';
-import type { Visits } from './visits.js';
 
 /** How a log divides its messages among the consumers of a group. */
 export type Partitioning = Pick<Log, 'partitions' | 'competing' | 'skew'>;
@@ -40,34 +36,4 @@ export function largestShare(partitioning: Partitioning, members: number): numbe
 export function backlogShare(partitioning: Partitioning, members: number, work: number): number {
   if (members === 0) return 1;
   return consumerShares(partitioning, members).reduce((sum, { count, share }) => sum + count * Math.max(0, share - 1 / work), 0);
-}
-
-/**
- * Number of replicas at which a scaler settles, at `factor` times the offered load. A consumer that waits for its calls keeps no server
- * busy, and a consumer without a partition is idle. The scaler sees only the servers, so it can stop while consumers fall behind.
- */
-export function settledReplicas(network: Network, scaler: Scaler, demands: Pick<Visits, 'stations' | 'logs'>, factor = 1): number {
-  const { station, target, min, max } = scaler;
-  const servers = network.stations[station]?.servers ?? 1;
-  const offered = (demands.stations[station]?.work ?? 0) * factor;
-  const ample = targetReplicas(scaler, servers, offered);
-  const groups = (network.logs ?? []).flatMap((log, index) =>
-    log.groups.flatMap((group, at) => {
-      const { work = [], ownWork = [] } = demands.logs[index] ?? {};
-      return group.station === station ? [{ log, group, work: (work[at] ?? 0) * factor, own: (ownWork[at] ?? 0) * factor }] : [];
-    }),
-  );
-  if (groups.length === 0 || !Number.isFinite(offered)) return ample;
-  // The decisions of the scaler, until one repeats.
-  const tried = new Set<number>();
-  let replicas = initialReplicas(network, station);
-  while (!tried.has(replicas)) {
-    tried.add(replicas);
-    let left = 0;
-    for (const { log, group, work, own } of groups) left += own * backlogShare(log, consumersAt(group, replicas), work);
-    const busy = Math.min(replicas, (offered - left) / servers);
-    if (left === 0) replicas = ample;
-    else if (Math.abs(busy / replicas / target - 1) > SCALING_TOLERANCE) replicas = replicasWanted(busy, target, min, max);
-  }
-  return replicas;
 }

@@ -25,6 +25,16 @@ export interface Pool {
   readonly owner: string;
   readonly size: number;
   readonly waiting: number | null;
+  /**
+   * The station whose replicas have `each` threads or connections. `size` is then the upper limit. With `areThreads`, a request holds one
+   * while the station serves it.
+   */
+  readonly replicas?: { readonly station: number; readonly each: number; readonly areThreads: boolean };
+}
+
+/** Size of a pool with a number of replicas of its station. */
+export function poolSizeAt({ size, replicas }: Pool, replicasOf: (station: number) => number): number {
+  return replicas ? Math.min(size, replicas.each * Math.max(1, replicasOf(replicas.station))) : size;
 }
 
 /**

@@ -9,6 +9,7 @@ export * from './moments.js';
 export * from './network.js';
 export * from './popularity.js';
 export * from './scaler.js';
+export * from './settled-replicas.js';
 export * from './slowdown.js';
 export * from './validity.js';
 export * from './visits.js';

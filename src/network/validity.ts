@@ -121,7 +121,9 @@ function problemOfGuards({ breakers = [], pools = [], retryBudgets = [], shedder
     if (!isPositive(window) || !isNotNegative(minimum) || !isNotNegative(openFor) || !isWhole(halfOpen) || halfOpen < 1)
       return `The breaker of ${owner} needs a window above 0, a minimum and an open time from 0, and at least 1 trial call.`;
   }
-  for (const { owner, size, waiting } of pools) {
+  for (const { owner, size, waiting, replicas } of pools) {
+    if (replicas && !(exists(replicas.station, stations) && replicas.each >= 1))
+      return `The pool of ${owner} needs a station that exists, and a size from 1 for each replica.`;
     if (!isWhole(size) || size < 1) return `The pool size of ${owner} must be a whole number from 1.`;
     if (waiting !== null && !isNotNegative(waiting)) return `The queue size of the pool of ${owner} must be a number from 0.`;
   }

@@ -1,4 +1,4 @@
-import { consumersAt, initialReplicas, maxReplicas, type ConsumerGroup, type Log, type Network } from '../network/index.js';
+import { consumersAt, initialReplicas, maxReplicas, poolSizeAt, type ConsumerGroup, type Log, type Network } from '../network/index.js';
 import { exponentOf } from './program/exponent.js';
 import type { Writer } from './image-writer.js';
 import * as consumers from './kernel/logs/consumers.js';
@@ -16,7 +16,11 @@ export function writeGuards(writer: Writer, { network, streams, linkFaults }: Mo
   writer.int(breakers.length);
   for (const { errors, window, minimum, openFor, halfOpen } of breakers) writer.real(errors, window, minimum, openFor, halfOpen);
   writer.int(pools.length);
-  for (const { size, waiting } of pools) writer.real(size, waiting ?? Infinity);
+  for (const pool of pools)
+    writer.real(
+      poolSizeAt(pool, (station) => initialReplicas(network, station)),
+      pool.waiting ?? Infinity,
+    );
   writer.int(retryBudgets.length);
   for (const { ratio, perSecond } of retryBudgets) writer.real(ratio, perSecond);
 }
@@ -33,10 +37,10 @@ const DELIVERIES: Readonly<Record<ConsumerGroup['delivery'], number>> = {
   exactly_once: consumers.EXACTLY_ONCE,
 };
 
-/** Writes the logs, and the stations whose replicas run their consumers. */
+/** Writes the logs, and the consumers and pools that follow the replicas of a station. */
 export function writeLogs(writer: Writer, model: Model): void {
   const { network } = model;
-  const { logs = [] } = network;
+  const { logs = [], pools = [], stations } = network;
   writer.int(logs.length);
   logs.forEach((log, index) => {
     writeLog(writer, model, log, index);
@@ -44,12 +48,16 @@ export function writeLogs(writer: Writer, model: Model): void {
   const memberships = logs.flatMap(({ groups }, log) =>
     groups.flatMap((group, index) => (group.station === undefined ? [] : [{ log, index, group, station: group.station }])),
   );
+  writer.intList(stations.map((_, station) => initialReplicas(network, station)));
   writer.int(memberships.length);
   for (const { log, index, group, station } of memberships) {
     const { initial, most } = groupSize(network, group);
-    writer.int(log, index, station, initialReplicas(network, station), initial);
+    writer.int(log, index, station, initial);
     writer.real(group.perReplica ?? 0, most);
   }
+  writer.intList(pools.map(({ replicas }) => replicas?.station ?? -1));
+  writer.realList(pools.map(({ replicas }) => replicas?.each ?? 0));
+  writer.realList(pools.map(({ size }) => size));
 }
 
 /** Number of consumers of a group at the start of a run, and with the most replicas. */

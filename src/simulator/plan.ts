@@ -1,5 +1,6 @@
 import {
-  settledReplicas,
+  poolSizeAt,
+  steadyReplicas,
   mean,
   sourceRates,
   squaredVariation,
@@ -94,7 +95,7 @@ export function plan(network: Network, experiment: Experiment, options: Simulati
     relaxation: terminating
       ? relaxation.map(() => 0)
       : relaxation.map((time, index) => intervalRelaxation(network, experiment, load, index, time)),
-    initialReplicas: network.stations.map((station, index) => (terminating ? station.replicas : replicasFor(network, index, load))),
+    initialReplicas: network.stations.map((station, index) => (terminating ? station.replicas : steadyReplicas(network, index, load))),
     initialTokens: network.limiters.map((limiter, index) => (terminating ? limiter.burst : meanTokens(limiter, load.limiters[index] ?? 0))),
     lookups: load.lookups,
     events: duration * replications * rate,
@@ -123,12 +124,6 @@ export function routingCost(network: Network): number {
   return 1 + Math.max(0, ...looking.map(({ station }) => network.stations[station]?.replicas ?? 0)) / 500;
 }
 
-/** Number of replicas of a station after scaling. */
-function replicasFor(network: Network, station: number, load: Pick<Visits, 'stations' | 'logs'>): number {
-  const scaler = network.scalers?.find((each) => each.station === station);
-  return scaler ? settledReplicas(network, scaler, load) : (network.stations[station]?.replicas ?? 0);
-}
-
 /**
  * Mean tokens of a bucket in the steady state. They are a Brownian motion between 0 and the size of the bucket, with an exponential density.
  * A full bucket just above its rate would take very long to empty.
@@ -139,7 +134,7 @@ function meanTokens({ rate, burst, clients }: Limiter, requests: number): number
   return Math.abs(slope) < 1e-6 ? burst / 2 : Math.max(0, burst * (-1 / Math.expm1(-slope) - 1 / slope));
 }
 
-interface PlannedLoad extends Pick<Visits, 'steps' | 'stations' | 'limiters' | 'logs'> {
+interface PlannedLoad extends Pick<Visits, 'steps' | 'stations' | 'limiters' | 'logs' | 'pools'> {
   readonly sent: number;
   readonly lookups: readonly number[];
   /** Seconds that a request of the slowest source takes without waiting. */
@@ -175,6 +170,7 @@ function plannedLoad(network: Network, experiment: Experiment): PlannedLoad {
     stations: all.stations,
     limiters: all.limiters,
     logs: all.logs,
+    pools: all.pools,
     sent: rates.reduce((sum, each) => sum + each, 0),
     lookups: all.stores,
     time: Math.max(0, ...times),
@@ -188,12 +184,15 @@ function overloadsOf(network: Network, load: Visits): PlannedLoad['overloaded'] 
   const atStations = network.stations.flatMap(({ owner, role, servers, capacity }, index) => {
     const work = stations[index]?.work ?? 0;
     return capacity === null
-      ? [{ name: role ? `${owner} (${role})` : owner, ratio: work / (replicasFor(network, index, load) * servers) }]
+      ? [{ name: role ? `${owner} (${role})` : owner, ratio: work / (steadyReplicas(network, index, load) * servers) }]
       : [];
   });
-  const atPools = (network.pools ?? []).flatMap(({ owner, size, waiting }, index) =>
-    waiting === null ? [{ name: `The pool of threads or connections of ${owner}`, ratio: (pools[index]?.work ?? 0) / size }] : [],
-  );
+  const atPools = (network.pools ?? []).flatMap((pool, index) => {
+    const size = poolSizeAt(pool, (station) => steadyReplicas(network, station, load));
+    return pool.waiting === null
+      ? [{ name: `The pool of threads or connections of ${pool.owner}`, ratio: (pools[index]?.work ?? 0) / size }]
+      : [];
+  });
   return [...atStations, ...atPools].filter(({ ratio }) => ratio >= 1);
 }
 
@@ -216,7 +215,7 @@ function stationLoad(network: Network, load: PlannedLoad, index: number): { rati
   const station = network.stations[index];
   const demand = load.stations[index];
   if (!station || !demand || demand.rate === 0) return { ratio: 0, service: 0, servers: 1 };
-  const replicas = replicasFor(network, index, load);
+  const replicas = steadyReplicas(network, index, load);
   return {
     ratio: demand.work / (replicas * station.servers),
     service: demand.work / demand.rate,
@@ -241,7 +240,7 @@ function intervalRelaxation(network: Network, experiment: Experiment, load: Plan
   const { ratio, service, servers } = stationLoad(network, load, index);
   const evened =
     station.queueing === 'per_replica' && network.routers.some((each) => each.station === index && BALANCING_POLICIES.has(each.policy));
-  const open = evened ? time / Math.max(1, replicasFor(network, index, load)) : time;
+  const open = evened ? time / Math.max(1, steadyReplicas(network, index, load)) : time;
   const users = network.sources.reduce(
     (sum, source, at) => sum + (source.load.type === 'closed' ? source.load.count * (experiment.load[at] ?? 1) : Infinity),
     0,

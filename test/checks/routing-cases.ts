@@ -76,6 +76,12 @@ export const ROUTING_CASES: readonly Case[] = [
   fixed('lb/no-redundancy', 'add a second load balancer', 'load_balancer b', 'load_balancer b { redundancy: active_active }'),
   fixed(
     'lb/no-redundancy',
+    'add the standby of `active_passive`',
+    'load_balancer b { redundancy: active_passive  replicas: 1 }',
+    'load_balancer b { redundancy: active_passive  replicas: 2 }',
+  ),
+  fixed(
+    'lb/no-redundancy',
     'set two replicas for `active_active`',
     'load_balancer b { redundancy: active_active  replicas: 1 }',
     'load_balancer b { redundancy: active_active  replicas: 2 }',

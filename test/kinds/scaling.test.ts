@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { simulated, solved, value } from './design.js';
+import type { Finding } from '../../src/model/index.js';
+import { findings, repaired, simulated, solved, value } from './design.js';
 
 const DESIGN = `users u { rate: 100/s }
 app_server s { replicas: 2  time: 50ms  scaling: { min: 2, max: 40, target: 50%, delay: 30s } }
@@ -37,4 +38,53 @@ test('a load balancer sends no requests to replicas that autoscaling has not sta
   expect(await imbalance('algorithm: round_robin')).toBeCloseTo(1, 2);
   // There is one client, so one of the two replicas gets all requests.
   expect(await imbalance('algorithm: ip_hash')).toBeCloseTo(2, 9);
+});
+
+const overload = (all: readonly Finding[]): Finding | undefined => all.find(({ code }) => code === 'load/overload');
+const SHORT = { duration: 100, replications: 2 };
+
+test('the fix of an overload at the maximum raises the maximum, and more `replicas` do not help', async () => {
+  const text = 'users u { rate: 100/s } app_server s { replicas: 20  time: 70ms  scaling: { max: 4 } } flow f { u -> s }';
+  expect(overload(await findings(text))?.message).toContain('with 4 replicas');
+  const fixed = await repaired(text, (all) => overload(all)?.fixes?.[0]);
+  expect(value(await solved(fixed), 'components.s.utilisation')).toBeCloseTo(0.7, 6);
+});
+
+/** Each request takes 50 ms of a server, and holds its thread for a further call. */
+const threads = (own: string, call: string, more = ''): string =>
+  `users u { rate: 100/s } app_server s { time: 50ms  threads: 2  ${own} } app_server d { concurrency: 1000  time: ${call} }
+  flow f { u -> s -> d } ${more}`;
+
+test('each replica that autoscaling adds brings its threads', async () => {
+  // 9 replicas have 18 threads, of which 6 are busy.
+  const text = threads('scaling: { min: 2, max: 40 }', '10ms');
+  expect(overload(await findings(text))).toBeUndefined();
+  expect(value(await solved(text), 'flows.f.throughput')).toBeCloseTo(100, 6);
+  expect(value(await simulated(text, SHORT), 'flows.f.p99')).toBeLessThan(0.5);
+  const grown = await simulated(`${text} scenario z { duration: 600s  at 1s: slow d by 1.1x }`, { scenario: 'z', replications: 1 });
+  expect(grown.timeline?.series['flows.f.p99']?.at(-2)).toBeLessThan(1);
+});
+
+test('autoscaling adds no replicas while the threads wait for calls', async () => {
+  // 4 threads of 500 ms carry 8/s, which keep the servers 20% busy.
+  const text = threads('scaling: { min: 2, max: 40 }', '450ms');
+  expect(overload(await findings(text))?.message).toContain('its 4 threads carry 8/s');
+  expect(value(await solved(text), 'components.s.instances')).toBe(2);
+  const run = await simulated(text, { duration: 400, replications: 2 });
+  expect(value(run, 'components.s.instances')).toBe(2);
+  expect(Math.abs(value(run, 'flows.f.throughput') - 8)).toBeLessThan(0.4);
+});
+
+test('a failed replica takes its threads with it', async () => {
+  // The other replica has 2 threads of 500 ms.
+  const text = threads('replicas: 2  concurrency: 2', '450ms', 'scenario z { duration: 400s  at 0s: fail s.replica(1) }');
+  expect(Math.abs(value(await simulated(text, { scenario: 'z', replications: 2 }), 'flows.f.throughput') - 4)).toBeLessThan(0.3);
+});
+
+test('connection pools belong to the replicas that run, not to the maximum', async () => {
+  // 2 replicas have 4 connections of 100 ms.
+  const text = `users u { rate: 100/s } app_server s { time: 1ms  connection_pool: 2  scaling: { min: 2, max: 40 } }
+  sql_database d { concurrency: 100  time: { read: 100ms } } flow f { u -> s -> d: read }`;
+  expect(Math.abs(value(await solved(text), 'flows.f.throughput') - 40)).toBeLessThan(1);
+  expect(Math.abs(value(await simulated(text, SHORT), 'flows.f.throughput') - 40)).toBeLessThan(2);
 });

@@ -88,7 +88,7 @@ export const guardedDesign: fc.Arbitrary<Network> = fc
     ),
     logs: [messages],
     breakers: [{ owner: 'breaker', errors: 0.4, window: 1, minimum: 4, openFor: 0.5, halfOpen: 2 }],
-    pools: [{ owner: 'pool', ...pool }],
+    pools: [{ owner: 'pool', ...pool, replicas: { station: scaled ?? 0, each: 1, areThreads: false } }],
     retryBudgets: [{ owner: 'budget', ratio: 0.2, perSecond: 1 }],
     shedders: [{ owner: 'shedder', station: 1, above }],
     scalers:

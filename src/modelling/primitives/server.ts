@@ -62,10 +62,19 @@ export function scalingMetrics(replicas: number, measured: Measured): Readonly<R
 /** Seconds between two decisions of the autoscaler: the default of Kubernetes (`--horizontal-pod-autoscaler-sync-period`). */
 const LOOKS_EVERY = 15;
 
+/** The replicas of a component at the start, and the most that autoscaling can reach. */
+export function replicaRange({ replicas, scaling }: Placed): { readonly initial: number; readonly most: number } {
+  const written = Math.max(0, Math.round(replicas));
+  if (!scaling) return { initial: written, most: written };
+  const min = Math.max(1, Math.round(scaling.min));
+  const most = Math.max(min, Math.round(scaling.max ?? written));
+  return { initial: Math.min(most, Math.max(min, written)), most };
+}
+
 function addScaler(view: Placed, scaling: NonNullable<Placed['scaling']>, station: number, net: NetworkBuilder): void {
   const { target, delay, cooldown } = scaling;
   const min = Math.max(1, Math.round(scaling.min));
-  const max = Math.max(min, Math.round(scaling.max ?? view.replicas));
+  const max = replicaRange(view).most;
   const scaler = { owner: view.id, station, min, max, target: Math.min(1, Math.max(0.01, target)), delay, cooldown, tick: LOOKS_EVERY };
   net.register(view.id, SCALER, net.scaler(scaler));
 }

@@ -4,11 +4,11 @@ import type { EventList } from './events.js';
 import type { Links } from './guards/links.js';
 import type { Image } from './image.js';
 import type { Log } from './logs/log.js';
-import type { Membership } from './logs/membership.js';
 import { newBytes, newInts, truncated } from './native.js';
 import type { Bytes, Ints, Reals } from './native.js';
 import type { Streams } from './random.js';
 import type { Ready } from './ready.js';
+import type { ReplicaResources } from './replica-resources.js';
 import type { ReplicaSetState } from './replicas.js';
 import type { Routing } from './routing.js';
 import type { Senders } from './senders.js';
@@ -99,7 +99,7 @@ export class Faults {
     private readonly senders: Senders,
     private readonly links: Links,
     private readonly logs: Log[],
-    private readonly memberships: Membership[],
+    private readonly resources: ReplicaResources,
     private readonly streams: Streams,
     private readonly ready: Ready,
     private readonly chances: Reals,
@@ -170,7 +170,7 @@ export class Faults {
         this.routing.integrateAll();
         this.stations.dead[subject]! += step.count;
         this.stations.setReplicas(subject, this.stations.replicas[subject]!);
-        this.updateConsumers(subject, false);
+        this.resources.changed(subject, false);
         break;
       case BROKER_DOWN:
         this.logs[subject]!.brokerDown(truncated(step.count));
@@ -225,12 +225,7 @@ export class Faults {
     this.routing.integrateAll();
     if (this.stations.perReplica[station]! === 0) this.failCentral(station, count);
     else this.failSeparate(station, replicas);
-    this.updateConsumers(station, true);
-  }
-
-  private updateConsumers(station: i32, hasFailed: boolean): void {
-    for (let index = 0; index < this.memberships.length; index++)
-      if (this.memberships[index]!.station === station) this.memberships[index]!.update(hasFailed);
+    this.resources.changed(station, true);
   }
 
   /** Fails replicas that have their own queues. */
@@ -307,7 +302,7 @@ export class Faults {
         if (failures <= 0) stations.setLimit(queue, stations.servers[station]!);
       }
     }
-    this.updateConsumers(station, false);
+    this.resources.changed(station, false);
   }
 
   /** Pauses replicas: their services end later by that time, and none begins. In a central queue, the affected services are selected at random. */

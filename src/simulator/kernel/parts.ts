@@ -11,11 +11,11 @@ import { Orphans } from './guards/orphans.js';
 import { Shedder } from './guards/shedder.js';
 import type { Image } from './image.js';
 import { Log } from './logs/log.js';
-import { Membership } from './logs/membership.js';
 import { Streams } from './random.js';
 import { Loads } from './loads.js';
 import type { Ints, Reals } from './native.js';
 import { Ready } from './ready.js';
+import { ReplicaResources } from './replica-resources.js';
 import { ReplicaSetState } from './replicas.js';
 import { Routing } from './routing.js';
 import { Samplers } from './samplers.js';
@@ -116,8 +116,7 @@ export class Parts {
     const logs = image.int();
     for (let index = 0; index < logs; index++)
       this.logs.push(new Log(image, index, clock, timers, tasks, ready, samplers, streams, this.tables));
-    const memberships: Membership[] = [];
-    for (let left = image.int(); left > 0; left--) memberships.push(new Membership(image, this.logs, stations));
+    const resources = new ReplicaResources(image, this.logs, stations, this.calling);
     const faults = new Faults(
       image,
       events,
@@ -129,7 +128,7 @@ export class Parts {
       this.senders,
       links,
       this.logs,
-      memberships,
+      resources,
       streams,
       ready,
       this.chances,
@@ -138,8 +137,7 @@ export class Parts {
     const shedders = image.int();
     for (let index = 0; index < shedders; index++) this.shedders.push(new Shedder(image, stations));
     const scalers = image.int();
-    for (let index = 0; index < scalers; index++)
-      this.scalers.push(new Scaler(image, index, clock, timers, stations, routing, memberships));
+    for (let index = 0; index < scalers; index++) this.scalers.push(new Scaler(image, index, clock, timers, stations, routing, resources));
     const breakdowns = image.int();
     for (let index = 0; index < breakdowns; index++)
       this.breakdowns.push(new Breakdowns(image, index, clock, timers, faults, routing, streams));

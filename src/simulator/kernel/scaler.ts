@@ -1,9 +1,9 @@
 import { replicasWanted, SCALING_TOLERANCE } from '../../network/replicas-wanted.js';
 import { NOW } from './events.js';
 import type { Image } from './image.js';
-import type { Membership } from './logs/membership.js';
 import { newInts, truncated } from './native.js';
 import type { Ints, Reals } from './native.js';
+import type { ReplicaResources } from './replica-resources.js';
 import type { Routing } from './routing.js';
 import { BUSY_AREA } from './station-totals.js';
 import type { Stations } from './stations.js';
@@ -52,7 +52,7 @@ export class Scaler {
     private readonly timers: Timers,
     private readonly stations: Stations,
     private readonly routing: Routing,
-    private readonly memberships: Membership[],
+    private readonly resources: ReplicaResources,
   ) {
     this.station = image.int();
     this.min = image.int();
@@ -161,12 +161,7 @@ export class Scaler {
       for (let replica = before; replica < count; replica++) this.setRouted(replica, false);
       for (let replica = count; replica < before; replica++) this.setRouted(replica, true);
     }
-    for (let index = 0; index < this.memberships.length; index++) {
-      const membership = this.memberships[index]!;
-      if (membership.station !== this.station) continue;
-      membership.serving = count;
-      membership.update(false);
-    }
+    this.resources.scaled(this.station, count);
   }
 
   /** Makes routers start or stop sending requests to a replica. It finishes the requests that it has. */

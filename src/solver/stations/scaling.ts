@@ -1,6 +1,7 @@
 import { estimate } from '../estimates.js';
 import {
   consumersAt,
+  poolSizeAt,
   settledReplicas,
   sourceRates,
   storeState,
@@ -14,7 +15,7 @@ import {
 
 /**
  * Returns the network with the number of replicas that autoscaling reaches in the steady state: the number that keeps the offered load at
- * the target when no request fails. Queues until then, and oscillations, are visible only in a simulation. Consumer groups grow with their replicas.
+ * the target when no request fails. Queues until then, and oscillations, are visible only in a simulation. Consumer groups and pools grow with their replicas.
  */
 export function withScaledReplicas(network: Network, experiment: Experiment): Network {
   const { scalers = [] } = network;
@@ -32,7 +33,8 @@ export function withScaledReplicas(network: Network, experiment: Experiment): Ne
       return station ? { ...group, consumers: consumersAt(group, station.replicas) } : group;
     }),
   }));
-  return { ...network, stations, ...(logs ? { logs } : {}) };
+  const pools = network.pools?.map((pool) => ({ ...pool, size: poolSizeAt(pool, (station) => stations[station]?.replicas ?? 0) }));
+  return { ...network, stations, ...(logs ? { logs } : {}), ...(pools ? { pools } : {}) };
 }
 
 /** Load of every station when no request fails, with the steady hit ratios of the stores. */

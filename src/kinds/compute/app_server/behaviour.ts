@@ -6,7 +6,7 @@ import { known, unknown } from '../../../modelling/metrics/estimate.js';
 import { rejectionStep, rejectionMetrics, type RequestValidation } from '../../../modelling/primitives/request-validation.js';
 import { concurrencyOf } from '../../../modelling/primitives/machine-cores.js';
 import { POOL } from '../../../modelling/primitives/guard-roles.js';
-import { addStation, MAIN, scalingMetrics, serve, server, shedding } from '../../../modelling/primitives/server.js';
+import { addStation, MAIN, replicaRange, scalingMetrics, serve, server, shedding } from '../../../modelling/primitives/server.js';
 import { sequence } from '../../../modelling/primitives/steps.js';
 import { serviceTime } from '../../../modelling/primitives/service-time.js';
 import { TARGET_UTILISATION } from '../../../modelling/target-utilisation.js';
@@ -18,21 +18,24 @@ export const appServer: Behaviour<'app_server'> = {
 
   build: (view, net) => {
     const { contention, coherency } = view;
-    addStation(view, net, {
+    const station = addStation(view, net, {
       servers: serversOf(view),
       ...(contention > 0 || coherency > 0 ? { slowdown: { contention, coherency } } : {}),
       ...shedding(view.codel),
     });
     if (view.threads === undefined) return;
-    const size = Math.max(1, Math.round(view.threads)) * Math.max(1, Math.round(view.replicas));
-    net.register(view.id, POOL, net.pool({ owner: view.id, size, waiting: null }));
+    const each = Math.max(1, Math.round(view.threads));
+    const size = each * Math.max(1, replicaRange(view).most);
+    net.register(view.id, POOL, net.pool({ owner: view.id, size, waiting: null, replicas: { station, each, areThreads: true } }));
   },
 
   connect: (view, net) => {
-    if (view.connection_pool === undefined) return;
+    const station = net.lookup(view.id, MAIN);
+    if (view.connection_pool === undefined || station === null) return;
+    const replicas = { station, each: Math.max(1, Math.round(view.connection_pool)), areThreads: false };
     for (const callee of net.callees(view.id)) {
       const size = isKind(callee, 'data_store') ? openConnections(view.id, callee, net.architecture) : null;
-      if (size !== null) net.register(view.id, connectionsRole(callee.id), net.pool({ owner: view.id, size, waiting: null }));
+      if (size !== null) net.register(view.id, connectionsRole(callee.id), net.pool({ owner: view.id, size, waiting: null, replicas }));
     }
   },
 

@@ -15,7 +15,7 @@ export const loadBalancer: Behaviour<'load_balancer'> = {
   build: (view, net) => {
     // Standbys do not serve requests. Without redundancy, only one balancer serves, for any number of `replicas`.
     if (view.redundancy === 'active_active') addStation(view, net);
-    else addStation(view, net, { replicas: 1, takeover: view.redundancy === 'active_passive' ? view.takeover : 0 });
+    else addStation(view, net, { replicas: 1, takeover: view.redundancy === 'active_passive' && view.replicas > 1 ? view.takeover : 0 });
     addLimiter(view.id, view.rate_limit, view.burst, net);
     addConnections(view, net);
   },
@@ -113,7 +113,7 @@ function onward(view: Balancer, visit: Visit): Step {
 function takeoverTime(view: Balancer): Estimate {
   switch (view.redundancy) {
     case 'active_passive':
-      return known(view.takeover, '`takeover`');
+      return view.replicas > 1 ? known(view.takeover, '`takeover`') : unknown('it has no standby');
     case 'active_active':
       return known(0, 'the other replicas continue');
     case 'none':

@@ -29,13 +29,15 @@ export const loadBalancerRules: readonly Rule[] = [
       if (balancer.redundancy === 'none') {
         found(
           balancer.component,
-          `${balancer.name} is a single load balancer without failover`,
+          balancer.replicas > 1 && balancer.component.written.some(({ name }) => name === 'replicas')
+            ? `${balancer.name} has ${balancer.replicas} replicas, but with \`redundancy: none\` one serves and no other takes over`
+            : `${balancer.name} is a single load balancer without failover`,
           setProperty(balancer.component, 'redundancy', 'active_active'),
         );
-      } else if (balancer.redundancy === 'active_active' && balancer.replicas < 2) {
+      } else if (balancer.replicas < 2) {
         found(
           at(balancer, 'replicas'),
-          `${balancer.name} is active_active with ${balancer.replicas} replica`,
+          `${balancer.name} is ${balancer.redundancy} with ${balancer.replicas} replica`,
           setProperty(balancer.component, 'replicas', '2'),
         );
       }

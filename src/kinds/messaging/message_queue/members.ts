@@ -2,6 +2,7 @@ import { isKind, property } from '../../../model/index.js';
 import { consumersAt, type ConsumerGroup, type Partitioning } from '../../../network/index.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { concurrencyOf } from '../../../modelling/primitives/machine-cores.js';
+import { replicaRange } from '../../../modelling/primitives/server.js';
 import { entries, viewOf } from '../../../modelling/view.js';
 
 type Queue = View<'message_queue'>;
@@ -30,15 +31,6 @@ export function groupSize(view: Queue, consumer: View<'placed'>): Pick<ConsumerG
   // The `replicas` of a database do not count its primary.
   if (!runsOnReplicas(consumer)) return { consumers: Math.max(1, Math.round(consumer.replicas)) * perReplica };
   return { consumers: replicaRange(consumer).initial * perReplica, perReplica };
-}
-
-/** The replicas of a component at the start, and the most that autoscaling can reach. */
-function replicaRange({ replicas, scaling }: View<'placed'>): { readonly initial: number; readonly most: number } {
-  const written = Math.max(0, Math.round(replicas));
-  if (!scaling) return { initial: written, most: written };
-  const min = Math.max(1, Math.round(scaling.min));
-  const most = Math.max(min, Math.round(scaling.max ?? written));
-  return { initial: Math.min(most, Math.max(min, written)), most };
 }
 
 /**

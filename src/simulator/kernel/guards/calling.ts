@@ -142,19 +142,33 @@ export class Calling {
     if (breaker >= 0) this.breakers[breaker]!.record(failure > 0 && failure !== REFUSED);
   }
 
+  /** Changes the size of a pool. Calls keep the connections that they hold. */
+  resize(pool: i32, size: number): void {
+    const state = this.pools[pool]!;
+    state.integrate();
+    state.size = size;
+    while (this.connect(state, state.next()));
+  }
+
   private disconnect(pool: i32): void {
     const state = this.pools[pool]!;
+    this.connect(state, state.leave());
+  }
+
+  /** Continues a call that has left the queue of a pool. Returns false when no call got a connection. */
+  private connect(state: Pool, first: i32): boolean {
     const ints = this.tasks.ints;
-    let next: i32 = state.leave();
+    let next: i32 = first;
     // Waiting calls that were given up end here, and the next one gets the connection.
     while (next >= 0 && ints[next * STRIDE + PARENT]! < 0) {
       this.ready.fail(next, TIMED_OUT);
       next = state.next();
     }
-    if (next < 0) return;
+    if (next < 0) return false;
     ints[next * STRIDE + EXTRA] = HAS_CONNECTION;
     const outcome = this.links.sends(next, ints[next * STRIDE + ENTRY]!);
     if (outcome === 0) this.ready.wake(next);
     else if (outcome > 0) this.ready.fail(next, outcome);
+    return true;
   }
 }

@@ -19,7 +19,7 @@ export const POOL_FULL = 2;
 
 /** A connection or thread pool with its queue. A call holds a connection until it is answered or given up. */
 export class Pool {
-  private readonly size: number;
+  size: number;
   private readonly queueLimit: number;
   private busy: number = 0;
   private waiting: number = 0;
@@ -79,7 +79,7 @@ export class Pool {
   /** Gives a free connection to the first waiting call. Returns −1 when there is none. */
   next(): i32 {
     const task = this.head;
-    if (task < 0) return -1;
+    if (task < 0 || this.busy >= this.size) return -1;
     const ints = this.tasks.ints;
     this.head = ints[task * STRIDE + NEXT]!;
     if (this.head < 0) this.tail = -1;
@@ -119,7 +119,8 @@ export class Pool {
     }
   }
 
-  private integrate(): void {
+  /** Updates the integrals before the numbers of calls change. */
+  integrate(): void {
     const now = this.clock[NOW]!;
     this.busyArea += this.busy * (now - this.until);
     this.waitingArea += this.waiting * (now - this.until);

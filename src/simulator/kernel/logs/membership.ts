@@ -1,6 +1,5 @@
 import type { Image } from '../image.js';
 import { truncated } from '../native.js';
-import type { Stations } from '../stations.js';
 import type { Consumers } from './consumers.js';
 import type { Log } from './log.js';
 
@@ -12,28 +11,21 @@ export class Membership {
   /** Consumers of each replica. With 0, the replicas share `most` consumers. */
   private readonly perReplica: number;
   private readonly most: number;
-  /** Number of replicas that autoscaling has started, and of living consumers. */
-  serving: i32;
+  /** Number of living consumers. */
   private alive: i32;
 
-  constructor(
-    image: Image,
-    logs: Log[],
-    private readonly stations: Stations,
-  ) {
+  constructor(image: Image, logs: Log[]) {
     this.consumers = logs[image.int()]!.consumers;
     this.group = image.int();
     this.station = image.int();
-    this.serving = image.int();
     this.alive = image.int();
     this.perReplica = image.real();
     this.most = image.real();
   }
 
-  /** Adds or removes consumers after a change of the replicas. Consumers of a failed replica die without notice to the broker. */
-  update(hasFailed: boolean): void {
-    const up = this.stations.replicasUp(this.station, this.serving);
-    const wanted = this.perReplica > 0 ? up * this.perReplica : Math.ceil((this.most * up) / Math.max(1, this.serving));
+  /** Adds or removes consumers when `up` of the `serving` replicas are left. Consumers of a failed replica die without notice to the broker. */
+  update(up: number, serving: i32, hasFailed: boolean): void {
+    const wanted = this.perReplica > 0 ? up * this.perReplica : Math.ceil((this.most * up) / Math.max(1, serving));
     const change = truncated(Math.min(this.most, wanted)) - this.alive;
     this.alive += change;
     if (change > 0) this.consumers.join(this.group, change);

@@ -1,0 +1,53 @@
+import { backlogShare, consumersAt } from './consumer-capacity.js';
+import { poolSizeAt } from './guards.js';
+import type { Network } from './network.js';
+import { replicasWanted, SCALING_TOLERANCE } from './replicas-wanted.js';
+import { initialReplicas, targetReplicas, type Scaler } from './scaler.js';
+import type { Visits } from './visits.js';
+
+/** The parts of the offered load that autoscaling depends on. */
+export type ScaledLoad = Pick<Visits, 'stations' | 'logs' | 'pools'>;
+
+/**
+ * Number of replicas at which a scaler settles, at `factor` times the offered load. A consumer or a thread that waits for its calls keeps no
+ * server busy, and a consumer without a partition is idle. The scaler sees only the servers, so it can stop while work piles up.
+ */
+export function settledReplicas(network: Network, scaler: Scaler, demands: ScaledLoad, factor = 1): number {
+  const { station, target, min, max } = scaler;
+  const servers = network.stations[station]?.servers ?? 1;
+  const offered = (demands.stations[station]?.work ?? 0) * factor;
+  const ample = targetReplicas(scaler, servers, offered);
+  const groups = (network.logs ?? []).flatMap((log, index) =>
+    log.groups.flatMap((group, at) => {
+      const { work = [], ownWork = [] } = demands.logs[index] ?? {};
+      return group.station === station ? [{ log, group, work: (work[at] ?? 0) * factor, own: (ownWork[at] ?? 0) * factor }] : [];
+    }),
+  );
+  const threads = (network.pools ?? []).flatMap((pool, index) =>
+    pool.replicas?.station === station && pool.replicas.areThreads ? [{ pool, work: (demands.pools[index]?.work ?? 0) * factor }] : [],
+  );
+  /** The offered work that does not reach the servers. */
+  const heldBack = (replicas: number): number =>
+    Math.max(
+      groups.reduce((sum, { log, group, work, own }) => sum + own * backlogShare(log, consumersAt(group, replicas), work), 0),
+      ...threads.map(({ pool, work }) => (offered > 0 ? offered * (1 - poolSizeAt(pool, () => replicas) / work) : 0)),
+    );
+  if (groups.length + threads.length === 0 || !Number.isFinite(offered)) return ample;
+  // The decisions of the scaler, until one repeats.
+  const tried = new Set<number>();
+  let replicas = initialReplicas(network, station);
+  while (!tried.has(replicas)) {
+    tried.add(replicas);
+    const left = heldBack(replicas);
+    const busy = Math.min(replicas, (offered - left) / servers);
+    if (left === 0) replicas = ample;
+    else if (Math.abs(busy / replicas / target - 1) > SCALING_TOLERANCE) replicas = replicasWanted(busy, target, min, max);
+  }
+  return replicas;
+}
+
+/** Number of replicas of a station in the steady state, with or without a scaler. */
+export function steadyReplicas(network: Network, station: number, demands: ScaledLoad): number {
+  const scaler = network.scalers?.find((each) => each.station === station);
+  return scaler ? settledReplicas(network, scaler, demands) : (network.stations[station]?.replicas ?? 0);
+}

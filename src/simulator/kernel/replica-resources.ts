@@ -1,0 +1,48 @@
+import type { Calling } from './guards/calling.js';
+import type { Image } from './image.js';
+import type { Log } from './logs/log.js';
+import { Membership } from './logs/membership.js';
+import type { Ints, Reals } from './native.js';
+import type { Stations } from './stations.js';
+
+/** Keeps what replicas bring with them in step with the replicas that are up: queue consumers, threads and connections. */
+export class ReplicaResources {
+  /** By station: number of replicas that autoscaling has started. */
+  private readonly serving: Ints;
+  private readonly memberships: Membership[] = [];
+  /** By pool: its station or −1, its size for each replica, and its largest size. */
+  private readonly poolStation: Ints;
+  private readonly perReplica: Reals;
+  private readonly largest: Reals;
+
+  constructor(
+    image: Image,
+    logs: Log[],
+    private readonly stations: Stations,
+    private readonly calling: Calling,
+  ) {
+    this.serving = image.intList();
+    const count = image.int();
+    for (let index = 0; index < count; index++) this.memberships.push(new Membership(image, logs));
+    this.poolStation = image.intList();
+    this.perReplica = image.realList();
+    this.largest = image.realList();
+  }
+
+  scaled(station: i32, replicas: i32): void {
+    this.serving[station] = replicas;
+    this.changed(station, false);
+  }
+
+  /** Call it after replicas have failed, shut down or returned. */
+  changed(station: i32, hasFailed: boolean): void {
+    const serving = this.serving[station]!;
+    const up = this.stations.replicasUp(station, serving);
+    for (let index = 0; index < this.memberships.length; index++)
+      if (this.memberships[index]!.station === station) this.memberships[index]!.update(up, serving, hasFailed);
+    // Without replicas, calls must reach the station to fail there.
+    for (let pool = 0; pool < this.poolStation.length; pool++)
+      if (this.poolStation[pool]! === station)
+        this.calling.resize(pool, Math.min(this.largest[pool]!, Math.max(1, up) * this.perReplica[pool]!));
+  }
+}
