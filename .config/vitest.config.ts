@@ -6,13 +6,17 @@ import { TEST_WORKERS } from './test-workers.js';
 /** The test files that take longest. */
 const LONG = /^(?:webview\/|diagram\/layout\/|cli\/(?:process|outage)\.|server\/(?:server|simulation)\.|package\/|kinds\/examples\.)/;
 
-/** Starts the long files first, so that no worker is left with one of them at the end. */
-class LongestFirst extends BaseSequencer {
+/** The test files that start many programs. A start copies the page tables of the worker, which has five times the memory after some minutes. */
+const SPAWNING = /^(?:review\/(?:ci|diff|editor)|export\/merge|optimize\/shards|cli\/(?:interrupted-writes|completion))\./;
+
+/** Starts with the files that profit from a new worker. The long files follow, so that no worker is left with one of them at the end. */
+class CheapestOrder extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const sorted = await super.sort(files);
-    const isLong = ({ moduleId }: TestSpecification): boolean =>
-      LONG.test(path.relative(path.resolve(import.meta.dirname, '../test'), moduleId).replaceAll('\\', '/'));
-    return [...sorted.filter(isLong), ...sorted.filter((file) => !isLong(file))];
+    const rank = ({ moduleId }: TestSpecification): number => {
+      const name = path.relative(path.resolve(import.meta.dirname, '../test'), moduleId).replaceAll('\\', '/');
+      return SPAWNING.test(name) ? 0 : LONG.test(name) ? 1 : 2;
+    };
+    return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
   }
 }
 
@@ -27,7 +31,7 @@ export default defineConfig({
     hookTimeout: 600_000,
     expect: { poll: { timeout: 60_000 } },
     maxWorkers: 2,
-    sequence: { sequencer: LongestFirst },
+    sequence: { sequencer: CheapestOrder },
     ...TEST_WORKERS,
   },
 });

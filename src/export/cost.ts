@@ -1,4 +1,4 @@
-import type { Architecture } from '../model/index.js';
+import { memoiseByObject, type Architecture } from '../model/index.js';
 import { BASELINE } from '../planner/security-defaults.js';
 import {
   databaseInstances,
@@ -208,10 +208,13 @@ function domainOf({ origin: { component }, records }: DomainPlan): FixedItem[] {
   ];
 }
 
+/** Exports of a design to several targets share its results. */
+const solvedOnce = memoiseByObject(solveArchitecture);
+
 /** The section of the README on cost: the fixed cost of the export beside the estimate for the design under its load. */
 export function costSection(plan: Plan, architecture: Architecture): string {
   const cost = costOf(plan, architecture);
-  const { components: solved, whole } = solveArchitecture(architecture);
+  const { components: solved, whole } = solvedOnce(architecture);
   const estimated = (component: string): number | null =>
     solved[component]?.metrics.cost?.value ?? solved[component]?.metrics.cost?.atLeast ?? null;
   const names = [

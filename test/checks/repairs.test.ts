@@ -8,6 +8,7 @@ import { solveArchitecture } from '../../src/analysis/index.js';
 import type { Architecture, Finding } from '../../src/model/index.js';
 import { CASES } from './cases.js';
 import { canBeCopied, renamed } from './copies.js';
+import { runs } from '../support/campaign.js';
 
 const FILE = 'file:///design.arch';
 const services = createArchServices({ library: LIBRARY });
@@ -101,7 +102,7 @@ async function largeDesign(any: (count: number) => number): Promise<string> {
 }
 
 describe('applying all fixes of a large design in random order leaves no fixable finding', () => {
-  const LARGE = 24;
+  const LARGE = runs(8, 24);
   test.each(Array.from({ length: LARGE }, (_, index) => index + 1))('design %i', async (seed) => {
     const next = random(seed);
     const any = (count: number): number => Math.floor(next() * count);
