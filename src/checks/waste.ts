@@ -2,6 +2,7 @@ import { formatQuantity, isKind, property, type Component } from '../model/index
 import { at, rule, setProperty, type Rule, type RuleContext } from '../modelling/rule.js';
 import { coresOfInstance } from '../modelling/primitives/machine-cores.js';
 import { MAIN } from '../modelling/primitives/server.js';
+import { withField } from '../modelling/record-text.js';
 import { viewsOf } from '../modelling/view.js';
 
 /** Utilisation that a fix leaves: half of the usual target, so that latency stays as it is. */
@@ -25,13 +26,15 @@ export const wasteRules: readonly Rule[] = [
       severity: 'info',
       solved: true,
       title: 'Most replicas are idle',
-      doc: 'The component has at least four times the replicas that would be 35% busy at the highest load of the design, its scenarios included. Three replicas, one for each zone, are never reported.',
+      doc: 'The component has at least four times the replicas that would be 35% busy at the highest load of the design, its scenarios included. With `scaling`, its minimum counts. Three replicas, one for each zone, are never reported.',
       sources: [SOURCE],
       fixable: true,
       safe: false,
     },
-    ({ component, replicas, scaling }, found, context) => {
-      if (!isService(component) || scaling || replicas < FACTOR * LEAST) return;
+    (placed, found, context) => {
+      const { component, scaling } = placed;
+      const replicas = scaling ? scaling.min : placed.replicas;
+      if (!isService(component) || replicas < FACTOR * LEAST) return;
       // A consumer or a thread is also occupied while it waits for other components.
       if (property(component, 'threads') !== undefined || context.callers(component.id).some((caller) => isKind(caller, 'message_queue')))
         return;
@@ -41,10 +44,12 @@ export const wasteRules: readonly Rule[] = [
       const { servers } = context.compiled.builder.stationAt(station);
       const needed = Math.max(LEAST, Math.ceil((work * highestLoad(context)) / servers / CALM));
       if (replicas < FACTOR * needed) return;
+      const written = component.written.findLast(({ name }) => name === 'scaling')?.text ?? '';
+      const lower = written.startsWith('{') ? [setProperty(component, 'scaling', withField(written, 'min', String(needed)))] : [];
       found(
-        at({ component }, 'replicas'),
+        at({ component }, scaling ? 'scaling' : 'replicas'),
         `the ${replicas} replicas of ${component.name} are ${formatQuantity(work / replicas / servers, 'percent')} busy, and ${needed} would be enough`,
-        setProperty(component, 'replicas', String(needed)),
+        ...(scaling ? lower : [setProperty(component, 'replicas', String(needed))]),
       );
     },
   ),

@@ -46,6 +46,12 @@ export const CAPACITY_CASES: readonly Case[] = [
     'users u { rate: 1k/s } app_server s { time: 1ms  replicas: 100 } u -> s',
     'users u { rate: 1k/s } app_server s { time: 1ms  replicas: 3 } u -> s',
   ),
+  fixed(
+    'load/idle-replicas',
+    'lower the minimum of autoscaling',
+    'users u { rate: 1k/s } app_server s { time: 1ms  scaling: { min: 100, max: 200 } } u -> s',
+    'users u { rate: 1k/s } app_server s { time: 1ms  scaling: { min: 3, max: 200 } } u -> s',
+  ),
   quiet(
     'load/idle-replicas',
     'with a scenario that needs them',

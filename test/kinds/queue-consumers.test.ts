@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Finding, Results } from '../../src/model/index.js';
+import type { Finding } from '../../src/model/index.js';
+import type { Results } from '../../src/modelling/metrics/results.js';
 import { figure, findings, repaired, simulated, solved, value } from './design.js';
 
 /** 50 messages per second. With the default time of 100 ms they keep 5 consumers busy. */
@@ -132,4 +133,10 @@ test('a database without read replicas consumes messages', async () => {
   const text = 'users u { rate: 50/s } message_queue q sql_database db flow f { u -> q -> db: write }';
   expect(value(await solved(text), 'components.q.lag_slope')).toBe(0);
   expect(value(await simulated(text, { duration: 60, replications: 2 }), 'components.db.throughput')).toBeGreaterThan(45);
+});
+
+test.each(['threads: 2', 'cpu_share: 2'])('`%s` limits the consumers of a replica', async (limit) => {
+  const text = jobs('engine: sqs', `time: 100ms  concurrency: 20  ${limit}`);
+  expect(lagFinding(await findings(text))?.message).toContain('its lag grows by 30/s');
+  expect(value(await solved(text), 'components.q.lag_slope')).toBeCloseTo(30, 2);
 });

@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Finding } from '../../src/model/index.js';
+import type { Results } from '../../src/modelling/metrics/results.js';
 import { findings, repaired, simulated, solved, value } from './design.js';
 
 const DESIGN = `users u { rate: 100/s }
@@ -87,4 +88,37 @@ test('connection pools belong to the replicas that run, not to the maximum', asy
   sql_database d { concurrency: 100  time: { read: 100ms } } flow f { u -> s -> d: read }`;
   expect(Math.abs(value(await solved(text), 'flows.f.throughput') - 40)).toBeLessThan(1);
   expect(Math.abs(value(await simulated(text, SHORT), 'flows.f.throughput') - 40)).toBeLessThan(2);
+});
+
+describe('the loss of a zone hits the replicas that autoscaling runs', () => {
+  const zones = (server: string, path: string, at: number): string => `region r "us-east-1" { zones: 3 } users u { rate: 100/s }
+  load_balancer lb { redundancy: active_active } app_server s { in: r  time: constant(50ms)  ${server} }
+  flow f { u -> ${path} } scenario z { duration: ${at + 40}s  at ${at}s: fail r.zone(3) for 20s }`;
+  const meanOf = (run: Results, name: string, from: number, to: number): number => {
+    const { series = {}, step = 1 } = run.timeline ?? {};
+    const points = series[name]?.slice(Math.ceil(from / step), Math.floor(to / step)) ?? [];
+    return points.reduce((sum: number, each) => sum + (each ?? NaN), 0) / points.length;
+  };
+
+  test.each([
+    ['its minimum', 'scaling: { min: 9, max: 20 }', 10],
+    ['added ones', 'scaling: { max: 9, target: 30%, delay: 10s }', 200],
+  ])('%s', async (_, server, at) => {
+    // Without a health check, 3 of 9 replicas keep their requests.
+    const run = await simulated(zones(server, 'lb -> s', at), { scenario: 'z', replications: 2 });
+    expect(meanOf(run, 'flows.f.errors', at + 2, at + 18)).toBeCloseTo(1 / 3, 1);
+    expect(meanOf(run, 'flows.f.errors', at + 22, at + 38)).toBe(0);
+  });
+
+  test('with a common queue', async () => {
+    // 6 of 9 replicas serve 120/s.
+    const text = zones('scaling: { max: 9, target: 30%, delay: 10s }', 's', 200).replace('for 20s', 'for 20s  at 195s: surge u to 1.7x');
+    const run = await simulated(text, { scenario: 'z', replications: 2 });
+    expect(Math.abs(meanOf(run, 'flows.f.throughput', 204, 218) - 120)).toBeLessThan(2);
+    expect(Math.abs(meanOf(run, 'flows.f.throughput', 224, 238) - 180)).toBeLessThan(2);
+  });
+});
+
+test('the capacity counts the replicas that autoscaling reaches', async () => {
+  expect(value(await solved(DESIGN), 'components.s.capacity')).toBeCloseTo(10 / 0.05, 6);
 });

@@ -15,7 +15,7 @@ type Placed = View<'placed'>;
  * its own.
  */
 export function addStation(view: Placed, net: NetworkBuilder, own: Partial<Station> = {}): number {
-  const replicas = Math.max(0, Math.round(view.replicas));
+  const { initial: replicas, most } = replicaRange(view);
   const balanced = net.callers(view.id).some((caller) => isKind(caller, 'load_balancer'));
   const station = net.station({
     owner: view.id,
@@ -24,7 +24,7 @@ export function addStation(view: Placed, net: NetworkBuilder, own: Partial<Stati
     servers: Math.max(1, Math.round(view.concurrency)),
     queueing: balanced ? 'per_replica' : 'central',
     capacity: view.queue ?? null,
-    zones: net.zones(view.component, own.replicas ?? Math.max(replicas, view.scaling?.max ?? 0)),
+    zones: net.zones(view.component, own.replicas ?? most),
     detection: 0,
     takeover: 0,
     ...breakdowns(view),

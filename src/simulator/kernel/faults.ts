@@ -1,6 +1,7 @@
 import { UNAVAILABLE } from './causes.js';
 import { ACTION } from './events.js';
 import type { EventList } from './events.js';
+import { Step } from './fault-step.js';
 import type { Links } from './guards/links.js';
 import type { Image } from './image.js';
 import type { Log } from './logs/log.js';
@@ -53,38 +54,14 @@ export const CHANCE = 22;
 /** Makes the entries of a store expire a number of seconds earlier. */
 export const SKEW = 23;
 
-class Step {
-  readonly kind: i32;
-  /** Index of a station, a router, a store, a source, a replica set, an owner, a log or a probability. */
-  readonly subject: i32;
-  /** Index of the cause in `CAUSES`. */
-  readonly cause: i32;
-  /** The affected replicas. Null for all. */
-  readonly replicas: Ints | null;
-  readonly at: number;
-  readonly count: number;
-  /** A factor, seconds, a ratio or a rate. */
-  readonly amount: number;
-
-  constructor(image: Image) {
-    this.kind = image.int();
-    this.subject = image.int();
-    this.cause = image.int();
-    const named = image.int() === 1;
-    const replicas = image.intList();
-    this.replicas = named ? replicas : null;
-    this.at = image.real();
-    this.count = image.real();
-    this.amount = image.real();
-  }
-}
-
 /** Executes the scheduled actions: failures and repairs of servers, slow stations, flushed stores. */
 export class Faults {
   private readonly steps: Step[] = [];
   private readonly stream: i32;
   /** By queue of a station with separate queues: number of failures that keep it down. */
   private readonly failures: Ints;
+  /** By outage of a station that scales: its number of replicas at the start of the outage. */
+  private readonly started: Ints;
   /** By task: 1 when it is to be killed. */
   private marked: Bytes = newBytes(64);
 
@@ -107,6 +84,7 @@ export class Faults {
     this.stream = image.int();
     const count = image.int();
     for (let index = 0; index < count; index++) this.steps.push(new Step(image));
+    this.started = newInts(count);
     this.failures = newInts(stations.limit.length);
   }
 
@@ -120,6 +98,11 @@ export class Faults {
   act(index: i32): void {
     const step = this.steps[index]!;
     const subject = step.subject;
+    if (step.outage >= 0) {
+      // An outage hits the replicas that run at its start. Later ones start elsewhere.
+      if (step.kind === DOWN) this.started[step.outage] = this.resources.serving[subject]!;
+      step.keepBelow(this.started[step.outage]!);
+    }
     switch (step.kind) {
       case DOWN:
         this.down(subject, step.replicas, step.count);

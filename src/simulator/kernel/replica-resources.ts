@@ -8,7 +8,7 @@ import type { Stations } from './stations.js';
 /** Keeps what replicas bring with them in step with the replicas that are up: queue consumers, threads and connections. */
 export class ReplicaResources {
   /** By station: number of replicas that autoscaling has started. */
-  private readonly serving: Ints;
+  readonly serving: Ints;
   private readonly memberships: Membership[] = [];
   /** By pool: its station or −1, its size for each replica, and its largest size. */
   private readonly poolStation: Ints;

@@ -6,20 +6,22 @@ import { shiftsOf, type Shift, type Split } from './shifts.js';
 /** A change of the network at a known time. */
 export type Action = ({ readonly at: number } & Happening) | Shift;
 
+/** The replicas of an outage. Null for all. */
+interface Lost {
+  readonly replicas: readonly number[] | null;
+  readonly count: number;
+  /** Number of the outage, when some of its replicas exist only after autoscaling has added them. */
+  readonly outage?: number;
+}
+
 type Happening =
-  | { readonly do: 'down' | 'up'; readonly station: number; readonly replicas: readonly number[] | null; readonly count: number }
+  | ({ readonly do: 'down' | 'up'; readonly station: number } & Lost)
   /** A router starts or stops considering replicas as down. */
-  | {
-      readonly do: 'notice';
-      readonly router: number;
-      readonly replicas: readonly number[] | null;
-      readonly count: number;
-      readonly down: boolean;
-    }
+  | ({ readonly do: 'notice'; readonly router: number; readonly down: boolean } & Lost)
   /** Removes a number of replicas of a central queue for new requests, or returns them (negative). */
   | { readonly do: 'away'; readonly station: number; readonly count: number }
   /** Replicas of a central queue are down without detection by a router, or no longer. */
-  | { readonly do: 'hide'; readonly router: number; readonly count: number }
+  | ({ readonly do: 'hide'; readonly router: number } & Lost)
   | { readonly do: 'slow'; readonly station: number; readonly replicas: readonly number[] | null; readonly factor: number }
   /** Pauses replicas (all when null) for a number of seconds, and resumes them. */
   | {
@@ -90,6 +92,7 @@ class Planner {
   private readonly throttles = new Map<number, Span[]>();
   private readonly shrinks = new Map<number, Span[]>();
   private readonly surges = new Map<number, Span[]>();
+  private outages = 0;
   private readonly pauses = new Map<number, Interval[][]>();
 
   constructor(
@@ -301,22 +304,25 @@ class Planner {
   private outage(index: number, replicas: readonly number[] | null, at: number, end: number): void {
     const station = this.network.stations[index];
     if (!station) return;
-    const named = replicas && [...new Set(replicas)].filter((replica) => replica >= 0 && replica < station.replicas);
-    const count = named ? named.length : maxReplicas(this.network, index);
+    const most = maxReplicas(this.network, index);
+    const named = replicas && [...new Set(replicas)].filter((replica) => replica >= 0 && replica < most);
+    const count = named ? named.length : most;
     if (count === 0 || end <= at) return;
     const central = station.queueing === 'central';
-    const dead = { station: index, replicas: named, count };
+    const isAdded = named?.some((replica) => replica >= station.replicas);
+    const lost: Lost = { replicas: named, count, ...(isAdded ? { outage: this.outages++ } : {}) };
+    const dead = { station: index, ...lost };
     this.add({ at, do: 'down', ...dead });
     this.add({ at: end, do: 'up', ...dead });
     for (const { router, detection } of this.routersOf(index)) {
       const known = at + detection;
-      const noticed = { router, replicas: named, count };
-      if (central) this.add({ at, do: 'hide', router, count });
+      const noticed = { router, ...lost };
+      if (central) this.add({ at, do: 'hide', ...noticed });
       if (known < end) {
         this.add({ at: known, do: 'notice', ...noticed, down: true });
         if (!central) this.add({ at: end, do: 'notice', ...noticed, down: false });
       } else if (central) {
-        this.add({ at: end, do: 'hide', router, count: -count });
+        this.add({ at: end, do: 'hide', ...noticed, count: -count });
       }
     }
   }

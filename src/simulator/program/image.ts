@@ -210,7 +210,7 @@ function spareOf(of: Store | undefined): number {
 
 function writeAction(writer: Writer, action: Action, { network, storeSizes }: Model): void {
   const write = (kind: number, subject: number, named: readonly number[] | null, count: number, amount: number, cause = 0): void => {
-    writer.int(kind, subject, cause, named ? 1 : 0);
+    writer.int(kind, subject, cause, ('outage' in action ? action.outage : undefined) ?? -1, named ? 1 : 0);
     writer.intList(named ?? []);
     writer.real(action.at, count, amount);
   };
@@ -225,7 +225,7 @@ function writeAction(writer: Writer, action: Action, { network, storeSizes }: Mo
       write(action.down ? fault.NOTICE_DOWN : fault.NOTICE_UP, action.router, action.replicas, action.count, 0);
       break;
     case 'hide':
-      write(fault.HIDE, action.router, null, action.count, 0);
+      write(fault.HIDE, action.router, action.replicas, action.count, 0);
       break;
     case 'slow':
       write(fault.SLOW, action.station, action.replicas, 0, action.factor);

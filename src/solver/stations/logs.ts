@@ -20,12 +20,12 @@ export function logMeasures(
     lost: faultless('losses'),
     underReplicated: faultless('missing replicas'),
     imbalance: none,
-    groups: log.groups.map((_, group) => ({
+    groups: log.groups.map(({ station = -1 }, group) => ({
       ...progress(published[index] ?? 0, shares(index)[group] ?? 1, none),
       duplicates: faultless('duplicates'),
       deadLetters: none,
       dropped: none,
-      rebalances: faultless('rebalances'),
+      rebalances: network.stations[station]?.breakdowns && !log.competing ? none : faultless('rebalances'),
     })),
   }));
 }

@@ -2,7 +2,7 @@ import { mean, slowdownOf, scaleTime, type Estimate } from '../../../network/ind
 import { isKind } from '../../../model/index.js';
 import { connectionsRole, openConnections } from '../../../modelling/connection-pools.js';
 import type { Behaviour, View } from '../../../modelling/behaviour.js';
-import { known, unknown } from '../../../modelling/metrics/estimate.js';
+import { derive, known, unknown } from '../../../modelling/metrics/estimate.js';
 import { rejectionStep, rejectionMetrics, type RequestValidation } from '../../../modelling/primitives/request-validation.js';
 import { concurrencyOf } from '../../../modelling/primitives/machine-cores.js';
 import { POOL } from '../../../modelling/primitives/guard-roles.js';
@@ -12,6 +12,8 @@ import { serviceTime } from '../../../modelling/primitives/service-time.js';
 import { TARGET_UTILISATION } from '../../../modelling/target-utilisation.js';
 
 type Server = View<'app_server'>;
+
+const CAPACITY = 'servers / mean service time with all of them busy';
 
 export const appServer: Behaviour<'app_server'> = {
   ...server,
@@ -56,11 +58,10 @@ export const appServer: Behaviour<'app_server'> = {
       return { ...common, capacity: unknown('its service takes no time'), replicas_needed: known(1, 'its service takes no time') };
     const servers = serversOf(view);
     const targetLoad = TARGET_UTILISATION * servers;
-    // Autoscaling keeps at least one replica.
-    const replicas = Math.max(view.scaling ? 1 : 0, view.replicas);
+    const capacityOf = (replicas: number): number => (replicas * servers) / (seconds * slowdownOf(view, servers));
     return {
       ...common,
-      capacity: known((replicas * servers) / (seconds * slowdownOf(view, servers)), 'servers / mean service time with all of them busy'),
+      capacity: view.scaling ? derive(CAPACITY, [common.instances], capacityOf) : known(capacityOf(view.replicas), CAPACITY),
       replicas_needed: known(
         // Without the tolerance, a rounding error could add a replica to a load that fits exactly.
         Math.max(1, Math.ceil((demand.work * slowdownOf(view, targetLoad)) / targetLoad - 1e-9)),

@@ -46,10 +46,12 @@ export function groupLoads(queue: View<'message_queue'>, context: RuleContext): 
     if (size.consumers === 0 || isKind(component, 'function')) return [];
     const index = builder.lookup(component.id, MAIN);
     const served = index === null ? undefined : context.offered().stations[index];
-    if (!served) return [];
-    const demand = consumerLoad(queue.id, component.id, served, context);
-    if (!Number.isFinite(demand.work)) return [];
+    if (index === null || !served) return [];
     const { perReplica = null } = size;
+    // With a `cpu_share`, several consumers share a server.
+    const sharing = Math.max(1, (perReplica ?? 0) / builder.stationAt(index).servers);
+    const demand = consumerLoad(queue.id, component.id, { ...served, work: served.work * sharing }, context);
+    if (!Number.isFinite(demand.work)) return [];
     const scaler = perReplica === null ? null : (network.scalers?.find(({ station }) => station === index) ?? null);
     const loadOf = (members: number): number => demand.work * largestShare(partitioning, members);
     const membersAt = (factor: number): number =>

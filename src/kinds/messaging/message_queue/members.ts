@@ -27,7 +27,8 @@ export function groupSize(view: Queue, consumer: View<'placed'>): Pick<ConsumerG
     const limit = Math.max(1, Math.round(viewOf<'function'>(component).concurrency_limit));
     return { consumers: isShared(view) ? limit : Math.min(limit, Math.max(1, Math.round(view.partitions))) };
   }
-  const perReplica = concurrencyOf(consumer, 1);
+  const threads = property(component, 'threads');
+  const perReplica = Math.min(concurrencyOf(consumer, 1), typeof threads === 'number' ? Math.max(1, Math.round(threads)) : Infinity);
   // The `replicas` of a database do not count its primary.
   if (!runsOnReplicas(consumer)) return { consumers: Math.max(1, Math.round(consumer.replicas)) * perReplica };
   return { consumers: replicaRange(consumer).initial * perReplica, perReplica };

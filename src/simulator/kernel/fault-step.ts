@@ -1,0 +1,45 @@
+import type { Image } from './image.js';
+import { newInts } from './native.js';
+import type { Ints } from './native.js';
+
+/** A scheduled action. `faults.ts` has the kinds. */
+export class Step {
+  readonly kind: i32;
+  /** Index of a station, a router, a store, a source, a replica set, an owner, a log or a probability. */
+  readonly subject: i32;
+  /** Index of the cause in `CAUSES`. */
+  readonly cause: i32;
+  /** The affected replicas. Null for all. */
+  replicas: Ints | null;
+  /** Number that all actions of one outage share, at a station that scales. −1 for other actions. */
+  readonly outage: i32;
+  readonly at: number;
+  count: number;
+  /** A factor, seconds, a ratio or a rate. */
+  readonly amount: number;
+
+  constructor(image: Image) {
+    this.kind = image.int();
+    this.subject = image.int();
+    this.cause = image.int();
+    this.outage = image.int();
+    const named = image.int() === 1;
+    const replicas = image.intList();
+    this.replicas = named ? replicas : null;
+    this.at = image.real();
+    this.count = image.real();
+    this.amount = image.real();
+  }
+
+  /** Keeps only the replicas with an index below `end`. `count` keeps its sign. */
+  keepBelow(end: i32): void {
+    const all = this.replicas;
+    if (all === null) return;
+    let kept: i32 = 0;
+    for (let index = 0; index < all.length; index++) if (all[index]! < end) all[kept++] = all[index]!;
+    const replicas = newInts(kept);
+    for (let index = 0; index < kept; index++) replicas[index] = all[index]!;
+    this.replicas = replicas;
+    this.count = this.count < 0 ? -kept : kept;
+  }
+}
