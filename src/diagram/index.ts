@@ -7,7 +7,7 @@ export { isGroup, withGroups, type Grouping } from './graph/groups.js';
 export { withHeat } from './graph/heat.js';
 export { HEATS, kindWords, ROUTINGS, type Heat, type Routing } from './graph/graph.js';
 export type { Badge, DiagramEdge, DiagramGraph, DiagramNode, FlowCall, Level, Direction } from './graph/graph.js';
-export { around, overlap } from './layout/geometry.js';
+export { around, centre, overlap } from './layout/geometry.js';
 export type { Box, Geometry, LaidOut, Notice, Orientation, Point, Route } from './layout/geometry.js';
 export { FULL_DETAIL_ZOOM } from './layout/sizes.js';
 export { inRows, layout, MAX_NODES, structureOf, tooLarge } from './layout/layout.js';

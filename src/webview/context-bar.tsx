@@ -6,6 +6,7 @@ import { formatQuantity } from '../model/index.js';
 import { nameText } from '../report/titles.js';
 import { Button } from './button.js';
 import type { FiltersProps } from './filters.js';
+import { Note } from './notes.js';
 import type { Outline } from './outline.js';
 import type { Search } from './search.js';
 
@@ -17,13 +18,15 @@ interface ContextBarProps extends FiltersProps {
   readonly requestsPerDot: number | null;
   /** Speed of the moving requests; null while they are hidden. */
   readonly trafficSpeed: Signal<number | null>;
+  /** Explanations that stay while the diagram is shown. They are here, because a notice would cover a part of it. */
+  readonly explanations: readonly string[];
   /** Reports the height of the bar in pixels. It is 0 while the diagram shows everything. */
   readonly onResize: (height: number) => void;
 }
 
 /** Row below the toolbar that names everything that restricts or changes the diagram, each with a button that ends it. */
 export function ContextBar(props: ContextBarProps): JSX.Element {
-  const { search, outline, views, view, setView, heat, requestsPerDot, trafficSpeed, onResize } = props;
+  const { search, outline, views, view, setView, heat, requestsPerDot, trafficSpeed, explanations, onResize } = props;
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const observer = new ResizeObserver(([entry]) => {
@@ -67,6 +70,11 @@ export function ContextBar(props: ContextBarProps): JSX.Element {
           </button>
         </Chip>
       )}
+      {explanations.map((text) => (
+        <Note key={text} kind="hint">
+          {text}
+        </Note>
+      ))}
     </div>
   );
 }

@@ -154,6 +154,7 @@ function Panel(): JSX.Element {
     };
   }, []);
 
+  const endedRun = endedRunOf(session.comparison.value, session.point.value);
   const shown = session.laidOut.value !== null && session.empty.value === null;
   return (
     <main class={editing.showsDetails.value ? 'detailed' : ''}>
@@ -179,12 +180,9 @@ function Panel(): JSX.Element {
         {editing.connectionSource.value === null ? null : (
           <Note kind="working">{`Connect ${titleOf(editing.connectionSource.value)} to…: select a component and press Enter, or press Escape to cancel.`}</Note>
         )}
-        {session.comparison.value === null ? null : (
-          <Note kind="working">{describeComparison(session.comparison.value, session.point.value)}</Note>
-        )}
+        {endedRun === null ? null : <Note kind="working">{`${endedRun} had ended at this time.`}</Note>}
         {editing.lastResult.value?.failed ? <Note kind="notice">{editing.lastResult.value.text}</Note> : null}
         {search.step.value === null ? null : <Note kind="working">{describeStep(search.step.value)}</Note>}
-        {session.laidOut.value?.geometry.sharesLanes ? <Note kind="hint">Select a card to see its calls.</Note> : null}
         {session.working.value ? <Note kind="working">Drawing…</Note> : null}
       </div>
       {shown && session.shownRun.value ? <Scrubber session={session} playback={session.shownRun.value} /> : null}
@@ -256,6 +254,10 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
         outline={session.outline}
         requestsPerDot={requestsPerDot.value}
         trafficSpeed={trafficSpeed}
+        explanations={[
+          ...(session.comparison.value ? [`Compared with ${session.comparison.value.against}. Green is better, red is worse.`] : []),
+          ...(session.laidOut.value?.geometry.sharesLanes ? ['Select a card to see its calls.'] : []),
+        ]}
         onResize={(height) => stage.current?.setContextHeight(height)}
       />
     </div>
@@ -323,9 +325,10 @@ function describeStep({ at, edge, label }: Step): string {
   return `${at}. ${titleOf(edge.from)} → ${titleOf(edge.to)}${label === null ? '' : `: ${label}`}`;
 }
 
-function describeComparison({ against, runs }: Comparison, point: number | null): string {
-  if (runs && point !== null && pointAt(runs[0], point * runs[1].step) === null) return `${against} had ended at this time.`;
-  return `Compared with ${against}${runs && point !== null ? ' at the same time' : ''}: green is better, red is worse.`;
+/** Name of the compared run when it is shorter than the shown time; otherwise null. */
+function endedRunOf(comparison: Comparison | null, point: number | null): string | null {
+  const { runs, against = null } = comparison ?? {};
+  return runs && point !== null && pointAt(runs[0], point * runs[1].step) === null ? against : null;
 }
 
 /** Copies the diagram to the clipboard. */

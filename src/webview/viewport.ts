@@ -1,6 +1,6 @@
 import { select } from 'd3-selection';
 import { zoom, zoomIdentity, zoomTransform, type D3ZoomEvent, type ZoomTransform } from 'd3-zoom';
-import { detailAt, FULL_DETAIL_ZOOM, type Box, type Point } from '../diagram/index.js';
+import { centre, detailAt, FULL_DETAIL_ZOOM, type Box, type Point } from '../diagram/index.js';
 
 const MAX_ZOOM = 4;
 const MIN_ZOOM = 0.02;
@@ -129,9 +129,11 @@ export class Viewport {
       const zoomIn = (space: typeof panel): number => Math.min(space.width / width, (space.height - top) / height, MAX_FIT_ZOOM);
       const undocked = zoomIn({ width: window.innerWidth, height: window.innerHeight });
       const k = Math.max(MIN_ZOOM, zoomIn(panel), this.#isDocked ? Math.min(FULL_DETAIL_ZOOM, undocked) : 0);
-      // A diagram that is cut off keeps its position as far as possible.
+      // A diagram that is cut off has its subject in the middle, or keeps its position, as far as its borders allow.
       const offset = (spare: number, current: number): number => (spare >= 0 ? spare / 2 : Math.min(0, Math.max(spare, current)));
-      return { k, x: offset(panel.width - width * k, x), y: top + offset(panel.height - top - height * k, y - top) };
+      const middle = this.#subject && centre(this.#subject);
+      const wanted = middle ? { x: panel.width / 2 - middle.x * k, y: (panel.height - top) / 2 - middle.y * k } : { x, y: y - top };
+      return { k, x: offset(panel.width - width * k, wanted.x), y: top + offset(panel.height - top - height * k, wanted.y) };
     };
     const view = viewBelow(this.#top);
     this.#isFitted = true;

@@ -59,6 +59,11 @@ describe('a view in a file', () => {
   });
 });
 
+test('a component that nothing calls is drawn as idle, not as 0%', async () => {
+  const drawn = toSvgText(render(await layout(await graphOfText(`${example('first')}\napp_server unused`), elkInProcess()), LIGHT));
+  expect(drawn.match(/>(?:idle|0%)<\/text>/g)).toEqual(['>idle</text>']);
+});
+
 test('an architecture without results is drawn without metrics', async () => {
   const graph = graphOf(await read(example('shop')), { results: null, findings: [], view: null });
   expect(graph.nodes.every((node) => node.badges.length === 0 && node.heat === null)).toBe(true);

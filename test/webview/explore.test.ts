@@ -34,11 +34,11 @@ describe('navigation', () => {
 
   test('selecting a flow highlights its edges and their ends', async () => {
     const page = await open();
-    await draw(page, SHOP_GRAPH);
+    await draw(page, { ...SHOP_GRAPH, flowTitles: [['checkout', 'Place an order']] });
     await page.getByRole('button', { name: 'Filter' }).click();
     const flows = page.getByRole('combobox', { name: 'Flow' });
     const names = [...new Set(SHOP_GRAPH.edges.flatMap((edge) => edge.flows))];
-    expect(await flows.locator('option').allTextContents()).toEqual(['All flows', ...names]);
+    expect(await flows.locator('option').allTextContents()).toEqual(['All flows', 'browse', 'Place an order (checkout)']);
     const flow = sure(names[0]);
     await flows.selectOption(flow);
     const edges = SHOP_GRAPH.edges.filter((edge) => edge.flows.includes(flow));

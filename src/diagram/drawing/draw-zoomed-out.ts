@@ -87,7 +87,7 @@ function drawMetrics(node: DiagramNode, { width }: Box, y: number, size: number,
 /** Texts for a zoomed-out card, preferred ones first. A latency and a state are clear without their title. */
 function shortTexts({ badges: [badge], contents }: DiagramNode): string[] {
   if (!badge) return contents === undefined ? [] : [`${contents} components`, `${contents} parts`];
-  if (badge.level !== 'plain') return [badgeText(badge), drawable(badge.text)];
+  if (badge.level !== 'plain') return [badge.title, badge.title.replace(/ .*/, ''), ''].map((title) => badgeText({ ...badge, title }));
   return badge.text === '–' ? [] : [badge.title === 'p99' ? drawable(badge.text) : badgeText(badge)];
 }
 

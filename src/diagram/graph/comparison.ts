@@ -55,7 +55,7 @@ function overlaps(a: readonly [number, number] | null, b: readonly [number, numb
 }
 
 /** Smallest differences at one point of two runs. A single point is noisier than the total of a run. */
-const AT_POINT = { utilisation: 0.1, queue: 5, latencyFactor: 2, standardErrors: 3 } as const;
+const AT_POINT = { machines: 1, utilisation: 0.1, queue: 5, latencyFactor: 2, standardErrors: 3 } as const;
 
 /**
  * Compares two runs at one point of the second one. Users show the errors or the 99th percentile of their flows. Other components show
@@ -83,7 +83,11 @@ export function differencesAt(graph: DiagramGraph, [before, after]: readonly [Ru
   const ofComponent = (node: DiagramNode): Change[] => {
     const [a, b] = [old?.get(node.id), current?.get(node.id)];
     const down = (b?.down?.[point] ?? 0) - (a?.down?.[earlier] ?? 0);
-    if (down !== 0) return [changeOf('down', down, '1', Math.abs(down) / (node.machines ?? 1))];
+    // Random failures make the counts of two runs differ by fractions.
+    if (Math.abs(down) >= AT_POINT.machines) {
+      const text = `${Math.round(Math.abs(down))} ${down > 0 ? 'more' : 'fewer'} down`;
+      return [{ ...changeOf('', down, '1', Math.abs(down) / (node.machines ?? 1)), text }];
+    }
     if (!a || !b) return [];
     const [queueA, queueB] = [a.queue[earlier] ?? 0, b.queue[point] ?? 0];
     if (Math.abs(queueB - queueA) >= Math.max(AT_POINT.queue, Math.min(queueA, queueB)))
@@ -120,7 +124,7 @@ export function withDifferences(graph: DiagramGraph, differences: readonly Diffe
   const nodes = graph.nodes.map((node): DiagramNode => {
     const difference = byId.get(node.id);
     const level = !difference ? 'plain' : difference.change > 0 ? 'bad' : 'good';
-    const change = difference ? `${difference.title} ${difference.text}` : 'the same in both runs';
+    const change = difference ? `${difference.title} ${difference.text}`.trim() : 'the same in both runs';
     return {
       ...node,
       change: difference?.change ?? 0,

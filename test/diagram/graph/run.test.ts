@@ -117,15 +117,15 @@ describe('random failures', () => {
 
 describe('a second of two runs', () => {
   const at = (second: number, runs: readonly [RunPlayback, RunPlayback]): string[] =>
-    differencesAt(graph, runs, pointOf(second)).map(({ component, title, text }) => `${component} ${title} ${text}`);
+    differencesAt(graph, runs, pointOf(second)).map(({ component, title, text }) => [component, title, text].filter(Boolean).join(' '));
 
   test('has no difference before the first fault, although the seeds differ', () => {
     expect([1, 2, 3, 4].flatMap((second) => at(second, [calm, outage]))).toEqual([]);
   });
 
   test('shows the errors at the users and the stopped machines, with their sign', () => {
-    expect(at(22, [calm, outage])).toEqual(['people errors +100%', 'db down +3']);
-    expect(at(22, [outage, calm])).toEqual(['people errors −100%', 'db down −3']);
+    expect(at(22, [calm, outage])).toEqual(['people errors +100%', 'db 3 more down']);
+    expect(at(22, [outage, calm])).toEqual(['people errors −100%', 'db 3 fewer down']);
   });
 
   test('has no difference after the end of the other run', () => {
