@@ -226,6 +226,11 @@ function withCode(text: string): ComponentChildren {
   return text.split('`').map((part, index) => (index % 2 === 1 ? <code key={index}>{part}</code> : part));
 }
 
+/** Lets an expectation wrap before its parenthesis, instead of within a word. */
+function withBreaks(text: string): ComponentChildren {
+  return text.split(/(?=\()/).flatMap((part, index) => (index === 0 ? [part] : [<wbr key={index} />, part]));
+}
+
 function Expectations({
   expectations,
   base,
@@ -257,10 +262,10 @@ function Expectations({
             <tr key={index}>
               <th scope="row">
                 {host.isStandalone ? (
-                  text
+                  withBreaks(text)
                 ) : (
                   <MessageButton kind="link" message={{ type: 'line', file, line }}>
-                    {text}
+                    {withBreaks(text)}
                   </MessageButton>
                 )}
               </th>

@@ -161,9 +161,10 @@ test('a reloaded window restores the diagram with its edge routing, also from a 
   await code.command('Spandrel: Show Scorecard');
   await code.pageWith('#report .row');
   // The diagram stores its own state.
-  await code.restore('Diagram first.arch', pathToFileURL(path.join(code.folder, 'first.arch')).href);
+  await code.restore('Diagram first.arch', 'fault tolerance', pathToFileURL(path.join(code.folder, 'first.arch')).href);
   const tabs = code.page.locator('.tab', { hasText: 'Diagram first.arch' });
   await tabs.first().waitFor({ timeout: 60_000 });
+  await code.pageWith('#report .row');
   await code.toText('first.arch');
   await code.command('Spandrel: Show Diagram to the Side');
   await node('Pages').waitFor({ timeout: 60_000 });
