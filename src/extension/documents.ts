@@ -56,10 +56,13 @@ export function panelColumn(): vscode.ViewColumn {
   const isPanel = activeTabGroup.activeTab?.input instanceof vscode.TabInputWebview;
   if (isPanel && all.length > 1) return activeTabGroup.viewColumn;
   // The column beside a walkthrough has the source, which the panel must not cover.
-  const next = vscode.window.visibleTextEditors.find(({ viewColumn }) => viewColumn === activeTabGroup.viewColumn + 1);
-  return showsWalkthrough(activeTabGroup) && next?.document.languageId === 'arch'
-    ? activeTabGroup.viewColumn + 2
-    : vscode.ViewColumn.Beside;
+  const { One, Two, Three, Four, Five, Beside } = vscode.ViewColumn;
+  const columns = [One, Two, Three, Four, Five];
+  const [next, afterNext = Beside] = columns.slice(columns.indexOf(activeTabGroup.viewColumn)).slice(1);
+  const hasSource = vscode.window.visibleTextEditors.some(
+    ({ viewColumn, document }) => viewColumn === next && document.languageId === 'arch',
+  );
+  return showsWalkthrough(activeTabGroup) && hasSource ? afterNext : Beside;
 }
 
 /** True when a group shows a page of VS Code itself, such as a walkthrough. The API has no type for their tabs. */
