@@ -218,8 +218,8 @@ export class DiagramPanel {
     });
     if (!location) return;
     const { line } = location.range.start;
-    // The editor may be scrolled sideways.
-    editor.revealRange(new vscode.Range(line, 0, line, 0), vscode.TextEditorRevealType.InCenterIfOutsideViewport);
+    // The editor may be scrolled sideways. Only a range of several lines scrolls it back to the start.
+    editor.revealRange(new vscode.Range(line, 0, line + 1, 0), vscode.TextEditorRevealType.InCenterIfOutsideViewport);
     highlightBriefly(editor, toRange(location.range));
   }
 

@@ -26,10 +26,13 @@ export function HoverCard({ hovered: { node, edge, box }, titleOf, playback }: H
     const { current } = card;
     if (!current) return;
     const viewport = document.documentElement;
-    // Beside the element where there is room, and always inside the window.
-    const right = box.x + box.width + 10;
-    const left = right + current.offsetWidth < viewport.clientWidth ? right : box.x - current.offsetWidth - 10;
-    const top = Math.min(Math.max(8, box.y), viewport.clientHeight - current.offsetHeight - 8);
+    // Beside the element where there is room, otherwise below or above it, and always inside the window.
+    const { offsetWidth: width, offsetHeight: height } = current;
+    const beside = [box.x + box.width + 10, box.x - width - 10].find((x) => x >= 8 && x + width <= viewport.clientWidth - 8);
+    const below = box.y + box.height + 10;
+    const wanted = beside === undefined ? (below + height <= viewport.clientHeight - 8 ? below : box.y - height - 10) : box.y;
+    const left = beside ?? Math.min(box.x, viewport.clientWidth - width - 8);
+    const top = Math.min(Math.max(8, wanted), viewport.clientHeight - height - 8);
     current.style.left = `${Math.max(8, left)}px`;
     current.style.top = `${top}px`;
   });
