@@ -1,6 +1,7 @@
 import { isKind, type Architecture, type CallStep, type Change, type Component, type Fix } from '../../../model/index.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { repair, type RuleContext } from '../../../modelling/rule.js';
+import { selector } from '../../../modelling/selector.js';
 
 const MAX_STORES = 3;
 
@@ -18,25 +19,37 @@ export function missFixes(cache: View<'cache'>, lookups: readonly CallStep[], co
   const ends = new Map(lookups.map(({ source }) => [`${source.end.line} ${source.end.character}`, { ...source, start: source.end }]));
   const handlers = (store: string): Change[] =>
     [...ends.values()].map((source) => ({ change: 'replace', source, text: ` on miss -> ${store}: read` }));
-  const called = new Set(lookups.flatMap(({ from }) => context.callees(from).map(({ id }) => id)));
+  const called = new Set(lookups.flatMap(({ from }) => context.callees(from).filter(isStore)));
   const { content } = cache.component.properties;
-  const rank = ({ id, properties }: Component): number =>
-    (content !== undefined && [properties.holds].flat().includes(content) ? 2 : 0) + (called.has(id) ? 1 : 0);
-  const stores = architecture.components.filter((each) => each.parent === null && isKind(each, 'data_store'));
+  const { all, holders } = storesOf(architecture);
+  const holding = (holders.get(content) ?? []).toSorted((a, b) => Number(called.has(b)) - Number(called.has(a)));
+  const stores = [...new Set([...holding, ...called, ...all.slice(0, MAX_STORES)])];
   if (stores.length === 0) {
     const name = unusedName(`${cache.name}_source`, architecture);
     const addition: Change = { change: 'add', after: cache.id, text: `sql_database ${name}` };
     return [repair(`Load missing values from a new database \`${name}\``, addition, ...handlers(name))];
   }
-  return stores
-    .sort((a, b) => rank(b) - rank(a))
-    .slice(0, MAX_STORES)
-    .map(({ id }) => repair(`Add \`on miss -> ${id}: read\``, ...handlers(id)));
+  return stores.slice(0, MAX_STORES).map(({ id }) => repair(`Add \`on miss -> ${id}: read\``, ...handlers(id)));
 }
 
-function unusedName(wanted: string, { components, flows }: Architecture): string {
-  const taken = new Set([...components, ...flows].map(({ name }) => name));
+const namesOf = selector(({ components, flows }) => new Set([...components, ...flows].map(({ name }) => name)));
+
+function unusedName(wanted: string, architecture: Architecture): string {
+  const taken = namesOf(architecture);
   let name = wanted;
   for (let number = 2; taken.has(name); number++) name = `${wanted}_${number}`;
   return name;
 }
+
+function isStore(component: Component): boolean {
+  return component.parent === null && isKind(component, 'data_store');
+}
+
+/** The stores that a flow can name, and those that hold each dataset. */
+const storesOf = selector(({ components }) => {
+  const all = components.filter(isStore);
+  const holders = new Map<unknown, Component[]>();
+  for (const store of all)
+    for (const dataset of [store.properties.holds ?? []].flat()) holders.set(dataset, [...(holders.get(dataset) ?? []), store]);
+  return { all, holders };
+});
