@@ -322,7 +322,7 @@ export type ToResults =
       readonly flows: readonly FlowProgress[];
       /** The titles of the flows. */ readonly titles: TitleList;
     }
-  /** Whether the design has changed since the shown run. */
+  /** True when the design has changed since the shown run. */
   | { readonly type: 'outdated'; readonly isOutdated: boolean }
   /** The run ended without results. `error` is null when the user stopped it. */
   | { readonly type: 'ended'; readonly error: string | null }
