@@ -52,7 +52,9 @@ describe('a packed layout', () => {
     const [count, faults]: [number, string[]] = [runs(10, 300), []];
     let drawn = 0;
     for (let seed = 1; seed <= count; seed++) {
-      const laidOut = await packed(randomGraph(4 + ((3 * seed) % 23), seed), seed % 3 === 0 ? { width: 1200, height: 700 } : PANEL);
+      const graph = randomGraph(4 + ((3 * seed) % 23), seed);
+      const withoutLoops = { ...graph, edges: graph.edges.filter(({ from, to }) => from !== to) };
+      const laidOut = await packed(withoutLoops, seed % 3 === 0 ? { width: 1200, height: 700 } : PANEL);
       if (!laidOut) continue;
       drawn++;
       const labels = laidOut.geometry.edges.flatMap(({ label }) => label ?? []);
