@@ -44,7 +44,7 @@ export async function applyFixes(
     const next = await check(current, ({ findings, isValid }, editsOf) => {
       const chosen = findings.flatMap((finding) => {
         const fix = finding.source.file === file && !rejectedRules.has(finding.code) ? choose(finding) : null;
-        return fix && changesOnly(file, fix, editsOf) ? [{ finding, fix }] : [];
+        return fix && !fix.interactive && changesOnly(file, fix, editsOf) ? [{ finding, fix }] : [];
       });
       const compatible = new Set(
         compatibleFixes(

@@ -32,6 +32,8 @@ export interface Fix {
   readonly changes: readonly Change[];
   /** True when the fix can be applied without review: it takes no decision for the user and adds no cost. */
   readonly safe?: true;
+  /** True when the fix adds calls to a flow, which can fail its objectives. Only a person applies it, never `--fix-all`. */
+  readonly interactive?: true;
 }
 
 export type Change =

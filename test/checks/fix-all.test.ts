@@ -76,7 +76,7 @@ async function harmOf(text: string): Promise<{ readonly held: number; readonly b
   return {
     held: held.length,
     broken: broken.map((each) => `${each.text} fails after the fixes of ${rules}`),
-    left: findings.filter(({ fixes }) => fixes.length > 0).map(({ code, message }) => `${code}: ${message}`),
+    left: findings.filter(({ fixes }) => fixes[0] && !fixes[0].interactive).map(({ code, message }) => `${code}: ${message}`),
   };
 }
 
@@ -95,4 +95,12 @@ describe.each([
     expect(held).toBeGreaterThan(designs);
     expect(harm).toEqual([]);
   });
+});
+
+test('`check --fix-all` leaves a fix that adds calls to a flow', async () => {
+  const text = 'users u { rate: 1/s } app_server s cache c { ttl: 1m } sql_database d flow f { u -> s -> c: read }';
+  const isMissing = ({ code }: { readonly code: string }): boolean => code === 'cache/no-source';
+  expect(await look(text, ({ findings }) => findings.find(isMissing)?.fixes[0]?.title)).toBe('Add `on miss -> d: read`');
+  const fixed = await applyFixes(FILE, text, look, (finding) => (isMissing(finding) ? (finding.fixes[0] ?? null) : null));
+  expect(fixed.text).toBe(text);
 });

@@ -211,7 +211,7 @@ export const cacheRules: readonly Rule[] = [
       on: ON,
       severity: 'warning',
       title: 'A cache miss loads no value',
-      doc: 'A cache miss needs a source: `on miss -> store: read` when the caller loads the value (cache-aside), or the store after the cache in the chain when the cache loads it (read-through). A cache that components write to, such as a session cache, needs neither.',
+      doc: 'A cache miss needs a source: `on miss -> store: read` when the caller loads the value (cache-aside), or the store after the cache in the chain when the cache loads it (read-through). A cache that components write to, such as a session cache, needs neither. The quick fix makes misses slower, so `--fix-all` does not apply it.',
       sources: [
         {
           text: 'Azure Architecture Center, “Cache-Aside pattern”',

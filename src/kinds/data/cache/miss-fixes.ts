@@ -1,9 +1,11 @@
 import { isKind, type Architecture, type CallStep, type Change, type Component, type Fix } from '../../../model/index.js';
 import type { View } from '../../../modelling/behaviour.js';
-import { repair, type RuleContext } from '../../../modelling/rule.js';
+import type { RuleContext } from '../../../modelling/rule.js';
 import { selector } from '../../../modelling/selector.js';
 
 const MAX_STORES = 3;
+
+const interactiveFix = (title: string, ...changes: Change[]): Fix => ({ title, changes, interactive: true });
 
 /**
  * Fixes that load the value from a store after each of the lookups has missed. The stores of the cache's content come first, then those that
@@ -26,10 +28,11 @@ export function missFixes(cache: View<'cache'>, lookups: readonly CallStep[], co
   const stores = [...new Set([...holding, ...called, ...all.slice(0, MAX_STORES)])];
   if (stores.length === 0) {
     const name = unusedName(`${cache.name}_source`, architecture);
+    // The handlers come first: the call can end the line after which the database is added.
     const addition: Change = { change: 'add', after: cache.id, text: `sql_database ${name}` };
-    return [repair(`Load missing values from a new database \`${name}\``, addition, ...handlers(name))];
+    return [interactiveFix(`Load missing values from a new database \`${name}\``, ...handlers(name), addition)];
   }
-  return stores.slice(0, MAX_STORES).map(({ id }) => repair(`Add \`on miss -> ${id}: read\``, ...handlers(id)));
+  return stores.slice(0, MAX_STORES).map(({ id }) => interactiveFix(`Add \`on miss -> ${id}: read\``, ...handlers(id)));
 }
 
 const namesOf = selector(({ components, flows }) => new Set([...components, ...flows].map(({ name }) => name)));
