@@ -69,6 +69,8 @@ export interface Metric {
   readonly method: string;
   /** A feature that the solver ignores and that can change the value by factors. Absent when there is none. */
   readonly ignores?: string;
+  /** Ratio by which a solved value may be too low, where the solver knows that better than its accuracy says. Absent otherwise. */
+  readonly margin?: number;
 }
 
 export interface Expectation {

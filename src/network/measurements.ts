@@ -47,6 +47,8 @@ export interface Estimate {
   readonly method: string;
   /** A feature that the formula ignores and that can change the value by more than its accuracy. Absent when there is none. */
   readonly ignores?: string;
+  /** Ratio by which a solved value may be too low, where the solver knows that better than its accuracy says. Absent otherwise. */
+  readonly margin?: number;
   /** The known part of a cost whose value is null, because a price is missing. */
   readonly atLeast?: number;
 }
@@ -72,6 +74,8 @@ export interface CallMeasure {
   readonly latency: LatencyMeasure;
   /** Ratio of the arrivals that failed, by cause. */
   readonly errors: Readonly<Record<Cause, Estimate>>;
+  /** Accuracy of the sum of these ratios. Absent when it is that of the least accurate one. */
+  readonly failures?: Pick<Estimate, 'accuracy' | 'margin'>;
   /** Ratio of the arrivals that were answered. */
   readonly availability: Estimate;
   /**
@@ -225,3 +229,6 @@ export interface RunFacts {
 
 /** Start of the name of an ignored feature that only ever adds latency and errors. */
 export const RECURRING_STORMS = 'recurring storms of repeated calls';
+/** The same for a circuit breaker whose calls fail so often that it opens, and for a pool that may be overloaded or not. */
+export const OPENING_BREAKER = 'that failures open the circuit breaker';
+export const CRITICAL_POOL = 'how near the load is to the capacity of the threads, connections or locks';

@@ -95,6 +95,8 @@ export interface Station {
    * sharing, which has no queue.
    */
   readonly codel?: Codel;
+  /** True when every request holds a connection of a pool that has no more connections than the station has servers. None waits here then. */
+  readonly isPooled?: true;
 }
 
 /** The two coefficients of the Universal Scalability Law (Gunther, "Guerrilla Capacity Planning", 2007), each from 0. */

@@ -28,6 +28,8 @@ export interface PoolDemand {
   rate: number;
   /** Rate × mean time that a call holds its connection including all waits: the mean number of connections in use. */
   work: number;
+  /** The same by the owner of the calls. */
+  readonly byOwner: Map<number, number>;
 }
 
 /** Traffic from one owner to another. */
@@ -82,7 +84,7 @@ export function visits(
   const limiters = network.limiters.map(() => 0);
   const logs = (network.logs ?? []).map(({ groups }): LogDemand => ({ rate: 0, work: groups.map(() => 0), ownWork: groups.map(() => 0) }));
   const transfers = new Map<number, Transfer>();
-  const pools = (network.pools ?? []).map((): PoolDemand => ({ rate: 0, work: 0 }));
+  const pools = (network.pools ?? []).map((): PoolDemand => ({ rate: 0, work: 0, byOwner: new Map() }));
   const scaled = new Set(network.scalers?.map(({ station }) => station));
   let steps = 0;
   let time = 0;
@@ -121,7 +123,9 @@ export function visits(
       const demand = pool === undefined ? undefined : pools[pool];
       if (demand) {
         demand.rate += rate;
-        demand.work += rate * handlingTime(step, hitRatio);
+        const work = rate * handlingTime(step, hitRatio);
+        demand.work += work;
+        demand.byOwner.set(owner, (demand.byOwner.get(owner) ?? 0) + work);
       }
       if (from === undefined) return;
       const key = from * network.owners.length + owner;

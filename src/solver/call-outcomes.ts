@@ -1,17 +1,17 @@
 import { CAUSES, type Accuracy, type Call, type Step, type StoreState } from '../network/index.js';
-import { inSequence, joinOutcomes, mixOutcomes, failureOnly, refusal, SUCCESS, type Outcome } from './step-outcome.js';
+import { doubtOfTail, failing, inSequence, joinOutcomes, mixOutcomes, overloaded, refusal, SUCCESS, type Outcome } from './step-outcome.js';
 import type { Offered, Served } from './stations/offered-load.js';
-import { firstStation, firstStations, isDelay } from './stations/arrivals.js';
+import { firstPooled, firstStation, firstStations, isDelay } from './stations/arrivals.js';
 import { accuracyOf, worse } from './latency-distribution.js';
-import { FREE, type PoolWait } from './stations/pool-wait.js';
+import { FREE, poolWaitOf, type PoolWait } from './stations/pool-wait.js';
 import { lossOf, type Arrivers } from './stations/disciplines.js';
-import { lossAccuracy } from './stations/wait-error.js';
+import { lossAccuracy, lossError } from './stations/wait-error.js';
 import type { Admission } from './admission.js';
 
-/** Effect of a timeout on the tries of a call: the ratios that are answered in time, and that fail before the timeout by cause. */
+/** Effect of a timeout on the tries of a call: the ratios of the answers and of the failures that come before it. */
 export interface InTime {
-  readonly ok: number;
-  readonly failed: readonly number[];
+  readonly answers: number;
+  readonly failures: number;
   /** Possible error of the latencies that the ratios come from. */
   readonly error?: number;
   /** A retry is late with the probability of a first try to this power. It is below 1 when the retry finds the same long queue. */
@@ -20,6 +20,12 @@ export interface InTime {
 
 /** Probability that is within the rounding errors of the others. */
 const ROUNDING = 1e-13;
+
+/** Possible error of the times that a ratio of timeouts comes from, at least and at most. */
+const TIMEOUT_ERROR = 0.015;
+const MAX_TIME_ERROR = 0.5;
+/** The same for the dependence of a further try on a failed one. */
+const REPEAT_ERROR = 0.3;
 
 const TIMEOUT = CAUSES.indexOf('timeout');
 const REJECTED = CAUSES.indexOf('rejected');
@@ -45,7 +51,7 @@ interface State {
   readonly settled: readonly Offered[];
   readonly admission: Admission;
   readonly arrivers: Arrivers;
-  readonly pools: { readonly waits: readonly PoolWait[] };
+  readonly pools: { readonly waits: readonly PoolWait[]; capacityOf(pool: number): number };
 }
 
 /** Computes the outcome of every step, from what the stations, stores and limiters do under the current load. */
@@ -78,10 +84,12 @@ export class Outcomes {
         const { unserved, down = 0 } = served;
         const loss = lossOf(served, step, this.state.arrivers);
         if (loss === 0 && unserved === 0 && down === 0) return SUCCESS;
-        const accuracy = lossAccuracy(served, this.state.settled[step.station]);
-        const failed = failureOnly(served.isDropped ? REFUSED : REJECTED, loss);
-        const queued = { ok: (1 - loss) * (1 - unserved), failed, unserved: (1 - loss) * unserved, accuracy };
-        return down === 0 ? queued : inSequence({ ok: 1 - down, failed: failureOnly(UNAVAILABLE, down), unserved: 0, accuracy }, queued);
+        const offered = this.state.settled[step.station];
+        const accuracy = lossAccuracy(served, offered);
+        const cause = served.isDropped ? REFUSED : REJECTED;
+        const accepted = loss === 0 ? SUCCESS : failing(cause, loss, accuracy, offered && lossError(served, offered));
+        const queued = inSequence(accepted, overloaded(unserved, accuracy));
+        return down === 0 ? queued : inSequence(failing(UNAVAILABLE, down, accuracy), queued);
       }
       case 'limit':
         return refusal(this.state.admission.refusals[step.limiter] ?? 0, this.state.admission.accuracies[step.limiter] ?? 'close');
@@ -90,9 +98,7 @@ export class Outcomes {
         return refusal(shed?.refused ?? 0, shed?.accuracy ?? 'rough');
       }
       case 'refuse':
-        if (step.quorum)
-          return { ok: 1 - step.probability, failed: failureOnly(UNAVAILABLE, step.probability), unserved: 0, accuracy: 'fair' };
-        return refusal(step.probability, 'exact');
+        return step.quorum ? failing(UNAVAILABLE, step.probability, 'fair') : refusal(step.probability, 'exact');
       case 'lookup': {
         const hit = this.state.stores[step.store]?.hitRatio ?? 0;
         const found = this.of(step.hit);
@@ -117,7 +123,8 @@ export class Outcomes {
         if (once.ok === 1) return SUCCESS;
         const all = once.ok ** step.times;
         const part = (1 - all) / (1 - once.ok);
-        return { ok: all, failed: once.failed.map((each) => each * part), unserved: once.unserved * part, accuracy: once.accuracy };
+        const doubt = all - Math.max(0, once.ok - once.doubt) ** step.times;
+        return { ok: all, failed: once.failed.map((each) => each * part), unserved: once.unserved * part, accuracy: once.accuracy, doubt };
       }
       case 'fork':
         return this.ofFork(step);
@@ -133,21 +140,26 @@ export class Outcomes {
     }
   }
 
-  /** Calls that reach a limited queue together all succeed when the last of them is accepted. */
+  /** Calls that reach a limited queue together all succeed when the last of them is accepted. The one that is rejected most often counts. */
   private ofFork({ branches, need }: Extract<Step, { do: 'fork' }>): Outcome {
-    const seen: number[] = [];
-    const ends = branches.map((branch) => {
-      const end = this.of(branch);
-      if (end === SUCCESS || need < branches.length || (firstStations(branches).get(branch) ?? 1) === 1) return end;
-      const station = firstStation(branch) ?? -1;
-      const { batched, last } = this.state.stations[station]?.waitsByRequest?.batches ?? {};
-      if (!batched?.loss || !last?.loss) return end;
-      const own = end.failed[REJECTED] ?? 0;
-      const rejected = seen.includes(station) ? 0 : Math.min(end.ok + own, (own * last.loss) / batched.loss);
-      seen.push(station);
-      return { ...end, ok: end.ok + own - rejected, failed: end.failed.with(REJECTED, rejected) };
+    const ends = branches.map((branch) => this.of(branch));
+    if (need < branches.length || ends.every((end) => end === SUCCESS)) return joinOutcomes(ends, need);
+    const together = firstStations(branches);
+    const stations = branches.map((branch) => ((together.get(branch) ?? 1) > 1 ? (firstStation(branch) ?? -1) : -1));
+    const rejections = ends.map(({ failed }) => failed[REJECTED] ?? 0);
+    const worst = new Map<number, number>();
+    stations.forEach((station, index) => {
+      if ((rejections[index] ?? 0) > (rejections[worst.get(station) ?? -1] ?? 0)) worst.set(station, index);
     });
-    return joinOutcomes(ends, need);
+    const joined = ends.map((end, index) => {
+      const station = stations[index] ?? -1;
+      const own = rejections[index] ?? 0;
+      const { batched, last } = this.state.stations[station]?.waitsByRequest?.batches ?? {};
+      if (own === 0 || !batched?.loss || !last?.loss) return end;
+      const rejected = worst.get(station) === index ? Math.min(end.ok + own, (own * last.loss) / batched.loss) : 0;
+      return { ...end, ok: end.ok + own - rejected, failed: end.failed.with(REJECTED, rejected), doubt: (end.doubt * rejected) / own };
+    });
+    return joinOutcomes(joined, need);
   }
 
   /** Avoids building a list in the most frequent case, in which every choice succeeds. */
@@ -190,6 +202,7 @@ export class Outcomes {
         open > 0 || once > 1.1 * independent || call.hedgeAfter !== undefined
           ? 'rough'
           : worse(attempt.accuracy, call.retries > 0 ? repeated(attempt) : 'exact'),
+      doubt: doubtOfTries(call, attempt, fails, late) + (open > 0 ? doubtOfTail(open, 1) : 0),
     };
     if (!call.onFailure || fallbackRatio === 0) return { attempt, result: retried, tries, fallbackRatio };
     const rescue = this.of(call.onFailure);
@@ -198,6 +211,7 @@ export class Outcomes {
       failed: rescue.failed.map((each) => each * fallbackRatio),
       unserved: retried.unserved + fallbackRatio * rescue.unserved,
       accuracy: worse(retried.accuracy, rescue.accuracy),
+      doubt: retried.doubt * (1 - rescue.ok) + fallbackRatio * rescue.doubt,
     };
     return { attempt, result, tries, fallbackRatio };
   }
@@ -208,32 +222,46 @@ export class Outcomes {
     const slow =
       timeouts > 0 && timeouts < 1 ? (timeouts * (timeouts ** (this.inTime.get(call)?.recovery ?? 1) - timeouts)) / (1 - timeouts) : 0;
     if (!failed[REJECTED]) return slow;
-    const station = firstStation(call.body) ?? -1;
-    const { loss = 0, utilisation = 0 } = this.state.stations[station] ?? {};
-    const departures = ((this.state.settled[station]?.rate ?? 0) * (1 - loss)) / utilisation;
+    const { loss, departures } = this.firstLimit(call);
     // A full queue has no place until its next departure.
     return departures > 0 ? slow + Math.min(loss, failed[REJECTED]) / (1 + (call.backoff * departures) / 2) : slow;
   }
 
+  /** Ratio of the calls that their first pool or station rejects, and its departures per second while it is full. */
+  private firstLimit(call: Call): { readonly loss: number; readonly departures: number } {
+    const { pools, stations, settled } = this.state;
+    const pooled = firstPooled(call);
+    const { loss: rejected } = pooled ? poolWaitOf(pools.waits, pooled) : FREE;
+    if (pooled?.pool !== undefined && rejected > 0) return { loss: rejected, departures: pools.capacityOf(pooled.pool) };
+    const station = firstStation(call.body) ?? -1;
+    const { loss = 0, utilisation = 0 } = stations[station] ?? {};
+    return { loss, departures: ((settled[station]?.rate ?? 0) * (1 - loss)) / utilisation };
+  }
+
   /** Outcome of a single try. */
   private attemptOutcome(call: Call): Outcome {
-    const body = this.withPool(call, this.of(call.body));
+    const body = this.untimed(call);
     if (call.timeout === null) return body;
-    const timely: InTime = this.inTime.get(call) ?? body;
-    if (body === SUCCESS && timely.ok === 1) return SUCCESS;
-    const failed = timedOut(timely);
+    const timely = this.inTime.get(call) ?? { answers: 1, failures: 1 };
+    if (body === SUCCESS && timely.answers === 1) return SUCCESS;
+    const ok = body.ok * timely.answers;
+    const failed = timedOut(ok, timely.failures === 1 ? body.failed : body.failed.map((each) => each * timely.failures));
     const late = (failed[TIMEOUT] ?? 0) > (body.failed[TIMEOUT] ?? 0) + 1e-6;
     // The ratio p beyond a time changes by −ln p times as much as exponential times do.
     const error = (timely.error ?? 0) * -Math.log(failed[TIMEOUT] ?? 1);
-    return { ok: timely.ok, failed, unserved: 0, accuracy: late ? worse(worse(body.accuracy, 'fair'), accuracyOf(error)) : body.accuracy };
+    const accuracy = late ? worse(worse(body.accuracy, 'fair'), accuracyOf(error)) : body.accuracy;
+    const cut = Math.max(0, body.ok - ok);
+    const own = doubtOfTail(cut, TIMEOUT_ERROR + Math.min(MAX_TIME_ERROR, timely.error ?? 0));
+    return { ok, failed, unserved: 0, accuracy, doubt: body.doubt + own };
   }
 
-  private withPool({ pool }: Call, body: Outcome): Outcome {
-    if (pool === undefined) return body;
-    const { loss, unserved, accuracy } = this.state.pools.waits[pool] ?? FREE;
+  /** Outcome of a single try without its timeout. */
+  untimed(call: Call): Outcome {
+    const body = this.of(call.body);
+    if (call.pool === undefined) return body;
+    const { loss, unserved, accuracy, error } = poolWaitOf(this.state.pools.waits, call);
     if (loss === 0 && unserved === 0) return body;
-    const entered = { ok: (1 - loss) * (1 - unserved), failed: failureOnly(REJECTED, loss), unserved: (1 - loss) * unserved, accuracy };
-    return inSequence(entered, body);
+    return inSequence(loss > 0 ? failing(REJECTED, loss, accuracy, error) : overloaded(unserved, accuracy), body);
   }
 
   private ofSequence(steps: readonly Step[]): Outcome {
@@ -262,8 +290,16 @@ export function repeated(attempt: Outcome): Accuracy {
   return (attempt.failed[REJECTED] ?? 0) > 1e-6 ? 'fair' : 'exact';
 }
 
+/** Possible error of the probability `late` that all tries of a call fail, when one fails with the probability `fails`. */
+function doubtOfTries({ retries, hedgeAfter }: Call, attempt: Outcome, fails: number, late: number): number {
+  const tries = (retries + 1) * (hedgeAfter === undefined ? 1 : 2);
+  if (tries === 1 || fails === 0) return attempt.doubt;
+  const most = Math.min(1, late * (1 + attempt.doubt / fails) ** tries);
+  return Math.min(fails + attempt.doubt, most + (repeated(attempt) === 'exact' ? 0 : doubtOfTail(most, REPEAT_ERROR))) - late;
+}
+
 /** Failure causes of a try with a timeout. Requests that neither succeeded nor failed in time have timed out. */
-function timedOut(timely: InTime): readonly number[] {
-  const rest = Math.max(0, 1 - timely.ok - timely.failed.reduce((sum, each) => sum + each, 0));
-  return timely.failed.map((each, cause) => (cause === TIMEOUT ? each + rest : each));
+function timedOut(ok: number, failed: readonly number[]): readonly number[] {
+  const rest = 1 - ok - failed.reduce((sum, each) => sum + each, 0);
+  return rest < ROUNDING ? failed : failed.with(TIMEOUT, (failed[TIMEOUT] ?? 0) + rest);
 }

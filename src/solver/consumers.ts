@@ -65,6 +65,11 @@ export class Consumers {
     this.current = before;
   }
 
+  /** Number of the consumers that take the present step. Infinity for other requests. */
+  get present(): number {
+    return this.current?.activeConsumers ?? Infinity;
+  }
+
   /** Adds load in erlangs from the current caller to a station. */
   addLoad(station: number, work: number): void {
     if (this.groups.length === 0) return;

@@ -1,10 +1,32 @@
 import type { Accuracy, Estimate, LatencyMeasure } from '../network/index.js';
 import type { Curve } from './distributions/curve.js';
-import { accuracyOf, combined, errorOf, type LatencyDistribution } from './latency-distribution.js';
+import { accuracyOf, combined, errorOf, limitOf, type LatencyDistribution, type Quality } from './latency-distribution.js';
 
 /** Creates an estimate. NaN becomes null, which means unknown. */
 export function estimate(value: number | null, accuracy: Accuracy, method: string): Estimate {
   return { value: Number.isNaN(value) ? null : value, ci: null, accuracy, method };
+}
+
+/** Smallest margins of a fair and of a rough latency, and the margin for each ratio of its possible error. */
+const MIN_MARGINS: Partial<Record<Accuracy, number>> = { fair: 0.05, rough: 0.25 };
+const MARGIN = 2;
+
+/** Creates an estimate from its possible error as a ratio of it. Its margin stays within the limit of its accuracy. */
+function withMargin(value: number | null, error: number, method: string): Estimate {
+  const accuracy = accuracyOf(error);
+  const least = MIN_MARGINS[accuracy];
+  if (least === undefined || value === null || Number.isNaN(value)) return estimate(value, accuracy, method);
+  return { value, ci: null, accuracy, method, margin: rounded(Math.min(limitOf(accuracy), Math.max(least, MARGIN * error))) };
+}
+
+/** A margin is a whole number of percent. */
+export function rounded(margin: number): number {
+  return Math.round(100 * margin) / 100;
+}
+
+/** Possible error of a mean latency. A long tail with a large error has a part in it. */
+export function meanError({ mean, tail }: Quality, queues: number): number {
+  return combined(mean > errorOf('close') ? Math.max(mean, 0.7 * mean + 0.3 * tail) : mean, queues);
 }
 
 type Percentiles = Readonly<Record<Exclude<keyof LatencyMeasure, 'mean'>, number | null>>;
@@ -87,15 +109,15 @@ export function latencyOf(
   }
   // For two waits in sequence only the mean is exact.
   const least = queues > 1 ? errorOf('close') : 0;
-  const tail = accuracyOf(Math.max(least, combined(quality.tail)));
+  const tail = Math.max(least, combined(quality.tail, queues));
   // Rare waits hardly show in the lower percentiles.
-  const body = accuracyOf(Math.max(least, Math.min(quality.tail, 2 * errorOf('close')), combined(0.6 * quality.mean + 0.4 * quality.tail)));
+  const body = Math.max(least, Math.min(quality.tail, 2 * errorOf('close')), combined(0.55 * quality.mean + 0.45 * quality.tail, queues));
   const inverted = `${method}; Laplace transform inverted (Abate & Whitt)`;
-  const percentile = (value: number | null, accuracy = tail): Estimate => estimate(value, accuracy, inverted);
+  const percentile = (value: number | null, error = tail): Estimate => withMargin(value, error, inverted);
   const score = Math.max(0, Math.min(1, satisfied + tolerated / 2));
   return {
     latency: {
-      mean: estimate(mean, accuracyOf(combined(quality.mean)), method),
+      mean: withMargin(mean, meanError(quality, queues), method),
       p50: percentile(percentiles.p50, body),
       p90: percentile(percentiles.p90, body),
       p95: percentile(percentiles.p95),

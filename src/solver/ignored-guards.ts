@@ -2,6 +2,8 @@ import {
   awaitedDemand,
   CAUSES,
   children,
+  CRITICAL_POOL,
+  OPENING_BREAKER,
   RECURRING_STORMS,
   type Accuracy,
   type Call,
@@ -25,6 +27,7 @@ const RARE_COALESCING = 0.1;
 /** The state that decides which guards matter. */
 interface Load extends State {
   readonly saturating: ReadonlySet<number>;
+  readonly swinging: ReadonlySet<number>;
   readonly admission: Admission;
   readonly pools: { readonly waits: readonly PoolWait[] };
 }
@@ -37,7 +40,7 @@ interface Load extends State {
 export class IgnoredGuards {
   private readonly cached = new Map<Call, boolean>();
   private readonly hasIgnoredGuards: boolean;
-  /** Stations behind overloaded pools whose calls give up. Their load is unknown, also for other requests. */
+  /** Stations whose load swings, and those behind overloaded pools whose calls give up. Their load is unknown, also for other requests. */
   private readonly unknownLoads = new Map<number, string>();
 
   /** Pools whose connections are all held by calls that wait at an overloaded station. */
@@ -49,6 +52,7 @@ export class IgnoredGuards {
   ) {
     this.hasIgnoredGuards =
       traffic.outcomes.unsettled.size > 0 ||
+      traffic.swinging.size > 0 ||
       network.stations.some(({ breakdowns, codel }) => breakdowns !== undefined || codel !== undefined) ||
       network.stores.some(({ coalesced }) => coalesced === true) ||
       network.flows.some(({ body }) => programFacts(body).guarded.length > 0);
@@ -69,11 +73,23 @@ export class IgnoredGuards {
 
   /** Finds the stations with an unknown load. */
   private findUnknownLoads(): void {
+    for (const station of this.traffic.swinging)
+      this.unknownLoads.set(station, `that the load of ${this.network.stations[station]?.owner ?? ''} swings between two states`);
     if (this.traffic.pools.waits.every(({ unserved }) => unserved === 0)) return;
     for (const { body } of this.network.flows)
-      for (const step of programFacts(body).guarded)
-        if (step.do === 'call' && this.givesUp(step))
-          for (const station of awaitedDemand(step.body, () => 0.5).keys()) this.unknownLoads.set(station, this.pooledBy(step));
+      for (const step of programFacts(body).guarded) {
+        if (step.do !== 'call' || !this.givesUp(step)) continue;
+        for (const station of awaitedDemand(step.body, () => 0.5).keys()) this.unknownLoads.set(station, this.pooledBy(step));
+        // The solver lets no call succeed, so the later steps of the flow get no requests.
+        for (const station of awaitedDemand(body, () => 0.5).keys())
+          if (this.traffic.stations[station]?.utilisation === 0) this.unknownLoads.set(station, this.pooledBy(step));
+      }
+  }
+
+  /** The ignored feature that leaves unknown whether an owner without solved calls gets some. Null when it gets none. */
+  unknownCalls(owner: string): string | null {
+    for (const [station, feature] of this.unknownLoads) if (this.network.stations[station]?.owner === owner) return feature;
+    return null;
   }
 
   /** The ignored feature that leaves the load of a station unknown. Null when the load is known. */
@@ -106,6 +122,8 @@ export class IgnoredGuards {
   mainFeature(step: Step): string | null {
     if (!this.affects(step)) return null;
     if (step.do === 'call' && this.givesUp(step)) return this.pooledBy(step);
+    if (step.do === 'call' && this.isCritical(step)) return `${CRITICAL_POOL} of ${this.network.pools?.[step.pool ?? -1]?.owner ?? ''}`;
+    if (step.do === 'call' && this.breakerLoad(step) > 1) return `${OPENING_BREAKER} for calls to ${this.network.owners[step.owner] ?? ''}`;
     if (step.do === 'call' && this.isBlocked(step))
       return `that calls of an overloaded component hold the threads or connections of ${this.network.pools?.[step.pool ?? -1]?.owner ?? ''}`;
     if (step.do === 'call' && this.traffic.outcomes.relapsing.has(step) && !this.isStuck(step))
@@ -167,13 +185,22 @@ export class IgnoredGuards {
     return timeout !== null && (this.traffic.pools.waits[pool ?? -1]?.unserved ?? 0) > 0;
   }
 
+  private isCritical({ pool }: Call): boolean {
+    return this.traffic.pools.waits[pool ?? -1]?.isCritical === true;
+  }
+
+  /** Ratio of the tries of a call that fail, as a multiple of the ratio that opens its breaker. 0 without a breaker. */
+  private breakerLoad(call: Call): number {
+    const allowed = this.network.breakers?.[call.breaker ?? -1]?.errors;
+    return allowed === undefined ? 0 : (1 - this.traffic.outcomes.ofCall(call).attempt.ok) / allowed;
+  }
+
   private isGuarded(call: Call): boolean {
     const { breaker, pool, budget } = call;
     if (breaker === undefined && pool === undefined && budget === undefined) return false;
-    if (this.givesUp(call) || this.isBlocked(call)) return true;
-    const { attempt, tries } = this.traffic.outcomes.ofCall(call);
-    const allowed = breaker === undefined ? undefined : this.network.breakers?.[breaker]?.errors;
-    if (allowed !== undefined && attempt.failed.reduce((sum, each) => sum + each, attempt.unserved) > RARE_FAILURES * allowed) return true;
+    if (this.givesUp(call) || this.isBlocked(call) || this.isCritical(call)) return true;
+    if (this.breakerLoad(call) > RARE_FAILURES) return true;
+    const { tries } = this.traffic.outcomes.ofCall(call);
     const ratio = budget === undefined ? undefined : this.network.retryBudgets?.[budget]?.ratio;
     return ratio !== undefined && tries - 1 > RARE_FAILURES * ratio;
   }

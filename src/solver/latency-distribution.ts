@@ -24,6 +24,30 @@ export interface LatencyDistribution {
   readonly isUnbounded: boolean;
 }
 
+/** Ratios of the tries of a call that succeed and that fail before its timeout, and after any finite time. */
+export interface Timely {
+  readonly ok: number;
+  readonly failed: number;
+  readonly okInAll: number;
+  readonly failedInAll: number;
+  /** True when other tries wait in a queue that grows without limit. */
+  readonly isUnbounded: boolean;
+  /** Possible error of the latencies, as a ratio. */
+  readonly error: number;
+}
+
+/** Latencies of a call step: `attempt` is one try as the callee sees it, and `result` is what the caller gets in the end. */
+export interface CallLatency {
+  readonly attempt: LatencyDistribution;
+  readonly result: LatencyDistribution;
+  readonly inTime: Timely;
+  /** Ratio of the calls that are sent a second time by hedging. */
+  readonly hedged: number;
+  /** Mean time that the callee works on a try, also after the caller gave up. `isUnbounded` is true when it grows without limit. */
+  readonly busy: number;
+  readonly isUnbounded: boolean;
+}
+
 const RANK: readonly Accuracy[] = ['exact', 'close', 'fair', 'rough'];
 const ERRORS: Readonly<Record<Accuracy, number>> = { exact: 0, close: 0.02, fair: 0.1, rough: 0.4, simulated: 0 };
 
@@ -44,14 +68,24 @@ export function accuracyOf(error: number): Accuracy {
   return error <= ERRORS.close ? 'close' : error <= ERRORS.fair ? 'fair' : 'rough';
 }
 
-/** Error of a latency from the sum of the errors of its parts. Large errors of different parts partly cancel, as random designs show. */
-export function combined(sum: number): number {
-  return sum > ERRORS.fair ? 0.9 * sum : sum;
+/** Error above which the number of its causes matters. */
+const LARGE_ERROR = 0.05;
+
+/**
+ * Error of a latency from the sum of the errors of its parts. The more queues they come from, the more they cancel. The factor was fitted to
+ * random designs.
+ */
+export function combined(sum: number, queues: number): number {
+  return sum > LARGE_ERROR ? Math.max(LARGE_ERROR, sum * Math.min(1, 1.2 * Math.min(12, queues) ** -0.33)) : sum;
 }
 
 export function worse(first: Accuracy, second: Accuracy): Accuracy {
   if (first === second || second === 'exact') return first;
   return RANK.indexOf(first) >= RANK.indexOf(second) ? first : second;
+}
+
+export function better(first: Accuracy, second: Accuracy): Accuracy {
+  return worse(first, second) === first ? second : first;
 }
 
 export function rankOf(accuracy: Accuracy): number {
@@ -61,6 +95,11 @@ export function rankOf(accuracy: Accuracy): number {
 /** Returns the next lower accuracy class. */
 export function lessAccurate(accuracy: Accuracy): Accuracy {
   return RANK[Math.min(RANK.length - 1, RANK.indexOf(accuracy) + 1)] ?? 'rough';
+}
+
+/** Mean time weighted with the probability of the distribution. */
+export function meanOf(dist: TimeDistribution | null): number {
+  return dist ? dist.mass * dist.mean : 0;
 }
 
 /** Adds an error to both values. */

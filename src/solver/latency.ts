@@ -4,31 +4,28 @@ import type { Lattice } from './distributions/lattice.js';
 import { firstStation, firstStations, isDelay } from './stations/arrivals.js';
 import { sharedTimes, waitsOf } from './stations/disciplines.js';
 import { noLoad, type Offered, type Served, type Waits } from './stations/offered-load.js';
-import { FREE } from './stations/pool-wait.js';
+import { FREE, poolWaitOf } from './stations/pool-wait.js';
 import { withHedging } from './distributions/hedging.js';
 import type { Wait } from './stations/queue.js';
 import { waitProbability } from './stations/station.js';
 import { joinLatencies, type Branch } from './distributions/join.js';
-import { QualityBlend, qualityOfSum, withError, errorOf, EXACT, type Quality, type LatencyDistribution } from './latency-distribution.js';
+import {
+  meanOf,
+  QualityBlend,
+  qualityOfSum,
+  withError,
+  errorOf,
+  EXACT,
+  type CallLatency,
+  type Quality,
+  type LatencyDistribution,
+} from './latency-distribution.js';
 import { LatencySums } from './latency-sums.js';
 import type { Traffic } from './traffic.js';
 import { toTimeDistribution, truncate } from './distributions/transforms.js';
 import { waitDistribution } from './distributions/wait-distribution.js';
 import { edgeError, tailShare, unseenWait, waitError } from './stations/wait-error.js';
 import { coalescedRatio } from './ignored-guards.js';
-
-/** Latencies of a call step: `attempt` is one try as the callee sees it, and `result` is what the caller gets in the end. */
-export interface CallLatency {
-  readonly attempt: LatencyDistribution;
-  readonly result: LatencyDistribution;
-  /** Ratios of the tries that succeed and that fail before the timeout. */
-  readonly inTime: { readonly ok: number; readonly failed: number; readonly error: number };
-  /** Ratio of the calls that are sent a second time by hedging. */
-  readonly hedged: number;
-  /** Mean time that the callee works on a try, also after the caller gave up. `isUnbounded` is true when it grows without limit. */
-  readonly busy: number;
-  readonly isUnbounded: boolean;
-}
 
 /** Latencies of choices among a few constant delays, such as those between zones. They do not depend on the load. */
 const constantChoices = new WeakMap<Step, LatencyDistribution>();
@@ -164,7 +161,14 @@ export class Latencies {
     const busy = meanOf(body.ok) + meanOf(body.failed);
     const ok = call.timeout === null ? body.ok : this.withinTimeout(body.ok, call.timeout);
     const failed = call.timeout === null ? body.failed : this.withinTimeout(body.failed, call.timeout);
-    const inTime = { ok: Math.min(1, ok?.mass ?? 0), failed: failed?.mass ?? 0, error: body.quality.tail };
+    const inTime = {
+      ok: Math.min(1, ok?.mass ?? 0),
+      failed: failed?.mass ?? 0,
+      okInAll: Math.min(1, body.ok?.mass ?? 0),
+      failedInAll: body.failed?.mass ?? 0,
+      isUnbounded: body.isUnbounded,
+      error: body.quality.tail,
+    };
     const attempt = call.timeout === null ? body : this.sums.withTimeout(body, ok, failed, call.timeout);
     const retried = this.withRetries(attempt, call);
     const { hedged, result } =
@@ -173,8 +177,8 @@ export class Latencies {
   }
 
   /** Adds the wait for a connection of the call's pool. */
-  private inPool({ pool }: Call, body: LatencyDistribution): LatencyDistribution {
-    const found = pool === undefined ? FREE : (this.traffic.pools.waits[pool] ?? FREE);
+  private inPool(call: Call, body: LatencyDistribution): LatencyDistribution {
+    const found = poolWaitOf(this.traffic.pools.waits, call);
     if (found === FREE) return body;
     const { loss, wait, meanWait, accuracy } = found;
     if (wait.type === 'endless') return { ok: null, failed: null, quality: EXACT, queues: 1, isUnbounded: true };
@@ -363,11 +367,6 @@ export class Latencies {
       isUnbounded: retried.isUnbounded || rescue.isUnbounded,
     };
   }
-}
-
-/** Mean time weighted with the probability of the distribution. */
-export function meanOf(dist: TimeDistribution | null): number {
-  return dist ? dist.mass * dist.mean : 0;
 }
 
 /**

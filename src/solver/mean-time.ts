@@ -1,9 +1,9 @@
 import { memoiseByObject } from '../model/index.js';
-import { joinTime, mean, variance, type Step, type StoreState } from '../network/index.js';
+import { CAUSES, joinTime, mean, variance, type Step, type StoreState } from '../network/index.js';
 import { firstStation, firstStations } from './stations/arrivals.js';
 import { waitsOf, type Arrivers } from './stations/disciplines.js';
 import type { Outcomes } from './call-outcomes.js';
-import type { PoolWait } from './stations/pool-wait.js';
+import { poolWaitOf, type PoolWait } from './stations/pool-wait.js';
 import type { BatchWaits, Served } from './stations/offered-load.js';
 
 /** The solved state that times are computed from. */
@@ -53,21 +53,12 @@ export function meanTime(traffic: State, step: Step): number {
       return meanTime(traffic, step.body) * (once < 1 ? (1 - once ** step.times) / (1 - once) : step.times);
     }
     case 'fork': {
-      const times = branchTimes(traffic, step);
-      // Only the variable parts of the branches make the slowest one slower than the mean.
-      const fixed = step.need > 0 ? times.reduce((least, time) => Math.min(least, time), fixedTime(step.branches)) : 0;
-      return (
-        fixed +
-        joinTime(
-          times.map((time) => time - fixed),
-          step.need,
-        )
-      );
+      return forkTime(branchTimes(traffic, step), step.need) * (1 - rejectedRatio(traffic, step));
     }
     case 'call': {
       const { tries, fallbackRatio } = traffic.outcomes.ofCall(step);
-      const body = meanTime(traffic, step.body) + (step.pool === undefined ? 0 : (traffic.pools.waits[step.pool]?.meanWait ?? 0));
-      const one = step.timeout === null ? body : Math.min(step.timeout, body);
+      const { meanWait, loss } = poolWaitOf(traffic.pools.waits, step);
+      const one = (1 - loss) * Math.min(step.timeout ?? Infinity, meanTime(traffic, step.body) + meanWait);
       let pauses = 0;
       // The last retry is made by a part of the calls only.
       for (let retry = 1; retry < Math.min(tries, 30); retry++)
@@ -87,22 +78,46 @@ export function meanTime(traffic: State, step: Step): number {
   }
 }
 
-/** Mean times of the branches of a fork. Branches that wait for each other at a station count as one, which ends with the last of them. */
-function branchTimes(traffic: State, { branches, need }: Extract<Step, { do: 'fork' }>): number[] {
-  if (need < branches.length || traffic.arrivers.batched.size === 0) return branches.map((branch) => meanTime(traffic, branch));
-  const times: number[] = [];
-  const groups = new Map<BatchWaits, number[]>();
+/** Ratio of the forks that end at once, because a branch is rejected and all are needed. */
+function rejectedRatio({ outcomes }: State, fork: Extract<Step, { do: 'fork' }>): number {
+  if (outcomes.allSucceed || fork.need < fork.branches.length) return 0;
+  return Math.min(0.99, outcomes.of(fork).failed[CAUSES.indexOf('rejected')] ?? 0);
+}
+
+/** Mean seconds of a branch, and the part of them that it takes in any case. The rest is taken as exponential. */
+interface BranchTime {
+  readonly time: number;
+  readonly fixed: number;
+}
+
+/** Mean time until a number of branches have ended. Only their variable parts make the slowest one slower than its mean. */
+function forkTime(branches: readonly BranchTime[], need: number): number {
+  if (need === 0) return 0;
+  const parts = branches.map(({ fixed }) => fixed);
+  const start = need < branches.length ? Math.min(...parts) : Math.max(...parts);
+  const beyond = branches.map(({ time, fixed }) =>
+    fixed >= start ? time - start : time > fixed ? (time - fixed) * Math.exp((fixed - start) / (time - fixed)) : 0,
+  );
+  return start + joinTime(beyond, need);
+}
+
+/** Times of the branches of a fork. Branches that wait for each other at a station count as one, which ends with the last of them. */
+function branchTimes(traffic: State, { branches, need }: Extract<Step, { do: 'fork' }>): BranchTime[] {
+  const timeOf = (branch: Step, wait = 0): BranchTime => {
+    const time = Math.max(0, meanTime(traffic, branch) - wait);
+    return { time, fixed: Math.min(time, fixedTime(branch)) };
+  };
+  if (need < branches.length || traffic.arrivers.batched.size === 0) return branches.map((branch) => timeOf(branch));
+  const times: BranchTime[] = [];
+  const groups = new Map<BatchWaits, BranchTime[]>();
   for (const branch of branches) {
-    const time = meanTime(traffic, branch);
     const waits = (firstStations(branches).get(branch) ?? 1) > 1 && traffic.stations[firstStation(branch) ?? -1]?.waitsByRequest?.batches;
-    if (!waits) times.push(time);
-    else groups.set(waits, [...(groups.get(waits) ?? []), Math.max(0, time - waits.batched.meanWait)]);
+    if (!waits) times.push(timeOf(branch));
+    else groups.set(waits, [...(groups.get(waits) ?? []), timeOf(branch, waits.batched.meanWait)]);
   }
   for (const [{ last, servers }, rests] of groups) {
-    const inService = rests.sort((a, b) => b - a).slice(0, servers);
-    const fixed = Math.min(fixedTime(branches), ...inService);
-    const varying = inService.map((time) => time - fixed);
-    times.push(last.meanWait + fixed + joinTime(varying, varying.length));
+    const inService = rests.sort((a, b) => b.time - a.time).slice(0, servers);
+    times.push({ time: last.meanWait + forkTime(inService, inService.length), fixed: Math.max(...inService.map(({ fixed }) => fixed)) });
   }
   return times;
 }
@@ -113,11 +128,10 @@ export const timeVariation = memoiseByObject((step: Step): number => {
   return time > 0 ? spread / time ** 2 : 0;
 });
 
-/** Seconds that all branches take in any case, when the rest of each is exponential. */
-const fixedTime = memoiseByObject((branches: readonly Step[]): number => {
-  const fixed = branches
-    .map(momentsOf)
-    .reduce((least, { time, spread }) => Math.min(least, time - Math.sqrt(Math.max(0, spread))), Infinity);
+/** Seconds that a step takes in any case, when the rest of it is exponential. */
+const fixedTime = memoiseByObject((step: Step): number => {
+  const { time, spread } = momentsOf(step);
+  const fixed = time - Math.sqrt(Math.max(0, spread));
   return fixed > 0 && fixed < Infinity ? fixed : 0;
 });
 

@@ -7,25 +7,23 @@ import {
   type LatencyMeasure,
   type Measurements,
   type Network,
-  type StationMeasure,
 } from '../network/index.js';
 import type { Closed } from './stations/closed.js';
-import type { Served } from './stations/offered-load.js';
 import { scalerMeasures } from './stations/scaling.js';
 import { guardMeasures } from './stations/guards.js';
 import { refusalAccuracy } from './stations/limiter.js';
 import { noGuardLoad } from './stations/shedder.js';
 import { logMeasures } from './stations/logs.js';
-import { estimate, latencyOf, withUnbounded } from './estimates.js';
+import { estimate, latencyOf, meanError, rounded, withUnbounded } from './estimates.js';
 import { replicaSetMeasure, unmeasured } from './replica-sets.js';
 import { possibleCauses } from './possible-causes.js';
 import { IgnoredGuards } from './ignored-guards.js';
 import { isOverloaded, Methods } from './methods.js';
 import type { Times, CallTimes } from './times.js';
-import { accuracyOf, combined, limitOf, limitQuality, withError, worse } from './latency-distribution.js';
+import { accuracyOf, better, limitQuality, withError, worse } from './latency-distribution.js';
 import { byCause, equalOutcomes, mixOutcomes, type Outcome } from './step-outcome.js';
 import type { Traffic } from './traffic.js';
-import { lossAccuracy, waitError } from './stations/wait-error.js';
+import { stationMeasure, withUnknownLoad } from './station-measure.js';
 
 interface Solved {
   readonly network: Network;
@@ -45,7 +43,9 @@ export function measure(solved: Solved): Measurements {
     engine: 'solver',
     flows: network.flows.map((_, flow) => flowMeasure(solved, flow, methods, ignored)),
     owners: ownerMeasures(solved, methods, ignored),
-    stations: network.stations.map((_, station) => withUnknownLoad(stationMeasure(solved, station), ignored.unknownLoad(station))),
+    stations: network.stations.map((_, station) =>
+      withUnknownLoad(stationMeasure(network, traffic, solved.closed, station), ignored.unknownLoad(station)),
+    ),
     stores: network.stores.map((each, store) => {
       const state = traffic.stores[store];
       const rate = traffic.lookups[store] ?? 0;
@@ -54,7 +54,7 @@ export function measure(solved: Solved): Measurements {
       const used = rate + (traffic.changes[store]?.writes ?? 0);
       const toEstimate = (value: number | undefined): Estimate => estimate(value ?? null, rateAccuracy, state?.method ?? '');
       // A load that fails stores nothing.
-      const load = traffic.loads[store];
+      const load = traffic.storeLoads.loads[store];
       const failed = load ? 1 - traffic.outcomes.of(load).ok : 0;
       // The split between evictions and expirations depends on the whole distribution of the lifetimes.
       const removals = (own: number, other: number): Estimate => ({
@@ -116,13 +116,17 @@ function flowMeasure({ network, traffic, times, closed }: Solved, flow: number, 
     times: times.flow(program),
     outcome: traffic.outcomes.of(program.body),
     rate: traffic.flows[flow] ?? 0,
-    rateAccuracy: traffic.flowAccuracy[flow] ?? 'exact',
+    rateAccuracy: worse(traffic.flowAccuracy[flow] ?? 'exact', hasClosedSource(network, flow) ? closed.accuracy : 'exact'),
     ignored: ignored.affects(program.body),
     feature: ignored.mainFeature(program.body),
     causes: ignored.affects(program.body) ? possibleCauses(network, program.body) : 0,
     closed,
     method: closed.method ?? methods.of(program.body),
   });
+}
+
+function hasClosedSource({ sources }: Network, flow: number): boolean {
+  return sources.some(({ load, mix }) => load.type === 'closed' && mix.some((part) => part.flow === flow));
 }
 
 interface Calls {
@@ -142,7 +146,13 @@ interface Calls {
 }
 
 /** Additional error of the times when the rates of closed sources are approximate. */
-const CLOSED_SOURCE_ERRORS: Readonly<Record<Closed['accuracy'], number>> = { exact: 0, fair: 0.05, rough: 0.2 };
+const CLOSED_SOURCE_ERRORS: Readonly<Record<Closed['accuracy'], number>> = { exact: 0, fair: 0.03, rough: 0.2 };
+
+/** Number of waiting users at which the error of a wait is twice that with an open source. */
+const FEW_USERS = 3;
+
+/** Smallest margin of a rough ratio of rare failures. */
+const MIN_FAILURE_MARGIN = 1;
 
 /** Ratio of failures that is within the rounding errors of the probabilities. */
 const ROUNDING = 1e-12;
@@ -195,13 +205,13 @@ function areEqual(one: Calls, other: Calls): boolean {
     one.causes === other.causes &&
     one.method === other.method &&
     one.closed.accuracy === other.closed.accuracy &&
+    one.closed.users === other.closed.users &&
     equalOutcomes(one.outcome, other.outcome)
   );
 }
 
-function computeMeasure({ times, outcome: ended, rate, rateAccuracy: offered, ignored, causes, closed, method }: Calls): CallMeasure {
-  const rateAccuracy = worse(offered, closed.accuracy);
-  const found = withError(times.quality, CLOSED_SOURCE_ERRORS[closed.accuracy]);
+function computeMeasure({ times, outcome: ended, rate, rateAccuracy, ignored, causes, closed, method }: Calls): CallMeasure {
+  const found = withError(times.quality, CLOSED_SOURCE_ERRORS[closed.accuracy] + (FEW_USERS * times.quality.mean) / closed.users);
   // Which requests an overloaded queue answers depends on how long it has grown.
   const quality = ignored || times.isUnbounded || isOverloaded(method) ? limitQuality(found, 'rough') : found;
   const outcome: Outcome = ignored ? { ...ended, accuracy: 'rough' } : ended;
@@ -213,13 +223,20 @@ function computeMeasure({ times, outcome: ended, rate, rateAccuracy: offered, ig
   // Shared by all causes that never happen.
   const never = estimate(hasCalls ? 0 : null, 'exact', method);
   // An error in the ratio of the failures hardly changes that of the answers when there are few.
-  const answered = ignored || outcome.ok === 0 ? outcome.accuracy : answeredAccuracy(outcome);
+  const answered =
+    ignored || outcome.ok === 0 ? outcome.accuracy : better(outcome.accuracy, accuracyOf(Math.max(1e-9, outcome.doubt / outcome.ok)));
+  const ratioAccuracy = (ratio: number): Accuracy =>
+    ignored ? 'rough' : better(outcome.accuracy, worse('fair', accuracyOf(outcome.doubt / ratio)));
+  const failures = ratioAccuracy(1 - outcome.ok);
   return {
     arrivalRate: estimate(rate, rateAccuracy, 'traffic equations'),
     throughput: estimate(rate * outcome.ok, worse(answered, rateAccuracy), method),
     inFlight: estimate(
       rate * times.busy,
-      worse(isEndless ? 'fair' : accuracyOf(combined(quality.mean)), rateAccuracy),
+      worse(
+        isEndless ? 'fair' : accuracyOf(meanError(quality, times.queues)),
+        worse(rateAccuracy, times.isUnbounded ? 'exact' : better(answered, 'fair')),
+      ),
       `${method}; Little's law`,
     ),
     latency:
@@ -228,9 +245,13 @@ function computeMeasure({ times, outcome: ended, rate, rateAccuracy: offered, ig
         : latency,
     errors: byCause((cause) => {
       const failed = outcome.failed[cause] ?? 0;
-      if (hasCalls && failed > ROUNDING) return estimate(failed, outcome.accuracy, method);
+      if (hasCalls && failed > ROUNDING) return estimate(failed, ratioAccuracy(failed), method);
       return (causes & (1 << cause)) === 0 ? never : { ...never, accuracy: 'rough' };
     }),
+    failures:
+      failures === 'rough' && !ignored && outcome.ok < 1 - ROUNDING
+        ? { accuracy: failures, margin: rounded(Math.max(MIN_FAILURE_MARGIN * outcome.ok, outcome.doubt / (1 - outcome.ok))) }
+        : { accuracy: failures },
     availability: estimate(
       hasCalls ? outcome.ok : null,
       answered,
@@ -246,14 +267,6 @@ function computeMeasure({ times, outcome: ended, rate, rateAccuracy: offered, ig
   };
 }
 
-/** Factor by which a rough ratio of rare failures may be too low. */
-const RARE_FAILURE_FACTOR = 4;
-
-function answeredAccuracy({ ok, accuracy }: Outcome): Accuracy {
-  const error = (limitOf(accuracy) * (1 - ok)) / ok;
-  return accuracyOf(accuracy === 'rough' ? Math.max(error, Math.min(limitOf('fair'), RARE_FAILURE_FACTOR * error)) : error);
-}
-
 /** Measures each owner over all calls that reach it, weighted with the rate of their tries. */
 function ownerMeasures({ network, traffic, times, closed }: Solved, methods: Methods, ignored: IgnoredGuards): CallMeasure[] {
   const calls: { call: Call; rate: number; accuracy: Accuracy }[][] = [];
@@ -264,10 +277,11 @@ function ownerMeasures({ network, traffic, times, closed }: Solved, methods: Met
     if (others) others.push(reached);
     else calls[call.owner] = [reached];
   }
-  return network.owners.map((_, owner) => {
+  return network.owners.map((name, owner) => {
     const reached = calls[owner] ?? [];
     const rate = reached.reduce((sum, each) => sum + each.rate, 0);
-    if (rate === 0) return noCalls('no calls');
+    const unknown = rate === 0 ? ignored.unknownCalls(name) : null;
+    if (rate === 0) return unknown === null ? noCalls('no calls') : withIgnored(noCalls('no calls'), unknown);
     const parts = reached.map(({ call, rate: part }) => ({ call, weight: part / rate }));
     const [only] = reached;
     const isIgnored = reached.some(({ call }) => ignored.affects(call));
@@ -278,7 +292,7 @@ function ownerMeasures({ network, traffic, times, closed }: Solved, methods: Met
           ? traffic.outcomes.ofCall(only.call).attempt
           : mixOutcomes(parts.map(({ call, weight }) => [weight, traffic.outcomes.ofCall(call).attempt])),
       rate,
-      rateAccuracy: reached.reduce<Accuracy>((all, { accuracy }) => worse(all, accuracy), 'exact'),
+      rateAccuracy: reached.reduce<Accuracy>((all, { accuracy }) => worse(all, accuracy), closed.accuracy),
       ignored: isIgnored,
       feature: isIgnored ? reached.reduce<string | null>((found, { call }) => found ?? ignored.mainFeature(call), null) : null,
       causes: isIgnored ? reached.reduce((all, { call }) => all | possibleCauses(network, call), 0) : 0,
@@ -286,66 +300,6 @@ function ownerMeasures({ network, traffic, times, closed }: Solved, methods: Met
       method: closed.method ?? methods.of(...parts.map(({ call }) => call.body)),
     });
   });
-}
-
-/**
- * Measures by the solved station, which stays the same object for the same load. The key contains the rate and the accuracy of the load.
- */
-const stationCache = new WeakMap<
-  Served,
-  { readonly key: readonly [number, Accuracy, Accuracy, string]; readonly measure: StationMeasure }
->();
-
-function stationMeasure({ network, traffic, closed }: Solved, station: number): StationMeasure {
-  const served = traffic.stations[station];
-  const offered = traffic.offered[station];
-  if (!served || !offered) {
-    const none = estimate(null, 'exact', 'no such station');
-    return { arrivalRate: none, utilisation: none, queueLength: none, wait: none, imbalance: none };
-  }
-  const { rate } = offered;
-  const rateAccuracy = worse(accuracyOf(offered.error), closed.accuracy);
-  // Closed sources that are solved by their rates have the waits of open queues.
-  const isSolved =
-    (closed.accuracy === 'exact' || traffic.fixed.get(station) === served) &&
-    !served.ignoresCodel &&
-    (offered.shed?.accuracy ?? 'exact') === 'exact';
-  const accuracy = worse(accuracyOf(isSolved ? waitError('mean', served, offered) : 1), rateAccuracy);
-  const carried = network.stations[station]?.breakdowns
-    ? accuracy
-    : worse(
-        served.ignoresCodel ? worse(rateAccuracy, 'fair') : rateAccuracy,
-        accuracyOf(served.loss * limitOf(lossAccuracy(served, offered))),
-      );
-  const method = closed.method ?? 'traffic equations';
-  const before = stationCache.get(served);
-  if (before) {
-    const [oldRate, oldKnown, oldCarried, oldMethod] = before.key;
-    if (
-      oldRate === rate &&
-      oldKnown === rateAccuracy &&
-      oldCarried === carried &&
-      oldMethod === method &&
-      before.measure.wait.accuracy === accuracy
-    )
-      return before.measure;
-  }
-  const measure: StationMeasure = {
-    arrivalRate: estimate(rate, rateAccuracy, method),
-    utilisation: estimate(served.utilisation, carried, served.unserved > 0 ? served.method : 'utilisation law'),
-    queueLength: estimate(served.queueLength, accuracy, served.method),
-    wait: estimate(rate > 0 ? served.meanWait : null, accuracy, served.method),
-    imbalance: estimate(served.imbalance, served.imbalance === 1 ? 'exact' : 'close', served.method),
-  };
-  stationCache.set(served, { key: [rate, rateAccuracy, carried, method], measure });
-  return measure;
-}
-
-/** Names the ignored feature in the estimates of a station that depend on its load. */
-function withUnknownLoad(measure: StationMeasure, ignores: string | null): StationMeasure {
-  if (ignores === null) return measure;
-  const { utilisation, queueLength, wait } = measure;
-  return { ...measure, utilisation: { ...utilisation, ignores }, queueLength: { ...queueLength, ignores }, wait: { ...wait, ignores } };
 }
 
 /** Returns measurements without values and with an error. Every list has its normal length and every value is null. */

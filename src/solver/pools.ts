@@ -1,31 +1,44 @@
-import { awaitedDemand, type Network, type Pool, type Step } from '../network/index.js';
-import { worse } from './latency-distribution.js';
+import { awaitedDemand, handlingTime, type Call, type Network, type Pool } from '../network/index.js';
 import { meanTime, timeVariation, type State } from './mean-time.js';
 import { withFirstWait } from './stations/batches.js';
-import { erlangB, erlangC } from './stations/erlang.js';
-import { FREE, type PoolWait } from './stations/pool-wait.js';
+import { erlangC } from './stations/erlang.js';
+import { FREE, poolWaitOf, type PoolWait } from './stations/pool-wait.js';
+import { burstSize } from './stations/arrivals.js';
+import { burstLoss, independentLoss, poolOf, poolOfIndependentCalls, queuePeaks, type PoolCalls } from './stations/pool-queue.js';
+import { limitFirstWait, limitWait, parallelCalls, probabilityOfQueue, withLimitedVariation } from './stations/pooled-waits.js';
 import { ratesByUsers } from './stations/mean-value-analysis.js';
-import type { BatchWaits, Offered, Served } from './stations/offered-load.js';
+import type { Offered, Served } from './stations/offered-load.js';
 import { admitted, withDoubt, withLimit, type Stream } from './stations/stream.js';
 import { dispersionOf } from './stations/dispersion.js';
 import { waitProbability } from './stations/station.js';
-import type { Pattern } from './stations/dispersion.js';
 
 /** Rejection ratio of a pool without waiting places, below which calls practically never wait for a connection. */
 const NEGLIGIBLE_REJECTIONS = 1e-4;
+/** Rejection ratio of such a pool from which it shortens the queue of a station. */
+const VISIBLE_REJECTIONS = 1e-3;
 /** Maximum number of steps for the throughput of a pool's station with every number of connections in use. */
 const MAX_STEPS = 200_000;
 /** Relative change of the wait at a pool that has no visible effect. */
 const SMALL_CHANGE = 1e-4;
+/** Seconds for which a call without a timeout holds a connection behind an overloaded station. */
+const MAX_HOLD = 3600;
+/** Ratio of the time of a call below which its wait at the busiest station does not change how many calls a pool rejects. */
+const SHORT_WAIT = 0.02;
 /** Size below which a pool shortens the queues of all its stations, not only that of the busiest. */
 const SMALL_POOL = 16;
+/** Possible errors of the time for which a call holds its connection: as a ratio of all of it, and of the waits in it. */
+const WORK_ERROR = 0.01;
+const WAIT_ERROR = 0.3;
+/** Possible error of the peaks of arrivals that are not Poisson, as a ratio of their rate. */
+const PATTERN_ERROR = 0.04;
 
 /** Calls that hold connections of a pool. */
 interface PoolLoad {
   rate: number;
-  /** Rate × squared coefficient of variation of the interarrival times. */
-  variability: number;
-  readonly calls: { readonly body: Step; readonly rate: number; readonly pattern: Pattern; readonly together: number }[];
+  /** `most` is the largest number of these calls at once. */
+  readonly calls: { readonly call: Call; readonly rate: number; readonly stream: Stream; readonly most: number }[];
+  /** Calls of a schedule that reach a pool without waiting places together. They are not part of the other fields. */
+  readonly bursts: { readonly call: Call; readonly rate: number; readonly size: number }[];
 }
 
 /** The state of the network that the time of a call depends on. */
@@ -75,18 +88,23 @@ export class Pools {
 
   /** Resets the load before a new round. */
   reset(): void {
-    if (this.pools.length > 0) this.loads = this.pools.map(() => ({ rate: 0, variability: 0, calls: [] }));
+    if (this.pools.length > 0) this.loads = this.pools.map(() => ({ rate: 0, calls: [], bursts: [] }));
   }
 
-  /** Adds calls to the load of a pool. Returns those that get a connection. */
-  enter(pool: number, body: Step, stream: Stream): Stream {
+  /** Adds calls to the load of a pool. Returns those that get a connection. `callers` is the number of those who send them one by one. */
+  enter(pool: number, call: Call, stream: Stream, callers: number): Stream {
     const { rate } = stream;
     const load = this.loads[pool];
     if (!load) return stream;
-    load.rate += rate;
-    load.variability += rate * dispersionOf(stream, Infinity);
-    load.calls.push({ body, rate, pattern: stream.pattern, together: stream.batch?.size ?? 1 });
-    const found = this.waits[pool] ?? FREE;
+    const { pattern, batch } = stream;
+    const source = this.network.sources[pattern.source];
+    const rejects = this.pools[pool]?.waiting === 0;
+    if (rejects && batch?.spread === 0 && source && burstSize(source) > 1) load.bursts.push({ call, rate, size: batch.size });
+    else {
+      load.rate += rate;
+      load.calls.push({ call, rate, stream, most: (batch?.size ?? 1) * Math.min(callers, pattern.limit) });
+    }
+    const found = poolWaitOf(this.waits, call);
     if (found === FREE) return stream;
     const size = this.pools[pool]?.size ?? 1;
     const full = waitProbability(found.wait, 1);
@@ -100,6 +118,13 @@ export class Pools {
     return this.loads[pool]?.rate ?? 0;
   }
 
+  /** Calls per second that leave a pool while all its connections are in use. */
+  capacityOf(pool: number): number {
+    return (
+      (this.rateOf(pool) * (1 - (this.waits[pool]?.loss ?? 0)) * (this.pools[pool]?.size ?? 0)) / Math.max(1e-9, this.inUse[pool] ?? 0)
+    );
+  }
+
   /** Keeps the present waits. A queue that holds many of the users of closed sources varies only as much as the number of the others. */
   fix(users: number, sources: readonly number[]): void {
     this.isFixed = true;
@@ -108,7 +133,7 @@ export class Pools {
       if (
         found.wait.type !== 'exponential' ||
         queue <= 1 ||
-        !this.loads[pool]?.calls.every(({ pattern }) => sources.includes(pattern.source))
+        !this.loads[pool]?.calls.every(({ stream }) => sources.includes(stream.pattern.source))
       )
         return;
       this.waits[pool] = { ...found, wait: { ...found.wait, scv: 1 / (1 + queue ** 2 / users) } };
@@ -116,18 +141,23 @@ export class Pools {
   }
 
   /** Solves all pools, and limits the waits at their stations. Returns the largest change. */
-  settle(traffic: Load): number {
+  settle(traffic: Load, isDamped: boolean): number {
     if (this.isFixed) return 0;
     let change = 0;
     this.pools.forEach((pool, index) => {
       const load = this.loads[index];
       const before = this.waits[index] ?? FREE;
-      const now = load && load.rate > 0 ? this.solve(index, pool, load, traffic) : FREE;
+      this.inUse[index] = 0;
+      const single = load && load.rate > 0 ? this.solve(index, pool, load, traffic) : FREE;
+      const all = load && load.bursts.length > 0 ? this.withBursts(index, single, load, traffic) : single;
+      // Rejections shorten the calls that remain, which lowers the rejections. Half steps damp that.
+      const now = isDamped && all.loss > 0 ? { ...all, loss: (all.loss + before.loss) / 2 } : all;
       this.waits[index] = now;
       const wait = Math.abs(now.meanWait - before.meanWait);
       change = Math.max(
         change,
         Math.abs(now.loss - before.loss),
+        ...(load?.bursts ?? []).map(({ call }) => Math.abs((now.bursts?.get(call)?.loss ?? 0) - (before.bursts?.get(call)?.loss ?? 0))),
         Math.abs(now.unserved - before.unserved),
         wait > SMALL_CHANGE * now.meanWait ? wait / now.meanWait : 0,
       );
@@ -142,46 +172,87 @@ export class Pools {
     const served = present && (this.unlimited.get(present) ?? present);
     const open = busiest ? openWait(load.rate, busiest) : 0;
     // Separate queues wait longer than M/M/c, also while connections are free.
-    const isSplit =
-      busiest &&
-      this.network.stations[busiest.index]?.queueing === 'per_replica' &&
-      (this.network.stations[busiest.index]?.replicas ?? 1) > 1;
+    const station = this.network.stations[busiest?.index ?? -1];
+    const queues = station?.queueing === 'per_replica' ? station.replicas : 1;
     const longer =
-      isSplit && served && open < Infinity
+      busiest && queues > 1 && served && open < Infinity
         ? Math.min(Math.max(0, served.meanWait - open / busiest.visits), (0.5 * busiest.service * (size - 1)) / busiest.servers)
         : 0;
     const held =
       withoutWait(busiest?.index ?? -1, traffic, () => holdTime(load, this.withoutOverload(traffic))) + longer * (busiest?.visits ?? 0);
-    const calls = load.rate * (held + open);
-    this.inUse[index] = Math.min(size, calls);
-    if (calls < size && erlangB(size, calls) < NEGLIGIBLE_REJECTIONS) return FREE;
-    // Smaller pools before this one keep it from filling.
-    if (load.calls.reduce((sum, { pattern, together }) => sum + together * pattern.limit, 0) <= size) return FREE;
-    // The loss without waiting places does not depend on the distribution of the time.
-    if (waiting === 0) return { ...FREE, loss: erlangB(size, Math.min(1e9, calls)), accuracy: 'fair' };
-    const services = load.calls.reduce((sum, { body, rate }) => sum + (rate / load.rate) * timeVariation(body), 0);
-    const variation = (services + load.variability / load.rate) / 2;
-    const limited =
-      busiest && held < Infinity && size * busiest.servers <= MAX_STEPS ? limitedStation(load.rate, held, size, busiest) : null;
-    if (!busiest || !limited) return general(load.rate, held, size, variation);
-    this.inUse[index] = limited.inside;
-    const offered = traffic.offered[busiest.index];
-    if (served && offered) {
-      const within = Math.max(0, limited.inside / limited.rate - held);
-      // Where the pool removes little of the wait of M/M/c, it removes little of the real one.
-      const kept = open > 0 && served.meanWait < Infinity ? Math.min(1, within / open) ** 4 : 0;
-      const batches = parallelCalls(served, offered);
-      const now = batches
-        ? limitFirstWait(served, offered, batches, within)
-        : limitWait(served, offered, (1 - kept) * (longer + within / busiest.visits) + (kept > 0 ? kept * served.meanWait : 0));
-      this.unlimited.set(now, served);
-      // Several pools may limit one station.
-      if (now.meanWait < present.meanWait || this.limitedBy[busiest.index] === index) {
-        traffic.stations[busiest.index] = now;
-        this.limitedBy[busiest.index] = index;
-      }
+    const busy = load.rate * (held + open);
+    this.inUse[index] = Math.min(size, busy);
+    // Smaller pools or few consumers before this one keep it from filling.
+    if (load.calls.reduce((sum, { most }) => sum + most, 0) <= size) return FREE;
+    const offered = traffic.offered[busiest?.index ?? -1];
+    const calls: PoolCalls = {
+      rate: load.rate,
+      size,
+      places: waiting,
+      arrivals: meanOver(load, ({ stream }) => (waiting === 0 ? dispersionWithin(stream, held) : dispersionOf(stream, Infinity))),
+      services: meanOver(load, ({ call }) => timeVariation(call.body)),
+      arrivalError: meanOver(load, ({ stream }) => arrivalError(stream)),
+      error: holdError(load, held + Math.min(open, held), traffic),
+    };
+    const queued = waiting !== null && served && offered ? probabilityOfQueue(served, offered, size - load.rate * held) : 0;
+    if (busy < size && Math.max(queued, independentLoss(calls, held + open)) < NEGLIGIBLE_REJECTIONS) return FREE;
+    const matters = waiting === null || open + queued * held > SHORT_WAIT * held || queued > independentLoss(calls, held + open);
+    if (!busiest || !served || !offered || !matters || !(held < Infinity) || size * busiest.servers > MAX_STEPS) {
+      const { inside, wait } = poolOfIndependentCalls(calls, waiting !== null && open < Infinity ? held + open : held);
+      this.inUse[index] = inside;
+      return wait;
     }
-    return limited.wait(variation);
+    const limited = poolOf(calls, ratesAt(busiest, size, held), waiting === null ? 1 : queuePeaks(calls, offered, served, open / held));
+    this.inUse[index] = limited.inside;
+    if (waiting === 0 && limited.wait.loss < VISIBLE_REJECTIONS) return limited.wait;
+    const within = Math.max(0, limited.inside / limited.rate - held);
+    // Where the pool removes little of the wait of M/M/c, it removes little of the real one.
+    const kept = open > 0 && served.meanWait < Infinity ? Math.min(1, within / open) ** 4 : 0;
+    const batches = parallelCalls(served, offered);
+    const shorter = batches
+      ? limitFirstWait(served, offered, batches, within)
+      : limitWait(served, offered, (1 - kept) * (longer + within / busiest.visits) + (kept > 0 ? kept * served.meanWait : 0));
+    const elsewhere = limited.rate * Math.max(0, held - busiest.visits * busiest.service);
+    const crowd = { full: (limited.inside - elsewhere) / Math.max(1e-9, size - elsewhere), elsewhere, queues };
+    const now = shorter === served ? served : withLimitedVariation(shorter, offered, crowd);
+    this.unlimited.set(now, served);
+    // Several pools may limit one station.
+    if (now.meanWait < present.meanWait || this.limitedBy[busiest.index] === index) {
+      traffic.stations[busiest.index] = now;
+      this.limitedBy[busiest.index] = index;
+    }
+    return limited.wait;
+  }
+
+  /** Adds bursts to a pool. A burst gets the free connections, and other calls find none until the first of its calls ends. */
+  private withBursts(index: number, single: PoolWait, load: PoolLoad, traffic: Load): PoolWait {
+    const size = this.pools[index]?.size ?? 1;
+    const inside = this.inUse[index] ?? 0;
+    const bursts = new Map<Call, PoolWait>();
+    let blocked = 0;
+    for (const { call, rate, size: burst } of load.bursts) {
+      const loss = burstLoss(burst, size, inside);
+      const held = Math.min(call.timeout ?? MAX_HOLD, meanTime(traffic, call.body));
+      const spread = Math.min(1, Math.sqrt(timeVariation(call.body)));
+      bursts.set(call, loss < NEGLIGIBLE_REJECTIONS ? FREE : { ...FREE, loss, accuracy: loss > 0.3 ? 'fair' : 'rough', error: 0.4 });
+      // Later calls take the places of those that have ended for some time.
+      const drain = held * (1 - spread + spread / Math.max(1, (1 - loss) * burst - load.rate * held));
+      blocked += Math.min(1, 10 * loss) * (rate / burst) * drain;
+      this.inUse[index] = Math.min(size, (this.inUse[index] ?? 0) + rate * (1 - loss) * held);
+    }
+    if (blocked < NEGLIGIBLE_REJECTIONS * 1e-2 || blocked < 0.05 * single.loss) return { ...single, bursts };
+    return { ...single, bursts, loss: single.loss + (1 - single.loss) * Math.min(1, blocked), accuracy: 'rough', error: 0.4 };
+  }
+
+  /** Ratio of all calls that a pool rejects. */
+  lossOf(pool: number): number {
+    const { rate = 0, bursts = [] } = this.loads[pool] ?? {};
+    const all = bursts.reduce((sum, burst) => sum + burst.rate, rate);
+    const lost = bursts.reduce(
+      (sum, burst) => sum + burst.rate * poolWaitOf(this.waits, burst.call).loss,
+      rate * (this.waits[pool]?.loss ?? 0),
+    );
+    return all > 0 ? lost / all : 0;
   }
 
   /** The state without endless waits at pools. A pool around an overloaded one lets in fewer calls, which may end that overload. */
@@ -200,8 +271,8 @@ export class Pools {
   /** The station with the least spare capacity for the calls of a pool. `through` is the ratio of them that got a connection until now. */
   private bottleneck({ rate, calls }: PoolLoad, through: number, traffic: Load): Bottleneck | null {
     const demands = new Map<number, { visits: number; work: number }>();
-    for (const { body, rate: part } of calls)
-      for (const [index, demand] of awaitedDemand(body, (store) => traffic.stores[store]?.hitRatio ?? 0)) {
+    for (const { call, rate: part } of calls)
+      for (const [index, demand] of awaitedDemand(call.body, (store) => traffic.stores[store]?.hitRatio ?? 0)) {
         const sum = demands.get(index) ?? { visits: 0, work: 0 };
         sum.visits += (part / rate) * demand.rate;
         sum.work += (part / rate) * demand.work;
@@ -211,8 +282,9 @@ export class Pools {
     let highest = 0;
     for (const [index, { visits, work }] of demands) {
       const station = this.network.stations[index];
-      if (!station || work === 0 || station.capacity !== null || (station.discipline ?? 'fifo') !== 'fifo') continue;
-      const all = station.replicas * station.servers;
+      if (!station || work === 0 || station.capacity !== null || station.isPooled || (station.discipline ?? 'fifo') !== 'fifo') continue;
+      // The busiest replica limits the calls of all.
+      const all = (station.replicas * station.servers) / (traffic.stations[index]?.imbalance ?? 1);
       const own = through * rate * work;
       const others = Math.max(0, (traffic.offered[index]?.work ?? 0) - own);
       // The pool does not limit the queue of requests that do not pass it.
@@ -253,79 +325,39 @@ function openWait(rate: number, { visits, servers, service, stretch }: Bottlenec
   return load < servers ? visits * stretch + (visits * erlangC(servers, load) * service) / (servers - load) : Infinity;
 }
 
+/** Mean of a value over the calls of a pool. */
+function meanOver({ rate, calls }: PoolLoad, read: (calls: PoolLoad['calls'][number]) => number): number {
+  return calls.reduce((sum, each) => sum + (each.rate / rate) * read(each), 0);
+}
+
 /** Mean time that a call holds its connection. */
-function holdTime({ rate, calls }: PoolLoad, traffic: State): number {
-  return calls.reduce((sum, { body, rate: part }) => sum + (part / rate) * meanTime(traffic, body), 0);
+function holdTime(load: PoolLoad, traffic: State): number {
+  return meanOver(load, ({ call }) => Math.min(call.timeout ?? Infinity, meanTime(traffic, call.body)));
 }
 
-/** A pool whose calls take the same time however many there are: M/G/c. */
-function general(rate: number, held: number, size: number, variation: number): PoolWait {
-  const load = rate * held;
-  if (!(load < size)) return { ...FREE, wait: { type: 'endless' }, meanWait: Infinity, unserved: 1 - size / load, accuracy: 'rough' };
-  const probability = erlangC(size, load);
-  const meanIfAny = (held * variation) / (size - load);
-  return waiting(probability, meanIfAny);
+/** Possible error of that time, as a ratio of it. Most of it comes from the waits on the way. */
+function holdError(load: PoolLoad, held: number, { stores }: State): number {
+  const working = meanOver(load, ({ call }) => handlingTime(call, (store) => stores[store]?.hitRatio ?? 0));
+  return WORK_ERROR + WAIT_ERROR * Math.max(0, 1 - working / held);
 }
 
-function waiting(probability: number, meanIfAny: number): PoolWait {
-  return { ...FREE, wait: { type: 'exponential', probability, mean: meanIfAny }, meanWait: probability * meanIfAny, accuracy: 'rough' };
+/** Index of dispersion of a stream over the time of a call, with the calls that arrive together. */
+function dispersionWithin(stream: Stream, seconds: number): number {
+  const { batch } = stream;
+  return dispersionOf(stream, seconds) + (batch ? (batch.size - 1) / (1 + batch.spread / seconds) : 0);
 }
 
-interface Limited {
-  /** Calls per second that get a connection, and mean number of connections in use. */
-  readonly rate: number;
-  readonly inside: number;
-  wait(variation: number): PoolWait;
+/** Possible error of the peaks of a stream, as a ratio of its rate. */
+function arrivalError({ poisson, error, pattern }: Stream): number {
+  return (poisson ? 0 : PATTERN_ERROR) + error / 2 + WAIT_ERROR * pattern.doubt;
 }
 
-/**
- * A pool of `size` connections for calls that visit a station and take `held` seconds without waiting there. `ratesByUsers` gives the calls
- * per second that are completed with each number of connections in use.
- */
-function limitedStation(rate: number, held: number, size: number, { visits, servers, service, stretch }: Bottleneck): Limited {
-  const rates = ratesByUsers(size, Math.max(0, held - visits * (service - stretch)), { visits, service, servers: Math.min(size, servers) });
-  const most = rates[size] ?? 0;
-  if (rate >= most) {
-    const endless: PoolWait = { ...FREE, wait: { type: 'endless' }, meanWait: Infinity, unserved: 1 - most / rate, accuracy: 'rough' };
-    return { rate: most, inside: size, wait: () => endless };
-  }
-  // Probabilities relative to that of all connections in use without a waiting call.
-  const all = 1 / (1 - rate / most);
-  let total = all;
-  let inside = size * all;
-  for (let users = size - 1, weight = 1; users >= 0 && weight > 1e-12; users--) {
-    weight *= (rates[users + 1] ?? 0) / rate;
-    total += weight;
-    inside += users * weight;
-  }
-  return { rate, inside: inside / total, wait: (variation) => waiting(all / total, variation / (most - rate)) };
-}
-
-/** Replaces the wait at a station with one of this mean. */
-function limitWait(served: Served, offered: Offered, meanWait: number): Served {
-  if (0.98 * served.meanWait <= meanWait) return served;
-  const probability = served.wait.type === 'exponential' ? served.wait.probability : Math.max(1e-9, served.utilisation);
-  return {
-    ...served,
-    unserved: 0,
-    wait: meanWait > 0 ? { type: 'exponential', probability, mean: meanWait / probability } : { type: 'none' },
-    meanWait,
-    waitsByRequest: {},
-    queueLength: offered.rate * meanWait,
-    accuracy: meanWait < 0.8 * served.meanWait ? 'rough' : worse(served.accuracy, 'fair'),
-    tail: 'rough',
-    errors: null,
-    method: `${served.method}, limited by a pool`,
-  };
-}
-
-/** The waits of parallel calls at a station. Undefined without such calls. They wait for each other however small a pool is. */
-function parallelCalls(served: Served | undefined, offered: Offered | undefined): BatchWaits | undefined {
-  return offered?.isPeriodic === false && !offered.overflow ? served?.waitsByRequest?.batches : undefined;
-}
-
-/** Limits the time for which parallel calls wait for those of other requests. */
-function limitFirstWait(served: Served, offered: Offered, batches: BatchWaits, seconds: number): Served {
-  const limited = limitWait(served, offered, Math.max(0, served.meanWait - batches.single.meanWait + seconds));
-  return limited === served ? served : { ...limited, waitsByRequest: { batches: withFirstWait(batches, seconds) } };
+/** Calls per second that are completed with each number of connections in use, when they visit a station and take `held` seconds without waiting there. */
+function ratesAt({ visits, servers, service, stretch }: Bottleneck, size: number, held: number): (inside: number) => number {
+  // Visits that take longer than the whole call are parallel, and each takes several servers.
+  const width = Math.max(1, (visits * (service - stretch)) / held);
+  const groups = Math.max(1, Math.round(servers / width));
+  const station = { visits: (visits * groups) / servers, service, servers: Math.min(size, groups) };
+  const rates = ratesByUsers(size, Math.max(0, held - station.visits * (service - stretch)), station);
+  return (inside) => rates[inside] ?? 0;
 }

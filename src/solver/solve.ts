@@ -6,8 +6,6 @@ import { measure, unsolved } from './measure.js';
 import { withScaledReplicas } from './stations/scaling.js';
 import { withSlowdown } from './slowdown.js';
 import { openRatio, findStorms, recoveryOf } from './retry-storms.js';
-import { NO_FAILURES } from './step-outcome.js';
-import type { InTime } from './call-outcomes.js';
 import { Traffic } from './traffic.js';
 import { notesOf } from './notes.js';
 import { programFacts } from './program.js';
@@ -52,7 +50,7 @@ export function solve(design: Network, experiment: Experiment): Measurements {
   if (expectedStorms.length + interruptedStorms.length > 0) {
     // Two states are self-consistent. Starting with all calls late finds the one with the storm.
     for (const call of expectedStorms.flatMap(({ calls }) => calls)) {
-      if (call.timeout !== null) traffic.outcomes.inTime.set(call, { ok: 0, failed: NO_FAILURES, error: 0 });
+      if (call.timeout !== null) traffic.outcomes.inTime.set(call, { answers: 0, failures: 0, error: 0 });
       if (call.hedgeAfter !== undefined) traffic.outcomes.hedges.set(call, 1);
     }
     traffic.outcomes.clearCache();
@@ -115,34 +113,29 @@ function applyTimeouts(network: Network, traffic: Traffic, times: CallTimes): nu
   }
   for (const { call, inTime } of cut) {
     const before = traffic.outcomes.inTime.get(call);
-    const outcome = traffic.outcomes.of(call.body);
-    const failing = outcome.failed.reduce((sum, each) => sum + each, 0);
-    const share = failing > 0 ? Math.min(1, inTime.failed / failing) : 0;
-    const now: InTime = {
-      ok: inTime.ok,
+    const outcome = traffic.outcomes.untimed(call);
+    // The latencies lack the requests that an overloaded station answers after ever longer waits.
+    const answers = inTime.isUnbounded ? ratioOf(inTime.ok, outcome.ok) : ratioOf(inTime.ok, inTime.okInAll);
+    const failures = ratioOf(inTime.failed, inTime.isUnbounded ? 1 - outcome.ok - outcome.unserved : inTime.failedInAll);
+    change = Math.max(change, Math.abs(answers - (before?.answers ?? 1)) * outcome.ok);
+    // From the second round on the step is halved, so that a call between two solutions converges.
+    traffic.outcomes.inTime.set(call, {
+      answers: (answers + (before?.answers ?? answers)) / 2,
+      failures: (failures + (before?.failures ?? failures)) / 2,
       error: inTime.error,
       recovery: call.retries > 0 && inTime.ok + inTime.failed < 1 - 1e-6 ? recoveryOf(network, traffic, call) : 1,
-      failed: failing > 0 ? outcome.failed.map((each) => each * share) : NO_FAILURES,
-    };
-    const old = before?.ok ?? outcome.ok;
-    change = Math.max(change, Math.abs(now.ok - old));
-    // From the second round on the step is halved, so that a call between two solutions converges.
-    traffic.outcomes.inTime.set(
-      call,
-      before
-        ? {
-            ...now,
-            ok: (now.ok + before.ok) / 2,
-            failed: now.failed.map((each, cause) => (each + (before.failed[cause] ?? 0)) / 2),
-          }
-        : now,
-    );
+    });
   }
   return change;
 }
 
+/** A part of a probability as a ratio of it. 1 when there is nothing to take a part of. */
+function ratioOf(part: number, whole: number): number {
+  return whole > 1e-15 ? Math.min(1, part / whole) : 1;
+}
+
 /** All values that times are computed from. */
-function states({ stations, offered, stores, admission }: Traffic): Float64Array {
+function states({ stations, offered, stores, admission, pools }: Traffic): Float64Array {
   return Float64Array.from([
     ...stations.flatMap(({ meanWait, loss, unserved }, index) => {
       const service = (offered[index]?.work ?? 0) / Math.max(1e-300, offered[index]?.rate ?? 0);
@@ -150,6 +143,7 @@ function states({ stations, offered, stores, admission }: Traffic): Float64Array
     }),
     ...stores.map(({ hitRatio }) => hitRatio),
     ...admission.refusals,
+    ...pools.waits.map(({ loss }) => loss),
   ]);
 }
 

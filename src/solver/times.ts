@@ -1,13 +1,13 @@
 import type { Call, Network, Program, Step } from '../network/index.js';
 import { summary, type Summary } from './estimates.js';
-import { Latencies, meanOf } from './latency.js';
+import { Latencies } from './latency.js';
 import { Curve } from './distributions/curve.js';
 import type { Lattice } from './distributions/lattice.js';
 import { programFacts } from './program.js';
 import { Fingerprint } from './cache/fingerprint.js';
 import { CallFingerprints } from './cache/call-fingerprints.js';
 import { FingerprintCache } from './cache/fingerprint-cache.js';
-import { QualityBlend, type Quality, type LatencyDistribution } from './latency-distribution.js';
+import { meanOf, QualityBlend, type Quality, type Timely, type LatencyDistribution } from './latency-distribution.js';
 import type { Traffic } from './traffic.js';
 
 /** Results about the duration of calls. They remain after the distributions are released. */
@@ -19,14 +19,6 @@ export interface Times {
   readonly isUnbounded: boolean;
   /** Mean seconds that a request stays inside. Infinity when it grows without limit. */
   readonly busy: number;
-}
-
-/** Ratios of the tries of a call with a timeout that succeed and that fail before it. */
-interface InTime {
-  readonly ok: number;
-  readonly failed: number;
-  /** Possible error of the latencies, as a ratio. */
-  readonly error: number;
 }
 
 interface Part {
@@ -47,7 +39,7 @@ const DEFAULT_THRESHOLD = 0.5;
 
 const timesCache = new FingerprintCache<Times>();
 const attemptCache = new FingerprintCache<Answered>();
-const inTimeCache = new FingerprintCache<InTime>();
+const inTimeCache = new FingerprintCache<Timely>();
 const hedgeCache = new FingerprintCache<number>();
 
 /** Times of flows and calls in one state of the traffic. Distributions are computed only for results that are not cached. */
@@ -100,7 +92,7 @@ export class CallTimes {
   }
 
   /** For each call with a timeout in a program, the ratios of tries that succeed and that fail before it. */
-  inTime(body: Step): { readonly call: Call; readonly inTime: InTime }[] {
+  inTime(body: Step): { readonly call: Call; readonly inTime: Timely }[] {
     this.releaseIfFull();
     return programFacts(body).timed.map((call) => ({
       call,

@@ -6,14 +6,13 @@ import {
   type Network,
   type Station,
   type Step,
-  type Store,
   type StoreState,
 } from '../network/index.js';
 import { Consumers } from './consumers.js';
 import { Encounters } from './encounters.js';
 import { IgnoredGuards } from './ignored-guards.js';
 import { arrivesTogether, spreadBy, firstStation, firstStations, isDelay, sameCallees } from './stations/arrivals.js';
-import { meanTime, timeVariation } from './mean-time.js';
+import { StoreLoads } from './store-loads.js';
 import { Admission } from './admission.js';
 import { Outcomes, repeated } from './call-outcomes.js';
 import { Pools } from './pools.js';
@@ -44,11 +43,8 @@ import { lossOf } from './stations/disciplines.js';
 import { superpose } from './stations/superposition.js';
 import { lossAccuracy } from './stations/wait-error.js';
 
-/** Seconds that a load takes at most. An overloaded store never answers, and the caches in front of it then load each value all the time. */
-const MAX_LOAD_TIME = 60;
-
-/** Smallest ratio of loads that succeed. */
-const MIN_LOADED = 1e-3;
+/** Relative change of a load from one round to the next, above which the rounds have found no steady state. */
+const SWING = 0.2;
 
 /** Tries of a call per second, and the accuracy of that rate. */
 interface Tries {
@@ -65,6 +61,8 @@ export class Traffic {
   readonly stores: StoreState[];
   /** Stores whose misses overload something unless they are coalesced. Their rates do not converge. */
   readonly saturating = new Set<number>();
+  /** Stations whose load still changed much in the last round. */
+  readonly swinging = new Set<number>();
   readonly admission: Admission;
   readonly tries = new Map<Call, Tries>();
   readonly ignoredGuards: IgnoredGuards;
@@ -75,6 +73,7 @@ export class Traffic {
   lookupAccuracy: Accuracy[] = [];
   /** Writes and removals per second, by store. */
   changes: { writes: number; removals: number }[] = [];
+  readonly storeLoads = new StoreLoads();
   readonly pools: Pools;
   /** Stations whose machines are chosen by the caller, such as the nodes of a ring. Branches of a fork go to different ones. */
   private readonly spreads: readonly boolean[];
@@ -96,10 +95,6 @@ export class Traffic {
   readonly fixed = new Map<number, Served>();
   /** True when calls that succeeded before may fail now. */
   private mayFail = false;
-  /** Rate, including changes, load time and ratio of successful loads for which each store was solved. */
-  private readonly solvedAt: ({ readonly all: number; readonly loadTime: number; readonly ok: number } | undefined)[] = [];
-  /** The step that loads a missing value, by store. A store with several has about the same time in each. */
-  readonly loads: (Step | undefined)[] = [];
   /**
    * The load for which each station was solved at its first request in a round. Most stations have one calling step, so the following steps
    * already see the load that passes the station.
@@ -166,6 +161,7 @@ export class Traffic {
     if (this.mayFail || !this.outcomes.allSucceed) this.outcomes.clearCache();
     this.resetCounters();
     this.consumers.reset();
+    this.swinging.clear();
     network.sources.forEach((source, index) => {
       const rate = rates[index] ?? 0;
       const accuracy = this.sourceAccuracy[index] ?? 'exact';
@@ -180,9 +176,9 @@ export class Traffic {
       }
     });
     network.stores.forEach((store, index) => {
-      const slow = this.solvedAt[index]?.loadTime ?? 0;
-      this.solveStore(store, index);
-      if (isDamped && store.coalesced === true && slow > 2 * (this.solvedAt[index]?.loadTime ?? 0)) this.saturating.add(index);
+      const slow = this.storeLoads.loadTime(index) ?? 0;
+      this.storeLoads.solve(store, index, this);
+      if (isDamped && store.coalesced === true && slow > 2 * (this.storeLoads.loadTime(index) ?? 0)) this.saturating.add(index);
     });
     let change = Math.max(maxRelativeChange(previousLookups, this.lookups), this.admission.settle(this.offered));
     this.mayFail = network.limiters.length > 0 || this.admission.sheds.length > 0 || this.pools.waits.length > 0;
@@ -192,6 +188,7 @@ export class Traffic {
       if (!this.isSolved(index, offered)) superpose(offered, station);
       const last = before[index];
       const old = last?.work ?? 0;
+      if (isDamped && Math.abs(offered.work - old) > SWING * Math.max(offered.work, old)) this.swinging.add(index);
       // An unchanged load gives an unchanged result.
       if (last && this.fixed.size === 0 && sameLoad(last, offered)) return;
       const overloaded = isDamped ? stillOverloaded(this.stations[index], station, offered) : null;
@@ -213,7 +210,7 @@ export class Traffic {
       if (offered.work !== old) change = Math.max(change, Number.isFinite(offered.work) ? Math.abs(offered.work - old) / offered.work : 1);
     });
     this.settled = this.offered;
-    return Math.max(change, this.consumers.settle(network, this), this.pools.settle(this));
+    return Math.max(change, this.consumers.settle(network, this), this.pools.settle(this, isDamped));
   }
 
   private solveStation(index: number, station: Station, offered: Offered): Served {
@@ -223,29 +220,6 @@ export class Traffic {
   /** Returns true when a station received no further load since it was solved in this round. */
   private isSolved(station: number, offered: Offered): boolean {
     return this.firstOffered[station] === offered && offered.services.length === 1 && offered.batchAhead === 0 && !offered.shed;
-  }
-
-  /** Solves a store again only when its rate has changed. */
-  private solveStore(store: Store, index: number): void {
-    const rate = this.lookups[index] ?? 0;
-    const changes = this.changes[index] ?? { writes: 0, removals: 0 };
-    const all = rate + changes.writes + changes.removals;
-    const solved = this.solvedAt[index];
-    const load = this.loads[index];
-    const ok = load && store.ttl !== null ? Math.max(MIN_LOADED, this.outcomes.of(load).ok) : 1;
-    const loadTime = load ? Math.min(MAX_LOAD_TIME, meanTime(this, load)) / (store.represents ?? 1) : 0;
-    if (
-      solved &&
-      Math.abs(ok - solved.ok) <= 1e-4 &&
-      Math.abs(all - solved.all) <= 1e-6 * all &&
-      Math.abs(loadTime - solved.loadTime) <= 1e-4 * loadTime
-    )
-      return;
-    // A value is missing until one of its loads succeeds, which lowers the hit ratio as much as a shorter TTL.
-    const shortened = ok < 1 - 1e-4 && store.ttl !== null ? { ...store, ttl: store.ttl * ok } : store;
-    const state = storeState(shortened, rate, changes, load && { time: loadTime, variation: timeVariation(load) });
-    this.stores[index] = loadTime >= MAX_LOAD_TIME / (store.represents ?? 1) ? { ...state, accuracy: 'rough' } : state;
-    this.solvedAt[index] = { all, loadTime, ok };
   }
 
   /** Adds the load of a stream to everything on its way. Returns the stream of requests that succeeded. */
@@ -269,8 +243,8 @@ export class Traffic {
       case 'lookup': {
         add(this.lookups, step.store, rate);
         const store = this.network.stores[step.store];
-        this.loads[step.store] ??= step.miss;
-        if (store && this.solvedAt[step.store] === undefined) this.solveStore(store, step.store);
+        this.storeLoads.loads[step.store] ??= step.miss;
+        if (store && this.storeLoads.loadTime(step.store) === undefined) this.storeLoads.solve(store, step.store, this);
         const hit = this.stores[step.store]?.hitRatio ?? 0;
         this.lookupAccuracy[step.store] = worse(this.lookupAccuracy[step.store] ?? 'exact', accuracyOf(stream.error));
         const ratio = this.ignoredGuards.isIgnored(step) ? 'rough' : (this.stores[step.store]?.accuracy ?? 'close');
@@ -401,7 +375,7 @@ export class Traffic {
     const left =
       step.pool === undefined
         ? this.walk(step.body, inside)
-        : withLimit(this.walk(step.body, this.pools.enter(step.pool, step.body, inside)), stream.pattern.limit);
+        : withLimit(this.walk(step.body, this.pools.enter(step.pool, step, inside, this.consumers.present)), stream.pattern.limit);
     if (step.onFailure && fallbackRatio > 0) this.walk(step.onFailure, { ...thinned(stream, fallbackRatio), poisson: false });
     if (tries === 1 && result === SUCCESS) return left;
     return answered(stream, left, result, calm || left.error >= 1 ? left.error : stream.error);

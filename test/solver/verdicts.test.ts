@@ -2,8 +2,46 @@ import { describe, expect, test } from 'vitest';
 import { derive } from '../../src/modelling/metrics/estimate.js';
 import { storeState, type Estimate } from '../../src/network/index.js';
 import { erlangB } from '../../src/solver/stations/erlang.js';
-import { solved, value } from '../kinds/design.js';
+import { figure, solved, value } from '../kinds/design.js';
 import { agrees, network, poisson, run, sequence, store } from '../network/build.js';
+
+describe('margins of solved values', () => {
+  test('a rough cause of rare failures leaves a frequent one its accuracy', async () => {
+    const results = await solved(`users u { rate: 200/s }\napi_gateway g { rate_limit: 100/s }
+      app_server a { time: hyperexponential(mean: 1ms, scv: 4)  queue: 8 }\nflow f { u -> g -> a }`);
+    expect(figure(results, 'flows.f.rejected').accuracy).toBe('rough');
+    expect(figure(results, 'flows.f.errors').accuracy).not.toBe('rough');
+    expect(value(results, 'flows.f.errors')).toBeCloseTo(0.5, 2);
+  });
+
+  test('an upper limit is unknown within the margin of a value, and holds beyond it', async () => {
+    const text = 'users u { rate: 70/s  arrivals: bursty(scv: 4) }\napp_server a { time: constant(10ms) }\nflow f { u -> a }\n';
+    const { value: p99, margin } = figure(await solved(text), 'flows.f.p99');
+    const limits = [-0.01, (margin ?? NaN) - 0.01, (margin ?? NaN) + 0.01].map(
+      (above) => `expect p99(f) < ${(p99 ?? NaN) * (1 + above)}s\n`,
+    );
+    expect((await solved(text + limits.join(''))).expectations.map(({ passed }) => passed)).toEqual([false, null, true]);
+  });
+
+  test('threads that are as many as their calls need leave the verdict to a simulation', async () => {
+    const { expectations } = await solved(`users u { rate: 100/s }\napp_server a { time: 1ms  concurrency: 8  threads: 10 }
+      app_server b { time: 98.7ms  concurrency: 100 }\nflow f { u -> a -> b }\nexpect errors(f) < 1%`);
+    expect(expectations[0]).toMatchObject({ passed: null, reason: expect.stringContaining('how near the load is') as string });
+  });
+
+  test('a circuit breaker that the errors open leaves the latency unknown, and the errors too high', async () => {
+    const { expectations } = await solved(`users u { rate: 100/s }\nload_balancer l { circuit_breaker: { errors: 50% } }
+      app_server a { time: 100ms  queue: 0 }\nflow f { u -> l -> a }\nexpect p99(f) < 9s\nexpect errors(f) < 1%`);
+    expect(expectations.map(({ passed }) => passed)).toEqual([null, false]);
+  });
+
+  test('a rejected parallel call fails the request, also beside one that is retried', async () => {
+    const text = (first: string): string => `users u { rate: 10/s }\napp_server a { time: 1ms }\napp_server d { time: 20ms  queue: 1 }
+      flow f { u -> a\nparallel {\na -> d ${first}\na -> d\n} }`;
+    // M[2]/M/1/2 at ρ = 0.2 for each call: the pair finds the station empty with the probability 1 / (1 + ρ + ρ (1 + ρ)).
+    expect(value(await solved(text('{ retries: 3, backoff: 100ms }')), 'flows.f.errors')).toBeGreaterThan(1 - 1 / 1.44 - 0.01);
+  });
+});
 
 describe('expectations near an overload', () => {
   const SLOW = 'users u { rate: 100/s }\napp_server slow { time: 100ms }\n';

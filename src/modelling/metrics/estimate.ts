@@ -73,12 +73,15 @@ const ROUNDING = 1e-12;
  * Error ratio of calls, 0 to 1: calls that failed, and calls that wait in a queue that grows without end. Without an overload it is the
  * ratio of the failed calls alone.
  */
-export function errorRatio({ availability, errors }: Pick<CallMeasure, 'availability' | 'errors'>): Estimate {
+export function errorRatio({ availability, errors, failures }: Pick<CallMeasure, 'availability' | 'errors' | 'failures'>): Estimate {
   const missing = (answered: number): number => (answered > 1 - ROUNDING ? 0 : 1 - answered);
   const found = derive('1 - availability', [availability], missing);
   // Most requests are answered, so the availability is more accurate than the ratio of the others.
   const causes = Object.values(errors).filter(({ value }) => value !== null && value > 0);
-  return causes.length === 0 ? found : { ...found, accuracy: worst([found, ...causes].map(({ accuracy }) => accuracy)) };
+  if (causes.length === 0) return found;
+  // A cause that the solver knows roughly matters as much as its share of the errors.
+  const { accuracy, margin } = failures ?? { accuracy: worst([found, ...causes].map((each) => each.accuracy)) };
+  return margin === undefined ? { ...found, accuracy } : { ...found, accuracy, margin };
 }
 
 /** Marks an estimate as rough, because one of its inputs is. A simulated value stays `simulated`. */

@@ -42,7 +42,8 @@ export function metricValue(estimate: Estimate, unit: Unit): MetricValue {
   const metric: MetricValue =
     value === Infinity ? { value: null, unbounded: true, ci: null, unit, accuracy, method } : { value, ci, unit, accuracy, method };
   if (estimate.atLeast !== undefined) return { ...metric, atLeast: estimate.atLeast };
-  return ignores === undefined ? metric : { ...metric, ignores };
+  if (ignores !== undefined) return { ...metric, ignores };
+  return estimate.margin === undefined ? metric : { ...metric, margin: estimate.margin };
 }
 
 /** The declaration of a component's kind; the nearest known ancestor's when the catalogue lacks the kind itself. */

@@ -1,5 +1,5 @@
 import { formatQuantity, type Comparison, type Expectation } from '../../model/index.js';
-import { RECURRING_STORMS, type Accuracy } from '../../network/index.js';
+import { CRITICAL_POOL, OPENING_BREAKER, RECURRING_STORMS, type Accuracy } from '../../network/index.js';
 import type { ExpectationResult, MetricValue, Metrics } from '../metrics/results.js';
 
 interface Figures {
@@ -11,7 +11,7 @@ interface Figures {
 /** Metrics that the solver computes with queueing theory. */
 const QUEUEING_METRICS = /^(?:mean|p\d+|errors|availability|apdex|throughput|utilisation|queue_length|in_flight)$/;
 
-/** Possible error of a solved value, as a ratio of it. In random designs, 99 of 100 simulated latencies are below 1.5 times the rough solved one. */
+/** Possible error of a solved value without a margin of its own, as a ratio of it. */
 const MARGINS: Readonly<Record<Accuracy, number>> = { exact: 0, close: 0.02, fair: 0.1, rough: 0.5, simulated: 0 };
 /**
  * A rough ratio of failures depends exponentially on the load, so its logarithm has the error: it may be as high as its own power. Retries
@@ -31,7 +31,7 @@ export function evaluate(expectation: Expectation, figures: Figures, abortedAt?:
   const value =
     found?.unbounded === true || (found?.value === null && timesOutAlways(expectation, figures)) ? Infinity : (found?.value ?? bound);
   const doubt = found === undefined || value === null ? null : doubtAbout(expectation, value, found, figures);
-  const isIgnored = found?.ignores !== undefined && !(value !== null && failsWithoutStorms(expectation, value, found.ignores));
+  const isIgnored = found?.ignores !== undefined && !(value !== null && failsInAnyCase(expectation, value, found.ignores));
   return {
     text: expectation.text,
     ...(value === Infinity ? { value: null, unbounded: true } : { value }),
@@ -58,15 +58,18 @@ export function evaluate(expectation: Expectation, figures: Figures, abortedAt?:
 const LATENCIES = /^(?:mean|p\d+)$/;
 /** Ratio of failed requests above which the latency of the others says little: during an overload they take longer and longer. */
 const MOST = 0.5;
+/** The same for requests that are rejected. */
+const NEARLY_ALL = 0.95;
 
-/** Returns true when an upper limit on a latency or on errors fails even between the storms that the solver ignores. */
-function failsWithoutStorms({ metric, comparison, limit }: Expectation, value: number, ignores: string): boolean {
-  return (
-    ignores.startsWith(RECURRING_STORMS) &&
-    (LATENCIES.test(metric) || metric === 'errors') &&
-    comparison.startsWith('<') &&
-    value > 2 * limit
-  );
+/**
+ * Returns true when an upper limit fails whatever an ignored feature does. Storms make latencies and errors worse, and an open breaker the
+ * errors. A pool near its capacity has long waits in any case.
+ */
+function failsInAnyCase({ metric, comparison, limit }: Expectation, value: number, ignores: string): boolean {
+  if (!comparison.startsWith('<') || value <= 2 * limit) return false;
+  if (ignores.startsWith(RECURRING_STORMS)) return LATENCIES.test(metric) || metric === 'errors';
+  if (ignores.startsWith(OPENING_BREAKER)) return metric === 'errors';
+  return ignores.startsWith(CRITICAL_POOL) && LATENCIES.test(metric) && value < Infinity;
 }
 
 /** Returns true for the solved latency of requests of which none is answered before its timeout, or by an overloaded component. No limit on it holds. */
@@ -87,20 +90,18 @@ function doubtAbout(expectation: Expectation, value: number, found: MetricValue,
   if (sawNoError && found.ci && found.ci[0] < limit && limit < found.ci[1]) return 'the run is too short for such rare errors';
   if (found.accuracy === 'simulated' || !QUEUEING_METRICS.test(metric) || !holds(value, comparison, limit)) return null;
   const errors = find({ ...expectation, metric: 'errors' }, figures);
-  if (LATENCIES.test(metric) && (errors?.value ?? 0) > MOST)
+  const ratioOf = (name: string): number => find({ ...expectation, metric: name }, figures)?.value ?? 0;
+  // A request that is turned away at once leaves no queue behind.
+  const stuck = ratioOf('errors') - ratioOf('rejected') - ratioOf('refused');
+  if (LATENCIES.test(metric) && (stuck > MOST || ratioOf('errors') > NEARLY_ALL))
     return 'most requests fail, so the latency of the others is unknown; simulate the design';
-  if (
-    LATENCIES.test(metric) &&
-    found.method.includes(' overloaded') &&
-    (find({ ...expectation, metric: 'timed_out' }, figures)?.value ?? 0) > 0
-  )
+  if (LATENCIES.test(metric) && found.method.includes(' overloaded') && ratioOf('timed_out') > 0)
     return 'requests wait at an overloaded component until they time out; simulate the design';
   // The availability is as uncertain as the ratio of the errors.
-  const { accuracy } = metric === 'availability' ? (errors ?? found) : found;
+  const { accuracy, margin: own } = metric === 'availability' ? (errors ?? found) : found;
   const failures = (metric === 'availability' || metric === 'errors') && accuracy === 'rough' ? (errors?.value ?? 0) : 0;
-  const late = find({ ...expectation, metric: 'timed_out' }, figures)?.value ?? 0;
-  const power = late > failures / 2 ? TIMEOUT_POWER : FAILURE_POWER;
-  const margin = Math.max(MARGINS[accuracy], failures > 0 ? failures ** (power - 1) - 1 : 0);
+  const power = ratioOf('timed_out') > failures / 2 ? TIMEOUT_POWER : FAILURE_POWER;
+  const margin = own ?? Math.max(MARGINS[accuracy], failures > 0 ? failures ** (power - 1) - 1 : 0);
   const isHighest = comparison === '<' || comparison === '<=';
   const worst = metric === 'availability' ? 1 - (1 - value) * (1 + margin) : isHighest ? value * (1 + margin) : value / (1 + margin);
   if (margin === 0 || comparison === '==' || holds(worst, comparison, limit)) return null;

@@ -7,7 +7,7 @@ import { waitsOf } from '../stations/disciplines.js';
 import type { Offered, Served, Waits } from '../stations/offered-load.js';
 import type { Wait } from '../stations/queue.js';
 import { rankOf } from '../latency-distribution.js';
-import { FREE } from '../stations/pool-wait.js';
+import { poolWaitOf } from '../stations/pool-wait.js';
 import type { Traffic } from '../traffic.js';
 import { Fingerprint, type Fingerprint64 } from './fingerprint.js';
 import { unseenWait, waitError } from '../stations/wait-error.js';
@@ -65,9 +65,9 @@ export class CallFingerprints {
     return print;
   }
 
-  private addPool({ pool }: Call, sum: Fingerprint): void {
-    if (pool === undefined) return;
-    const { loss, unserved, meanWait, wait } = this.traffic.pools.waits[pool] ?? FREE;
+  private addPool(call: Call, sum: Fingerprint): void {
+    if (call.pool === undefined) return;
+    const { loss, unserved, meanWait, wait } = poolWaitOf(this.traffic.pools.waits, call);
     sum
       .number(loss)
       .number(unserved)

@@ -24,7 +24,7 @@ function fingerprintOf(station: Station, offered: Offered): Fingerprint64 {
     .number(station.breakdowns?.mtbf ?? -1)
     .number(station.breakdowns?.mttr ?? -1)
     .number(downRatio(station, offered.router))
-    .number(station.slowdown ? 1 : 0)
+    .number((station.slowdown ? 1 : 0) + (station.isPooled ? 2 : 0))
     .number(offered.rate)
     .number(offered.work)
     .number(offered.square)

@@ -2,7 +2,7 @@ import type { Network, Step } from '../../network/index.js';
 import { atLeastCorrelated, replicaCorrelation } from './common-arrivals.js';
 import { atLeast } from './counting.js';
 import { Curve } from './curve.js';
-import { constant, scaled } from './time-distribution.js';
+import { constant, mixture, scaled, type TimeDistribution } from './time-distribution.js';
 import type { Lattice } from './lattice.js';
 import { withError, errorOf, EXACT, type Quality, type LatencyDistribution } from '../latency-distribution.js';
 import type { Traffic } from '../traffic.js';
@@ -90,9 +90,14 @@ export function joinLatencies(
     ...fromCurve(lattice, below, { mass, shift, width: Math.min(...dists.map(narrowest)) / dists.length }),
     beyond: (time: number) => (time < shift ? mass : Math.max(0, mass - below(time - shift))),
   };
-  // The time of a failure is approximated by the time of a success.
-  const failed = mass < 1 - 1e-12 ? scaled(ok, (1 - mass) / mass) : null;
-  return { ok, failed, quality, queues, isUnbounded };
+  const failure = mass < 1 - 1e-12 ? (firstFailure(lattice, branches, wanted) ?? ok) : null;
+  return { ok, failed: failure && scaled(failure, (1 - mass) / failure.mass), quality, queues, isUnbounded };
+}
+
+/** A fork that needs all branches ends with the first failure. Null for a quorum, whose failure takes about as long as its success. */
+function firstFailure(lattice: Lattice, branches: readonly Branch[], need: number): TimeDistribution | null {
+  const failures = branches.flatMap(({ latency: { failed } }) => (failed && failed.mass > 0 ? [{ weight: 1, dist: failed }] : []));
+  return need < branches.length ? null : mixture(lattice, failures);
 }
 
 /** Returns true when a load balancer chooses the machines of a station. */

@@ -1,5 +1,5 @@
 import { memoiseByObject } from '../../model/index.js';
-import { children, mean, variance, type Source, type Station, type Step } from '../../network/index.js';
+import { children, mean, variance, type Call, type Source, type Station, type Step } from '../../network/index.js';
 import type { Batch } from './dispersion.js';
 
 /** Returns true when every choice is only a delay, such as the network between zones. */
@@ -22,6 +22,13 @@ function countEqual(branches: readonly Step[], keyOf: (step: Step) => number | n
   const keys = branches.map(keyOf);
   for (const key of keys) if (key !== null) counts.set(key, (counts.get(key) ?? 0) + 1);
   return new Map(branches.map((branch, index) => [branch, counts.get(keys[index] ?? -1) ?? 1]));
+}
+
+/** The first call on the way of a step that needs a connection of a pool, before any service. Null when there is none. */
+export function firstPooled(step: Step): Call | null {
+  if (step.do === 'call') return step.pool === undefined ? firstPooled(step.body) : step;
+  const first = step.do === 'sequence' ? step.steps.find(holds) : undefined;
+  return first ? firstPooled(first) : null;
 }
 
 function firstCallee(step: Step): number | null {

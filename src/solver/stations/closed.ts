@@ -9,11 +9,12 @@ import {
   type Step,
 } from '../../network/index.js';
 import { meanTime } from '../mean-time.js';
-import type { Offered, Served, Waits } from './offered-load.js';
+import { serviceVariation, type Offered, type Served } from './offered-load.js';
 import { meanValueAnalysis, twoMomentAnalysis, type Ahead, type Visited } from './mean-value-analysis.js';
 import type { Traffic } from '../traffic.js';
 import { NO_PACING } from './dispersion.js';
-import { waitProbability } from './station.js';
+import { withNarrowerWaits } from './pooled-waits.js';
+import { approachRoot, type Evaluation } from './root.js';
 
 /** Maximum number of steps of exact mean value analysis. */
 const MAX_STEPS = 1_000_000;
@@ -23,6 +24,8 @@ export interface Closed {
   readonly rates: readonly number[];
   readonly accuracy: Extract<Accuracy, 'exact' | 'fair' | 'rough'>;
   readonly method: string | null;
+  /** Number of the users of all closed sources. The fewer they are, the less their waits resemble those of open queues. */
+  readonly users: number;
 }
 
 /**
@@ -38,22 +41,31 @@ export function solveRates(network: Network, experiment: Experiment, traffic: Tr
   const [only] = closed;
   if (only === undefined) {
     traffic.settle(rates);
-    return { rates, accuracy: 'exact', method: null };
+    return { rates, accuracy: 'exact', method: null, users: Infinity };
   }
   const alone = closed.length === 1 && network.sources.length === 1 ? solveSingleSource(network, traffic, only) : null;
   if (alone) return alone;
-  const isBalanced = approximateRates(network, traffic, rates, closed);
+  // Few rounds for each rate usually suffice. Pools near their capacity need more, or the search follows an outdated state.
+  const isBalanced = [QUICK_ROUNDS, CAREFUL_ROUNDS].some((rounds) => approximateRates(network, traffic, rates, closed, rounds));
   // The slowdown is computed at the mean number in service. The rate is 11% too low when eight users share eight servers.
-  const accuracy =
-    !isBalanced ||
-    // The users who have waited for a burst are in step afterwards.
-    traffic.stations.some(({ wait }) => wait.type === 'uniform') ||
-    network.stations.some(({ slowdown, servers }) => slowdown !== undefined && servers > 1) ||
-    traffic.pools.waits.some(({ wait }) => waitProbability(wait, 1) > 0.5)
-      ? 'rough'
-      : 'fair';
-  return { rates, accuracy, method: 'mean value analysis (Schweitzer)' };
+  const isSlowed = network.stations.some(
+    ({ slowdown, servers }, index) =>
+      slowdown !== undefined && servers > 1 && (traffic.stations[index]?.utilisation ?? 0) > SLOWED_UTILISATION,
+  );
+  const accuracy = !isBalanced || isSlowed ? 'rough' : 'fair';
+  const users = network.sources.reduce(
+    (sum, { load }, source) => sum + (load.type === 'closed' ? load.count * traffic.loadFactor(source) : 0),
+    0,
+  );
+  return { rates, accuracy, method: 'mean value analysis (Schweitzer)', users };
 }
+
+/** Utilisation above which the slowdown of a station can decide the rate of its users. */
+const SLOWED_UTILISATION = 0.7;
+
+/** Rounds of the traffic equations for each rate that the search tries. */
+const QUICK_ROUNDS = 6;
+const CAREFUL_ROUNDS = 20;
 
 /** Iterations that balance several closed sources: first all together, then one by one. */
 const JOINT_ROUNDS = 6;
@@ -61,9 +73,13 @@ const SINGLE_ROUNDS = 2;
 
 /** Doublings of the rate until more users are on the way than there are. A cache can shorten a cycle by no larger factor. */
 const MAX_DOUBLINGS = 40;
+/** Relative difference between the users on the way and their real number at which a rate is accepted. */
+const USERS_TOLERANCE = 1e-5;
 
 /** Approximates the rates of closed sources, and leaves the traffic with the waits that their users find. Returns false when no rate satisfies Little's law. */
-function approximateRates(network: Network, traffic: Traffic, rates: number[], closed: readonly number[]): boolean {
+function approximateRates(network: Network, traffic: Traffic, rates: number[], closed: readonly number[], rounds: number): boolean {
+  traffic.fixed.clear();
+  traffic.pools.isFixed = false;
   const users = network.sources.map(({ load }, source) => (load.type === 'closed' ? load.count * traffic.loadFactor(source) : 0));
   const all = users.reduce((sum, each) => sum + each, 0);
   // The parallel calls of a single user still meet each other.
@@ -71,7 +87,7 @@ function approximateRates(network: Network, traffic: Traffic, rates: number[], c
   const settle = (): void => {
     traffic.settle(
       rates.map((rate, source) => (closed.includes(source) ? rate * others : rate)),
-      6,
+      rounds,
     );
   };
   /** Mean time from one request of a user to the next. */
@@ -81,35 +97,34 @@ function approximateRates(network: Network, traffic: Traffic, rates: number[], c
   };
   const sum = (sources: readonly number[], read: (source: number) => number): number =>
     sources.reduce((total, source) => total + read(source), 0);
+  for (const source of closed) rates[source] = 0;
   settle();
   const alone = network.sources.map((_, source) => round(source));
   /** Scales the rates of some sources until the number of users on the way matches. */
   const scale = (sources: readonly number[]): void => {
     const shares = sources.map((source) => rates[source] ?? 0);
     const wanted = sum(sources, (source) => users[source] ?? 0);
-    let low = 0;
-    let high = wanted / sum(sources, (source) => (rates[source] ?? 0) * (alone[source] ?? 0));
+    const most = wanted / sum(sources, (source) => (rates[source] ?? 0) * (alone[source] ?? 0));
     /** Users on the way when the rates are scaled by a factor. */
     const usersAt = (factor: number): number => {
       sources.forEach((source, index) => (rates[source] = factor * (shares[index] ?? 0)));
       settle();
       return sum(sources, (source) => (rates[source] ?? 0) * round(source));
     };
+    /** The factor that the cycles at a factor allow, minus that factor. Unlike the number of users, it is finite during an overload. */
+    const shortfall = (factor: number): Evaluation => {
+      const busy = usersAt(factor);
+      return { y: factor * (wanted / busy - 1), isRoot: Math.abs(busy - wanted) < USERS_TOLERANCE * wanted };
+    };
+    let low = { x: 0, y: most };
+    let high = { x: most, ...shortfall(most) };
     // Without requests every cache is empty. With more requests it answers more of them, and cycles become shorter. A smaller
     // part of the requests meets a burst as well.
-    const mayShorten = network.stores.length > 0 || traffic.offered.some(({ isPeriodic }) => isPeriodic);
-    for (let step = 0; mayShorten && step < MAX_DOUBLINGS && usersAt(high) < wanted; step++) {
+    for (let step = 0; step < MAX_DOUBLINGS && high.y > 0 && !high.isRoot; step++) {
       low = high;
-      high *= 2;
+      high = { x: 2 * low.x, ...shortfall(2 * low.x) };
     }
-    // Near saturation the number of waiting users changes strongly with the rate.
-    for (let step = 0, near = false; step < 80 && high - low > high * (near ? 1e-7 : 1e-14); step++) {
-      const factor = (low + high) / 2;
-      const busy = usersAt(factor);
-      near = Math.abs(busy - wanted) < 1e-4 * wanted;
-      if (busy < wanted) low = factor;
-      else high = factor;
-    }
+    if (!high.isRoot && high.y < 0) approachRoot(low, high, shortfall);
   };
   for (const source of closed) rates[source] = (users[source] ?? 0) / (alone[source] ?? 1);
   // Sources that wait for the same station share it in proportion to their cycles. Other sources are each limited by their own station.
@@ -123,6 +138,9 @@ function approximateRates(network: Network, traffic: Traffic, rates: number[], c
   return isBalanced;
 }
 
+/** Possible errors of the waits of closed sources behind a balancer that spreads them evenly. */
+const EVEN_ROUTING_ERRORS = { mean: 0.45, tail: 0.6, unseen: 0 };
+
 /** Fixes the current waits of the stations, at rates that include one more user. */
 function fixWaits(network: Network, traffic: Traffic, rates: number[], closed: readonly number[], users: number): void {
   const found = traffic.stations.map((served, index) => {
@@ -132,7 +150,7 @@ function fixWaits(network: Network, traffic: Traffic, rates: number[], closed: r
     const alone = offered.services.every(({ stream }) => closed.includes(stream.pattern.source));
     const corrected = alone ? withClosedVariation(served, station, offered, users) : served;
     return isEvenlyRouted(station, offered)
-      ? { ...corrected, accuracy: 'rough' as const, tail: 'rough' as const, errors: null }
+      ? { ...corrected, accuracy: 'rough' as const, tail: 'rough' as const, errors: EVEN_ROUTING_ERRORS }
       : corrected;
   });
   found.forEach((served, index) => traffic.fixed.set(index, served));
@@ -170,30 +188,19 @@ const ROUND_ROBIN_POLICIES: ReadonlySet<RouterPolicy> = new Set(['round_robin', 
  * it. Unbalanced queues split the users in every way with the same probability, as in a closed network of equal stations (Gordon & Newell
  * 1967): the squared coefficient of variation of one of r parts is (r − 1) / (r + 1).
  */
-function withClosedVariation(served: Served, station: Station, { rate, work, square, router }: Offered, users: number): Served {
+function withClosedVariation(served: Served, station: Station, offered: Offered, users: number): Served {
+  const { router } = offered;
   const { wait, meanWait, queueLength: waiting, utilisation } = served;
   const queues = station.queueing === 'central' ? 1 : station.replicas;
   if (served.loss > 0 || waiting <= queues || wait.type === 'none' || wait.type === 'endless' || wait.type === 'finite') return served;
-  const service = Math.max(0, (square * rate) / work ** 2 - 1);
+  const service = serviceVariation(offered);
   const even = router !== null && (BALANCING_POLICIES.has(router.policy) || (router.policy === 'round_robin' && service < 1e-9));
   const separateQueues = even ? 0 : (queues - 1) / (queues + 1);
   const closed = (Math.max(0, users - waiting) * (1 + service)) / 2 / waiting ** 2 + (service * queues) / waiting + separateQueues;
   const { probability, scv: open = 1 } = wait.type === 'exponential' ? wait : { probability: utilisation };
   // The smaller limit dominates.
   const scv = Math.max(MIN_VARIATION, 1 / (1 / open + 1 / closed));
-  const { batches } = served.waitsByRequest ?? {};
-  const narrower = (found: Waits): Waits =>
-    found.wait.type === 'exponential' ? { ...found, wait: { ...found.wait, scv: Math.min(scv, found.wait.scv ?? 1) } } : found;
-  return {
-    ...served,
-    errors: null,
-    wait: { type: 'exponential', probability, mean: meanWait / probability, scv },
-    ...(batches && {
-      waitsByRequest: {
-        batches: { ...batches, single: narrower(batches.single), batched: narrower(batches.batched), last: narrower(batches.last) },
-      },
-    }),
-  };
+  return withNarrowerWaits({ ...served, errors: null, wait: { type: 'exponential', probability, mean: meanWait / probability, scv } }, scv);
 }
 
 /**
@@ -331,8 +338,8 @@ function solveCycle(network: Network, traffic: Traffic, users: number, think: nu
   const isExact = varying === 0 && traffic.stores.every(({ accuracy }) => accuracy === 'exact');
   const closed: Closed =
     varying === 0
-      ? { rates: [found.rate], accuracy: isExact ? 'exact' : 'fair', method: 'mean value analysis (Reiser & Lavenberg)' }
-      : { rates: [found.rate], accuracy: varying === 1 ? 'fair' : 'rough', method: 'mean value analysis with two moments' };
+      ? { rates: [found.rate], accuracy: isExact ? 'exact' : 'fair', method: 'mean value analysis (Reiser & Lavenberg)', users: Infinity }
+      : { rates: [found.rate], accuracy: varying === 1 ? 'fair' : 'rough', method: 'mean value analysis with two moments', users };
   traffic.settle([found.rate]);
   visited.forEach((demand, index) => {
     const ahead = found.ahead[index];

@@ -38,7 +38,7 @@ function poolMeasure(pool: number, traffic: Traffic | undefined): PoolMeasure {
     inUse: estimate(inUse, 'rough', method),
     waiting: estimate(traffic.pools.rateOf(pool) * meanWait, accuracy, method),
     wait: estimate(wait.type === 'exponential' ? wait.mean : wait.type === 'endless' ? Infinity : null, accuracy, method),
-    rejected: estimate(loss, accuracy, method),
+    rejected: estimate(traffic.pools.lossOf(pool), found.bursts ? 'rough' : accuracy, method),
   };
 }
 

@@ -243,3 +243,9 @@ export function arrivalChange(before: Offered, now: Offered): number {
   const change = Math.abs(now.deviation - before.deviation);
   return change > SMALL_CHANGE ? change : 0;
 }
+
+/** Squared coefficient of variation of all service times. It is computed per request, because the square of a tiny load underflows. */
+export function serviceVariation({ rate, work, square }: Offered): number {
+  const time = work / rate;
+  return time ** 2 > 0 ? Math.max(0, square / rate / time ** 2 - 1) : 0;
+}

@@ -1,4 +1,4 @@
-import type { Accuracy } from '../../network/index.js';
+import type { Accuracy, Call } from '../../network/index.js';
 import type { Waits } from './offered-load.js';
 
 /** The wait of a call for a connection of a pool. */
@@ -7,6 +7,18 @@ export interface PoolWait extends Waits {
   readonly loss: number;
   readonly unserved: number;
   readonly accuracy: Accuracy;
+  /** Possible error of the load of the pool, as a ratio of it. */
+  readonly error: number;
+  /** True when the load differs from the capacity by less than that, so that the pool may be overloaded or not. */
+  readonly isCritical: boolean;
+  /** The results of calls that arrive in large bursts. The others describe the remaining calls. */
+  readonly bursts?: ReadonlyMap<Call, PoolWait>;
 }
 
-export const FREE: PoolWait = { wait: { type: 'none' }, meanWait: 0, loss: 0, unserved: 0, accuracy: 'exact' };
+export const FREE: PoolWait = { wait: { type: 'none' }, meanWait: 0, loss: 0, unserved: 0, accuracy: 'exact', error: 0, isCritical: false };
+
+/** The wait of a call at its pool. */
+export function poolWaitOf(waits: readonly PoolWait[], call: Call): PoolWait {
+  const found = call.pool === undefined ? FREE : (waits[call.pool] ?? FREE);
+  return found.bursts?.get(call) ?? found;
+}

@@ -11,7 +11,7 @@ import {
   type ParallelQueues,
 } from './parallel-queues.js';
 import { applyDiscipline } from './disciplines.js';
-import type { Offered, Served, Shed, Waits } from './offered-load.js';
+import { serviceVariation, type Offered, type Served, type Waits } from './offered-load.js';
 import { formulaErrors } from './wait-error.js';
 import { RARE_LOSS, withCapacity, solveQueue, type Queue, type Wait, type Waiting } from './queue.js';
 import { worse } from '../latency-distribution.js';
@@ -60,7 +60,8 @@ function solveQueueing(station: Station, offered: Offered): Served {
   if (servers === 0)
     return { ...IDLE, loss: 1, pacing: NO_PACING, poissonOut: false, accuracy: 'exact', tail: 'exact', method: 'no servers' };
   const utilisation = work / servers;
-  if (offered.shed?.maxRequests) return shedStation(offered, offered.shed, servers, utilisation);
+  if (offered.shed?.maxRequests) return withoutQueue(offered, servers, offered.shed.accuracy, 'M/G/c/c (Erlang B) behind a load shedder');
+  if (station.isPooled) return { ...withoutQueue(offered, servers, 'exact', 'M/G/c/c (Erlang B)'), poissonOut: offered.poisson };
   const shares = sharesOf(station, offered.router);
   const peak = shares ? Math.max(...shares) * station.replicas : 1;
   if (utilisation * peak >= 1 && station.capacity === null) return overloaded(utilisation, peak);
@@ -68,9 +69,7 @@ function solveQueueing(station: Station, offered: Offered): Served {
   const service = work / rate;
   // With processor sharing only the mean service time matters.
   const sharing = station.discipline === 'sharing';
-  // The square of a tiny service time can underflow to 0.
-  const square = rate * service ** 2;
-  const scv = sharing ? 1 : square > 0 ? Math.max(0, offered.square / square - 1) : 0;
+  const scv = sharing ? 1 : serviceVariation(offered);
   // Gaps and pools keep bursts from filling a limited queue.
   const arrivals = Math.max(0, 1 + offered.deviation * (station.capacity !== null && offered.deviation > 0 ? 1 - offered.relief : 1));
   const queues = station.queueing === 'central' ? 1 : station.replicas;
@@ -177,17 +176,18 @@ function batchPacing(
   };
 }
 
-/** A station behind a load shedder, which accepts no request that would have to wait. */
-function shedStation({ rate, work, square }: Offered, { accuracy }: Shed, servers: number, utilisation: number): Served {
-  const scv = Math.max(0, (square * rate) / work ** 2 - 1);
+/** A station behind a load shedder or a pool, which accepts no request that would have to wait. */
+function withoutQueue(offered: Offered, servers: number, accuracy: Accuracy, method: string): Served {
+  const { rate, work } = offered;
+  const utilisation = Math.min(1, work / servers);
   return {
     ...IDLE,
     utilisation,
-    pacing: pacingOf(rate, work / rate, scv, servers, 1, utilisation),
+    pacing: pacingOf(rate, work / rate, serviceVariation(offered), servers, 1, utilisation),
     poissonOut: false,
     accuracy,
     tail: accuracy,
-    method: 'M/G/c/c (Erlang B) behind a load shedder',
+    method,
   };
 }
 

@@ -1,10 +1,12 @@
 import type { Station } from '../../network/index.js';
 import { pacedDeviation, sourceDeviation, timeScale, type Arrivals } from './dispersion.js';
 import { overflowOf } from './overflow.js';
-import type { Offered } from './offered-load.js';
+import { serviceVariation, type Offered } from './offered-load.js';
 
 /** Possible error of an estimated effect of the arrivals on a wait, as a ratio of that effect. */
 const ESTIMATE_ERROR = 0.7;
+/** Ratio of a wait that no result shows. */
+const NEGLIGIBLE = 2e-3;
 
 /**
  * Computes the variation of all arrivals of a station. Deviations from Poisson arrivals with the same cause add up, and those with different
@@ -56,13 +58,20 @@ export function superpose(offered: Offered, { replicas, servers, queueing, capac
   }
   const weight = 2 / (visits + total);
   // Requests that return meet each other, however evenly they came.
-  offered.deviation = offered.batchAhead > 0 ? weight * deviation : Math.max(weight * deviation, -queues * (0.6 + (0.4 * total) / visits));
+  offered.deviation = visible(
+    offered.batchAhead > 0 ? weight * deviation : Math.max(weight * deviation, -queues * (0.6 + (0.4 * total) / visits)),
+  );
   offered.visits = visits / total;
   // Delays on the way close some of the gaps.
-  offered.relief = Math.min(0.9, relief / total);
-  const variation = Math.max(0.5, offered.deviation / queues + (offered.square * total) / work ** 2 + (2 * offered.batchAhead) / total);
+  offered.relief = visible(Math.min(0.9, relief / total));
+  const variation = Math.max(0.5, offered.deviation / queues + 1 + serviceVariation(offered) + (2 * offered.batchAhead) / total);
   const estimateDoubt = estimated === 0 ? 0 : (ESTIMATE_ERROR * weight * estimated * each ** 0.3) / queues / variation;
-  offered.doubt = doubt / total + estimateDoubt + offered.relief * ESTIMATE_ERROR;
+  offered.doubt = visible(doubt / total + estimateDoubt + offered.relief * ESTIMATE_ERROR);
+}
+
+/** Drops a negligible ratio. Stations that differ only by it then share one result, and an edit does not reach those far behind it. */
+function visible(ratio: number): number {
+  return Math.abs(ratio) < NEGLIGIBLE ? 0 : ratio;
 }
 
 /** Requests per second by their source or pacing station. Null when all have the same. */
@@ -78,15 +87,9 @@ function ratesBy(cause: 'source' | 'station', { services }: Offered): ReadonlyMa
  * Ratio of the wait that a minimum gap between arrivals removes. Two servers with constant times in sequence wait as long together as the slower
  * one alone. For exponential services the ratio is that of light traffic.
  */
-function spacingRelief(
-  { pattern }: Arrivals,
-  { rate, work, square }: Offered,
-  servers: number,
-  utilisation: number,
-  visits: number,
-): number {
-  const gap = (pattern.gap * servers * rate) / work / visits;
-  const scv = Math.min(20, Math.max(0, (square * rate) / work ** 2 - 1));
+function spacingRelief({ pattern }: Arrivals, offered: Offered, servers: number, utilisation: number, visits: number): number {
+  const gap = (pattern.gap * servers * offered.rate) / offered.work / visits;
+  const scv = Math.min(20, serviceVariation(offered));
   const long = gap / Math.max(1, scv);
   const light = Math.min(1, scv) * (1 - Math.exp(-long) * (1 + long)) + Math.max(0, 1 - scv) * Math.min(1, gap ** 2);
   return (light * (1 - utilisation)) / (1 - utilisation * Math.min(1, long));

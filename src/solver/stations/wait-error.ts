@@ -15,6 +15,9 @@ const TRAILING_ERROR = 0.2;
 /** The same for a busy single server behind a balancer that compares its replicas. */
 const MISROUTING_ERROR = 0.08;
 
+/** Possible error of the length of a rare long queue, beyond that of the mean wait. */
+const LOSS_ERROR = 0.1;
+
 /** Possible error of a wait that comes from the load of its station instead of its formula, as a ratio of the wait. */
 function loadError({ utilisation, loss, unserved, accuracy }: Served, { error, doubt, visits, poisson, shed }: Offered): number {
   if (unserved > 0 || shed) return error;
@@ -76,6 +79,11 @@ export function lossAccuracy(served: Served, offered: Offered | undefined): Accu
   if (loss === 0) return served.unserved > 0 ? worse(accuracy, accuracyOf(offered.error / served.unserved)) : accuracy;
   if (waitsByRequest?.batches || served.isDropped) return 'rough';
   return worse(worse(accuracy, tail), accuracyOf(waitError('mean', served, offered) * Math.max(1, -Math.log(loss))));
+}
+
+/** Possible error of the queue lengths that a ratio of rejections comes from, as a ratio of them. */
+export function lossError(served: Served, offered: Offered): number {
+  return Math.min(errorOf('rough'), LOSS_ERROR + waitError('mean', served, offered));
 }
 
 /** Possible error of a latency from waits that the solver takes as nearly 0: behind a load shedder, after evenly spaced departures, in uneven batches, or behind the request's own background work. */

@@ -1,0 +1,154 @@
+// The queue in front of a pool, from the calls per second that are completed with each number of connections in use.
+import { interarrivalTime } from '../../network/index.js';
+import { accuracyOf, errorOf } from '../latency-distribution.js';
+import { normalBelow, normalDensity } from '../distributions/normal.js';
+import { erlangB, erlangC } from './erlang.js';
+import { serviceVariation, type Offered, type Served } from './offered-load.js';
+import { renewalLoss } from './renewal.js';
+import { FREE, type PoolWait } from './pool-wait.js';
+
+/** Calls that ask for the connections of a pool. */
+export interface PoolCalls {
+  readonly rate: number;
+  readonly size: number;
+  /** Waiting places. Null without a limit. */
+  readonly places: number | null;
+  /** Squared coefficients of variation of the interarrival times, and of the times for which calls hold a connection. */
+  readonly arrivals: number;
+  readonly services: number;
+  /** Possible errors of those times and of the peaks of the arrivals, as ratios of them. */
+  readonly error: number;
+  readonly arrivalError: number;
+}
+
+/** Result of a pool. */
+export interface PoolQueue {
+  /** Calls per second that get a connection, and mean number of connections in use. */
+  readonly rate: number;
+  readonly inside: number;
+  readonly wait: PoolWait;
+}
+
+/** Probability of a state that has no visible effect, relative to the most likely one. */
+const NEGLIGIBLE = 1e-12;
+/** Seconds in place of an endless call. */
+const MAX_HELD = 1e6;
+
+/** A pool whose calls hold a connection for `held` seconds however many there are: M/G/c, or M/G/c/K. */
+export function poolOfIndependentCalls(calls: PoolCalls, held: number): PoolQueue {
+  const { rate, size, places } = calls;
+  if (places === 0) {
+    const loss = Math.min(1 - NEGLIGIBLE, independentLoss(calls, held));
+    const inside = Math.min(size, rate * (1 - loss) * held);
+    return { rate: rate * (1 - loss), inside, wait: { ...FREE, ...lossOf(calls, loss, inside) } };
+  }
+  if (places !== null) return poolOf(calls, (inside) => inside / Math.min(held, MAX_HELD), (calls.arrivals + calls.services) / 2);
+  const most = size / held;
+  if (!(rate < most)) return overloaded(calls, most);
+  return { rate, inside: rate * held, wait: waitOf(calls, erlangC(size, rate * held), most) };
+}
+
+/**
+ * A pool that completes `completed(n)` calls per second with n connections in use: a birth-death process. `peaks` is the
+ * variance of the calls inside as a multiple of that with exponential times. It widens their distribution as in a diffusion.
+ */
+export function poolOf(calls: PoolCalls, completed: (inside: number) => number, peaks: number): PoolQueue {
+  const { rate, size, places } = calls;
+  const most = completed(size);
+  if (places === null && rate >= most) return overloaded(calls, most);
+  const { first, waiting, queued, full } = queueStates((rate / most) ** (1 / peaks), places);
+  let total = waiting + full;
+  let inside = size * total;
+  for (let users = size - 1, weight = first; users >= 0 && weight > NEGLIGIBLE * Math.min(1, total) && total < 1e200; users--) {
+    weight *= (completed(users + 1) / rate) ** (1 / peaks);
+    total += weight;
+    inside += users * weight;
+  }
+  if (places === null) return { rate, inside: inside / total, wait: waitOf(calls, waiting / total, most) };
+  const loss = Math.min(1 - NEGLIGIBLE, Math.max(1 / 1e200, -Math.expm1(peaks * Math.log1p(-full / total))));
+  const probability = waiting > 0 ? waiting / (total - full) : 0;
+  const meanWait = queued / total / (rate * (1 - loss));
+  const wait = probability > 0 ? ({ wait: { type: 'exponential', probability, mean: meanWait / probability }, meanWait } as const) : {};
+  return { rate: rate * (1 - loss), inside: inside / total, wait: { ...FREE, ...wait, ...lossOf(calls, loss, inside / total) } };
+}
+
+/** A ratio of rejected calls with its accuracy. */
+function lossOf(
+  { size, places, error, arrivalError }: PoolCalls,
+  loss: number,
+  inside: number,
+): Pick<PoolWait, 'loss' | 'accuracy' | 'error'> {
+  // The loss changes with the load by this power.
+  const sensitivity = Math.max(1 - loss / 2, size + (places ?? 0) - inside);
+  const all = (error + arrivalError) * sensitivity;
+  return {
+    loss,
+    accuracy: places === 0 ? accuracyOf(Math.max(0.05, all)) : 'rough',
+    error: Math.min(errorOf('rough'), all / Math.max(1, -Math.log(loss))),
+  };
+}
+
+/**
+ * Relative probabilities of the states in which all connections are in use: that without a waiting call, the sum of those that accept a call,
+ * that of the full queue, and the sum of all times their waiting calls. `ratio` is the load divided by the capacity.
+ */
+function queueStates(ratio: number, places: number | null): Readonly<Record<'first' | 'waiting' | 'full' | 'queued', number>> {
+  if (places === null) return { first: 1, waiting: 1 / (1 - ratio), full: 0, queued: ratio / (1 - ratio) ** 2 };
+  const weight = (length: number): number => ratio ** (ratio > 1 ? length - places : length);
+  let waiting = 0;
+  let queued = places * weight(places);
+  for (let length = 0; length < places; length++) {
+    waiting += weight(length);
+    queued += length * weight(length);
+  }
+  return { first: weight(0), waiting, full: weight(places), queued };
+}
+
+/**
+ * Ratio of the calls that find no free connection when each holds one for `held` seconds and none waits: Erlang B, or GI/M/c/c for other
+ * arrivals. The more even the times are, the more of the variation of the arrivals shows.
+ */
+export function independentLoss({ rate, size, places, arrivals, services }: PoolCalls, held: number): number {
+  const time = Math.min(held, MAX_HELD);
+  if (places !== 0 || Math.abs(arrivals - 1) < 0.01 || rate * time > 10 * size) return erlangB(size, rate * time);
+  const seen = Math.max(0, 1 + ((arrivals - 1) * 2) / (1 + Math.min(2, services)));
+  return renewalLoss(interarrivalTime({ type: 'bursty', scv: seen }), 1 / rate, time, size);
+}
+
+/** `peaks` of a pool whose calls queue at a station. `waits` is their wait there without the pool, as a multiple of their other time. */
+export function queuePeaks({ arrivals }: PoolCalls, offered: Offered, { utilisation }: Served, waits: number): number {
+  const services = Math.min(10, serviceVariation(offered));
+  const share = Math.min(1, 3 * waits);
+  return Math.max(0.3, 1 + (utilisation * (arrivals - 1) + share * (services - 1)) / 2);
+}
+
+/** Ratio of a burst of calls that a pool rejects, when other calls hold a mean number of its connections. That number is about normal. */
+export function burstLoss(burst: number, size: number, inside: number): number {
+  const beyond = burst + inside - size;
+  const spread = Math.sqrt(Math.max(1e-6, Math.min(inside, size - inside)));
+  return Math.min(1, (spread * normalDensity(beyond / spread) + beyond * normalBelow(beyond / spread)) / burst);
+}
+
+function overloaded(calls: PoolCalls, most: number): PoolQueue {
+  const unserved = 1 - most / calls.rate;
+  const wait: PoolWait = {
+    ...FREE,
+    wait: { type: 'endless' },
+    meanWait: Infinity,
+    unserved,
+    accuracy: 'rough',
+    ...capacityOf(calls, most),
+  };
+  return { rate: most, inside: calls.size, wait };
+}
+
+function waitOf(calls: PoolCalls, probability: number, most: number): PoolWait {
+  const mean = (calls.arrivals + calls.services) / 2 / (most - calls.rate);
+  const wait = { type: 'exponential', probability, mean } as const;
+  return { ...FREE, wait, meanWait: probability * mean, accuracy: 'rough', ...capacityOf(calls, most) };
+}
+
+/** The solver mostly overestimates the waits behind a pool, so a load below the capacity is more certain than one above it. */
+function capacityOf({ rate, error }: PoolCalls, most: number): Pick<PoolWait, 'error' | 'isCritical'> {
+  return { error, isCritical: rate > (1 - error / 2) * most && rate < (1 + error) * most };
+}
