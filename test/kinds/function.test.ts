@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { coldShare } from '../../src/kinds/compute/function/behaviour.js';
-import { figure, ms, simulated, solved, value } from './design.js';
+import { figure, findings, ms, simulated, solved, value } from './design.js';
 
 const F = (rate: string, more: string): string =>
   `users u { rate: ${rate} } function x { time: constant(100ms)  cold_start: constant(400ms) ${more} } flow f { u -> x }`;
@@ -53,6 +53,73 @@ describe('function', () => {
     const results = await solved(F('10/s', 'memory: 1GiB  keep_warm: 1h'));
     const requests = 10 * 730 * 3600;
     expect(value(results, 'components.x.cost')).toBeCloseTo((requests / 1e6) * 0.2 + requests * 0.1 * 0.0000166667, 1);
+  });
+});
+
+describe('function with calls', () => {
+  const calling = (callee: string, more = 'concurrency_limit: 20  provisioned: 20'): string =>
+    `users u { rate: 100/s } function x { time: 10ms  ${more} } app_server s { replicas: 1  ${callee} } flow f { u -> x -> s }`;
+  const SLOW = 'concurrency: 200  time: 190ms';
+
+  /** Expects a value in the solver, and within the 99.9 % interval of the simulator (t with 4 degrees of freedom). */
+  async function expectInBoth(text: string, expected: Readonly<Record<string, number>>): Promise<void> {
+    const [results, run] = [await solved(text), await simulated(text, { duration: 400 })];
+    for (const [place, right] of Object.entries(expected)) {
+      expect(value(results, place) / right, place).toBeCloseTo(1, 2);
+      const [low = NaN, high = NaN] = figure(run, place).ci ?? [];
+      expect(Math.abs(value(run, place) - right), place).toBeLessThan((3.1 * (high - low)) / 2);
+    }
+  }
+
+  test('an instance stays busy while it waits, so the limit rejects by Erlang B of the whole time', async () => {
+    // 100 per second for 0.2 s on 20 instances: B(20, 20) = 0.1589.
+    await expectInBoth(calling(SLOW), {
+      'components.x.throttled': 0.1589,
+      'flows.f.rejected': 0.1589,
+      'components.x.busy_instances': 20 * (1 - 0.1589),
+      'components.x.utilisation': 1 - 0.1589,
+    });
+  });
+
+  test('the limit protects a callee that is too slow', async () => {
+    // A closed network of 20 instances around one server is practically never without a request there, so it completes 50 per second.
+    const text = calling('time: 20ms');
+    await expectInBoth(text, { 'flows.f.throughput': 50, 'components.x.throttled': 0.5 });
+    // About 19 services of 20 ms: the 99th percentile of that Erlang distribution is 0.61 s, and that of an exponential one 1.7 s.
+    expect(value(await solved(text), 'flows.f.p99')).toBeLessThan(0.75);
+  });
+
+  test('the time of the calls is billed', async () => {
+    const results = await solved(calling(SLOW, 'memory: 1GiB  keep_warm: 1h'));
+    const requests = 100 * 730 * 3600;
+    expect(value(results, 'components.x.cost') / ((requests / 1e6) * 0.2 + requests * 0.2 * 0.0000166667)).toBeCloseTo(1, 2);
+  });
+
+  test('the check of the limit counts the time of the calls', async () => {
+    const found = await findings(calling(SLOW, 'concurrency_limit: 10  provisioned: 10'));
+    expect(found.find(({ code }) => code === 'function/too-few-instances')?.message).toContain('needs 20 instances');
+  });
+
+  test('functions without a limit hold the instances of the account while they wait', async () => {
+    const text = `users u { rate: 600/s } users v { rate: 600/s } function x { time: 1ms  provisioned: 1000 }
+      function y { time: 1ms  provisioned: 1000 } app_server s { replicas: 10  concurrency: 1000  time: 999ms }
+      flow f { u -> x -> s } flow g { v -> y -> s }`.replaceAll('provisioned: 1000', 'provisioned: 1000  timeout: 60s');
+    // B(1000, 1200) = 0.1706.
+    expect(value(await solved(text), 'components.y.throttled')).toBeCloseTo(0.1706, 2);
+  });
+
+  test('a queue sends no more messages than there are instances', async () => {
+    const results = await solved(`users u { rate: 80/s } message_queue q { engine: sqs }
+      function x { time: 200ms  concurrency_limit: 20  provisioned: 20 } flow f { u -> q \n q ~> x }`);
+    expect(value(results, 'components.x.throttled')).toBe(0);
+    expect(value(results, 'components.x.busy_instances')).toBeCloseTo(16, 1);
+  });
+
+  test('a burst gets the instances that are free', async () => {
+    const text = `schedule n { every: 10s  count: 50 } function x { time: 10ms  concurrency_limit: 20  provisioned: 20 }
+      app_server s { concurrency: 200  time: 190ms } flow f { n -> x -> s }`;
+    expect(value(await solved(text), 'flows.f.rejected')).toBeCloseTo(30 / 50, 3);
+    expect(value(await simulated(text, { duration: 100 }), 'flows.f.rejected')).toBeCloseTo(30 / 50, 3);
   });
 });
 

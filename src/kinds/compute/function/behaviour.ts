@@ -1,9 +1,10 @@
-import type { Step } from '../../../network/index.js';
-import type { Behaviour, NetworkBuilder, View } from '../../../modelling/behaviour.js';
+import { handlingTime, type Estimate } from '../../../network/index.js';
+import type { Behaviour, Measured, View } from '../../../modelling/behaviour.js';
 import { derive, known, rough } from '../../../modelling/metrics/estimate.js';
 import { MAIN, serve, stationFault } from '../../../modelling/primitives/server.js';
 import { choose, measuredAs, sequence } from '../../../modelling/primitives/steps.js';
-import { accountOf, maxInstances } from './account-quota.js';
+import { maxInstances } from './account-quota.js';
+import { declareInstances, inInstance, INSTANCE, INSTANCES } from './instances.js';
 import { distributionOf, withExtraTime } from '../../../modelling/primitives/service-time.js';
 
 type Function = View<'function'>;
@@ -11,18 +12,19 @@ type Function = View<'function'>;
 /** Instances with a smaller share of the requests than this are ignored. */
 const NEGLIGIBLE = 1e-9;
 
-/** The role of the pool with the instances that several functions share. */
-const SHARED = 'shared instances';
+/** Smallest ratio by which the utilisation of a function with calls may be too low. */
+const MIN_MARGIN = 0.08;
+
+/** Hit ratio of caches in the time for which the estimate of cold starts takes an instance as busy. */
+const TYPICAL_HITS = 0.5;
 
 export const serverless: Behaviour<'function'> = {
   // Lambda places instances in any zone, so losing a zone has no effect.
   build: (view, net) => {
     const servers = maxInstances(view, net.architecture);
     const one = { owner: view.id, role: '', replicas: 1, servers, zones: [], detection: 0, takeover: 0 };
-    net.register(view.id, MAIN, net.station({ ...one, queueing: 'central', capacity: view.queue ?? 0 }));
-    const { sharing, shared } = accountOf(view, net.architecture);
-    if (sharing.length > 1 && sharing[0]?.id === view.id)
-      net.register(view.id, SHARED, net.pool({ owner: view.id, size: shared, waiting: 0 }));
+    const pooled = declareInstances(view, net) ? ({ isPooled: true } as const) : {};
+    net.register(view.id, MAIN, net.station({ ...one, ...pooled, queueing: 'central', capacity: view.queue ?? 0 }));
   },
 
   visit: (view, visit, net) => {
@@ -31,7 +33,9 @@ export const serverless: Behaviour<'function'> = {
     const warm = serve(view, visit, net);
     const { keep_warm, provisioned } = view;
     const instances = { keep_warm, provisioned, concurrency_limit: maxInstances(view, net.architecture) };
-    const cold = demand ? coldShare(instances, demand.rate, demand.rate > 0 ? demand.work / demand.rate : 0) : 0;
+    const calls = visit.then();
+    const held = demand && demand.rate > 0 ? demand.work / demand.rate + handlingTime(calls, () => TYPICAL_HITS) : 0;
+    const cold = demand ? coldShare(instances, demand.rate, held) : 0;
     if (cold > 0)
       net.note(`${view.id}: the share of cold starts is calculated for a constant load, also while a scenario changes the load`);
     const start = measuredAs(net.owner(view.id, 'cold'), withExtraTime(warm, distributionOf(view.cold_start)));
@@ -39,7 +43,7 @@ export const serverless: Behaviour<'function'> = {
       { weight: cold, step: start },
       { weight: 1 - cold, step: warm },
     ]);
-    return visit.answered(sequence(inSharedInstance(view, work, net), visit.then()));
+    return visit.answered(inInstance(view, sequence(work, calls), net));
   },
 
   fault: (view, event, net) => stationFault(view.id, event, net),
@@ -59,24 +63,37 @@ export const serverless: Behaviour<'function'> = {
         : known(0, 'an instance is always warm'),
       throttled: all.errors.rejected,
       busy_instances: derive('utilisation × limit', [station.utilisation], (share) => share * limit),
+      ...pooledMetrics(view, measured),
     };
   },
 };
 
-/** A request needs one of the instances that all functions of the account and region share, unless its function has a limit of its own. */
-function inSharedInstance(view: Function, work: Step, net: NetworkBuilder): Step {
-  const { sharing } = accountOf(view, net.architecture);
-  const pool = sharing.some(({ id }) => id === view.id) ? net.lookup(sharing[0]?.id ?? '', SHARED) : null;
-  if (pool === null) return work;
-  const owner = net.owner(view.id, 'instance');
-  return { do: 'call', owner, body: work, timeout: null, retries: 0, backoff: 0, onFailure: null, pool };
+/** Busy instances and rejected requests of a function whose instances are a pool. Undefined for another function. */
+function pooledMetrics(view: Function, measured: Measured): Readonly<Record<string, Estimate>> | undefined {
+  const pool = measured.measurements.pools?.[measured.index(INSTANCES) ?? -1];
+  const inside = measured.calls(INSTANCE);
+  if (!pool || !inside) return undefined;
+  const limit = maxInstances(view, measured.architecture);
+  const busy = derive("Little's law, with the time of its calls", [inside.inFlight, pool.waiting], (all, waiting) =>
+    Math.min(limit, Math.max(0, all - waiting)),
+  );
+  const utilisation = derive('busy instances / limit', [busy], (count) => count / limit);
+  const { margin } = inside.latency.mean;
+  return {
+    throttled: pool.rejected,
+    busy_instances: busy,
+    // The limit bounds the instances, so they are more certain than the time for which each is busy.
+    utilisation:
+      margin === undefined ? utilisation : { ...utilisation, margin: Math.max(MIN_MARGIN, margin * (1 - (utilisation.value ?? 0))) },
+    queue_length: pool.waiting,
+  };
 }
 
 /**
  * The share of requests that start an instance, for Poisson arrivals at rate λ. Instances are tried in a fixed order, so the kth instance gets the
  * overflow of the k - 1 before it: λ B(k - 1) requests per second, where B is Erlang's loss formula. If the overflow is Poisson too, the pause before a
  * request is longer than the keep-warm time τ with probability e^(-λ B(k - 1) τ). This is exact for one instance. Real overflow is burstier and has
- * longer pauses, so with many instances the result is up to half too low. `service` is the warm service time in seconds.
+ * longer pauses, so with many instances the result is up to half too low. `service` is the time for which a warm instance is busy, in seconds.
  */
 export function coldShare(view: Pick<Function, 'concurrency_limit' | 'keep_warm' | 'provisioned'>, rate: number, service: number): number {
   const offered = rate * service;

@@ -8,6 +8,8 @@ import { at, rule, see, setProperty, type Rule, type RuleContext } from '../../.
 import { regionOf } from '../../../modelling/primitives/network-distance.js';
 import { UNRESERVED } from '../../../cloud/function-quota.js';
 import { accountOf, maxInstances } from './account-quota.js';
+import { INSTANCE, INSTANCES } from './instances.js';
+import { ownerRole } from '../../../modelling/primitives/network-builder.js';
 import { distributionOf } from '../../../modelling/primitives/service-time.js';
 import { TARGET_UTILISATION } from '../../../modelling/target-utilisation.js';
 
@@ -34,7 +36,7 @@ export const functionRules: readonly Rule[] = [
       severity: 'error',
       solved: true,
       title: 'The function exceeds its concurrency limit',
-      doc: 'By Little’s law the number of busy instances is the arrival rate × the mean time in service. Requests that arrive when all are busy are rejected. 1,000 is AWS Lambda’s default for an account; AWS can raise the limit on request.',
+      doc: 'By Little’s law the number of busy instances is the arrival rate × the mean time of a request, including that of the calls for which it waits. Requests that arrive when all are busy are rejected. 1,000 is AWS Lambda’s default for an account; AWS can raise the limit on request.',
       sources: [
         CONCURRENCY,
         {
@@ -162,8 +164,8 @@ export const functionRules: readonly Rule[] = [
       safe: false,
     },
     (fn, found, context) => {
-      const rate = context.offered().stations[context.compiled.builder.lookup(fn.id, MAIN) ?? -1]?.rate ?? 0;
-      const time = rate > 0 ? busyInstances(fn.id, context) / rate : typeof fn.time === 'number' ? fn.time : 0;
+      const { rate = 0, work = 0 } = context.offered().stations[context.compiled.builder.lookup(fn.id, MAIN) ?? -1] ?? {};
+      const time = rate > 0 ? work / rate : typeof fn.time === 'number' ? fn.time : 0;
       if (time < fn.timeout) return;
       const longest = 900;
       found(
@@ -208,8 +210,10 @@ export const functionRules: readonly Rule[] = [
   ),
 ];
 
-/** Busy instances without the concurrency limit: arrival rate × mean service time. */
+/** Busy instances without the concurrency limit: arrival rate × mean time of the service and of the calls. */
 function busyInstances(id: string, context: RuleContext): number {
-  const station = context.compiled.builder.lookup(id, MAIN);
-  return station === null ? 0 : (context.offered().stations[station]?.work ?? 0);
+  const { builder } = context.compiled;
+  const own = context.offered().stations[builder.lookup(id, MAIN) ?? -1]?.work ?? 0;
+  const held = context.offered().pools[builder.lookup(id, INSTANCES) ?? -1]?.byOwner.get(builder.lookup(id, ownerRole(INSTANCE)) ?? -1);
+  return Math.max(own, held ?? 0);
 }

@@ -1,0 +1,33 @@
+import { isKind } from '../../../model/index.js';
+import type { Step } from '../../../network/index.js';
+import type { NetworkBuilder, View } from '../../../modelling/behaviour.js';
+import { accountOf, maxInstances } from './account-quota.js';
+
+type Function = View<'function'>;
+
+/** The role of the pool with the instances, and the part of a function that holds one. */
+export const INSTANCES = 'instances';
+export const INSTANCE = 'instance';
+
+/**
+ * Declares the pool of instances of a function, and returns true when it has one. An instance stays busy while the function waits for its
+ * calls (AWS Lambda Developer Guide, "Understanding Lambda function scaling"). A function without calls and with instances of its own needs no
+ * pool, because its station has the same limit, unless a queue sends it only as many messages as it has instances.
+ */
+export function declareInstances(view: Function, net: NetworkBuilder): boolean {
+  const { sharing } = accountOf(view, net.architecture);
+  const isShared = sharing.length > 1 && sharing.some(({ id }) => id === view.id);
+  const isConsumer = net.callers(view.id).some((caller) => isKind(caller, 'message_queue'));
+  if (!isShared && !isConsumer && net.callees(view.id).length === 0) return false;
+  const others = isShared ? net.lookup(sharing[0]?.id ?? '', INSTANCES) : null;
+  const waiting = isShared ? 0 : (view.queue ?? 0);
+  net.register(view.id, INSTANCES, others ?? net.pool({ owner: view.id, size: maxInstances(view, net.architecture), waiting }));
+  return true;
+}
+
+/** Runs steps in an instance, which they hold until their end or the timeout of the function. */
+export function inInstance(view: Function, body: Step, net: NetworkBuilder): Step {
+  const pool = net.lookup(view.id, INSTANCES);
+  if (pool === null) return body;
+  return { do: 'call', owner: net.owner(view.id, INSTANCE), body, timeout: view.timeout, retries: 0, backoff: 0, onFailure: null, pool };
+}
