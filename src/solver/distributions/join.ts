@@ -51,7 +51,7 @@ export function joinLatencies(
       : 0;
   const error =
     sharesStation || correlation > HIGH_CORRELATION
-      ? errorOf('rough')
+      ? sharingError(network, traffic, shared)
       : waiting
         ? errorOf('fair') / 2
         : branches.length > 1
@@ -98,6 +98,16 @@ export function joinLatencies(
 function firstFailure(lattice: Lattice, branches: readonly Branch[], need: number): TimeDistribution | null {
   const failures = branches.flatMap(({ latency: { failed } }) => (failed && failed.mass > 0 ? [{ weight: 1, dist: failed }] : []));
   return need < branches.length ? null : mixture(lattice, failures);
+}
+
+/** Possible error of branches that visit the same stations. It is small while a machine has servers for all its branches beside its load. */
+function sharingError({ stations }: Network, traffic: Traffic, visited: readonly number[]): number {
+  const crowding = [...new Set(visited)].map((index) => {
+    const { replicas = 1, servers = 1 } = stations[index] ?? {};
+    return (traffic.stations[index]?.utilisation ?? 1) + visited.filter((each) => each === index).length / (replicas * servers);
+  });
+  const least = errorOf('fair') / 2;
+  return least + (errorOf('rough') - least) * Math.min(1, Math.max(...crowding)) ** 3;
 }
 
 /** Returns true when a load balancer chooses the machines of a station. */

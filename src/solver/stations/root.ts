@@ -11,18 +11,18 @@ export interface Evaluation {
 }
 
 /** Maximum number of evaluations. Bisection alone reaches the precision of a double in fewer. */
-const MAX_STEPS = 80;
+const MAX_STEPS = 120;
 
 /**
  * Evaluates a function between a point with a positive value and one with a negative value until `evaluate` reports a root. Its last call is
- * at the root. Each step interpolates where three points allow that and bisects otherwise (Chandrupatla, "A new hybrid quadratic/bisection
+ * at the root, or on the positive side of a jump. Each step interpolates where three points allow that and bisects otherwise (Chandrupatla, "A new hybrid quadratic/bisection
  * algorithm for finding the zero of a nonlinear function without using derivatives", Advances in Engineering Software 28(3), 1997).
  */
 export function approachRoot(low: Point, high: Point, evaluate: (x: number) => Evaluation): void {
   let [newest, other] = [high, low];
   // The first step follows the secant.
   let part = Math.min(0.99, Math.max(1e-9, high.y / (high.y - low.y) || 0));
-  for (let step = 0; step < MAX_STEPS && Math.abs(other.x - newest.x) > 1e-14 * high.x; step++) {
+  for (let step = 0; step < MAX_STEPS && Math.abs(other.x - newest.x) > 1e-15 * newest.x; step++) {
     const x = newest.x + part * (other.x - newest.x);
     const { y, isRoot } = evaluate(x);
     if (isRoot) return;
@@ -32,6 +32,7 @@ export function approachRoot(low: Point, high: Point, evaluate: (x: number) => E
     newest = { x, y };
     part = Math.min(1 - 1e-9, Math.max(1e-9, nextPart(newest, other, dropped)));
   }
+  if (newest.y < 0) evaluate(other.x);
 }
 
 /** Position of the next point between `a` and `b`, by inverse quadratic interpolation. ½ when the parabola is not monotonic between them. */
