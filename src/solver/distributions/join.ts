@@ -49,14 +49,8 @@ export function joinLatencies(
           branches.map(({ step }) => step),
         )
       : 0;
-  const error =
-    sharesStation || correlation > HIGH_CORRELATION
-      ? sharingError(network, traffic, shared)
-      : waiting
-        ? errorOf('fair') / 2
-        : branches.length > 1
-          ? CELL_ERROR
-          : 0;
+  const least = waiting ? errorOf('fair') / 2 : branches.length > 1 ? CELL_ERROR : 0;
+  const error = correlation > HIGH_CORRELATION ? errorOf('rough') : sharesStation ? sharingError(network, traffic, shared) : least;
   const worst = (read: (quality: Quality) => number): number => Math.max(0, ...branches.map(({ latency }) => read(latency.quality)));
   const quality = withError({ mean: worst(({ mean }) => mean), tail: worst(({ tail }) => tail) }, error);
   const wanted = Math.min(need, branches.length);
