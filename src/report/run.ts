@@ -108,7 +108,7 @@ export function provenanceOf({ engine, run, seed }: Results): string {
 function mainSections(results: TitledResults, hasCost = false): Section[] {
   const { titles } = results;
   const flows = Object.entries(results.flows).map(([id, metrics]) => [nameText(titles?.flows, id), metrics] as const);
-  const components = Object.entries(results.components).map(([id, { metrics }]) => [nameText(titles?.components, id), metrics] as const);
+  const components = Object.entries(results.components).map(([id, { metrics }]) => [componentName(results, id), metrics] as const);
   return [
     expectationSection(results.expectations),
     faultSection(results),
@@ -124,9 +124,13 @@ function detailSections(results: Results): Section[] {
   return [specificMetrics(results), zeroMetrics(results), recoverySection(results), costSection(results)];
 }
 
+function componentName({ titles }: TitledResults, id: string): string {
+  return nameText(titles?.components, id);
+}
+
 function largestCostSection(results: Results): Section {
   const rows = largestCosts(results).map(({ component, what, amount, share }) => [
-    component,
+    componentName(results, component),
     what,
     metricText(amount, 'USD/mo', 'fair'),
     `${Math.round(100 * share)}%`,
@@ -185,7 +189,7 @@ function specificMetrics(results: Results): Section {
   const rows = Object.entries(results.components).flatMap(([id, { metrics }]) =>
     Object.entries(metrics)
       .filter(([name, figure]) => isSpecific(name, figure) && !isExactZero(figure))
-      .map(([name, figure]) => [id, name, withInterval(figure), provenance(figure)]),
+      .map(([name, figure]) => [componentName(results, id), name, withInterval(figure), provenance(figure)]),
   );
   return { title: 'Kind-specific metrics', head: ['', 'Metric', 'Value', 'From'], align: ['left', 'left', 'right', 'left'], rows };
 }
@@ -194,7 +198,7 @@ function specificMetrics(results: Results): Section {
 function zeroMetrics(results: Results): Section {
   const rows = Object.entries(results.components).flatMap(([id, { metrics }]) => {
     const names = Object.entries(metrics).flatMap(([name, figure]) => (isSpecific(name, figure) && isExactZero(figure) ? [name] : []));
-    return names.length === 0 ? [] : [[id, names.join(', ')]];
+    return names.length === 0 ? [] : [[componentName(results, id), names.join(', ')]];
   });
   return { title: 'Metrics with the value 0', head: ['', 'Metrics'], align: ['left', 'left'], rows };
 }
@@ -220,7 +224,7 @@ function costSection(results: Results): Section {
     const figure = metrics.cost;
     if (!figure || !isKnown(figure)) return [];
     const lines = (results.bill ?? []).filter(({ component }) => component === id);
-    if (lines.length === 0) return [[id, provenance(figure), '', '', sumText(figure)]];
+    if (lines.length === 0) return [[componentName(results, id), provenance(figure), '', '', sumText(figure)]];
     return [
       ...lines.map(({ what, quantity, unit, price, amount }) => [
         '',
@@ -229,7 +233,7 @@ function costSection(results: Results): Section {
         `$${amountText(price)} per ${unit}`,
         dollars(amount),
       ]),
-      [id, `sum (prices of ${dates(lines)})`, '', '', sumText(figure)],
+      [componentName(results, id), `sum (prices of ${dates(lines)})`, '', '', sumText(figure)],
     ];
   });
   return {

@@ -35,6 +35,15 @@ export function nameParts(list: TitleList | undefined, id: string): { readonly l
   return { label: title, id: letters(title) === letters(id) ? null : id };
 }
 
+/** Replaces each component or flow between backticks by its name, and removes all backticks. */
+export function sentenceText(titles: Titles | undefined, sentence: string): string {
+  const list = titles && [...titles.components, ...titles.flows];
+  return sentence
+    .split('`')
+    .map((part, index) => (index % 2 === 0 ? part : nameText(list, part)))
+    .join('');
+}
+
 /** Title and id as plain text: `Storefront (web)`. */
 export function nameText(list: TitleList | undefined, name: string): string {
   const { label, id } = nameParts(list, name);

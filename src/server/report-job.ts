@@ -58,7 +58,7 @@ export async function measureReport(
   };
   try {
     const card = await scorecardOf({ architecture, solved, findings, atOnce: AT_ONCE, simulate, onProgress });
-    return { report: scorecardMarkdown(card, fileName), content: { about, ...design, card } };
+    return { report: scorecardMarkdown(card, fileName, design.titles), content: { about, ...design, card } };
   } finally {
     helpers.dispose();
   }

@@ -54,6 +54,13 @@ test('the lines of a test run name a component by its title and its id', async (
   expect(runLines({ ...(await solved(text)), titles: titlesOf(await design(text)) }).at(-1)).toMatch(/^Shop API \(api\) /);
 });
 
+test('every table of a run in Markdown names a component by its title and its id', async () => {
+  const text = QUEUE.replace('app_server api {', 'app_server api "Shop API" { cost: $100/mo ');
+  const results = { ...(await solved(text)), titles: titlesOf(await design(text)) };
+  expect(runReport(results).split('## Cost')[1]).toContain('| Shop API \\(api\\) |');
+  expect(runReport(results)).not.toContain('| api |');
+});
+
 describe('the table of metrics', () => {
   test('in a short hover has four rows, without zeros and undefined values', async () => {
     const rows = mainMetricTable(await solved(QUEUE), 'api')

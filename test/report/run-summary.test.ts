@@ -175,6 +175,13 @@ describe('a saved run', () => {
 });
 
 describe('a shared page', () => {
+  test('names files without their folders', () => {
+    const data = { heldBackBy: [{ file: 'file:///home/me/plans/shop.arch', line: 3 }] };
+    const page = sharePage({ title: 'Shop', panel: 'report', data, script: '', style: '', scriptHash: 'sha256-a', styleHash: 'sha256-b' });
+    expect(page).toContain('{"file":"shop.arch","line":3}');
+    expect(page).not.toContain('plans');
+  });
+
   test('keeps user text inside its data element', () => {
     const evil = '</script><script>alert(1)</script><!--';
     const page = sharePage({

@@ -171,6 +171,14 @@ describe('the printed scorecard', async () => {
     expect(scorecardText(queue, label)).toMatch(/✗ {2}fail s\.replica\(1\) {2}✗ +never/);
   });
 
+  test('with titles names a component as the panel does', () => {
+    const markdown = scorecardMarkdown(queue, label, { components: [['s', 'Server']], flows: [], scenarios: [] });
+    expect(markdown).toContain('| Server \\(s\\) | queue.arch:2 |');
+    expect(markdown).toContain('## More replicas of Server \\(s\\)');
+    expect(markdown.split('## Metrics')[0]).toContain('Server \\(s\\)');
+    expect(markdown).not.toContain('| s |');
+  });
+
   test('as HTML runs no script and shows user text as text', () => {
     const page = scorecardHtml({ ...queue, architecture: '<script>alert(1)</script>' }, label);
     expect(page).not.toContain('<script');

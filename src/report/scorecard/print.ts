@@ -3,37 +3,42 @@ import { markCell, metricText, provenance, withInterval } from '../metric-text.j
 import { strategySection } from '../recovery.js';
 import { reportHtml, reportMarkdown, reportText, type Report, type Section } from '../sections.js';
 import type { TextFormat } from '../text.js';
+import { nameText, sentenceText, type Titles } from '../titles.js';
 import { GRADE_LABELS } from '../verdict.js';
 import type { FaultTrial, Scorecard } from './card.js';
 import { SCORECARD_METHOD, servedText, survives } from './wording.js';
 
 /** Converts the URI of a file to a readable path. */
 type Label = (uri: string) => string;
+/** Converts the id of a component to its name. */
+type Name = (id: string) => string;
 
 export function scorecardText(card: Scorecard, label: Label, format?: TextFormat): string {
   return reportText(reportOf(card, label), format);
 }
 
-export function scorecardMarkdown(card: Scorecard, label: Label): string {
-  return reportMarkdown(reportOf(card, label));
+/** With `titles`, components are named as in the panel. */
+export function scorecardMarkdown(card: Scorecard, label: Label, titles?: Titles): string {
+  return reportMarkdown(reportOf(card, label, titles));
 }
 
 export function scorecardHtml(card: Scorecard, label: Label): string {
   return reportHtml(reportOf(card, label));
 }
 
-function reportOf(card: Scorecard, label: Label): Report {
+function reportOf(card: Scorecard, label: Label, titles?: Titles): Report {
+  const name: Name = (id) => nameText(titles?.components, id);
   return {
     title: `${card.architecture}: scorecard`,
     provenance: SCORECARD_METHOD,
     sections: [
-      verdicts(card),
+      verdicts(card, titles),
       figures(card),
-      holdbacks(card, label),
-      growth(card),
+      holdbacks(card, label, name),
+      growth(card, name),
       ...matrix(card.faults),
-      stores(card),
-      partitions(card),
+      stores(card, name),
+      partitions(card, name),
       strategySection(card.strategies),
     ],
     notes: card.notes,
@@ -42,7 +47,7 @@ function reportOf(card: Scorecard, label: Label): Report {
 
 const TONES = { good: 'good', warning: 'warning', bad: 'bad', unrated: 'detail' } as const;
 
-function verdicts({ lines }: Scorecard): Section {
+function verdicts({ lines }: Scorecard, titles: Titles | undefined): Section {
   return {
     title: 'Scorecard',
     head: ['', 'Verdict', 'Result', 'Reason'],
@@ -51,7 +56,7 @@ function verdicts({ lines }: Scorecard): Section {
       aspect,
       { text: GRADE_LABELS[grade], tone: TONES[grade] },
       headline,
-      sentence.replaceAll('`', ''),
+      sentenceText(titles, sentence),
     ]),
   };
 }
@@ -67,27 +72,32 @@ function figures({ lines }: Scorecard): Section {
   };
 }
 
-function holdbacks({ lines }: Scorecard, label: Label): Section {
+function holdbacks({ lines }: Scorecard, label: Label, name: Name): Section {
   return {
     title: 'What holds it back',
     head: ['', 'Component', 'Where', 'Why'],
     align: ['left', 'left', 'left', 'left'],
     rows: lines.flatMap(({ aspect, heldBackBy }) =>
-      heldBackBy.map(({ component, why, file, line }, index) => [index === 0 ? aspect : '', component, `${label(file)}:${line}`, why]),
+      heldBackBy.map(({ component, why, file, line }, index) => [
+        index === 0 ? aspect : '',
+        name(component),
+        `${label(file)}:${line}`,
+        why,
+      ]),
     ),
   };
 }
 
-function growth({ growth: curve }: Scorecard): Section {
+function growth({ growth: curve }: Scorecard, name: Name): Section {
   return {
-    title: curve ? `More replicas of ${curve.component}` : '',
+    title: curve ? `More replicas of ${name(curve.component)}` : '',
     head: ['Replicas', 'Load limit', 'Fails first', 'Busiest'],
     align: ['right', 'right', 'left', 'left'],
     rows: (curve?.steps ?? []).map(({ replicas, load, objective, bottleneck }) => [
       String(replicas),
       load === null ? 'no limit found' : `${metricText(load, '1')}×`,
-      load === null ? '–' : (objective ?? `${bottleneck ?? 'a component'} is saturated`),
-      bottleneck ?? '–',
+      load === null ? '–' : (objective ?? `${bottleneck === null ? 'a component' : name(bottleneck)} is saturated`),
+      bottleneck === null ? '–' : name(bottleneck),
     ]),
   };
 }
@@ -117,13 +127,13 @@ function matrix(faults: readonly FaultTrial[]): Section[] {
   ];
 }
 
-function stores({ stores: all }: Scorecard): Section {
+function stores({ stores: all }: Scorecard, name: Name): Section {
   return {
     title: 'Stores',
     head: ['', 'Kind', 'Stale reads', 'Lost writes at worst', 'Because'],
     align: ['left', 'left', 'right', 'right', 'left'],
     rows: all.map(({ component, kind, staleReads, lostWrites }) => [
-      component,
+      name(component),
       kind,
       metricText(staleReads?.value ?? null, 'ratio'),
       metricText(lostWrites?.value ?? null, '1'),
@@ -137,15 +147,15 @@ function reasonOf({ method, accuracy }: MetricValue): string {
   return accuracy === 'simulated' ? 'counted' : method;
 }
 
-function partitions({ partitions: all }: Scorecard): Section {
+function partitions({ partitions: all }: Scorecard, name: Name): Section {
   return {
     title: 'Stores in a network partition',
     head: ['', 'Kind', 'CAP', 'PACELC', 'Stale reads', 'Lost writes', 'In a partition it'],
     align: ['left', 'left', 'left', 'left', 'right', 'right', 'left'],
     rows: all.map(({ component, kind, cap, pacelc, staleReads, lostWrites, text }) =>
       cap === null
-        ? [component, kind, '–', '–', '–', '–', text]
-        : [component, kind, cap, pacelc ?? '–', metricText(staleReads, 'ratio'), metricText(lostWrites, '1'), text],
+        ? [name(component), kind, '–', '–', '–', '–', text]
+        : [name(component), kind, cap, pacelc ?? '–', metricText(staleReads, 'ratio'), metricText(lostWrites, '1'), text],
     ),
   };
 }
