@@ -17,6 +17,7 @@ import {
 } from '../server/protocol.js';
 import type { NamedBase } from './compare.js';
 import { editDesign, renameComponent, type Outcome } from './design-edits.js';
+import { watchDesign } from './design-watch.js';
 import { fileName, toRange } from './documents.js';
 import { diagramPage } from './page.js';
 import { readMessage } from './panel-messages.js';
@@ -54,6 +55,14 @@ export function diagramTitle(uri: vscode.Uri, isLocked: boolean): string {
 
 export type ComparisonMessage = ToPanel & { readonly type: 'differences' };
 
+/** The latest run of a document, and the hash of the design that it simulated. */
+export interface LatestRun {
+  readonly playback: RunPlayback | null;
+  readonly hash: string;
+  /** A run from before a window reload does not open at its worst time. */
+  readonly isRestored: boolean;
+}
+
 /** Diagram panel of one document. It requests the graph from the server after each change; the page lays it out and draws it. */
 export class DiagramPanel {
   readonly #messages: vscode.Disposable;
@@ -69,7 +78,8 @@ export class DiagramPanel {
   #pendingEdits = 0;
   #editQueue: Promise<void> = Promise.resolve();
   #view: string | null = null;
-  #playback: RunPlayback | null = null;
+  #run: LatestRun | null = null;
+  #designWatch: vscode.Disposable | undefined;
   #comparison: ComparisonMessage | null = null;
   /** The earlier version of the design that the diagram is compared with. */
   #base: NamedBase | null = null;
@@ -126,6 +136,7 @@ export class DiagramPanel {
   detach(): void {
     this.#isDetached = true;
     this.#messages.dispose();
+    this.#designWatch?.dispose();
     this.#cancelSelection();
   }
 
@@ -162,14 +173,17 @@ export class DiagramPanel {
   }
 
   /** Sends a run for playback in the diagram. */
-  showPlayback(playback: RunPlayback | null): void {
-    this.#playback = playback;
-    if (this.#ready) void this.#sendPlayback();
+  showPlayback(run: LatestRun): void {
+    this.#run = run;
+    if (this.#ready) void this.#sendPlayback(run);
   }
 
-  async #sendPlayback(): Promise<void> {
-    const course = this.#playback;
-    const isNew = course !== null && !sentRuns.has(course);
+  async #sendPlayback({ playback: course, hash, isRestored }: LatestRun): Promise<void> {
+    if (this.#isDetached) return;
+    const report = (isOutdated: boolean): void => void this.#post({ type: 'outdated', isOutdated });
+    this.#designWatch?.dispose();
+    this.#designWatch = watchDesign(this.server, this.output, { uri: this.uri.toString(), hash }, report);
+    const isNew = course !== null && !isRestored && !sentRuns.has(course);
     if (course) sentRuns.add(course);
     await this.#post({ type: 'course', course, isNew });
   }
@@ -233,7 +247,7 @@ export class DiagramPanel {
         await this.showEdges();
         await this.#openDocument();
         this.refresh();
-        if (this.#playback) await this.#sendPlayback();
+        if (this.#run) await this.#sendPlayback(this.#run);
         if (this.#comparison) await this.#post(this.#comparison);
         return;
       case 'view':

@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
 import { differencesOf } from '../diagram/graph/comparison.js';
-import { playbackOf, type RunPlayback } from '../diagram/graph/run-playback.js';
+import { playbackOf } from '../diagram/graph/run-playback.js';
 import type { Results } from '../modelling/metrics/results.js';
 import type { NamedBase } from './compare.js';
-import { DiagramPanel, diagramTitle, type ComparisonMessage } from './diagram-panel.js';
+import { DiagramPanel, diagramTitle, type ComparisonMessage, type LatestRun } from './diagram-panel.js';
 import { panelColumn } from './documents.js';
 import { readState } from './panel-messages.js';
 import type { Server } from './server.js';
@@ -15,7 +15,7 @@ export const DIAGRAM_VIEW = 'arch.diagram';
 export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disposable {
   readonly #panels = new Map<vscode.WebviewPanel, DiagramPanel>();
   /** The latest run and comparison of each document, for diagrams that open after it. */
-  readonly #playbacks = new Map<string, RunPlayback | null>();
+  readonly #runs = new Map<string, LatestRun>();
   readonly #comparisons = new Map<string, ComparisonMessage>();
   readonly #subscriptions: vscode.Disposable[];
 
@@ -97,9 +97,9 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
   }
 
   /** Sends the latest run of a document to its diagrams for playback. */
-  showPlayback(uri: string, playback: RunPlayback | null): void {
-    this.#playbacks.set(uri, playback);
-    for (const panel of this.#panelsOf(uri)) panel.showPlayback(playback);
+  showPlayback(uri: string, run: LatestRun): void {
+    this.#runs.set(uri, run);
+    for (const panel of this.#panelsOf(uri)) panel.showPlayback(run);
   }
 
   /** Colours the diagrams of a document by the differences between two runs; null ends the comparison. */
@@ -146,7 +146,8 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
   #load(panel: vscode.WebviewPanel, uri: vscode.Uri): void {
     this.#panels.get(panel)?.detach();
     const diagram = new DiagramPanel(panel, uri, this.extension, this.server, this.output);
-    diagram.showPlayback(this.#playbacks.get(uri.toString()) ?? null);
+    const run = this.#runs.get(uri.toString());
+    if (run) diagram.showPlayback(run);
     const comparison = this.#comparisons.get(uri.toString());
     if (comparison) diagram.showComparison(comparison);
     this.#panels.set(panel, diagram);

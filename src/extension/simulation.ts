@@ -24,6 +24,8 @@ type Argument = v.InferOutput<typeof Argument>;
 export class Simulations implements vscode.Disposable {
   readonly #cancellations = new Set<vscode.CancellationTokenSource>();
   #last: { readonly uri: vscode.Uri; readonly argument: Argument } | null = null;
+  /** The run that the diagrams received last. */
+  #playedId: string | null = null;
 
   constructor(
     private readonly server: Server,
@@ -41,8 +43,16 @@ export class Simulations implements vscode.Disposable {
       },
       showComparison: (run, base) => {
         panels.showComparison(run.uri, run.results, base);
+        this.#showPlayback(run);
       },
     });
+  }
+
+  /** Gives the diagrams the run of the results panel, also one that a reloaded window has restored. A run from a file has no design. */
+  #showPlayback({ id, uri, design, results }: StoredRun): void {
+    if (!design || id === this.#playedId) return;
+    this.#playedId = id;
+    this.panels.showPlayback(uri, { playback: playbackOf(results), hash: design.hash, isRestored: this.#last === null });
   }
 
   /** Asks for a scenario unless the argument names one, runs it and shows the results. Returns undefined when nothing was run. */
@@ -110,7 +120,6 @@ export class Simulations implements vscode.Disposable {
       uri: document.uri.toString(),
       results: result.results,
     });
-    this.panels.showPlayback(document.uri.toString(), playbackOf(result.results));
     // Completes the step of the walkthrough. A code lens does not raise `onCommand`.
     void vscode.commands.executeCommand('setContext', 'arch.hasSimulated', true);
     return result.results;

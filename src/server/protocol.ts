@@ -256,6 +256,8 @@ export type ToPanel =
     }
   /** The timeline of the latest run of the document, for playback on the diagram. Null removes it. A new run is shown at once. */
   | { readonly type: 'course'; readonly course: RunPlayback | null; readonly isNew?: boolean }
+  /** The run of the last `course` is outdated while the design differs from the simulated one. */
+  | { readonly type: 'outdated'; readonly isOutdated: boolean }
   /** The verdict on the change that the diagram shows. Null ends the comparison. */
   | { readonly type: 'review'; readonly shown: ShownReview | null }
   /** Differences between the components of two runs. Null ends the comparison. `runs` are their timelines, the other run first. */

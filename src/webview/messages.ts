@@ -97,6 +97,7 @@ const Message = v.variant('type', [
     view: v.nullable(Text),
   }),
   v.object({ type: v.literal('course'), course: v.nullable(Course), isNew: v.exactOptional(v.boolean()) }),
+  v.object({ type: v.literal('outdated'), isOutdated: v.boolean() }),
   v.object({
     type: v.literal('differences'),
     against: Text,

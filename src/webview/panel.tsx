@@ -95,6 +95,9 @@ function Panel(): JSX.Element {
         case 'course':
           session.setPlayback(message.course, message.isNew === true);
           return;
+        case 'outdated':
+          session.isRunOutdated.value = message.isOutdated;
+          return;
         case 'differences':
           session.setComparison(message.differences && { ...message, differences: message.differences, runs: message.runs ?? null });
           return;

@@ -40,6 +40,11 @@ export function Scrubber({ session, playback }: { readonly session: Session; rea
   return (
     <div class="scrubber" role="group" aria-label={`Run ${playback.title}`}>
       <Button icon={playing ? 'pause' : 'play'} label={playing ? 'Pause' : 'Play the Run'} onPress={setPlaying.bind(null, !playing)} />
+      {session.isRunOutdated.value ? (
+        <span class="outdated" role="status" title="The design has changed since this run.">
+          Outdated
+        </span>
+      ) : null}
       <div class="track">
         {playback.faults.map(({ text, at, duration }, index) => (
           <span

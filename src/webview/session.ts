@@ -61,6 +61,8 @@ export class Session {
   /** The simulation run available for playback. `point` is the time shown; null shows the calculated metrics. */
   readonly playback = signal<RunPlayback | null>(null);
   readonly point = signal<number | null>(null);
+  /** True when the design has changed since the run. */
+  readonly isRunOutdated = signal(false);
   /** Metric of the heat bars. */
   readonly heat = signal<Heat>('utilisation');
   /** Edge routing. */
@@ -196,6 +198,7 @@ export class Session {
     this.#openingPoint = playback && isNew && !this.comparison.value ? worstPoint(playback) : null;
     batch(() => {
       this.playback.value = playback;
+      this.isRunOutdated.value = false;
       this.point.value = this.#openingPoint;
     });
   }

@@ -45,7 +45,18 @@ test('the command palette runs a scenario, and the results link to the source', 
   // A diagram that opens after the run has its slider.
   await code.toText('failover.arch');
   await code.page.getByRole('button', { name: 'Show Diagram to the Side' }).click();
-  await (await code.pageWith('#panel')).getByRole('slider', { name: 'Time of the run' }).focus();
+  const diagram = await code.pageWith('#panel');
+  const [slider, outdated] = [diagram.getByRole('slider', { name: 'Time of the run' }), diagram.getByText('Outdated')];
+  await slider.waitFor();
+  // The run is outdated after an edit, and current again when the new line is deleted.
+  expect(await outdated.count()).toBe(0);
+  await code.toText('failover.arch');
+  await code.page.keyboard.press('Control+End');
+  await code.page.keyboard.insertText('cache added');
+  await outdated.waitFor();
+  await code.page.keyboard.press('Control+Shift+K');
+  await outdated.waitFor({ state: 'detached' });
+  await slider.focus();
   await code.page.keyboard.press('F1');
   await code.page.locator('.quick-input-widget').waitFor();
   await code.page.keyboard.press('Escape');
@@ -71,20 +82,20 @@ test('every expectation is a test in the Testing view, with its result at its li
 test('an export writes a separate folder next to the architecture', async () => {
   await code.open('first.arch');
   await code.command('Spandrel: Export to Terraform…');
-  await code.entry('infra/terraform').click();
+  await code.entry('infra/terraform').filter({ hasText: 'a separate folder' }).click();
   await code.page.locator('.tab', { hasText: 'README.md' }).waitFor();
   await code.pageWith('.markdown-body h1');
   expect(readdirSync(path.join(code.folder, 'infra', 'terraform'))).toContain('compute.tf');
 });
 
-test('an edit during the confirmation of an export is merged', async () => {
+test('a second export offers the last folder, and merges an edit during its confirmation', async () => {
   const design = path.join(code.folder, 'first.arch');
   const generated = path.join(code.folder, 'infra', 'terraform', 'compute.tf');
   writeFileSync(design, readFileSync(design, 'utf8').replace('replicas: 2', 'replicas: 3'));
   await code.open('first.arch');
   await code.text.locator('.view-line', { hasText: 'replicas: 3' }).waitFor();
   await code.command('Spandrel: Export to Terraform…');
-  await code.entry('infra/terraform').click();
+  await code.entry('infra/terraform').filter({ hasText: 'the folder of the last export' }).click();
   await code.page.locator('.monaco-dialog-box').getByRole('button', { name: 'Show Changes' }).click();
   const question = code.page.locator('.notification-toast', { hasText: 'to infra/terraform?' });
   await question.waitFor();

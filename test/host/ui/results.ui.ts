@@ -222,3 +222,13 @@ test('after a window reload, a new run opens in the restored results tab and can
   await expect.poll(() => compare.locator('option').count()).toBe(2);
   await expect.poll(() => code.page.locator('.tab', { hasText: 'Results' }).count()).toBe(1);
 });
+
+test('after a window reload, the diagram has the slider of the restored run', async () => {
+  // The window stores its state when it loses the focus, so the focus must not be in a panel.
+  await code.toText('kiosk.arch');
+  // The stored state must contain the new run instead of the one from the file.
+  await code.restore('Results kiosk', 'kiosk.arch · ');
+  await tab('Results kiosk').click();
+  await (await code.pageWith('#results')).getByRole('button', { name: 'Show on Diagram' }).click();
+  await (await code.pageWith('#panel')).getByRole('slider', { name: 'Time of the run' }).waitFor();
+});
