@@ -34,14 +34,25 @@ export function handlingTime(step: Step, hitRatio: (store: number) => number): n
   }
 }
 
-/** Approximate mean time until `need` of several branches are done. The branches are taken as exponential with the mean of all branches. */
+/** Approximate mean time until `need` of several branches are done. The branches are taken as exponential, for a quorum with the mean of all. */
 export function joinTime(times: readonly number[], need: number): number {
   const count = times.length;
   const wanted = Math.min(need, count);
   if (wanted === 0) return 0;
-  const longest = Math.max(...times);
-  const centre = times.reduce((sum, time) => sum + time, 0) / count;
+  if (wanted === count) return slowestOf(times);
   let harmonic = 0;
   for (let left = count; left > count - wanted && left > 0; left--) harmonic += 1 / left;
-  return wanted === count ? Math.max(longest, Math.min(centre * harmonic, longest * harmonic)) : centre * harmonic;
+  return (times.reduce((sum, time) => sum + time, 0) / count) * harmonic;
+}
+
+/** Mean of the largest of exponential times. It is exact for two times and for equal ones. */
+function slowestOf(times: readonly number[]): number {
+  let sum = 0;
+  let slowest = 0;
+  for (const time of times.toSorted((one, other) => other - one)) {
+    if (time === Infinity) return time;
+    sum += time;
+    if (time > 0) slowest += time * (time / sum);
+  }
+  return slowest;
 }

@@ -27,6 +27,9 @@ const MAX_TIME_ERROR = 0.5;
 /** The same for the dependence of a further try on a failed one. */
 const REPEAT_ERROR = 0.3;
 
+/** Least rejections of the first of parallel calls, as a ratio of those of the last. Network delays can change their order. */
+const FIRST_CALL = 0.25;
+
 const TIMEOUT = CAUSES.indexOf('timeout');
 const REJECTED = CAUSES.indexOf('rejected');
 const UNAVAILABLE = CAUSES.indexOf('unavailable');
@@ -146,17 +149,25 @@ export class Outcomes {
     if (need < branches.length || ends.every((end) => end === SUCCESS)) return joinOutcomes(ends, need);
     const together = firstStations(branches);
     const stations = branches.map((branch) => ((together.get(branch) ?? 1) > 1 ? (firstStation(branch) ?? -1) : -1));
-    const rejections = ends.map(({ failed }) => failed[REJECTED] ?? 0);
+    const rejections = ends.map((end, index) => {
+      const station = stations[index] ?? -1;
+      const own = end.failed[REJECTED] ?? 0;
+      const { single, batched, last } = this.state.stations[station]?.waitsByRequest?.batches ?? {};
+      if (own === 0 || !single || !batched?.loss || !last?.loss) return null;
+      // Each call finds those before it in the queue.
+      const group = stations.filter((each) => each === station).length;
+      const place = stations.slice(0, index).filter((each) => each === station).length / (group - 1);
+      const loss = Math.max(single.loss ?? 0, FIRST_CALL * last.loss) ** (1 - place) * last.loss ** place;
+      return Math.min(end.ok + own, (own * loss) / batched.loss);
+    });
     const worst = new Map<number, number>();
     stations.forEach((station, index) => {
       if ((rejections[index] ?? 0) > (rejections[worst.get(station) ?? -1] ?? 0)) worst.set(station, index);
     });
     const joined = ends.map((end, index) => {
-      const station = stations[index] ?? -1;
-      const own = rejections[index] ?? 0;
-      const { batched, last } = this.state.stations[station]?.waitsByRequest?.batches ?? {};
-      if (own === 0 || !batched?.loss || !last?.loss) return end;
-      const rejected = worst.get(station) === index ? Math.min(end.ok + own, (own * last.loss) / batched.loss) : 0;
+      const own = end.failed[REJECTED] ?? 0;
+      if (rejections[index] === null) return end;
+      const rejected = worst.get(stations[index] ?? -1) === index ? (rejections[index] ?? 0) : 0;
       return { ...end, ok: end.ok + own - rejected, failed: end.failed.with(REJECTED, rejected), doubt: (end.doubt * rejected) / own };
     });
     return joinOutcomes(joined, need);

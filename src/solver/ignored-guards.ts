@@ -2,6 +2,7 @@ import {
   awaitedDemand,
   CAUSES,
   children,
+  BOUNDED_OVERLOAD,
   CRITICAL_POOL,
   OPENING_BREAKER,
   RECURRING_STORMS,
@@ -13,6 +14,7 @@ import {
   type Store,
   type StoreState,
 } from '../network/index.js';
+import { errorOf } from './latency-distribution.js';
 import type { State } from './mean-time.js';
 import type { PoolWait } from './stations/pool-wait.js';
 import { programFacts } from './program.js';
@@ -21,6 +23,8 @@ import type { Admission } from './admission.js';
 
 /** Ratio of a breaker's error threshold, or of a retry budget, below which failures and retries have no visible effect. */
 const RARE_FAILURES = 0.5;
+/** Factor by which the timeouts in the window of a breaker may exceed their mean. */
+const SERIES = 50;
 /** Ratio of the misses that wait for the load of another one, below which the error of their latency is part of its accuracy. */
 const RARE_COALESCING = 0.1;
 
@@ -57,9 +61,14 @@ export class IgnoredGuards {
       network.stores.some(({ coalesced }) => coalesced === true) ||
       network.flows.some(({ body }) => programFacts(body).guarded.length > 0);
     this.findUnknownLoads();
-    if (traffic.pools.waits.length > 0 && [...traffic.stations, ...traffic.pools.waits].some(({ unserved }) => unserved > 0))
+    if (this.hasOverloadAndPools())
       for (const step of network.flows.flatMap(({ body }) => programFacts(body).guarded))
         if (step.do === 'call' && step.pool !== undefined && this.isStuck(step)) this.blockedPools.add(step.pool);
+  }
+
+  private hasOverloadAndPools(): boolean {
+    const { pools, stations } = this.traffic;
+    return pools.waits.length > 0 && [...stations, ...pools.waits].some(({ unserved }) => unserved > 0);
   }
 
   private isStuck({ body }: Call): boolean {
@@ -75,7 +84,7 @@ export class IgnoredGuards {
   private findUnknownLoads(): void {
     for (const station of this.traffic.swinging)
       this.unknownLoads.set(station, `that the load of ${this.network.stations[station]?.owner ?? ''} swings between two states`);
-    if (this.traffic.pools.waits.every(({ unserved }) => unserved === 0)) return;
+    if (!this.hasOverloadAndPools()) return;
     for (const { body } of this.network.flows)
       for (const step of programFacts(body).guarded) {
         if (step.do !== 'call' || !this.givesUp(step)) continue;
@@ -99,6 +108,7 @@ export class IgnoredGuards {
 
   private pooledBy({ pool, owner }: Call): string {
     const name = this.network.pools?.[pool ?? -1]?.owner ?? this.network.owners[owner] ?? '';
+    if (this.network.pools?.[pool ?? -1]?.waiting === 0) return `${BOUNDED_OVERLOAD} ${name}`;
     return `calls that give up while they wait for a free thread, connection or lock of ${name}`;
   }
 
@@ -180,9 +190,11 @@ export class IgnoredGuards {
     return waited ? 'rough' : 'exact';
   }
 
-  /** Returns true when calls time out in the queue of an overloaded pool, which makes room for others. */
-  private givesUp({ pool, timeout }: Call): boolean {
-    return timeout !== null && (this.traffic.pools.waits[pool ?? -1]?.unserved ?? 0) > 0;
+  /** Returns true when calls time out in the queue of an overloaded pool, or when a pool rejects them while others wait in an endless queue. Both make room. */
+  private givesUp(call: Call): boolean {
+    const { pool = -1, timeout } = call;
+    if (this.network.pools?.[pool]?.waiting === 0) return this.isStuck(call);
+    return timeout !== null && (this.traffic.pools.waits[pool]?.unserved ?? 0) > 0;
   }
 
   private isCritical({ pool }: Call): boolean {
@@ -192,7 +204,11 @@ export class IgnoredGuards {
   /** Ratio of the tries of a call that fail, as a multiple of the ratio that opens its breaker. 0 without a breaker. */
   private breakerLoad(call: Call): number {
     const allowed = this.network.breakers?.[call.breaker ?? -1]?.errors;
-    return allowed === undefined ? 0 : (1 - this.traffic.outcomes.ofCall(call).attempt.ok) / allowed;
+    if (allowed === undefined) return 0;
+    const { ok, failed } = this.traffic.outcomes.ofCall(call).attempt;
+    // Timeouts at a long queue come in series, which open a breaker although they are rare.
+    const inSeries = (this.traffic.outcomes.inTime.get(call)?.error ?? 0) > errorOf('fair') ? (failed[CAUSES.indexOf('timeout')] ?? 0) : 0;
+    return Math.max(1 - ok, SERIES * inSeries) / allowed;
   }
 
   private isGuarded(call: Call): boolean {

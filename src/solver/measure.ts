@@ -52,7 +52,11 @@ export function measure(solved: Solved): Measurements {
       const accuracy: Accuracy = state?.accuracy ?? 'close';
       const rateAccuracy = worse(worse(accuracy, solved.closed.accuracy), traffic.lookupAccuracy[store] ?? 'exact');
       const used = rate + (traffic.changes[store]?.writes ?? 0);
-      const toEstimate = (value: number | undefined): Estimate => estimate(value ?? null, rateAccuracy, state?.method ?? '');
+      const ignores = rate === 0 ? ignored.unknownCalls(each.owner) : null;
+      const toEstimate = (value: number | undefined): Estimate => {
+        const found = estimate(value ?? null, rateAccuracy, state?.method ?? '');
+        return ignores === null ? found : { ...found, ignores };
+      };
       // A load that fails stores nothing.
       const load = traffic.storeLoads.loads[store];
       const failed = load ? 1 - traffic.outcomes.of(load).ok : 0;

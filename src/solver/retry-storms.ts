@@ -67,9 +67,9 @@ export function findStorms(network: Network, traffic: Traffic): readonly Storm[]
     const served = traffic.stations[index];
     if (!offered || !served) return [];
     const all = retryingCalls[index] ?? [];
-    // Calls without a breaker keep the storm going. Calls with one retry only until it opens.
+    // Calls without a breaker keep the storm going. Calls with one retry only until their timeouts open it.
     for (const hasBreaker of [false, true]) {
-      const calls = all.filter(({ call }) => (call.breaker !== undefined) === hasBreaker);
+      const calls = all.filter(({ call }) => (call.breaker !== undefined && call.timeout !== null) === hasBreaker);
       const after = calls.length > 0 ? timeToStorm(station, offered, served, calls) : Infinity;
       if (after < Infinity) return [{ station: index, calls: calls.map(({ call }) => call), after, hasBreaker }];
     }

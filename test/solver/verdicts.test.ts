@@ -35,6 +35,19 @@ describe('margins of solved values', () => {
     expect(expectations.map(({ passed }) => passed)).toEqual([null, false]);
   });
 
+  test('hedged calls without a timeout do not open a circuit breaker', async () => {
+    const results = await solved(`users u { rate: 44/s }\nload_balancer l { circuit_breaker: { errors: 50% } }
+      app_server a { concurrency: 4  time: 58ms }\nflow f { u -> l -> a { hedge_after: 43ms } }`);
+    expect(value(results, 'flows.f.refused')).toBe(0);
+  });
+
+  test('exhausted threads behind a function fail its errors and leave its latency unknown', async () => {
+    const { expectations } = await solved(`users u { rate: 100/s }\nfunction x { time: 1ms  concurrency_limit: 20 }
+      app_server a { time: 1ms  concurrency: 8  threads: 5 }\napp_server b { time: 99ms  concurrency: 100 }
+      flow f { u -> x -> a -> b }\nexpect errors(f) < 1%\nexpect p99(f) < 2s`);
+    expect(expectations.map(({ passed }) => passed)).toEqual([false, null]);
+  });
+
   test('a rejected parallel call fails the request, also beside one that is retried', async () => {
     const text = (first: string): string => `users u { rate: 10/s }\napp_server a { time: 1ms }\napp_server d { time: 20ms  queue: 1 }
       flow f { u -> a\nparallel {\na -> d ${first}\na -> d\n} }`;

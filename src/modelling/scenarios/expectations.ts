@@ -1,5 +1,5 @@
 import { formatQuantity, type Comparison, type Expectation } from '../../model/index.js';
-import { CRITICAL_POOL, OPENING_BREAKER, RECURRING_STORMS, type Accuracy } from '../../network/index.js';
+import { BOUNDED_OVERLOAD, CRITICAL_POOL, OPENING_BREAKER, RECURRING_STORMS, type Accuracy } from '../../network/index.js';
 import type { ExpectationResult, MetricValue, Metrics } from '../metrics/results.js';
 
 interface Figures {
@@ -62,14 +62,14 @@ const MOST = 0.5;
 const NEARLY_ALL = 0.95;
 
 /**
- * Returns true when an upper limit fails whatever an ignored feature does. Storms make latencies and errors worse, and an open breaker the
- * errors. A pool near its capacity has long waits in any case.
+ * Returns true when an upper limit fails whatever an ignored feature does. Storms make latencies and errors worse, and an open breaker or
+ * an overload the errors. A pool near its capacity has long waits in any case.
  */
 function failsInAnyCase({ metric, comparison, limit }: Expectation, value: number, ignores: string): boolean {
   if (!comparison.startsWith('<') || value <= 2 * limit) return false;
   if (ignores.startsWith(RECURRING_STORMS)) return LATENCIES.test(metric) || metric === 'errors';
-  if (ignores.startsWith(OPENING_BREAKER)) return metric === 'errors';
-  return ignores.startsWith(CRITICAL_POOL) && LATENCIES.test(metric) && value < Infinity;
+  if (ignores.startsWith(OPENING_BREAKER) || ignores.startsWith(BOUNDED_OVERLOAD)) return metric === 'errors';
+  return ignores.startsWith(CRITICAL_POOL) && LATENCIES.test(metric);
 }
 
 /** Returns true for the solved latency of requests of which none is answered before its timeout, or by an overloaded component. No limit on it holds. */

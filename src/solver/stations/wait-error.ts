@@ -92,7 +92,7 @@ export function unseenWait(
   { shed, relief, trailing, rate, router }: Offered,
   servers: number,
 ): number {
-  if (shed) return shed.accuracy === 'exact' ? 0 : errorOf(shed.accuracy) * Math.sqrt(shed.refused);
+  if (shed) return shed.accuracy === 'exact' ? 0 : errorOf(shed.accuracy) * Math.min(1, 2 * Math.sqrt(shed.refused));
   const own = trailing > 0 ? (TRAILING_ERROR * trailing) / rate / servers ** 2 : 0;
   // A balancer that counts unanswered requests sends some to a busy replica while another one is free.
   const misrouted = router?.unanswered && !errors && accuracy !== 'exact' ? (MISROUTING_ERROR * utilisation) / servers : 0;
