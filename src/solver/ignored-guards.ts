@@ -16,13 +16,15 @@ import {
 } from '../network/index.js';
 import { errorOf } from './latency-distribution.js';
 import type { State } from './mean-time.js';
-import type { PoolWait } from './stations/pool-wait.js';
+import { FREE, poolWaitOf, type PoolWait } from './stations/pool-wait.js';
 import { programFacts } from './program.js';
 import { isIgnored, NOTHING_SHED } from './stations/shedder.js';
 import type { Admission } from './admission.js';
 
 /** Ratio of a breaker's error threshold, or of a retry budget, below which failures and retries have no visible effect. */
 const RARE_FAILURES = 0.5;
+/** Ratio of timeouts that does not lengthen a queue visibly. */
+const RARE_TIMEOUTS = 0.01;
 /** Factor by which the timeouts in the window of a breaker may exceed their mean. */
 const SERIES = 50;
 /** Ratio of the misses that wait for the load of another one, below which the error of their latency is part of its accuracy. */
@@ -33,7 +35,7 @@ interface Load extends State {
   readonly saturating: ReadonlySet<number>;
   readonly swinging: ReadonlySet<number>;
   readonly admission: Admission;
-  readonly pools: { readonly waits: readonly PoolWait[] };
+  readonly pools: { readonly waits: readonly PoolWait[]; isFlooded(pool: number): boolean };
 }
 
 /**
@@ -108,7 +110,7 @@ export class IgnoredGuards {
 
   private pooledBy({ pool, owner }: Call): string {
     const name = this.network.pools?.[pool ?? -1]?.owner ?? this.network.owners[owner] ?? '';
-    if (this.network.pools?.[pool ?? -1]?.waiting === 0) return `${BOUNDED_OVERLOAD} ${name}`;
+    if (typeof this.network.pools?.[pool ?? -1]?.waiting === 'number') return `${BOUNDED_OVERLOAD} ${name}`;
     return `calls that give up while they wait for a free thread, connection or lock of ${name}`;
   }
 
@@ -193,8 +195,21 @@ export class IgnoredGuards {
   /** Returns true when calls time out in the queue of an overloaded pool, or when a pool rejects them while others wait in an endless queue. Both make room. */
   private givesUp(call: Call): boolean {
     const { pool = -1, timeout } = call;
-    if (this.network.pools?.[pool]?.waiting === 0) return this.isStuck(call);
+    if (typeof this.network.pools?.[pool]?.waiting === 'number')
+      return this.isStuck(call) || this.traffic.pools.isFlooded(pool) || this.timesOutInQueue(call);
     return timeout !== null && (this.traffic.pools.waits[pool]?.unserved ?? 0) > 0;
+  }
+
+  /** Returns true when calls of a limited pool time out in a queue. They leave the pool but stay in that queue, so that it grows further. */
+  private timesOutInQueue(call: Call): boolean {
+    return poolWaitOf(this.traffic.pools.waits, call) !== FREE && this.queueTimeouts(call) > RARE_TIMEOUTS;
+  }
+
+  /** Ratio of the tries that time out, where waits are a large part of their time. */
+  private queueTimeouts(call: Call): number {
+    const { inTime } = this.traffic.outcomes;
+    if ((inTime.get(call)?.error ?? 0) <= errorOf('fair')) return 0;
+    return this.traffic.outcomes.ofCall(call).attempt.failed[CAUSES.indexOf('timeout')] ?? 0;
   }
 
   private isCritical({ pool }: Call): boolean {
@@ -205,10 +220,8 @@ export class IgnoredGuards {
   private breakerLoad(call: Call): number {
     const allowed = this.network.breakers?.[call.breaker ?? -1]?.errors;
     if (allowed === undefined) return 0;
-    const { ok, failed } = this.traffic.outcomes.ofCall(call).attempt;
     // Timeouts at a long queue come in series, which open a breaker although they are rare.
-    const inSeries = (this.traffic.outcomes.inTime.get(call)?.error ?? 0) > errorOf('fair') ? (failed[CAUSES.indexOf('timeout')] ?? 0) : 0;
-    return Math.max(1 - ok, SERIES * inSeries) / allowed;
+    return Math.max(1 - this.traffic.outcomes.ofCall(call).attempt.ok, SERIES * this.queueTimeouts(call)) / allowed;
   }
 
   private isGuarded(call: Call): boolean {

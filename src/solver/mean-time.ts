@@ -1,5 +1,5 @@
 import { memoiseByObject } from '../model/index.js';
-import { CAUSES, joinTime, mean, variance, type Step, type StoreState } from '../network/index.js';
+import { CAUSES, joinTime, mean, variance, type Call, type Step, type StoreState } from '../network/index.js';
 import { firstStation, firstStations } from './stations/arrivals.js';
 import { waitsOf, type Arrivers } from './stations/disciplines.js';
 import type { Outcomes } from './call-outcomes.js';
@@ -58,7 +58,7 @@ export function meanTime(traffic: State, step: Step): number {
     case 'call': {
       const { tries, fallbackRatio } = traffic.outcomes.ofCall(step);
       const { meanWait, loss } = poolWaitOf(traffic.pools.waits, step);
-      const one = (1 - loss) * Math.min(step.timeout ?? Infinity, meanTime(traffic, step.body) + meanWait);
+      const one = (1 - loss) * untilTimeout(step, meanTime(traffic, step.body) + meanWait);
       let pauses = 0;
       // The last retry is made by a part of the calls only.
       for (let retry = 1; retry < Math.min(tries, 30); retry++)
@@ -76,6 +76,14 @@ export function meanTime(traffic: State, step: Step): number {
     case 'read':
       return 0;
   }
+}
+
+/** Mean seconds until a try ends or times out, from its mean without the timeout. Its variable part is taken as exponential. */
+export function untilTimeout({ timeout, body }: Call, time: number): number {
+  if (timeout === null) return time;
+  const fixed = fixedTime(body);
+  if (time === Infinity || fixed >= Math.min(time, timeout)) return Math.min(time, timeout);
+  return fixed - (time - fixed) * Math.expm1((fixed - timeout) / (time - fixed));
 }
 
 /** Ratio of the forks that end at once, because a branch is rejected and all are needed. */

@@ -47,7 +47,7 @@ function addUnique(found: string[], method: string): void {
 }
 
 /** Prefix of the owner name of an overloaded station. */
-const OVERLOADED = 'overloaded: ';
+const OVERLOADED = '!';
 
 /** Formats the methods, each once. An overloaded station explains everything else, so in that case only the overloaded owners are named. */
 function describe(methods: readonly string[]): string {

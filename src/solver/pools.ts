@@ -1,5 +1,5 @@
 import { awaitedDemand, handlingTime, type Call, type Network, type Pool } from '../network/index.js';
-import { meanTime, timeVariation, type State } from './mean-time.js';
+import { meanTime, timeVariation, untilTimeout, type State } from './mean-time.js';
 import { withFirstWait } from './stations/batches.js';
 import { erlangC } from './stations/erlang.js';
 import { FREE, poolWaitOf, type PoolWait } from './stations/pool-wait.js';
@@ -24,6 +24,9 @@ const SMALL_CHANGE = 1e-4;
 const MAX_HOLD = 3600;
 /** Ratio of the time of a call below which its wait at the busiest station does not change how many calls a pool rejects. */
 const SHORT_WAIT = 0.02;
+/** Ratio of the connections above which the calls of a fork count as a burst. */
+const LARGE_BATCH = 0.5;
+const FORK_ROUNDS = 20;
 /** Size below which a pool shortens the queues of all its stations, not only that of the busiest. */
 const SMALL_POOL = 16;
 /** Possible errors of the time for which a call holds its connection: as a ratio of all of it, and of the waits in it. */
@@ -37,8 +40,10 @@ interface PoolLoad {
   rate: number;
   /** `most` is the largest number of these calls at once. */
   readonly calls: { readonly call: Call; readonly rate: number; readonly stream: Stream; readonly most: number }[];
-  /** Calls of a schedule that reach a pool without waiting places together. They are not part of the other fields. */
-  readonly bursts: { readonly call: Call; readonly rate: number; readonly size: number }[];
+  /** Calls of a schedule or of a large fork that reach a pool without waiting places together. They are not part of the other fields. */
+  readonly bursts: { readonly call: Call; readonly rate: number; readonly size: number; readonly isPeriodic: boolean }[];
+  /** True when consumers of a log are among the callers. */
+  hasConsumers: boolean;
 }
 
 /** The state of the network that the time of a call depends on. */
@@ -88,7 +93,7 @@ export class Pools {
 
   /** Resets the load before a new round. */
   reset(): void {
-    if (this.pools.length > 0) this.loads = this.pools.map(() => ({ rate: 0, calls: [], bursts: [] }));
+    if (this.pools.length > 0) this.loads = this.pools.map(() => ({ rate: 0, calls: [], bursts: [], hasConsumers: false }));
   }
 
   /** Adds calls to the load of a pool. Returns those that get a connection. `callers` is the number of those who send them one by one. */
@@ -99,7 +104,10 @@ export class Pools {
     const { pattern, batch } = stream;
     const source = this.network.sources[pattern.source];
     const rejects = this.pools[pool]?.waiting === 0;
-    if (rejects && batch?.spread === 0 && source && burstSize(source) > 1) load.bursts.push({ call, rate, size: batch.size });
+    const isPeriodic = source !== undefined && burstSize(source) > 1;
+    const isLarge = (batch?.size ?? 0) > Math.max(1, LARGE_BATCH * (this.pools[pool]?.size ?? 1));
+    if (callers < Infinity) load.hasConsumers = true;
+    if (rejects && batch?.spread === 0 && (isPeriodic || isLarge)) load.bursts.push({ call, rate, size: batch.size, isPeriodic });
     else {
       load.rate += rate;
       load.calls.push({ call, rate, stream, most: (batch?.size ?? 1) * Math.min(callers, pattern.limit) });
@@ -123,6 +131,11 @@ export class Pools {
     return (
       (this.rateOf(pool) * (1 - (this.waits[pool]?.loss ?? 0)) * (this.pools[pool]?.size ?? 0)) / Math.max(1e-9, this.inUse[pool] ?? 0)
     );
+  }
+
+  /** Returns true when consumers compete for a pool that rejects calls. Their backlog then takes every connection that becomes free. */
+  isFlooded(pool: number): boolean {
+    return this.loads[pool]?.hasConsumers === true && (this.waits[pool]?.loss ?? 0) > VISIBLE_REJECTIONS;
   }
 
   /** Keeps the present waits. A queue that holds many of the users of closed sources varies only as much as the number of the others. */
@@ -230,11 +243,18 @@ export class Pools {
     const inside = this.inUse[index] ?? 0;
     const bursts = new Map<Call, PoolWait>();
     let blocked = 0;
-    for (const { call, rate, size: burst } of load.bursts) {
-      const loss = burstLoss(burst, size, inside);
-      const held = Math.min(call.timeout ?? MAX_HOLD, meanTime(traffic, call.body));
+    const forked = load.bursts.reduce((sum, { rate, isPeriodic }) => sum + (isPeriodic ? 0 : rate), 0);
+    for (const { call, rate, size: burst, isPeriodic } of load.bursts) {
+      const held = Math.min(MAX_HOLD, untilTimeout(call, meanTime(traffic, call.body)));
+      let loss = burstLoss(burst, size, inside);
+      // Forks come at random times, and meet the accepted calls of earlier ones.
+      for (let round = 0; !isPeriodic && round < FORK_ROUNDS; round++)
+        loss = (loss + burstLoss(burst, size, Math.min(size, inside + forked * held * (1 - loss)))) / 2;
       const spread = Math.min(1, Math.sqrt(timeVariation(call.body)));
-      bursts.set(call, loss < NEGLIGIBLE_REJECTIONS ? FREE : { ...FREE, loss, accuracy: loss > 0.3 ? 'fair' : 'rough', error: 0.4 });
+      bursts.set(
+        call,
+        loss < NEGLIGIBLE_REJECTIONS ? FREE : { ...FREE, loss, accuracy: isPeriodic && loss > 0.3 ? 'fair' : 'rough', error: 0.4 },
+      );
       // Later calls take the places of those that have ended for some time.
       const drain = held * (1 - spread + spread / Math.max(1, (1 - loss) * burst - load.rate * held));
       blocked += Math.min(1, 10 * loss) * (rate / burst) * drain;
@@ -332,7 +352,7 @@ function meanOver({ rate, calls }: PoolLoad, read: (calls: PoolLoad['calls'][num
 
 /** Mean time that a call holds its connection. */
 function holdTime(load: PoolLoad, traffic: State): number {
-  return meanOver(load, ({ call }) => Math.min(call.timeout ?? Infinity, meanTime(traffic, call.body)));
+  return meanOver(load, ({ call }) => untilTimeout(call, meanTime(traffic, call.body)));
 }
 
 /** Possible error of that time, as a ratio of it. Most of it comes from the waits on the way. */

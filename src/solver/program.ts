@@ -5,7 +5,7 @@ import { children, mean, type Call, type Step } from '../network/index.js';
 interface ProgramFacts {
   readonly steps: number;
   readonly calls: readonly Call[];
-  /** Calls with timeouts that the request waits for, the inner ones first. */
+  /** Calls with timeouts, also those in the background, the inner ones first. */
   readonly timed: readonly Call[];
   /** Hedged calls, in the same order. */
   readonly hedged: readonly Call[];
@@ -33,22 +33,21 @@ function analyse(body: Step): ProgramFacts {
   let steps = 0;
   let shortest = Infinity;
   let longest = 0;
-  const walk = (step: Step, factor: number, awaited: boolean): Shortest => {
+  const walk = (step: Step, factor: number): Shortest => {
     steps += 1;
     if (step.do === 'serve') storms.set(step.station, Math.max(storms.get(step.station) ?? 0, factor));
     if (step.do === 'call') calls.push(step);
     if (step.do === 'shed' || (step.do === 'call' && isGuarded(step))) guarded.push(step);
     const again = step.do === 'call' ? factor * repeats(step) : factor;
-    const inside = awaited && step.do !== 'spawn' && step.do !== 'publish';
-    const times = children(step).map((child) => walk(child, again, inside));
-    if (awaited && step.do === 'call' && step.timeout !== null) timed.push(step);
-    if (awaited && step.do === 'call' && step.hedgeAfter !== undefined) hedged.push(step);
+    const times = children(step).map((child) => walk(child, again));
+    if (step.do === 'call' && step.timeout !== null) timed.push(step);
+    if (step.do === 'call' && step.hedgeAfter !== undefined) hedged.push(step);
     const way = shortestWay(step, times);
     if (step.do === 'serve' || step.do === 'delay') longest = Math.max(longest, way.least);
     if (step.do === 'call' || step === body) shortest = Math.min(shortest, way.nonZero);
     return way;
   };
-  walk(body, 1, true);
+  walk(body, 1);
   return { steps, calls, timed, hedged, shortest, longest, guarded, storms };
 }
 

@@ -77,7 +77,13 @@ export const QUEUE_CASES: readonly Case[] = [
     'queue/lag-grows',
     'with a function, which scales',
     'users u { rate: 100/s } message_queue q worker w { time: 30ms } flow f { u -> q: publish  q ~> w }',
+    'users u { rate: 100/s } message_queue q { engine: sqs } function w { time: 30ms } flow f { u -> q: publish  q ~> w }',
+  ),
+  fixed(
+    'queue/lag-grows',
+    'add partitions for a function, which gets one instance for each',
     'users u { rate: 100/s } message_queue q function w { time: 30ms } flow f { u -> q: publish  q ~> w }',
+    'users u { rate: 100/s } message_queue q { partitions: 5 } function w { time: 30ms } flow f { u -> q: publish  q ~> w }',
   ),
   fixed(
     'queue/lag-grows',

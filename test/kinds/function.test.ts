@@ -115,6 +115,55 @@ describe('function with calls', () => {
     expect(value(results, 'components.x.busy_instances')).toBeCloseTo(16, 1);
   });
 
+  test('the timeout ends an instance, although its callee goes on', async () => {
+    // 10 per second for E[min(10 ms + Exp(2 s), 1 s)] = 0.01 + 2 (1 − e^−0.495) seconds.
+    const text = `users u { rate: 10/s } function x { time: constant(10ms)  timeout: 1s  provisioned: 100 }
+      app_server s { concurrency: 500  time: 2s } flow f { u -> x -> s }`;
+    await expectInBoth(text, { 'components.x.busy_instances': 10 * (0.01 + 2 * (1 - Math.exp(-0.495))) });
+  });
+
+  test('a request that has timed out takes no place from a new one', async () => {
+    // Each holds an instance for 2 (1 − e^−0.5) = 0.787 s: B(15, 7.87) = 0.0081.
+    const run = await simulated(
+      `users u { rate: 10/s } function x { time: 2s  timeout: 1s  concurrency_limit: 15  provisioned: 15 }
+      app_server s { time: 1us } flow f { u -> x -> s }`,
+      { duration: 2000 },
+    );
+    const [low = NaN, high = NaN] = figure(run, 'flows.f.rejected').ci ?? [];
+    expect(Math.abs(value(run, 'flows.f.rejected') - 0.0081)).toBeLessThan((3.1 * (high - low)) / 2);
+  });
+
+  test.each([
+    ['calls that time out stay in the queue of the callee', calling('time: 9.6ms', 'concurrency_limit: 30  timeout: 200ms')],
+    [
+      'the backlog of a queue takes the shared instances',
+      `region r { concurrent_executions: 110 } users v { rate: 100/s } users u { rate: 20/s } message_queue q { engine: sqs  in: r }
+      function y { time: 1.5s  timeout: 60s  in: r } function x { time: 10ms  in: r } flow g { v -> q ~> y } flow f { u -> x }`,
+    ],
+  ])('the solver leaves a limit on errors unknown when %s', async (_, text) => {
+    expect((await solved(`${text}\nexpect errors(f) < 45%`)).expectations[0]).toMatchObject({ passed: null });
+  });
+
+  test('a limit on `throttled` is unknown within the error of its value', async () => {
+    const text = calling(SLOW, 'concurrency_limit: 30  provisioned: 30').replace('x -> s', 'x { retries: 2, backoff: 10ms }\nx -> s');
+    const limit = 1.05 * value(await solved(text), 'components.x.throttled');
+    expect((await solved(`${text}\nexpect throttled(x) < ${100 * limit}%`)).expectations[0]).toMatchObject({ passed: null });
+  });
+
+  test('more parallel calls than instances never all succeed', async () => {
+    const results = await solved(`users u { rate: 0.01/s } app_server a { time: 1ms } function x { time: 10ms  concurrency_limit: 10 }
+      app_server s { concurrency: 200  time: 190ms } flow f { u -> a \n parallel { repeat 16 { a -> x -> s } } }`);
+    expect(value(results, 'components.x.throttled')).toBeCloseTo(6 / 16, 2);
+    expect(value(results, 'flows.f.errors')).toBeGreaterThan(0.99);
+  });
+
+  test('the partitions of a topic limit its function, and its timeouts count', async () => {
+    const text = `users u { rate: 50/s } message_queue q { partitions: 4 } function x { time: constant(10ms)  timeout: 210ms  provisioned: 9 }
+      app_server s { concurrency: 500  time: 200ms } flow f { u -> q ~> x -> s }`;
+    expect((await findings(text)).map(({ code }) => code)).toContain('queue/lag-grows');
+    expect(value(await solved(text), 'components.x.timed_out')).toBeCloseTo(Math.exp(-1), 2);
+  });
+
   test('a burst gets the instances that are free', async () => {
     const text = `schedule n { every: 10s  count: 50 } function x { time: 10ms  concurrency_limit: 20  provisioned: 20 }
       app_server s { concurrency: 200  time: 190ms } flow f { n -> x -> s }`;

@@ -56,6 +56,11 @@ describe('margins of solved values', () => {
   });
 });
 
+test('a limit on the data loss of a database without any copy fails', async () => {
+  const { expectations } = await solved('users u { rate: 1/s }\nsql_database d\nflow f { u -> d: write }\nexpect rpo(d) < 1h');
+  expect(expectations[0]).toMatchObject({ passed: false, unbounded: true });
+});
+
 describe('expectations near an overload', () => {
   const SLOW = 'users u { rate: 100/s }\napp_server slow { time: 100ms }\n';
 

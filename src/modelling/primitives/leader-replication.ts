@@ -292,7 +292,7 @@ function recoveryPoint(leader: Leader): Estimate {
   if (leader.followers === 0) {
     return leader.backup
       ? known(BACKUP_AGE, 'no replica: restored from a backup that is at most five minutes old')
-      : unknown('no replica and no backup: all data is lost');
+      : known(Infinity, 'no replica and no backup: all data is lost');
   }
   if (leader.acknowledgements > 0) return known(0, 'a commit waits for a replica');
   return derive('mean replication lag', [known(mean(leader.lag), 'as written')], (value) => value);

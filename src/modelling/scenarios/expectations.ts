@@ -9,7 +9,9 @@ interface Figures {
 }
 
 /** Metrics that the solver computes with queueing theory. */
-const QUEUEING_METRICS = /^(?:mean|p\d+|errors|availability|apdex|throughput|utilisation|queue_length|in_flight)$/;
+const QUEUEING_METRICS = /^(?:mean|p\d+|errors|availability|apdex|throughput|utilisation|queue_length|in_flight|busy_instances)$/;
+/** Ratios of the requests that fail for one cause. */
+const CAUSE_METRICS = /^(?:rejected|refused|timed_out|throttled)$/;
 
 /** Possible error of a solved value without a margin of its own, as a ratio of it. */
 const MARGINS: Readonly<Record<Accuracy, number>> = { exact: 0, close: 0.02, fair: 0.1, rough: 0.5, simulated: 0 };
@@ -88,7 +90,8 @@ function doubtAbout(expectation: Expectation, value: number, found: MetricValue,
   // A run without errors gives only an upper bound.
   const sawNoError = found.unit === 'ratio' && value === (metric === 'availability' ? 1 : 0);
   if (sawNoError && found.ci && found.ci[0] < limit && limit < found.ci[1]) return 'the run is too short for such rare errors';
-  if (found.accuracy === 'simulated' || !QUEUEING_METRICS.test(metric) || !holds(value, comparison, limit)) return null;
+  if (found.accuracy === 'simulated' || !(QUEUEING_METRICS.test(metric) || CAUSE_METRICS.test(metric)) || !holds(value, comparison, limit))
+    return null;
   const errors = find({ ...expectation, metric: 'errors' }, figures);
   const ratioOf = (name: string): number => find({ ...expectation, metric: name }, figures)?.value ?? 0;
   // A request that is turned away at once leaves no queue behind.
@@ -99,13 +102,14 @@ function doubtAbout(expectation: Expectation, value: number, found: MetricValue,
     return 'requests wait at an overloaded component until they time out; simulate the design';
   // The availability is as uncertain as the ratio of the errors.
   const { accuracy, margin: own } = metric === 'availability' ? (errors ?? found) : found;
-  const failures = (metric === 'availability' || metric === 'errors') && accuracy === 'rough' ? (errors?.value ?? 0) : 0;
+  const ratio = metric === 'availability' || metric === 'errors' ? (errors?.value ?? 0) : CAUSE_METRICS.test(metric) ? value : 0;
+  const failures = accuracy === 'rough' ? ratio : 0;
   const power = ratioOf('timed_out') > failures / 2 ? TIMEOUT_POWER : FAILURE_POWER;
   const margin = own ?? Math.max(MARGINS[accuracy], failures > 0 ? failures ** (power - 1) - 1 : 0);
   const isHighest = comparison === '<' || comparison === '<=';
   const worst = metric === 'availability' ? 1 - (1 - value) * (1 + margin) : isHighest ? value * (1 + margin) : value / (1 + margin);
   if (margin === 0 || comparison === '==' || holds(worst, comparison, limit)) return null;
-  return `the limit is within the possible error of the solved value (${margin > 1 ? `a factor of ${Number((1 + margin).toPrecision(2))}` : `${Math.round(100 * margin)}%`}); simulate the design`;
+  return `the limit is within the possible error of the solved value (${margin >= 1 ? `a factor of ${Number((1 + margin).toPrecision(2))}` : `${Math.round(100 * margin)}%`}); simulate the design`;
 }
 
 function find({ metric, subject, subjectKind }: Expectation, figures: Figures): MetricValue | undefined {

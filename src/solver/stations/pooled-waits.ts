@@ -18,7 +18,7 @@ export function limitWait(served: Served, offered: Offered, meanWait: number): S
     accuracy: meanWait < 0.8 * served.meanWait ? 'rough' : worse(served.accuracy, 'fair'),
     tail: 'rough',
     errors: null,
-    method: `${served.method}, limited by a pool`,
+    method: served.unserved > 0 ? 'a full queue, limited by a pool' : `${served.method}, limited by a pool`,
   };
 }
 

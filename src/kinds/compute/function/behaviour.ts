@@ -1,10 +1,11 @@
-import { handlingTime, type Estimate } from '../../../network/index.js';
-import type { Behaviour, Measured, View } from '../../../modelling/behaviour.js';
+import { handlingTime } from '../../../network/index.js';
+import type { Behaviour, View } from '../../../modelling/behaviour.js';
 import { derive, known, rough } from '../../../modelling/metrics/estimate.js';
 import { MAIN, serve, stationFault } from '../../../modelling/primitives/server.js';
 import { choose, measuredAs, sequence } from '../../../modelling/primitives/steps.js';
 import { maxInstances } from './account-quota.js';
-import { declareInstances, inInstance, INSTANCE, INSTANCES } from './instances.js';
+import { instanceMetrics } from './instance-metrics.js';
+import { declareInstances, inInstance } from './instances.js';
 import { distributionOf, withExtraTime } from '../../../modelling/primitives/service-time.js';
 
 type Function = View<'function'>;
@@ -12,8 +13,8 @@ type Function = View<'function'>;
 /** Instances with a smaller share of the requests than this are ignored. */
 const NEGLIGIBLE = 1e-9;
 
-/** Smallest ratio by which the utilisation of a function with calls may be too low. */
-const MIN_MARGIN = 0.08;
+/** Servers of the station behind a pool of instances. */
+const SPARE_SERVERS = 10_000;
 
 /** Hit ratio of caches in the time for which the estimate of cold starts takes an instance as busy. */
 const TYPICAL_HITS = 0.5;
@@ -23,7 +24,8 @@ export const serverless: Behaviour<'function'> = {
   build: (view, net) => {
     const servers = maxInstances(view, net.architecture);
     const one = { owner: view.id, role: '', replicas: 1, servers, zones: [], detection: 0, takeover: 0 };
-    const pooled = declareInstances(view, net) ? ({ isPooled: true } as const) : {};
+    // Work that a timeout has ended runs on at the station, and must not take the place of a new request.
+    const pooled = declareInstances(view, net) ? ({ isPooled: true, servers: Math.max(servers, SPARE_SERVERS) } as const) : {};
     net.register(view.id, MAIN, net.station({ ...one, ...pooled, queueing: 'central', capacity: view.queue ?? 0 }));
   },
 
@@ -63,31 +65,10 @@ export const serverless: Behaviour<'function'> = {
         : known(0, 'an instance is always warm'),
       throttled: all.errors.rejected,
       busy_instances: derive('utilisation × limit', [station.utilisation], (share) => share * limit),
-      ...pooledMetrics(view, measured),
+      ...instanceMetrics(view, measured),
     };
   },
 };
-
-/** Busy instances and rejected requests of a function whose instances are a pool. Undefined for another function. */
-function pooledMetrics(view: Function, measured: Measured): Readonly<Record<string, Estimate>> | undefined {
-  const pool = measured.measurements.pools?.[measured.index(INSTANCES) ?? -1];
-  const inside = measured.calls(INSTANCE);
-  if (!pool || !inside) return undefined;
-  const limit = maxInstances(view, measured.architecture);
-  const busy = derive("Little's law, with the time of its calls", [inside.inFlight, pool.waiting], (all, waiting) =>
-    Math.min(limit, Math.max(0, all - waiting)),
-  );
-  const utilisation = derive('busy instances / limit', [busy], (count) => count / limit);
-  const { margin } = inside.latency.mean;
-  return {
-    throttled: pool.rejected,
-    busy_instances: busy,
-    // The limit bounds the instances, so they are more certain than the time for which each is busy.
-    utilisation:
-      margin === undefined ? utilisation : { ...utilisation, margin: Math.max(MIN_MARGIN, margin * (1 - (utilisation.value ?? 0))) },
-    queue_length: pool.waiting,
-  };
-}
 
 /**
  * The share of requests that start an instance, for Poisson arrivals at rate λ. Instances are tried in a fixed order, so the kth instance gets the

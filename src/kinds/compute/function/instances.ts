@@ -1,4 +1,4 @@
-import { isKind } from '../../../model/index.js';
+import { isKind, type Architecture } from '../../../model/index.js';
 import type { Step } from '../../../network/index.js';
 import type { NetworkBuilder, View } from '../../../modelling/behaviour.js';
 import { accountOf, maxInstances } from './account-quota.js';
@@ -16,13 +16,21 @@ export const INSTANCE = 'instance';
  */
 export function declareInstances(view: Function, net: NetworkBuilder): boolean {
   const { sharing } = accountOf(view, net.architecture);
-  const isShared = sharing.length > 1 && sharing.some(({ id }) => id === view.id);
+  const isShared = sharesInstances(view, net.architecture);
+  if (isShared && view.queue)
+    net.note(`${view.id}: its \`queue\` is ignored, because it shares its instances; give it a \`concurrency_limit\``);
   const isConsumer = net.callers(view.id).some((caller) => isKind(caller, 'message_queue'));
   if (!isShared && !isConsumer && net.callees(view.id).length === 0) return false;
   const others = isShared ? net.lookup(sharing[0]?.id ?? '', INSTANCES) : null;
   const waiting = isShared ? 0 : (view.queue ?? 0);
   net.register(view.id, INSTANCES, others ?? net.pool({ owner: view.id, size: maxInstances(view, net.architecture), waiting }));
   return true;
+}
+
+/** Returns true when the function and others take their instances from the quota of the account. */
+export function sharesInstances(view: Function, architecture: Architecture): boolean {
+  const { sharing } = accountOf(view, architecture);
+  return sharing.length > 1 && sharing.some(({ id }) => id === view.id);
 }
 
 /** Runs steps in an instance, which they hold until their end or the timeout of the function. */

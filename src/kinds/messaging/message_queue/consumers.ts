@@ -43,7 +43,9 @@ export function groupLoads(queue: View<'message_queue'>, context: RuleContext): 
   return consumers.flatMap((consumer): GroupLoad[] => {
     const { component } = consumer;
     const size = groupSize(queue, consumer);
-    if (size.consumers === 0 || isKind(component, 'function')) return [];
+    // A function has rules for its own limit, but not for that of the partitions.
+    if (size.consumers === 0 || (isKind(component, 'function') && size.consumers >= viewOf<'function'>(component).concurrency_limit))
+      return [];
     const index = builder.lookup(component.id, MAIN);
     const served = index === null ? undefined : context.offered().stations[index];
     if (index === null || !served) return [];

@@ -38,7 +38,10 @@ function causeText(queue: Queue, { members, partitioning, perReplica, scaler, de
 
 /** Adds consumers, and partitions for them, until the busiest consumer has spare capacity. */
 export function lagFixes(queue: Queue, group: GroupLoad, context: RuleContext): Fix[] {
-  const { component, members, partitioning, perReplica, scaler, demand } = group;
+  const { component, members, partitioning, scaler, demand } = group;
+  // A function starts an instance for each partition.
+  const isFunction = component.lineage.includes('function');
+  const perReplica = isFunction ? 1 : group.perReplica;
   if (perReplica === null) return [];
   const partitioningFor = (consumers: number): Partitioning => ({
     ...partitioning,
@@ -54,7 +57,7 @@ export function lagFixes(queue: Queue, group: GroupLoad, context: RuleContext): 
     changes.push({ change: 'set', component: id, property, value });
   };
   if (scaling?.text !== undefined) set(component.id, 'scaling', scaling.text);
-  if (!scaler && wanted > members) set(component.id, 'replicas', String(replicas));
+  if (!scaler && !isFunction && wanted > members) set(component.id, 'replicas', String(replicas));
   if (wanted > partitioning.partitions && !isShared(queue)) set(queue.id, 'partitions', String(wanted));
   if (changes.length === 0 || wanted > MAX_COUNT) return [];
   const partitions = isShared(queue) ? '' : ` on ${Math.max(wanted, queue.partitions)} partitions`;
