@@ -1,19 +1,20 @@
 import { awaitedDemand, handlingTime, type Call, type Network, type Pool } from '../network/index.js';
 import { meanTime, timeVariation, untilTimeout, type State } from './mean-time.js';
 import { withFirstWait } from './stations/batches.js';
-import { erlangC } from './stations/erlang.js';
+import { openWait, ratesAt, type Bottleneck } from './stations/bottleneck.js';
 import { FREE, poolWaitOf, type PoolWait } from './stations/pool-wait.js';
 import { burstSize } from './stations/arrivals.js';
 import { burstLoss, independentLoss, poolOf, poolOfIndependentCalls, queuePeaks, type PoolCalls } from './stations/pool-queue.js';
 import { limitFirstWait, limitWait, parallelCalls, probabilityOfQueue, withLimitedVariation } from './stations/pooled-waits.js';
-import { ratesByUsers } from './stations/mean-value-analysis.js';
-import type { Offered, Served } from './stations/offered-load.js';
+import { serviceVariation, type Offered, type Served } from './stations/offered-load.js';
 import { admitted, withDoubt, withLimit, type Stream } from './stations/stream.js';
 import { dispersionOf } from './stations/dispersion.js';
 import { waitProbability } from './stations/station.js';
 
 /** Rejection ratio of a pool without waiting places, below which calls practically never wait for a connection. */
-const NEGLIGIBLE_REJECTIONS = 1e-4;
+const RARELY_FULL = 1e-4;
+/** Rejection ratio that no expectation shows, also when the real one is a hundred times as high. */
+const NEGLIGIBLE_REJECTIONS = 1e-6;
 /** Rejection ratio of such a pool from which it shortens the queue of a station. */
 const VISIBLE_REJECTIONS = 1e-3;
 /** Maximum number of steps for the throughput of a pool's station with every number of connections in use. */
@@ -27,6 +28,8 @@ const SHORT_WAIT = 0.02;
 /** Ratio of the connections above which the calls of a fork count as a burst. */
 const LARGE_BATCH = 0.5;
 const FORK_ROUNDS = 20;
+/** Policies that choose a replica without regard to the others. */
+const RANDOM_POLICIES: ReadonlySet<string> = new Set(['random', 'ip_hash']);
 /** Size below which a pool shortens the queues of all its stations, not only that of the busiest. */
 const SMALL_POOL = 16;
 /** Possible errors of the time for which a call holds its connection: as a ratio of all of it, and of the waits in it. */
@@ -50,17 +53,6 @@ interface PoolLoad {
 interface Load extends State {
   readonly stations: Served[];
   readonly offered: readonly Offered[];
-}
-
-/** The station that limits the calls of a pool most, as they see it. */
-interface Bottleneck {
-  readonly index: number;
-  /** Visits of each call, and the servers that other requests leave free. */
-  readonly visits: number;
-  readonly servers: number;
-  readonly service: number;
-  /** Seconds of `service` that stand for the wait behind other requests. */
-  readonly stretch: number;
 }
 
 /**
@@ -188,7 +180,7 @@ export class Pools {
     const station = this.network.stations[busiest?.index ?? -1];
     const queues = station?.queueing === 'per_replica' ? station.replicas : 1;
     const longer =
-      busiest && queues > 1 && served && open < Infinity
+      busiest?.random === null && queues > 1 && served && open < Infinity
         ? Math.min(Math.max(0, served.meanWait - open / busiest.visits), (0.5 * busiest.service * (size - 1)) / busiest.servers)
         : 0;
     const held =
@@ -208,7 +200,8 @@ export class Pools {
       error: holdError(load, held + Math.min(open, held), traffic),
     };
     const queued = waiting !== null && served && offered ? probabilityOfQueue(served, offered, size - load.rate * held) : 0;
-    if (busy < size && Math.max(queued, independentLoss(calls, held + open)) < NEGLIGIBLE_REJECTIONS) return FREE;
+    if (busy < size && Math.max(queued, independentLoss(calls, held + open)) < (waiting === null ? RARELY_FULL : NEGLIGIBLE_REJECTIONS))
+      return FREE;
     const matters = waiting === null || open + queued * held > SHORT_WAIT * held || queued > independentLoss(calls, held + open);
     if (!busiest || !served || !offered || !matters || !(held < Infinity) || size * busiest.servers > MAX_STEPS) {
       const { inside, wait } = poolOfIndependentCalls(calls, waiting !== null && open < Infinity ? held + open : held);
@@ -260,7 +253,7 @@ export class Pools {
       blocked += Math.min(1, 10 * loss) * (rate / burst) * drain;
       this.inUse[index] = Math.min(size, (this.inUse[index] ?? 0) + rate * (1 - loss) * held);
     }
-    if (blocked < NEGLIGIBLE_REJECTIONS * 1e-2 || blocked < 0.05 * single.loss) return { ...single, bursts };
+    if (blocked < NEGLIGIBLE_REJECTIONS || blocked < 0.05 * single.loss) return { ...single, bursts };
     return { ...single, bursts, loss: single.loss + (1 - single.loss) * Math.min(1, blocked), accuracy: 'rough', error: 0.4 };
   }
 
@@ -319,7 +312,14 @@ export class Pools {
       highest = utilisation;
       // With a part of a server free, services take longer.
       const service = (work / visits) * ((servers * width) / Math.max(1e-9, all - others));
-      found = { index, visits: visits / width, servers, service, stretch: Math.max(0, service - work / visits) };
+      const isRandom =
+        station.queueing === 'per_replica' &&
+        station.servers === 1 &&
+        servers > 1 &&
+        visits <= 1 &&
+        RANDOM_POLICIES.has(offered?.router?.policy ?? 'random');
+      const random = isRandom && offered && width === 1 ? { variation: (1 + Math.min(4, serviceVariation(offered))) / 2 } : null;
+      found = { index, visits: visits / width, servers, service, stretch: Math.max(0, service - work / visits), random };
     }
     return found;
   }
@@ -337,12 +337,6 @@ function withoutWait<Result>(index: number, traffic: Load, compute: () => Result
   const found = compute();
   before.forEach((served, station) => (traffic.stations[station] = served));
   return found;
-}
-
-/** Mean wait of a call at its busiest station when the pool has no limit (M/M/c). */
-function openWait(rate: number, { visits, servers, service, stretch }: Bottleneck): number {
-  const load = rate * visits * service;
-  return load < servers ? visits * stretch + (visits * erlangC(servers, load) * service) / (servers - load) : Infinity;
 }
 
 /** Mean of a value over the calls of a pool. */
@@ -370,14 +364,4 @@ function dispersionWithin(stream: Stream, seconds: number): number {
 /** Possible error of the peaks of a stream, as a ratio of its rate. */
 function arrivalError({ poisson, error, pattern }: Stream): number {
   return (poisson ? 0 : PATTERN_ERROR) + error / 2 + WAIT_ERROR * pattern.doubt;
-}
-
-/** Calls per second that are completed with each number of connections in use, when they visit a station and take `held` seconds without waiting there. */
-function ratesAt({ visits, servers, service, stretch }: Bottleneck, size: number, held: number): (inside: number) => number {
-  // Visits that take longer than the whole call are parallel, and each takes several servers.
-  const width = Math.max(1, (visits * (service - stretch)) / held);
-  const groups = Math.max(1, Math.round(servers / width));
-  const station = { visits: (visits * groups) / servers, service, servers: Math.min(size, groups) };
-  const rates = ratesByUsers(size, Math.max(0, held - station.visits * (service - stretch)), station);
-  return (inside) => rates[inside] ?? 0;
 }

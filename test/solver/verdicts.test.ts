@@ -35,6 +35,13 @@ describe('margins of solved values', () => {
     expect(expectations.map(({ passed }) => passed)).toEqual([null, false]);
   });
 
+  test('threads in front of randomly chosen replicas carry less than the replicas', async () => {
+    // Gordon & Newell: N requests at r equal stations complete N / (N + r − 1) of their capacity.
+    const results = await solved(`users u { rate: 950/s }\nload_balancer l { algorithm: random }
+      app_server a { replicas: 10  time: 10ms  threads: 3 }\nflow f { u -> l -> a }`);
+    expect(value(results, 'flows.f.throughput') / ((1000 * 30) / 39)).toBeCloseTo(1, 1.5);
+  });
+
   test('hedged calls without a timeout do not open a circuit breaker', async () => {
     const results = await solved(`users u { rate: 44/s }\nload_balancer l { circuit_breaker: { errors: 50% } }
       app_server a { concurrency: 4  time: 58ms }\nflow f { u -> l -> a { hedge_after: 43ms } }`);

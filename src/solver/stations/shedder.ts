@@ -68,16 +68,23 @@ export function shedding(shedder: Shedder, station: Station, guardLoad: GuardLoa
   const passed = guardLoad.rate * (1 - last.refused);
   const others = Math.max(0, offered.rate / passed - 1);
   const isNear = gap <= TOLERANCE * service;
-  if (Math.abs(offered.rate - passed) > 1e-6 * offered.rate || !findsFree(station, router) || !isNear || !isNearPoisson(guardLoad)) {
+  if (
+    Math.abs(offered.rate - passed) > 1e-6 * offered.rate ||
+    !findsFree(station, router, service) ||
+    !isNear ||
+    !isNearPoisson(guardLoad)
+  ) {
     // Requests that fail between the shedder and the station do not keep a server busy.
     const rate = (guardLoad.rate * offered.rate) / passed;
     const gaps = interarrivalTime({ type: 'bursty', scv: guardLoad.variability / guardLoad.rate });
     const refused = renewalLoss(gaps, 1 / rate, service, maxRequests);
     if (refused > RARE && (others > TOLERANCE || gap > service / 2)) return NOTHING_SHED;
-    const hardlyWaits = findsFree(station, router) || (router?.policy.endsWith('round_robin') === true && refused > RARE);
+    const hardlyWaits = findsFree(station, router, service) || (router?.policy.endsWith('round_robin') === true && refused > RARE);
     return { refused, accuracy: 'rough', maxRequests: hardlyWaits && others <= TOLERANCE ? maxRequests : null };
   }
-  const arrivals: Accuracy = guardLoad.poisson && gap === 0 ? 'exact' : 'fair';
+  // The rarer refusals are, the more they depend on the arrivals and on the requests that are not counted yet.
+  const error = (gap / service + (guardLoad.poisson ? 0 : TOLERANCE / 5)) * Math.max(1, maxRequests - guardLoad.rate * service);
+  const arrivals: Accuracy = error === 0 ? 'exact' : worse('fair', accuracyOf(error));
   return {
     refused: erlangB(maxRequests, guardLoad.rate * service),
     accuracy: worse(worse(arrivals, guardLoad.accuracy), station.slowdown ? 'fair' : 'exact'),
@@ -91,9 +98,11 @@ export function isNearPoisson({ rate, variability }: GuardLoad): boolean {
 }
 
 /** Returns true when no request waits while a server is free. */
-function findsFree({ queueing, replicas }: Station, router: Router | null): boolean {
+function findsFree({ queueing, replicas }: Station, router: Router | null, service: number): boolean {
   if (queueing === 'central' || replicas === 1) return true;
-  return router?.policy === 'least_connections' || router?.policy === 'least_response_time';
+  // A balancer that also counts the requests that wait for their calls cannot tell which server is free.
+  const compares = router?.policy === 'least_connections' || router?.policy === 'least_response_time';
+  return compares && (router.unanswered ?? 0) <= TOLERANCE * service;
 }
 
 /** Maximum over the paths of the mean time in seconds from each shedder to its station. Infinity when another step comes between. */
