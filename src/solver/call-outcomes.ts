@@ -71,6 +71,8 @@ export class Outcomes {
   readonly relapsing = new Set<Call>();
   /** Stations at which those storms arise. They delay the calls of other flows too. */
   readonly relapsingStations = new Set<number>();
+  /** Calls whose ratio of timeouts still changed much in the last round: timeouts relieve their callee, and it is overloaded without them. */
+  readonly swinging = new Set<Call>();
   private readonly cache = new Map<Call, CallOutcome>();
   /** True when every known call succeeds at once. The outcomes then do not depend on the routes of the requests. */
   allSucceed = true;

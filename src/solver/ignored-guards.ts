@@ -34,6 +34,7 @@ const RARE_COALESCING = 0.1;
 interface Load extends State {
   readonly saturating: ReadonlySet<number>;
   readonly swinging: ReadonlySet<number>;
+  readonly lookups: readonly number[];
   readonly admission: Admission;
   readonly pools: { readonly waits: readonly PoolWait[]; isFlooded(pool: number): boolean };
 }
@@ -46,7 +47,7 @@ interface Load extends State {
 export class IgnoredGuards {
   private readonly cached = new Map<Call, boolean>();
   private readonly hasIgnoredGuards: boolean;
-  /** Stations whose load swings, and those behind overloaded pools whose calls give up. Their load is unknown, also for other requests. */
+  /** Stations whose load swings, those behind a breaker that opens, and those behind overloaded pools whose calls give up. Their load is unknown, also for other requests. */
   private readonly unknownLoads = new Map<number, string>();
 
   /** Pools whose connections are all held by calls that wait at an overloaded station. */
@@ -59,6 +60,8 @@ export class IgnoredGuards {
     this.hasIgnoredGuards =
       traffic.outcomes.unsettled.size > 0 ||
       traffic.swinging.size > 0 ||
+      traffic.outcomes.swinging.size > 0 ||
+      (network.stores.length > 0 && !traffic.outcomes.allSucceed) ||
       network.stations.some(({ breakdowns, codel }) => breakdowns !== undefined || codel !== undefined) ||
       network.stores.some(({ coalesced }) => coalesced === true) ||
       network.flows.some(({ body }) => programFacts(body).guarded.length > 0);
@@ -86,6 +89,10 @@ export class IgnoredGuards {
   private findUnknownLoads(): void {
     for (const station of this.traffic.swinging)
       this.unknownLoads.set(station, `that the load of ${this.network.stations[station]?.owner ?? ''} swings between two states`);
+    const { breakers, flows } = this.network;
+    for (const step of breakers && !this.traffic.outcomes.allSucceed ? flows.flatMap(({ body }) => programFacts(body).guarded) : [])
+      if (step.do === 'call' && this.breakerLoad(step) > 1)
+        for (const station of awaitedDemand(step.body, () => 0.5).keys()) this.unknownLoads.set(station, this.openedFor(step));
     if (!this.hasOverloadAndPools()) return;
     for (const { body } of this.network.flows)
       for (const step of programFacts(body).guarded) {
@@ -106,6 +113,10 @@ export class IgnoredGuards {
   /** The ignored feature that leaves the load of a station unknown. Null when the load is known. */
   unknownLoad(station: number): string | null {
     return this.unknownLoads.get(station) ?? null;
+  }
+
+  private openedFor({ owner }: Call): string {
+    return `${OPENING_BREAKER} for calls to ${this.network.owners[owner] ?? ''}`;
   }
 
   private pooledBy({ pool, owner }: Call): string {
@@ -135,7 +146,7 @@ export class IgnoredGuards {
     if (!this.affects(step)) return null;
     if (step.do === 'call' && this.givesUp(step)) return this.pooledBy(step);
     if (step.do === 'call' && this.isCritical(step)) return `${CRITICAL_POOL} of ${this.network.pools?.[step.pool ?? -1]?.owner ?? ''}`;
-    if (step.do === 'call' && this.breakerLoad(step) > 1) return `${OPENING_BREAKER} for calls to ${this.network.owners[step.owner] ?? ''}`;
+    if (step.do === 'call' && this.breakerLoad(step) > 1) return this.openedFor(step);
     if (step.do === 'call' && this.isBlocked(step))
       return `that calls of an overloaded component hold the threads or connections of ${this.network.pools?.[step.pool ?? -1]?.owner ?? ''}`;
     if (step.do === 'call' && this.traffic.outcomes.relapsing.has(step) && !this.isStuck(step))
@@ -150,6 +161,10 @@ export class IgnoredGuards {
       return `the load shedding of ${this.network.stations[step.station]?.owner ?? ''} by CoDel`;
     if (step.do === 'lookup' && this.traffic.saturating.has(step.store))
       return `that the misses of ${this.network.stores[step.store]?.owner ?? ''} queue until enough of them share a load`;
+    if (step.do === 'lookup' && this.mayCollapse(step))
+      return `${RECURRING_STORMS} for the values of ${this.network.stores[step.store]?.owner ?? ''}, whose loads time out`;
+    if (step.do === 'call' && this.traffic.outcomes.swinging.has(step))
+      return `that the timeouts of calls to ${this.network.owners[step.owner] ?? ''} swing between two states`;
     if (step.do === 'spawn' || step.do === 'publish') return null;
     for (const child of children(step)) {
       const found = this.mainFeature(child);
@@ -165,7 +180,7 @@ export class IgnoredGuards {
       case 'shed':
         return isIgnored(this.traffic.admission.sheds[step.shedder] ?? NOTHING_SHED);
       case 'call':
-        return this.traffic.outcomes.unsettled.has(step) || this.isGuarded(step);
+        return this.traffic.outcomes.unsettled.has(step) || this.traffic.outcomes.swinging.has(step) || this.isGuarded(step);
       case 'serve': {
         const station = this.network.stations[step.station];
         return (
@@ -176,7 +191,11 @@ export class IgnoredGuards {
         );
       }
       case 'lookup':
-        return this.traffic.saturating.has(step.store) || waitsForLoads(this.network.stores[step.store], this.traffic.stores[step.store]);
+        return (
+          this.traffic.saturating.has(step.store) ||
+          this.mayCollapse(step) ||
+          waitsForLoads(this.network.stores[step.store], this.traffic.stores[step.store])
+        );
       default:
         return false;
     }
@@ -210,6 +229,22 @@ export class IgnoredGuards {
     const { inTime } = this.traffic.outcomes;
     if ((inTime.get(call)?.error ?? 0) <= errorOf('fair')) return 0;
     return this.traffic.outcomes.ofCall(call).attempt.failed[CAUSES.indexOf('timeout')] ?? 0;
+  }
+
+  /**
+   * Returns true when loads of a cache time out, and its source cannot serve all lookups. A load that times out stores nothing, so a long
+   * queue there empties the cache, which keeps the queue long (Bronson et al., "Metastable failures in distributed systems", HotOS 2021).
+   */
+  private mayCollapse({ store, miss }: Extract<Step, { do: 'lookup' }>): boolean {
+    const { outcomes, lookups, stores, stations } = this.traffic;
+    if (outcomes.allSucceed || this.network.stores[store]?.ttl === null) return false;
+    if ((outcomes.of(miss).failed[CAUSES.indexOf('timeout')] ?? 0) <= RARE_TIMEOUTS) return false;
+    const hits = (lookups[store] ?? 0) * (stores[store]?.hitRatio ?? 0);
+    return [...awaitedDemand(miss, (other) => stores[other]?.hitRatio ?? 0)].some(([index, { work }]) => {
+      const { replicas = 1, servers = 1 } = this.network.stations[index] ?? {};
+      const { utilisation = 0, unserved = 0 } = stations[index] ?? {};
+      return unserved === 0 && utilisation + (hits * work) / (replicas * servers) >= 1;
+    });
   }
 
   private isCritical({ pool }: Call): boolean {

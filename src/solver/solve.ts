@@ -15,6 +15,8 @@ import { CallTimes } from './times.js';
 
 /** Maximum number of iterations between timeouts and the load of the retries that they cause. */
 const MAX_ROUNDS = 12;
+/** Change of a ratio of timeouts in the last of them, above which they have found no steady state. */
+const SWING = 0.01;
 /**
  * Mean seconds until a retry storm, below which the result describes the storm. A design is assumed to be under its load for an hour (the
  * busy hour of teletraffic). It is in a storm for most of that hour when its calm part is (1 − e^−x) / x < ½, with x as the hour divided by
@@ -72,10 +74,11 @@ interface Solved {
 
 /** Solves the rates and the ratios of calls that are answered in time, until they agree. */
 function solveSteadyState(network: Network, experiment: Experiment, traffic: Traffic): Solved {
+  traffic.outcomes.swinging.clear();
   let closed = solveRates(network, experiment, traffic);
   let times = timesOf(network, traffic);
   if (network.flows.some(({ body }) => programFacts(body).timed.length + programFacts(body).hedged.length > 0)) {
-    for (let round = 0; round < MAX_ROUNDS && applyTimeouts(network, traffic, times) > 1e-6; round++) {
+    for (let round = 0; round < MAX_ROUNDS && applyTimeouts(network, traffic, times, round === MAX_ROUNDS - 1) > 1e-6; round++) {
       const before = states(traffic);
       closed = solveRates(network, experiment, traffic);
       // The times are unchanged, because nothing that they depend on has changed.
@@ -94,7 +97,7 @@ function timesOf(network: Network, traffic: Traffic): CallTimes {
  * Computes for every call with a timeout which ratio is answered in time, and for every hedged call which ratio is sent a second time. Returns
  * the largest change.
  */
-function applyTimeouts(network: Network, traffic: Traffic, times: CallTimes): number {
+function applyTimeouts(network: Network, traffic: Traffic, times: CallTimes, isLast: boolean): number {
   const { flows } = network;
   const cut = flows.flatMap((flow) => {
     const calls = times.inTime(flow.body);
@@ -117,7 +120,9 @@ function applyTimeouts(network: Network, traffic: Traffic, times: CallTimes): nu
     // The latencies lack the requests that an overloaded station answers after ever longer waits.
     const answers = inTime.isUnbounded ? ratioOf(inTime.ok, outcome.ok) : ratioOf(inTime.ok, inTime.okInAll);
     const failures = ratioOf(inTime.failed, inTime.isUnbounded ? 1 - outcome.ok - outcome.unserved : inTime.failedInAll);
-    change = Math.max(change, Math.abs(answers - (before?.answers ?? 1)) * outcome.ok);
+    const step = Math.abs(answers - (before?.answers ?? 1)) * outcome.ok;
+    change = Math.max(change, step);
+    if (isLast && step > SWING) traffic.outcomes.swinging.add(call);
     // From the second round on the step is halved, so that a call between two solutions converges.
     traffic.outcomes.inTime.set(call, {
       answers: (answers + (before?.answers ?? answers)) / 2,

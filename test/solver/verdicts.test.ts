@@ -42,6 +42,19 @@ describe('margins of solved values', () => {
     expect(value(results, 'flows.f.throughput') / ((1000 * 30) / 39)).toBeCloseTo(1, 1.5);
   });
 
+  test('loads of a cache that time out leave the errors unknown when the source cannot serve all lookups', async () => {
+    const { expectations } = await solved(`users u { rate: 32/s }\napp_server a { time: 1ms }
+      cache c { keys: 100  popularity: uniform  ttl: 10s }\napp_server d { time: 60ms }
+      flow f { u -> a\na -> c: read\n  on miss -> d { timeout: 225ms } }\nexpect errors(f) < 20%`);
+    expect(expectations[0]).toMatchObject({ passed: null, reason: expect.stringContaining('loads time out') as string });
+  });
+
+  test('timeouts that alone keep a callee from an overload leave the latency unknown', async () => {
+    const { expectations } = await solved(`users u { rate: 105/s }\napp_server a { time: 1ms }\napp_server d { time: 1ms }
+      flow f { u -> a\nrepeat 10 { a -> d { timeout: 350ms } } }\nexpect p50(f) < 1s`);
+    expect(expectations[0]?.passed).not.toBe(true);
+  });
+
   test('hedged calls without a timeout do not open a circuit breaker', async () => {
     const results = await solved(`users u { rate: 44/s }\nload_balancer l { circuit_breaker: { errors: 50% } }
       app_server a { concurrency: 4  time: 58ms }\nflow f { u -> l -> a { hedge_after: 43ms } }`);

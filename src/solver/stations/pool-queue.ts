@@ -31,6 +31,9 @@ export interface PoolQueue {
 
 /** Probability of a state that has no visible effect, relative to the most likely one. */
 const NEGLIGIBLE = 1e-12;
+/** Variation of the arrivals above which their bursts also lengthen the calls, and the possible error of the load from that. */
+const BURSTY = 2;
+const BURST_ERROR = 0.2;
 /** Seconds in place of an endless call. */
 const MAX_HELD = 1e6;
 
@@ -74,13 +77,13 @@ export function poolOf(calls: PoolCalls, completed: (inside: number) => number, 
 
 /** A ratio of rejected calls with its accuracy. */
 function lossOf(
-  { size, places, error, arrivalError }: PoolCalls,
+  { size, places, arrivals, error, arrivalError }: PoolCalls,
   loss: number,
   inside: number,
 ): Pick<PoolWait, 'loss' | 'accuracy' | 'error'> {
   // The loss changes with the load by this power.
   const sensitivity = Math.max(1 - loss / 2, size + (places ?? 0) - inside);
-  const all = (error + arrivalError) * sensitivity;
+  const all = (error + arrivalError + (arrivals > BURSTY ? BURST_ERROR : 0)) * sensitivity;
   return {
     loss,
     accuracy: places === 0 ? accuracyOf(Math.max(0.05, all)) : 'rough',
