@@ -24,8 +24,8 @@ const ROUNDING = 1e-13;
 /** Possible error of the times that a ratio of timeouts comes from, at least and at most. */
 const TIMEOUT_ERROR = 0.015;
 const MAX_TIME_ERROR = 0.5;
-/** The same for the dependence of a further try on a failed one. */
-const REPEAT_ERROR = 0.3;
+/** The same for the dependence of a further try on a failed one. One that timed out is still in the queue before the next. */
+const REPEAT_ERRORS: Partial<Record<Accuracy, number>> = { fair: 0.3, rough: 0.6 };
 
 /** Least rejections of the first of parallel calls, as a ratio of those of the last. Network delays can change their order. */
 const FIRST_CALL = 0.25;
@@ -308,7 +308,7 @@ function doubtOfTries({ retries, hedgeAfter }: Call, attempt: Outcome, fails: nu
   const tries = (retries + 1) * (hedgeAfter === undefined ? 1 : 2);
   if (tries === 1 || fails === 0) return attempt.doubt;
   const most = Math.min(1, late * (1 + attempt.doubt / fails) ** tries);
-  return Math.min(fails + attempt.doubt, most + (repeated(attempt) === 'exact' ? 0 : doubtOfTail(most, REPEAT_ERROR))) - late;
+  return Math.min(fails + attempt.doubt, most + doubtOfTail(most, REPEAT_ERRORS[repeated(attempt)] ?? 0)) - late;
 }
 
 /** Failure causes of a try with a timeout. Requests that neither succeeded nor failed in time have timed out. */
