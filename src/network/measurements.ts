@@ -229,8 +229,7 @@ export interface RunFacts {
 
 /** Start of the name of an ignored feature that only ever adds latency and errors. */
 export const RECURRING_STORMS = 'recurring storms of repeated calls';
-/** The same for a circuit breaker whose calls fail so often that it opens, and for a pool that may be overloaded or not. */
+/** Starts of the names of other ignored features that expectations treat in their own way. */
 export const OPENING_BREAKER = 'that failures can open the circuit breaker';
 export const CRITICAL_POOL = 'how near the load is to the capacity of the threads, connections or locks';
-/** The same for an overload that turns into rejections at the limit of a caller. */
 export const BOUNDED_OVERLOAD = 'that an overload ends in rejections at the limit of';

@@ -164,6 +164,15 @@ describe('function with calls', () => {
     expect(value(await solved(text), 'components.x.timed_out')).toBeCloseTo(Math.exp(-1), 2);
   });
 
+  test('the timeline relates the work of the instances to their limit', async () => {
+    // 10 per second for 1 s on 100 instances. The mean of 5 × 100 s has a standard error of √(2 / 5000) = 2 %.
+    const text = `users u { rate: 10/s } function x { time: 1s  timeout: 60s  concurrency_limit: 100  provisioned: 100 }
+      app_server s { time: 1us } flow f { u -> x -> s } scenario z { duration: 100s }`;
+    const course = (await simulated(text, { scenario: 'z' })).timeline?.series['components.x.utilisation'] ?? [];
+    const mean = course.reduce<number>((sum, each) => sum + (each ?? NaN), 0) / course.length;
+    expect(Math.abs(mean / 0.1 - 1)).toBeLessThan(3.3 * 0.02);
+  });
+
   test('a burst gets the instances that are free', async () => {
     const text = `schedule n { every: 10s  count: 50 } function x { time: 10ms  concurrency_limit: 20  provisioned: 20 }
       app_server s { concurrency: 200  time: 190ms } flow f { n -> x -> s }`;

@@ -95,7 +95,8 @@ function writeStations(writer: Writer, { network }: Model): void {
   writer.intList(stations.map(({ queueing }) => (queueing === 'per_replica' ? 1 : 0)));
   writer.intList(most.map((count) => Math.min(2 ** 30, count)));
   writer.intList(stations.map(({ replicas: count }, index) => (count < (most[index] ?? 0) ? 1 : 0)));
-  writer.realList(stations.map(({ servers }) => servers));
+  // Work whose call has timed out has left its pool, and must not take the place of a new request.
+  writer.realList(stations.map(({ servers, isPooled }) => (isPooled ? Infinity : servers)));
   writer.realList(stations.map(({ capacity }) => capacity ?? Infinity));
   writer.intList(stations.map(({ discipline }) => DISCIPLINES[discipline ?? 'fifo']));
   writer.realList(stations.map(({ slowdown }) => slowdown?.contention ?? 0));

@@ -13,9 +13,6 @@ type Function = View<'function'>;
 /** Instances with a smaller share of the requests than this are ignored. */
 const NEGLIGIBLE = 1e-9;
 
-/** Servers of the station behind a pool of instances. */
-const SPARE_SERVERS = 10_000;
-
 /** Hit ratio of caches in the time for which the estimate of cold starts takes an instance as busy. */
 const TYPICAL_HITS = 0.5;
 
@@ -24,8 +21,7 @@ export const serverless: Behaviour<'function'> = {
   build: (view, net) => {
     const servers = maxInstances(view, net.architecture);
     const one = { owner: view.id, role: '', replicas: 1, servers, zones: [], detection: 0, takeover: 0 };
-    // Work that a timeout has ended runs on at the station, and must not take the place of a new request.
-    const pooled = declareInstances(view, net) ? ({ isPooled: true, servers: Math.max(servers, SPARE_SERVERS) } as const) : {};
+    const pooled = declareInstances(view, net) ? ({ isPooled: true } as const) : {};
     net.register(view.id, MAIN, net.station({ ...one, ...pooled, queueing: 'central', capacity: view.queue ?? 0 }));
   },
 

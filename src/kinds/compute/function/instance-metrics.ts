@@ -16,7 +16,7 @@ export function instanceMetrics(view: View<'function'>, measured: Measured): Rea
   const isShared = sharesInstances(view, measured.architecture);
   const { ignores } = inside.throughput;
   const marked = (estimate: Estimate): Estimate => (ignores === undefined ? estimate : { ...estimate, ignores });
-  // The time of a request includes its wait for an instance.
+  // The pool counts its instances itself. Little's law would count the requests in a `queue` too.
   const isCounted = !isShared && (pool.inUse.accuracy === 'simulated' || (view.queue ?? 0) > 0);
   const busy = marked(isCounted ? pool.inUse : busyInstances(inside, view.timeout, limit));
   const utilisation = derive('busy instances / limit', [busy], (count) => count / limit);
