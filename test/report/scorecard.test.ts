@@ -1,22 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { checkArchitecture, RULES } from '../../src/checks/index.js';
-import { simulateArchitecture, solveArchitecture } from '../../src/analysis/index.js';
-import { scorecardHtml, scorecardMarkdown, scorecardOf, scorecardText, type Scorecard } from '../../src/report/index.js';
+import { RULES } from '../../src/checks/index.js';
+import { scorecardHtml, scorecardMarkdown, scorecardText, type Scorecard } from '../../src/report/index.js';
 import type { Aspect, Scored } from '../../src/report/scorecard/card.js';
 import { singleFaults } from '../../src/report/scorecard/trials.js';
 import { CONCERNS } from '../../src/report/scorecard/security.js';
 import { design } from '../kinds/design.js';
+import { measureScorecard } from '../webview/measured-scorecard.js';
 
 async function card(text: string): Promise<Scorecard> {
-  const architecture = await design(text);
-  const solved = solveArchitecture(architecture);
-  return scorecardOf({
-    architecture,
-    solved,
-    findings: checkArchitecture(architecture, solved),
-    atOnce: 1,
-    simulate: (run) => Promise.resolve(simulateArchitecture(run.architecture, { ...run, seed: 1 })),
-  });
+  return measureScorecard(await design(text));
 }
 
 function line(of: Scorecard, aspect: Aspect): Scorecard['lines'][number] {

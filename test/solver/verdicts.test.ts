@@ -52,7 +52,7 @@ describe('margins of solved values', () => {
   test('timeouts that alone keep a callee from an overload leave the latency unknown', async () => {
     const { expectations } = await solved(`users u { rate: 105/s }\napp_server a { time: 1ms }\napp_server d { time: 1ms }
       flow f { u -> a\nrepeat 10 { a -> d { timeout: 350ms } } }\nexpect p50(f) < 1s`);
-    expect(expectations[0]?.passed).not.toBe(true);
+    expect(expectations[0]).toMatchObject({ passed: null, reason: expect.stringContaining('swing') as string });
   });
 
   test('hedged calls without a timeout do not open a circuit breaker', async () => {

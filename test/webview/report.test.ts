@@ -68,17 +68,13 @@ beforeAll(async () => {
 });
 afterAll(() => page.close());
 
+function stateOf(content: ReportContent): ReportState {
+  return { type: 'report', about: content.about, origin: 'shop.arch', content, ratio: null, error: null, isOutdated: false };
+}
+
 async function show(content: ReportContent, change: Partial<ReportState> = {}): Promise<void> {
   await page.goto(`${ORIGIN}/panel.html`);
-  const state: ReportState = {
-    type: 'report',
-    about: content.about,
-    origin: 'shop.arch',
-    content,
-    ratio: null,
-    error: null,
-    isOutdated: false,
-  };
+  const state = stateOf(content);
   await page.evaluate(
     (message) => {
       window.postMessage(message, '*');
@@ -141,15 +137,7 @@ test('a shared report has the rows and details of the panel, and no actions, lin
   const shared = await newPage({});
   for (const content of [scorecard, recovery]) {
     await show(content);
-    const data: ReportState = {
-      type: 'report',
-      about: content.about,
-      origin: 'shop.arch',
-      content,
-      ratio: null,
-      error: null,
-      isOutdated: false,
-    };
+    const data = stateOf(content);
     const html = sharedPage({ title: TITLE, panel: 'report', data, ...bundles });
     expect(html).not.toContain('file:///');
     await shared.goto('about:blank');
