@@ -132,10 +132,15 @@ test('an export announces a loss, and opens a conflict in the merge editor', asy
   await dialog.getByRole('button', { name: 'Merge' }).click();
   const accept = code.page.locator('.merge-editor').getByText('Accept New Export', { exact: true });
   await accept.waitFor();
-  await accept.click();
+  // The merge editor shows its actions before it has compared its result, and ignores them until then.
+  const isAccepted = async (): Promise<boolean> => {
+    if (await accept.isVisible()) await accept.click({ timeout: 3000 }).catch(() => undefined);
+    return code.page.locator('.merge-editor').getByText('Remove New Export', { exact: true }).isVisible();
+  };
+  await expect.poll(isAccepted, { interval: 1000 }).toBe(true);
   await code.command('File: Save');
-  await expect.poll(() => readFileSync(generated, 'utf8')).not.toContain('<<<<<<<');
-  expect(readFileSync(generated, 'utf8')).toMatch(/\? 1 : 4\n[\s\S]*# Mine\n$/);
+  await expect.poll(() => readFileSync(generated, 'utf8')).toMatch(/\? 1 : 4\n[\s\S]*# Mine\n$/);
+  expect(readFileSync(generated, 'utf8')).not.toContain('<<<<<<<');
 });
 
 test('a simulation can be cancelled from its notification', async () => {

@@ -55,6 +55,8 @@ async function press(line: number): Promise<void> {
 test('the test icon at a line runs only this expectation and shows its result', async () => {
   await code.open('judged.arch');
   await expect.poll(verdicts).toEqual(['run', 'run', 'run', 'run']);
+  // The two code lenses move the lines down when they appear, so that a click would hit the icon above.
+  await expect.poll(() => code.text.locator('.codelens-decoration a').count()).toBe(2);
   // The icons are redrawn while tests are discovered, so a lost click is repeated.
   const pressed = async (): Promise<string | undefined> => {
     const verdict = (await verdicts())[1];
