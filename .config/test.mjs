@@ -19,7 +19,6 @@ const vitest = (config, name) => [
   config,
   '--reporter=default',
   '--reporter=json',
-  '--reporter=./.config/flaky-reporter.mjs',
   `--outputFile.json=${report(name)}`,
 ];
 const script = (name) => ['npm', 'run', '--silent', name];
@@ -39,6 +38,7 @@ const STEPS = [
     title: 'Panels and palette in a real VS Code',
     command: vitest('.config/vitest.ui.config.ts', 'ui'),
     count: countVitest,
+    secondRun: true,
     minutes: 30,
     needs: ['browser', 'host'],
   },
@@ -81,7 +81,22 @@ function countMocha(name) {
   return found && { passed: found.passed, failed: found.failed };
 }
 
-async function runStep({ name, title, command, count, minutes }) {
+/**
+ * Runs the files with failed tests once more, each in a new VS Code. A retry of a single test would find the files and results that its
+ * first try left. Returns the tests that failed only the first time, or null when one fails again.
+ */
+async function flakyTests(name, runFiles) {
+  const files = readReport(name)?.testResults.filter(({ status }) => status === 'failed') ?? [];
+  if (files.length === 0 || (await runFiles(files.map((file) => file.name))).code !== 0) return null;
+  return files.flatMap(({ name: file, assertionResults, message }) => {
+    const failed = assertionResults.filter(({ status }) => status === 'failed');
+    const prefix = path.relative(root, file);
+    if (failed.length === 0) return [{ name: prefix, error: message }];
+    return failed.map(({ fullName, failureMessages }) => ({ name: `${prefix} > ${fullName}`, error: failureMessages[0] ?? '' }));
+  });
+}
+
+async function runStep({ name, title, command, count, secondRun, minutes }) {
   for (const file of [report(name), flakyReport(name)]) fs.rmSync(file, { force: true });
   const since = Date.now();
   const [program, ...args] = command;
@@ -92,16 +107,19 @@ async function runStep({ name, title, command, count, minutes }) {
     NO_COLOR: '1',
     FORCE_COLOR: '0',
   };
-  const { code, output } = await run(program, args, { env, timeout: minutes * 60_000 });
+  const runFiles = (files) => run(program, [...args, ...files], { env, timeout: minutes * 60_000 });
+  const { code, output } = await runFiles([]);
   const counted = count?.(name);
   let { passed, failed } = counted ?? { passed: code === 0 ? 1 : 0, failed: code === 0 ? 0 : 1 };
   // A step can fail without a failing test: a file that does not load, a process that ends too early.
   if (code !== 0 && failed === 0) failed = 1;
   if (failed > 0) say(`\n${output.trimEnd()}`);
+  const recovered = failed > 0 && secondRun ? await flakyTests(name, runFiles) : null;
+  if (recovered) [passed, failed] = [passed + (counted?.failed ?? 0), 0];
   say(
     `${failed > 0 ? 'FAILED' : 'passed'}  ${title} (${name})${counted ? `: ${String(passed)} passed, ${String(failed)} failed` : ''}, ${seconds(since)}`,
   );
-  const flaky = fs.existsSync(flakyReport(name)) ? JSON.parse(fs.readFileSync(flakyReport(name), 'utf8')) : [];
+  const flaky = recovered ?? (fs.existsSync(flakyReport(name)) ? JSON.parse(fs.readFileSync(flakyReport(name), 'utf8')) : []);
   return { name, passed, failed, flaky, time: seconds(since) };
 }
 

@@ -11,7 +11,5 @@ export default defineConfig({
     hookTimeout: 240_000,
     expect: { poll: { timeout: 60_000 } },
     maxWorkers: 2,
-    // `npm test` reports a test that passes only after a retry as flaky.
-    retry: 1,
   },
 });
