@@ -72,6 +72,13 @@ export function storeKey(
   return writes + removals + time > 0 ? `${name} ${writes} ${removals} ${time} ${variation}` : name;
 }
 
+/** The occupancy of LFU takes milliseconds and does not depend on the load time, which changes in each round of the solver. */
+const lfuStates = memoise(
+  (store: Store, size: number, life: number, decay: number) => storeKey({ ...store, entries: size, ttl: life }, decay),
+  ({ popularity, keys }, size, life, decay) => lfuOccupancy(keyGroups(popularity, keys), size, life, decay),
+  64,
+);
+
 function stateOf(store: Store, lookups: number, changes = UNCHANGED, loadTime = NO_LOAD_TIME): StoreState {
   const { keys } = store;
   const size = Math.min(store.entries, keys);
@@ -114,7 +121,7 @@ function stateOf(store: Store, lookups: number, changes = UNCHANGED, loadTime = 
     };
   }
   if (store.eviction === 'lfu') {
-    const states = lfuOccupancy(groups, size, life, Math.max(MIN_DECAY, LFU.decay * rate));
+    const states = lfuStates(store, size, life, Math.max(MIN_DECAY, LFU.decay * rate));
     const state = sumOverKeys(groups, (x, group) => {
       const { held = 0, evicted = 0, expired = 0 } = states[group] ?? {};
       return whileLoading({ hit: held, evicted: evicted / x, expired: expired / x }, x, load, store.ttl !== null);

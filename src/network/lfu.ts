@@ -18,6 +18,8 @@ const SAMPLE = 10;
 
 /** The rounds end when the rates of eviction change by less than this. */
 const PRECISION = 5e-3;
+/** The same for the difference between the expected entries and the size, as a ratio of the size. */
+const FULLNESS = 0.01;
 const ROUNDS = 200;
 /** Largest part of a change that a round applies, and largest change, on a logarithmic scale. */
 const MAX_STEP = 0.5;
@@ -48,7 +50,7 @@ export function lfuOccupancy(groups: readonly KeyGroup[], size: number, life: nu
   const changes = new Float64Array(TOP + 1);
   for (let round = 0; round < ROUNDS; round++) {
     const rates = hazard;
-    const next = evictionRates(wide, chainsOf(wide, rates), size, life);
+    const { next, held } = evictionRates(wide, chainsOf(wide, rates), size, life);
     hazard = rates.map((rate, counter) => {
       const change = Math.log((next[counter] ?? 0) / rate);
       // The rates depend on a high power of the occupancy. A step that overshoots is halved.
@@ -58,7 +60,8 @@ export function lfuOccupancy(groups: readonly KeyGroup[], size: number, life: nu
       return rate * Math.exp(step * Math.max(-MAX_CHANGE, Math.min(MAX_CHANGE, change)));
     });
     // A rate matters as long as it is not far below that of the decay.
-    if (next.every((rate, counter) => Math.abs(rate - (rates[counter] ?? 0)) <= PRECISION * Math.max(rate, 1 / decay))) break;
+    const isSteady = next.every((rate, counter) => Math.abs(rate - (rates[counter] ?? 0)) <= PRECISION * Math.max(rate, 1 / decay));
+    if (isSteady && Math.abs(held / size - 1) < FULLNESS) break;
   }
   return chainsOf(groups, hazard).map((own, group) => {
     const sumOf = (values: (counter: number) => number): number => own.reduce((sum, each, counter) => sum + each * values(counter), 0);
@@ -106,8 +109,13 @@ function merged(groups: readonly KeyGroup[]): KeyGroup[] {
   return found;
 }
 
-/** Rate at which an entry with each counter is evicted, so that the expected number of entries becomes `size`. */
-function evictionRates(groups: readonly KeyGroup[], chains: readonly Float64Array[], size: number, life: number): Float64Array {
+/** Rate at which an entry with each counter is evicted, so that the expected number of entries changes from `held` to `size`. */
+function evictionRates(
+  groups: readonly KeyGroup[],
+  chains: readonly Float64Array[],
+  size: number,
+  life: number,
+): { readonly next: Float64Array; readonly held: number } {
   const entries = new Float64Array(TOP + 1);
   let held = 0;
   let misses = 0;
@@ -122,12 +130,13 @@ function evictionRates(groups: readonly KeyGroup[], chains: readonly Float64Arra
   });
   const evictions = Math.max(1e-12, misses - held / life) * (held / size) ** 2;
   let above = held;
-  return entries.map((count) => {
+  const next = entries.map((count) => {
     const from = Math.max(0, above / held);
     above -= count;
     const chance = from ** SAMPLE - Math.max(0, above / held) ** SAMPLE;
     return count > 0 ? (evictions * Math.max(1e-12, chance)) / count : evictions;
   });
+  return { next, held };
 }
 
 /**

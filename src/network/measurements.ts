@@ -233,3 +233,6 @@ export const RECURRING_STORMS = 'recurring storms of repeated calls';
 export const OPENING_BREAKER = 'that failures can open the circuit breaker';
 export const CRITICAL_POOL = 'how near the load is to the capacity of the threads, connections or locks';
 export const BOUNDED_OVERLOAD = 'that an overload ends in rejections at the limit of';
+export const ABANDONED_CALLS = 'calls that give up while they wait for a free thread, connection or lock';
+/** End of the name of such a feature. */
+export const BY_CODEL = 'by CoDel';

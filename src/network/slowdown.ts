@@ -10,6 +10,13 @@ export function slowdownOf({ contention, coherency }: Slowdown, concurrency: num
   return 1 + contention * others + coherency * concurrency * others;
 }
 
+/** Highest throughput of a machine with some servers, as a multiple of that of one request alone. It peaks at √((1 − σ) / κ) requests. */
+export function peakCapacity(slowdown: Slowdown, servers: number): number {
+  const { contention, coherency } = slowdown;
+  const best = Math.max(1, Math.min(servers, coherency > 0 ? Math.sqrt(Math.max(0, 1 - contention) / coherency) : servers));
+  return best / slowdownOf(slowdown, best);
+}
+
 /** Multiplies a time distribution by a factor. */
 export function scaleTime(time: Distribution, factor: number): Distribution {
   if (factor === 1) return time;

@@ -1,4 +1,5 @@
 import {
+  peakCapacity,
   poolSizeAt,
   steadyReplicas,
   mean,
@@ -32,6 +33,8 @@ export interface Plan {
   readonly initialTokens: readonly number[];
   /** Lookups per second of each store, for its initial content. */
   readonly lookups: readonly number[];
+  /** Seconds over which the starts of the measurements are spread, so that they cut the bursts of a schedule at different points. */
+  readonly stagger: number;
   /** Expected events of all replications together. */
   readonly events: number;
   readonly notes: readonly string[];
@@ -98,9 +101,19 @@ export function plan(network: Network, experiment: Experiment, options: Simulati
     initialReplicas: network.stations.map((station, index) => (terminating ? station.replicas : steadyReplicas(network, index, load))),
     initialTokens: network.limiters.map((limiter, index) => (terminating ? limiter.burst : meanTokens(limiter, load.limiters[index] ?? 0))),
     lookups: load.lookups,
+    stagger: terminating || typeof options.warmup === 'number' ? 0 : longestPeriod(network, experiment, duration),
     events: duration * replications * rate,
     notes,
   };
+}
+
+/** Longest interval at which a trace of arrivals repeats within a duration. 0 without one. */
+function longestPeriod(network: Network, experiment: Experiment, duration: number): number {
+  const rates = sourceRates(network, experiment);
+  const periods = network.sources.map(({ load }, source) =>
+    load.type === 'open' && load.arrivals.type === 'trace' ? load.arrivals.times.length / (rates[source] ?? 0) : 0,
+  );
+  return Math.max(0, ...periods.filter((period) => period <= duration));
 }
 
 function times(ratio: number): string {
@@ -181,11 +194,10 @@ function plannedLoad(network: Network, experiment: Experiment): PlannedLoad {
 /** Stations and pools whose queues grow without limit. A limited queue rejects requests instead. */
 function overloadsOf(network: Network, load: Visits): PlannedLoad['overloaded'] {
   const { stations, pools } = load;
-  const atStations = network.stations.flatMap(({ owner, role, servers, capacity }, index) => {
+  const atStations = network.stations.flatMap(({ owner, role, servers, capacity, slowdown }, index) => {
     const work = stations[index]?.work ?? 0;
-    return capacity === null
-      ? [{ name: role ? `${owner} (${role})` : owner, ratio: work / (steadyReplicas(network, index, load) * servers) }]
-      : [];
+    const most = steadyReplicas(network, index, load) * (slowdown ? peakCapacity(slowdown, servers) : servers);
+    return capacity === null ? [{ name: role ? `${owner} (${role})` : owner, ratio: work / most }] : [];
   });
   const atPools = (network.pools ?? []).flatMap((pool, index) => {
     const size = poolSizeAt(pool, (station) => steadyReplicas(network, station, load));

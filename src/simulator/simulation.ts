@@ -4,6 +4,7 @@ import { prepare, type Model } from './program/model.js';
 import type { SimulationOptions } from './options.js';
 import { withMeanLoad, plan, routingCost, formatSeconds, type Plan } from './plan.js';
 import { Streams } from './kernel/random.js';
+import { LOOKUPS } from './kernel/store.js';
 import { prefill, type Contents } from './program/prefill.js';
 import { LARGE, largeContents } from './program/prefilled-stores.js';
 import { Replication } from './replication.js';
@@ -19,14 +20,19 @@ const PILOT_POINTS = 500;
 /** Maximum number of requests, calls and branches in flight. Their records take about 100 bytes each. */
 const MAX_IN_FLIGHT = 3_000_000;
 
+/** Its multiples are spread evenly over the fractions, however many replications there are. */
+const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
+
 /** Bytes that the threads of a simulation may take together. A design that needs more than half of them runs in one thread. */
 const THREADS_MEMORY = 640 * 2 ** 20;
 /** Bytes of a thread for each flow and component: its latency histograms, its samples and its part of the design. Our estimate. */
 const ROW_BYTES = 100_000;
 
-/** The replications that one thread runs: number `first`, and then every `every`-th. The warm-up was computed by another thread. */
+/** The replications that one thread runs: number `first`, and then every `every`-th. Another thread has made the pilot run. */
 export interface Share {
   readonly warmup: number;
+  /** Lookups per second of each store, for its initial content. */
+  readonly lookups: readonly number[];
   readonly first: number;
   readonly every: number;
 }
@@ -51,6 +57,7 @@ export class Simulation {
   private pilot: Replication | null = null;
   private current: Replication | null = null;
   private warmup: number;
+  private lookups: readonly number[];
   /** Index of the current or next replication. */
   private next: number;
   private events = 0;
@@ -73,6 +80,7 @@ export class Simulation {
     // Retries may multiply the planned work. Beyond this factor the work probably grows without limit.
     this.maxEvents = Math.max(2e7, 20 * planned.events);
     this.warmup = share?.warmup ?? (planned.warmup === 'auto' ? planned.settle : planned.warmup);
+    this.lookups = share?.lookups ?? planned.lookups;
     this.next = share?.first ?? 0;
     if (planned.warmup === 'auto' && !share) {
       const length = Math.max(planned.settle * 2, planned.duration / 2);
@@ -88,7 +96,8 @@ export class Simulation {
       if (this.run(this.pilot, budget)) this.endPilot(this.pilot);
       return false;
     }
-    this.current ??= this.replication(this.next, this.warmup, this.planned.duration, this.step);
+    const warmup = this.warmup + this.planned.stagger * ((this.next * GOLDEN_RATIO) % 1);
+    this.current ??= this.replication(this.next, warmup, this.planned.duration, this.step);
     if (this.run(this.current, budget)) {
       this.samples.push([this.next, sampleOf(this.model, this.current)]);
       this.current.kernel.release();
@@ -132,7 +141,7 @@ export class Simulation {
 
   /** Splits the replications into shares before the first one. This simulation keeps the first share and returns the others. */
   divide(shares: number): readonly Share[] {
-    const all = Array.from({ length: shares }, (_, first) => ({ warmup: this.warmup, first, every: shares }));
+    const all = Array.from({ length: shares }, (_, first) => ({ warmup: this.warmup, lookups: this.lookups, first, every: shares }));
     this.share = all[0] ?? null;
     return all.slice(1);
   }
@@ -175,7 +184,7 @@ export class Simulation {
     const contents = this.model.network.stores.map((store, at) => {
       const known = this.largeStoreContents.get(at);
       if (known) return known;
-      const rate = this.planned.lookups[at] ?? 0;
+      const rate = this.lookups[at] ?? 0;
       const name = `contents ${store.owner} ${at}`;
       const size = this.model.storeSizes[at] ?? storeSize(store);
       if (size.entries <= LARGE) return prefill(store, rate, new Streams(seeds(this.seed, index, [name])), size);
@@ -201,11 +210,28 @@ export class Simulation {
   private endPilot(pilot: Replication): void {
     const cut = (warmupLength(pilot.course.inFlight) * pilot.end) / PILOT_POINTS;
     this.warmup = Math.max(this.planned.settle, cut);
+    this.lookups = this.lookups.map((planned, store) => {
+      const rate = lookupRate(planned, pilot.kernel.store(store, LOOKUPS), pilot.kernel.now);
+      if (rate !== planned) this.largeStoreContents.delete(store);
+      return rate;
+    });
     pilot.kernel.release();
     this.pilot = null;
     this.stoppedAt = null;
     this.events = 0;
   }
+}
+
+/** Ratio by which the lookups of a pilot run may be below the planned ones, beyond chance. */
+const LOOKUP_TOLERANCE = 0.05;
+
+/**
+ * Lookups per second for the initial content of a store. The plan assumes that no request fails or waits. A store behind a rate limit or
+ * behind waiting users gets fewer lookups, and would start with too many entries.
+ */
+function lookupRate(planned: number, counted: number, seconds: number): number {
+  const expected = planned * seconds;
+  return counted < expected * (1 - LOOKUP_TOLERANCE) - 4 * Math.sqrt(expected) ? counted / seconds : planned;
 }
 
 function progress(replication: Replication): number {

@@ -15,12 +15,12 @@ const BATCH = 100_000;
 
 /**
  * The shares for the threads of a shard that runs replication `first` and every `every`-th after it. Each shard repeats the pilot run, which gives all of
- * them the same warm-up. Empty when the shard has no replication, or when the design cannot be simulated; the merge then reports the reason.
+ * them the same warm-up and initial caches. Empty when the shard has no replication, or when the design cannot be simulated; the merge then reports the reason.
  */
 export async function sharesOfShard(
   architecture: Architecture,
   settings: SimulationSettings & { readonly replications: number },
-  { first, every }: Omit<SimulationShare, 'warmup'>,
+  { first, every }: Pick<SimulationShare, 'first' | 'every'>,
   processors: number,
   pause: () => Promise<void>,
 ): Promise<SimulationShare[]> {
@@ -32,15 +32,16 @@ export async function sharesOfShard(
     simulation.advance(BATCH);
     await pause();
   }
-  const warmup = simulation.divide(2)[0]?.warmup ?? 0;
+  const { warmup = 0, lookups = [] } = simulation.divide(2)[0] ?? {};
   const threads = Math.min(own, processors, simulation.maxThreads);
-  return Array.from({ length: threads }, (_, thread) => ({ warmup, first: first + thread * every, every: every * threads }));
+  return Array.from({ length: threads }, (_, thread) => ({ warmup, lookups, first: first + thread * every, every: every * threads }));
 }
 
 /** The results of a simulation from the replications of all shards. They equal those of one machine, bit for bit. */
 export function joinedResults(architecture: Architecture, settings: SimulationSettings, parts: readonly SimulationPart[]): Results {
   const run = prepareRun(architecture, settings);
-  const simulation = run && startSimulation(run.compiled.network, run.experiment, run.options, { warmup: 0, first: 0, every: 1 });
+  const simulation =
+    run && startSimulation(run.compiled.network, run.experiment, run.options, { warmup: 0, lookups: [], first: 0, every: 1 });
   // A simulation that cannot start returns its error at once.
   if (!run || !(simulation instanceof Simulation)) return simulateArchitecture(architecture, settings);
   simulation.join(parts);

@@ -46,8 +46,8 @@ export function estimate(values: readonly (number | null)[], periods = Infinity)
 }
 
 /** The confidence interval of a ratio is limited to 0 to 1. */
-export function ratioEstimate(values: readonly (number | null)[]): Estimate {
-  const plain = estimate(values);
+export function ratioEstimate(values: readonly (number | null)[], periods = Infinity): Estimate {
+  const plain = estimate(values, periods);
   return plain.ci ? { ...plain, ci: [plain.ci[0], Math.min(1, plain.ci[1])] } : plain;
 }
 

@@ -158,7 +158,6 @@ function scalerMeasures(scalers: readonly unknown[], samples: readonly Sample[])
 function callMeasure(samples: readonly (CallSample | undefined)[], periods = Infinity, canFail = false): CallMeasure {
   const known = samples.filter((sample) => sample !== undefined);
   const of = (read: (sample: CallSample) => number | null): Estimate => estimate(known.map(read));
-  const ratio = (read: (sample: CallSample) => number | null): Estimate => ratioEstimate(known.map(read));
   // Where no request can fail, the absence of errors is no chance.
   const requests = canFail ? known.reduce((sum, { outcomes }) => sum + outcomes, 0) : 0;
   const outcome = (read: (sample: CallSample) => number | null): Estimate => outcomeEstimate(known.map(read), requests);
@@ -173,7 +172,10 @@ function callMeasure(samples: readonly (CallSample | undefined)[], periods = Inf
     latency: latencyMeasure(known, periods),
     errors: errors as Record<Cause, Estimate>,
     availability: outcome((sample) => sample.availability),
-    apdex: ratio((sample) => sample.apdex),
+    apdex: ratioEstimate(
+      known.map((sample) => sample.apdex),
+      periods,
+    ),
   };
 }
 
