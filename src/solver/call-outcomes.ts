@@ -27,6 +27,11 @@ const MAX_TIME_ERROR = 0.5;
 /** The same for the dependence of a further try on a failed one. One that timed out is still in the queue before the next. */
 const REPEAT_ERRORS: Partial<Record<Accuracy, number>> = { fair: 0.3, rough: 0.6 };
 
+/** Possible error of the rejections of parallel calls, as a ratio of them. */
+const SPREAD_ERROR = 0.3;
+/** Ratio of the forks in which a call times out, as a multiple of that of one call, when all wait in the same queue. */
+const SHARED_TIMEOUTS = 1.6;
+
 /** Least rejections of the first of parallel calls, as a ratio of those of the last. Network delays can change their order. */
 const FIRST_CALL = 0.25;
 
@@ -93,7 +98,10 @@ export class Outcomes {
         const accuracy = lossAccuracy(served, offered);
         const cause = served.isDropped ? REFUSED : REJECTED;
         const accepted = loss === 0 ? SUCCESS : failing(cause, loss, accuracy, offered && lossError(served, offered));
-        const queued = inSequence(accepted, overloaded(unserved, accuracy));
+        // Network delays spread parallel calls, so that even more of them than there are places can be accepted.
+        const doubt =
+          served.waitsByRequest?.batches && !offered?.isPeriodic ? Math.max(accepted.doubt, SPREAD_ERROR * loss) : accepted.doubt;
+        const queued = inSequence(doubt > accepted.doubt ? { ...accepted, doubt } : accepted, overloaded(unserved, accuracy));
         return down === 0 ? queued : inSequence(failing(UNAVAILABLE, down, accuracy), queued);
       }
       case 'limit':
@@ -172,7 +180,21 @@ export class Outcomes {
       const rejected = worst.get(stations[index] ?? -1) === index ? (rejections[index] ?? 0) : 0;
       return { ...end, ok: end.ok + own - rejected, failed: end.failed.with(REJECTED, rejected), doubt: (end.doubt * rejected) / own };
     });
-    return joinOutcomes(joined, need);
+    return joinOutcomes(this.withSharedTimeouts(joined, stations), need);
+  }
+
+  /** Parallel calls that wait in one queue time out together. `stations` has the queue of each, or −1. */
+  private withSharedTimeouts(ends: readonly Outcome[], stations: readonly number[]): readonly Outcome[] {
+    return ends.map((end, index) => {
+      const station = stations[index] ?? -1;
+      const own = end.failed[TIMEOUT] ?? 0;
+      const { single } = this.state.stations[station]?.waitsByRequest?.batches ?? {};
+      const { work = 0, rate = 1 } = this.state.settled[station] ?? {};
+      if (own === 0 || !single || single.meanWait < work / rate) return end;
+      const late = ends.filter((other, at) => stations[at] === station && other.failed[TIMEOUT]).length;
+      const shared = 1 - (1 - own) ** Math.min(1, SHARED_TIMEOUTS / late);
+      return { ...end, ok: end.ok + own - shared, failed: end.failed.with(TIMEOUT, shared), accuracy: 'rough' };
+    });
   }
 
   /** Avoids building a list in the most frequent case, in which every choice succeeds. */

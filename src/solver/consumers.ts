@@ -2,7 +2,7 @@ import type { Network, Station, Step } from '../network/index.js';
 import { meanTime, type State } from './mean-time.js';
 import { erlangC } from './stations/erlang.js';
 import type { Offered, Served } from './stations/offered-load.js';
-import { waitProbability } from './stations/station.js';
+import { waitProbability } from './stations/waiting.js';
 
 /** The consumers of a group of a log. Each takes its next message after it has finished the last one. */
 interface Group {

@@ -94,6 +94,9 @@ function changeOf(slow: number): number {
   return slow > 0 && slow < 1 ? -slow * Math.log(slow) : 0;
 }
 
+/** Factor on the error of high percentiles behind one or two queues, which show every error in the shape of a wait. */
+const FEW_QUEUES = 1.2;
+
 /** Mean and percentiles of the answered calls, and the Apdex as a ratio of the arrivals. */
 export function latencyOf(
   { mass, mean, percentiles, satisfied, tolerated }: Summary,
@@ -109,7 +112,7 @@ export function latencyOf(
   }
   // For two waits in sequence only the mean is exact.
   const least = queues > 1 ? errorOf('close') : 0;
-  const tail = Math.max(least, combined(quality.tail, queues));
+  const tail = Math.max(least, combined(quality.tail * (queues < 3 ? FEW_QUEUES : 1), queues));
   // Rare waits hardly show in the lower percentiles.
   const body = Math.max(least, Math.min(quality.tail, 2 * errorOf('close')), combined(0.55 * quality.mean + 0.45 * quality.tail, queues));
   const inverted = `${method}; Laplace transform inverted (Abate & Whitt)`;

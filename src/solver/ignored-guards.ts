@@ -1,8 +1,10 @@
 import {
+  ABANDONED_CALLS,
   awaitedDemand,
   CAUSES,
   children,
   BOUNDED_OVERLOAD,
+  BY_CODEL,
   CRITICAL_POOL,
   OPENING_BREAKER,
   RECURRING_STORMS,
@@ -17,14 +19,19 @@ import {
 import { errorOf } from './latency-distribution.js';
 import type { State } from './mean-time.js';
 import { FREE, poolWaitOf, type PoolWait } from './stations/pool-wait.js';
+import type { Offered } from './stations/offered-load.js';
 import { programFacts } from './program.js';
 import { isIgnored, NOTHING_SHED } from './stations/shedder.js';
 import type { Admission } from './admission.js';
 
 /** Ratio of a breaker's error threshold, or of a retry budget, below which failures and retries have no visible effect. */
 const RARE_FAILURES = 0.5;
+/** Ratio of that threshold above which the failures in a window sometimes reach it. */
+const OPENING = 0.75;
 /** Ratio of timeouts that does not lengthen a queue visibly. */
 const RARE_TIMEOUTS = 0.01;
+/** Ratio of failed requests that changes the load of other stations by more than its accuracy. */
+const MANY_FAILURES = 0.3;
 /** Factor by which the timeouts in the window of a breaker may exceed their mean. */
 const SERIES = 50;
 /** Ratio of the misses that wait for the load of another one, below which the error of their latency is part of its accuracy. */
@@ -34,7 +41,9 @@ const RARE_COALESCING = 0.1;
 interface Load extends State {
   readonly saturating: ReadonlySet<number>;
   readonly swinging: ReadonlySet<number>;
-  readonly lookups: readonly number[];
+  readonly collapsing: ReadonlySet<number>;
+  readonly offered: readonly Offered[];
+  readonly tries: ReadonlyMap<Call, { readonly rate: number }>;
   readonly admission: Admission;
   readonly pools: { readonly waits: readonly PoolWait[]; isFlooded(pool: number): boolean };
 }
@@ -61,7 +70,7 @@ export class IgnoredGuards {
       traffic.outcomes.unsettled.size > 0 ||
       traffic.swinging.size > 0 ||
       traffic.outcomes.swinging.size > 0 ||
-      (network.stores.length > 0 && !traffic.outcomes.allSucceed) ||
+      traffic.collapsing.size > 0 ||
       network.stations.some(({ breakdowns, codel }) => breakdowns !== undefined || codel !== undefined) ||
       network.stores.some(({ coalesced }) => coalesced === true) ||
       network.flows.some(({ body }) => programFacts(body).guarded.length > 0);
@@ -91,20 +100,49 @@ export class IgnoredGuards {
       this.unknownLoads.set(station, `that the load of ${this.network.stations[station]?.owner ?? ''} swings between two states`);
     const { breakers, flows } = this.network;
     for (const step of breakers && !this.traffic.outcomes.allSucceed ? flows.flatMap(({ body }) => programFacts(body).guarded) : [])
-      if (step.do === 'call' && this.breakerLoad(step) > 1)
+      if (step.do === 'call' && this.breakerLoad(step) > OPENING)
         for (const station of awaitedDemand(step.body, () => 0.5).keys()) this.unknownLoads.set(station, this.openedFor(step));
+    this.findShedOverloads();
+    this.findLoadsInStorms();
     if (!this.hasOverloadAndPools()) return;
     for (const { body } of this.network.flows)
       for (const step of programFacts(body).guarded) {
         if (step.do !== 'call' || !this.givesUp(step)) continue;
         for (const station of awaitedDemand(step.body, () => 0.5).keys()) this.unknownLoads.set(station, this.pooledBy(step));
         // The solver lets no call succeed, so the later steps of the flow get no requests.
-        for (const station of awaitedDemand(body, () => 0.5).keys())
-          if (this.traffic.stations[station]?.utilisation === 0) this.unknownLoads.set(station, this.pooledBy(step));
+        for (const later of programFacts(body).calls.filter((call) => !this.traffic.tries.get(call)?.rate))
+          for (const station of awaitedDemand(later.body, () => 0.5).keys()) this.unknownLoads.set(station, this.pooledBy(step));
       }
   }
 
-  /** The ignored feature that leaves unknown whether an owner without solved calls gets some. Null when it gets none. */
+  /** Where the result describes a storm, the requests that fail in it do not reach the later stations, and waiting users send fewer. */
+  private findLoadsInStorms(): void {
+    const { outcomes, collapsing, offered } = this.traffic;
+    if (outcomes.relapsing.size + collapsing.size === 0) return;
+    const { flows, sources } = this.network;
+    const awaited = new Set(sources.flatMap(({ load, mix }) => (load.type === 'closed' ? mix.map(({ flow }) => flow) : [])));
+    flows.forEach(({ body }, flow) => {
+      const feature = awaited.has(flow) || outcomes.of(body).ok < 1 - MANY_FAILURES ? this.mainFeature(body) : null;
+      if (!feature?.startsWith(RECURRING_STORMS)) return;
+      for (const station of awaitedDemand(body, () => 0.5).keys())
+        if (awaited.has(flow) || offered[station]?.error !== 0) this.unknownLoads.set(station, feature);
+    });
+    this.cached.clear();
+  }
+
+  /** An ignored load shedder prevents the overload of its station, which changes the load of every station of its flows. */
+  private findShedOverloads(): void {
+    const { shedders, flows } = this.network;
+    for (const { body } of shedders ? flows : [])
+      for (const step of programFacts(body).guarded) {
+        const shedder = step.do === 'shed' && this.isIgnored(step) ? shedders?.[step.shedder] : undefined;
+        if (!shedder || (this.traffic.stations[shedder.station]?.unserved ?? 0) === 0) continue;
+        for (const station of awaitedDemand(body, () => 0.5).keys())
+          this.unknownLoads.set(station, `the load shedding of ${shedder.owner}`);
+      }
+  }
+
+  /** The ignored feature that leaves the rate of the calls of an owner unknown. Null when there is none. */
   unknownCalls(owner: string): string | null {
     for (const [station, feature] of this.unknownLoads) if (this.network.stations[station]?.owner === owner) return feature;
     return null;
@@ -115,6 +153,12 @@ export class IgnoredGuards {
     return this.unknownLoads.get(station) ?? null;
   }
 
+  /** The ignored feature of a cache that a load peak can empty. Null for other caches. */
+  collapseOf(store: number): string | null {
+    if (!this.traffic.collapsing.has(store)) return null;
+    return `${RECURRING_STORMS} for the values of ${this.network.stores[store]?.owner ?? ''}, whose loads time out or take long`;
+  }
+
   private openedFor({ owner }: Call): string {
     return `${OPENING_BREAKER} for calls to ${this.network.owners[owner] ?? ''}`;
   }
@@ -122,7 +166,7 @@ export class IgnoredGuards {
   private pooledBy({ pool, owner }: Call): string {
     const name = this.network.pools?.[pool ?? -1]?.owner ?? this.network.owners[owner] ?? '';
     if (typeof this.network.pools?.[pool ?? -1]?.waiting === 'number') return `${BOUNDED_OVERLOAD} ${name}`;
-    return `calls that give up while they wait for a free thread, connection or lock of ${name}`;
+    return `${ABANDONED_CALLS} of ${name}`;
   }
 
   /** Returns true when a request that takes this step meets an ignored feature. Work in the background does not count. */
@@ -146,7 +190,7 @@ export class IgnoredGuards {
     if (!this.affects(step)) return null;
     if (step.do === 'call' && this.givesUp(step)) return this.pooledBy(step);
     if (step.do === 'call' && this.isCritical(step)) return `${CRITICAL_POOL} of ${this.network.pools?.[step.pool ?? -1]?.owner ?? ''}`;
-    if (step.do === 'call' && this.breakerLoad(step) > 1) return this.openedFor(step);
+    if (step.do === 'call' && this.breakerLoad(step) > OPENING) return this.openedFor(step);
     if (step.do === 'call' && this.isBlocked(step))
       return `that calls of an overloaded component hold the threads or connections of ${this.network.pools?.[step.pool ?? -1]?.owner ?? ''}`;
     if (step.do === 'call' && this.traffic.outcomes.relapsing.has(step) && !this.isStuck(step))
@@ -158,11 +202,10 @@ export class IgnoredGuards {
     if (step.do === 'serve' && this.traffic.outcomes.relapsingStations.has(step.station))
       return `${RECURRING_STORMS} to ${this.network.stations[step.station]?.owner ?? ''}`;
     if (step.do === 'serve' && this.traffic.stations[step.station]?.ignoresCodel)
-      return `the load shedding of ${this.network.stations[step.station]?.owner ?? ''} by CoDel`;
+      return `the load shedding of ${this.network.stations[step.station]?.owner ?? ''} ${BY_CODEL}`;
     if (step.do === 'lookup' && this.traffic.saturating.has(step.store))
       return `that the misses of ${this.network.stores[step.store]?.owner ?? ''} queue until enough of them share a load`;
-    if (step.do === 'lookup' && this.mayCollapse(step))
-      return `${RECURRING_STORMS} for the values of ${this.network.stores[step.store]?.owner ?? ''}, whose loads time out`;
+    if (step.do === 'lookup' && this.traffic.collapsing.has(step.store)) return this.collapseOf(step.store);
     if (step.do === 'call' && this.traffic.outcomes.swinging.has(step))
       return `that the timeouts of calls to ${this.network.owners[step.owner] ?? ''} swing between two states`;
     if (step.do === 'spawn' || step.do === 'publish') return null;
@@ -193,7 +236,7 @@ export class IgnoredGuards {
       case 'lookup':
         return (
           this.traffic.saturating.has(step.store) ||
-          this.mayCollapse(step) ||
+          this.traffic.collapsing.has(step.store) ||
           waitsForLoads(this.network.stores[step.store], this.traffic.stores[step.store])
         );
       default:
@@ -229,22 +272,6 @@ export class IgnoredGuards {
     const { inTime } = this.traffic.outcomes;
     if ((inTime.get(call)?.error ?? 0) <= errorOf('fair')) return 0;
     return this.traffic.outcomes.ofCall(call).attempt.failed[CAUSES.indexOf('timeout')] ?? 0;
-  }
-
-  /**
-   * Returns true when loads of a cache time out, and its source cannot serve all lookups. A load that times out stores nothing, so a long
-   * queue there empties the cache, which keeps the queue long (Bronson et al., "Metastable failures in distributed systems", HotOS 2021).
-   */
-  private mayCollapse({ store, miss }: Extract<Step, { do: 'lookup' }>): boolean {
-    const { outcomes, lookups, stores, stations } = this.traffic;
-    if (outcomes.allSucceed || this.network.stores[store]?.ttl === null) return false;
-    if ((outcomes.of(miss).failed[CAUSES.indexOf('timeout')] ?? 0) <= RARE_TIMEOUTS) return false;
-    const hits = (lookups[store] ?? 0) * (stores[store]?.hitRatio ?? 0);
-    return [...awaitedDemand(miss, (other) => stores[other]?.hitRatio ?? 0)].some(([index, { work }]) => {
-      const { replicas = 1, servers = 1 } = this.network.stations[index] ?? {};
-      const { utilisation = 0, unserved = 0 } = stations[index] ?? {};
-      return unserved === 0 && utilisation + (hits * work) / (replicas * servers) >= 1;
-    });
   }
 
   private isCritical({ pool }: Call): boolean {

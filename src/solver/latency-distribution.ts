@@ -76,7 +76,7 @@ const LARGE_ERROR = 0.05;
  * random designs.
  */
 export function combined(sum: number, queues: number): number {
-  return sum > LARGE_ERROR ? Math.max(LARGE_ERROR, sum * Math.min(1, 1.2 * Math.min(12, queues) ** -0.33)) : sum;
+  return sum > LARGE_ERROR ? Math.max(LARGE_ERROR, sum * Math.min(1, 1.05 * Math.min(12, queues) ** -0.33)) : sum;
 }
 
 export function worse(first: Accuracy, second: Accuracy): Accuracy {

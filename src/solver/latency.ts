@@ -6,8 +6,7 @@ import { sharedTimes, waitsOf } from './stations/disciplines.js';
 import { noLoad, type Offered, type Served, type Waits } from './stations/offered-load.js';
 import { FREE, poolWaitOf } from './stations/pool-wait.js';
 import { withHedging } from './distributions/hedging.js';
-import type { Wait } from './stations/queue.js';
-import { waitProbability } from './stations/station.js';
+import { waitProbability, type Wait } from './stations/waiting.js';
 import { joinLatencies, type Branch } from './distributions/join.js';
 import {
   meanOf,
@@ -24,7 +23,7 @@ import { LatencySums } from './latency-sums.js';
 import type { Traffic } from './traffic.js';
 import { toTimeDistribution, truncate } from './distributions/transforms.js';
 import { waitDistribution } from './distributions/wait-distribution.js';
-import { edgeError, tailShare, unseenWait, waitError } from './stations/wait-error.js';
+import { edgeError, revisitError, tailShare, unseenWait, waitError } from './stations/wait-error.js';
 import { coalescedRatio } from './ignored-guards.js';
 
 /** Latencies of choices among a few constant delays, such as those between zones. They do not depend on the load. */
@@ -230,6 +229,7 @@ export class Latencies {
       mean: unseen + waitError('mean', served, offered) * share,
       tail:
         2 * unseen +
+        revisitError(offered) * share +
         edgeError(time, dist !== null && waits.meanWait > 1e-4 * service.mean) +
         waitError('tail', served, offered) * (slowed ? 1 : tailShare(waits, served.utilisation, service.mean)),
     };

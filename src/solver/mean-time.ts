@@ -13,6 +13,8 @@ export interface State {
   readonly outcomes: Outcomes;
   readonly pools: { readonly waits: readonly PoolWait[] };
   readonly arrivers: Arrivers;
+  /** By call with a timeout, the seconds that each try waits in any case. */
+  readonly steadyWaits?: ReadonlyMap<Call, number>;
 }
 
 /**
@@ -56,15 +58,17 @@ export function meanTime(traffic: State, step: Step): number {
       return forkTime(branchTimes(traffic, step), step.need) * (1 - rejectedRatio(traffic, step));
     }
     case 'call': {
-      const { tries, fallbackRatio } = traffic.outcomes.ofCall(step);
+      const { attempt, tries, fallbackRatio } = traffic.outcomes.ofCall(step);
       const { meanWait, loss } = poolWaitOf(traffic.pools.waits, step);
-      const one = (1 - loss) * untilTimeout(step, meanTime(traffic, step.body) + meanWait);
+      const one = (1 - loss) * untilTimeout(step, meanTime(traffic, step.body) + meanWait, traffic.steadyWaits?.get(step));
       let pauses = 0;
       // The last retry is made by a part of the calls only.
       for (let retry = 1; retry < Math.min(tries, 30); retry++)
         pauses += (Math.min(1, tries - retry) * step.backoff * 2 ** (retry - 1)) / 2;
       const rescue = step.onFailure && fallbackRatio > 0 ? fallbackRatio * meanTime(traffic, step.onFailure) : 0;
-      return one * tries + pauses + rescue;
+      // After a failure, a hedged call waits until its second call is due.
+      const hedge = step.hedgeAfter === undefined ? 0 : (1 - attempt.ok) ** (step.retries + 1) * step.hedgeAfter;
+      return one * tries + pauses + rescue + hedge;
     }
     case 'shed':
     case 'limit':
@@ -78,10 +82,10 @@ export function meanTime(traffic: State, step: Step): number {
   }
 }
 
-/** Mean seconds until a try ends or times out, from its mean without the timeout. Its variable part is taken as exponential. */
-export function untilTimeout({ timeout, body }: Call, time: number): number {
+/** Mean seconds until a try ends or times out, from its mean without the timeout. Its variable part is taken as exponential. `steady` seconds of its waits do not vary. */
+export function untilTimeout({ timeout, body }: Call, time: number, steady = 0): number {
   if (timeout === null) return time;
-  const fixed = fixedTime(body);
+  const fixed = fixedTime(body) + steady;
   if (time === Infinity || fixed >= Math.min(time, timeout)) return Math.min(time, timeout);
   return fixed - (time - fixed) * Math.expm1((fixed - timeout) / (time - fixed));
 }

@@ -8,7 +8,7 @@ import {
   type Measurements,
   type Network,
 } from '../network/index.js';
-import type { Closed } from './stations/closed.js';
+import { closedAt, type Closed } from './stations/closed-result.js';
 import { scalerMeasures } from './stations/scaling.js';
 import { guardMeasures } from './stations/guards.js';
 import { refusalAccuracy } from './stations/limiter.js';
@@ -20,7 +20,7 @@ import { possibleCauses } from './possible-causes.js';
 import { IgnoredGuards } from './ignored-guards.js';
 import { isOverloaded, Methods } from './methods.js';
 import type { Times, CallTimes } from './times.js';
-import { accuracyOf, better, limitQuality, withError, worse } from './latency-distribution.js';
+import { accuracyOf, better, errorOf, limitQuality, withError, worse } from './latency-distribution.js';
 import { byCause, equalOutcomes, mixOutcomes, type Outcome } from './step-outcome.js';
 import type { Traffic } from './traffic.js';
 import { stationMeasure, withUnknownLoad } from './station-measure.js';
@@ -44,15 +44,21 @@ export function measure(solved: Solved): Measurements {
     flows: network.flows.map((_, flow) => flowMeasure(solved, flow, methods, ignored)),
     owners: ownerMeasures(solved, methods, ignored),
     stations: network.stations.map((_, station) =>
-      withUnknownLoad(stationMeasure(network, traffic, solved.closed, station), ignored.unknownLoad(station)),
+      withUnknownLoad(
+        stationMeasure(network, traffic, closedAt(solved.closed, 'stations', station), station),
+        ignored.unknownLoad(station),
+      ),
     ),
     stores: network.stores.map((each, store) => {
       const state = traffic.stores[store];
       const rate = traffic.lookups[store] ?? 0;
       const accuracy: Accuracy = state?.accuracy ?? 'close';
-      const rateAccuracy = worse(worse(accuracy, solved.closed.accuracy), traffic.lookupAccuracy[store] ?? 'exact');
+      const rateAccuracy = worse(
+        worse(accuracy, closedAt(solved.closed, 'stores', store).accuracy),
+        traffic.lookupAccuracy[store] ?? 'exact',
+      );
       const used = rate + (traffic.changes[store]?.writes ?? 0);
-      const ignores = rate === 0 ? ignored.unknownCalls(each.owner) : null;
+      const ignores = ignored.unknownCalls(each.owner) ?? ignored.collapseOf(store);
       const toEstimate = (value: number | undefined): Estimate => {
         const found = estimate(value ?? null, rateAccuracy, state?.method ?? '');
         return ignores === null ? found : { ...found, ignores };
@@ -68,7 +74,10 @@ export function measure(solved: Solved): Measurements {
       return {
         lookups: toEstimate(rate),
         // The rate of lookups affects the hit ratio only through a TTL.
-        hitRatio: estimate(rate > 0 && state ? state.hitRatio : null, each.ttl === null ? accuracy : rateAccuracy, state?.method ?? ''),
+        hitRatio:
+          each.ttl === null && ignored.collapseOf(store) === null
+            ? estimate(rate > 0 && state ? state.hitRatio : null, accuracy, state?.method ?? '')
+            : toEstimate(rate > 0 ? state?.hitRatio : undefined),
         evictions: removals(state?.evictions ?? 0, state?.expirations ?? 0),
         expirations: removals(state?.expirations ?? 0, state?.evictions ?? 0),
         entries: toEstimate(used > 0 ? state?.entries : 0),
@@ -113,9 +122,15 @@ export function measure(solved: Solved): Measurements {
   };
 }
 
-function flowMeasure({ network, traffic, times, closed }: Solved, flow: number, methods: Methods, ignored: IgnoredGuards): CallMeasure {
+function flowMeasure(
+  { network, traffic, times, closed: all }: Solved,
+  flow: number,
+  methods: Methods,
+  ignored: IgnoredGuards,
+): CallMeasure {
   const program = network.flows[flow];
   if (!program) return noCalls('no such flow');
+  const closed = closedAt(all, 'flows', flow);
   return callMeasure({
     times: times.flow(program),
     outcome: traffic.outcomes.of(program.body),
@@ -227,8 +242,8 @@ function computeMeasure({ times, outcome: ended, rate, rateAccuracy, ignored, ca
   // Shared by all causes that never happen.
   const never = estimate(hasCalls ? 0 : null, 'exact', method);
   // An error in the ratio of the failures hardly changes that of the answers when there are few.
-  const answered =
-    ignored || outcome.ok === 0 ? outcome.accuracy : better(outcome.accuracy, accuracyOf(Math.max(1e-9, outcome.doubt / outcome.ok)));
+  const doubt = Math.max(1e-9, outcome.doubt / outcome.ok, outcome.accuracy === 'rough' ? Math.min(errorOf('fair'), 1 - outcome.ok) : 0);
+  const answered = ignored || outcome.ok === 0 ? outcome.accuracy : better(outcome.accuracy, accuracyOf(doubt));
   const ratioAccuracy = (ratio: number): Accuracy =>
     ignored ? 'rough' : better(outcome.accuracy, worse('fair', accuracyOf(outcome.doubt / ratio)));
   const failures = ratioAccuracy(1 - outcome.ok);
@@ -272,7 +287,7 @@ function computeMeasure({ times, outcome: ended, rate, rateAccuracy, ignored, ca
 }
 
 /** Measures each owner over all calls that reach it, weighted with the rate of their tries. */
-function ownerMeasures({ network, traffic, times, closed }: Solved, methods: Methods, ignored: IgnoredGuards): CallMeasure[] {
+function ownerMeasures({ network, traffic, times, closed: all }: Solved, methods: Methods, ignored: IgnoredGuards): CallMeasure[] {
   const calls: { call: Call; rate: number; accuracy: Accuracy }[][] = [];
   for (const [call, { rate, accuracy }] of traffic.tries) {
     if (rate === 0) continue;
@@ -288,6 +303,7 @@ function ownerMeasures({ network, traffic, times, closed }: Solved, methods: Met
     if (rate === 0) return unknown === null ? noCalls('no calls') : withIgnored(noCalls('no calls'), unknown);
     const parts = reached.map(({ call, rate: part }) => ({ call, weight: part / rate }));
     const [only] = reached;
+    const closed = closedAt(all, 'owners', owner);
     const isIgnored = reached.some(({ call }) => ignored.affects(call));
     return callMeasure({
       times: times.calls(parts),
@@ -296,10 +312,10 @@ function ownerMeasures({ network, traffic, times, closed }: Solved, methods: Met
           ? traffic.outcomes.ofCall(only.call).attempt
           : mixOutcomes(parts.map(({ call, weight }) => [weight, traffic.outcomes.ofCall(call).attempt])),
       rate,
-      rateAccuracy: reached.reduce<Accuracy>((all, { accuracy }) => worse(all, accuracy), closed.accuracy),
+      rateAccuracy: reached.reduce<Accuracy>((worst, { accuracy }) => worse(worst, accuracy), closed.accuracy),
       ignored: isIgnored,
       feature: isIgnored ? reached.reduce<string | null>((found, { call }) => found ?? ignored.mainFeature(call), null) : null,
-      causes: isIgnored ? reached.reduce((all, { call }) => all | possibleCauses(network, call), 0) : 0,
+      causes: isIgnored ? reached.reduce((bits, { call }) => bits | possibleCauses(network, call), 0) : 0,
       closed,
       method: closed.method ?? methods.of(...parts.map(({ call }) => call.body)),
     });

@@ -1,15 +1,17 @@
-import { awaitedDemand, handlingTime, type Call, type Network, type Pool } from '../network/index.js';
+import type { Call, Network, Pool } from '../network/index.js';
 import { meanTime, timeVariation, untilTimeout, type State } from './mean-time.js';
+import { arrivalError, demandsOf, dispersionWithin, holdError, holdTime, meanOver, type PoolLoad } from './pool-load.js';
 import { withFirstWait } from './stations/batches.js';
 import { openWait, ratesAt, type Bottleneck } from './stations/bottleneck.js';
 import { FREE, poolWaitOf, type PoolWait } from './stations/pool-wait.js';
+import { atLeastLoss, stallLoss, type VisitedQueue } from './stations/pool-stalls.js';
 import { burstSize } from './stations/arrivals.js';
 import { burstLoss, independentLoss, poolOf, poolOfIndependentCalls, queuePeaks, type PoolCalls } from './stations/pool-queue.js';
 import { limitFirstWait, limitWait, parallelCalls, probabilityOfQueue, withLimitedVariation } from './stations/pooled-waits.js';
 import { serviceVariation, type Offered, type Served } from './stations/offered-load.js';
 import { admitted, withDoubt, withLimit, type Stream } from './stations/stream.js';
 import { dispersionOf } from './stations/dispersion.js';
-import { waitProbability } from './stations/station.js';
+import { waitProbability } from './stations/waiting.js';
 
 /** Rejection ratio of a pool without waiting places, below which calls practically never wait for a connection. */
 const RARELY_FULL = 1e-4;
@@ -32,22 +34,6 @@ const FORK_ROUNDS = 20;
 const RANDOM_POLICIES: ReadonlySet<string> = new Set(['random', 'ip_hash']);
 /** Size below which a pool shortens the queues of all its stations, not only that of the busiest. */
 const SMALL_POOL = 16;
-/** Possible errors of the time for which a call holds its connection: as a ratio of all of it, and of the waits in it. */
-const WORK_ERROR = 0.01;
-const WAIT_ERROR = 0.3;
-/** Possible error of the peaks of arrivals that are not Poisson, as a ratio of their rate. */
-const PATTERN_ERROR = 0.04;
-
-/** Calls that hold connections of a pool. */
-interface PoolLoad {
-  rate: number;
-  /** `most` is the largest number of these calls at once. */
-  readonly calls: { readonly call: Call; readonly rate: number; readonly stream: Stream; readonly most: number }[];
-  /** Calls of a schedule or of a large fork that reach a pool without waiting places together. They are not part of the other fields. */
-  readonly bursts: { readonly call: Call; readonly rate: number; readonly size: number; readonly isPeriodic: boolean }[];
-  /** True when consumers of a log are among the callers. */
-  hasConsumers: boolean;
-}
 
 /** The state of the network that the time of a call depends on. */
 interface Load extends State {
@@ -172,7 +158,7 @@ export class Pools {
 
   private solve(index: number, { size, waiting }: Pool, load: PoolLoad, traffic: Load): PoolWait {
     const through = (1 - (this.waits[index]?.loss ?? 0)) * (1 - (this.waits[index]?.unserved ?? 0));
-    const busiest = this.bottleneck(load, through, traffic);
+    const busiest = this.bottleneck(load, size, through, traffic);
     const present = traffic.stations[busiest?.index ?? -1];
     const served = present && (this.unlimited.get(present) ?? present);
     const open = busiest ? openWait(load.rate, busiest) : 0;
@@ -199,24 +185,30 @@ export class Pools {
       arrivalError: meanOver(load, ({ stream }) => arrivalError(stream)),
       error: holdError(load, held + Math.min(open, held), traffic),
     };
+    const stalled = waiting === 0 ? stallLoss(calls, busy, this.queuesOf(load, traffic)) : 0;
     const queued = waiting !== null && served && offered ? probabilityOfQueue(served, offered, size - load.rate * held) : 0;
-    if (busy < size && Math.max(queued, independentLoss(calls, held + open)) < (waiting === null ? RARELY_FULL : NEGLIGIBLE_REJECTIONS))
+    if (
+      busy < size &&
+      Math.max(queued, stalled, independentLoss(calls, held + open)) < (waiting === null ? RARELY_FULL : NEGLIGIBLE_REJECTIONS)
+    )
       return FREE;
     const matters = waiting === null || open + queued * held > SHORT_WAIT * held || queued > independentLoss(calls, held + open);
     if (!busiest || !served || !offered || !matters || !(held < Infinity) || size * busiest.servers > MAX_STEPS) {
       const { inside, wait } = poolOfIndependentCalls(calls, waiting !== null && open < Infinity ? held + open : held);
       this.inUse[index] = inside;
-      return wait;
+      return atLeastLoss(wait, stalled);
     }
     const limited = poolOf(calls, ratesAt(busiest, size, held), waiting === null ? 1 : queuePeaks(calls, offered, served, open / held));
     this.inUse[index] = limited.inside;
-    if (waiting === 0 && limited.wait.loss < VISIBLE_REJECTIONS) return limited.wait;
+    if (waiting === 0 && limited.wait.loss < VISIBLE_REJECTIONS) return atLeastLoss(limited.wait, stalled);
+    // The requests of a burst wait as long as without the pool, though in front of it.
+    if (offered.isPeriodic && served.unserved === 0) return limited.wait;
     const within = Math.max(0, limited.inside / limited.rate - held);
     // Where the pool removes little of the wait of M/M/c, it removes little of the real one.
     const kept = open > 0 && served.meanWait < Infinity ? Math.min(1, within / open) ** 4 : 0;
     const batches = parallelCalls(served, offered);
     const shorter = batches
-      ? limitFirstWait(served, offered, batches, within)
+      ? limitFirstWait(served, offered, batches, within / busiest.rounds)
       : limitWait(served, offered, (1 - kept) * (longer + within / busiest.visits) + (kept > 0 ? kept * served.meanWait : 0));
     const elsewhere = limited.rate * Math.max(0, held - busiest.visits * busiest.service);
     const crowd = { full: (limited.inside - elsewhere) / Math.max(1e-9, size - elsewhere), elsewhere, queues };
@@ -227,7 +219,15 @@ export class Pools {
       traffic.stations[busiest.index] = now;
       this.limitedBy[busiest.index] = index;
     }
-    return limited.wait;
+    return atLeastLoss(limited.wait, stalled);
+  }
+
+  /** The queues on the way of the calls of a pool, without the limits that pools put on them. */
+  private queuesOf(load: PoolLoad, traffic: Load): VisitedQueue[] {
+    return [...demandsOf(load, traffic)].flatMap(([index, { visits }]) => {
+      const [station, served, offered] = [this.network.stations[index], traffic.stations[index], traffic.offered[index]];
+      return station && served && offered ? [{ station, served: this.unlimited.get(served) ?? served, offered, visits }] : [];
+    });
   }
 
   /** Adds bursts to a pool. A burst gets the free connections, and other calls find none until the first of its calls ends. */
@@ -282,20 +282,15 @@ export class Pools {
   }
 
   /** The station with the least spare capacity for the calls of a pool. `through` is the ratio of them that got a connection until now. */
-  private bottleneck({ rate, calls }: PoolLoad, through: number, traffic: Load): Bottleneck | null {
-    const demands = new Map<number, { visits: number; work: number }>();
-    for (const { call, rate: part } of calls)
-      for (const [index, demand] of awaitedDemand(call.body, (store) => traffic.stores[store]?.hitRatio ?? 0)) {
-        const sum = demands.get(index) ?? { visits: 0, work: 0 };
-        sum.visits += (part / rate) * demand.rate;
-        sum.work += (part / rate) * demand.work;
-        demands.set(index, sum);
-      }
+  private bottleneck(load: PoolLoad, size: number, through: number, traffic: Load): Bottleneck | null {
+    const { rate } = load;
     let found: Bottleneck | null = null;
     let highest = 0;
-    for (const [index, { visits, work }] of demands) {
+    for (const [index, { visits, work }] of demandsOf(load, traffic)) {
       const station = this.network.stations[index];
-      if (!station || work === 0 || station.capacity !== null || station.isPooled || (station.discipline ?? 'fifo') !== 'fifo') continue;
+      if (!station || work === 0 || station.isPooled || (station.discipline ?? 'fifo') !== 'fifo') continue;
+      // A queue with fewer places than the pool limits the waits itself.
+      if (station.capacity !== null && station.replicas * (station.capacity + station.servers) < size) continue;
       // The busiest replica limits the calls of all.
       const all = (station.replicas * station.servers) / (traffic.stations[index]?.imbalance ?? 1);
       const own = through * rate * work;
@@ -304,8 +299,8 @@ export class Pools {
       if (others > own) continue;
       // Parallel calls take several servers at once.
       const offered = traffic.offered[index];
-      const width =
-        offered && parallelCalls(traffic.stations[index], offered) ? Math.min(all, 1 + (2 * offered.batchAhead) / offered.rate) : 1;
+      const batch = offered && parallelCalls(traffic.stations[index], offered) ? 1 + (2 * offered.batchAhead) / offered.rate : 1;
+      const width = Math.min(batch > 1 ? all : 1, batch);
       const servers = Math.max(1, Math.round((all - others) / width));
       const utilisation = (rate * work) / Math.max(1e-9, all - others);
       if (utilisation <= highest) continue;
@@ -319,7 +314,15 @@ export class Pools {
         visits <= 1 &&
         RANDOM_POLICIES.has(offered?.router?.policy ?? 'random');
       const random = isRandom && offered && width === 1 ? { variation: (1 + Math.min(4, serviceVariation(offered))) / 2 } : null;
-      found = { index, visits: visits / width, servers, service, stretch: Math.max(0, service - work / visits), random };
+      found = {
+        index,
+        visits: visits / width,
+        rounds: Math.max(1, visits / batch),
+        servers,
+        service,
+        stretch: Math.max(0, service - work / visits),
+        random,
+      };
     }
     return found;
   }
@@ -337,31 +340,4 @@ function withoutWait<Result>(index: number, traffic: Load, compute: () => Result
   const found = compute();
   before.forEach((served, station) => (traffic.stations[station] = served));
   return found;
-}
-
-/** Mean of a value over the calls of a pool. */
-function meanOver({ rate, calls }: PoolLoad, read: (calls: PoolLoad['calls'][number]) => number): number {
-  return calls.reduce((sum, each) => sum + (each.rate / rate) * read(each), 0);
-}
-
-/** Mean time that a call holds its connection. */
-function holdTime(load: PoolLoad, traffic: State): number {
-  return meanOver(load, ({ call }) => untilTimeout(call, meanTime(traffic, call.body)));
-}
-
-/** Possible error of that time, as a ratio of it. Most of it comes from the waits on the way. */
-function holdError(load: PoolLoad, held: number, { stores }: State): number {
-  const working = meanOver(load, ({ call }) => handlingTime(call, (store) => stores[store]?.hitRatio ?? 0));
-  return WORK_ERROR + WAIT_ERROR * Math.max(0, 1 - working / held);
-}
-
-/** Index of dispersion of a stream over the time of a call, with the calls that arrive together. */
-function dispersionWithin(stream: Stream, seconds: number): number {
-  const { batch } = stream;
-  return dispersionOf(stream, seconds) + (batch ? (batch.size - 1) / (1 + batch.spread / seconds) : 0);
-}
-
-/** Possible error of the peaks of a stream, as a ratio of its rate. */
-function arrivalError({ poisson, error, pattern }: Stream): number {
-  return (poisson ? 0 : PATTERN_ERROR) + error / 2 + WAIT_ERROR * pattern.doubt;
 }

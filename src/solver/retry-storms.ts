@@ -3,7 +3,7 @@ import { meanTime } from './mean-time.js';
 import { programFacts } from './program.js';
 import type { Offered, Waits } from './stations/offered-load.js';
 import { RARE_LOSS } from './stations/queue.js';
-import { waitProbability } from './stations/station.js';
+import { waitProbability, type Wait } from './stations/waiting.js';
 import type { Traffic } from './traffic.js';
 
 /** A station that handles its load until a load peak causes timeouts and retries. The retries alone then keep it overloaded. */
@@ -76,6 +76,29 @@ export function findStorms(network: Network, traffic: Traffic): readonly Storm[]
     return [];
   });
 }
+
+/** Ratio of further calls in the load of a call, and the part of its time at which waits cause them, in a storm. */
+const STORM_SHARE = 0.3;
+const STORM_WAIT = 0.5;
+
+/** Calls that are sent again and again because of the queue that this causes. With users who wait for answers that queue stays finite. */
+export function callsInStorms(network: Network, traffic: Traffic): readonly Call[] {
+  const hitRatio = (store: number): number => traffic.stores[store]?.hitRatio ?? 0;
+  return network.flows
+    .flatMap(({ body }) => repeatedCalls(body, traffic))
+    .filter(
+      ({ call, after, repeated }) =>
+        repeated > STORM_SHARE &&
+        [...awaitedDemand(call.body, hitRatio).keys()].some((station) => {
+          const { utilisation = 0, meanWait = 0 } = traffic.stations[station] ?? {};
+          return utilisation > SATURATED && meanWait < Infinity && meanWait > STORM_WAIT * after;
+        }),
+    )
+    .map(({ call }) => call);
+}
+
+/** Utilisation above which the users decide the length of a queue. */
+const SATURATED = 0.95;
 
 /** Seconds that a request waits in a full queue. A limited queue causes no timeouts beyond that. */
 function longestWait(station: Station | undefined, service: number): number {
@@ -150,6 +173,12 @@ export function stormFactors(network: Network): readonly number[] {
   return worst;
 }
 
+/** Factor on the load of a call in a storm, below which the storm changes nothing. */
+const ALREADY_REPEATED = 1.05;
+
+/** Squared coefficient of variation below which waits come from a queue that holds most of a limited number of users. */
+const NARROW = 0.1;
+
 /** Policies that keep the queues of the replicas equally long, like one shared queue. */
 const BALANCING_POLICIES: ReadonlySet<RouterPolicy> = new Set(['least_connections', 'least_response_time', 'power_of_two']);
 
@@ -176,14 +205,21 @@ function firstPassageTime(station: Station, offered: Offered, { wait, meanWait }
   for (const each of [...calls].sort((one, other) => one.patience - other.patience)) {
     const part = each.work / servers;
     lateLoad += part;
-    retryLoad += part * each.repeats;
+    // A call that is nearly always sent again has all its load already.
+    if ((1 + each.repeats) * (1 - each.repeated) > ALREADY_REPEATED) retryLoad += part * each.repeats;
     returnTime += part * each.returnTime;
     if (busy + retryLoad <= 1) continue;
     const late = Math.ceil((queues * idle) / retryLoad);
     const longest = each.patience + (idle * burstLength(idle, (lateLoad * late) / queues, returnTime / lateLoad)) / 2;
-    after = Math.min(after, 1 / (idle * decay * combinations(queues, late) * (waits * Math.exp(-decay * longest)) ** late));
+    after = Math.min(after, 1 / (idle * decay * combinations(queues, late) * (waits * tailOf(wait, decay * longest)) ** late));
   }
   return after;
+}
+
+/** Probability that a wait above 0 exceeds a multiple of its mean. For waits that vary little it is Chernoff's bound of a gamma distribution. */
+function tailOf(wait: Wait, multiple: number): number {
+  const scv = wait.type === 'exponential' ? (wait.scv ?? 1) : 1;
+  return Math.exp(-Math.max(multiple, multiple > 1 && scv < NARROW ? (multiple - 1 - Math.log(multiple)) / scv : 0));
 }
 
 /**

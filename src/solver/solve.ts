@@ -1,15 +1,18 @@
 import { networkProblem, type Experiment, type Measurements, type Network } from '../network/index.js';
-import { solveRates, type Closed } from './stations/closed.js';
+import { findCollapses } from './cache-collapse.js';
+import { solveRates } from './stations/closed.js';
+import type { Closed } from './stations/closed-result.js';
 import { Lattice } from './distributions/lattice.js';
 import { meanTime } from './mean-time.js';
 import { measure, unsolved } from './measure.js';
 import { withScaledReplicas } from './stations/scaling.js';
 import { withSlowdown } from './slowdown.js';
-import { openRatio, findStorms, recoveryOf } from './retry-storms.js';
+import { callsInStorms, openRatio, findStorms, recoveryOf } from './retry-storms.js';
 import { Traffic } from './traffic.js';
 import { notesOf } from './notes.js';
 import { programFacts } from './program.js';
 import { withUnansweredTime } from './unanswered.js';
+import { withoutUnreachedLimits } from './unreached-limits.js';
 import { evictUnused } from './cache/fingerprint-cache.js';
 import { CallTimes } from './times.js';
 
@@ -41,7 +44,7 @@ export function solve(design: Network, experiment: Experiment): Measurements {
       `The flows take more than ${MAX_STEPS} steps together, which is too much to be solved. Simulate the design, or split it.`,
     );
   evictUnused();
-  const network = withUnansweredTime(withSlowdown(withScaledReplicas(design, experiment), experiment));
+  const network = withUnansweredTime(withSlowdown(withoutUnreachedLimits(withScaledReplicas(design, experiment)), experiment));
   const traffic = new Traffic(network, experiment);
   let solved = solveSteadyState(network, experiment, traffic);
   const storms = findStorms(network, traffic);
@@ -60,10 +63,15 @@ export function solve(design: Network, experiment: Experiment): Measurements {
   }
   for (const { calls, after } of storms) if (after < NEGLIGIBLE_STORM) for (const call of calls) traffic.outcomes.unsettled.add(call);
   for (const { station, calls } of expectedStorms) {
-    if ((traffic.stations[station]?.utilisation ?? 1) >= 0.998) continue;
+    const { utilisation = 1, unserved = 0, loss = 0 } = traffic.stations[station] ?? {};
+    // Users who wait for answers send fewer requests in a storm, which can end it.
+    if (utilisation >= 0.998 && unserved + loss > 0) continue;
     traffic.outcomes.relapsingStations.add(station);
     for (const call of calls) traffic.outcomes.relapsing.add(call);
   }
+  if (traffic.fixed.size > 0) for (const call of callsInStorms(network, traffic)) traffic.outcomes.relapsing.add(call);
+  for (const call of traffic.outcomes.relapsing) traffic.outcomes.unsettled.add(call);
+  findCollapses(network, traffic);
   return measure({ network, traffic, ...solved, notes: notesOf(network, experiment, traffic, storms) });
 }
 

@@ -96,7 +96,8 @@ export function joinOutcomes(branches: readonly Outcome[], need: number): Outcom
     failed: blame.map((each) => each * share),
     unserved: unserved * share,
     accuracy: worst(branches),
-    doubt: Math.max(0, ok - least),
+    // Where nearly all fail, the error can only be that fewer do.
+    doubt: Math.max(0, ok - least, ok < 0.5 ? Math.max(...branches.map(({ doubt }) => doubt)) : 0),
   };
 }
 

@@ -44,7 +44,7 @@ import { superpose } from './stations/superposition.js';
 import { lossAccuracy } from './stations/wait-error.js';
 
 /** Relative change of a load from one round to the next, above which the rounds have found no steady state. */
-const SWING = 0.2;
+const SWING = 0.05;
 
 /** Tries of a call per second, and the accuracy of that rate. */
 interface Tries {
@@ -61,6 +61,8 @@ export class Traffic {
   readonly stores: StoreState[];
   /** Stores whose misses overload something unless they are coalesced. Their rates do not converge. */
   readonly saturating = new Set<number>();
+  /** Stores that a load peak can empty for good. Set from outside. */
+  readonly collapsing = new Set<number>();
   /** Stations whose load still changed much in the last round. */
   readonly swinging = new Set<number>();
   readonly admission: Admission;
@@ -93,6 +95,8 @@ export class Traffic {
   readonly sourceAccuracy: readonly Accuracy[];
   /** Stations whose waits come from the solution of a closed network, by index. */
   readonly fixed = new Map<number, Served>();
+  /** By call with a timeout, the part of its waits that hardly varies, because the queues hold most users of closed sources. */
+  readonly steadyWaits = new Map<Call, number>();
   /** True when calls that succeeded before may fail now. */
   private mayFail = false;
   /**
@@ -128,6 +132,13 @@ export class Traffic {
     // The last round has changed the stations after their outcomes were computed.
     if (change > 1e-6) this.outcomes.clearCache();
     return change;
+  }
+
+  /** Drops the fixed waits. The next round solves every station again, also one whose load is the same. */
+  release(): void {
+    if (this.fixed.size > 0) this.offered = [];
+    this.fixed.clear();
+    this.pools.isFixed = false;
   }
 
   /** Resets the sums of a round. */

@@ -1,17 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { figure, simulated, solved, value } from '../kinds/design.js';
-
-/** Expects solved metrics within a ratio of the simulated ones, beyond their 95% intervals. */
-async function agrees(text: string, duration: number, tolerances: Readonly<Record<string, number>>): Promise<void> {
-  const [formulas, run] = [await solved(text), await simulated(text, { duration, replications: 4 })];
-  for (const [place, tolerance] of Object.entries(tolerances)) {
-    const [found, measured] = [value(formulas, place), value(run, place)];
-    const [low = measured, high = measured] = figure(run, place).ci ?? [];
-    expect(Math.abs(found - measured), `${place}: solved ${found}, simulated ${measured}`).toBeLessThan(
-      (high - low) / 2 + tolerance * measured,
-    );
-  }
-}
+import { simulated, solved, value } from '../kinds/design.js';
+import { agrees } from './agrees.js';
 
 const CALLER = 'app_server api { time: 0ms  concurrency: 1000 }';
 

@@ -1,5 +1,13 @@
 import { formatQuantity, type Comparison, type Expectation } from '../../model/index.js';
-import { BOUNDED_OVERLOAD, CRITICAL_POOL, OPENING_BREAKER, RECURRING_STORMS, type Accuracy } from '../../network/index.js';
+import {
+  ABANDONED_CALLS,
+  BOUNDED_OVERLOAD,
+  BY_CODEL,
+  CRITICAL_POOL,
+  OPENING_BREAKER,
+  RECURRING_STORMS,
+  type Accuracy,
+} from '../../network/index.js';
 import type { ExpectationResult, MetricValue, Metrics } from '../metrics/results.js';
 
 interface Figures {
@@ -33,7 +41,7 @@ export function evaluate(expectation: Expectation, figures: Figures, abortedAt?:
   const value =
     found?.unbounded === true || (found?.value === null && timesOutAlways(expectation, figures)) ? Infinity : (found?.value ?? bound);
   const doubt = found === undefined || value === null ? null : doubtAbout(expectation, value, found, figures);
-  const isIgnored = found?.ignores !== undefined && !(value !== null && failsInAnyCase(expectation, value, found.ignores));
+  const isIgnored = found?.ignores !== undefined && !(value !== null && isDecided(expectation, value, found.ignores));
   return {
     text: expectation.text,
     ...(value === Infinity ? { value: null, unbounded: true } : { value }),
@@ -50,7 +58,7 @@ export function evaluate(expectation: Expectation, figures: Figures, abortedAt?:
     reason:
       abortedAt === undefined
         ? found?.ignores !== undefined && !isIgnored
-          ? null
+          ? doubt
           : (reasonOf(expectation, found) ?? doubt)
         : `the run was aborted after ${formatQuantity(abortedAt, 'duration', 2)}, because too much work had accumulated`,
   };
@@ -63,6 +71,13 @@ const MOST = 0.5;
 /** The same for requests that are rejected. */
 const NEARLY_ALL = 0.95;
 
+/** Returns true when an ignored feature cannot change a verdict. An open breaker only lowers the load behind it, and CoDel only shortens waits. */
+function isDecided(expectation: Expectation, value: number, ignores: string): boolean {
+  const { metric, comparison, limit } = expectation;
+  const isRelieved = LATENCIES.test(metric) ? ignores.endsWith(BY_CODEL) : metric === 'utilisation' && ignores.startsWith(OPENING_BREAKER);
+  return (isRelieved && comparison.startsWith('<') && value < limit) || failsInAnyCase(expectation, value, ignores);
+}
+
 /**
  * Returns true when an upper limit fails whatever an ignored feature does. Storms make latencies and errors worse, and an open breaker or
  * an overload the errors. A pool near its capacity has long waits in any case.
@@ -70,7 +85,10 @@ const NEARLY_ALL = 0.95;
 function failsInAnyCase({ metric, comparison, limit }: Expectation, value: number, ignores: string): boolean {
   if (!comparison.startsWith('<') || value <= 2 * limit) return false;
   if (ignores.startsWith(RECURRING_STORMS)) return LATENCIES.test(metric) || metric === 'errors';
-  if (ignores.startsWith(OPENING_BREAKER) || ignores.startsWith(BOUNDED_OVERLOAD)) return metric === 'errors';
+  if (ignores.startsWith(OPENING_BREAKER) || ignores.startsWith(ABANDONED_CALLS)) return metric === 'errors';
+  // A limit shortens only the longest waits, so a latency that is solved as finite stays long.
+  if (ignores.startsWith(BOUNDED_OVERLOAD) || ignores.endsWith(BY_CODEL))
+    return metric === 'errors' || (LATENCIES.test(metric) && value < Infinity);
   return ignores.startsWith(CRITICAL_POOL) && LATENCIES.test(metric);
 }
 

@@ -5,12 +5,12 @@ import type { Lattice } from '../distributions/lattice.js';
 import { isDelay } from '../stations/arrivals.js';
 import { waitsOf } from '../stations/disciplines.js';
 import type { Offered, Served, Waits } from '../stations/offered-load.js';
-import type { Wait } from '../stations/queue.js';
+import type { Wait } from '../stations/waiting.js';
 import { rankOf } from '../latency-distribution.js';
 import { poolWaitOf } from '../stations/pool-wait.js';
 import type { Traffic } from '../traffic.js';
 import { Fingerprint, type Fingerprint64 } from './fingerprint.js';
-import { unseenWait, waitError } from '../stations/wait-error.js';
+import { revisitError, unseenWait, waitError } from '../stations/wait-error.js';
 import { coalescedRatio } from '../ignored-guards.js';
 
 const STEPS: readonly Step['do'][] = [
@@ -166,6 +166,7 @@ export class CallFingerprints {
       .number(served.waitsByRequest?.waitRatio ?? -1)
       .number((station?.replicas ?? 0) * (station?.servers ?? 0))
       .number(offered.services.length)
+      .number(revisitError(offered))
       .number(waitError('mean', served, offered))
       .number(waitError('tail', served, offered))
       .number(station?.slowdown ? -1 : unseenWait(served, offered, station?.servers ?? 1));

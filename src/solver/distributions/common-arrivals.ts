@@ -1,7 +1,7 @@
 // Branches of a fork at different replicas of one station, such as the copies of a row in a ring. The replicas get the same requests, so
 // their queues are long at the same times.
 import { mean, variance, type Network, type Step } from '../../network/index.js';
-import { waitProbability } from '../stations/station.js';
+import { waitProbability } from '../stations/waiting.js';
 import type { Traffic } from '../traffic.js';
 import { atLeast } from './counting.js';
 import { normalBelow, normalDensity, normalQuantile } from './normal.js';

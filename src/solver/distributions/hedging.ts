@@ -1,7 +1,7 @@
 import { errorOf, withError, type LatencyDistribution } from '../latency-distribution.js';
 import { Curve } from './curve.js';
 import type { Lattice } from './lattice.js';
-import { scaled } from './time-distribution.js';
+import { constant, convolve, scaled } from './time-distribution.js';
 import { fromCurve, narrowest } from './transforms.js';
 
 /**
@@ -30,7 +30,8 @@ export function withHedging(
   const result: LatencyDistribution = {
     ...once,
     ok: dist,
-    failed: failed && mass < 1 ? scaled(failed, (1 - mass) / failed.mass) : null,
+    // The call fails when the second one does.
+    failed: failed && mass < 1 ? convolve(lattice, constant(after), scaled(failed, (1 - mass) / failed.mass)) : null,
     // A second call fails more often after a failed first one.
     quality: withError(once.quality, hedged * errorOf('fair') + 2 * (1 - ok.mass)),
   };

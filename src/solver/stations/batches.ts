@@ -1,6 +1,7 @@
 import { erlangC } from './erlang.js';
 import type { BatchWaits, Offered, Waits } from './offered-load.js';
-import type { Queue, Wait, Waiting } from './queue.js';
+import type { Queue } from './queue.js';
+import type { Wait, Waiting } from './waiting.js';
 
 /** Largest number of requests inside that is considered, and ratio of the probability that is ignored beyond. */
 const MAX_INSIDE = 200_000;
@@ -19,6 +20,8 @@ class Ahead {
   constructor(
     private readonly servers: number,
     private readonly limit: number,
+    /** Squared coefficient of variation of the time between two departures. */
+    private readonly scv: number,
   ) {}
 
   /** Adds the probability of finding this number of requests. */
@@ -29,7 +32,7 @@ class Ahead {
       const stages = inside - this.servers + 1;
       this.any += probability;
       this.sum += probability * stages;
-      this.squares += probability * stages * (stages + 1);
+      this.squares += probability * stages * (stages + this.scv);
     }
   }
 
@@ -51,7 +54,9 @@ class Ahead {
     const probability = accepted > 0 ? this.any / accepted : 0;
     if (probability < 1e-12) return { wait: { type: 'none' }, meanWait: 0, loss: this.loss };
     const plain = (this.sum / this.any) * drain;
-    const mean = Math.max(1e-3 * plain, plain + more / probability);
+    // A limited queue cannot grow much beyond its length with random arrivals.
+    const most = this.limit < Infinity ? (plain + (this.limit - this.servers) * drain) / 2 : Infinity;
+    const mean = Math.max(1e-3 * plain, Math.min(most, plain + more / probability));
     const scv = Math.max(0.05, ((this.squares / this.any) * drain ** 2) / plain ** 2 - 1);
     const wait: Wait = { type: 'exponential', probability, mean, scv };
     return { wait, meanWait: probability * mean, loss: this.loss };
@@ -117,12 +122,54 @@ export function solveBatches(
   const batch = Math.max(2, Math.round(size));
   const burst = of.places === null && size >= LARGE_BURST * servers ? solveBurst(of, batchRate, size, isPeriodic ? users : Infinity) : null;
   if (burst) return burst;
+  const { single, batched, last } = statesFound(of, batchRate, batch);
+  const drain = service / servers;
+  const usual = 1 + ((batch - 1) * batchRate) / rate;
+  const scv = Number.isFinite(of.scv) ? of.scv : 20;
+  const alone = single.waits(drain);
+  // Variations of the services, the times between batches and pools change the wait of the first request only.
+  const factor = ((1 - relief) * (Math.max(0, usual + deviation) + scv)) / (usual + 1);
+  const more = alone.meanWait * (factor - 1);
+  const lost = (isPeriodic ? null : statesOfEvenBatches(of, batchRate, batch, factor)) ?? { single, batched, last };
+  const share = batchRate / rate;
+  // Batches at regular intervals rarely meet each other.
+  const own = isPeriodic && of.places === null ? (alone.meanWait + more) * ((usual - 1) / (usual + Math.max(0, deviation) + scv)) : 0;
+  const busy = Math.min(1, (rate * service) / servers);
+  const overlap = (share * busy) / (1 - (1 - share) * busy || 1);
+  const first = more - own * (1 - overlap ** 3);
+  const byRequest = {
+    single: { ...single.waits(drain, more - own * overlap), loss: lost.single.loss },
+    batched: { ...batched.waits(drain, first), loss: lost.batched.loss },
+    last: { ...last.waits(drain, first), loss: lost.last.loss },
+    servers,
+  };
+  const loss = of.places === null ? 0 : (1 - share) * lost.single.loss + share * lost.batched.loss;
+  const meanWait = (1 - share) * byRequest.single.meanWait + share * byRequest.batched.meanWait;
+  const isMarkovian =
+    !isPeriodic && relief < 0.1 && Math.abs(scv - 1) < 0.3 && Math.abs(deviation) < 0.2 * usual && Math.abs(batch - size) < 0.05 * size;
+  const waiting: Waiting = {
+    loss,
+    wait: share > 0.5 ? byRequest.batched.wait : byRequest.single.wait,
+    meanWait,
+    queueLength: rate * (1 - loss) * meanWait,
+    accuracy: isMarkovian ? 'fair' : 'rough',
+    tail: isMarkovian && batch <= 2 * servers + 8 ? 'fair' : 'rough',
+    method: `M[X]/M/${servers === 1 ? '1' : 'c'}${of.places === null ? '' : '/K'}`,
+  };
+  return { waiting, byRequest };
+}
+
+/** The states that requests find in M[X]/M/c: alone, anywhere in a batch, and as its last one. */
+function statesFound(of: Queue, batchRate: number, batch: number): Readonly<Record<'single' | 'batched' | 'last', Ahead>> {
+  const { rate, servers, service } = of;
   const limit = servers + (of.places ?? Infinity);
   const singles = Math.max(0, rate - batchRate);
   const batches = batchRate / batch;
-  const single = new Ahead(servers, limit);
-  const batched = new Ahead(servers, limit);
-  const last = new Ahead(servers, limit);
+  // The rest of the present service varies, also when the services are constant.
+  const variation = of.scv < 1 ? 0.3 + 0.7 * of.scv : 1;
+  const single = new Ahead(servers, limit, variation);
+  const batched = new Ahead(servers, limit, variation);
+  const last = new Ahead(servers, limit, variation);
   /** Probabilities of the last states, as a ring, and their sum. */
   const recent = new Float64Array(batch);
   let within = 0;
@@ -152,38 +199,26 @@ export function solveBatches(
     within -= recent[(limit + beyond) % batch] ?? 0;
     batched.add(limit + beyond, Math.max(0, within) / batch);
   }
-  const drain = service / servers;
-  const usual = 1 + ((batch - 1) * batchRate) / rate;
-  const scv = Number.isFinite(of.scv) ? of.scv : 20;
-  const alone = single.waits(drain);
-  // Variations of the services, the times between batches and pools change the wait of the first request only.
-  const more = alone.meanWait * (((1 - relief) * (Math.max(0, usual + deviation) + scv)) / (usual + 1) - 1);
-  const share = batchRate / rate;
-  // Batches at regular intervals rarely meet each other.
-  const own = isPeriodic && of.places === null ? (alone.meanWait + more) * ((usual - 1) / (usual + Math.max(0, deviation) + scv)) : 0;
-  const busy = Math.min(1, (rate * service) / servers);
-  const overlap = (share * busy) / (1 - (1 - share) * busy || 1);
-  const first = more - own * (1 - overlap ** 3);
-  const byRequest = {
-    single: single.waits(drain, more - own * overlap),
-    batched: batched.waits(drain, first),
-    last: last.waits(drain, first),
-    servers,
-  };
-  const loss = of.places === null ? 0 : (1 - share) * single.loss + share * batched.loss;
-  const meanWait = (1 - share) * byRequest.single.meanWait + share * byRequest.batched.meanWait;
-  const isMarkovian =
-    !isPeriodic && relief < 0.1 && Math.abs(scv - 1) < 0.3 && Math.abs(deviation) < 0.2 * usual && Math.abs(batch - size) < 0.05 * size;
-  const waiting: Waiting = {
-    loss,
-    wait: share > 0.5 ? byRequest.batched.wait : byRequest.single.wait,
-    meanWait,
-    queueLength: rate * (1 - loss) * meanWait,
-    accuracy: isMarkovian ? 'fair' : 'rough',
-    tail: isMarkovian && batch <= 2 * servers + 8 ? 'fair' : 'rough',
-    method: `M[X]/M/${servers === 1 ? '1' : 'c'}${of.places === null ? '' : '/K'}`,
-  };
-  return { waiting, byRequest };
+  return { single, batched, last };
+}
+
+/** Utilisation above which rejections come from the load, however evenly it arrives. */
+const MAX_EVEN_LOAD = 0.9;
+/** Factor on the waits above which batches count as random, and its power for the peaks that fill a queue. */
+const NEARLY_RANDOM = 0.95;
+const PEAK_POWER = 0.7;
+
+/**
+ * The states that batches find in a limited queue when they arrive so evenly that their waits change by a factor. They are those of random
+ * arrivals at the load that gives these waits, as in GI/M/1. Null when the factor changes nothing.
+ */
+function statesOfEvenBatches(of: Queue, batchRate: number, batch: number, factor: number): ReturnType<typeof statesFound> | null {
+  const load = (of.rate * of.service) / of.servers;
+  if (of.places === null || factor > NEARLY_RANDOM || load > MAX_EVEN_LOAD) return null;
+  const peaks = Math.max(0.05, factor) ** PEAK_POWER;
+  const seen = peaks / (1 - load + peaks * load);
+  const scale = seen ** (1 / Math.sqrt(Math.max(1, of.servers / batch)));
+  return statesFound({ ...of, rate: of.rate * scale }, batchRate * scale, batch);
 }
 
 /** Waits of requests that arrive in a batch with a probability, and alone otherwise. */

@@ -1,7 +1,7 @@
 import { memoiseByObject } from '../../model/index.js';
 import { mean, variance, type Accuracy, type Distribution, type Router, type Step } from '../../network/index.js';
 import type { Backlog, Pacing } from './dispersion.js';
-import type { Wait } from './queue.js';
+import type { Wait } from './waiting.js';
 import type { Stream } from './stream.js';
 
 /** Effect of a load shedder in the steady state. */

@@ -17,9 +17,12 @@ export function overflowOf({ services, work: all, rate: total }: Offered, backlo
   const share = held.reduce((sum, { rate }) => sum + rate, 0) / total;
   const idle = 1 - all / servers;
   const rising = time / (peak - 1);
-  const max = (own * (peak - 1) - idle) * rising;
-  if (max < (MIN_QUEUE * all) / total) return null;
-  const probability = backlog.rate * (rising + max / idle + share * time);
+  const excess = (own * (peak - 1) - idle) * rising;
+  // The queue holds one visit of each request at a time.
+  const visits = held.reduce((sum, { rate, stream }) => sum + rate * stream.rounds, 0) / (share * total);
+  const max = excess / visits;
+  if (excess < (MIN_QUEUE * all) / total) return null;
+  const probability = backlog.rate * (rising + excess / idle + share * time);
   return probability < 1 ? { probability, max, peak: 1 + idle / own } : null;
 }
 

@@ -1,7 +1,8 @@
 import { interarrivalTime, type Accuracy, type RouterPolicy } from '../../network/index.js';
 import { erlangC, finiteQueue } from './erlang.js';
 import { renewalWait } from './renewal.js';
-import type { Queue, Wait, Waiting } from './queue.js';
+import type { Queue } from './queue.js';
+import type { Wait, Waiting } from './waiting.js';
 
 /** Policies that compare the open requests or the response times of the replicas. */
 export const BALANCING_POLICIES: ReadonlySet<string> = new Set(['least_connections', 'least_response_time', 'power_of_two']);
@@ -107,13 +108,13 @@ export function withUnanswered(found: ParallelWait, of: ParallelQueues, seconds:
   const waits = erlangC(servers, rate * service);
   const spread = servers * ratio + (waits * ratio * (2 - ratio)) / (1 - ratio) ** 2;
   const hidden = (rate * seconds) / spread;
-  const odds = (0.8 * hidden + 0.6 * Math.sqrt(hidden)) * Math.min(1, 0.5 + 0.6 * ratio);
+  const odds = (0.8 * hidden + 0.6 * Math.sqrt(hidden)) * Math.min(1, 0.1 + 1.1 * ratio);
   // A router that sees all replicas is never wrong while one of them has fewer open requests than servers.
   const crowded = policy !== 'power_of_two' ? Math.sqrt(erlangC(replicas * servers, of.rate * (service + seconds))) : 1;
   // A mean of the latest response times follows chance as much as the queues when services vary much.
-  const misled = policy === 'least_response_time' ? Math.min(0.5, (0.18 * Math.max(0, of.scv - 1)) / servers) : 0;
+  const misled = policy === 'least_response_time' ? Math.min(0.5, (0.25 * (1.25 - ratio) * Math.max(0, of.scv - 1)) / servers) : 0;
   const blind = 1 - (1 - (crowded * odds) / (1 + odds)) * (1 - misled);
-  const random = (waits * variability(of, 1 + (of.arrivals - 1) / replicas) * service) / (servers * (1 - ratio));
+  const random = (waits * variability(of, 1 + (of.arrivals - 1) / replicas, 0.7) * service) / (servers * (1 - ratio));
   const balanced = found.meanWait / Math.max(1, variability(of, of.arrivals) / variability(of, 1));
   if (blind < NEGLIGIBLE || !(random > balanced)) return found;
   const meanWait = found.meanWait + blind * (random - balanced);
@@ -162,9 +163,13 @@ function exponential(probability: number, mean: number): Wait {
   return probability > 1e-12 && mean > 0 ? { type: 'exponential', probability, mean } : { type: 'none' };
 }
 
-/** Factor on waits when service or interarrival times are not exponential (Allen & Cunneen). */
-function variability({ scv }: ParallelQueues, arrivals: number): number {
-  return Number.isFinite(scv) ? (arrivals + scv) / 2 : Infinity;
+/**
+ * Factor on waits when service or interarrival times are not exponential (Allen & Cunneen). A balancer avoids the replica with a long service,
+ * so a variation above 1 counts less. Its power was fitted to simulations of 3 and 12 replicas with 1 to 4 servers.
+ */
+function variability({ scv, servers }: ParallelQueues, arrivals: number, power = 0.85): number {
+  if (!Number.isFinite(scv)) return Infinity;
+  return (arrivals + (scv > 1 ? 2 * ((1 + scv) / 2) ** (power / servers ** 0.25) - 1 : scv)) / 2;
 }
 
 function isMarkovian({ scv, arrivals }: ParallelQueues): boolean {

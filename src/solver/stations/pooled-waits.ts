@@ -2,7 +2,7 @@
 import { worse } from '../latency-distribution.js';
 import { withFirstWait } from './batches.js';
 import { serviceVariation, type BatchWaits, type Offered, type Served, type Waits } from './offered-load.js';
-import { waitProbability } from './station.js';
+import { waitProbability } from './waiting.js';
 
 /** Replaces the wait at a station with one of this mean. */
 export function limitWait(served: Served, offered: Offered, meanWait: number): Served {

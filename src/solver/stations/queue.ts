@@ -4,33 +4,7 @@ import { limitedSingleServer } from './embedded-chain.js';
 import { normalBelow, normalDensity } from '../distributions/normal.js';
 import { renewalLoss, renewalWait } from './renewal.js';
 import { lessAccurate } from '../latency-distribution.js';
-
-/** Distribution of the wait of accepted requests. */
-export type Wait =
-  | { readonly type: 'none' }
-  /** With a probability, an exponential time, or stages with that squared coefficient of variation. Otherwise 0. */
-  | { readonly type: 'exponential'; readonly probability: number; readonly mean: number; readonly scv?: number }
-  /** Exact wait of M/G/1, by its transform. */
-  | { readonly type: 'pollaczek_khinchine'; readonly rate: number }
-  /** M/M/c with a limited number of waiting places. */
-  | {
-      readonly type: 'finite';
-      readonly full: number;
-      readonly loss: number;
-      readonly ratio: number;
-      readonly drain: number;
-      readonly places: number;
-    }
-  /** With a probability, a time between 0 and a maximum. Otherwise 0. `rest` is a wait that follows it. */
-  | {
-      readonly type: 'uniform';
-      readonly probability: number;
-      readonly max: number;
-      readonly rest?: { readonly wait: Wait; readonly meanWait: number };
-    }
-  /** 1, 2, … exponential stages with the mean `drain`, with the probability of each. */
-  | { readonly type: 'stages'; readonly levels: readonly number[]; readonly drain: number }
-  | { readonly type: 'endless' };
+import { atMost, type Wait, type Waiting } from './waiting.js';
 
 /** One queue with its servers, after the router has split the load. */
 export interface Queue {
@@ -44,19 +18,8 @@ export interface Queue {
   readonly renewal: Distribution | null;
   readonly exponential: boolean;
   readonly places: number | null;
-}
-
-/** Result of a queue. */
-export interface Waiting {
-  /** Ratio of requests that are rejected because the queue is full. */
-  readonly loss: number;
-  readonly wait: Wait;
-  readonly meanWait: number;
-  readonly queueLength: number;
-  /** Accuracy of the mean wait, and of the distribution of waits. */
-  readonly accuracy: Accuracy;
-  readonly tail: Accuracy;
-  readonly method: string;
+  /** Ratio of the wait that gaps between the arrivals remove. It matters here only for limited places. */
+  readonly relief?: number;
 }
 
 /** Solves one queue. */
@@ -261,6 +224,19 @@ function generalQueue(of: Queue, ratio: number): Waiting {
 }
 
 /**
+ * Shortens the waits of a queue whose interarrival times are independent and vary little (Krämer & Langenbach-Belz, "Approximate formulae for
+ * the delay in the queueing system GI/G/1", ITC 8, 1976). The effect of more servers and the damping were fitted to simulations of round robin.
+ */
+export function withEvenArrivals(found: Waiting, { rate, service, servers, scv, arrivals }: Queue): Waiting {
+  const ratio = (rate * service) / servers;
+  if (!(ratio < 1 && scv < Infinity) || found.loss >= RARE_LOSS) return found;
+  const both = Math.max(1e-9, arrivals + scv);
+  const power = (2 * Math.sqrt(servers) * (1 - ratio) * (1 - arrivals) ** 2) / (3 * ratio * both);
+  const exponential = (erlangC(servers, rate * service) * service) / (servers * (1 - ratio));
+  return atMost(found, ((exponential * both) / 2) * Math.exp(-power / (1 + 0.3 * Math.sqrt(power))), ratio);
+}
+
+/**
  * Probability of waiting. For one server that of QNA (Whitt, Bell System Technical Journal 62(9), 1983, eq. 48), for several Halfin &
  * Whitt's ratio (1981).
  */
@@ -292,6 +268,10 @@ export const RARE_LOSS = 1e-4;
 /** Ratio of rejected requests above which the waits depend on more than those of the unlimited queue. */
 const FREQUENT_LOSS = 0.01;
 
+/** Relief by gaps from which arrivals no longer count as random, and its power for the peaks that fill a queue. Delays close gaps in them. */
+const SPACED = 0.1;
+const PEAK_RELIEF = 0.7;
+
 /** Utilisation above which the unlimited queue says too little about the limited one. */
 const MAX_UTILISATION = 0.95;
 
@@ -303,10 +283,13 @@ const MAX_UTILISATION = 0.95;
 function finite(of: Queue, ratio: number, places: number): Waiting {
   if (places === 0 && !of.poisson && Math.abs(of.arrivals - 1) > 0.01) return lossSystem(of);
   if ((of.poisson && of.exponential) || places === 0) return finiteMarkov(of, ratio, places);
-  const single = singleServer(of, places);
+  const { relief = 0 } = of;
+  const single = relief < SPACED ? singleServer(of, places) : null;
   if (single && single.loss >= RARE_LOSS) return single;
   if (ratio >= MAX_UTILISATION) return finiteMarkov(of, ratio, places);
-  const open = solveQueue({ ...of, places: null });
+  const random = solveQueue({ ...of, places: null });
+  const spaced = of.arrivals < 1 && relief > 0 ? solveQueue({ ...of, arrivals: 1, places: null }) : random;
+  const open = relief > 0 ? atMost(random, (1 - relief) ** PEAK_RELIEF * spaced.meanWait, ratio) : random;
   const mean = open.wait.type === 'none' ? 0 : open.meanWait;
   if (!Number.isFinite(mean)) return finiteMarkov(of, ratio, places);
   const probability = open.wait.type === 'exponential' ? open.wait.probability : ratio;

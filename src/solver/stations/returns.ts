@@ -1,4 +1,4 @@
-import type { Waiting } from './queue.js';
+import type { Waiting } from './waiting.js';
 
 /** Largest factor between the requests that would arrive without rejections and those that do. */
 const MAX_FACTOR = 20;

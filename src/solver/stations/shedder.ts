@@ -50,6 +50,8 @@ export function addGuardLoad(guardLoad: GuardLoad, stream: Stream, interval: num
 const TOLERANCE = 0.1;
 /** Ratio of refused requests that has no visible effect. */
 const RARE = 1e-5;
+/** Ratio of refused requests above which the limit keeps the queues behind round robin short. */
+const FREQUENT = 0.02;
 
 /**
  * Solves a load shedder. It accepts no request while more than a ratio of the servers is busy, so the station has at most the next whole
@@ -79,7 +81,7 @@ export function shedding(shedder: Shedder, station: Station, guardLoad: GuardLoa
     const gaps = interarrivalTime({ type: 'bursty', scv: guardLoad.variability / guardLoad.rate });
     const refused = renewalLoss(gaps, 1 / rate, service, maxRequests);
     if (refused > RARE && (others > TOLERANCE || gap > service / 2)) return NOTHING_SHED;
-    const hardlyWaits = findsFree(station, router, service) || (router?.policy.endsWith('round_robin') === true && refused > RARE);
+    const hardlyWaits = findsFree(station, router, service) || (router?.policy.endsWith('round_robin') === true && refused > FREQUENT);
     return { refused, accuracy: 'rough', maxRequests: hardlyWaits && others <= TOLERANCE ? maxRequests : null };
   }
   // The rarer refusals are, the more they depend on the arrivals and on the requests that are not counted yet.

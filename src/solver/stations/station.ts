@@ -1,4 +1,4 @@
-import { CLIENTS, hashShares, mean, type Accuracy, type Distribution, type Router, type Station } from '../../network/index.js';
+import { CLIENTS, hashShares, interarrivalTime, mean, type Accuracy, type Router, type Station } from '../../network/index.js';
 import { formatQuantity } from '../../model/index.js';
 import { withCodel } from './codel.js';
 import { downRatio } from './breakdowns.js';
@@ -13,7 +13,8 @@ import {
 import { applyDiscipline } from './disciplines.js';
 import { serviceVariation, type Offered, type Served, type Waits } from './offered-load.js';
 import { formulaErrors } from './wait-error.js';
-import { RARE_LOSS, withCapacity, solveQueue, type Queue, type Wait, type Waiting } from './queue.js';
+import { RARE_LOSS, withCapacity, withEvenArrivals, solveQueue, type Queue } from './queue.js';
+import { atMost, waitProbability, type Wait, type Waiting } from './waiting.js';
 import { worse } from '../latency-distribution.js';
 import { withOverflow } from './overflow.js';
 import { withReturns } from './returns.js';
@@ -87,6 +88,7 @@ function solveQueueing(station: Station, offered: Offered): Served {
     renewal: offered.renewal,
     exponential,
     places: station.capacity,
+    relief: offered.relief < MIN_RELIEF ? 0 : offered.relief,
   };
   const solved = (queue: Queue, deviation: number): Waiting =>
     queues === 1 ? solveQueue(queue) : perReplicaQueues(station, queue, offered.router, deviation, shares);
@@ -96,7 +98,7 @@ function solveQueueing(station: Station, offered: Offered): Served {
       : null;
   const plain = returned?.waiting ?? solved(combined, offered.deviation);
   const alone =
-    offered.relief < MIN_RELIEF
+    offered.relief < MIN_RELIEF || station.capacity !== null
       ? plain
       : atMost(plain, (1 - offered.relief) * (arrivals < 1 ? solved({ ...combined, arrivals: 1 }, 0) : plain).meanWait, utilisation);
   const batches = offered.batchAhead > 0 && offered.renewal?.type !== 'empirical' ? withBatches(alone, station, combined, offered) : null;
@@ -141,24 +143,6 @@ function solveQueueing(station: Station, offered: Offered): Served {
 
 /** Ratio of a wait below which gaps between the arrivals are ignored. */
 const MIN_RELIEF = 0.03;
-
-/** Limits the mean wait, by fewer and shorter waits. */
-function atMost(found: Waiting, meanWait: number, utilisation: number): Waiting {
-  if (!(meanWait < found.meanWait) || found.wait.type === 'finite') return found;
-  const ratio = Math.max(0, meanWait / found.meanWait);
-  const probability = waitProbability(found.wait, utilisation) * ratio ** 0.7;
-  return {
-    ...found,
-    wait:
-      probability > 0
-        ? { ...(found.wait.type === 'exponential' ? found.wait : {}), type: 'exponential', probability, mean: meanWait / probability }
-        : { type: 'none' },
-    meanWait: ratio * found.meanWait,
-    queueLength: ratio * found.queueLength,
-    accuracy: worse(found.accuracy, 'fair'),
-    tail: 'rough',
-  };
-}
 
 /** The backlog that batches cause for other requests, and the gap between their own ends. */
 function batchPacing(
@@ -279,9 +263,12 @@ function perReplicaQueues(
     case 'weighted_round_robin': {
       if (shares) return unequalShares(combined, station, shares, (share) => combined.arrivals * share, 'weighted round robin');
       // Each replica gets every nth arrival, so its interarrival time is the sum of n gaps.
-      const renewal: Distribution | null = combined.poisson ? { type: 'erlang', stages: replicas, mean: 1 } : null;
-      const found = solveQueue({ ...each, arrivals: combined.arrivals / replicas, poisson: false, renewal });
-      return overReplicas(found, replicas, `round robin over ${replicas}: `);
+      const arrivals = combined.arrivals / replicas;
+      const renewal = arrivals < 1 ? interarrivalTime({ type: 'bursty', scv: arrivals }) : null;
+      const turns: Queue = { ...each, arrivals, poisson: false, renewal };
+      const found = renewal && !each.exponential ? withEvenArrivals(solveQueue(turns), turns) : solveQueue(turns);
+      const accuracy = combined.poisson ? found.accuracy : worse(found.accuracy, 'fair');
+      return overReplicas({ ...found, tail: worse(found.tail, accuracy) }, replicas, `round robin over ${replicas}: `, accuracy);
     }
     case 'least_connections':
     case 'least_response_time':
@@ -355,24 +342,6 @@ function unequalShares(
       ? { type: 'exponential', probability: Math.max(1e-9, probability), mean: meanWait / Math.max(1e-9, probability) }
       : { type: 'none' };
   return { loss, meanWait, queueLength, wait, accuracy: 'fair', tail: 'rough', method: `${name} over ${shares.length}: ${method}` };
-}
-
-/** Probability that a request waits. */
-export function waitProbability(wait: Wait, utilisation: number): number {
-  switch (wait.type) {
-    case 'none':
-      return 0;
-    case 'exponential':
-    case 'uniform':
-      return wait.probability;
-    case 'pollaczek_khinchine':
-      return utilisation;
-    case 'stages':
-    case 'finite':
-      return Math.min(1, utilisation);
-    case 'endless':
-      return 1;
-  }
 }
 
 /** Share of the requests of each replica when the shares are unequal. Null when they are equal. */

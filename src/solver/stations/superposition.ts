@@ -46,7 +46,7 @@ export function superpose(offered: Offered, { replicas, servers, queueing, capac
     visits += rate * returns;
     if ((batch && offered.isPeriodic) || utilisation >= 1) continue;
     const spaced =
-      pattern.gap > 0 && !batch && !offered.renewal
+      pattern.gap > 0 && (!batch || isBatched) && !offered.renewal
         ? related * spacingRelief(stream, offered, each, utilisation, Math.max(rounds, returns))
         : 0;
     // A request of a pool finds only the others of that pool, and the longest queues do not occur.
@@ -57,9 +57,10 @@ export function superpose(offered: Offered, { replicas, servers, queueing, capac
     relief += (rate * Math.max(spaced, limited)) / total;
   }
   const weight = 2 / (visits + total);
-  // Requests that return meet each other, however evenly they came.
+  // Requests that return meet each other, however evenly they came. Only those that come directly from their source keep all their gaps.
+  const evenest = offered.renewal || queues > 1 ? 0.4 : 0.28;
   offered.deviation = visible(
-    offered.batchAhead > 0 ? weight * deviation : Math.max(weight * deviation, -queues * (0.6 + (0.4 * total) / visits)),
+    offered.batchAhead > 0 ? weight * deviation : Math.max(weight * deviation, -queues * (0.6 + (evenest * total) / visits)),
   );
   offered.visits = visits / total;
   // Delays on the way close some of the gaps.
@@ -87,9 +88,11 @@ function ratesBy(cause: 'source' | 'station', { services }: Offered): ReadonlyMa
  * Ratio of the wait that a minimum gap between arrivals removes. Two servers with constant times in sequence wait as long together as the slower
  * one alone. For exponential services the ratio is that of light traffic.
  */
-function spacingRelief({ pattern }: Arrivals, offered: Offered, servers: number, utilisation: number, visits: number): number {
-  const gap = (pattern.gap * servers * offered.rate) / offered.work / visits;
-  const scv = Math.min(20, serviceVariation(offered));
+function spacingRelief({ pattern, batch }: Arrivals, offered: Offered, servers: number, utilisation: number, visits: number): number {
+  // The requests of a batch are one long service, which varies less.
+  const size = batch?.size ?? 1;
+  const gap = (pattern.gap * servers * offered.rate) / offered.work / visits / size;
+  const scv = Math.min(20, serviceVariation(offered)) / Math.max(1, size / servers);
   const long = gap / Math.max(1, scv);
   const light = Math.min(1, scv) * (1 - Math.exp(-long) * (1 + long)) + Math.max(0, 1 - scv) * Math.min(1, gap ** 2);
   return (light * (1 - utilisation)) / (1 - utilisation * Math.min(1, long));

@@ -1,4 +1,5 @@
-import type { Queue, Waiting } from './queue.js';
+import type { Queue } from './queue.js';
+import type { Waiting } from './waiting.js';
 
 /** Squared coefficient of variation below which services count as constant. */
 const CONSTANT_SCV = 0.05;

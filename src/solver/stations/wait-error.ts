@@ -1,7 +1,7 @@
 import type { Accuracy, Distribution } from '../../network/index.js';
 import { accuracyOf, errorOf, worse } from '../latency-distribution.js';
 import type { Offered, Served, WaitErrors, Waits } from './offered-load.js';
-import type { Waiting } from './queue.js';
+import type { Waiting } from './waiting.js';
 
 // The constants of this file were calibrated with `test/bench/random-designs.mjs`.
 
@@ -14,6 +14,9 @@ const DOUBT_WEIGHT = 0.35;
 const TRAILING_ERROR = 0.2;
 /** The same for a busy single server behind a balancer that compares its replicas. */
 const MISROUTING_ERROR = 0.08;
+
+/** Possible error of a percentile when a request waits at one queue many times. */
+const REVISIT_ERROR = 0.3;
 
 /** Possible error of the length of a rare long queue, beyond that of the mean wait. */
 const LOSS_ERROR = 0.1;
@@ -64,9 +67,11 @@ export function formulaErrors(queue: PlainQueue, { accuracy, tail }: Waiting, { 
   const bursty = Math.max(0, deviation) / (1 + Math.max(0, deviation));
   const returns = 1 - 1 / visits;
   const turns = isRoundRobin ? 0.15 + 0.35 / (1 + 4 * scv) : 0;
+  // Even services leave no spread that would hide an error of the waits.
+  const bare = 0.15 * Math.max(0, 1 - 4 * scv);
   return {
-    mean: 0.11 + own.mean + turns + steady + 0.2 * light + 0.7 * bursty + 0.3 * relief + 0.8 * returns,
-    tail: 0.11 + own.tail + turns + 2 * steady + 1.2 * light + 0.4 * bursty + 1.2 * relief + 0.2 * returns,
+    mean: 0.11 + bare / 2 + own.mean + turns + steady + 0.2 * light + 0.7 * bursty + 0.3 * relief + 0.8 * returns,
+    tail: 0.11 + bare + own.tail + turns + 2 * steady + 1.2 * light + 0.4 * bursty + 1.2 * relief + 0.2 * returns,
     unseen: ((0.3 * relief ** 2 + 0.2 * even) * utilisation) / servers,
   };
 }
@@ -109,6 +114,11 @@ export function tailShare({ wait, meanWait }: Waits, utilisation: number, servic
   const probability = wait.type === 'exponential' || wait.type === 'uniform' ? wait.probability : utilisation;
   const theirs = meanWait / Math.max(probability, 1e-12);
   return (theirs / (theirs + service)) * Math.min(1, probability / 0.003);
+}
+
+/** Possible error of a percentile from the waits of one request at the same queue, which are taken as independent. A ratio of them. */
+export function revisitError({ visits, services }: Offered): number {
+  return services.length > 1 ? REVISIT_ERROR * (1 - 1 / visits) : 0;
 }
 
 /** Error of percentiles near the edges of a distribution, which the inversion blurs. */

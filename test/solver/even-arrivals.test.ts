@@ -1,0 +1,47 @@
+import { describe, expect, test } from 'vitest';
+import { solved, value } from '../kinds/design.js';
+import { agrees } from './agrees.js';
+
+const balanced = (algorithm: string, rate: string, server: string): string =>
+  `users u { ${rate} } load_balancer l { algorithm: ${algorithm} } app_server s { ${server} } flow f { u -> l -> s }`;
+
+describe('load balancers', () => {
+  test('round robin of constant arrivals gives each replica the wait of D/M/1', async () => {
+    // σ = e^(−(1 − σ) / ρ) is 0.2032 at ρ = ½, and the mean wait is σ / (1 − σ) services.
+    const results = await solved(balanced('round_robin', 'rate: 1000/s  arrivals: constant', 'replicas: 20  time: 10ms'));
+    expect(value(results, 'components.s.queue_length') / ((1000 * 0.01 * 0.2032) / 0.7968)).toBeCloseTo(1, 1);
+  });
+
+  test('round robin hardly lets constant services wait', async () => {
+    await agrees(balanced('round_robin', 'rate: 165/s', 'replicas: 3  time: constant(10ms)'), 200, { 'components.s.queue_length': 0.15 });
+  });
+
+  test('least connections avoids the replica with a long service', async () => {
+    const text = balanced('least_connections', 'rate: 960/s', 'replicas: 3  concurrency: 4  time: hyperexponential(mean: 10ms, scv: 4)');
+    await agrees(text, 150, { 'components.s.queue_length': 0.15 });
+  });
+});
+
+describe('parallel calls', () => {
+  const twice = (call: string): string => `parallel { ${call}  ${call} }`;
+
+  test('a single server before them spaces the forks, so that a limited queue rejects fewer', async () => {
+    const text = `users u { rate: 30/s } app_server api { time: uniform(7ms, 21ms) } app_server s { time: 5ms  queue: 2 }
+      flow f { u -> api  ${twice('api -> s')} }`;
+    await agrees(text, 600, { 'flows.f.errors': 0.6 });
+  });
+
+  test('those in one queue time out together', async () => {
+    const calls = 'api -> s { timeout: 100ms }\n'.repeat(8);
+    const text = `users u { rate: 16/s } app_server api { time: 0ms  concurrency: 1000 } app_server s { time: 5ms }
+      flow f { u -> api  parallel { ${calls} } }`;
+    await agrees(text, 600, { 'flows.f.errors': 0.3 });
+  });
+});
+
+test('the backlog of a burst delays a request once, however often it returns', async () => {
+  const text = `users u { rate: 188/s } schedule nightly { every: 4s  count: 160 } flow reports { nightly -> api }
+    app_server api { concurrency: 4  time: uniform(4ms, 14ms) } app_server s { time: 10ms  concurrency: 32 }
+    flow f { u -> api  repeat 10 { api -> s } }`;
+  await agrees(text, 80, { 'flows.f.mean': 0.15 });
+});

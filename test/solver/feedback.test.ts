@@ -1,0 +1,101 @@
+import { describe, expect, test } from 'vitest';
+import { figure, simulated, solved, value } from '../kinds/design.js';
+import { agrees } from './agrees.js';
+
+const CALLER = 'app_server api { time: 0ms  concurrency: 1000 }';
+
+describe('storms', () => {
+  test('a call that is always hedged doubles its load and starts no storm', async () => {
+    const results = await solved(`users u { rate: 400/s } ${CALLER} app_server s { time: constant(20ms)  concurrency: 20 }
+      flow f { u -> api  api -> s { hedge_after: 5ms } } expect errors(f) < 1%`);
+    expect(value(results, 'components.s.utilisation')).toBeCloseTo(0.8, 2);
+    expect(results.notes.join()).not.toContain('peaks overload');
+    expect(figure(results, 'flows.f.errors').ignores).toBeUndefined();
+  });
+
+  test('waiting users keep a full queue shorter than the timeout', async () => {
+    // 1,000 answers a second take 1,000 of the 1,300 users into their think time, and the others wait 300 ms.
+    for (const retries of [0, 2]) {
+      const results = await solved(`users u { count: 1300  think: 1s } ${CALLER} app_server s { time: 1ms }
+        flow f { u -> api  api -> s { timeout: 480ms, retries: ${retries} } }`);
+      expect(value(results, 'flows.f.throughput') / 1000).toBeCloseTo(1, 1);
+      expect(value(results, 'flows.f.mean') / 0.3).toBeCloseTo(1, 1);
+    }
+  });
+
+  test('a storm among waiting users leaves the load of the later components unknown', async () => {
+    const results = await solved(`users u { count: 1300  think: 1s } ${CALLER} app_server s { time: 1ms } app_server later { time: 0.1ms }
+      flow f { u -> api  api -> s { hedge_after: 250ms }  api -> later } expect utilisation(later) < 8%`);
+    expect(results.expectations[0]).toMatchObject({ passed: null, reason: expect.stringContaining('recurring storms') as string });
+  });
+
+  test('a load shedder that the solver ignores leaves the load behind an overload unknown', async () => {
+    const results = await solved(`users u { rate: 100/s } users v { rate: 100/s } load_balancer l { shed: 50% }
+      app_server s { time: 30ms  concurrency: 4 } app_server later { time: 1ms }
+      flow f { u -> l -> s -> later } flow g { v -> s } expect utilisation(later) < 50%`);
+    expect(results.expectations[0]).toMatchObject({ passed: null, reason: expect.stringContaining('load shedding of l') as string });
+  });
+});
+
+describe('caches whose source cannot serve all lookups', () => {
+  const design = (time: string): string => `users u { rate: 1000/s } ${CALLER} cache c { keys: 500  popularity: uniform  ttl: 1s }
+    app_server d { time: ${time} } flow f { u -> api\napi -> c: read\n  on miss -> d } expect errors(f) < 1%`;
+
+  test('slow loads that can keep the cache empty leave the verdict to a simulation', async () => {
+    const text = design('2.7ms');
+    const [expectation] = (await solved(text)).expectations;
+    expect(expectation).toMatchObject({ passed: null, reason: expect.stringContaining('the values of c') as string });
+    expect(value(await simulated(text, { duration: 200, replications: 2 }), 'flows.f.errors')).toBeGreaterThan(0.01);
+  });
+
+  test('a source with headroom keeps the verdict', async () => {
+    expect((await solved(design('1.5ms'))).expectations[0]?.passed).toBe(true);
+  });
+});
+
+describe('open flows beside waiting users', () => {
+  const WAITING = 'users u { count: 10  think: 1s } app_server a { time: constant(10ms) } flow f { u -> a }';
+
+  test('a flow that shares nothing with them stays exact', async () => {
+    const results = await solved(`${WAITING} users v { rate: 80/s } app_server b { time: 10ms } flow g { v -> b }`);
+    expect(figure(results, 'flows.g.mean')).toMatchObject({ accuracy: 'exact', value: expect.closeTo(0.05, 6) as number });
+    expect(figure(results, 'components.b.queue_length').accuracy).toBe('exact');
+  });
+
+  test('an overload by repeated calls is found, and does not slow the others', async () => {
+    const results = await solved(`${WAITING} users v { rate: 30/s } ${CALLER} app_server b { time: constant(3.7ms) }
+      flow g { v -> api  repeat 10 { api -> b } } expect errors(g) < 1%`);
+    expect(results.expectations[0]?.passed).toBe(false);
+    expect(value(results, 'flows.f.throughput') / (10 / 1.01)).toBeCloseTo(1, 2);
+  });
+});
+
+describe('pools', () => {
+  const BURSTS = 'schedule nightly { every: 10s  count: 400 } flow reports { nightly -> s } users u { rate: 20/s } flow f { u -> s }';
+
+  test('a burst waits for threads as long as it would wait for servers', async () => {
+    // The mean request of the burst waits for half of it: 400 × 4 ms / 2 servers / 2.
+    const results = await solved(`${BURSTS} app_server s { time: 4ms  concurrency: 2  threads: 9 }`);
+    expect(value(results, 'flows.reports.mean') / 0.404).toBeCloseTo(1, 1);
+    expect(value(results, 'components.s.queue_length')).toBeLessThan(7);
+  });
+
+  test('a queue with more places than there are threads rejects nothing', async () => {
+    const text = `${BURSTS} app_server s { time: 4ms  concurrency: 2  threads: 9  queue: 20 }`;
+    expect(value(await solved(text), 'flows.reports.errors')).toBe(0);
+    expect(value(await simulated(text, { duration: 30, replications: 2 }), 'flows.reports.errors')).toBe(0);
+  });
+
+  test('long queues behind a function throttle it', async () => {
+    const text = `users u { rate: 524/s } function s { time: 3ms  concurrency_limit: 22 } load_balancer l { algorithm: round_robin }
+      app_server b { replicas: 6  time: hyperexponential(mean: 5ms, scv: 4) } app_server c { time: 6ms  concurrency: 50 }
+      flow f { u -> s -> l -> b -> c } expect errors(f) < 1%`;
+    expect((await solved(text)).expectations[0]?.passed).not.toBe(true);
+    expect(value(await simulated(text, { duration: 100, replications: 2 }), 'flows.f.errors')).toBeGreaterThan(0.01);
+  });
+
+  test('a hedged call that is rejected holds its caller until the second call', async () => {
+    const text = `users u { rate: 200/s } ${CALLER} app_server s { time: 10ms  queue: 0 } flow f { u -> api  api -> s { hedge_after: 200ms } }`;
+    await agrees(text, 60, { 'flows.f.in_flight': 0.1 });
+  });
+});
