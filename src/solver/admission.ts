@@ -1,5 +1,6 @@
-import type { Accuracy, Network } from '../network/index.js';
-import { refusalAccuracy, refusedRatio } from './stations/limiter.js';
+import type { Accuracy, Network, Step } from '../network/index.js';
+import { burstOf } from './stations/arrivals.js';
+import { excessOf, refusalAccuracy, refusedRatio } from './stations/limiter.js';
 import type { Offered, Shed } from './stations/offered-load.js';
 import { addGuardLoad, gapsOf, isIgnored, noGuardLoad, NOTHING_SHED, shedding, type GuardLoad } from './stations/shedder.js';
 import { admitted, limitAccuracy, type Stream } from './stations/stream.js';
@@ -7,12 +8,22 @@ import { admitted, limitAccuracy, type Stream } from './stations/stream.js';
 /** Smallest variation of arrivals within one service, once random delays have closed the gaps between evenly spaced requests. */
 const SHORT_GAPS = 0.5;
 
+/** Variation of the arrivals that regular bursts count as, when each fits into the bucket. */
+const EVEN_BURSTS = 0.1;
+
+type Limit = Extract<Step, { do: 'limit' }>;
+
 /** Solves the rate limiters and load shedders of a network. */
 export class Admission {
   /** Ratio of the requests that each limiter refuses. */
   readonly refusals: number[];
   /** Accuracy of these ratios. */
-  readonly accuracies: Accuracy[];
+  private readonly accuracies: Accuracy[];
+  /** By step, the ratio of each burst that finds no token even in a full bucket. `refusals` is for the other requests. */
+  private readonly excesses = new Map<Limit, number>();
+  private hasNewExcess = false;
+  /** By source, whether it sends bursts at regular intervals. */
+  private readonly periodic: readonly boolean[];
   readonly sheds: Shed[];
   limiterLoads: GuardLoad[] = [];
   private shedderLoads: GuardLoad[] = [];
@@ -27,6 +38,7 @@ export class Admission {
     this.accuracies = network.limiters.map(() => 'close');
     this.sheds = (network.shedders ?? []).map(() => NOTHING_SHED);
     this.gaps = gapsOf(network);
+    this.periodic = network.sources.map((source) => burstOf(source) !== null);
   }
 
   /** Resets the load before a new round. */
@@ -36,12 +48,40 @@ export class Admission {
   }
 
   /** Adds requests to the load of a limiter. Returns those that pass. */
-  limit(index: number, stream: Stream): Stream {
+  limit(step: Limit, stream: Stream): Stream {
+    const index = step.limiter;
     const load = this.limiterLoads[index];
     const limiter = this.network.limiters[index];
     if (!load || !limiter) return stream;
-    addGuardLoad(load, stream, Math.max(1, limiter.burst) / limiter.rate);
-    return admitted(stream, 1 - (this.refusals[index] ?? 0), refusalAccuracy(load));
+    const { batch } = stream;
+    const excess = batch ? excessOf(limiter, batch) : 0;
+    if (excess !== (this.excesses.get(step) ?? 0)) {
+      this.excesses.set(step, excess);
+      this.hasNewExcess = true;
+    }
+    const within = excess > 0 ? admitted(stream, 1 - excess, 'fair') : stream;
+    addGuardLoad(load, within, Math.max(1, limiter.burst) / limiter.rate);
+    load.excess += stream.rate * excess;
+    if (within.batch) {
+      // The bursts of a schedule find a full bucket. Parallel calls come at random times, and take their tokens together.
+      if (this.periodic[stream.pattern.source]) load.variability -= within.rate * (1 - EVEN_BURSTS);
+      else load.variability += within.rate * (within.batch.size - 1);
+      load.poisson = false;
+    }
+    return admitted(within, 1 - (this.refusals[index] ?? 0), refusalAccuracy(load));
+  }
+
+  /** Ratio of the requests of a step that its limiter refuses, and the accuracy of that ratio. */
+  refusalOf(step: Limit): { readonly ratio: number; readonly accuracy: Accuracy } {
+    const [ratio, accuracy] = [this.refusals[step.limiter] ?? 0, this.accuracies[step.limiter] ?? 'close'];
+    const excess = this.excesses.size > 0 ? (this.excesses.get(step) ?? 0) : 0;
+    return excess > 0 ? { ratio: excess + (1 - excess) * ratio, accuracy: ratio > 0.05 * excess ? 'rough' : 'fair' } : { ratio, accuracy };
+  }
+
+  /** Ratio of all requests that a limiter refuses. Null without requests. */
+  refusedBy(limiter: number): number | null {
+    const { rate, excess } = this.limiterLoads[limiter] ?? noGuardLoad();
+    return rate + excess > 0 ? (excess + rate * (this.refusals[limiter] ?? 0)) / (rate + excess) : null;
   }
 
   /** Adds requests to the load of a shedder. Returns those that pass. */
@@ -60,7 +100,8 @@ export class Admission {
   }
 
   private settleLimiters(): number {
-    let change = 0;
+    let change = this.hasNewExcess ? 1 : 0;
+    this.hasNewExcess = false;
     this.network.limiters.forEach((limiter, index) => {
       const load = this.limiterLoads[index] ?? noGuardLoad();
       const { rate, variability } = load;

@@ -104,8 +104,10 @@ export class Outcomes {
         const queued = inSequence(doubt > accepted.doubt ? { ...accepted, doubt } : accepted, overloaded(unserved, accuracy));
         return down === 0 ? queued : inSequence(failing(UNAVAILABLE, down, accuracy), queued);
       }
-      case 'limit':
-        return refusal(this.state.admission.refusals[step.limiter] ?? 0, this.state.admission.accuracies[step.limiter] ?? 'close');
+      case 'limit': {
+        const { ratio, accuracy } = this.state.admission.refusalOf(step);
+        return refusal(ratio, accuracy);
+      }
       case 'shed': {
         const shed = this.state.admission.sheds[step.shedder];
         return refusal(shed?.refused ?? 0, shed?.accuracy ?? 'rough');
@@ -188,11 +190,14 @@ export class Outcomes {
     return ends.map((end, index) => {
       const station = stations[index] ?? -1;
       const own = end.failed[TIMEOUT] ?? 0;
-      const { single } = this.state.stations[station]?.waitsByRequest?.batches ?? {};
+      const { single, batched } = this.state.stations[station]?.waitsByRequest?.batches ?? {};
       const { work = 0, rate = 1 } = this.state.settled[station] ?? {};
-      if (own === 0 || !single || single.meanWait < work / rate) return end;
+      if (own === 0 || !single || !batched || batched.meanWait < work / rate) return end;
       const late = ends.filter((other, at) => stations[at] === station && other.failed[TIMEOUT]).length;
-      const shared = 1 - (1 - own) ** Math.min(1, SHARED_TIMEOUTS / late);
+      // Where calls wait for each other instead of other requests, the last one is late more often than the others.
+      const tries =
+        SHARED_TIMEOUTS + Math.max(0, Math.sqrt(late) - SHARED_TIMEOUTS) * Math.max(0, 1 - single.meanWait / batched.meanWait) ** 2;
+      const shared = 1 - (1 - own) ** Math.min(1, tries / late);
       return { ...end, ok: end.ok + own - shared, failed: end.failed.with(TIMEOUT, shared), accuracy: 'rough' };
     });
   }
@@ -218,7 +223,7 @@ export class Outcomes {
     if (attempt === SUCCESS && open === 0) return IMMEDIATE_SUCCESS;
     const closed = 1 - open;
     const fails = attempt.failed.reduce((sum, each) => sum + each, 0);
-    const tries = closed * (fails < 1 ? (1 - fails ** (call.retries + 1)) / (1 - fails) : call.retries + 1);
+    let tries = closed * (fails < 1 ? (1 - fails ** (call.retries + 1)) / (1 - fails) : call.retries + 1);
     const independent = fails ** (call.retries + 1);
     const same = call.retries > 0 && fails > 0 ? this.sameFailure(call, attempt) / fails : 0;
     const once = same > 0 ? fails * (fails + same * attempt.ok) ** call.retries : independent;
@@ -228,6 +233,8 @@ export class Outcomes {
     const fallbackRatio = late + open;
     // Retries hide most rare timeouts completely, which spares the callers all sums.
     if (fallbackRatio + attempt.unserved < ROUNDING) return { attempt, result: SUCCESS, tries, fallbackRatio: 0 };
+    // Retries that find the same full queue take no work. The callee serves as many tries as calls succeed.
+    if (same > 0 && !attempt.failed[TIMEOUT]) tries *= (1 - once) / (1 - independent);
     // A request in an endless queue is stuck in one of the tries.
     const retried: Outcome = {
       ok: Math.max(0, attempt.ok * all - late + closed * (call.hedgeAfter === undefined ? independent : independent ** 2)),

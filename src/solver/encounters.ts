@@ -1,5 +1,5 @@
 import { handlingTime, mean, type Experiment, type Network, type Step, type StoreState } from '../network/index.js';
-import { burstSize } from './stations/arrivals.js';
+import { burstOf } from './stations/arrivals.js';
 import type { Arrivers } from './stations/disciplines.js';
 import type { Offered } from './stations/offered-load.js';
 import type { Stream } from './stations/stream.js';
@@ -21,7 +21,7 @@ export class Encounters implements Arrivers {
   private flow = 0;
   private isBackground = false;
   /** By source, whether it sends bursts at regular intervals, and the number of its users who wait for answers. Infinity when it is open. */
-  private readonly periodic: readonly boolean[];
+  readonly periodic: readonly boolean[];
   private readonly hasPeriodic: boolean;
   private readonly users: readonly number[];
 
@@ -31,7 +31,7 @@ export class Encounters implements Arrivers {
     private readonly state: State,
   ) {
     this.backgrounds = new Int32Array(network.stations.length);
-    this.periodic = network.sources.map((source) => burstSize(source) > 1);
+    this.periodic = network.sources.map((source) => burstOf(source) !== null);
     this.hasPeriodic = this.periodic.includes(true);
     this.users = network.sources.map(({ load }, source) =>
       load.type === 'closed' ? load.count * (experiment.load[source] ?? 1) : Infinity,

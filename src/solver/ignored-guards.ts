@@ -8,6 +8,7 @@ import {
   CRITICAL_POOL,
   OPENING_BREAKER,
   RECURRING_STORMS,
+  slowdownOf,
   type Accuracy,
   type Call,
   type Network,
@@ -32,6 +33,8 @@ const OPENING = 0.75;
 const RARE_TIMEOUTS = 0.01;
 /** Ratio of failed requests that changes the load of other stations by more than its accuracy. */
 const MANY_FAILURES = 0.3;
+/** Factor on a service time that its accuracy does not cover. */
+const SLOWER = 1.1;
 /** Factor by which the timeouts in the window of a breaker may exceed their mean. */
 const SERIES = 50;
 /** Ratio of the misses that wait for the load of another one, below which the error of their latency is part of its accuracy. */
@@ -71,7 +74,7 @@ export class IgnoredGuards {
       traffic.swinging.size > 0 ||
       traffic.outcomes.swinging.size > 0 ||
       traffic.collapsing.size > 0 ||
-      network.stations.some(({ breakdowns, codel }) => breakdowns !== undefined || codel !== undefined) ||
+      network.stations.some(({ breakdowns, codel, slowdown }) => (breakdowns ?? codel ?? slowdown) !== undefined) ||
       network.stores.some(({ coalesced }) => coalesced === true) ||
       network.flows.some(({ body }) => programFacts(body).guarded.length > 0);
     this.findUnknownLoads();
@@ -102,6 +105,7 @@ export class IgnoredGuards {
     for (const step of breakers && !this.traffic.outcomes.allSucceed ? flows.flatMap(({ body }) => programFacts(body).guarded) : [])
       if (step.do === 'call' && this.breakerLoad(step) > OPENING)
         for (const station of awaitedDemand(step.body, () => 0.5).keys()) this.unknownLoads.set(station, this.openedFor(step));
+    this.findSlowedBatches();
     this.findShedOverloads();
     this.findLoadsInStorms();
     if (!this.hasOverloadAndPools()) return;
@@ -113,6 +117,17 @@ export class IgnoredGuards {
         for (const later of programFacts(body).calls.filter((call) => !this.traffic.tries.get(call)?.rate))
           for (const station of awaitedDemand(later.body, () => 0.5).keys()) this.unknownLoads.set(station, this.pooledBy(step));
       }
+  }
+
+  /** The slowdown of a station is solved for single arrivals. Requests that arrive together slow each other down more. */
+  private findSlowedBatches(): void {
+    this.network.stations.forEach(({ slowdown, servers, replicas, owner }, index) => {
+      const { batchAhead = 0, rate = 0, work = 0 } = this.traffic.offered[index] ?? {};
+      if (!slowdown || batchAhead === 0) return;
+      const among = (others: number): number => slowdownOf(slowdown, Math.min(servers, 1 + others / replicas));
+      if (among(work + batchAhead / rate) > SLOWER * among(work))
+        this.unknownLoads.set(index, `that requests which reach ${owner} together slow each other down`);
+    });
   }
 
   /** Where the result describes a storm, the requests that fail in it do not reach the later stations, and waiting users send fewer. */

@@ -1,7 +1,7 @@
 import { awaitedDemand, type Call, type Distribution, type Network, type Step } from '../network/index.js';
 import { constant, keep, mixture, scaled, convolve, type TimeDistribution } from './distributions/time-distribution.js';
 import type { Lattice } from './distributions/lattice.js';
-import { firstStation, firstStations, isDelay } from './stations/arrivals.js';
+import { firstStation, firstStations, isDelay, timeLimitOf } from './stations/arrivals.js';
 import { sharedTimes, waitsOf } from './stations/disciplines.js';
 import { noLoad, type Offered, type Served, type Waits } from './stations/offered-load.js';
 import { FREE, poolWaitOf } from './stations/pool-wait.js';
@@ -58,7 +58,7 @@ export class Latencies {
       case 'delay':
         return { ok: this.time(step.time), failed: null, quality: withError(EXACT, step.error ?? 0), queues: 0, isUnbounded: false };
       case 'limit':
-        return this.refusal(this.traffic.admission.refusals[step.limiter] ?? 0);
+        return this.refusal(this.traffic.admission.refusalOf(step).ratio);
       case 'shed':
         return this.refusal(this.traffic.admission.sheds[step.shedder]?.refused ?? 0);
       case 'refuse':
@@ -136,7 +136,12 @@ export class Latencies {
     const joined = joinLatencies(this.lattice, this.network, this.traffic, inService, inService.length);
     const wait = waitDistribution(this.lattice, last, noLoad(), (each) => this.time(each));
     const quality = { mean: waitError('mean', served, offered), tail: waitError('tail', served, offered) };
-    const latency = this.sums.after({ ok: wait, failed: null, quality, queues: 1, isUnbounded: false }, joined);
+    const whole = this.sums.after({ ok: wait, failed: null, quality, queues: 1, isUnbounded: false }, joined);
+    const limit = Math.max(...steps.map(timeLimitOf));
+    const latency =
+      limit < Infinity
+        ? this.sums.withTimeout(whole, this.withinTimeout(whole.ok, limit), this.withinTimeout(whole.failed, limit), limit)
+        : whole;
     return { step: { do: 'fork', branches: steps, need: steps.length }, latency };
   }
 
@@ -181,8 +186,7 @@ export class Latencies {
     if (found === FREE) return body;
     const { loss, wait, meanWait, accuracy } = found;
     if (wait.type === 'endless') return { ok: null, failed: null, quality: EXACT, queues: 1, isUnbounded: true };
-    const dist =
-      wait.type === 'exponential' ? waitDistribution(this.lattice, { wait, meanWait }, noLoad(), (each) => this.time(each)) : null;
+    const dist = waitDistribution(this.lattice, { wait, meanWait }, noLoad(), (each) => this.time(each));
     const after = (part: TimeDistribution | null): TimeDistribution | null =>
       part && scaled(dist ? convolve(this.lattice, dist, part) : part, 1 - loss);
     // The wait depends on the whole time of the calls, and on its distribution.

@@ -98,7 +98,7 @@ export function measure(solved: Solved): Measurements {
     }),
     limiters: network.limiters.map((_, limiter) => ({
       refused: estimate(
-        (traffic.admission.limiterLoads[limiter]?.rate ?? 0) > 0 ? (traffic.admission.refusals[limiter] ?? 0) : null,
+        traffic.admission.refusedBy(limiter),
         refusalAccuracy(traffic.admission.limiterLoads[limiter] ?? noGuardLoad()),
         'M/D/1 with finite capacity (token bucket)',
       ),

@@ -1,12 +1,13 @@
 import type { Call, Network, Pool } from '../network/index.js';
-import { meanTime, timeVariation, untilTimeout, type State } from './mean-time.js';
+import { timeVariation, type State } from './mean-time.js';
+import { rejectsFirst, withQueuedBursts, withRejectedBursts } from './pool-bursts.js';
 import { arrivalError, demandsOf, dispersionWithin, holdError, holdTime, meanOver, type PoolLoad } from './pool-load.js';
 import { withFirstWait } from './stations/batches.js';
 import { openWait, ratesAt, type Bottleneck } from './stations/bottleneck.js';
-import { FREE, poolWaitOf, type PoolWait } from './stations/pool-wait.js';
+import { FREE, NEGLIGIBLE_REJECTIONS, poolWaitOf, type PoolWait } from './stations/pool-wait.js';
 import { atLeastLoss, stallLoss, type VisitedQueue } from './stations/pool-stalls.js';
-import { burstSize } from './stations/arrivals.js';
-import { burstLoss, independentLoss, poolOf, poolOfIndependentCalls, queuePeaks, type PoolCalls } from './stations/pool-queue.js';
+import { burstOf } from './stations/arrivals.js';
+import { independentLoss, poolOf, poolOfIndependentCalls, queuePeaks, type PoolCalls } from './stations/pool-queue.js';
 import { limitFirstWait, limitWait, parallelCalls, probabilityOfQueue, withLimitedVariation } from './stations/pooled-waits.js';
 import { serviceVariation, type Offered, type Served } from './stations/offered-load.js';
 import { admitted, withDoubt, withLimit, type Stream } from './stations/stream.js';
@@ -15,21 +16,16 @@ import { waitProbability } from './stations/waiting.js';
 
 /** Rejection ratio of a pool without waiting places, below which calls practically never wait for a connection. */
 const RARELY_FULL = 1e-4;
-/** Rejection ratio that no expectation shows, also when the real one is a hundred times as high. */
-const NEGLIGIBLE_REJECTIONS = 1e-6;
 /** Rejection ratio of such a pool from which it shortens the queue of a station. */
 const VISIBLE_REJECTIONS = 1e-3;
 /** Maximum number of steps for the throughput of a pool's station with every number of connections in use. */
 const MAX_STEPS = 200_000;
 /** Relative change of the wait at a pool that has no visible effect. */
 const SMALL_CHANGE = 1e-4;
-/** Seconds for which a call without a timeout holds a connection behind an overloaded station. */
-const MAX_HOLD = 3600;
 /** Ratio of the time of a call below which its wait at the busiest station does not change how many calls a pool rejects. */
 const SHORT_WAIT = 0.02;
 /** Ratio of the connections above which the calls of a fork count as a burst. */
 const LARGE_BATCH = 0.5;
-const FORK_ROUNDS = 20;
 /** Policies that choose a replica without regard to the others. */
 const RANDOM_POLICIES: ReadonlySet<string> = new Set(['random', 'ip_hash']);
 /** Size below which a pool shortens the queues of all its stations, not only that of the busiest. */
@@ -71,7 +67,7 @@ export class Pools {
 
   /** Resets the load before a new round. */
   reset(): void {
-    if (this.pools.length > 0) this.loads = this.pools.map(() => ({ rate: 0, calls: [], bursts: [], hasConsumers: false }));
+    if (this.pools.length > 0) this.loads = this.pools.map(() => ({ rate: 0, calls: [], bursts: [], queued: [], hasConsumers: false }));
   }
 
   /** Adds calls to the load of a pool. Returns those that get a connection. `callers` is the number of those who send them one by one. */
@@ -81,21 +77,25 @@ export class Pools {
     if (!load) return stream;
     const { pattern, batch } = stream;
     const source = this.network.sources[pattern.source];
-    const rejects = this.pools[pool]?.waiting === 0;
-    const isPeriodic = source !== undefined && burstSize(source) > 1;
+    const rejects = this.pools[pool]?.waiting === 0 && !this.pools[pool].isNeverFull;
+    const isPeriodic = source !== undefined && burstOf(source) !== null;
     const isLarge = (batch?.size ?? 0) > Math.max(1, LARGE_BATCH * (this.pools[pool]?.size ?? 1));
     if (callers < Infinity) load.hasConsumers = true;
-    if (rejects && batch?.spread === 0 && (isPeriodic || isLarge)) load.bursts.push({ call, rate, size: batch.size, isPeriodic });
+    const size = this.pools[pool]?.size ?? 1;
+    const isQueued = !rejects && batch !== null && batch.size > size + 0.5 && !rejectsFirst(this.network, call, size);
+    if (isQueued) load.queued.push({ call, rate, ...batch, isPeriodic });
+    if (rejects && batch && (isPeriodic || (isLarge && batch.spread === 0))) load.bursts.push({ call, rate, ...batch, isPeriodic });
     else {
       load.rate += rate;
       load.calls.push({ call, rate, stream, most: (batch?.size ?? 1) * Math.min(callers, pattern.limit) });
     }
     const found = poolWaitOf(this.waits, call);
-    if (found === FREE) return stream;
-    const size = this.pools[pool]?.size ?? 1;
+    // The pool lets in as many calls of a burst as it has connections.
+    const entered = isQueued ? { ...stream, renewal: null, batch: size > 1 ? { size, spread: 0 } : null } : stream;
+    if (found === FREE) return entered;
     const full = waitProbability(found.wait, 1);
     // While the pool is full, the queues behind it cannot grow.
-    const inside = withDoubt(admitted(stream, (1 - found.loss) * (1 - found.unserved), found.accuracy), size > 1 ? Math.sqrt(full) : full);
+    const inside = withDoubt(admitted(entered, (1 - found.loss) * (1 - found.unserved), found.accuracy), size > 1 ? Math.sqrt(full) : full);
     return size < SMALL_POOL ? withLimit(inside, Math.min(size, stream.pattern.limit)) : inside;
   }
 
@@ -140,7 +140,7 @@ export class Pools {
       const before = this.waits[index] ?? FREE;
       this.inUse[index] = 0;
       const single = load && load.rate > 0 ? this.solve(index, pool, load, traffic) : FREE;
-      const all = load && load.bursts.length > 0 ? this.withBursts(index, single, load, traffic) : single;
+      const all = load ? this.withBursts(index, pool, single, load, traffic) : single;
       // Rejections shorten the calls that remain, which lowers the rejections. Half steps damp that.
       const now = isDamped && all.loss > 0 ? { ...all, loss: (all.loss + before.loss) / 2 } : all;
       this.waits[index] = now;
@@ -156,7 +156,7 @@ export class Pools {
     return change;
   }
 
-  private solve(index: number, { size, waiting }: Pool, load: PoolLoad, traffic: Load): PoolWait {
+  private solve(index: number, { size, waiting, isNeverFull }: Pool, load: PoolLoad, traffic: Load): PoolWait {
     const through = (1 - (this.waits[index]?.loss ?? 0)) * (1 - (this.waits[index]?.unserved ?? 0));
     const busiest = this.bottleneck(load, size, through, traffic);
     const present = traffic.stations[busiest?.index ?? -1];
@@ -174,7 +174,7 @@ export class Pools {
     const busy = load.rate * (held + open);
     this.inUse[index] = Math.min(size, busy);
     // Smaller pools or few consumers before this one keep it from filling.
-    if (load.calls.reduce((sum, { most }) => sum + most, 0) <= size) return FREE;
+    if (isNeverFull || load.calls.reduce((sum, { most }) => sum + most, 0) <= size) return FREE;
     const offered = traffic.offered[busiest?.index ?? -1];
     const calls: PoolCalls = {
       rate: load.rate,
@@ -230,36 +230,27 @@ export class Pools {
     });
   }
 
-  /** Adds bursts to a pool. A burst gets the free connections, and other calls find none until the first of its calls ends. */
-  private withBursts(index: number, single: PoolWait, load: PoolLoad, traffic: Load): PoolWait {
-    const size = this.pools[index]?.size ?? 1;
-    const inside = this.inUse[index] ?? 0;
-    const bursts = new Map<Call, PoolWait>();
-    let blocked = 0;
-    const forked = load.bursts.reduce((sum, { rate, isPeriodic }) => sum + (isPeriodic ? 0 : rate), 0);
-    for (const { call, rate, size: burst, isPeriodic } of load.bursts) {
-      const held = Math.min(MAX_HOLD, untilTimeout(call, meanTime(traffic, call.body)));
-      let loss = burstLoss(burst, size, inside);
-      // Forks come at random times, and meet the accepted calls of earlier ones.
-      for (let round = 0; !isPeriodic && round < FORK_ROUNDS; round++)
-        loss = (loss + burstLoss(burst, size, Math.min(size, inside + forked * held * (1 - loss)))) / 2;
-      const spread = Math.min(1, Math.sqrt(timeVariation(call.body)));
-      bursts.set(
-        call,
-        loss < NEGLIGIBLE_REJECTIONS ? FREE : { ...FREE, loss, accuracy: isPeriodic && loss > 0.3 ? 'fair' : 'rough', error: 0.4 },
-      );
-      // Later calls take the places of those that have ended for some time.
-      const drain = held * (1 - spread + spread / Math.max(1, (1 - loss) * burst - load.rate * held));
-      blocked += Math.min(1, 10 * loss) * (rate / burst) * drain;
-      this.inUse[index] = Math.min(size, (this.inUse[index] ?? 0) + rate * (1 - loss) * held);
-    }
-    if (blocked < NEGLIGIBLE_REJECTIONS || blocked < 0.05 * single.loss) return { ...single, bursts };
-    return { ...single, bursts, loss: single.loss + (1 - single.loss) * Math.min(1, blocked), accuracy: 'rough', error: 0.4 };
+  private withBursts(index: number, pool: Pool, single: PoolWait, load: PoolLoad, traffic: Load): PoolWait {
+    if (load.queued.length > 0) return withQueuedBursts(this.network, pool, single, load, traffic);
+    if (load.bursts.length === 0) return single;
+    const { wait, inside } = withRejectedBursts(pool.size, { wait: single, inside: this.inUse[index] ?? 0 }, load, traffic);
+    this.inUse[index] = inside;
+    return wait;
+  }
+
+  /** Mean wait of all calls of a pool in seconds. */
+  meanWaitOf(pool: number): number {
+    const load = this.loads[pool];
+    return load && load.queued.length > 0
+      ? meanOver(load, ({ call }) => poolWaitOf(this.waits, call).meanWait)
+      : (this.waits[pool]?.meanWait ?? 0);
   }
 
   /** Ratio of all calls that a pool rejects. */
   lossOf(pool: number): number {
-    const { rate = 0, bursts = [] } = this.loads[pool] ?? {};
+    const load = this.loads[pool];
+    if (load && load.queued.length > 0) return meanOver(load, ({ call }) => poolWaitOf(this.waits, call).loss);
+    const { rate = 0, bursts = [] } = load ?? {};
     const all = bursts.reduce((sum, burst) => sum + burst.rate, rate);
     const lost = bursts.reduce(
       (sum, burst) => sum + burst.rate * poolWaitOf(this.waits, burst.call).loss,

@@ -10,8 +10,14 @@ import { steadyDemands } from './stations/scaling.js';
 export function withSlowdown(network: Network, experiment: Experiment): Network {
   if (network.stations.every(({ slowdown }) => slowdown === undefined)) return network;
   const demands = steadyDemands(network, experiment);
-  const factors = network.stations.map((station, index) => factorOf(station, demands[index]?.work ?? 0));
+  const factors = network.stations.map((station, index) => factorOf(withinThreads(network, station, index), demands[index]?.work ?? 0));
   return { ...network, flows: network.flows.map((flow) => ({ ...flow, body: scaleServiceTimes(flow.body, factors) })) };
+}
+
+/** The station with the servers that its threads can use. */
+function withinThreads({ pools = [] }: Network, station: Station, index: number): Station {
+  const threads = station.slowdown && pools.find(({ replicas }) => replicas?.areThreads && replicas.station === index)?.replicas;
+  return threads && threads.each < station.servers ? { ...station, servers: threads.each } : station;
 }
 
 /** `work` is the load in erlangs without any slowdown. */

@@ -44,7 +44,7 @@ export function solve(design: Network, experiment: Experiment): Measurements {
       `The flows take more than ${MAX_STEPS} steps together, which is too much to be solved. Simulate the design, or split it.`,
     );
   evictUnused();
-  const network = withUnansweredTime(withSlowdown(withoutUnreachedLimits(withScaledReplicas(design, experiment)), experiment));
+  const network = withUnansweredTime(withSlowdown(withoutUnreachedLimits(withScaledReplicas(design, experiment), experiment), experiment));
   const traffic = new Traffic(network, experiment);
   let solved = solveSteadyState(network, experiment, traffic);
   const storms = findStorms(network, traffic);

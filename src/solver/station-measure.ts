@@ -1,10 +1,9 @@
-import type { Accuracy, Estimate, Network, StationMeasure } from '../network/index.js';
+import type { Accuracy, Network, StationMeasure } from '../network/index.js';
 import { estimate, rounded } from './estimates.js';
 import { accuracyOf, limitOf, worse } from './latency-distribution.js';
 import type { Closed } from './stations/closed-result.js';
 import type { Served } from './stations/offered-load.js';
 import { lossAccuracy, waitError } from './stations/wait-error.js';
-import { waitProbability } from './stations/waiting.js';
 import type { Traffic } from './traffic.js';
 
 /** Smallest margins of a fair and of a rough utilisation. */
@@ -69,25 +68,12 @@ export function stationMeasure(network: Network, traffic: Traffic, closed: Close
     arrivalRate: estimate(rate, rateAccuracy, method),
     utilisation:
       carried in LOAD_MARGINS && !served.ignoresCodel && !network.stations[station]?.breakdowns ? { ...utilisation, margin } : utilisation,
-    queueLength: offered.isPeriodic
-      ? burstQueue(network, station, served, accuracy)
-      : estimate(served.queueLength, accuracy, served.method),
+    queueLength: estimate(served.queueLength, accuracy, served.method),
     wait: estimate(rate > 0 ? served.meanWait : null, accuracy, served.method),
     imbalance: estimate(served.imbalance, served.imbalance === 1 ? 'exact' : 'close', served.method),
   };
   stationCache.set(served, { key: [rate, rateAccuracy, carried, method], measure });
   return measure;
-}
-
-/** The queue of a station that gets bursts. With threads, most of a burst waits for those instead. */
-function burstQueue({ pools = [], stations }: Network, station: number, served: Served, accuracy: Accuracy): Estimate {
-  const threads = pools.find(({ replicas }) => replicas?.areThreads && replicas.station === station)?.size ?? Infinity;
-  const { replicas = 0, servers = 0 } = stations[station] ?? {};
-  const { single = served } = served.waitsByRequest?.batches ?? {};
-  const most = Math.max(0, threads - replicas * servers) * waitProbability(single.wait, served.utilisation);
-  return most < served.queueLength
-    ? estimate(most, 'rough', `${served.method}, limited by threads`)
-    : estimate(served.queueLength, accuracy, served.method);
 }
 
 /** Names the ignored feature in the estimates of a station that depend on its load. */

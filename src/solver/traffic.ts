@@ -11,10 +11,11 @@ import {
 import { Consumers } from './consumers.js';
 import { Encounters } from './encounters.js';
 import { IgnoredGuards } from './ignored-guards.js';
-import { arrivesTogether, spreadBy, firstStation, firstStations, isDelay, sameCallees } from './stations/arrivals.js';
+import { arrivesTogether, spreadBy, firstStation, firstStations, isDelay, restOfBurst, sameCallees } from './stations/arrivals.js';
 import { StoreLoads } from './store-loads.js';
 import { Admission } from './admission.js';
 import { Outcomes, repeated } from './call-outcomes.js';
+import { add, maxRelativeChange } from './lists.js';
 import { Pools } from './pools.js';
 
 import { SUCCESS } from './step-outcome.js';
@@ -248,7 +249,7 @@ export class Traffic {
       case 'delay':
         return step.time.type === 'constant' ? delayed(stream, step.time.value) : withoutRenewal(stream);
       case 'limit':
-        return this.admission.limit(step.limiter, stream);
+        return this.admission.limit(step, stream);
       case 'refuse':
         return thinned(stream, 1 - step.probability);
       case 'lookup': {
@@ -339,7 +340,9 @@ export class Traffic {
     const batch = stream.batch && spreadBy(stream.batch, step, station);
     const isBatched = stream.batch !== null && arrivesTogether(stream.batch, step, station);
     this.arrivers.add(step, stream, isBatched, offered);
-    this.consumers.addLoad(step.station, addStream(offered, step, stream, isBatched));
+    const isBurst = isBatched && this.arrivers.periodic[stream.pattern.source];
+    const queued = isBurst ? { ...stream, batch: restOfBurst(stream.batch, step, station) } : stream;
+    this.consumers.addLoad(step.station, addStream(offered, step, queued, isBatched));
     if (step.router !== null) {
       add(this.routed, step.router, rate);
       offered.router ??= this.network.routers[step.router] ?? null;
@@ -395,13 +398,4 @@ export class Traffic {
   loadFactor(source: number): number {
     return this.experiment.load[source] ?? 1;
   }
-}
-
-function add(list: number[], index: number, amount: number): void {
-  list[index] = (list[index] ?? 0) + amount;
-}
-
-/** Largest relative change between two lists. */
-function maxRelativeChange(before: readonly number[], after: readonly number[]): number {
-  return after.reduce((most, now, index) => (now > 0 ? Math.max(most, Math.abs(now - (before[index] ?? 0)) / now) : most), 0);
 }

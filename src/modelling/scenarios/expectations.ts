@@ -71,10 +71,10 @@ const MOST = 0.5;
 /** The same for requests that are rejected. */
 const NEARLY_ALL = 0.95;
 
-/** Returns true when an ignored feature cannot change a verdict. An open breaker only lowers the load behind it, and CoDel only shortens waits. */
+/** Returns true when an ignored feature cannot change a verdict. An open breaker only lowers the load behind it. */
 function isDecided(expectation: Expectation, value: number, ignores: string): boolean {
   const { metric, comparison, limit } = expectation;
-  const isRelieved = LATENCIES.test(metric) ? ignores.endsWith(BY_CODEL) : metric === 'utilisation' && ignores.startsWith(OPENING_BREAKER);
+  const isRelieved = metric === 'utilisation' && ignores.startsWith(OPENING_BREAKER);
   return (isRelieved && comparison.startsWith('<') && value < limit) || failsInAnyCase(expectation, value, ignores);
 }
 

@@ -4,7 +4,7 @@ import { soleStation } from '../distributions/join.js';
 import type { Lattice } from '../distributions/lattice.js';
 import { isDelay } from '../stations/arrivals.js';
 import { waitsOf } from '../stations/disciplines.js';
-import type { Offered, Served, Waits } from '../stations/offered-load.js';
+import { noLoad, type Offered, type Served, type Waits } from '../stations/offered-load.js';
 import type { Wait } from '../stations/waiting.js';
 import { rankOf } from '../latency-distribution.js';
 import { poolWaitOf } from '../stations/pool-wait.js';
@@ -68,12 +68,8 @@ export class CallFingerprints {
   private addPool(call: Call, sum: Fingerprint): void {
     if (call.pool === undefined) return;
     const { loss, unserved, meanWait, wait } = poolWaitOf(this.traffic.pools.waits, call);
-    sum
-      .number(loss)
-      .number(unserved)
-      .number(meanWait)
-      .number(wait.type === 'exponential' ? wait.probability : 0)
-      .number(wait.type === 'exponential' ? (wait.scv ?? 1) : 0);
+    sum.number(loss).number(unserved);
+    addWaits({ wait, meanWait }, NO_LOAD, sum);
   }
 
   private newFingerprint(): Fingerprint {
@@ -95,7 +91,7 @@ export class CallFingerprints {
         if (step.error !== undefined) sum.number(step.error);
         break;
       case 'limit':
-        sum.number(this.traffic.admission.refusals[step.limiter] ?? 0);
+        sum.number(this.traffic.admission.refusalOf(step).ratio);
         break;
       case 'shed':
         sum.number(this.traffic.admission.sheds[step.shedder]?.refused ?? 0);
@@ -174,6 +170,8 @@ export class CallFingerprints {
     return sum.finish();
   }
 }
+
+const NO_LOAD = noLoad();
 
 /** Fingerprint of a choice between delays, which does not depend on the load. */
 const delayFingerprint = memoiseByObject(({ choices }: Extract<Step, { do: 'choose' }>): Fingerprint64 => {

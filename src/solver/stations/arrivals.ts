@@ -31,6 +31,14 @@ export function firstPooled(step: Step): Call | null {
   return first ? firstPooled(first) : null;
 }
 
+/** Seconds after which a step that is one call with a single try has ended. Infinity for other steps. */
+export function timeLimitOf(step: Step): number {
+  if (step.do === 'call')
+    return step.retries === 0 && step.hedgeAfter === undefined && !step.onFailure ? (step.timeout ?? timeLimitOf(step.body)) : Infinity;
+  const [only, ...others] = step.do === 'sequence' ? step.steps.filter(holds) : [];
+  return only && others.length === 0 ? timeLimitOf(only) : Infinity;
+}
+
 function firstCallee(step: Step): number | null {
   const first = step.do === 'sequence' ? step.steps.find(holds) : undefined;
   return first ? firstCallee(first) : step.do === 'call' ? anyStation(step) : null;
@@ -67,14 +75,14 @@ export function firstStation(step: Step): number | null {
 }
 
 /** Ratio of its interval over which a burst may be spread. */
-const SHORT_BURST = 0.1;
+const SHORT_BURST = 0.6;
 
-/** Number of requests that a schedule sends together. 1 for other sources. */
-export function burstSize({ load }: Source): number {
-  if (load.type === 'closed' || load.arrivals.type !== 'trace') return 1;
+/** The requests that a schedule sends together. Null for other sources. */
+export function burstOf({ load }: Source): Batch | null {
+  if (load.type === 'closed' || load.arrivals.type !== 'trace' || load.arrivals.times.length < 2) return null;
   const { times } = load.arrivals;
-  const last = times.at(-1) ?? 0;
-  return last - (times[0] ?? 0) < SHORT_BURST * last ? times.length : 1;
+  const spread = 1 - (times[0] ?? 0) / (times.at(-1) ?? 0);
+  return spread < SHORT_BURST ? { size: times.length, spread: spread && (spread * times.length) / load.rate } : null;
 }
 
 type Serve = Extract<Step, { do: 'serve' }>;
@@ -82,6 +90,11 @@ type Serve = Extract<Step, { do: 'serve' }>;
 /** Returns true when the requests of a batch come faster than a station serves them. Others hardly wait for each other. */
 export function arrivesTogether({ size, spread }: Batch, { time }: Serve, { replicas, servers }: Station): boolean {
   return spread < (mean(time) * Math.max(1, size / Math.max(1, replicas * servers))) / 2;
+}
+
+/** The part of a burst that a station has not served when its last request arrives. */
+export function restOfBurst({ size, spread }: Batch, { time }: Serve, { replicas, servers }: Station): Batch {
+  return { size: Math.max(size / 2, size - (spread * replicas * servers) / mean(time) || 0), spread };
 }
 
 /** A batch when it leaves a station. */

@@ -68,10 +68,16 @@ const LARGE_BURST = 10;
 
 /**
  * Waits around bursts that are so large that the queue rises and falls evenly (the fluid limit). A request of the burst waits for any part of
- * the time in which the burst is served, and so does another request that arrives until the queue is empty again. Null when bursts overlap,
+ * the time in which the burst is served, and so does another request that arrives until the queue is empty again. Null when random bursts overlap,
  * or when waits between them matter as well.
  */
-function solveBurst(of: Queue, batchRate: number, size: number, users: number): ReturnType<typeof solveBatches> | null {
+function solveBurst(
+  of: Queue,
+  batchRate: number,
+  size: number,
+  users: number,
+  isPeriodic: boolean,
+): ReturnType<typeof solveBatches> | null {
   const { rate, servers, service } = of;
   const singles = Math.max(0, rate - batchRate);
   const others = (singles * service) / servers;
@@ -80,11 +86,13 @@ function solveBurst(of: Queue, batchRate: number, size: number, users: number): 
   const between = (erlangC(servers, singles * service) * service) / (servers * (1 - others));
   // Users who wait for their answers send at most one request each during a burst.
   const few = singles > 0 && others < 1 ? (users * batchRate) / size / singles : Infinity;
-  if (others >= 1 || (few === Infinity && (busy >= 0.9 || between > 0.1 * busy * max))) return null;
+  const isMixed = few === Infinity && (busy >= 0.9 || between > 0.1 * busy * max);
+  if (others >= 1 || (isMixed && !(isPeriodic && busy < 1))) return null;
   const waitsWith = (probability: number): Waits => ({ wait: { type: 'uniform', probability, max }, meanWait: (probability * max) / 2 });
+  const isRough = few < Infinity || isMixed;
   const byRequest = {
-    single: few < Infinity ? behindBurst(Math.min(1, few, busy), max * Math.max(1, 2 - few / busy), between, others) : waitsWith(busy),
-    batched: waitsWith(1),
+    single: isRough ? behindBurst(Math.min(1, few, busy), max * Math.max(1, 2 - few / busy), between, others) : waitsWith(busy),
+    batched: isMixed ? behindBurst(1, max, between, others) : waitsWith(1),
     last: { wait: waitsWith(1).wait, meanWait: max },
     servers,
   };
@@ -94,8 +102,8 @@ function solveBurst(of: Queue, batchRate: number, size: number, users: number): 
     wait: singles > batchRate ? byRequest.single.wait : byRequest.batched.wait,
     meanWait,
     queueLength: rate * meanWait,
-    accuracy: few < Infinity ? 'rough' : 'fair',
-    tail: few < Infinity ? 'rough' : 'fair',
+    accuracy: isRough ? 'rough' : 'fair',
+    tail: isRough ? 'rough' : 'fair',
     method: 'bursts (fluid limit)',
   };
   return { waiting, byRequest };
@@ -103,7 +111,7 @@ function solveBurst(of: Queue, batchRate: number, size: number, users: number): 
 
 /** Wait for a burst with a probability, and for the other requests with their mean wait and their utilisation. */
 function behindBurst(probability: number, max: number, meanWait: number, utilisation: number): Waits {
-  const wait: Wait = { type: 'exponential', probability: utilisation, mean: meanWait / utilisation };
+  const wait: Wait = meanWait > 0 ? { type: 'exponential', probability: utilisation, mean: meanWait / utilisation } : { type: 'none' };
   return { wait: { type: 'uniform', probability, max, rest: { wait, meanWait } }, meanWait: (probability * max) / 2 + meanWait };
 }
 
@@ -120,7 +128,8 @@ export function solveBatches(
 ): { readonly waiting: Waiting; readonly byRequest: BatchWaits } {
   const { rate, servers, service } = of;
   const batch = Math.max(2, Math.round(size));
-  const burst = of.places === null && size >= LARGE_BURST * servers ? solveBurst(of, batchRate, size, isPeriodic ? users : Infinity) : null;
+  const burst =
+    of.places === null && size >= LARGE_BURST * servers ? solveBurst(of, batchRate, size, isPeriodic ? users : Infinity, isPeriodic) : null;
   if (burst) return burst;
   const { single, batched, last } = statesFound(of, batchRate, batch);
   const drain = service / servers;

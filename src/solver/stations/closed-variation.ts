@@ -9,6 +9,9 @@ import { withNarrowerWaits } from './pooled-waits.js';
 /** Ratio of the requests of a station above which its waiting users keep its queue near one length. */
 const MIN_CLOSED_SHARE = 0.3;
 
+/** Squared coefficient of variation below which services count as even. */
+const EVEN = 0.1;
+
 /** Policies that balance the queues behind them. */
 const BALANCING_POLICIES: ReadonlySet<RouterPolicy> = new Set(['least_connections', 'least_response_time', 'power_of_two']);
 /** Policies that send each request to the next replica. */
@@ -34,8 +37,12 @@ export function withClosedVariation(served: Served, station: Station, offered: O
   const own = (waiting * share) / (1 + (2 * offered.batchAhead) / offered.rate);
   const closed = (Math.max(0, users - own) * (1 + service)) / 2 / share / own ** 2 + (service * queues) / waiting + separateQueues;
   const { probability, scv: open = 1 } = wait.type === 'exponential' ? wait : { probability: utilisation };
+  // No user finds more than all the others, which bounds the waits behind even services.
+  const ahead = (meanWait * station.replicas * station.servers * offered.rate) / offered.work;
+  const isAlone = share > 1 - 1e-9 && offered.batchAhead === 0 && queues === 1;
+  const bounded = isAlone ? (Math.max(0, users - 1 - ahead) / (3 * ahead)) ** 2 + service / ahead : Infinity;
   // The smaller limit dominates.
-  const scv = Math.max(MIN_VARIATION, 1 / (1 / open + 1 / closed));
+  const scv = Math.max(MIN_VARIATION, Math.min(service < EVEN ? bounded : Infinity, 1 / (1 / open + 1 / closed)));
   return withNarrowerWaits({ ...served, errors: null, wait: { type: 'exponential', probability, mean: meanWait / probability, scv } }, scv);
 }
 

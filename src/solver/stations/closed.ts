@@ -1,4 +1,4 @@
-import { awaitedDemand, CAUSES, mean, type Experiment, type Network, type Step } from '../../network/index.js';
+import { awaitedDemand, CAUSES, handlingTime, mean, type Experiment, type Network, type Step } from '../../network/index.js';
 import { meanTime } from '../mean-time.js';
 import { OPEN, type Closed } from './closed-result.js';
 import { findSteadyWaits, isEvenlyRouted, withClosedVariation } from './closed-variation.js';
@@ -94,6 +94,9 @@ const MISSING_USERS = 0.25;
 const UNSETTLED = 0.05;
 const NOTHING: Step = { do: 'sequence', steps: [] };
 
+/** Ratio of the requests from closed sources below which the queues are solved for the other requests. */
+const RARE_USERS = 0.25;
+
 /** Approximates the rates of closed sources, and leaves the traffic with the waits that their users find. Returns false when no rate satisfies Little's law. */
 function approximateRates(network: Network, traffic: Traffic, rates: number[], sources: ClosedSources, rounds: number): boolean {
   const { closed } = sources;
@@ -101,7 +104,7 @@ function approximateRates(network: Network, traffic: Traffic, rates: number[], s
   const users = network.sources.map(({ load }, source) => (load.type === 'closed' ? load.count * traffic.loadFactor(source) : 0));
   const all = users.reduce((sum, each) => sum + each, 0);
   // The parallel calls of a single user still meet each other.
-  const others = all > 1 ? (all - 1) / all : 1e-9;
+  const others = Math.max(1e-9, 1 - Math.min(1, closedShare(network, traffic, rates, sources) / RARE_USERS) / all);
   let change = 0;
   const settle = (): void => {
     change = traffic.settle(
@@ -164,6 +167,19 @@ function approximateRates(network: Network, traffic: Traffic, rates: number[], s
   for (const { flow } of unsolved.flatMap((source) => network.sources[source]?.mix ?? []))
     for (const station of awaitedDemand(network.flows[flow]?.body ?? NOTHING, () => 0.5).keys()) traffic.swinging.add(station);
   return isBalanced && unsolved.length === 0;
+}
+
+/** Ratio of the requests that come from closed sources, among those that they meet. The others find all users in the queues. */
+function closedShare(network: Network, traffic: Traffic, rates: readonly number[], { closed, reach }: ClosedSources): number {
+  const hitRatio = (store: number): number => traffic.stores[store]?.hitRatio ?? 0;
+  let [own, open] = [0, 0];
+  network.sources.forEach(({ load, mix }, source) => {
+    const time = mix.reduce((sum, { flow, share }) => sum + share * handlingTime(network.flows[flow]?.body ?? NOTHING, hitRatio), 0);
+    if (load.type === 'closed' && closed.includes(source))
+      own += (load.count * traffic.loadFactor(source)) / Math.max(1e-9, mean(load.think) + time);
+    else if (mix.some(({ flow }) => reach.flows.has(flow))) open += rates[source] ?? 0;
+  });
+  return own > 0 ? own / (own + open) : 1;
 }
 
 /** Possible errors of the waits of closed sources behind a balancer that spreads them evenly. */

@@ -32,7 +32,8 @@ function poolMeasure(pool: number, traffic: Traffic | undefined): PoolMeasure {
     const zero = estimate(0, 'close', 'the pool is almost never full (Erlang B)');
     return { inUse: estimate(inUse, 'close', "Little's law"), waiting: zero, wait: zero, rejected: zero };
   }
-  const { loss, meanWait, wait, accuracy } = found;
+  const { loss, wait, accuracy } = found;
+  const meanWait = traffic.pools.meanWaitOf(pool);
   const method = loss > 0 ? 'M/G/c/c (Erlang B)' : 'M/G/c over the time of the whole call';
   return {
     inUse: estimate(inUse, 'rough', method),

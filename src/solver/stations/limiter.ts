@@ -1,6 +1,7 @@
 import { memoise } from '../../model/index.js';
 import type { Accuracy, Limiter } from '../../network/index.js';
 import { worse } from '../latency-distribution.js';
+import type { Batch } from './dispersion.js';
 import { isNearPoisson, type GuardLoad } from './shedder.js';
 
 /** Smallest variation of the arrivals. Evenly spaced requests are refused when they exceed the rate, however many tokens there are. */
@@ -27,6 +28,11 @@ export function refusedRatio(limiter: Limiter, rate: number, variability = 1): n
   const least = loss(low, ratio);
   // Interpolates on a logarithmic scale between whole numbers of tokens.
   return part < 1e-9 || least === 0 ? least : least ** (1 - part) * loss(low + 1, ratio) ** part;
+}
+
+/** Ratio of a batch beyond the tokens of a full bucket and those that are added while it arrives. */
+export function excessOf({ rate, burst, clients }: Limiter, { size, spread }: Batch): number {
+  return Math.max(0, 1 - (Math.max(1, clients) * (Math.floor(burst) + rate * spread)) / size);
 }
 
 /** Accuracy of the refusal ratio. The formula assumes Poisson arrivals, and its result is at most as accurate as their rate. */

@@ -15,6 +15,9 @@ export interface PoolWait extends Waits {
   readonly bursts?: ReadonlyMap<Call, PoolWait>;
 }
 
+/** Rejection ratio that no expectation shows, also when the real one is a hundred times as high. */
+export const NEGLIGIBLE_REJECTIONS = 1e-6;
+
 export const FREE: PoolWait = { wait: { type: 'none' }, meanWait: 0, loss: 0, unserved: 0, accuracy: 'exact', error: 0, isCritical: false };
 
 /** The wait of a call at its pool. */

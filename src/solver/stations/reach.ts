@@ -3,7 +3,7 @@ import { children, type Network, type Step } from '../../network/index.js';
 /** The flows of some sources and those that share a queue or a limit with them, with everything that these flows visit. All by index. */
 export type Reach = Readonly<Record<'flows' | 'stations' | 'owners' | 'stores', ReadonlySet<number>>>;
 
-/** What one flow visits. `shared` names the places where it competes with other flows. */
+/** The parts that one flow visits. `shared` names the places where it competes with other flows. */
 interface Visited {
   readonly stations: number[];
   readonly owners: number[];

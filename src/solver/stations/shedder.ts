@@ -19,6 +19,8 @@ import { renewalLoss } from './renewal.js';
 /** Requests at a load shedder or rate limiter: rate per second, variation, and the accuracy of the rate. */
 export interface GuardLoad {
   rate: number;
+  /** Requests per second in bursts that are refused at once. They are not part of `rate`. */
+  excess: number;
   variability: number;
   poisson: boolean;
   accuracy: Accuracy;
@@ -32,7 +34,7 @@ export function isIgnored(shed: Shed): boolean {
 }
 
 export function noGuardLoad(): GuardLoad {
-  return { rate: 0, variability: 0, poisson: true, accuracy: 'exact' };
+  return { rate: 0, excess: 0, variability: 0, poisson: true, accuracy: 'exact' };
 }
 
 /** `interval` is the time in seconds over which the variation of the arrivals matters, and `least` is its minimum. */

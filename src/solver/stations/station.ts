@@ -101,7 +101,10 @@ function solveQueueing(station: Station, offered: Offered): Served {
     offered.relief < MIN_RELIEF || station.capacity !== null
       ? plain
       : atMost(plain, (1 - offered.relief) * (arrivals < 1 ? solved({ ...combined, arrivals: 1 }, 0) : plain).meanWait, utilisation);
-  const batches = offered.batchAhead > 0 && offered.renewal?.type !== 'empirical' ? withBatches(alone, station, combined, offered) : null;
+  const batches =
+    offered.batchAhead > 0 && (offered.renewal?.type !== 'empirical' || station.capacity !== null)
+      ? withBatches(alone, station, combined, offered)
+      : null;
   const waiting = batches?.waiting ?? withBursts(alone, combined);
   const carried = utilisation * (1 - waiting.loss);
   const { loss, wait, meanWait, queueLength, accuracy, tail, method } = waiting;

@@ -1,6 +1,6 @@
 import { interarrivalTime, squaredVariation, type Accuracy, type Call, type Distribution, type Source } from '../../network/index.js';
 import { limitOf } from '../latency-distribution.js';
-import { burstSize } from './arrivals.js';
+import { burstOf } from './arrivals.js';
 import { sourcePattern, type Arrivals, type Batch } from './dispersion.js';
 import type { Outcome } from '../step-outcome.js';
 
@@ -20,9 +20,9 @@ export function sourceStream(source: Source, index: number, rate: number, accura
   const { load } = source;
   const renewal = load.type === 'open' ? interarrivalTime(load.arrivals) : null;
   const poisson = load.type === 'open' && load.arrivals.type === 'poisson';
-  const burst = burstSize(source);
-  const pattern = sourcePattern(index, rate, renewal && burst === 1 ? squaredVariation(renewal) : 1);
-  return inBatch({ rate, pattern, rounds: 1, poisson, renewal, error: limitOf(accuracy), batch: null }, burst);
+  const batch = burstOf(source);
+  const pattern = sourcePattern(index, rate, renewal && !batch ? squaredVariation(renewal) : 1);
+  return { rate, pattern, rounds: 1, poisson, renewal, error: limitOf(accuracy), batch };
 }
 
 /** Random selection from a stream. The smaller it is, the more it resembles a Poisson stream. */

@@ -1,0 +1,9 @@
+/** Adds an amount to an entry of a list. */
+export function add(list: number[], index: number, amount: number): void {
+  list[index] = (list[index] ?? 0) + amount;
+}
+
+/** Largest relative change between two lists. */
+export function maxRelativeChange(before: readonly number[], after: readonly number[]): number {
+  return after.reduce((most, now, index) => (now > 0 ? Math.max(most, Math.abs(now - (before[index] ?? 0)) / now) : most), 0);
+}
