@@ -30,6 +30,9 @@ function overloadedByPeak(network: Network, traffic: Traffic, store: Store, inde
   if (!load || rate === 0) return [];
   const timesOut = store.ttl !== null && (outcomes.of(load).failed[TIMEOUT] ?? 0) > RARE_TIMEOUTS;
   if (store.coalesced === true && !timesOut) return [];
+  // The misses are at most the whole load of a station, so one with little load could serve all lookups.
+  const { storms } = programFacts(load);
+  if (!timesOut && [...storms.keys()].every((at) => (stations[at]?.utilisation ?? 1) < 1 - hitRatio)) return [];
   return [...awaitedDemand(load, (other) => stores[other]?.hitRatio ?? 0)].flatMap(([at, { work }]) => {
     const [station, served] = [network.stations[at], stations[at]];
     if (!station || !served) return [];
@@ -38,7 +41,7 @@ function overloadedByPeak(network: Network, traffic: Traffic, store: Store, inde
     const spare = ((1 - utilisation) * station.replicas * station.servers) / (rate * work);
     if (unserved > 0) return hitRatio > 0.1 || timesOut ? [at] : [];
     // In a storm every lookup misses, and each load is repeated.
-    const repeats = programFacts(load).storms.get(at) ?? 1;
+    const repeats = storms.get(at) ?? 1;
     if (timesOut) return spare > repeats - 1 + hitRatio ? [] : [at];
     if (spare > hitRatio) return [];
     if (station.capacity !== null || meanWait === 0) return [];

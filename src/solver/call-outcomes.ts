@@ -160,6 +160,7 @@ export class Outcomes {
     const ends = branches.map((branch) => this.of(branch));
     if (need < branches.length || ends.every((end) => end === SUCCESS)) return joinOutcomes(ends, need);
     const together = firstStations(branches);
+    if (branches.every((branch) => together.get(branch) === 1)) return joinOutcomes(ends, need);
     const stations = branches.map((branch) => ((together.get(branch) ?? 1) > 1 ? (firstStation(branch) ?? -1) : -1));
     const rejections = ends.map((end, index) => {
       const station = stations[index] ?? -1;
@@ -219,7 +220,7 @@ export class Outcomes {
 
   private computeCall(call: Call): CallOutcome {
     const attempt = this.attemptOutcome(call);
-    const open = this.open.get(call) ?? 0;
+    const open = call.breaker === undefined ? 0 : (this.open.get(call) ?? 0);
     if (attempt === SUCCESS && open === 0) return IMMEDIATE_SUCCESS;
     const closed = 1 - open;
     const fails = attempt.failed.reduce((sum, each) => sum + each, 0);

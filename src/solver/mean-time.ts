@@ -3,6 +3,7 @@ import { CAUSES, joinTime, mean, variance, type Call, type Step, type StoreState
 import { firstStation, firstStations } from './stations/arrivals.js';
 import { waitsOf, type Arrivers } from './stations/disciplines.js';
 import type { Outcomes } from './call-outcomes.js';
+import { SUCCESS } from './step-outcome.js';
 import { poolWaitOf, type PoolWait } from './stations/pool-wait.js';
 import type { BatchWaits, Served } from './stations/offered-load.js';
 
@@ -19,18 +20,18 @@ export interface State {
 
 /**
  * Mean time of a step, whether it succeeds or fails. Used where no percentiles are needed: for the cycle time of a closed source and the
- * range of the lattice.
+ * range of the lattice. `isSure` says that the step always succeeds, which spares the outcomes of its parts.
  */
-export function meanTime(traffic: State, step: Step): number {
+export function meanTime(traffic: State, step: Step, isSure = false): number {
   switch (step.do) {
     case 'sequence': {
       let sum = 0;
       let reached = 1;
       let previous: Step | null = null;
       for (const each of step.steps) {
-        if (previous && previous.do !== 'delay') reached *= traffic.outcomes.of(previous).ok;
+        if (!isSure && previous && previous.do !== 'delay') reached *= traffic.outcomes.of(previous).ok;
         if (reached === 0) break;
-        sum += reached * meanTime(traffic, each);
+        sum += reached * meanTime(traffic, each, isSure);
         previous = each;
       }
       return sum;
@@ -47,7 +48,7 @@ export function meanTime(traffic: State, step: Step): number {
     }
     case 'choose': {
       let sum = 0;
-      for (const choice of step.choices) if (choice.probability > 0) sum += choice.probability * meanTime(traffic, choice.step);
+      for (const choice of step.choices) if (choice.probability > 0) sum += choice.probability * meanTime(traffic, choice.step, isSure);
       return sum;
     }
     case 'repeat': {
@@ -60,7 +61,8 @@ export function meanTime(traffic: State, step: Step): number {
     case 'call': {
       const { attempt, tries, fallbackRatio } = traffic.outcomes.ofCall(step);
       const { meanWait, loss } = poolWaitOf(traffic.pools.waits, step);
-      const one = (1 - loss) * untilTimeout(step, meanTime(traffic, step.body) + meanWait, traffic.steadyWaits?.get(step));
+      const inside = meanTime(traffic, step.body, attempt === SUCCESS) + meanWait;
+      const one = (1 - loss) * untilTimeout(step, inside, step.timeout === null ? 0 : traffic.steadyWaits?.get(step));
       let pauses = 0;
       // The last retry is made by a part of the calls only.
       for (let retry = 1; retry < Math.min(tries, 30); retry++)

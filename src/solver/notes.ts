@@ -60,6 +60,7 @@ function stormNotes(network: Network, traffic: Traffic, storms: readonly Storm[]
     if (!served || factor <= 1) return [];
     const storm = storms.find((each) => each.station === index);
     if (!storm && station.capacity !== null) return [];
+    if (!storm && served.utilisation * factor < 1) return [];
     const name = station.role ? `${station.owner} (${station.role})` : station.owner;
     const after = formatQuantity(storm?.after ?? 0, 'duration', 2);
     if (storm?.hasBreaker)

@@ -1,3 +1,4 @@
+import { memoiseByObject } from '../model/index.js';
 import { awaitedDemand, type Call, type Network, type RouterPolicy, type Station, type Step } from '../network/index.js';
 import { meanTime } from './mean-time.js';
 import { programFacts } from './program.js';
@@ -166,12 +167,12 @@ function timeToStorm(station: Station, offered: Offered, served: Waits, calls: r
 }
 
 /** By station, the factor on its load when all tries time out and are repeated. */
-export function stormFactors(network: Network): readonly number[] {
+export const stormFactors = memoiseByObject((network: Network): readonly number[] => {
   const worst = network.stations.map(() => 1);
   for (const { body } of network.flows)
     for (const [station, factor] of programFacts(body).storms) worst[station] = Math.max(worst[station] ?? 1, factor);
   return worst;
-}
+});
 
 /** Factor on the load of a call in a storm, below which the storm changes nothing. */
 const ALREADY_REPEATED = 1.05;

@@ -372,7 +372,7 @@ export class Traffic {
 
   private call(step: Call, stream: Stream): Stream {
     const { attempt, tries: sent, result, fallbackRatio } = this.outcomes.ofCall(step);
-    const tries = sent * (1 + (this.outcomes.hedges.get(step) ?? 0));
+    const tries = step.hedgeAfter === undefined ? sent : sent * (1 + (this.outcomes.hedges.get(step) ?? 0));
     const calm = tries < 1 + 1e-9;
     const retried: Stream =
       tries === 1

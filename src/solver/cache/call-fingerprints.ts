@@ -55,7 +55,7 @@ export class CallFingerprints {
       .number(call.retries)
       .number(call.backoff)
       .number(call.hedgeAfter ?? -1)
-      .number(this.traffic.outcomes.open.get(call) ?? 0)
+      .number(call.breaker === undefined ? 0 : (this.traffic.outcomes.open.get(call) ?? 0))
       .number(call.onFailure ? 1 : 0);
     this.addPool(call, sum);
     this.add(call.body, sum);

@@ -77,8 +77,9 @@ function visible(ratio: number): number {
 
 /** Requests per second by their source or pacing station. Null when all have the same. */
 function ratesBy(cause: 'source' | 'station', { services }: Offered): ReadonlyMap<number, number> | null {
+  if (services.length === 1) return null;
   const first = services[0]?.stream.pattern[cause];
-  if (services.length === 1 || services.every(({ stream }) => stream.pattern[cause] === first)) return null;
+  if (services.every(({ stream }) => stream.pattern[cause] === first)) return null;
   const rates = new Map<number, number>();
   for (const { rate, stream } of services) rates.set(stream.pattern[cause], (rates.get(stream.pattern[cause]) ?? 0) + rate);
   return rates;
