@@ -1,5 +1,6 @@
 import type { Accuracy, Network, Step } from '../network/index.js';
 import { burstOf } from './stations/arrivals.js';
+import type { Batch } from './stations/dispersion.js';
 import { excessOf, refusalAccuracy, refusedRatio } from './stations/limiter.js';
 import type { Offered, Shed } from './stations/offered-load.js';
 import { addGuardLoad, gapsOf, isIgnored, noGuardLoad, NOTHING_SHED, shedding, type GuardLoad } from './stations/shedder.js';
@@ -21,6 +22,8 @@ export class Admission {
   private readonly accuracies: Accuracy[];
   /** By step, the ratio of each burst that finds no token even in a full bucket. `refusals` is for the other requests. */
   private readonly excesses = new Map<Limit, number>();
+  /** Steps whose bursts come from repetitions. Those of one request fail together. */
+  private readonly repeated = new Set<Limit>();
   private hasNewExcess = false;
   /** By source, whether it sends bursts at regular intervals. */
   private readonly periodic: readonly boolean[];
@@ -47,25 +50,30 @@ export class Admission {
     this.shedderLoads = this.sheds.map(noGuardLoad);
   }
 
-  /** Adds requests to the load of a limiter. Returns those that pass. */
-  limit(step: Limit, stream: Stream): Stream {
+  /** Adds requests to the load of a limiter. Returns those that pass. `batch` has those that come soon after each other. */
+  limit(step: Limit, stream: Stream, batch: Batch | null): Stream {
     const index = step.limiter;
     const load = this.limiterLoads[index];
     const limiter = this.network.limiters[index];
     if (!load || !limiter) return stream;
-    const { batch } = stream;
-    const excess = batch ? excessOf(limiter, batch) : 0;
-    if (excess !== (this.excesses.get(step) ?? 0)) {
+    const found = batch ? excessOf(limiter, batch) : 0;
+    const before = this.excesses.get(step);
+    // A refusal ends a repetition, which lowers the refusals. Half steps damp that.
+    const excess = before === undefined || stream.rounds <= 1 ? found : (before + found) / 2;
+    if (Math.abs(excess - (before ?? 0)) > 1e-6) {
       this.excesses.set(step, excess);
+      if (stream.rounds > 1) this.repeated.add(step);
       this.hasNewExcess = true;
     }
     const within = excess > 0 ? admitted(stream, 1 - excess, 'fair') : stream;
     addGuardLoad(load, within, Math.max(1, limiter.burst) / limiter.rate);
     load.excess += stream.rate * excess;
-    if (within.batch) {
+    if (batch) {
       // The bursts of a schedule find a full bucket. Parallel calls come at random times, and take their tokens together.
       if (this.periodic[stream.pattern.source]) load.variability -= within.rate * (1 - EVEN_BURSTS);
-      else load.variability += within.rate * (within.batch.size - 1);
+      else
+        load.variability +=
+          (within.rate * (batch.size * (1 - excess) - 1)) / (1 + (batch.spread * limiter.rate) / Math.max(1, limiter.burst));
       load.poisson = false;
     }
     return admitted(within, 1 - (this.refusals[index] ?? 0), refusalAccuracy(load));
@@ -75,7 +83,9 @@ export class Admission {
   refusalOf(step: Limit): { readonly ratio: number; readonly accuracy: Accuracy } {
     const [ratio, accuracy] = [this.refusals[step.limiter] ?? 0, this.accuracies[step.limiter] ?? 'close'];
     const excess = this.excesses.size > 0 ? (this.excesses.get(step) ?? 0) : 0;
-    return excess > 0 ? { ratio: excess + (1 - excess) * ratio, accuracy: ratio > 0.05 * excess ? 'rough' : 'fair' } : { ratio, accuracy };
+    return excess > 0
+      ? { ratio: excess + (1 - excess) * ratio, accuracy: ratio > 0.05 * excess || this.repeated.has(step) ? 'rough' : 'fair' }
+      : { ratio, accuracy };
   }
 
   /** Ratio of all requests that a limiter refuses. Null without requests. */

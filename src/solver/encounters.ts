@@ -2,7 +2,11 @@ import { handlingTime, mean, type Experiment, type Network, type Step, type Stor
 import { burstOf } from './stations/arrivals.js';
 import type { Arrivers } from './stations/disciplines.js';
 import type { Offered } from './stations/offered-load.js';
-import type { Stream } from './stations/stream.js';
+import type { Batch } from './stations/dispersion.js';
+import { withLimit, type Stream } from './stations/stream.js';
+
+/** Number of bursts within a TTL below which the misses of a burst matter. */
+const FEW_BURSTS = 100;
 
 interface State {
   readonly stores: readonly StoreState[];
@@ -14,6 +18,8 @@ interface State {
 export class Encounters implements Arrivers {
   readonly batched = new Set<Step>();
   readonly returning = new Map<Step, number>();
+  /** Stores whose values expire within a few of the bursts that look them up. */
+  readonly burstLookups = new Set<number>();
   /** The step that is being repeated. */
   private repeated: Step | null = null;
   /** By station, the last flow that has started background work at it. Flows are counted over all rounds. */
@@ -22,7 +28,7 @@ export class Encounters implements Arrivers {
   private isBackground = false;
   /** By source, whether it sends bursts at regular intervals, and the number of its users who wait for answers. Infinity when it is open. */
   readonly periodic: readonly boolean[];
-  private readonly hasPeriodic: boolean;
+  readonly hasPeriodic: boolean;
   private readonly users: readonly number[];
 
   constructor(
@@ -49,6 +55,27 @@ export class Encounters implements Arrivers {
     const left = walk();
     this.repeated = outer;
     return left;
+  }
+
+  /** The requests of a stream that come soon after each other, with their repetitions. Null for single requests. */
+  inQuickSuccession({ batch, rounds }: Stream): Batch | null {
+    if (!this.repeated || rounds <= 1) return batch;
+    const seconds = (rounds - 1) * handlingTime(this.repeated, (store) => this.state.stores[store]?.hitRatio ?? 0);
+    return { size: (batch?.size ?? 1) * rounds, spread: (batch?.spread ?? 0) + seconds };
+  }
+
+  /** The stream of work for which a request does not wait. Its repetitions do not wait for each other either. */
+  detached(stream: Stream): Stream {
+    const batch = this.inQuickSuccession(stream);
+    return withLimit(batch === stream.batch ? stream : { ...stream, batch, rounds: 1 }, Infinity);
+  }
+
+  /** Notes the lookups of a stream. */
+  lookUp(store: number, { batch, pattern }: Stream): void {
+    if (!batch || !this.periodic[pattern.source]) return;
+    const source = this.network.sources[pattern.source];
+    const interval = ((source && burstOf(source))?.size ?? 0) / pattern.sourceRate;
+    if ((this.network.stores[store]?.ttl ?? Infinity) < FEW_BURSTS * interval) this.burstLookups.add(store);
   }
 
   /** Adds the load of work for which the request does not wait. */

@@ -8,7 +8,6 @@ import {
   CRITICAL_POOL,
   OPENING_BREAKER,
   RECURRING_STORMS,
-  slowdownOf,
   type Accuracy,
   type Call,
   type Network,
@@ -17,11 +16,13 @@ import {
   type Store,
   type StoreState,
 } from '../network/index.js';
+import type { Encounters } from './encounters.js';
+import { ignoredInBatches } from './ignored-bursts.js';
 import { errorOf } from './latency-distribution.js';
 import type { State } from './mean-time.js';
 import { FREE, poolWaitOf, type PoolWait } from './stations/pool-wait.js';
 import type { Offered } from './stations/offered-load.js';
-import { programFacts } from './program.js';
+import { NOTHING, programFacts } from './program.js';
 import { isIgnored, NOTHING_SHED } from './stations/shedder.js';
 import type { Admission } from './admission.js';
 
@@ -33,8 +34,6 @@ const OPENING = 0.75;
 const RARE_TIMEOUTS = 0.01;
 /** Ratio of failed requests that changes the load of other stations by more than its accuracy. */
 const MANY_FAILURES = 0.3;
-/** Factor on a service time that its accuracy does not cover. */
-const SLOWER = 1.1;
 /** Factor by which the timeouts in the window of a breaker may exceed their mean. */
 const SERIES = 50;
 /** Ratio of the misses that wait for the load of another one, below which the error of their latency is part of its accuracy. */
@@ -47,6 +46,8 @@ interface Load extends State {
   readonly collapsing: ReadonlySet<number>;
   readonly offered: readonly Offered[];
   readonly tries: ReadonlyMap<Call, { readonly rate: number }>;
+  readonly arrivers: Encounters;
+  readonly storeLoads: { readonly loads: readonly (Step | undefined)[] };
   readonly admission: Admission;
   readonly pools: { readonly waits: readonly PoolWait[]; isFlooded(pool: number): boolean };
 }
@@ -69,12 +70,21 @@ export class IgnoredGuards {
     private readonly network: Network,
     private readonly traffic: Load,
   ) {
+    traffic.offered.forEach((offered, index) => {
+      const feature =
+        offered.batchAhead > 0 || traffic.arrivers.hasPeriodic
+          ? ignoredInBatches(network.stations[index], offered, traffic.arrivers)
+          : null;
+      if (feature !== null) this.unknownLoads.set(index, feature);
+    });
     this.hasIgnoredGuards =
+      this.unknownLoads.size > 0 ||
+      traffic.arrivers.burstLookups.size > 0 ||
       traffic.outcomes.unsettled.size > 0 ||
       traffic.swinging.size > 0 ||
       traffic.outcomes.swinging.size > 0 ||
       traffic.collapsing.size > 0 ||
-      network.stations.some(({ breakdowns, codel, slowdown }) => (breakdowns ?? codel ?? slowdown) !== undefined) ||
+      network.stations.some(({ breakdowns, codel }) => (breakdowns ?? codel) !== undefined) ||
       network.stores.some(({ coalesced }) => coalesced === true) ||
       network.flows.some(({ body }) => programFacts(body).guarded.length > 0);
     this.findUnknownLoads();
@@ -105,7 +115,9 @@ export class IgnoredGuards {
     for (const step of breakers && !this.traffic.outcomes.allSucceed ? flows.flatMap(({ body }) => programFacts(body).guarded) : [])
       if (step.do === 'call' && this.breakerLoad(step) > OPENING)
         for (const station of awaitedDemand(step.body, () => 0.5).keys()) this.unknownLoads.set(station, this.openedFor(step));
-    this.findSlowedBatches();
+    for (const store of this.traffic.arrivers.burstLookups)
+      for (const station of awaitedDemand(this.traffic.storeLoads.loads[store] ?? NOTHING, () => 0.5).keys())
+        this.unknownLoads.set(station, this.collapseOf(store) ?? '');
     this.findShedOverloads();
     this.findLoadsInStorms();
     if (!this.hasOverloadAndPools()) return;
@@ -117,17 +129,6 @@ export class IgnoredGuards {
         for (const later of programFacts(body).calls.filter((call) => !this.traffic.tries.get(call)?.rate))
           for (const station of awaitedDemand(later.body, () => 0.5).keys()) this.unknownLoads.set(station, this.pooledBy(step));
       }
-  }
-
-  /** The slowdown of a station is solved for single arrivals. Requests that arrive together slow each other down more. */
-  private findSlowedBatches(): void {
-    this.network.stations.forEach(({ slowdown, servers, replicas, owner }, index) => {
-      const { batchAhead = 0, rate = 0, work = 0 } = this.traffic.offered[index] ?? {};
-      if (!slowdown || batchAhead === 0) return;
-      const among = (others: number): number => slowdownOf(slowdown, Math.min(servers, 1 + others / replicas));
-      if (among(work + batchAhead / rate) > SLOWER * among(work))
-        this.unknownLoads.set(index, `that requests which reach ${owner} together slow each other down`);
-    });
   }
 
   /** Where the result describes a storm, the requests that fail in it do not reach the later stations, and waiting users send fewer. */
@@ -168,8 +169,10 @@ export class IgnoredGuards {
     return this.unknownLoads.get(station) ?? null;
   }
 
-  /** The ignored feature of a cache that a load peak can empty. Null for other caches. */
+  /** The ignored feature of a cache that is empty for a burst, or that a load peak can empty. Null for other caches. */
   collapseOf(store: number): string | null {
+    if (this.traffic.arrivers.burstLookups.has(store))
+      return `that the values of ${this.network.stores[store]?.owner ?? ''} expire between bursts, whose lookups then miss together`;
     if (!this.traffic.collapsing.has(store)) return null;
     return `${RECURRING_STORMS} for the values of ${this.network.stores[store]?.owner ?? ''}, whose loads time out or take long`;
   }
@@ -220,7 +223,7 @@ export class IgnoredGuards {
       return `the load shedding of ${this.network.stations[step.station]?.owner ?? ''} ${BY_CODEL}`;
     if (step.do === 'lookup' && this.traffic.saturating.has(step.store))
       return `that the misses of ${this.network.stores[step.store]?.owner ?? ''} queue until enough of them share a load`;
-    if (step.do === 'lookup' && this.traffic.collapsing.has(step.store)) return this.collapseOf(step.store);
+    if (step.do === 'lookup' && this.collapseOf(step.store) !== null) return this.collapseOf(step.store);
     if (step.do === 'call' && this.traffic.outcomes.swinging.has(step))
       return `that the timeouts of calls to ${this.network.owners[step.owner] ?? ''} swing between two states`;
     if (step.do === 'spawn' || step.do === 'publish') return null;
@@ -251,7 +254,7 @@ export class IgnoredGuards {
       case 'lookup':
         return (
           this.traffic.saturating.has(step.store) ||
-          this.traffic.collapsing.has(step.store) ||
+          this.collapseOf(step.store) !== null ||
           waitsForLoads(this.network.stores[step.store], this.traffic.stores[step.store])
         );
       default:

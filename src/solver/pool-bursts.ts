@@ -1,14 +1,16 @@
 // Calls that reach a pool together: the burst of a schedule, or the parallel calls of one request.
-import { awaitedDemand, handlingTime, type Call, type Network, type Pool } from '../network/index.js';
+import { awaitedDemand, handlingTime, type Call, type Distribution, type Network, type Pool } from '../network/index.js';
 import { meanTime, timeVariation, untilTimeout, type State } from './mean-time.js';
 import type { Burst, PoolLoad } from './pool-load.js';
 import { burstLoss } from './stations/pool-queue.js';
+import { renewalLoss } from './stations/renewal.js';
 import { FREE, NEGLIGIBLE_REJECTIONS, type PoolWait } from './stations/pool-wait.js';
 import type { Waits } from './stations/offered-load.js';
 
 /** Seconds for which a call without a timeout holds a connection behind an overloaded station. */
 const MAX_HOLD = 3600;
 const FORK_ROUNDS = 20;
+const EVEN: Distribution = { type: 'constant', value: 1 };
 /** Largest part of the time that counts as filled by bursts. */
 const MAX_BUSY = 0.95;
 
@@ -28,10 +30,12 @@ export function withRejectedBursts(size: number, { wait: single, inside }: Occup
     const held = Math.min(MAX_HOLD, untilTimeout(call, meanTime(traffic, call.body)));
     // A connection serves several calls of a burst that is spread over more than their time.
     const turns = seconds > 0 ? Math.max(1, 0.5 + seconds / held) : 1;
-    let loss = burstLoss(burst / turns, size, inside);
+    // While it arrives, its even calls also find the pool full by chance.
+    const byChance = seconds > held ? (1 - held / seconds) * renewalLoss(EVEN, 1 / (burst / seconds + load.rate), held, size) : 0;
+    let loss = Math.max(byChance, burstLoss(burst / turns, size, inside));
     // Forks come at random times, and meet the accepted calls of earlier ones.
     for (let round = 0; !isPeriodic && round < FORK_ROUNDS; round++)
-      loss = (loss + burstLoss(burst, size, Math.min(size, inside + forked * held * (1 - loss)))) / 2;
+      loss = (loss + burstLoss(burst / turns, size, Math.min(size, inside + forked * held * (1 - loss)))) / 2;
     const spread = Math.min(1, Math.sqrt(timeVariation(call.body)));
     bursts.set(
       call,

@@ -84,7 +84,7 @@ export class Pools {
     const size = this.pools[pool]?.size ?? 1;
     const isQueued = !rejects && batch !== null && batch.size > size + 0.5 && !rejectsFirst(this.network, call, size);
     if (isQueued) load.queued.push({ call, rate, ...batch, isPeriodic });
-    if (rejects && batch && (isPeriodic || (isLarge && batch.spread === 0))) load.bursts.push({ call, rate, ...batch, isPeriodic });
+    if (rejects && batch && (isPeriodic || isLarge)) load.bursts.push({ call, rate, ...batch, isPeriodic });
     else {
       load.rate += rate;
       load.calls.push({ call, rate, stream, most: (batch?.size ?? 1) * Math.min(callers, pattern.limit) });

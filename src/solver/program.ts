@@ -1,6 +1,9 @@
 import { memoiseByObject } from '../model/index.js';
 import { children, mean, type Call, type Step } from '../network/index.js';
 
+/** A step that does nothing. */
+export const NOTHING: Step = { do: 'sequence', steps: [] };
+
 /** Facts about a program that do not depend on its load. */
 interface ProgramFacts {
   readonly steps: number;

@@ -249,11 +249,12 @@ export class Traffic {
       case 'delay':
         return step.time.type === 'constant' ? delayed(stream, step.time.value) : withoutRenewal(stream);
       case 'limit':
-        return this.admission.limit(step, stream);
+        return this.admission.limit(step, stream, this.arrivers.inQuickSuccession(stream));
       case 'refuse':
         return thinned(stream, 1 - step.probability);
       case 'lookup': {
         add(this.lookups, step.store, rate);
+        this.arrivers.lookUp(step.store, stream);
         const store = this.network.stores[step.store];
         this.storeLoads.loads[step.store] ??= step.miss;
         if (store && this.storeLoads.loadTime(step.store) === undefined) this.storeLoads.solve(store, step.store, this);
@@ -302,7 +303,7 @@ export class Traffic {
       }
       case 'spawn':
         this.consumers.withConsumers(null, 0, step.body, rate, () =>
-          this.arrivers.inBackground(() => this.walk(step.body, withLimit(stream, Infinity))),
+          this.arrivers.inBackground(() => this.walk(step.body, this.arrivers.detached(stream))),
         );
         return stream;
       case 'publish':

@@ -30,6 +30,37 @@ describe('a burst at a limit', () => {
   });
 });
 
+describe('repetitions in quick succession', () => {
+  test('those of a burst all need tokens', async () => {
+    const text = `schedule u { every: 10s  count: 20 } app_server a { concurrency: 32  time: 1ms } api_gateway g { rate_limit: 50/s }
+      app_server b { concurrency: 100 } flow f { u -> a  repeat 5 { a -> g -> b } }`;
+    await agrees(text, 300, { 'flows.f.errors': 0.3 });
+  });
+
+  test('asynchronous ones reach a function together', async () => {
+    const text = `users u { count: 2  think: 1s } app_server a { time: 2ms } function b { time: 100ms  concurrency_limit: 5 }
+      flow f { u -> a  repeat 10 { a ~> b } }`;
+    await agrees(text, 600, { 'components.b.throttled': 0.3 });
+  });
+
+  test('a burst that just fits a function on average is throttled by chance', async () => {
+    const text = 'schedule u { every: 10s  count: 100  jitter: 2s } function a { time: 300ms  concurrency_limit: 15 }';
+    await agrees(`${text} app_server b { time: 0.1ms } flow f { u -> a -> b }`, 1000, { 'flows.f.errors': 0.3 });
+    const [alone] = (await solved(`${text} flow f { u -> a } expect errors(f) < 2%`)).expectations;
+    expect(alone).toMatchObject({ passed: null, reason: expect.stringContaining('while a burst arrives') as string });
+  });
+});
+
+test.each([
+  ['miss together', 'cache c { keys: 5  ttl: 5s } app_server d { time: 50ms  queue: 20 } flow f { u -> c: read\n  on miss -> d }'],
+  ['a single replica', 'load_balancer l { algorithm: ip_hash } app_server a { replicas: 4  time: 20ms  queue: 40 } flow f { u -> l -> a }'],
+  ['several schedules', 'schedule v { every: 10s  count: 50 } app_server a { time: 20ms  queue: 120 } flow f { u -> a } flow g { v -> a }'],
+  ['CoDel', 'app_server a { time: 20ms  codel: { } } flow f { u -> a }'],
+])('a burst without a formula leaves the verdict unknown: %s', async (reason, text) => {
+  const { expectations } = await solved(`${BURST} ${text}\nexpect errors(f) < 30%`);
+  expect(expectations[0]).toMatchObject({ passed: null, reason: expect.stringContaining(reason) as string });
+});
+
 describe('a burst at threads', () => {
   const threads = (count: number): string => `app_server a { time: 2ms  concurrency: 4  threads: ${count} }`;
 

@@ -1,4 +1,5 @@
-import { awaitedDemand, CAUSES, handlingTime, mean, type Experiment, type Network, type Step } from '../../network/index.js';
+import { awaitedDemand, CAUSES, handlingTime, mean, type Experiment, type Network } from '../../network/index.js';
+import { NOTHING } from '../program.js';
 import { meanTime } from '../mean-time.js';
 import { OPEN, type Closed } from './closed-result.js';
 import { findSteadyWaits, isEvenlyRouted, withClosedVariation } from './closed-variation.js';
@@ -92,7 +93,6 @@ interface ClosedSources {
 const MISSING_USERS = 0.25;
 /** Relative change of the loads in the last round above which they need more rounds. */
 const UNSETTLED = 0.05;
-const NOTHING: Step = { do: 'sequence', steps: [] };
 
 /** Ratio of the requests from closed sources below which the queues are solved for the other requests. */
 const RARE_USERS = 0.25;

@@ -29,7 +29,7 @@ export function withCodel({ codel, queueing, replicas }: Station, offered: Offer
   const lasts = (Math.exp(-0.29 * intervals) / (1 + 1.8 * Math.sqrt(intervals))) * (1 + 1.8 / intervals) ** 0.08;
   const unlimited = (2 * isLong * lasts) / (rate * codel.interval + 3.3);
   const loss = unlimited / (1 + 6.7 * unlimited);
-  const isPlain = served.loss < RARE && !served.waitsByRequest && !offered.overflow && served.imbalance === 1;
+  const isPlain = served.loss < RARE && !served.waitsByRequest && offered.batchAhead === 0 && !offered.overflow && served.imbalance === 1;
   if (!(loss >= RARE)) return served;
   if (!isPlain || Math.abs(offered.deviation) > MAX_DEVIATION) return { ...served, ignoresCodel: true };
   const shorter = 1 / (1 + (2 * loss) / (1 - utilisation)) / (1 + 4 * loss);

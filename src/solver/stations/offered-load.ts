@@ -48,6 +48,7 @@ export interface Offered {
     readonly rank: number;
     readonly stream: Stream;
     readonly isBatched: boolean;
+    readonly isRouted: boolean;
   }[];
   router: Router | null;
   /** Requests per second that arrive in batches, and that rate × the mean number of requests of the same batch that each finds ahead of it. */
@@ -98,7 +99,12 @@ export function noLoad(): Offered {
 }
 
 /** Adds the load of a stream at a service step, and returns it in erlangs. */
-export function addStream(offered: Offered, { time, rank }: Extract<Step, { do: 'serve' }>, stream: Stream, isBatched: boolean): number {
+export function addStream(
+  offered: Offered,
+  { time, rank, router }: Extract<Step, { do: 'serve' }>,
+  stream: Stream,
+  isBatched: boolean,
+): number {
   const { centre, square } = momentsOf(time);
   const { rate } = stream;
   offered.renewal = offered.rate === 0 ? stream.renewal : null;
@@ -114,7 +120,7 @@ export function addStream(offered: Offered, { time, rank }: Extract<Step, { do: 
   }
   const { backlog } = stream.pattern;
   if (backlog && backlog.time > (offered.backlog?.time ?? 0)) offered.backlog = backlog;
-  offered.services.push({ time, rate, rank: rank ?? 0, stream, isBatched });
+  offered.services.push({ time, rate, rank: rank ?? 0, stream, isBatched, isRouted: router !== null });
   return rate * centre;
 }
 
