@@ -139,8 +139,8 @@ test('an export announces a loss, and opens a conflict in the merge editor', asy
   };
   await expect.poll(isAccepted, { interval: 1000 }).toBe(true);
   await code.command('File: Save');
-  await expect.poll(() => readFileSync(generated, 'utf8')).toMatch(/\? 1 : 4\n[\s\S]*# Mine\n$/);
-  expect(readFileSync(generated, 'utf8')).not.toContain('<<<<<<<');
+  // The file has both versions until it is saved, and is empty while it is written.
+  await expect.poll(() => readFileSync(generated, 'utf8')).toMatch(/^(?![\s\S]*<{7})[\s\S]*\? 1 : 4\n[\s\S]*# Mine\n$/);
 });
 
 test('a simulation can be cancelled from its notification', async () => {
