@@ -4,14 +4,16 @@ import { children, handlingTime, type Call, type Experiment, type Network, type 
 /** A timeout of more than this multiple of the time of its call leaves no work behind. */
 const LONG_TIMEOUT = 20;
 
-/** The bound of the requests at a step: a source or a pool, its users or connections, and the parallel calls of each. */
+/** Steps whose work can go on after their request. A fork ends with its quorum or its first failure, and the other branches go on. */
+const LEAVE_WORK: ReadonlySet<Step['do']> = new Set(['fork', 'spawn', 'publish']);
+
+/** The bound of the requests at a step: a source or a pool, and its users or connections. */
 interface Bound {
   readonly name: string;
   readonly count: number;
-  readonly width: number;
 }
 
-const UNBOUNDED: Bound = { name: '', count: Infinity, width: 1 };
+const UNBOUNDED: Bound = { name: '', count: Infinity };
 
 /** The most requests at once at a station or pool, by what bounds them. */
 type Crowd = Map<string, number>;
@@ -25,8 +27,7 @@ export function withoutUnreachedLimits(network: Network, experiment: Experiment)
   const search = new Search(network);
   sources.forEach(({ load, mix }, source) => {
     const count = load.type === 'closed' ? Math.ceil(load.count * (experiment.load[source] ?? 1)) : Infinity;
-    for (const body of mix.flatMap(({ flow }) => flows[flow]?.body ?? []))
-      search.visit(body, { name: `source ${source}`, count, width: 1 });
+    for (const body of mix.flatMap(({ flow }) => flows[flow]?.body ?? [])) search.visit(body, { name: `source ${source}`, count });
   });
   return {
     ...network,
@@ -58,12 +59,7 @@ class Search {
   visit(step: Step, bound: Bound): void {
     if (step.do === 'serve') count(this.atStations, step.station, bound);
     else if (step.do === 'call') this.call(step, bound);
-    else if (step.do === 'fork') {
-      // The slowest branches of a quorum are still at work afterwards.
-      const inside = step.need < step.branches.length ? UNBOUNDED : { ...bound, width: bound.width * step.branches.length };
-      for (const branch of new Set(step.branches)) this.visit(branch, inside);
-    } else if (step.do !== 'delay')
-      for (const child of children(step)) this.visit(child, step.do === 'spawn' || step.do === 'publish' ? UNBOUNDED : bound);
+    else for (const child of children(step)) this.visit(child, LEAVE_WORK.has(step.do) ? UNBOUNDED : bound);
   }
 
   private call(call: Call, bound: Bound): void {
@@ -72,13 +68,13 @@ class Search {
     const givesUp = hedgeAfter !== undefined || (timeout !== null && timeout < LONG_TIMEOUT * handlingTime(body, () => 0));
     const size = this.network.pools?.[pool ?? -1]?.size ?? Infinity;
     if (pool !== undefined) count(this.atPools, pool, hedgeAfter === undefined ? bound : UNBOUNDED);
-    const inside = size < bound.count * bound.width ? { name: `pool ${pool ?? -1}`, count: size, width: 1 } : bound;
+    const inside = size < bound.count ? { name: `pool ${pool ?? -1}`, count: size } : bound;
     this.visit(body, givesUp ? UNBOUNDED : inside);
     if (onFailure) this.visit(onFailure, bound);
   }
 }
 
-function count(crowds: Map<number, Crowd>, index: number, { name, count: callers, width }: Bound): void {
+function count(crowds: Map<number, Crowd>, index: number, { name, count: callers }: Bound): void {
   const crowd = crowds.get(index) ?? new Map<string, number>();
-  crowds.set(index, crowd.set(name, Math.max(crowd.get(name) ?? 0, callers * width)));
+  crowds.set(index, crowd.set(name, Math.max(crowd.get(name) ?? 0, callers)));
 }

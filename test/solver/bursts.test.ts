@@ -106,6 +106,13 @@ describe('limits that the callers cannot reach', () => {
     expect(await errorsOf(text)).toBeLessThan(1e-9);
   });
 
+  test('parallel calls that go on after a failed one do reach them', async () => {
+    const results = await solved(`users u { count: 2  think: 10ms } users v { rate: 2000/s } app_server a { time: 0ms  concurrency: 100 }
+      app_server b { time: 100ms  queue: 3 } app_server c { time: 1ms  queue: 0 }
+      flow f { u -> a  parallel { a -> c  a -> b } } flow g { v -> c } expect errors(b) < 1%`);
+    expect(results.expectations[0]?.passed).toBe(false);
+  });
+
   test('one more caller, parallel calls and calls that give up do reach them', async () => {
     const limited = 'app_server a { time: 0ms  concurrency: 100 } app_server b { time: 100ms  queue: 3 }';
     const errors = (users: number, calls: string): Promise<number> =>
