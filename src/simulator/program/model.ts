@@ -23,6 +23,8 @@ export interface Model {
   readonly canFail: boolean;
   /** By flow: number of requests that arrive nearly at once, at a start of a schedule. */
   readonly bursts: readonly number[];
+  /** By flow: true when only users who wait for their answers send its requests. Their queues cannot grow without limit. */
+  readonly closed: readonly boolean[];
   readonly streams: StreamTable;
   /** Apdex thresholds of the flows, followed by those of the owners. */
   readonly thresholds: readonly number[];
@@ -106,6 +108,9 @@ export function prepare(network: Network, experiment: Experiment, lookups: reado
         const share = source.mix.reduce((all, each) => (each.flow === flow ? all + each.share : all), 0);
         return share > 0 ? sum + share * burstOf(source) : sum;
       }, 0),
+    ),
+    closed: network.flows.map((_, flow) =>
+      network.sources.every(({ load, mix }) => load.type === 'closed' || mix.every((each) => each.flow !== flow)),
     ),
     streams,
     thresholds: [...network.flows.map((flow) => flow.apdexThreshold ?? DEFAULT_THRESHOLD), ...network.owners.map(() => DEFAULT_THRESHOLD)],

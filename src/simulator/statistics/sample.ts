@@ -157,16 +157,19 @@ function overlap({ at, end }: Interval, from: number, until: number): number {
 }
 
 /**
- * Number of requests that a start of a schedule may have left in progress at the end of the run. They are not late yet. Owners get as many
- * calls for each request of a flow as in the whole run.
+ * Number of requests in progress at the end of the run that are no sign of an overload: those of the last start of a schedule, and those of
+ * users who wait for their answers. Owners get as many calls for each request of a flow as in the whole run.
  */
-function lastBurst({ kernel, model }: Replication, row: number): number {
-  const own = model.bursts[row];
-  if (own !== undefined) return own;
-  const all = model.bursts.reduce((sum, each) => sum + each, 0);
+function notLate({ kernel, model, before }: Replication, row: number): number {
+  const ofFlow = (flow: number): number =>
+    model.closed[flow] === true ? Math.max(0, kernel.outcome(flow, INSIDE) - (before[flow] ?? 0)) : (model.bursts[flow] ?? 0);
+  if (row < model.bursts.length) return ofFlow(row);
+  const all = model.bursts.reduce((sum, _, flow) => sum + ofFlow(flow), 0);
   if (all === 0) return 0;
   const arrivals = model.bursts.reduce((sum, _, flow) => sum + kernel.outcome(flow, ARRIVALS), 0);
-  return arrivals > 0 ? (all * kernel.outcome(row, ARRIVALS)) / arrivals : 0;
+  const calls = arrivals > 0 ? kernel.outcome(row, ARRIVALS) / arrivals : 0;
+  // All waiting users can be at one owner, however rarely they call it.
+  return all * (model.closed.includes(true) ? Math.max(1, calls) : calls);
 }
 
 function callSample(replication: Replication, row: number, seconds: number): CallSample {
@@ -176,7 +179,7 @@ function callSample(replication: Replication, row: number, seconds: number): Cal
   const answered = get(ANSWERED);
   const failed = CAUSES.map((_, cause) => get(FAILED + cause));
   const ended = answered + failed.reduce((sum, each) => sum + each, 0);
-  const grown = Math.max(0, get(INSIDE) - (before[row] ?? 0) - lastBurst(replication, row));
+  const grown = Math.max(0, get(INSIDE) - (before[row] ?? 0) - notLate(replication, row));
   const all = ended + (grown > BACKLOG_RATIO * arrivals && grown > 100 ? Math.max(0, Math.min(grown, arrivals - ended)) : 0);
   const ratio = (part: number): number | null => (all > 0 ? part / all : null);
   return {
