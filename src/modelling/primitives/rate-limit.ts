@@ -1,6 +1,6 @@
 import type { Architecture } from '../../model/index.js';
 import type { Estimate, Limiter, Step } from '../../network/index.js';
-import type { Measured, NetworkBuilder } from '../behaviour.js';
+import type { Measured, NetworkBuilder, View } from '../behaviour.js';
 import { known, unknown } from '../metrics/estimate.js';
 import { viewsOf } from '../view.js';
 
@@ -42,14 +42,27 @@ export function limitedShare(hasLimit: boolean, measured: Measured): Estimate {
 const SMALL_LIMIT = 50;
 
 /**
- * A rate limit for each client, as text, that ordinary clients do not reach: at least twice what one of them sends on average. `rate` is
+ * A rate limit for each client, as text, that ordinary clients do not reach: at least twice what one of them sends at the peak of the load. `rate` is
  * the mean load of a client at the component, when it is known.
  */
 export function clientLimitFor(architecture: Architecture, rate = 0): string {
-  const average = Math.max(rate, ...viewsOf(architecture, 'users').map((users) => (users.rate ?? 0) / Math.max(1, users.clients)));
+  const average = Math.max(
+    rate,
+    ...viewsOf(architecture, 'users').map((users) => (peakOf(users, architecture) * (users.rate ?? 0)) / Math.max(1, users.clients)),
+  );
   let limit = SMALL_LIMIT;
   while (limit < 2 * average) limit *= 2;
   return `${limit}/s per client`;
+}
+
+/** Highest multiple of their rate that users send, by their shape and in scenarios. */
+function peakOf({ id, shape }: View<'users'>, { scenarios }: Architecture): number {
+  const surges = scenarios.flatMap(({ events }) => events.filter(({ fault, target }) => fault === 'surge' && target.component === id));
+  const loads = scenarios.flatMap(({ load }) => load.filter(({ users }) => users === id));
+  const surge = Math.max(1, ...surges.map(({ amount }) => amount ?? 1)) * Math.max(1, ...loads.map(({ factor }) => factor));
+  if (shape === 'flat') return surge;
+  if (shape.call === 'diurnal') return (surge * 2 * Math.max(1, shape.ratio)) / (Math.max(1, shape.ratio) + 1);
+  return surge * Math.max(1, ...(shape.call === 'steps' ? shape.factors : [shape.to]));
 }
 
 /** Rounds a rate up to two significant digits, and at least to 1. */
