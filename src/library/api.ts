@@ -71,6 +71,8 @@ export interface Metric {
   readonly ignores?: string;
   /** Ratio by which a solved value may be too low, where the solver knows that better than its accuracy says. Absent otherwise. */
   readonly margin?: number;
+  /** Limits of a solved value that hold whatever the solver ignores. Absent where they say no more than the value. */
+  readonly bounds?: { readonly low?: number; readonly high?: number };
 }
 
 export interface Expectation {

@@ -37,3 +37,22 @@ export function backlogShare(partitioning: Partitioning, members: number, work: 
   if (members === 0) return 1;
   return consumerShares(partitioning, members).reduce((sum, { count, share }) => sum + count * Math.max(0, share - 1 / work), 0);
 }
+
+/** Largest ratio of failed attempts. With more, a message that is repeated without limit would take for ever. */
+const MAX_FAILURES = 1 - 1e-6;
+
+/** Mean number of attempts at a message when each fails with a probability. */
+export function attemptsOf({ delivery, attempts }: Pick<ConsumerGroup, 'delivery' | 'attempts'>, failures: number): number {
+  const failing = Math.min(MAX_FAILURES, failures);
+  return delivery === 'at_most_once' ? 1 : (1 - failing ** (attempts ?? Infinity)) / (1 - failing);
+}
+
+/** Mean seconds for which a message holds its consumer: its attempts of some seconds each, and the pauses between them. */
+export function timeWithAttempts(
+  group: Pick<ConsumerGroup, 'delivery' | 'attempts' | 'retryAfter'>,
+  seconds: number,
+  failures: number,
+): number {
+  const attempts = attemptsOf(group, failures);
+  return attempts * seconds + (attempts - 1) * group.retryAfter;
+}

@@ -37,6 +37,12 @@ export interface Measurements {
  */
 export type Accuracy = 'exact' | 'close' | 'fair' | 'rough' | 'simulated';
 
+/** The lowest and the highest possible value. An end without a limit is absent. */
+export interface Bounds {
+  readonly low?: number;
+  readonly high?: number;
+}
+
 export interface Estimate {
   /** Null when the value is not defined (no data, no steady state). Infinity when it grows without limit. */
   readonly value: number | null;
@@ -49,6 +55,8 @@ export interface Estimate {
   readonly ignores?: string;
   /** Ratio by which a solved value may be too low, where the solver knows that better than its accuracy says. Absent otherwise. */
   readonly margin?: number;
+  /** Limits of a solved value that hold whatever the solver ignores. Absent where they say no more than the value. */
+  readonly bounds?: Bounds;
   /** The known part of a cost whose value is null, because a price is missing. */
   readonly atLeast?: number;
 }
@@ -231,6 +239,7 @@ export interface RunFacts {
 export const RECURRING_STORMS = 'recurring storms of repeated calls';
 /** Starts of the names of other ignored features that expectations treat in their own way. */
 export const OPENING_BREAKER = 'that failures can open the circuit breaker';
+export const CRITICAL_LOAD = 'how near the load is to the capacity of the servers';
 export const CRITICAL_POOL = 'how near the load is to the capacity of the threads, connections or locks';
 export const BOUNDED_OVERLOAD = 'that an overload ends in rejections at the limit of';
 export const ABANDONED_CALLS = 'calls that give up while they wait for a free thread, connection or lock';

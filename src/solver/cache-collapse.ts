@@ -1,7 +1,6 @@
 // A cache whose source cannot serve all lookups can have two states. A long queue at the source keeps values out of the cache, and the
 // further misses keep the queue long (Bronson et al., "Metastable failures in distributed systems", HotOS 2021).
 import { awaitedDemand, CAUSES, storeState, type Network, type Store } from '../network/index.js';
-import { timeVariation } from './mean-time.js';
 import { programFacts } from './program.js';
 import { waitProbability } from './stations/waiting.js';
 import type { Traffic } from './traffic.js';
@@ -48,6 +47,7 @@ function overloadedByPeak(network: Network, traffic: Traffic, store: Store, inde
     const time = (storeLoads.loadTime(index) ?? 0) + (PEAK * meanWait) / waitProbability(wait, utilisation) / (store.represents ?? 1);
     // Each miss while a value is loaded is one of the lookups of that time.
     if ((1 - hitRatio) * rate * time < spare) return [];
-    return hitRatio - storeState(store, rate, changes[index], { time, variation: timeVariation(load) }).hitRatio > spare ? [at] : [];
+    // Loads in a long queue end in order, like loads of a constant time.
+    return hitRatio - storeState(store, rate, changes[index], { time, variation: 0 }).hitRatio > spare ? [at] : [];
   });
 }

@@ -81,10 +81,13 @@ export class Outcomes {
   private readonly cache = new Map<Call, CallOutcome>();
   /** True when every known call succeeds at once. The outcomes then do not depend on the routes of the requests. */
   allSucceed = true;
+  /** Set from outside while no station, limit or timeout lets a request fail, which spares all outcomes. Clearing the cache resets it. */
+  cannotFail = false;
 
   constructor(private readonly state: State) {}
 
   of(step: Step): Outcome {
+    if (this.cannotFail) return SUCCESS;
     switch (step.do) {
       case 'sequence':
         return this.ofSequence(step.steps);
@@ -210,6 +213,7 @@ export class Outcomes {
   }
 
   ofCall(call: Call): CallOutcome {
+    if (this.cannotFail) return IMMEDIATE_SUCCESS;
     let called = this.cache.get(call);
     if (!called) {
       this.cache.set(call, (called = this.computeCall(call)));
@@ -321,6 +325,7 @@ export class Outcomes {
   clearCache(): void {
     this.cache.clear();
     this.allSucceed = true;
+    this.cannotFail = false;
   }
 }
 

@@ -1,4 +1,13 @@
-import type { Network, Station, Step } from '../network/index.js';
+import {
+  attemptsOf,
+  backlogShare,
+  timeWithAttempts,
+  type ConsumerGroup,
+  type Log,
+  type Network,
+  type Station,
+  type Step,
+} from '../network/index.js';
 import { meanTime, type State } from './mean-time.js';
 import { erlangC } from './stations/erlang.js';
 import type { Offered, Served } from './stations/offered-load.js';
@@ -6,7 +15,14 @@ import { waitProbability } from './stations/waiting.js';
 
 /** The consumers of a group of a log. Each takes its next message after it has finished the last one. */
 interface Group {
+  readonly log: Log;
+  readonly settings: ConsumerGroup;
   readonly activeConsumers: number;
+  /** Mean number of attempts at a message. */
+  attempts: number;
+  /** Part of the way to a new ratio that a round takes, and the sign of the last change. */
+  step: number;
+  direction: number;
   /** Ratio of the messages that the consumers can handle. */
   share: number;
   /** Messages per second by their handling. */
@@ -25,6 +41,10 @@ interface Load extends State {
   readonly offered: readonly Offered[];
 }
 
+/** Longest step towards a new ratio of handled messages, and the further attempts at a message from which steps adapt. */
+const MAX_STEP = 0.5;
+const RARE_ATTEMPTS = 1e-3;
+
 /** Smallest relative reduction of a wait that is applied. */
 const MIN_CHANGE = 0.1;
 
@@ -39,8 +59,11 @@ export class Consumers {
   private current: Group | null = null;
 
   constructor({ logs = [] }: Network) {
-    this.groups = logs.map(({ groups, partitions }) =>
-      groups.map(({ consumers }): Group => ({ activeConsumers: Math.min(consumers, partitions), share: 1, deliveries: [] })),
+    this.groups = logs.map((log) =>
+      log.groups.map((settings): Group => {
+        const activeConsumers = Math.min(settings.consumers, log.partitions);
+        return { log, settings, activeConsumers, attempts: 1, step: MAX_STEP, direction: 0, share: 1, deliveries: [] };
+      }),
     );
   }
 
@@ -56,12 +79,12 @@ export class Consumers {
     for (const group of this.groups.flat()) group.deliveries.length = 0;
   }
 
-  /** Walks the handling of messages at a rate per second. `log` is null for work in the background. */
-  withConsumers(log: number | null, group: number, body: Step, rate: number, walk: (share: number) => void): void {
+  /** Walks the handling of messages at a rate per second. `log` is null for work in the background. `walk` gets the attempts for each message. */
+  withConsumers(log: number | null, group: number, body: Step, rate: number, walk: (attempts: number) => void): void {
     const before = this.current;
     this.current = log === null ? null : (this.groups[log]?.[group] ?? null);
     this.current?.deliveries.push({ body, rate });
-    walk(this.current?.share ?? 1);
+    walk(this.current ? this.current.share * this.current.attempts : 1);
     this.current = before;
   }
 
@@ -90,11 +113,25 @@ export class Consumers {
       for (const group of callers.groups) spareRatios.set(group, Math.min(spareRatios.get(group) ?? Infinity, left));
     });
     for (const group of this.groups.flat()) {
-      const busy = group.deliveries.reduce((sum, { body, rate }) => sum + rate * meanTime(traffic, body), 0);
+      const { log, settings, deliveries } = group;
+      const sum = (read: (body: Step, failures: number) => number): number =>
+        deliveries.reduce((all, { body, rate }) => all + rate * read(body, failuresOf(body, traffic)), 0);
+      const [rate, busy] = [sum(() => 1), sum((body, failures) => timeWithAttempts(settings, meanTime(traffic, body), failures))];
+      const attempts = rate > 0 ? sum((_, failures) => attemptsOf(settings, failures)) / rate : 1;
       const spareRatio = Math.min(1, group.share * (spareRatios.get(group) ?? Infinity));
-      const consumerRatio = Number.isFinite(busy) && busy > 0 ? group.activeConsumers / busy : 1;
-      // The handling time depends on the number of handled messages. Half steps damp the oscillation.
-      const next = consumerRatio < spareRatio * (1 - 1e-9) ? (consumerRatio + group.share) / 2 : spareRatio;
+      const consumerRatio = Number.isFinite(busy) && busy > 0 ? 1 - backlogShare(log, settings.consumers, busy) : 1;
+      const wanted = Math.min(consumerRatio, spareRatio);
+      const isDamped = consumerRatio < spareRatio * (1 - 1e-9) || attempts > 1 + RARE_ATTEMPTS || group.step < MAX_STEP;
+      // The handling time depends on the number of handled messages, and steeply so at a limit. Shorter steps damp the oscillation.
+      const direction = Math.sign(wanted * attempts - group.share * group.attempts);
+      if (attempts > 1 + RARE_ATTEMPTS || group.step < MAX_STEP)
+        group.step = direction * group.direction < 0 ? group.step / 2 : Math.min(MAX_STEP, group.step * 1.2);
+      group.direction = direction;
+      const step = isDamped ? group.step : 1;
+      const next = group.share + step * (wanted - group.share);
+      const tries = group.share * group.attempts + step * (wanted * attempts - group.share * group.attempts);
+      change = Math.max(change, Math.abs(tries - group.share * group.attempts));
+      group.attempts = next > 0 ? tries / next : 1;
       change = Math.max(change, Math.abs(next - group.share));
       group.share = next;
     }
@@ -130,6 +167,12 @@ export class Consumers {
       method: `M/M/c with at most ${members} consumers`,
     };
   }
+}
+
+/** Ratio of the attempts that fail. Those that wait for ever are not repeated. */
+function failuresOf(body: Step, { outcomes }: State): number {
+  const { ok, unserved } = outcomes.of(body);
+  return Math.max(0, 1 - ok - unserved);
 }
 
 /** Returns true when consumers call the station and other callers leave them capacity. */

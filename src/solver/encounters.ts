@@ -1,5 +1,5 @@
 import { handlingTime, mean, type Experiment, type Network, type Step, type StoreState } from '../network/index.js';
-import { burstOf } from './stations/arrivals.js';
+import { burstOf, commonStation } from './stations/arrivals.js';
 import type { Arrivers } from './stations/disciplines.js';
 import type { Offered } from './stations/offered-load.js';
 import type { Batch } from './stations/dispersion.js';
@@ -24,6 +24,8 @@ export class Encounters implements Arrivers {
   private repeated: Step | null = null;
   /** By station, the last flow that has started background work at it. Flows are counted over all rounds. */
   private readonly backgrounds: Int32Array;
+  /** The batch that is being split among choices, and the station to which they all lead. */
+  private split: { readonly station: number; readonly batch: Batch } | null = null;
   private flow = 0;
   private isBackground = false;
   /** By source, whether it sends bursts at regular intervals, and the number of its users who wait for answers. Infinity when it is open. */
@@ -44,6 +46,12 @@ export class Encounters implements Arrivers {
     );
   }
 
+  /** Number of the users who send some streams one request at a time. Infinity with an open source, or with parallel calls. */
+  usersOf(streams: readonly Stream[]): number {
+    if (streams.some(({ batch }) => batch !== null)) return Infinity;
+    return [...new Set(streams.map(({ pattern }) => pattern.source))].reduce((sum, source) => sum + (this.users[source] ?? Infinity), 0);
+  }
+
   startFlow(): void {
     this.flow++;
   }
@@ -55,6 +63,23 @@ export class Encounters implements Arrivers {
     const left = walk();
     this.repeated = outer;
     return left;
+  }
+
+  /** Adds the load of choices that all lead to one station. A batch is split among them, and whole again at that station. */
+  choosing(step: Extract<Step, { do: 'choose' }>, { batch }: Stream, walk: () => Stream[]): Stream[] {
+    const station = batch && commonStation(step);
+    if (!batch || station === null) return walk();
+    const outer = this.split;
+    const share = step.choices.reduce((sum, { probability }) => sum + probability, 0);
+    this.split = outer?.station === station ? outer : { station, batch: { ...batch, size: 1 + (batch.size - 1) * share } };
+    const left = walk();
+    this.split = outer;
+    return left;
+  }
+
+  /** A stream with the batch in which it reaches a station. */
+  at(station: number, stream: Stream): Stream {
+    return this.split?.station === station ? { ...stream, batch: this.split.batch } : stream;
   }
 
   /** The requests of a stream that come soon after each other, with their repetitions. Null for single requests. */
@@ -93,11 +118,16 @@ export class Encounters implements Arrivers {
   }
 
   /** Adds the encounters of a stream to the load of its station. */
-  add(step: Extract<Step, { do: 'serve' }>, { rate, rounds, pattern }: Stream, isBatched: boolean, offered: Offered): void {
+  add(
+    step: Extract<Step, { do: 'serve' }>,
+    { rate, rounds, pattern }: Stream,
+    arrival: 'alone' | 'batch' | 'burst',
+    offered: Offered,
+  ): void {
     const { station } = step;
-    if (isBatched) this.batched.add(step);
+    if (arrival !== 'alone') this.batched.add(step);
     else if (this.batched.size > 0) this.batched.delete(step);
-    if (isBatched && this.periodic[pattern.source]) offered.isPeriodic = true;
+    if (arrival === 'burst') offered.isPeriodic = true;
     else if (this.hasPeriodic) offered.users += this.users[pattern.source] ?? Infinity;
     if (this.isBackground) this.leaveWork(station);
     else if (this.backgrounds[station] === this.flow) offered.trailing += rate;

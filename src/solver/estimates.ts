@@ -38,6 +38,8 @@ export interface Summary {
   /** Seconds. A percentile is null beyond the range of the lattice. */
   readonly mean: number;
   readonly percentiles: Percentiles;
+  /** True when the median lies in a gap, so that chance decides on which side of it the median of a sample lies. */
+  readonly hasGap: boolean;
   /** Probabilities of a time within the Apdex threshold, and of one between the threshold and four times as long. */
   readonly satisfied: number;
   readonly tolerated: number;
@@ -47,6 +49,7 @@ const NEVER: Summary = {
   mass: 0,
   mean: 0,
   percentiles: { p50: null, p90: null, p95: null, p99: null, p999: null },
+  hasGap: false,
   satisfied: 0,
   tolerated: 0,
 };
@@ -54,17 +57,19 @@ const NEVER: Summary = {
 export function summary(curve: Curve | null, threshold: number): Summary {
   if (!curve || curve.mass < 1e-9) return NEVER;
   const { mass, mean } = curve;
+  const inGap = curve.medianInGap();
   const satisfied = mass - curve.beyond(threshold);
   return {
     mass,
     mean,
     percentiles: {
-      p50: curve.quantile(0.5),
+      p50: inGap ?? curve.quantile(0.5),
       p90: curve.quantile(0.9),
       p95: curve.quantile(0.95),
       p99: curve.quantile(0.99),
       p999: curve.quantile(0.999),
     },
+    hasGap: inGap !== null,
     satisfied,
     tolerated: mass - curve.beyond(4 * threshold) - satisfied,
   };
@@ -99,7 +104,7 @@ const FEW_QUEUES = 1.2;
 
 /** Mean and percentiles of the answered calls, and the Apdex as a ratio of the arrivals. */
 export function latencyOf(
-  { mass, mean, percentiles, satisfied, tolerated }: Summary,
+  { mass, mean, percentiles, hasGap, satisfied, tolerated }: Summary,
   { quality, queues }: Pick<LatencyDistribution, 'quality' | 'queues'>,
   method: string,
 ): { readonly latency: LatencyMeasure; readonly apdex: Estimate } {
@@ -121,7 +126,7 @@ export function latencyOf(
   return {
     latency: {
       mean: withMargin(mean, meanError(quality, queues), method),
-      p50: percentile(percentiles.p50, body),
+      p50: percentile(percentiles.p50, hasGap ? errorOf('rough') : body),
       p90: percentile(percentiles.p90, body),
       p95: percentile(percentiles.p95),
       p99: percentile(percentiles.p99),

@@ -15,6 +15,8 @@ export function ignoredInBatches(station: Station | undefined, offered: Offered,
   const among = (others: number): number => (slowdown ? slowdownOf(slowdown, Math.min(servers, 1 + others / replicas)) : 1);
   if (among(work + batchAhead / rate) > SLOWER * among(work)) return `that requests which reach ${owner} together slow each other down`;
   const bursts = services.filter(({ stream }) => stream.batch && periodic[stream.pattern.source]);
+  if ((station.discipline ?? 'fifo') !== 'fifo' && bursts.some(({ isBatched }) => isBatched))
+    return `how the bursts of a schedule share ${owner} with other requests`;
   if (router?.policy === 'ip_hash' && replicas > 1 && bursts.some(({ isRouted }) => isRouted))
     return `that the bursts of a schedule reach a single replica of ${owner}`;
   if (new Set(bursts.map(({ stream }) => stream.pattern.source)).size > 1)

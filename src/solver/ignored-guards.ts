@@ -5,6 +5,7 @@ import {
   children,
   BOUNDED_OVERLOAD,
   BY_CODEL,
+  CRITICAL_LOAD,
   CRITICAL_POOL,
   OPENING_BREAKER,
   RECURRING_STORMS,
@@ -12,6 +13,7 @@ import {
   type Call,
   type Network,
   type Source,
+  type Station,
   type Step,
   type Store,
   type StoreState,
@@ -21,7 +23,8 @@ import { ignoredInBatches } from './ignored-bursts.js';
 import { errorOf } from './latency-distribution.js';
 import type { State } from './mean-time.js';
 import { FREE, poolWaitOf, type PoolWait } from './stations/pool-wait.js';
-import type { Offered } from './stations/offered-load.js';
+import { isLimitedByPool } from './stations/pooled-waits.js';
+import type { Offered, Served } from './stations/offered-load.js';
 import { NOTHING, programFacts } from './program.js';
 import { isIgnored, NOTHING_SHED } from './stations/shedder.js';
 import type { Admission } from './admission.js';
@@ -76,6 +79,8 @@ export class IgnoredGuards {
           ? ignoredInBatches(network.stations[index], offered, traffic.arrivers)
           : null;
       if (feature !== null) this.unknownLoads.set(index, feature);
+      else if (mayBeOverloaded(network.stations[index], offered, traffic.stations[index], network))
+        this.unknownLoads.set(index, `${CRITICAL_LOAD} of ${network.stations[index]?.owner ?? ''}`);
     });
     this.hasIgnoredGuards =
       this.unknownLoads.size > 0 ||
@@ -91,6 +96,20 @@ export class IgnoredGuards {
     if (this.hasOverloadAndPools())
       for (const step of network.flows.flatMap(({ body }) => programFacts(body).guarded))
         if (step.do === 'call' && step.pool !== undefined && this.isStuck(step)) this.blockedPools.add(step.pool);
+    if (this.hasIgnoredGuards) this.findFallbackLoads();
+  }
+
+  /** A fallback gets the calls that an ignored feature lets fail. */
+  private findFallbackLoads(): void {
+    for (const call of this.network.flows.flatMap(({ body }) => programFacts(body).calls)) {
+      const feature = call.onFailure && this.mainFeature(call);
+      if (!call.onFailure || feature === null) continue;
+      // The fallback may get more, so the name must not start like that of a feature that only lowers a load.
+      for (const station of awaitedDemand(call.onFailure, () => 0.5).keys())
+        if (!this.unknownLoads.has(station))
+          this.unknownLoads.set(station, `how many calls to ${this.network.owners[call.owner] ?? ''} fail and reach their fallback`);
+      this.cached.clear();
+    }
   }
 
   private hasOverloadAndPools(): boolean {
@@ -313,6 +332,21 @@ export class IgnoredGuards {
     const ratio = budget === undefined ? undefined : this.network.retryBudgets?.[budget]?.ratio;
     return ratio !== undefined && tries - 1 > RARE_FAILURES * ratio;
   }
+}
+
+/** Largest ratio by which a rate counts as too low. */
+const MAX_RATE_ERROR = 0.05;
+
+/** Returns true when an unlimited queue is stable, and would not be with a rate within the error of its own. */
+function mayBeOverloaded(
+  station: Station | undefined,
+  { error, services }: Offered,
+  served: Served | undefined,
+  { sources }: Network,
+): boolean {
+  if (!served || served.utilisation * (1 + Math.min(MAX_RATE_ERROR, error / 2)) <= 1 || served.unserved > 0) return false;
+  const isOpen = services.every(({ stream: { pattern } }) => sources[pattern.source]?.load.type === 'open' && pattern.limit === Infinity);
+  return station?.capacity === null && isOpen && !isLimitedByPool(served);
 }
 
 /** Returns true when a visible ratio of the requests waits while another one loads the same value. The solver takes that wait as the whole load. */

@@ -1,7 +1,7 @@
 import { awaitedDemand, type Call, type Distribution, type Network, type Step } from '../network/index.js';
 import { constant, keep, mixture, scaled, convolve, type TimeDistribution } from './distributions/time-distribution.js';
 import type { Lattice } from './distributions/lattice.js';
-import { firstStation, firstStations, isDelay, timeLimitOf } from './stations/arrivals.js';
+import { isDelay, timeLimitOf } from './stations/arrivals.js';
 import { sharedTimes, waitsOf } from './stations/disciplines.js';
 import { noLoad, type Offered, type Served, type Waits } from './stations/offered-load.js';
 import { FREE, poolWaitOf } from './stations/pool-wait.js';
@@ -19,6 +19,8 @@ import {
   type Quality,
   type LatencyDistribution,
 } from './latency-distribution.js';
+import { groupsOf, type Group } from './parallel-calls.js';
+import { groupLatency } from './group-latency.js';
 import { LatencySums } from './latency-sums.js';
 import type { Traffic } from './traffic.js';
 import { toTimeDistribution, truncate } from './distributions/transforms.js';
@@ -100,43 +102,26 @@ export class Latencies {
     }
   }
 
-  /**
-   * Branches of a fork. Those that visit the same station first become one when all must succeed: they end when the last of them has waited,
-   * and then as many as there are servers are still in service.
-   */
+  /** Branches of a fork. Those that visit the same station first become one when all must succeed. */
   private branches({ branches, need }: Extract<Step, { do: 'fork' }>): readonly Branch[] {
-    const apart = (steps: readonly Step[]): Branch[] => steps.map((step) => ({ step, latency: this.of(step) }));
-    const together = firstStations(branches);
-    if (need < branches.length || !branches.some((branch) => (together.get(branch) ?? 1) > 1)) return apart(branches);
-    const groups = new Map<number, Step[]>();
-    const single: Step[] = [];
-    for (const branch of branches) {
-      const station = firstStation(branch) ?? -1;
-      if (!this.stations[station]?.waitsByRequest?.batches) single.push(branch);
-      else groups.set(station, [...(groups.get(station) ?? []), branch]);
-    }
-    return [...apart(single), ...[...groups].map(([station, steps]) => this.together(station, steps))];
+    if (need < branches.length || this.traffic.arrivers.batched.size === 0)
+      return branches.map((step) => ({ step, latency: this.of(step) }));
+    const { groups, others } = groupsOf(branches, (station) => this.stations[station]?.waitsByRequest?.batches);
+    return [...others.map((step) => ({ step, latency: this.of(step) })), ...groups.map((group) => this.together(group))];
   }
 
   /** Branches that visit the same station together, as one branch. */
-  private together(station: number, steps: readonly Step[]): Branch {
-    const [first] = steps;
-    const served = this.stations[station];
-    const offered = this.traffic.offered[station];
-    const last = served?.waitsByRequest?.batches?.last;
-    const { replicas = 1, servers = 1 } = this.network.stations[station] ?? {};
-    if (!first || !served || !offered || !last)
-      return { step: { do: 'fork', branches: steps, need: steps.length }, latency: this.sums.zero };
+  private together(group: Group): Branch {
+    const { station, steps } = group;
     const withoutWait = this.withoutWaitAt(station);
-    const ends = steps.map((step) => ({ step, latency: withoutWait.of(step) }));
-    // The slowest ones decide, and all are served in any order.
-    const inService = ends
-      .sort((a, b) => (b.latency.ok?.mean ?? 0) - (a.latency.ok?.mean ?? 0))
-      .slice(0, Math.max(1, Math.min(steps.length, replicas * servers)));
-    const joined = joinLatencies(this.lattice, this.network, this.traffic, inService, inService.length);
-    const wait = waitDistribution(this.lattice, last, noLoad(), (each) => this.time(each));
-    const quality = { mean: waitError('mean', served, offered), tail: waitError('tail', served, offered) };
-    const whole = this.sums.after({ ok: wait, failed: null, quality, queues: 1, isUnbounded: false }, joined);
+    const whole = groupLatency(group, {
+      lattice: this.lattice,
+      network: this.network,
+      traffic: this.traffic,
+      served: this.stations[station],
+      time: (distribution) => this.time(distribution),
+      withoutWait: (step) => withoutWait.of(step),
+    });
     const limit = Math.max(...steps.map(timeLimitOf));
     const latency =
       limit < Infinity
@@ -191,11 +176,14 @@ export class Latencies {
       part && scaled(dist ? convolve(this.lattice, dist, part) : part, 1 - loss);
     // The wait depends on the whole time of the calls, and on its distribution.
     const error = withError(EXACT, 2 * errorOf(accuracy));
+    const blend = new QualityBlend().with(1, dist, error).with(1, body.ok, body.quality).quality;
+    // Rejections cut the longest queues.
+    const cut = body.queues > 0 ? Math.min(errorOf('close') * 2, Math.sqrt(loss)) : 0;
     return {
       ...body,
       ok: after(body.ok),
       failed: this.sums.combine(after(body.failed), loss > 0 ? constant(0, loss) : null),
-      quality: new QualityBlend().with(1, dist, error).with(1, body.ok, body.quality).quality,
+      quality: { mean: blend.mean, tail: blend.tail + cut },
       queues: body.queues + (dist ? 1 : 0),
     };
   }
@@ -215,7 +203,10 @@ export class Latencies {
     const offered = this.traffic.offered[station];
     if (!served || !offered) return this.sums.zero;
     if (served.wait.type === 'endless') {
-      return { ok: null, failed: null, quality: EXACT, queues: 1, isUnbounded: true };
+      const { calm } = served;
+      const wait = calm && this.computeWait(station, calm, offered, false);
+      const ok = calm ? scaled(wait ? convolve(this.lattice, wait, this.time(time)) : this.time(time), calm.ratio) : null;
+      return { ok, failed: null, quality: calm ? withError(EXACT, errorOf('rough')) : EXACT, queues: 1, isUnbounded: true };
     }
     const service = this.time(time);
     const waits = waitsOf(served, step, this.traffic.arrivers);
@@ -230,7 +221,7 @@ export class Latencies {
     const share = slowed ? 1 : dist && waits.meanWait > 0 ? waits.meanWait / (waits.meanWait + service.mean) : 0;
     const unseen = unseenWait(served, offered, this.network.stations[station]?.servers ?? 1);
     const quality: Quality = {
-      mean: unseen + waitError('mean', served, offered) * share,
+      mean: unseen + (waitError('mean', served, offered) + revisitError(offered) / 3) * share,
       tail:
         2 * unseen +
         revisitError(offered) * share +

@@ -1,11 +1,12 @@
-import { memoiseByObject } from '../model/index.js';
-import { CAUSES, joinTime, mean, variance, type Call, type Step, type StoreState } from '../network/index.js';
-import { firstStation, firstStations } from './stations/arrivals.js';
+import { CAUSES, joinTime, mean, type Call, type Step, type StoreState } from '../network/index.js';
+import { groupsOf, timeOfGroup } from './parallel-calls.js';
+import { waitVariance } from './stations/waiting.js';
 import { waitsOf, type Arrivers } from './stations/disciplines.js';
 import type { Outcomes } from './call-outcomes.js';
+import { fixedTime, momentsOf } from './step-moments.js';
 import { SUCCESS } from './step-outcome.js';
 import { poolWaitOf, type PoolWait } from './stations/pool-wait.js';
-import type { BatchWaits, Served } from './stations/offered-load.js';
+import type { Served } from './stations/offered-load.js';
 
 /** The solved state that times are computed from. */
 export interface State {
@@ -102,6 +103,8 @@ function rejectedRatio({ outcomes }: State, fork: Extract<Step, { do: 'fork' }>)
 interface BranchTime {
   readonly time: number;
   readonly fixed: number;
+  /** Squared coefficient of variation where it is above 1. The slowest of such branches is slower than that of exponential ones. */
+  readonly scv: number;
 }
 
 /** Mean time until a number of branches have ended. Only their variable parts make the slowest one slower than its mean. */
@@ -112,72 +115,45 @@ function forkTime(branches: readonly BranchTime[], need: number): number {
   const beyond = branches.map(({ time, fixed }) =>
     fixed >= start ? time - start : time > fixed ? (time - fixed) * Math.exp((fixed - start) / (time - fixed)) : 0,
   );
-  return start + joinTime(beyond, need);
+  const time = start + joinTime(beyond, need);
+  if (need < branches.length || branches.every(({ scv }) => scv <= 1) || !(time < Infinity)) return time;
+  const longest = Math.max(...branches.map((branch) => branch.time));
+  const squares = branches.reduce((sum, branch) => sum + branch.time ** 2, 0);
+  const scv = branches.reduce((sum, branch) => sum + branch.scv * branch.time ** 2, 0) / squares;
+  // The power was fitted to the maximum of 2 to 8 equal hyperexponential and lognormal times.
+  return longest + (time - longest) * scv ** (0.45 * Math.max(0.35, 1 - (1.3 * longest ** 2) / squares));
 }
 
 /** Times of the branches of a fork. Branches that wait for each other at a station count as one, which ends with the last of them. */
 function branchTimes(traffic: State, { branches, need }: Extract<Step, { do: 'fork' }>): BranchTime[] {
   const timeOf = (branch: Step, wait = 0): BranchTime => {
     const time = Math.max(0, meanTime(traffic, branch) - wait);
-    return { time, fixed: Math.min(time, fixedTime(branch)) };
+    const { time: own, spread } = momentsOf(branch);
+    const scv = spread > own ** 2 && own <= time ? 1 + Math.min(MAX_SCV, (spread - own ** 2) / time ** 2) : 1;
+    return { time, fixed: Math.min(time, fixedTime(branch)), scv };
   };
   if (need < branches.length || traffic.arrivers.batched.size === 0) return branches.map((branch) => timeOf(branch));
-  const times: BranchTime[] = [];
-  const groups = new Map<BatchWaits, BranchTime[]>();
-  for (const branch of branches) {
-    const waits = (firstStations(branches).get(branch) ?? 1) > 1 && traffic.stations[firstStation(branch) ?? -1]?.waitsByRequest?.batches;
-    if (!waits) times.push(timeOf(branch));
-    else groups.set(waits, [...(groups.get(waits) ?? []), timeOf(branch, waits.batched.meanWait)]);
-  }
-  for (const [{ last, servers }, rests] of groups) {
-    const inService = rests.sort((a, b) => b.time - a.time).slice(0, servers);
-    times.push({ time: last.meanWait + forkTime(inService, inService.length), fixed: Math.max(...inService.map(({ fixed }) => fixed)) });
+  const { groups, others } = groupsOf(branches, (station) => traffic.stations[station]?.waitsByRequest?.batches);
+  const times = others.map((branch) => timeOf(branch));
+  for (const group of groups) {
+    const batches = traffic.stations[group.station]?.waitsByRequest?.batches;
+    if (!batches) continue;
+    const { machines, need: needed, waits, inService } = timeOfGroup(group, batches);
+    const rests = group.visits.map(({ single }) => timeOf(single, batches.batched.meanWait));
+    const served = rests.sort((a, b) => b.time - a.time).slice(0, inService);
+    const [rest, fixed] = [forkTime(served, served.length), Math.max(...served.map((branch) => branch.fixed))];
+    const time = waits.reduce((sum, { meanWait }) => sum + meanWait, rest);
+    // The machines have about half of the variance of their waits for other requests in common.
+    const spread = waits.reduce((sum, wait, at) => sum + waitVariance(wait, 1) * (at === 0 ? 0.5 : 1), (rest - fixed) ** 2);
+    const each = { time, fixed: Math.max(0, time - Math.sqrt(spread)), scv: 1 };
+    times.push({
+      time: machines > 1 && time < Infinity ? forkTime(new Array<BranchTime>(machines).fill(each), needed) : time,
+      fixed,
+      scv: 1,
+    });
   }
   return times;
 }
 
-/** Squared coefficient of variation of the time of a step without waits, when it succeeds at the first try and every cache misses. */
-export const timeVariation = memoiseByObject((step: Step): number => {
-  const { time, spread } = momentsOf(step);
-  return time > 0 ? spread / time ** 2 : 0;
-});
-
-/** Seconds that a step takes in any case, when the rest of it is exponential. */
-const fixedTime = memoiseByObject((step: Step): number => {
-  const { time, spread } = momentsOf(step);
-  const fixed = time - Math.sqrt(Math.max(0, spread));
-  return fixed > 0 && fixed < Infinity ? fixed : 0;
-});
-
-/** Mean and variance of the time of a step under the same conditions. */
-function momentsOf(step: Step): { readonly time: number; readonly spread: number } {
-  const sum = (steps: readonly Step[], times = 1): ReturnType<typeof momentsOf> => {
-    const parts = steps.map(momentsOf);
-    return {
-      time: times * parts.reduce((all, { time }) => all + time, 0),
-      spread: times * parts.reduce((all, { spread }) => all + spread, 0),
-    };
-  };
-  switch (step.do) {
-    case 'serve':
-    case 'delay':
-      return { time: mean(step.time), spread: variance(step.time) };
-    case 'sequence':
-      return sum(step.steps);
-    case 'repeat':
-      return sum([step.body], step.times);
-    case 'call':
-      return momentsOf(step.body);
-    case 'lookup':
-      return momentsOf(step.miss);
-    case 'choose': {
-      const parts = step.choices.map(({ probability, step: chosen }) => ({ probability, ...momentsOf(chosen) }));
-      const time = parts.reduce((all, part) => all + part.probability * part.time, 0);
-      return { time, spread: parts.reduce((all, part) => all + part.probability * (part.spread + part.time ** 2), 0) - time ** 2 };
-    }
-    case 'fork':
-      return step.branches.map(momentsOf).reduce((longest, each) => (each.time > longest.time ? each : longest), { time: 0, spread: 0 });
-    default:
-      return { time: 0, spread: 0 };
-  }
-}
+/** Squared coefficient of variation in place of an infinite one. */
+const MAX_SCV = 20;

@@ -1,6 +1,5 @@
 import {
   type Accuracy,
-  type Call,
   type CallMeasure,
   type Cause,
   type Estimate,
@@ -16,13 +15,14 @@ import { noGuardLoad } from './stations/shedder.js';
 import { logMeasures } from './stations/logs.js';
 import { estimate, latencyOf, meanError, rounded, withUnbounded } from './estimates.js';
 import { replicaSetMeasure, unmeasured } from './replica-sets.js';
+import { unknownRates, type UnknownRates } from './unknown-rates.js';
 import { possibleCauses } from './possible-causes.js';
 import { IgnoredGuards } from './ignored-guards.js';
 import { isOverloaded, Methods } from './methods.js';
 import type { Times, CallTimes } from './times.js';
 import { accuracyOf, better, errorOf, limitQuality, withError, worse } from './latency-distribution.js';
 import { byCause, equalOutcomes, mixOutcomes, type Outcome } from './step-outcome.js';
-import type { Traffic } from './traffic.js';
+import type { Traffic, Tries } from './traffic.js';
 import { stationMeasure, withUnknownLoad } from './station-measure.js';
 
 interface Solved {
@@ -39,14 +39,15 @@ export function measure(solved: Solved): Measurements {
   const methods = new Methods(network, traffic);
   // The ignored features in the solved state.
   const ignored = new IgnoredGuards(network, traffic);
+  const unknown = unknownRates(network, ignored);
   return {
     engine: 'solver',
     flows: network.flows.map((_, flow) => flowMeasure(solved, flow, methods, ignored)),
-    owners: ownerMeasures(solved, methods, ignored),
+    owners: ownerMeasures(solved, methods, ignored, unknown),
     stations: network.stations.map((_, station) =>
       withUnknownLoad(
-        stationMeasure(network, traffic, closedAt(solved.closed, 'stations', station), station),
-        ignored.unknownLoad(station),
+        stationMeasure(network, traffic, closedAt(solved.closed, 'stations', station), station, unknown.stations.has(station)),
+        ignored.unknownLoad(station) ?? (traffic.offered[station]?.rate === 0 ? (unknown.stations.get(station) ?? null) : null),
       ),
     ),
     stores: network.stores.map((each, store) => {
@@ -55,7 +56,7 @@ export function measure(solved: Solved): Measurements {
       const accuracy: Accuracy = state?.accuracy ?? 'close';
       const rateAccuracy = worse(
         worse(accuracy, closedAt(solved.closed, 'stores', store).accuracy),
-        traffic.lookupAccuracy[store] ?? 'exact',
+        unknown.stores.has(store) ? 'rough' : (traffic.lookupAccuracy[store] ?? 'exact'),
       );
       const used = rate + (traffic.changes[store]?.writes ?? 0);
       const ignores = ignored.unknownCalls(each.owner) ?? ignored.collapseOf(store);
@@ -131,13 +132,17 @@ function flowMeasure(
   const program = network.flows[flow];
   if (!program) return noCalls('no such flow');
   const closed = closedAt(all, 'flows', flow);
+  const feature = ignored.mainFeature(program.body);
   return callMeasure({
     times: times.flow(program),
     outcome: traffic.outcomes.of(program.body),
     rate: traffic.flows[flow] ?? 0,
-    rateAccuracy: worse(traffic.flowAccuracy[flow] ?? 'exact', hasClosedSource(network, flow) ? closed.accuracy : 'exact'),
+    rateAccuracy: worse(
+      traffic.flowAccuracy[flow] ?? 'exact',
+      hasClosedSource(network, flow) ? (feature === null ? closed.accuracy : 'rough') : 'exact',
+    ),
     ignored: ignored.affects(program.body),
-    feature: ignored.mainFeature(program.body),
+    feature,
     causes: ignored.affects(program.body) ? possibleCauses(network, program.body) : 0,
     closed,
     method: closed.method ?? methods.of(program.body),
@@ -287,22 +292,26 @@ function computeMeasure({ times, outcome: ended, rate, rateAccuracy, ignored, ca
 }
 
 /** Measures each owner over all calls that reach it, weighted with the rate of their tries. */
-function ownerMeasures({ network, traffic, times, closed: all }: Solved, methods: Methods, ignored: IgnoredGuards): CallMeasure[] {
-  const calls: { call: Call; rate: number; accuracy: Accuracy }[][] = [];
-  for (const [call, { rate, accuracy }] of traffic.tries) {
-    if (rate === 0) continue;
-    const reached = { call, rate, accuracy };
-    const others = calls[call.owner];
-    if (others) others.push(reached);
-    else calls[call.owner] = [reached];
+function ownerMeasures(
+  { network, traffic, times, closed: all }: Solved,
+  methods: Methods,
+  ignored: IgnoredGuards,
+  { owners }: UnknownRates,
+): CallMeasure[] {
+  const calls = network.owners.map((): Tries[] | null => null);
+  for (const tries of traffic.tries.values()) {
+    if (tries.rate === 0) continue;
+    const others = calls[tries.call.owner];
+    if (others) others.push(tries);
+    else calls[tries.call.owner] = [tries];
   }
   return network.owners.map((name, owner) => {
     const reached = calls[owner] ?? [];
     const rate = reached.reduce((sum, each) => sum + each.rate, 0);
-    const unknown = rate === 0 ? ignored.unknownCalls(name) : null;
+    const unknown = rate === 0 ? (ignored.unknownCalls(name) ?? owners.get(owner) ?? null) : null;
     if (rate === 0) return unknown === null ? noCalls('no calls') : withIgnored(noCalls('no calls'), unknown);
     const parts = reached.map(({ call, rate: part }) => ({ call, weight: part / rate }));
-    const [only] = reached;
+    const only = reached[0];
     const closed = closedAt(all, 'owners', owner);
     const isIgnored = reached.some(({ call }) => ignored.affects(call));
     return callMeasure({
@@ -312,7 +321,10 @@ function ownerMeasures({ network, traffic, times, closed: all }: Solved, methods
           ? traffic.outcomes.ofCall(only.call).attempt
           : mixOutcomes(parts.map(({ call, weight }) => [weight, traffic.outcomes.ofCall(call).attempt])),
       rate,
-      rateAccuracy: reached.reduce<Accuracy>((worst, { accuracy }) => worse(worst, accuracy), closed.accuracy),
+      rateAccuracy: reached.reduce<Accuracy>(
+        (worst, { accuracy }) => worse(worst, accuracy),
+        owners.has(owner) ? 'rough' : closed.accuracy,
+      ),
       ignored: isIgnored,
       feature: isIgnored ? reached.reduce<string | null>((found, { call }) => found ?? ignored.mainFeature(call), null) : null,
       causes: isIgnored ? reached.reduce((bits, { call }) => bits | possibleCauses(network, call), 0) : 0,

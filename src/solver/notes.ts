@@ -13,8 +13,11 @@ export function notesOf(network: Network, experiment: Experiment, traffic: Traff
   const notes: string[] = [];
   if (experiment.disruptions.length > 0)
     notes.push('The results are for the steady state without faults. Simulate the design to see what happens during and after them.');
-  const shaped = network.sources.filter(({ load }) => load.type === 'open' && load.shape.type !== 'flat');
-  for (const { owner } of shaped) notes.push(`The load of ${owner} changes over time. The results are for its mean rate.`);
+  for (const { owner, load } of network.sources)
+    if (load.type === 'open' && load.shape.type !== 'flat')
+      notes.push(
+        `The load of ${owner} changes over time. The results are for its ${load.shape.type === 'diurnal' ? 'mean' : 'starting'} rate.`,
+      );
   network.stations.forEach((station, index) => {
     const served = traffic.stations[index];
     const offered = traffic.offered[index];

@@ -1,11 +1,14 @@
 // Calls that reach a pool together: the burst of a schedule, or the parallel calls of one request.
 import { awaitedDemand, handlingTime, type Call, type Distribution, type Network, type Pool } from '../network/index.js';
-import { meanTime, timeVariation, untilTimeout, type State } from './mean-time.js';
+import { meanTime, untilTimeout, type State } from './mean-time.js';
+import { timeVariation } from './step-moments.js';
 import type { Burst, PoolLoad } from './pool-load.js';
+import { solveBatches } from './stations/batches.js';
+import { erlangB } from './stations/erlang.js';
 import { burstLoss } from './stations/pool-queue.js';
 import { renewalLoss } from './stations/renewal.js';
 import { FREE, NEGLIGIBLE_REJECTIONS, type PoolWait } from './stations/pool-wait.js';
-import type { Waits } from './stations/offered-load.js';
+import { noLoad, type Waits } from './stations/offered-load.js';
 
 /** Seconds for which a call without a timeout holds a connection behind an overloaded station. */
 const MAX_HOLD = 3600;
@@ -68,6 +71,9 @@ export function withQueuedBursts(network: Network, { size, waiting }: Pool, sing
   });
   const longest = found.reduce((most, each) => (each.max > most.max ? each : most));
   if (longest.max === 0) return single;
+  const forks =
+    waiting === null && load.queued.every(({ isPeriodic }) => !isPeriodic) ? withForks(size, single, load, longest.interval) : null;
+  if (forks) return forks;
   const others = (load.rate - load.queued.reduce((sum, { rate }) => sum + rate, 0)) * longest.interval;
   const busy = Math.min(MAX_BUSY, found.reduce((sum, each) => sum + each.busy, 0) / Math.max(1 - MAX_BUSY, 1 - others));
   // Forks come at random times, so that they also wait for each other.
@@ -78,6 +84,54 @@ export function withQueuedBursts(network: Network, { size, waiting }: Pool, sing
     found.map(({ burst, max, loss }) => [burst.call, { ...rough, ...own(burst, max), loss: Math.max(loss, single.loss) }]),
   );
   return { ...rough, ...(behind.meanWait > single.meanWait ? behind : {}), bursts };
+}
+
+/** Forks come at random times and wait for each other: M[X]/G/c. `interval` is the time between the ends of two calls. Null during an overload. */
+function withForks(size: number, single: PoolWait, { rate, queued }: PoolLoad, interval: number): PoolWait | null {
+  if (rate * interval >= MAX_BUSY || queued.some(({ spread }) => spread > interval)) return null;
+  const forked = queued.reduce((sum, burst) => sum + burst.rate, 0);
+  const meanOf = (read: (burst: Burst) => number): number => queued.reduce((sum, burst) => sum + (burst.rate / forked) * read(burst), 0);
+  const scv = meanOf(({ call }) => timeVariation(call.body));
+  const queue = {
+    rate,
+    servers: size,
+    service: size * interval,
+    scv,
+    arrivals: 1,
+    poisson: true,
+    renewal: null,
+    exponential: false,
+    places: null,
+  };
+  const { byRequest } = solveBatches(
+    queue,
+    forked,
+    meanOf((burst) => burst.size),
+    { ...noLoad(), users: Infinity },
+  );
+  const waitOf = ({ wait, meanWait }: Waits): PoolWait => ({
+    ...single,
+    accuracy: 'rough',
+    ...(meanWait > single.meanWait && { wait, meanWait }),
+  });
+  return { ...waitOf(byRequest.single), bursts: new Map(queued.map(({ call }) => [call, waitOf(byRequest.batched)])) };
+}
+
+/** Raises the rejections of a pool without waiting places to those of the requests that a burst has held up on their way and then releases. */
+export function withBacklog(size: number, { wait, inside }: Occupied, load: PoolLoad, traffic: State): PoolWait {
+  const lost = load.calls.reduce((sum, { call, rate, stream }) => {
+    const { backlog } = stream.pattern;
+    if (!backlog || backlog.peak <= 1) return sum;
+    const held = Math.min(MAX_HOLD, untilTimeout(call, meanTime(traffic, call.body)));
+    const seconds = backlog.time / (backlog.peak - 1);
+    const released = rate * backlog.peak * seconds;
+    // The calls from before the burst have left meanwhile.
+    const others = inside * Math.exp(-backlog.time / held);
+    const atOnce = burstLoss(released / Math.max(1, 0.5 + seconds / held), size, others);
+    return sum + Math.min(rate, backlog.rate * released) * Math.min(atOnce, erlangB(size, rate * backlog.peak * held));
+  }, 0);
+  const loss = lost / load.rate;
+  return loss > Math.max(NEGLIGIBLE_REJECTIONS, wait.loss) ? { ...wait, loss, accuracy: 'rough', error: 0.4 } : wait;
 }
 
 /** Returns true when a queue behind a pool has fewer places than the pool. Its rejections free the connections at once, so a burst passes the pool. */

@@ -1,6 +1,8 @@
 import type { Call, Network, Pool } from '../network/index.js';
-import { timeVariation, type State } from './mean-time.js';
-import { rejectsFirst, withQueuedBursts, withRejectedBursts } from './pool-bursts.js';
+import type { Encounters } from './encounters.js';
+import { type State } from './mean-time.js';
+import { timeVariation } from './step-moments.js';
+import { rejectsFirst, withBacklog, withQueuedBursts, withRejectedBursts } from './pool-bursts.js';
 import { arrivalError, demandsOf, dispersionWithin, holdError, holdTime, meanOver, type PoolLoad } from './pool-load.js';
 import { withFirstWait } from './stations/batches.js';
 import { openWait, ratesAt, type Bottleneck } from './stations/bottleneck.js';
@@ -28,6 +30,9 @@ const SHORT_WAIT = 0.02;
 const LARGE_BATCH = 0.5;
 /** Policies that choose a replica without regard to the others. */
 const RANDOM_POLICIES: ReadonlySet<string> = new Set(['random', 'ip_hash']);
+/** Smallest ratio of the users that counts as outside of a pool. */
+const MIN_OUTSIDE = 0.2;
+
 /** Size below which a pool shortens the queues of all its stations, not only that of the busiest. */
 const SMALL_POOL = 16;
 
@@ -35,6 +40,7 @@ const SMALL_POOL = 16;
 interface Load extends State {
   readonly stations: Served[];
   readonly offered: readonly Offered[];
+  readonly arrivers: Encounters;
 }
 
 /**
@@ -139,7 +145,9 @@ export class Pools {
       const load = this.loads[index];
       const before = this.waits[index] ?? FREE;
       this.inUse[index] = 0;
-      const single = load && load.rate > 0 ? this.solve(index, pool, load, traffic) : FREE;
+      const steady = load && load.rate > 0 ? this.solve(index, pool, load, traffic) : FREE;
+      const isExposed = load && load.rate > 0 && pool.waiting === 0 && !pool.isNeverFull && traffic.arrivers.batched.size > 0;
+      const single = isExposed ? withBacklog(pool.size, { wait: steady, inside: this.inUse[index] ?? 0 }, load, traffic) : steady;
       const all = load ? this.withBursts(index, pool, single, load, traffic) : single;
       // Rejections shorten the calls that remain, which lowers the rejections. Half steps damp that.
       const now = isDamped && all.loss > 0 ? { ...all, loss: (all.loss + before.loss) / 2 } : all;
@@ -182,6 +190,7 @@ export class Pools {
       places: waiting,
       arrivals: meanOver(load, ({ stream }) => (waiting === 0 ? dispersionWithin(stream, held) : dispersionOf(stream, Infinity))),
       services: meanOver(load, ({ call }) => timeVariation(call.body)),
+      outside: Math.max(MIN_OUTSIDE, 1 - Math.min(size, busy) / traffic.arrivers.usersOf(load.calls.map(({ stream }) => stream))),
       arrivalError: meanOver(load, ({ stream }) => arrivalError(stream)),
       error: holdError(load, held + Math.min(open, held), traffic),
     };
@@ -198,7 +207,11 @@ export class Pools {
       this.inUse[index] = inside;
       return atLeastLoss(wait, stalled);
     }
-    const limited = poolOf(calls, ratesAt(busiest, size, held), waiting === null ? 1 : queuePeaks(calls, offered, served, open / held));
+    const rates = ratesAt(busiest, size, held);
+    const plain = poolOf(calls, rates, 1);
+    // Services vary the number of calls inside only as far as the pool leaves room for a queue.
+    const waits = Math.min(open, 2 * Math.max(0, plain.inside / plain.rate - held));
+    const limited = waiting === null ? plain : poolOf(calls, rates, queuePeaks(calls, offered, served, waits / held));
     this.inUse[index] = limited.inside;
     if (waiting === 0 && limited.wait.loss < VISIBLE_REJECTIONS) return atLeastLoss(limited.wait, stalled);
     // The requests of a burst wait as long as without the pool, though in front of it.

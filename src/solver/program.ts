@@ -22,6 +22,8 @@ interface ProgramFacts {
   readonly guarded: readonly (Call | Extract<Step, { do: 'shed' }>)[];
   /** By station, the factor on its load when no answer arrives in time and all calls are repeated. */
   readonly storms: ReadonlyMap<number, number>;
+  /** True when a step refuses requests whatever the load. */
+  readonly refuses: boolean;
 }
 
 /** Returns the facts about a program. They are memoised, because most programs stay the same from one keystroke to the next. */
@@ -34,10 +36,12 @@ function analyse(body: Step): ProgramFacts {
   const guarded: (Call | Extract<Step, { do: 'shed' }>)[] = [];
   const storms = new Map<number, number>();
   let steps = 0;
+  let refuses = false;
   let shortest = Infinity;
   let longest = 0;
   const walk = (step: Step, factor: number): Shortest => {
     steps += 1;
+    refuses ||= step.do === 'refuse';
     if (step.do === 'serve') storms.set(step.station, Math.max(storms.get(step.station) ?? 0, factor));
     if (step.do === 'call') calls.push(step);
     if (step.do === 'shed' || (step.do === 'call' && isGuarded(step))) guarded.push(step);
@@ -51,7 +55,7 @@ function analyse(body: Step): ProgramFacts {
     return way;
   };
   walk(body, 1);
-  return { steps, calls, timed, hedged, shortest, longest, guarded, storms };
+  return { steps, calls, timed, hedged, shortest, longest, guarded, storms, refuses };
 }
 
 /** Maximum number of times that a call is sent when no answer arrives in time. */

@@ -137,6 +137,8 @@ export function recoveryOf(network: Network, traffic: Traffic, call: Call): numb
   for (const [index, demand] of awaitedDemand(call.body, (store) => traffic.stores[store]?.hitRatio ?? 0)) {
     const station = network.stations[index];
     const served = traffic.stations[index];
+    // The retry of a client goes to the same overloaded replica.
+    if (served?.calm && traffic.offered[index]?.router?.policy === 'ip_hash') return 0;
     if (!station || !served || !(served.meanWait > 0 && whole < Infinity)) continue;
     const waited = (demand.rate * served.meanWait) / Math.max(0.05, waitProbability(served.wait, served.utilisation));
     const cause = waited / (waited + Math.max(0, whole - demand.rate * served.meanWait));

@@ -4,6 +4,8 @@ import { solveRates } from './stations/closed.js';
 import type { Closed } from './stations/closed-result.js';
 import { Lattice } from './distributions/lattice.js';
 import { meanTime } from './mean-time.js';
+import { withBounds } from './bounds.js';
+import { findHedgePeaks } from './hedge-peaks.js';
 import { measure, unsolved } from './measure.js';
 import { withScaledReplicas } from './stations/scaling.js';
 import { withSlowdown } from './slowdown.js';
@@ -26,6 +28,8 @@ const SWING = 0.01;
  * that mean.
  */
 const EXPECTED_STORM = 3600 / 1.594;
+/** Mean seconds until a retry storm, below which the error of that estimate leaves open whether the busy hour has one. */
+const POSSIBLE_STORM = 5 * EXPECTED_STORM;
 /** Mean seconds until a retry storm, above which results ignore it: a day. */
 const NEGLIGIBLE_STORM = 86_400;
 /** Maximum number of steps of all flows together. Each step costs up to a fifth of a millisecond and 10 KB. */
@@ -69,10 +73,14 @@ export function solve(design: Network, experiment: Experiment): Measurements {
     traffic.outcomes.relapsingStations.add(station);
     for (const call of calls) traffic.outcomes.relapsing.add(call);
   }
+  for (const { calls, after, hasBreaker } of storms)
+    if (!hasBreaker && after >= EXPECTED_STORM && after < POSSIBLE_STORM) for (const call of calls) traffic.outcomes.relapsing.add(call);
   if (traffic.fixed.size > 0) for (const call of callsInStorms(network, traffic)) traffic.outcomes.relapsing.add(call);
+  findHedgePeaks(network, traffic);
   for (const call of traffic.outcomes.relapsing) traffic.outcomes.unsettled.add(call);
   findCollapses(network, traffic);
-  return measure({ network, traffic, ...solved, notes: notesOf(network, experiment, traffic, storms) });
+  const found = measure({ network, traffic, ...solved, notes: notesOf(network, experiment, traffic, storms) });
+  return withBounds(found, design, experiment, solved.times.lattice);
 }
 
 interface Solved {

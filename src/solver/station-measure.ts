@@ -20,8 +20,8 @@ const stationCache = new WeakMap<
   { readonly key: readonly [number, Accuracy, Accuracy, string]; readonly measure: StationMeasure }
 >();
 
-/** Rate, utilisation and waits of a station with their accuracy. */
-export function stationMeasure(network: Network, traffic: Traffic, closed: Closed, station: number): StationMeasure {
+/** Rate, utilisation and waits of a station with their accuracy. `isUnknown` says that an ignored feature changes its rate. */
+export function stationMeasure(network: Network, traffic: Traffic, closed: Closed, station: number, isUnknown: boolean): StationMeasure {
   const served = traffic.stations[station];
   const offered = traffic.offered[station];
   if (!served || !offered) {
@@ -29,7 +29,7 @@ export function stationMeasure(network: Network, traffic: Traffic, closed: Close
     return { arrivalRate: none, utilisation: none, queueLength: none, wait: none, imbalance: none };
   }
   const { rate } = offered;
-  const rateAccuracy = worse(accuracyOf(offered.error), closed.accuracy);
+  const rateAccuracy = isUnknown ? 'rough' : worse(accuracyOf(offered.error), closed.accuracy);
   // Closed sources that are solved by their rates have the waits of open queues.
   const isSolved =
     (closed.accuracy === 'exact' || traffic.fixed.get(station) === served) &&

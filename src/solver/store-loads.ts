@@ -1,5 +1,6 @@
 import { storeState, type Step, type Store, type StoreState } from '../network/index.js';
-import { meanTime, timeVariation, type State } from './mean-time.js';
+import { meanTime, type State } from './mean-time.js';
+import { momentsOf, timeVariation } from './step-moments.js';
 
 /** Seconds that a load takes at most. An overloaded store never answers, and the caches in front of it then load each value all the time. */
 const MAX_LOAD_TIME = 60;
@@ -26,6 +27,10 @@ export class StoreLoads {
     return this.solvedAt[store]?.loadTime;
   }
 
+  forget(): void {
+    this.solvedAt.length = 0;
+  }
+
   /** Solves a store again only when its rate has changed. */
   solve(store: Store, index: number, traffic: Lookups): void {
     const rate = traffic.lookups[index] ?? 0;
@@ -34,7 +39,8 @@ export class StoreLoads {
     const solved = this.solvedAt[index];
     const load = this.loads[index];
     const ok = load && store.ttl !== null ? Math.max(MIN_LOADED, traffic.outcomes.of(load).ok) : 1;
-    const loadTime = load ? Math.min(MAX_LOAD_TIME, meanTime(traffic, load)) / (store.represents ?? 1) : 0;
+    const seconds = load ? meanTime(traffic, load) : 0;
+    const loadTime = Math.min(MAX_LOAD_TIME, seconds) / (store.represents ?? 1);
     if (
       solved &&
       Math.abs(ok - solved.ok) <= 1e-4 &&
@@ -44,8 +50,13 @@ export class StoreLoads {
       return;
     // A value is missing until one of its loads succeeds, which lowers the hit ratio as much as a shorter TTL.
     const shortened = ok < 1 - 1e-4 && store.ttl !== null ? { ...store, ttl: store.ttl * ok } : store;
-    const state = storeState(shortened, rate, changes, load && { time: loadTime, variation: timeVariation(load) });
+    const state = storeState(shortened, rate, changes, load && { time: loadTime, variation: overtaking(load, seconds) });
     traffic.stores[index] = loadTime >= MAX_LOAD_TIME / (store.represents ?? 1) ? { ...state, accuracy: 'rough' } : state;
     this.solvedAt[index] = { all, loadTime, ok };
   }
+}
+
+/** The variation of a load by which a later one can end first. The time that both wait in one queue is not part of it. */
+function overtaking(load: Step, seconds: number): number {
+  return seconds > 0 ? Math.min(1, timeVariation(load)) * Math.min(1, momentsOf(load).time / seconds) : 0;
 }

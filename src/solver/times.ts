@@ -52,11 +52,11 @@ export class CallTimes {
   constructor(
     private readonly network: Network,
     private readonly traffic: Traffic,
-    private readonly lattice: Lattice,
+    readonly lattice: Lattice,
   ) {
     this.fingerprints = new CallFingerprints(network, traffic, lattice);
     this.callCounts = network.owners.map(() => 0);
-    for (const [{ owner }, { rate }] of traffic.tries) if (rate > 0) this.callCounts[owner] = (this.callCounts[owner] ?? 0) + 1;
+    for (const { call, rate } of traffic.tries.values()) if (rate > 0) this.callCounts[call.owner] = (this.callCounts[call.owner] ?? 0) + 1;
   }
 
   /** Times of a program. */

@@ -16,6 +16,9 @@ import { StoreLoads } from './store-loads.js';
 import { Admission } from './admission.js';
 import { Outcomes, repeated } from './call-outcomes.js';
 import { add, maxRelativeChange } from './lists.js';
+import { FREE } from './stations/pool-wait.js';
+import { afterGroups } from './parallel-calls.js';
+import { programFacts } from './program.js';
 import { Pools } from './pools.js';
 
 import { SUCCESS } from './step-outcome.js';
@@ -27,6 +30,7 @@ import {
   admitted,
   answered,
   delayed,
+  delivered,
   inBranch,
   withLimit,
   sourceStream,
@@ -34,8 +38,10 @@ import {
   limitAccuracy,
   mergeStreams,
   thinned,
+  onlyForked,
+  randomlyDelayed,
+  scattered,
   sentAgain,
-  withoutRenewal,
   type Stream,
 } from './stations/stream.js';
 import { accuracyOf, worse } from './latency-distribution.js';
@@ -48,7 +54,8 @@ import { lossAccuracy } from './stations/wait-error.js';
 const SWING = 0.05;
 
 /** Tries of a call per second, and the accuracy of that rate. */
-interface Tries {
+export interface Tries {
+  readonly call: Call;
   rate: number;
   accuracy: Accuracy;
 }
@@ -142,6 +149,16 @@ export class Traffic {
     this.pools.isFixed = false;
   }
 
+  /** Forgets the state of the queues and caches. An overload behind a cache can keep itself going at a rate that has a calm state too. */
+  restart(): void {
+    this.network.stations.forEach((station, index) => (this.stations[index] = idle(station)));
+    this.pools.waits.fill(FREE);
+    this.storeLoads.forget();
+    this.outcomes.clearCache();
+    this.firstOffered.length = 0;
+    this.offered = [];
+  }
+
   /** Resets the sums of a round. */
   private resetCounters(): void {
     const { network } = this;
@@ -171,6 +188,7 @@ export class Traffic {
     const previousLookups = this.lookups;
     const { network } = this;
     if (this.mayFail || !this.outcomes.allSucceed) this.outcomes.clearCache();
+    this.outcomes.cannotFail = this.cannotFail();
     this.resetCounters();
     this.consumers.reset();
     this.swinging.clear();
@@ -186,11 +204,6 @@ export class Traffic {
         this.arrivers.startFlow();
         this.walk(program.body, thinned(stream, share));
       }
-    });
-    network.stores.forEach((store, index) => {
-      const slow = this.storeLoads.loadTime(index) ?? 0;
-      this.storeLoads.solve(store, index, this);
-      if (isDamped && store.coalesced === true && slow > 2 * (this.storeLoads.loadTime(index) ?? 0)) this.saturating.add(index);
     });
     let change = Math.max(maxRelativeChange(previousLookups, this.lookups), this.admission.settle(this.offered));
     this.mayFail = network.limiters.length > 0 || this.admission.sheds.length > 0 || this.pools.waits.length > 0;
@@ -217,12 +230,32 @@ export class Traffic {
         (this.isSolved(index, offered) ? this.stations[index] : null) ??
         this.solveStation(index, station, offered);
       this.stations[index] = served;
-      this.mayFail ||= served.loss > 0 || served.unserved > 0 || served.down !== undefined;
+      this.mayFail ||= fails(served);
       if (last) change = Math.max(change, arrivalChange(last, offered));
       if (offered.work !== old) change = Math.max(change, Number.isFinite(offered.work) ? Math.abs(offered.work - old) / offered.work : 1);
     });
     this.settled = this.offered;
-    return Math.max(change, this.consumers.settle(network, this), this.pools.settle(this, isDamped));
+    this.outcomes.cannotFail &&= this.cannotFail();
+    return Math.max(change, this.settleStores(isDamped), this.consumers.settle(network, this), this.pools.settle(this, isDamped));
+  }
+
+  private cannotFail(): boolean {
+    const { network, outcomes } = this;
+    if (outcomes.inTime.size + outcomes.open.size + network.limiters.length + this.admission.sheds.length + this.pools.waits.length > 0)
+      return false;
+    return !this.stations.some(fails) && !network.flows.some(({ body }) => programFacts(body).refuses);
+  }
+
+  /** Solves the stores for the waits of this round. With those of the round before, a calm and an overloaded state would take turns. */
+  private settleStores(isDamped: boolean): number {
+    let change = 0;
+    this.network.stores.forEach((store, index) => {
+      const [slow, before] = [this.storeLoads.loadTime(index) ?? 0, this.stores[index]?.hitRatio ?? 0];
+      this.storeLoads.solve(store, index, this);
+      if (isDamped && store.coalesced === true && slow > 2 * (this.storeLoads.loadTime(index) ?? 0)) this.saturating.add(index);
+      change = Math.max(change, Math.abs((this.stores[index]?.hitRatio ?? 0) - before));
+    });
+    return change;
   }
 
   private solveStation(index: number, station: Station, offered: Offered): Served {
@@ -245,9 +278,9 @@ export class Traffic {
         return left;
       }
       case 'serve':
-        return this.serve(step, stream);
+        return this.serve(step, this.arrivers.at(step.station, stream));
       case 'delay':
-        return step.time.type === 'constant' ? delayed(stream, step.time.value) : withoutRenewal(stream);
+        return step.time.type === 'constant' ? delayed(stream, step.time.value) : randomlyDelayed(stream);
       case 'limit':
         return this.admission.limit(step, stream, this.arrivers.inQuickSuccession(stream));
       case 'refuse':
@@ -268,9 +301,11 @@ export class Traffic {
         return mergeStreams([this.walk(step.hit, thinned(trusted, hit)), { ...missed, rate: missed.rate / loading }], stream);
       }
       case 'choose': {
-        if (isDelay(step)) return withoutRenewal(stream);
+        if (isDelay(step)) return scattered(stream, step.choices);
         const rest = 1 - step.choices.reduce((sum, { probability }) => sum + probability, 0);
-        const parts = step.choices.map(({ probability, step: chosen }) => this.walk(chosen, thinned(stream, probability)));
+        const parts = this.arrivers.choosing(step, stream, () =>
+          step.choices.map(({ probability, step: chosen }) => this.walk(chosen, thinned(stream, probability))),
+        );
         return mergeStreams([...parts, thinned(stream, Math.max(0, rest))], stream);
       }
       case 'repeat': {
@@ -296,6 +331,8 @@ export class Traffic {
           const isSpread = count > called && this.spreads[firstStation(branch) ?? -1] === true;
           return this.walk(branch, inBranch(stream, Math.max(count, called), isSpread));
         });
+        if (this.arrivers.batched.size > 0 && step.need >= step.branches.length && !stream.batch)
+          ends.push(...afterGroups(stream, step.branches, this.stations));
         // The slowest branches of a quorum are still served afterwards.
         if (step.need < step.branches.length) this.arrivers.leaveWork(firstStation(step.branches[0] ?? step) ?? -1);
         const { ok, accuracy } = this.outcomes.of(step);
@@ -310,9 +347,7 @@ export class Traffic {
         add(this.published, step.log, rate);
         this.publishedAccuracy[step.log] = worse(this.publishedAccuracy[step.log] ?? 'exact', accuracyOf(stream.error));
         for (const { group, body } of step.deliveries)
-          this.consumers.withConsumers(step.log, group, body, rate, (share) =>
-            this.walk(body, withLimit(thinned(stream, share), Infinity)),
-          );
+          this.consumers.withConsumers(step.log, group, body, rate, (attempts) => this.walk(body, delivered(stream, attempts)));
         return stream;
       case 'commit':
         add(this.commits[step.set] ?? [], step.shard, rate);
@@ -339,10 +374,13 @@ export class Traffic {
     const { rate } = stream;
 
     const batch = stream.batch && spreadBy(stream.batch, step, station);
-    const isBatched = stream.batch !== null && arrivesTogether(stream.batch, step, station);
-    this.arrivers.add(step, stream, isBatched, offered);
-    const isBurst = isBatched && this.arrivers.periodic[stream.pattern.source];
-    const queued = isBurst ? { ...stream, batch: restOfBurst(stream.batch, step, station) } : stream;
+    const isWhole = stream.batch !== null && arrivesTogether(stream.batch, step, station);
+    const isBatched = isWhole || stream.batch?.forked !== undefined;
+    const isBurst = isWhole && this.arrivers.periodic[stream.pattern.source] === true;
+    let queued = stream;
+    if (stream.batch && isBurst) queued = { ...stream, batch: restOfBurst(stream.batch, step, station) };
+    else if (stream.batch?.forked !== undefined && !isWhole) queued = onlyForked(stream, stream.batch, stream.batch.forked);
+    this.arrivers.add(step, stream, isBurst ? 'burst' : isBatched ? 'batch' : 'alone', offered);
     this.consumers.addLoad(step.station, addStream(offered, step, queued, isBatched));
     if (step.router !== null) {
       add(this.routed, step.router, rate);
@@ -355,7 +393,7 @@ export class Traffic {
     }
     const served = this.stations[step.station] ?? idle(station);
     const through = (1 - lossOf(served, step, this.arrivers)) * (1 - served.unserved) * (1 - (served.down ?? 0));
-    const pattern = paced(stream.pattern, step.station, served.pacing);
+    const pattern = paced(stream.pattern, step.station, served.pacing, served.meanWait);
     const left: Stream = {
       rate,
       pattern: isBatched
@@ -386,7 +424,7 @@ export class Traffic {
     if (tried) {
       tried.rate += stream.rate * tries;
       tried.accuracy = worse(tried.accuracy, accuracyOf(inside.error));
-    } else this.tries.set(step, { rate: stream.rate * tries, accuracy: accuracyOf(inside.error) });
+    } else this.tries.set(step, { call: step, rate: stream.rate * tries, accuracy: accuracyOf(inside.error) });
     const left =
       step.pool === undefined
         ? this.walk(step.body, inside)
@@ -399,4 +437,9 @@ export class Traffic {
   loadFactor(source: number): number {
     return this.experiment.load[source] ?? 1;
   }
+}
+
+/** Returns true when a station does not answer every request. */
+function fails({ loss, unserved, down }: Served): boolean {
+  return loss > 0 || unserved > 0 || down !== undefined;
 }

@@ -133,15 +133,19 @@ describe('function with calls', () => {
     expect(Math.abs(value(run, 'flows.f.rejected') - 0.0081)).toBeLessThan((3.1 * (high - low)) / 2);
   });
 
-  test.each([
-    ['calls that time out stay in the queue of the callee', calling('time: 9.6ms', 'concurrency_limit: 30  timeout: 200ms')],
-    [
-      'the backlog of a queue takes the shared instances',
-      `region r { concurrent_executions: 110 } users v { rate: 100/s } users u { rate: 20/s } message_queue q { engine: sqs  in: r }
-      function y { time: 1.5s  timeout: 60s  in: r } function x { time: 10ms  in: r } flow g { v -> q ~> y } flow f { u -> x }`,
-    ],
-  ])('the solver leaves a limit on errors unknown when %s', async (_, text) => {
-    expect((await solved(`${text}\nexpect errors(f) < 45%`)).expectations[0]).toMatchObject({ passed: null });
+  test.each([['calls that time out stay in the queue of the callee', calling('time: 9.6ms', 'concurrency_limit: 30  timeout: 200ms')]])(
+    'the solver leaves a limit on errors unknown when %s',
+    async (_, text) => {
+      expect((await solved(`${text}\nexpect errors(f) < 45%`)).expectations[0]).toMatchObject({ passed: null });
+    },
+  );
+
+  test('the backlog of a queue takes the shared instances from other functions, in both engines', async () => {
+    const text = `region r { concurrent_executions: 110 } users v { rate: 100/s } users u { rate: 20/s } message_queue q { engine: sqs  in: r }
+      function y { time: 1.5s  timeout: 60s  in: r } function x { time: 10ms  in: r } flow g { v -> q ~> y } flow f { u -> x }
+      expect errors(f) < 45%`;
+    for (const results of [await solved(text), await simulated(text, { duration: 100, replications: 2 })])
+      expect(results.expectations[0]?.passed).toBe(false);
   });
 
   test('a limit on `throttled` is unknown within the error of its value', async () => {

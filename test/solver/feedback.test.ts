@@ -32,8 +32,10 @@ describe('storms', () => {
   test('a load shedder that the solver ignores leaves the load behind an overload unknown', async () => {
     const results = await solved(`users u { rate: 100/s } users v { rate: 100/s } load_balancer l { shed: 50% }
       app_server s { time: 30ms  concurrency: 4 } app_server later { time: 1ms }
-      flow f { u -> l -> s -> later } flow g { v -> s } expect utilisation(later) < 50%`);
+      flow f { u -> l -> s -> later } flow g { v -> s } expect utilisation(later) < 9%  expect utilisation(later) < 50%`);
     expect(results.expectations[0]).toMatchObject({ passed: null, reason: expect.stringContaining('load shedding of l') as string });
+    // 100 requests a second take 1 ms each, when none is shed.
+    expect(results.expectations[1]).toMatchObject({ passed: true, reason: 'at most 10% in any case' });
   });
 });
 
@@ -42,9 +44,13 @@ describe('caches whose source cannot serve all lookups', () => {
     app_server d { time: ${time} } flow f { u -> api\napi -> c: read\n  on miss -> d } expect errors(f) < 1%`;
 
   test('slow loads that can keep the cache empty leave the verdict to a simulation', async () => {
-    const text = design('2.7ms');
-    const [expectation] = (await solved(text)).expectations;
+    const [expectation] = (await solved(design('2.6ms'))).expectations;
     expect(expectation).toMatchObject({ passed: null, reason: expect.stringContaining('the values of c') as string });
+  });
+
+  test('loads that are too slow for any calm state fail in both engines', async () => {
+    const text = design('2.7ms');
+    expect((await solved(text)).expectations[0]?.passed).toBe(false);
     expect(value(await simulated(text, { duration: 200, replications: 2 }), 'flows.f.errors')).toBeGreaterThan(0.01);
   });
 

@@ -19,7 +19,10 @@ export function unknown(reason: string): Estimate {
  */
 export function derive(method: string, inputs: readonly Estimate[], formula: (...values: number[]) => number): Estimate {
   const missing = inputs.find((input) => input.value === null);
-  if (missing) return { ...missing, ci: null };
+  if (missing) {
+    const { bounds: _, ...unbounded } = missing;
+    return { ...unbounded, ci: null };
+  }
   const value = formula(...inputs.map((input) => input.value ?? NaN));
   if (Number.isNaN(value)) return unknown(inputs.find((input) => input.value === Infinity)?.method ?? 'not defined: nothing arrived');
   const derived = { value, ci: interval(inputs, formula), accuracy: worst(inputs.map((input) => input.accuracy)), method };
@@ -75,7 +78,9 @@ const ROUNDING = 1e-12;
  */
 export function errorRatio({ availability, errors, failures }: Pick<CallMeasure, 'availability' | 'errors' | 'failures'>): Estimate {
   const missing = (answered: number): number => (answered > 1 - ROUNDING ? 0 : 1 - answered);
-  const found = derive('1 - availability', [availability], missing);
+  const derived = derive('1 - availability', [availability], missing);
+  const low = availability.bounds?.low;
+  const found = low === undefined ? derived : { ...derived, bounds: { high: missing(low) } };
   // Most requests are answered, so the availability is more accurate than the ratio of the others.
   const causes = Object.values(errors).filter(({ value }) => value !== null && value > 0);
   if (causes.length === 0) return found;

@@ -1,4 +1,4 @@
-import type { Accuracy } from '../../network/index.js';
+import type { Accuracy, Bounds } from '../../network/index.js';
 import type { SoFar } from '../../simulator/index.js';
 
 /** The results of the solver or the simulator, as in the JSON of the command line. Objects with user-chosen keys have no prototype. */
@@ -61,6 +61,8 @@ export interface MetricValue {
   readonly ignores?: string;
   /** Ratio by which a solved value may be too low, where the solver knows that better than its accuracy says. Absent otherwise. */
   readonly margin?: number;
+  /** Limits of a solved value that hold whatever the solver ignores. Absent where they say no more than the value. */
+  readonly bounds?: Bounds;
   /** The known part of a cost whose value is null, because a price is missing. */
   readonly atLeast?: number;
 }

@@ -38,9 +38,10 @@ export function explainsMissing(note: string): boolean {
 }
 
 export function metricValue(estimate: Estimate, unit: Unit): MetricValue {
-  const { value, ci, accuracy, method, ignores } = estimate;
-  const metric: MetricValue =
+  const { value, ci, accuracy, method, ignores, bounds } = estimate;
+  const plain: MetricValue =
     value === Infinity ? { value: null, unbounded: true, ci: null, unit, accuracy, method } : { value, ci, unit, accuracy, method };
+  const metric = bounds ? { ...plain, bounds } : plain;
   if (estimate.atLeast !== undefined) return { ...metric, atLeast: estimate.atLeast };
   if (ignores !== undefined) return { ...metric, ignores };
   return estimate.margin === undefined ? metric : { ...metric, margin: estimate.margin };

@@ -3,10 +3,12 @@ import {
   ABANDONED_CALLS,
   BOUNDED_OVERLOAD,
   BY_CODEL,
+  CRITICAL_LOAD,
   CRITICAL_POOL,
   OPENING_BREAKER,
   RECURRING_STORMS,
   type Accuracy,
+  type Bounds,
 } from '../../network/index.js';
 import type { ExpectationResult, MetricValue, Metrics } from '../metrics/results.js';
 
@@ -33,9 +35,24 @@ const TIMEOUT_POWER = 0.5;
 /**
  * Evaluates an expectation. It neither passes nor fails with an unknown metric, with a metric that ignores an important feature, or when the run
  * was aborted at `abortedAt`: the rest of an overload would count. It does not pass either when the limit is within the error of a solved value.
+ * Bounds of the solver decide it all the same.
  */
 export function evaluate(expectation: Expectation, figures: Figures, abortedAt?: number): ExpectationResult {
   const found = find(expectation, figures);
+  const result = byValue(expectation, found, figures, abortedAt);
+  return result.passed === null && found?.bounds ? byBounds(expectation, found.bounds, result) : result;
+}
+
+/** Decides an open expectation when every possible value gives the same verdict. */
+function byBounds({ comparison, limit }: Expectation, { low = 0, high = Infinity }: Bounds, open: ExpectationResult): ExpectationResult {
+  const passed = holds(low, comparison, limit);
+  if (comparison === '==' || passed !== holds(high, comparison, limit)) return open;
+  const { uncertain: _, ...result } = open;
+  const text = (value: number): string => formatQuantity(value, open.unit === 's' ? 'duration' : 'percent', 3);
+  return { ...result, passed, reason: low >= limit ? `at least ${text(low)} in any case` : `at most ${text(high)} in any case` };
+}
+
+function byValue(expectation: Expectation, found: MetricValue | undefined, figures: Figures, abortedAt?: number): ExpectationResult {
   // The known part of a cost decides the expectation when it is above the limit already.
   const bound = found?.atLeast !== undefined && found.atLeast > expectation.limit ? found.atLeast : null;
   const value =
@@ -80,16 +97,18 @@ function isDecided(expectation: Expectation, value: number, ignores: string): bo
 
 /**
  * Returns true when an upper limit fails whatever an ignored feature does. Storms make latencies and errors worse, and an open breaker or
- * an overload the errors. A pool near its capacity has long waits in any case.
+ * an overload the errors. A pool or a station near its capacity has long waits in any case.
  */
 function failsInAnyCase({ metric, comparison, limit }: Expectation, value: number, ignores: string): boolean {
-  if (!comparison.startsWith('<') || value <= 2 * limit) return false;
+  if (!comparison.startsWith('<')) return false;
+  if (ignores.startsWith(CRITICAL_LOAD) && metric === 'utilisation') return value > 1.05 * limit;
+  if (value <= 2 * limit) return false;
   if (ignores.startsWith(RECURRING_STORMS)) return LATENCIES.test(metric) || metric === 'errors';
   if (ignores.startsWith(OPENING_BREAKER) || ignores.startsWith(ABANDONED_CALLS)) return metric === 'errors';
   // A limit shortens only the longest waits, so a latency that is solved as finite stays long.
   if (ignores.startsWith(BOUNDED_OVERLOAD) || ignores.endsWith(BY_CODEL))
     return metric === 'errors' || (LATENCIES.test(metric) && value < Infinity);
-  return ignores.startsWith(CRITICAL_POOL) && LATENCIES.test(metric);
+  return (ignores.startsWith(CRITICAL_POOL) || ignores.startsWith(CRITICAL_LOAD)) && LATENCIES.test(metric);
 }
 
 /** Returns true for the solved latency of requests of which none is answered before its timeout, or by an overloaded component. No limit on it holds. */

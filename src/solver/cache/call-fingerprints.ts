@@ -167,6 +167,7 @@ export class CallFingerprints {
       .number(waitError('tail', served, offered))
       .number(station?.slowdown ? -1 : unseenWait(served, offered, station?.servers ?? 1));
     addWaits(served, offered, sum);
+    if (served.calm) addWaits(served.calm, offered, sum.number(served.calm.ratio));
     return sum.finish();
   }
 }

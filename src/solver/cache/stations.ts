@@ -38,6 +38,7 @@ function fingerprintOf(station: Station, offered: Offered): Fingerprint64 {
     .number((offered.poisson ? 8 : 0) + (offered.renewal ? 4 : 0));
   if (offered.isPeriodic || offered.returning > 0)
     sum.number(offered.isPeriodic ? Math.min(1e15, offered.users) : -1).number(offered.returning);
+  if (offered.scatter > 0) sum.number(offered.scatter);
   if (offered.overflow) sum.number(offered.overflow.probability).number(offered.overflow.max);
   if (station.codel) sum.number(station.codel.target).number(station.codel.interval);
   if (offered.renewal) sum.time(offered.renewal);

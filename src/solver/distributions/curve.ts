@@ -11,6 +11,10 @@ const PRECISION = 2e-5;
 /** Number of lattice times in a factor of e. */
 const PER_E = PER_DECADE / Math.LN10;
 
+/** Difference of two probabilities that counts as a tie, and the factor between their times from which no time lies between them. */
+const TIE = 0.02;
+const GAP = 1.5;
+
 /** A part of a distribution that begins at a shift and has a probability. */
 interface Piece {
   readonly weight: number;
@@ -112,6 +116,19 @@ export class Curve {
     }
     for (const { weight, beyond } of this.exactPieces) sum += weight * beyond(time);
     return sum;
+  }
+
+  /** The middle of a gap with half of the probability on each side, as between calls within a zone and to another. Null without such a gap. */
+  medianInGap(): number | null {
+    if (this.pieces.length < 2 || !this.endsPieceAt(0.5)) return null;
+    const [below, above] = [this.quantile(0.5 - TIE), this.quantile(0.5 + TIE)];
+    return below !== null && above !== null && above > GAP * below ? Math.sqrt(below * above) : null;
+  }
+
+  /** Returns true when the pieces before one of them have this ratio of the probability. */
+  private endsPieceAt(ratio: number): boolean {
+    let sum = 0;
+    return this.pieces.some(({ weight }) => Math.abs((sum += weight) / this.mass - ratio) < TIE / 2);
   }
 
   /** Returns the quantile of the finite times. Null when it lies beyond the lattice. */

@@ -27,13 +27,15 @@ export function withHedging(
     ...fromCurve(lattice, (x) => within(ok.shift + x), { mass, shift: ok.shift, width: narrowest(ok) }),
     beyond: (time: number): number => Math.max(0, mass - within(time)),
   };
+  // Second calls are sent while the queues are long, and lengthen them further.
+  const tail = once.quality.tail * (1 + 2 * Math.sqrt(hedged));
   const result: LatencyDistribution = {
     ...once,
     ok: dist,
     // The call fails when the second one does.
     failed: failed && mass < 1 ? convolve(lattice, constant(after), scaled(failed, (1 - mass) / failed.mass)) : null,
     // A second call fails more often after a failed first one.
-    quality: withError(once.quality, hedged * errorOf('fair') + 2 * (1 - ok.mass)),
+    quality: withError({ ...once.quality, tail }, hedged * errorOf('fair') + 2 * (1 - ok.mass)),
   };
   return { hedged, result };
 }

@@ -7,6 +7,7 @@ import type { Lattice } from './lattice.js';
 import { withError, errorOf, EXACT, type Quality, type LatencyDistribution } from '../latency-distribution.js';
 import type { Traffic } from '../traffic.js';
 import { fromCurve, narrowest } from './transforms.js';
+import type { Waits } from '../stations/offered-load.js';
 
 /** Relative error of a mean that is computed from cells of a few percent width. */
 const CELL_ERROR = 0.002;
@@ -24,7 +25,8 @@ export interface Branch {
 /**
  * Time until `need` of the branches have succeeded. Branches are taken as independent. Branches that are single queues fed only by this
  * fork see the same arrivals and are dependent. Their maximum is corrected by the formula of Nelson & Tantawi ("Approximate analysis of
- * fork/join synchronization", IEEE Trans. Computers 37(6), 1988). Branches at different replicas of one station are correlated.
+ * fork/join synchronization", IEEE Trans. Computers 37(6), 1988). Branches at different replicas of one station are correlated. `waits` replaces
+ * their waits there: for other requests, and for calls of their own.
  */
 export function joinLatencies(
   lattice: Lattice,
@@ -32,6 +34,7 @@ export function joinLatencies(
   traffic: Traffic,
   branches: readonly Branch[],
   need: number,
+  waits?: readonly Waits[],
 ): LatencyDistribution {
   // Queues with common arrivals are dependent, which affects the maximum.
   const waiting = branches.length > 1 && branches.some(({ latency }) => latency.queues > 0);
@@ -47,6 +50,7 @@ export function joinLatencies(
           network,
           traffic,
           branches.map(({ step }) => step),
+          waits,
         )
       : 0;
   const least = waiting ? errorOf('fair') / 2 : branches.length > 1 ? CELL_ERROR : 0;

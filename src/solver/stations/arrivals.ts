@@ -39,6 +39,12 @@ export function timeLimitOf(step: Step): number {
   return only && others.length === 0 ? timeLimitOf(only) : Infinity;
 }
 
+/** The station that every choice visits first, as the calls for the locks of different rows do. Null without one. */
+export function commonStation({ choices }: Extract<Step, { do: 'choose' }>): number | null {
+  const station = choices[0] ? firstStation(choices[0].step) : null;
+  return station !== null && choices.every(({ step }) => firstStation(step) === station) ? station : null;
+}
+
 function firstCallee(step: Step): number | null {
   const first = step.do === 'sequence' ? step.steps.find(holds) : undefined;
   return first ? firstCallee(first) : step.do === 'call' ? anyStation(step) : null;
@@ -54,7 +60,8 @@ function anyStation(step: Step): number | null {
   return null;
 }
 
-function holds(step: Step): boolean {
+/** Returns true when a step can hold a request for long, or drop it. */
+export function holds(step: Step): boolean {
   return !PASSING.has(step.do) && !(step.do === 'choose' && isDelay(step));
 }
 

@@ -44,6 +44,11 @@ class Ahead {
     this.total *= factor;
   }
 
+  /** Probability of waiting. */
+  get probability(): number {
+    return this.any / this.total;
+  }
+
   get loss(): number {
     return this.lost / this.total;
   }
@@ -124,7 +129,14 @@ export function solveBatches(
   of: Queue,
   batchRate: number,
   size: number,
-  { deviation, relief, isPeriodic, users }: Pick<Offered, 'deviation' | 'relief' | 'isPeriodic' | 'users'>,
+  {
+    deviation,
+    relief,
+    isPeriodic,
+    users,
+    visits,
+    scatter,
+  }: Pick<Offered, 'deviation' | 'relief' | 'isPeriodic' | 'users' | 'visits' | 'scatter'>,
 ): { readonly waiting: Waiting; readonly byRequest: BatchWaits } {
   const { rate, servers, service } = of;
   const batch = Math.max(2, Math.round(size));
@@ -133,26 +145,35 @@ export function solveBatches(
   if (burst) return burst;
   const { single, batched, last } = statesFound(of, batchRate, batch);
   const drain = service / servers;
-  const usual = 1 + ((batch - 1) * batchRate) / rate;
+  const usual = 1 + ((size - 1) * batchRate) / rate;
   const scv = Number.isFinite(of.scv) ? of.scv : 20;
   const alone = single.waits(drain);
   // Variations of the services, the times between batches and pools change the wait of the first request only.
-  const factor = ((1 - relief) * (Math.max(0, usual + deviation) + scv)) / (usual + 1);
+  const variation = Math.max(0, usual + deviation) + scv;
+  // Requests that return take turns as with processor sharing, where the size of their work has no effect.
+  const turns = isPeriodic || variation < 2 ? 1 : 1 + ((visits - 1) * Math.min(1, (rate * service) / servers)) / 2;
+  const factor = ((1 - relief) * (2 + (variation - 2) / turns)) / (2 + ((batch - 1) * batchRate) / rate);
   const more = alone.meanWait * (factor - 1);
-  const lost = (isPeriodic ? null : statesOfEvenBatches(of, batchRate, batch, factor)) ?? { single, batched, last };
+  const statesOf = (queue: Queue): ReturnType<typeof statesFound> =>
+    (isPeriodic ? null : statesOfEvenBatches(queue, batchRate, batch, factor)) ??
+    (queue === of ? { single, batched, last } : statesFound(queue, batchRate, batch));
+  const lost = lossesOf(of, isPeriodic ? 0 : departuresWithin(of, batch, scatter), statesOf);
   const share = batchRate / rate;
   // Batches at regular intervals rarely meet each other.
   const own = isPeriodic && of.places === null ? (alone.meanWait + more) * ((usual - 1) / (usual + Math.max(0, deviation) + scv)) : 0;
   const busy = Math.min(1, (rate * service) / servers);
   const overlap = (share * busy) / (1 - (1 - share) * busy || 1);
   const first = more - own * (1 - overlap ** 3);
+  // The states are those of a whole number of requests. The rest of a request delays the later ones that wait.
+  const rest = (found: Ahead, part: number): number => part * (size - batch) * drain * found.probability;
   const byRequest = {
-    single: { ...single.waits(drain, more - own * overlap), loss: lost.single.loss },
-    batched: { ...batched.waits(drain, first), loss: lost.batched.loss },
-    last: { ...last.waits(drain, first), loss: lost.last.loss },
+    single: { ...single.waits(drain, more - own * overlap), loss: lost.single },
+    batched: { ...batched.waits(drain, first + rest(batched, batch / (2 * (batch - 1)))), loss: lost.batched },
+    last: { ...last.waits(drain, first + rest(last, 1)), loss: lost.last },
     servers,
+    ...(isPeriodic || of.places !== null ? {} : { size }),
   };
-  const loss = of.places === null ? 0 : (1 - share) * lost.single.loss + share * lost.batched.loss;
+  const loss = of.places === null ? 0 : (1 - share) * lost.single + share * lost.batched;
   const meanWait = (1 - share) * byRequest.single.meanWait + share * byRequest.batched.meanWait;
   const isMarkovian =
     !isPeriodic && relief < 0.1 && Math.abs(scv - 1) < 0.3 && Math.abs(deviation) < 0.2 * usual && Math.abs(batch - size) < 0.05 * size;
@@ -175,7 +196,7 @@ function statesFound(of: Queue, batchRate: number, batch: number): Readonly<Reco
   const singles = Math.max(0, rate - batchRate);
   const batches = batchRate / batch;
   // The rest of the present service varies, also when the services are constant.
-  const variation = of.scv < 1 ? 0.3 + 0.7 * of.scv : 1;
+  const variation = of.scv < 1 ? 0.3 + 0.7 * of.scv : 1 + (Math.min(10, of.scv) - 1) / servers;
   const single = new Ahead(servers, limit, variation);
   const batched = new Ahead(servers, limit, variation);
   const last = new Ahead(servers, limit, variation);
@@ -211,6 +232,37 @@ function statesFound(of: Queue, batchRate: number, batch: number): Readonly<Reco
   return { single, batched, last };
 }
 
+/** Mean number of services that end while the requests of a batch arrive within some seconds. Even services that have just begun do not end. */
+function departuresWithin({ rate, service, servers, scv, places }: Queue, batch: number, seconds: number): number {
+  if (places === null) return 0;
+  const before = Math.min(servers, rate * service);
+  const begun = Math.min(servers - before, batch / 2) * Math.min(1.5, Math.max(scv, (seconds / service) ** 2));
+  return Math.min(batch / 2, ((before + begun) * seconds) / service);
+}
+
+/** Probability of further departures that is ignored, and the largest number that is considered. */
+const RARE_DEPARTURES = 0.02;
+const MAX_DEPARTURES = 8;
+
+/** Ratios of rejected requests. Each of a Poisson number of departures frees one more place for the later requests of a batch. */
+function lossesOf(
+  of: Queue,
+  departures: number,
+  statesOf: (queue: Queue) => ReturnType<typeof statesFound>,
+): Readonly<Record<'single' | 'batched' | 'last', number>> {
+  const losses = { single: 0, batched: 0, last: 0 };
+  for (let free = 0, weight = Math.exp(-departures), left = 1; left > 0; free++) {
+    const { single, batched, last } = statesOf(free === 0 ? of : { ...of, places: (of.places ?? 0) + free });
+    const part = left - weight < RARE_DEPARTURES || free === MAX_DEPARTURES ? left : weight;
+    if (free === 0) losses.single = single.loss;
+    losses.batched += part * batched.loss;
+    losses.last += part * last.loss;
+    left -= part;
+    weight *= departures / (free + 1);
+  }
+  return losses;
+}
+
 /** Utilisation above which rejections come from the load, however evenly it arrives. */
 const MAX_EVEN_LOAD = 0.9;
 /** Factor on the waits above which batches count as random, and its power for the peaks that fill a queue. */
@@ -231,7 +283,9 @@ function statesOfEvenBatches(of: Queue, batchRate: number, batch: number, factor
 }
 
 /** Waits of requests that arrive in a batch with a probability, and alone otherwise. */
-export function partlyBatched({ single, batched, last, servers }: BatchWaits, probability: number): BatchWaits {
+export function partlyBatched(waits: BatchWaits, probability: number): BatchWaits {
+  if (probability >= 1 - 1e-9) return waits;
+  const { single, batched, last, size } = waits;
   const mixed = (other: Waits): Waits => {
     const meanWait = (1 - probability) * single.meanWait + probability * other.meanWait;
     const loss = (1 - probability) * (single.loss ?? 0) + probability * (other.loss ?? 0);
@@ -240,15 +294,16 @@ export function partlyBatched({ single, batched, last, servers }: BatchWaits, pr
       (1 - probability) * (single.wait.type === 'exponential' ? single.wait.probability : 0) + probability * other.wait.probability;
     return { wait: { ...other.wait, probability: waits, mean: meanWait / waits }, meanWait, loss };
   };
-  return { single, batched: probability < 1 - 1e-9 ? mixed(batched) : batched, last: probability < 1 - 1e-9 ? mixed(last) : last, servers };
+  return { ...waits, batched: mixed(batched), last: mixed(last), ...(size === undefined ? {} : { size: 1 + probability * (size - 1) }) };
 }
 
 /** The waits of batches whose first request waits for other seconds. The requests of a batch wait for each other as before. */
-export function withFirstWait({ single, batched, last, servers }: BatchWaits, seconds: number): BatchWaits {
+export function withFirstWait(waits: BatchWaits, seconds: number): BatchWaits {
+  const { single, batched, last } = waits;
   const changed = (found: Waits): Waits => {
     const meanWait = Math.max(0, found.meanWait - single.meanWait + seconds);
     if (found.wait.type !== 'exponential' || meanWait === 0) return { ...found, wait: { type: 'none' }, meanWait: 0 };
     return { ...found, wait: { ...found.wait, mean: meanWait / found.wait.probability }, meanWait };
   };
-  return { single: changed(single), batched: changed(batched), last: changed(last), servers };
+  return { ...waits, single: changed(single), batched: changed(batched), last: changed(last) };
 }

@@ -9,7 +9,7 @@ export interface Closed {
   readonly rates: readonly number[];
   readonly accuracy: Extract<Accuracy, 'exact' | 'fair' | 'rough'>;
   readonly method: string | null;
-  /** Number of the users of all closed sources. The fewer they are, the less their waits resemble those of open queues. */
+  /** Number of the users of the smallest closed source. The fewer they are, the less their waits resemble those of open queues. */
   readonly users: number;
   /** The parts of the network that closed sources affect. All of it when absent. */
   readonly reach?: Reach;

@@ -36,10 +36,8 @@ export function solveRates(network: Network, experiment: Experiment, traffic: Tr
     !isBalanced || isSlowed || closed.some((source) => waitsAtPools(network, traffic, source) || timesOut(network, traffic, source))
       ? 'rough'
       : 'fair';
-  const users = network.sources.reduce(
-    (sum, { load }, source) => sum + (load.type === 'closed' ? load.count * traffic.loadFactor(source) : 0),
-    0,
-  );
+  const counts = network.sources.map(({ load }, source) => (load.type === 'closed' ? load.count * traffic.loadFactor(source) : 0));
+  const users = Math.min(...counts.filter((count) => count > 0));
   return { rates, accuracy, method: 'mean value analysis (Schweitzer)', users, reach };
 }
 
@@ -106,12 +104,16 @@ function approximateRates(network: Network, traffic: Traffic, rates: number[], s
   // The parallel calls of a single user still meet each other.
   const others = Math.max(1e-9, 1 - Math.min(1, closedShare(network, traffic, rates, sources) / RARE_USERS) / all);
   let change = 0;
+  let isCalm = true;
   const settle = (): void => {
+    if (!isCalm && network.stores.length > 0) traffic.restart();
     change = traffic.settle(
       rates.map((rate, source) => (closed.includes(source) ? rate * others : rate)),
       rounds,
     );
     findSteadyWaits(network, traffic, closed, all);
+    // Caches are empty without requests.
+    isCalm = closed.some((source) => (rates[source] ?? 0) > 0) && traffic.stations.every(({ meanWait }) => meanWait < Infinity);
   };
   /** Mean time from one request of a user to the next. */
   const round = (source: number): number => {
@@ -185,6 +187,9 @@ function closedShare(network: Network, traffic: Traffic, rates: readonly number[
 /** Possible errors of the waits of closed sources behind a balancer that spreads them evenly. */
 const EVEN_ROUTING_ERRORS = { mean: 0.45, tail: 0.6, unseen: 0 };
 
+/** Fall of the utilisation of a station after its waits were fixed, above which they no longer apply. */
+const OTHER_LOAD = 0.25;
+
 /** Fixes the current waits of the stations, at rates that include one more user. */
 function fixWaits(network: Network, traffic: Traffic, rates: number[], { closed, reach }: ClosedSources, users: number): void {
   const found = traffic.stations.map((served, index) => {
@@ -215,6 +220,8 @@ function fixWaits(network: Network, traffic: Traffic, rates: number[], { closed,
     const offered = traffic.offered[index];
     if (!served || !offered || !reach.stations.has(index) || served.unserved > 0 || replicas * servers === 0) return;
     const carried = 1 - served.loss;
+    // The waits belong to another load when the rounds have not converged.
+    if (served.utilisation - (offered.work / (replicas * servers)) * carried > OTHER_LOAD) traffic.swinging.add(index);
     const utilisation = Math.min(1, (offered.work / (replicas * servers)) * carried);
     traffic.stations[index] = { ...served, utilisation, queueLength: offered.rate * carried * served.meanWait };
   });

@@ -7,6 +7,8 @@ const MAX_UTILISATION = 0.92;
 const MAX_DEVIATION = 0.2;
 /** Ratio of refused requests that has no visible effect, also when it is ten times too low. */
 const RARE = 1e-5;
+/** Ratio of refused requests up to which the formula is used for other arrivals too. It is then mostly within a factor of three. */
+const MAX_EXTRAPOLATED = 0.03;
 /** Ratio of refused requests above which the waits are rough. */
 const FREQUENT = 0.005;
 
@@ -15,7 +17,7 @@ const FREQUENT = 0.005;
  * each interval for which waits stay above the target with two requests behind. Such a queue lasts for about the relaxation time.
  *
  * The coefficients were fitted to 160 simulated queues with Poisson arrivals, 1 to 8 servers and utilisations of 30 to 97%. The ratios were
- * 0.6 to 1.7 times the simulated ones. Other queues keep their result, and `ignoresCodel` is set when CoDel matters for them.
+ * 0.6 to 1.7 times the simulated ones. Queues with batches or many refusals keep their result, and `ignoresCodel` is set when CoDel matters for them.
  */
 export function withCodel({ codel, queueing, replicas }: Station, offered: Offered, served: Served, waits: number): Served {
   const { meanWait, utilisation } = served;
@@ -29,11 +31,15 @@ export function withCodel({ codel, queueing, replicas }: Station, offered: Offer
   const lasts = (Math.exp(-0.29 * intervals) / (1 + 1.8 * Math.sqrt(intervals))) * (1 + 1.8 / intervals) ** 0.08;
   const unlimited = (2 * isLong * lasts) / (rate * codel.interval + 3.3);
   const loss = unlimited / (1 + 6.7 * unlimited);
-  const isPlain = served.loss < RARE && !served.waitsByRequest && offered.batchAhead === 0 && !offered.overflow && served.imbalance === 1;
   if (!(loss >= RARE)) return served;
-  if (!isPlain || Math.abs(offered.deviation) > MAX_DEVIATION) return { ...served, ignoresCodel: true };
+  const isSingle = !served.waitsByRequest && offered.batchAhead === 0 && !offered.overflow && served.imbalance === 1;
+  const isFitted = isSingle && served.loss < RARE && Math.abs(offered.deviation) <= MAX_DEVIATION;
+  if (!isFitted && (loss > MAX_EXTRAPOLATED || offered.isPeriodic || offered.overflow)) return { ...served, ignoresCodel: true };
+  // The few refusals matter less than the rejections of a full queue.
+  if (served.loss > loss) return served;
+  if (!isSingle || served.loss >= RARE) return { ...served, ignoresCodel: true };
   const shorter = 1 / (1 + (2 * loss) / (1 - utilisation)) / (1 + 4 * loss);
-  const accuracy = loss > FREQUENT ? 'rough' : worse(served.accuracy, 'fair');
+  const accuracy = loss > FREQUENT || !isFitted ? 'rough' : worse(served.accuracy, 'fair');
   return {
     ...served,
     utilisation: utilisation * (1 - loss),

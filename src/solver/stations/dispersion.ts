@@ -19,6 +19,8 @@ export interface Pattern {
   readonly station: number;
   /** Seconds by which the source or a single server with even services has separated the requests. */
   readonly gap: number;
+  /** The part of that gap which no chance closes. */
+  readonly sureGap: number;
   /** Number of requests that a pool lets in at once. */
   readonly limit: number;
   /** Possible error of waits from effects that the pattern lacks, such as those of a full pool. A ratio of the wait. */
@@ -40,6 +42,10 @@ export interface Backlog {
 export interface Batch {
   readonly size: number;
   readonly spread: number;
+  /** Seconds between the first and the last of them that come from network delays of different lengths. 0 when absent. */
+  readonly scatter?: number;
+  /** Number of them that one fork sends at the same time, when the others are spread. */
+  readonly forked?: number;
 }
 
 /** Requests per second with their pattern, and the number of them that each request of the source sends in a row. */
@@ -64,6 +70,8 @@ export interface Pacing {
   readonly backlog?: Backlog;
   /** Seconds by which the ends of two batches are apart. */
   readonly batchGap?: number;
+  /** Effect on the requests that go on when their whole batch is served. */
+  readonly joined?: Pacing;
 }
 
 export const NO_PACING: Pacing = { strength: 0, deviation: 0, memory: 0, jitter: 0, gap: 0 };
@@ -79,6 +87,7 @@ export function sourcePattern(source: number, rate: number, scv: number): Patter
     memory: 0,
     station: -1,
     gap: rate > 0 ? Math.max(0, 1 - scv) / rate : 0,
+    sureGap: rate > 0 && scv === 0 ? 1 / rate : 0,
     limit: Infinity,
     doubt: 0,
     backlog: null,
@@ -115,13 +124,16 @@ export function pacingOf(rate: number, service: number, scv: number, servers: nu
     strength,
     deviation: rate > 0 ? (strength * deviation) / rate : 0,
     memory: 2 * timeScale(service, servers, busy),
-    jitter: service * Math.sqrt(Math.min(1, variation)),
+    jitter: variation < 1e-9 ? 0 : service * Math.sqrt(Math.min(1, variation)),
     gap: servers * queues === 1 ? service * Math.max(0, 1 - variation) : 0,
   };
 }
 
+/** Standard deviations by which two services can differ. Longer ones are rare. */
+const SPREAD = 5;
+
 /** Pattern of the requests that leave a station. */
-export function paced(before: Pattern, station: number, { strength, deviation, memory, jitter, gap }: Pacing): Pattern {
+export function paced(before: Pattern, station: number, { strength, deviation, memory, jitter, gap }: Pacing, meanWait: number): Pattern {
   if (memory === 0 || (before.burstiness === 0 && before.pacing === 0 && deviation === 0)) return before;
   const hidden = 1.5 * strength * memory + jitter / 3;
   const left =
@@ -139,6 +151,7 @@ export function paced(before: Pattern, station: number, { strength, deviation, m
     memory: own * memory + (1 - own) * before.memory,
     station: own > 0.5 ? station : before.station,
     gap: before.gap > gap ? Math.max(gap, before.gap ** 2 / (before.gap + jitter)) : gap,
+    sureGap: Math.max(jitter === 0 ? gap : 0, before.sureGap && before.sureGap - SPREAD * (jitter + Math.sqrt(meanWait * memory))),
     limit: before.limit,
     doubt: before.doubt,
     backlog: before.backlog,

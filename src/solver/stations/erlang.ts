@@ -21,6 +21,15 @@ export function erlangB(servers: number, load: number): number {
   return blocked;
 }
 
+/**
+ * Loss probability when the number of busy servers has `peaks` times its mean as its variance: Erlang B with both the load and the servers
+ * divided by that factor (Hayward's approximation; Fredericks, Bell System Technical Journal 59(6), 1980).
+ */
+export function peakedLoss(servers: number, load: number, peaks: number): number {
+  const [whole, part] = [Math.floor(servers / peaks), (servers / peaks) % 1];
+  return erlangB(whole, load / peaks) ** (1 - part) * erlangB(whole + 1, load / peaks) ** part;
+}
+
 /** Probability of waiting in M/M/c (Erlang 1917). 1 when the servers are overloaded. */
 export function erlangC(servers: number, load: number): number {
   if (load >= servers) return 1;

@@ -42,7 +42,7 @@ export interface Offered {
   poisson: boolean;
   /** Interarrival time with a mean of 1, when the requests come directly from one source. Null otherwise. */
   renewal: Distribution | null;
-  readonly services: {
+  services: {
     readonly time: Distribution;
     readonly rate: number;
     readonly rank: number;
@@ -54,6 +54,8 @@ export interface Offered {
   /** Requests per second that arrive in batches, and that rate × the mean number of requests of the same batch that each finds ahead of it. */
   batchRate: number;
   batchAhead: number;
+  /** Seconds over which network delays spread the requests of a batch. */
+  scatter: number;
   /** True when the batches come at regular intervals. */
   isPeriodic: boolean;
   /** Number of users who send the other requests and wait for their answers. Infinity with an open source. */
@@ -87,6 +89,7 @@ export function noLoad(): Offered {
     router: null,
     batchRate: 0,
     batchAhead: 0,
+    scatter: 0,
     isPeriodic: false,
     users: 0,
     returning: 0,
@@ -116,11 +119,15 @@ export function addStream(
   offered.error += ((stream.error - offered.error) * rate) / offered.rate;
   if (isBatched && stream.batch) {
     offered.batchRate += rate;
+    offered.scatter += (((stream.batch.scatter ?? 0) - offered.scatter) * rate) / offered.batchRate;
     offered.batchAhead += (rate * (stream.batch.size - 1)) / 2;
   }
   const { backlog } = stream.pattern;
   if (backlog && backlog.time > (offered.backlog?.time ?? 0)) offered.backlog = backlog;
-  offered.services.push({ time, rate, rank: rank ?? 0, stream, isBatched, isRouted: router !== null });
+  const service = { time, rate, rank: rank ?? 0, stream, isBatched, isRouted: router !== null };
+  // Most stations have one. A list that grows reserves room for 17.
+  if (offered.services.length === 0) offered.services = [service];
+  else offered.services.push(service);
   return rate * centre;
 }
 
@@ -146,6 +153,8 @@ export interface Served {
   readonly ignoresCodel?: boolean;
   /** Ratio of requests that are never served, because the queue grows without limit. */
   readonly unserved: number;
+  /** When only some replicas are overloaded: the ratio of the requests that go to the others, and their wait. */
+  readonly calm?: Waits & { readonly ratio: number };
   /** Ratio of requests that find no running machine, because of random failures. 0 when absent. */
   readonly down?: number;
   /** Wait of all requests, without differences between them. */
@@ -189,6 +198,10 @@ export interface BatchWaits {
   readonly last: Waits;
   /** Number of requests of a batch that are served at the same time. */
   readonly servers: number;
+  /** Number of requests of a batch at one queue. Absent when its last request does not wait for all others: in a limited queue, or in a burst. */
+  readonly size?: number;
+  /** Number of separate queues over which a batch is spread. 1 when absent. */
+  readonly queues?: number;
 }
 
 /** Differences between requests at a station that does not serve first in, first out. */

@@ -39,7 +39,7 @@ export function withOverflow(served: Served, { probability, max }: Overflow, rat
     ...waits,
     ...(batches && {
       waitsByRequest: {
-        batches: { ...batches, single: longer(batches.single), batched: longer(batches.batched), last: longer(batches.last) },
+        batches: { single: longer(batches.single), batched: longer(batches.batched), last: longer(batches.last), servers: batches.servers },
       },
     }),
     queueLength: rate * waits.meanWait,

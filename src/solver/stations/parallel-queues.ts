@@ -128,6 +128,19 @@ export function withUnanswered(found: ParallelWait, of: ParallelQueues, seconds:
   };
 }
 
+/** Narrows the waits behind even services. Most are the rest of one service, and only long queues make them exponential. */
+export function withEvenServices(found: ParallelWait, { scv, service, servers }: ParallelQueues): ParallelWait {
+  const { wait, meanWait } = found;
+  if (scv > 0.9 || (wait.type !== 'exponential' && wait.type !== 'stages')) return found;
+  const probability = wait.type === 'stages' ? wait.levels.reduce((sum, level) => sum + level, 0) : wait.probability;
+  const mean = meanWait / probability;
+  // The first of several servers to end has a nearly exponential rest.
+  const rest = 1 - (2 * (1 - scv)) / 3 / Math.sqrt(servers);
+  const single = Math.min(1, (service * (1 + scv)) / 2 / servers / mean);
+  const long = wait.type === 'stages' ? rest : 1;
+  return { ...found, wait: { type: 'exponential', probability, mean, scv: single * rest + (1 - single) * long } };
+}
+
 /**
  * Ratios of replicas with at least 0, 1, 2, … requests, from λ s(i−1)² = Σ min(j, c) (s(j) − s(j+1)) over j ≥ i. Found by bisection on the
  * ratio of full replicas.

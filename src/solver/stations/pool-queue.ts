@@ -2,7 +2,7 @@
 import { interarrivalTime } from '../../network/index.js';
 import { accuracyOf, errorOf } from '../latency-distribution.js';
 import { normalBelow, normalDensity } from '../distributions/normal.js';
-import { erlangB, erlangC } from './erlang.js';
+import { erlangB, erlangC, peakedLoss } from './erlang.js';
 import { serviceVariation, type Offered, type Served } from './offered-load.js';
 import { renewalLoss } from './renewal.js';
 import { FREE, type PoolWait } from './pool-wait.js';
@@ -16,6 +16,8 @@ export interface PoolCalls {
   /** Squared coefficients of variation of the interarrival times, and of the times for which calls hold a connection. */
   readonly arrivals: number;
   readonly services: number;
+  /** Ratio of the callers that are outside of the pool. It is below 1 for users who wait for answers, which lowers the peaks (Engset). */
+  readonly outside: number;
   /** Possible errors of those times and of the peaks of the arrivals, as ratios of them. */
   readonly error: number;
   readonly arrivalError: number;
@@ -34,6 +36,12 @@ const NEGLIGIBLE = 1e-12;
 /** Variation of the arrivals above which their bursts also lengthen the calls, and the possible error of the load from that. */
 const BURSTY = 2;
 const BURST_ERROR = 0.2;
+/** Least variance of the number of calls inside, as a ratio of their mean. */
+const MIN_PEAKS = 0.05;
+/** Ratio of the callers outside of a pool above which they are as good as endless. */
+const MOST_OUTSIDE = 0.9;
+/** Possible error of the capacity of a station for the calls of a pool, as a ratio of it. */
+const MIN_CAPACITY_ERROR = 0.02;
 /** Seconds in place of an endless call. */
 const MAX_HELD = 1e6;
 
@@ -58,7 +66,10 @@ export function poolOfIndependentCalls(calls: PoolCalls, held: number): PoolQueu
 export function poolOf(calls: PoolCalls, completed: (inside: number) => number, peaks: number): PoolQueue {
   const { rate, size, places } = calls;
   const most = completed(size);
-  if (places === null && rate >= most) return overloaded(calls, most);
+  // A pool whose station is nearly always busy has the capacity of that station, however long its calls take elsewhere.
+  const sensitivity = size > 1 ? Math.min(1, 2 * size * (1 - completed(size - 1) / most)) : 1;
+  const known = { ...calls, error: Math.min(calls.error, MIN_CAPACITY_ERROR + calls.arrivalError / 4 + sensitivity * calls.error) };
+  if (places === null && rate >= most) return overloaded(known, most);
   const { first, waiting, queued, full } = queueStates((rate / most) ** (1 / peaks), places);
   let total = waiting + full;
   let inside = size * total;
@@ -67,7 +78,7 @@ export function poolOf(calls: PoolCalls, completed: (inside: number) => number, 
     total += weight;
     inside += users * weight;
   }
-  if (places === null) return { rate, inside: inside / total, wait: waitOf(calls, waiting / total, most) };
+  if (places === null) return { rate, inside: inside / total, wait: waitOf(known, waiting / total, most) };
   const loss = Math.min(1 - NEGLIGIBLE, Math.max(1 / 1e200, -Math.expm1(peaks * Math.log1p(-full / total))));
   const probability = waiting > 0 ? waiting / (total - full) : 0;
   const meanWait = queued / total / (rate * (1 - loss));
@@ -111,18 +122,22 @@ function queueStates(ratio: number, places: number | null): Readonly<Record<'fir
  * Ratio of the calls that find no free connection when each holds one for `held` seconds and none waits: Erlang B, or GI/M/c/c for other
  * arrivals. The more even the times are, the more of the variation of the arrivals shows.
  */
-export function independentLoss({ rate, size, places, arrivals, services }: PoolCalls, held: number): number {
+export function independentLoss({ rate, size, places, arrivals, services, outside }: PoolCalls, held: number): number {
   const time = Math.min(held, MAX_HELD);
+  if (places === 0 && outside < MOST_OUTSIDE) return peakedLoss(size, rate * time, outside);
   if (places !== 0 || Math.abs(arrivals - 1) < 0.01 || rate * time > 10 * size) return erlangB(size, rate * time);
-  const seen = Math.max(0, 1 + ((arrivals - 1) * 2) / (1 + Math.min(2, services)));
-  return renewalLoss(interarrivalTime({ type: 'bursty', scv: seen }), 1 / rate, time, size);
+  const seen = 1 + ((arrivals - 1) * 2) / (1 + Math.min(2, services));
+  const loss = renewalLoss(interarrivalTime({ type: 'bursty', scv: Math.max(0, seen) }), 1 / rate, time, size);
+  // Even arrivals and even times vary less than GI/M/c/c can.
+  const even = seen < 0 ? peakedLoss(size, rate * time, 0.5) : 0;
+  return even > 0 ? (loss * peakedLoss(size, rate * time, Math.max(MIN_PEAKS, (1 + seen) / 2))) / even : loss;
 }
 
 /** `peaks` of a pool whose calls queue at a station. `waits` is their wait there without the pool, as a multiple of their other time. */
-export function queuePeaks({ arrivals }: PoolCalls, offered: Offered, { utilisation }: Served, waits: number): number {
+export function queuePeaks({ arrivals, outside }: PoolCalls, offered: Offered, { utilisation }: Served, waits: number): number {
   const services = Math.min(10, serviceVariation(offered));
   const share = Math.min(1, 3 * waits);
-  return Math.max(0.3, 1 + (utilisation * (arrivals - 1) + share * (services - 1)) / 2);
+  return outside * Math.max(0.3, 1 + (utilisation * (arrivals - 1) + share * (services - 1)) / 2);
 }
 
 /** Ratio of a burst of calls that a pool rejects, when other calls hold a mean number of its connections. That number is about normal. */

@@ -1,6 +1,6 @@
 // A long queue holds up many calls of a pool at once, so the pool is full more often than with independent calls.
 import type { Station } from '../../network/index.js';
-import { erlangB } from './erlang.js';
+import { peakedLoss } from './erlang.js';
 import type { Offered, Served } from './offered-load.js';
 import type { PoolCalls } from './pool-queue.js';
 import type { PoolWait } from './pool-wait.js';
@@ -24,16 +24,12 @@ const FULL_QUEUE = 1e-3;
 /** Possible error of the length of the long queues. */
 const ERROR = 0.2;
 
-/**
- * Ratio of the calls that a pool without waiting places rejects, when `busy` calls are inside on average. It is Erlang B with both the load and the
- * size divided by the peakedness, the variance of that number over its mean (Hayward's approximation; Fredericks, Bell System Technical Journal 59(6), 1980).
- */
-export function stallLoss({ rate, size, arrivals }: PoolCalls, busy: number, queues: readonly VisitedQueue[]): number {
+/** Ratio of the calls that a pool without waiting places rejects, when `busy` calls are inside on average. */
+export function stallLoss({ rate, size, arrivals, outside }: PoolCalls, busy: number, queues: readonly VisitedQueue[]): number {
   const variance = queues.reduce((sum, queue) => sum + varianceAt(queue, rate, busy), 0);
   if (!(busy < size) || variance <= MIN_VARIANCE * busy) return 0;
   const peaks = 1 + Math.max(0, arrivals - 1) / 2 + (KEPT_VARIANCE * variance) / busy;
-  const [whole, part] = [Math.floor(size / peaks), (size / peaks) % 1];
-  return erlangB(whole, busy / peaks) ** (1 - part) * erlangB(whole + 1, busy / peaks) ** part;
+  return peakedLoss(size, busy, outside * peaks);
 }
 
 /** Variance of the number of calls that wait in a queue whose wait is 0 or exponential. Parallel visits of a call count once. */

@@ -1,5 +1,4 @@
 import { CLIENTS, hashShares, interarrivalTime, mean, type Accuracy, type Router, type Station } from '../../network/index.js';
-import { formatQuantity } from '../../model/index.js';
 import { withCodel } from './codel.js';
 import { downRatio } from './breakdowns.js';
 import {
@@ -7,6 +6,7 @@ import {
   powerOfTwo,
   shortestQueue,
   withBalancedCapacity,
+  withEvenServices,
   withUnanswered,
   type ParallelQueues,
 } from './parallel-queues.js';
@@ -16,6 +16,7 @@ import { formulaErrors } from './wait-error.js';
 import { RARE_LOSS, withCapacity, withEvenArrivals, solveQueue, type Queue } from './queue.js';
 import { atMost, waitProbability, type Wait, type Waiting } from './waiting.js';
 import { worse } from '../latency-distribution.js';
+import { overloaded, partlyOverloaded } from './overload.js';
 import { withOverflow } from './overflow.js';
 import { withReturns } from './returns.js';
 import { partlyBatched, solveBatches } from './batches.js';
@@ -63,9 +64,13 @@ function solveQueueing(station: Station, offered: Offered): Served {
   const utilisation = work / servers;
   if (offered.shed?.maxRequests) return withoutQueue(offered, servers, offered.shed.accuracy, 'M/G/c/c (Erlang B) behind a load shedder');
   if (station.isPooled) return { ...withoutQueue(offered, servers, 'exact', 'M/G/c/c (Erlang B)'), poissonOut: offered.poisson };
+  if (offered.relief === 1 && utilisation < 1) return withoutQueue(offered, servers, 'close', 'each request finds a free server');
   const shares = sharesOf(station, offered.router);
   const peak = shares ? Math.max(...shares) * station.replicas : 1;
-  if (utilisation * peak >= 1 && station.capacity === null) return overloaded(utilisation, peak);
+  if (utilisation * peak >= 1 && station.capacity === null)
+    return shares && utilisation < Infinity
+      ? partlyOverloaded(overloaded(utilisation, peak), station, offered, shares)
+      : overloaded(utilisation, peak);
 
   const service = work / rate;
   // With processor sharing only the mean service time matters.
@@ -152,18 +157,23 @@ function batchPacing(
   { batchRate, batchAhead }: Offered,
   { rate, service, servers, scv, places }: Queue,
   queues: number,
-): Pick<Pacing, 'backlog' | 'batchGap'> {
+): Pick<Pacing, 'backlog' | 'batchGap' | 'joined'> {
   const size = 1 + (2 * batchAhead) / batchRate;
   const time = (Math.min(servers + (places ?? Infinity), Math.max(0, size - servers)) * service) / servers;
   // Separate queues are not empty at the same time.
   const peak = 1 + (servers / Math.max(1e-9, (rate - batchRate) * service) - 1) * (queues > 1 ? 0.55 : 1);
+  // The requests of a batch are one long service, which varies less.
+  const width = Math.min(size, servers);
+  const variation = (scv * width) / size + (queues > 1 ? (queues - 1) / size : 0);
+  const busy = (rate * service) / servers;
   return {
+    ...(size > servers && places === null ? { joined: pacingOf(rate / size, (service * size) / width, variation, 1, 1, busy) } : {}),
     backlog: { time, rate: batchRate / size, peak },
     batchGap: queues === 1 ? Math.floor(size / servers) * service * Math.max(0, 1 - (scv * servers) / size) : 0,
   };
 }
 
-/** A station behind a load shedder or a pool, which accepts no request that would have to wait. */
+/** A station at which no request waits: behind a load shedder, a pool or long gaps. */
 function withoutQueue(offered: Offered, servers: number, accuracy: Accuracy, method: string): Served {
   const { rate, work } = offered;
   const utilisation = Math.min(1, work / servers);
@@ -190,14 +200,16 @@ function withBatches(
   alone: Waiting,
   { replicas, servers, queueing }: Station,
   of: Queue,
-  { batchRate, batchAhead, router, deviation, relief, isPeriodic, users }: Offered,
+  { batchRate, batchAhead, router, deviation, relief, isPeriodic, users, visits, scatter }: Offered,
 ): ReturnType<typeof solveBatches> {
   const separate = queueing === 'per_replica' && !BALANCING_POLICIES.has(router?.policy ?? 'random') ? replicas : 1;
   // A batch has at least two requests, so fewer of them arrive in batches when the mean is smaller.
   const size = Math.max(2, 1 + (2 * batchAhead) / batchRate);
   const together = (2 * batchAhead) / (size - 1);
   if (separate === 1) {
-    const whole = solveBatches(of, together, size, { deviation, relief, isPeriodic, users });
+    // Balanced queues fill together.
+    const places = of.places !== null && queueing === 'per_replica' ? replicas * of.places : of.places;
+    const whole = solveBatches({ ...of, places }, together, size, { deviation, relief, isPeriodic, users, visits, scatter });
     const shared = { waiting: whole.waiting, byRequest: partlyBatched(whole.byRequest, together / batchRate) };
     // Balanced queues are less efficient than a shared one.
     if (queueing === 'central' || replicas === 1) return shared;
@@ -216,35 +228,18 @@ function withBatches(
     relief,
     isPeriodic,
     users: users / separate,
+    visits,
+    scatter,
   });
   const longer = Math.max(alone.meanWait, found.waiting.meanWait);
   return roughly({
-    byRequest: { ...partlyBatched(found.byRequest, (together * Math.min(1, others)) / batchRate), servers: of.servers },
+    byRequest: { ...partlyBatched(found.byRequest, (together * Math.min(1, others)) / batchRate), servers: of.servers, queues: separate },
     waiting: { ...found.waiting, meanWait: longer, queueLength: of.rate * (1 - found.waiting.loss) * longer },
   });
 }
 
 function roughly({ waiting, byRequest }: ReturnType<typeof solveBatches>): ReturnType<typeof solveBatches> {
   return { waiting: { ...waiting, accuracy: 'rough', tail: 'rough' }, byRequest };
-}
-
-function overloaded(utilisation: number, peak: number): Served {
-  return {
-    utilisation: 1,
-    loss: 0,
-    unserved: 1 - 1 / (utilisation * peak),
-    wait: { type: 'endless' },
-    meanWait: Infinity,
-    queueLength: Infinity,
-    imbalance: peak,
-    pacing: NO_PACING,
-    poissonOut: false,
-    accuracy: 'fair',
-    tail: 'fair',
-    method: Number.isFinite(utilisation)
-      ? `overloaded: offered ${formatQuantity(utilisation * peak, 'number')} times what it can serve (fluid limit)`
-      : 'service times have no finite mean',
-  };
 }
 
 /** Utilisation above which balanced queues with limited capacity are solved together, because the waits without a limit say too little about them. */
@@ -277,12 +272,8 @@ function perReplicaQueues(
     case 'least_response_time':
     case 'power_of_two': {
       const load: ParallelQueues = { ...combined, replicas, servers: station.servers };
-      const found = withUnanswered(
-        policy === 'power_of_two' ? powerOfTwo(load) : shortestQueue(load),
-        load,
-        router?.unanswered ?? 0,
-        policy,
-      );
+      const balanced = policy === 'power_of_two' ? powerOfTwo(load) : shortestQueue(load);
+      const found = withEvenServices(withUnanswered(balanced, load, router?.unanswered ?? 0, policy), load);
       if (combined.places === null) return { loss: 0, ...found, queueLength: combined.rate * found.meanWait };
       const ratio = (combined.rate * combined.service) / combined.servers;
       if (ratio >= BALANCED_UTILISATION) return withBalancedCapacity(combined, replicas, combined.places);

@@ -1,4 +1,13 @@
-import { interarrivalTime, squaredVariation, type Accuracy, type Call, type Distribution, type Source } from '../../network/index.js';
+import {
+  interarrivalTime,
+  mean,
+  type Step,
+  squaredVariation,
+  type Accuracy,
+  type Call,
+  type Distribution,
+  type Source,
+} from '../../network/index.js';
 import { limitOf } from '../latency-distribution.js';
 import { burstOf } from './arrivals.js';
 import { sourcePattern, type Arrivals, type Batch } from './dispersion.js';
@@ -41,8 +50,13 @@ export function thinned(stream: Stream, part: number): Stream {
   };
 }
 
+/** The stream after a random delay. */
+export function randomlyDelayed(stream: Stream): Stream {
+  return withoutRenewal(stream.pattern.sureGap > 0 ? { ...stream, pattern: { ...stream.pattern, sureGap: 0 } } : stream);
+}
+
 /** Marks a stream as no longer directly from its source, after requests were delayed by different times. */
-export function withoutRenewal(stream: Stream): Stream {
+function withoutRenewal(stream: Stream): Stream {
   return stream.renewal ? { ...stream, renewal: null } : stream;
 }
 
@@ -76,7 +90,7 @@ export function mergeStreams(parts: readonly Stream[], whole: Stream): Stream {
     if (part.batch && part.batch.size > (batch?.size ?? 1)) ({ batch } = part);
   }
   if (rate <= 0) return { ...whole, rate: 0 };
-  const pattern = { ...largest.pattern, pacing: largest.pattern.memory > 0 ? pacing / rate : 0, gap: gap < Infinity ? gap : 0 };
+  const pattern = { ...largest.pattern, pacing: largest.pattern.memory > 0 ? pacing / rate : 0, gap: gap < Infinity ? gap : 0, sureGap: 0 };
   // Without losses the sum does not depend on how the stream was split.
   const lost = Math.abs(1 - rate / whole.rate);
   return {
@@ -92,7 +106,8 @@ export function mergeStreams(parts: readonly Stream[], whole: Stream): Stream {
 
 /** Adds requests of the same time to each request of a stream. */
 function inBatch(stream: Stream, count: number): Stream {
-  return count > 1 ? { ...stream, batch: { size: count * (stream.batch?.size ?? 1), spread: stream.batch?.spread ?? 0 } } : stream;
+  const { size = 1, spread = 0, forked = 1 } = stream.batch ?? {};
+  return count > 1 ? { ...stream, batch: { size: count * size, spread, ...(spread > 0 && { forked: count * forked }) } } : stream;
 }
 
 /** Notes that waits behind this point may differ by a ratio, because something has evened out or bunched the requests. */
@@ -121,7 +136,7 @@ export function joined(stream: Stream, ends: readonly Stream[], ok: number): Str
   for (const end of ends) if (backlog && end.pattern.backlog && end.pattern.backlog.peak < backlog.peak) ({ backlog } = end.pattern);
   return {
     ...thinned(stream, ok),
-    pattern: { ...pattern, gap: pattern.gap * 0.7, backlog },
+    pattern: { ...pattern, gap: pattern.gap * 0.7, sureGap: 0, backlog },
     renewal: null,
     poisson: stream.poisson && ends.length === 1,
   };
@@ -131,7 +146,8 @@ export function joined(stream: Stream, ends: readonly Stream[], ok: number): Str
 export function sentAgain(stream: Stream, { hedgeAfter }: Call, tries: number, accuracy: Accuracy): Stream {
   const further = 1 - 1 / tries;
   const batch = stream.batch ?? (hedgeAfter !== undefined && further > SMALL_BATCH ? { size: 1 + 2 * further, spread: hedgeAfter } : null);
-  return withDoubt(limitAccuracy({ ...stream, batch }, accuracy, further), accuracy === 'exact' ? further : Math.sqrt(further));
+  const pattern = { ...stream.pattern, sureGap: 0 };
+  return withDoubt(limitAccuracy({ ...stream, batch, pattern }, accuracy, further), accuracy === 'exact' ? further : Math.sqrt(further));
 }
 
 /** The stream after a constant delay. When only a part of the requests of a source takes it, they fall out of step with the others. */
@@ -139,7 +155,28 @@ export function delayed(stream: Stream, seconds: number): Stream {
   const { pattern, rate } = stream;
   if (pattern.burstiness === 0 || rate >= pattern.sourceRate) return stream;
   const shift = seconds * (1 - rate / pattern.sourceRate);
-  return { ...stream, pattern: { ...pattern, blur: pattern.blur + shift / 4, gap: Math.max(0, pattern.gap - shift) } };
+  return { ...stream, pattern: { ...pattern, blur: pattern.blur + shift / 4, gap: Math.max(0, pattern.gap - shift), sureGap: 0 } };
+}
+
+/** The stream after one of several delays, such as those within and between zones. */
+export function scattered(stream: Stream, delays: readonly { readonly probability: number; readonly step: Step }[]): Stream {
+  const { batch, pattern } = stream;
+  if (!batch && pattern.sureGap === 0) return withoutRenewal(stream);
+  const moment = (power: number): number =>
+    delays.reduce((sum, { probability, step }) => sum + (step.do === 'delay' ? probability * mean(step.time) ** power : 0), 0);
+  const scatter = 2 * Math.sqrt(Math.max(0, moment(2) - moment(1) ** 2));
+  return {
+    ...stream,
+    renewal: null,
+    batch: batch && { ...batch, scatter },
+    pattern: { ...pattern, sureGap: Math.max(0, pattern.sureGap - scatter) },
+  };
+}
+
+/** The attempts of consumers at the messages of a stream: fewer when they fall behind, and more when they repeat failed ones. */
+export function delivered(stream: Stream, attempts: number): Stream {
+  const all = attempts > 1 ? { ...stream, rate: stream.rate * attempts, renewal: null } : thinned(stream, attempts);
+  return withLimit(limitAccuracy(all, 'rough', Math.abs(1 - attempts)), Infinity);
 }
 
 /** The stream with a maximum number of requests at once. */
@@ -151,7 +188,23 @@ export function withLimit(stream: Stream, limit: number): Stream {
 export function inBranch(stream: Stream, count: number, isSpread: boolean): Stream {
   const { batch } = stream;
   if (!isSpread) return inBatch(stream, count);
-  return batch ? { ...stream, batch: { size: 1 + (batch.size - 1) * count, spread: batch.spread } } : stream;
+  if (!batch) return stream;
+  const { size, forked } = batch;
+  return {
+    ...stream,
+    batch: { ...batch, size: 1 + (size - 1) * count, ...(forked !== undefined && { forked: 1 + (forked - 1) * count }) },
+  };
+}
+
+/** The calls of one fork as the batch of a stream. The other requests of its batch become a variation of the arrivals. */
+export function onlyForked(stream: Stream, { size, spread, scatter = 0 }: Batch, forked: number): Stream {
+  const { pattern, rate } = stream;
+  const burstiness = pattern.burstiness + (size - forked) / rate;
+  return {
+    ...stream,
+    batch: { size: forked, spread: 0, scatter },
+    pattern: { ...pattern, burstiness, blur: Math.max(pattern.blur, spread / 2) },
+  };
 }
 
 /** The calls of a stream that succeed in the end. `left` has the tries that leave the callee, and `error` is that of their rate. */

@@ -38,7 +38,7 @@ export function superpose(offered: Offered, { replicas, servers, queueing, capac
     const held = offered.overflow && pattern.backlog ? pattern.backlog.rate * pattern.backlog.time ** 2 : 0;
     const seen = related * (sourceDeviation(stream, interval) - (rate * held) / (1 + pattern.blur / interval));
     const paced = (byStation?.get(pattern.station) ?? total) * pacedDeviation(stream, interval);
-    const clumped = batch && !isBatched ? (rate * (batch.size - 1)) / (1 + batch.spread / interval) : 0;
+    const clumped = batch && !isBatched ? (rate * (batch.size - 1)) / (1 + batch.spread / (2 * interval)) : 0;
     deviation += seen + paced + clumped;
     estimated += Math.min(Math.abs(seen), Math.abs(related * rate * pattern.burstiness - seen)) + Math.abs(paced) + clumped;
     doubt += rate * pattern.doubt;
@@ -64,10 +64,19 @@ export function superpose(offered: Offered, { replicas, servers, queueing, capac
   );
   offered.visits = visits / total;
   // Delays on the way close some of the gaps.
-  offered.relief = visible(Math.min(0.9, relief / total));
+  offered.relief = neverWaits(offered, each) ? 1 : visible(Math.min(0.9, relief / total));
   const variation = Math.max(0.5, offered.deviation / queues + 1 + serviceVariation(offered) + (2 * offered.batchAhead) / total);
   const estimateDoubt = estimated === 0 ? 0 : (ESTIMATE_ERROR * weight * estimated * each ** 0.3) / queues / variation;
-  offered.doubt = visible(doubt / total + estimateDoubt + offered.relief * ESTIMATE_ERROR);
+  offered.doubt = visible(doubt / total + estimateDoubt + (offered.relief < 1 ? offered.relief * ESTIMATE_ERROR : 0));
+}
+
+/** Returns true when a server is free again before the next request can arrive. */
+function neverWaits({ services }: Offered, servers: number): boolean {
+  const only = services[0];
+  if (!only || services.length > 1 || only.stream.pattern.sureGap === 0) return false;
+  const { time, stream } = only;
+  const longest = time.type === 'constant' ? time.value : time.type === 'uniform' ? time.max : Infinity;
+  return !stream.batch && stream.rounds === 1 && stream.rate <= stream.pattern.sourceRate && longest <= servers * stream.pattern.sureGap;
 }
 
 /** Drops a negligible ratio. Stations that differ only by it then share one result, and an edit does not reach those far behind it. */
@@ -96,5 +105,8 @@ function spacingRelief({ pattern, batch }: Arrivals, offered: Offered, servers: 
   const scv = Math.min(20, serviceVariation(offered)) / Math.max(1, size / servers);
   const long = gap / Math.max(1, scv);
   const light = Math.min(1, scv) * (1 - Math.exp(-long) * (1 + long)) + Math.max(0, 1 - scv) * Math.min(1, gap ** 2);
-  return (light * (1 - utilisation)) / (1 - utilisation * Math.min(1, long));
+  const relief = (light * (1 - utilisation)) / (1 - utilisation * Math.min(1, long));
+  if (pattern.sureGap >= pattern.gap && visits === 1 && scv < 1e-9) return relief;
+  // Another gap is a mean: longer ones remove more of a small part of the waits, and shorter ones leave some in any case.
+  return 0.87 * (1 - (1 - Math.min(1, relief)) ** 1.4);
 }

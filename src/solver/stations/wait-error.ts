@@ -102,7 +102,9 @@ export function unseenWait(
   // A balancer that counts unanswered requests sends some to a busy replica while another one is free.
   const misrouted = router?.unanswered && !errors && accuracy !== 'exact' ? (MISROUTING_ERROR * utilisation) / servers : 0;
   return (
-    own + misrouted + (errors?.unseen ?? (0.25 * relief ** 2 + (waitsByRequest?.batches && accuracy === 'rough' ? 0.15 : 0)) * utilisation)
+    own +
+    misrouted +
+    (errors?.unseen ?? ((relief < 1 ? 0.25 * relief ** 2 : 0) + (waitsByRequest?.batches && accuracy === 'rough' ? 0.15 : 0)) * utilisation)
   );
 }
 

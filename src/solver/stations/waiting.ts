@@ -59,6 +59,12 @@ export function waitProbability(wait: Wait, utilisation: number): number {
   }
 }
 
+/** Variance of a wait in seconds squared. Without a known variation, a wait above 0 is taken as exponential. */
+export function waitVariance({ wait, meanWait }: Pick<Waiting, 'wait' | 'meanWait'>, utilisation: number): number {
+  const scv = wait.type === 'exponential' ? (wait.scv ?? 1) : 1;
+  return meanWait ** 2 * ((1 + scv) / Math.max(1e-9, waitProbability(wait, utilisation)) - 1);
+}
+
 /** Limits the mean wait, by fewer and shorter waits. */
 export function atMost(found: Waiting, meanWait: number, utilisation: number): Waiting {
   if (!(meanWait < found.meanWait) || found.wait.type === 'finite') return found;

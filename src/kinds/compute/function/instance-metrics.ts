@@ -7,6 +7,10 @@ import { INSTANCE, INSTANCES, sharesInstances } from './instances.js';
 /** Smallest ratio by which the utilisation of a function with calls may be too low. */
 const MIN_MARGIN = 0.08;
 
+/** Ratio of rejected requests that shows a full function, and the factor by which two estimates of its instances may differ. */
+const MANY_REJECTIONS = 0.05;
+const DISAGREEMENT = 1.15;
+
 /** Busy instances and rejected requests of a function whose instances are a pool. Undefined for another function. */
 export function instanceMetrics(view: View<'function'>, measured: Measured): Readonly<Record<string, Estimate>> | undefined {
   const pool = measured.measurements.pools?.[measured.index(INSTANCES) ?? -1];
@@ -18,7 +22,10 @@ export function instanceMetrics(view: View<'function'>, measured: Measured): Rea
   const marked = (estimate: Estimate): Estimate => (ignores === undefined ? estimate : { ...estimate, ignores });
   // The pool counts its instances itself. Little's law would count the requests in a `queue` too.
   const isCounted = !isShared && (pool.inUse.accuracy === 'simulated' || (view.queue ?? 0) > 0);
-  const busy = marked(isCounted ? pool.inUse : busyInstances(inside, view.timeout, limit));
+  const byTime = busyInstances(inside, view.timeout, limit);
+  // Near the limit the solver finds the instances from the rejections, and the time of the calls less well.
+  const isFull = !isShared && (pool.rejected.value ?? 0) > MANY_REJECTIONS && (pool.inUse.value ?? 0) > DISAGREEMENT * (byTime.value ?? 0);
+  const busy = marked(isCounted || isFull ? pool.inUse : byTime);
   const utilisation = derive('busy instances / limit', [busy], (count) => count / limit);
   const { margin } = inside.latency.mean;
   return {

@@ -47,7 +47,8 @@ export function freshnessMetrics(
   return {
     hit_ratio_gain: {
       ...derive(method, [lookups], (rate) => storeState(larger, rate).hitRatio - storeState(store, rate).hitRatio),
-      accuracy,
+      // The difference of two ratios is less accurate than each.
+      accuracy: accuracy === 'exact' ? accuracy : 'rough',
     },
     stale_reads: staleReads(view, lookups, measured),
     warm_up: warm.value === null ? unknown('its lookups never find a value') : rough(warm),

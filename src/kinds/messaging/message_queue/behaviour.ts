@@ -1,7 +1,17 @@
 import type { CallStep, FlowStep } from '../../../model/index.js';
 import { isKind } from '../../../model/index.js';
-import { backlogShare, consumersAt } from '../../../network/index.js';
-import type { Delivery, Disruption, Effect, Estimate, GroupMeasure, Log, Partitioning, Step } from '../../../network/index.js';
+import { backlogShare, consumersAt, timeWithAttempts } from '../../../network/index.js';
+import type {
+  ConsumerGroup,
+  Delivery,
+  Disruption,
+  Effect,
+  Estimate,
+  GroupMeasure,
+  Log,
+  Partitioning,
+  Step,
+} from '../../../network/index.js';
 import type { Behaviour, Measured, NetworkBuilder, View } from '../../../modelling/behaviour.js';
 import { derive, known, unknown } from '../../../modelling/metrics/estimate.js';
 import { callGraph, callsOf } from '../../../modelling/call-graph.js';
@@ -84,9 +94,7 @@ export const messageQueue: Behaviour<'message_queue'> = {
         ...(view.session_timeout > 0 ? { missedAfter: view.session_timeout } : {}),
         rebalance: isShared(view) ? 0 : REBALANCE,
         commitEvery: 0,
-        delivery: view.delivery,
-        attempts: view.dead_letter === undefined ? null : ATTEMPTS,
-        retryAfter: RETRY_AFTER,
+        ...redeliveryOf(view),
       })),
       brokers,
       replication,
@@ -188,6 +196,10 @@ export const messageQueue: Behaviour<'message_queue'> = {
   },
 };
 
+function redeliveryOf({ delivery, dead_letter }: Queue): Pick<ConsumerGroup, 'delivery' | 'attempts' | 'retryAfter'> {
+  return { delivery, attempts: dead_letter === undefined ? null : ATTEMPTS, retryAfter: RETRY_AFTER };
+}
+
 function consumersOf(view: Queue, net: NetworkBuilder): View<'placed'>[] {
   return net
     .callees(view.id)
@@ -288,7 +300,7 @@ function slopeOf(view: Queue, measured: Measured, partitioning: Partitioning): E
   );
 }
 
-/** Mean processing time of a consumer in a simulation, in seconds, with the queues of its callees. 0 without a simulation, and for components with other callers. */
+/** Mean processing time of a consumer in a simulation, in seconds, with the queues of its callees and its further attempts. 0 without a simulation, and for components with other callers. */
 function simulatedTime(view: Queue, consumer: View<'placed'>, measured: Measured): number {
   const { engine } = measured.measurements;
   if (
@@ -298,7 +310,8 @@ function simulatedTime(view: Queue, consumer: View<'placed'>, measured: Measured
       .some((id) => id !== view.id)
   )
     return 0;
-  return measured.callsOf(consumer.id)?.latency.mean.value ?? 0;
+  const { latency, availability } = measured.callsOf(consumer.id) ?? {};
+  return timeWithAttempts(redeliveryOf(view), latency?.mean.value ?? 0, 1 - (availability?.value ?? 1));
 }
 
 /** Time until the disks are full. The data of all topics on the same brokers counts. */
