@@ -1,7 +1,8 @@
 import type { Architecture } from '../model/index.js';
-import type { Experiment, Network } from '../network/index.js';
+import type { Experiment, Measurements, Network } from '../network/index.js';
 import type { Results } from '../modelling/metrics/results.js';
 import { solve } from '../solver/index.js';
+import { withChangingLoad } from './changing-load.js';
 import { compile, compiledOf } from './compile.js';
 import { resultsOf } from './metrics/results-of.js';
 import { BASELINE } from './scenarios/experiment.js';
@@ -14,7 +15,12 @@ export function networkOf(architecture: Architecture): Network {
 /** Computes every metric with queueing theory, in milliseconds. Ignores scenarios. */
 export function solveArchitecture(architecture: Architecture): Results {
   const compiled = compiledOf(architecture);
-  return resultsOf(compiled, solve(compiled.network, BASELINE), { scenario: null, experiment: BASELINE, seed: null, notes: [] });
+  const resultsAt = (measurements: Measurements, experiment: Experiment): Results =>
+    resultsOf(compiled, measurements, { scenario: null, experiment, seed: null, notes: [] });
+  const start = solve(compiled.network, BASELINE);
+  return withChangingLoad(resultsAt(start, BASELINE), compiled, start, (network, experiment) =>
+    resultsAt(solve(network, experiment), experiment),
+  );
 }
 
 /** Solves a design at a multiple of its load. */
