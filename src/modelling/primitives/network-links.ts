@@ -1,7 +1,9 @@
 import type { Component } from '../../model/index.js';
-import type { Step } from '../../network/index.js';
-import type { NetworkBuilder, View } from '../behaviour.js';
-import { viewsOf } from '../view.js';
+import type { Estimate, Step } from '../../network/index.js';
+import type { Measured, NetworkBuilder, View } from '../behaviour.js';
+import { primaryOf } from '../followers.js';
+import { total } from '../metrics/estimate.js';
+import { componentAt, viewsOf } from '../view.js';
 import { MAIN } from './server.js';
 
 /** The steps that send bytes over the links between two components. */
@@ -14,14 +16,28 @@ export function linkTransfers(from: Component, to: Component, bytes: number, net
   });
 }
 
+type Components = Pick<NetworkBuilder, 'component'>;
+
+/** Mean seconds for which the changes of a primary wait at the links to an asynchronous follower. Null when they pass none. */
+export function linkBacklog(follower: View<'sql_database'>, measured: Measured): Estimate | null {
+  const { architecture, measurements } = measured;
+  const leader = follower.replication === 'async' ? primaryOf(follower, architecture) : null;
+  const components: Components = { component: (id) => componentAt(architecture, id) };
+  const waits = viewsOf(architecture, 'network_link').flatMap((link) => {
+    const wait = measurements.stations[measured.indexOf(link.id, MAIN) ?? -1]?.wait;
+    return leader && wait?.value && connects(link, leader.id, follower.id, components) ? [wait] : [];
+  });
+  return waits.length > 0 ? total('waits at its links', waits) : null;
+}
+
 /** True when two components are at different ends of a link. */
-export function connects({ between = [] }: View<'network_link'>, from: string, to: string, net: NetworkBuilder): boolean {
+export function connects({ between = [] }: View<'network_link'>, from: string, to: string, net: Components): boolean {
   const [here, there] = [endOf(from, between, net), endOf(to, between, net)];
   return here !== null && there !== null && here !== there;
 }
 
 /** The innermost end that is the component or contains it. */
-function endOf(component: string, ends: readonly string[], net: NetworkBuilder): string | null {
+function endOf(component: string, ends: readonly string[], net: Components): string | null {
   const around = new Set([component]);
   for (const id of around) {
     if (ends.includes(id)) return id;

@@ -1,5 +1,6 @@
 import { mean, scaleTime, type Distribution, type Estimate, type Step } from '../../../network/index.js';
 import type { Behaviour, Measured, NetworkBuilder, View, Visit } from '../../../modelling/behaviour.js';
+import { linkBacklog } from '../../../modelling/primitives/network-links.js';
 import { derive, known, unknown, weighted } from '../../../modelling/metrics/estimate.js';
 import { storageUse } from '../../../modelling/metrics/storage-use.js';
 import { countScans, indexedTime, scanShare } from '../../../modelling/primitives/index-scans.js';
@@ -64,6 +65,7 @@ export const sqlDatabase: Behaviour<'sql_database'> = {
     const leader = sqlLeader(view);
     return {
       ...(hasPeers(view) ? multiLeaderMetrics(leader, measured) : { ...leaderMetrics(leader, measured), conflicts: ONE_LEADER }),
+      ...behindLinks(view, leader, measured),
       ...storageUse(measured.architecture, view.holds, view.storage, 1 / leader.shards.length),
       ...(view.acid ? {} : unflushed(leader, measured)),
       scan_share: scanShare(measured),
@@ -72,6 +74,13 @@ export const sqlDatabase: Behaviour<'sql_database'> = {
     };
   },
 };
+
+/** A follower lags by the wait of its changes at a network link too. */
+function behindLinks(view: Database, leader: Leader, measured: Measured): Readonly<Record<string, Estimate>> {
+  const backlog = linkBacklog(view, measured);
+  const lag = backlog && leaderMetrics(leader, measured).replication_lag;
+  return backlog && lag ? { replication_lag: derive('lag + wait at network links', [lag, backlog], (own, wait) => own + wait) } : {};
+}
 
 /** Without `acid`, a crash also loses the commits that are not on the disk yet. */
 function unflushed(leader: Leader, measured: Measured): Readonly<Record<'rpo', Estimate>> {
