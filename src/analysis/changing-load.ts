@@ -1,30 +1,38 @@
 // The solver describes one rate. A daily curve, a ramp, a spike or steps reach others, at which an expectation can have another verdict.
 import type { ExpectationResult, Results } from '../modelling/metrics/results.js';
-import type { Compiled } from './compile.js';
 import type { Experiment, LoadShape, Measurements, Network } from '../network/index.js';
+import { solve } from '../solver/index.js';
+import type { Compiled } from './compile.js';
 
 /** Metrics whose mean over a day is that at the mean rate. */
 const PROPORTIONAL: ReadonlySet<string> = new Set(['utilisation', 'throughput']);
 
-/** Solves a network and evaluates its expectations. */
-type Solve = (network: Network, experiment: Experiment) => Results;
+/** Growth of a ramp within twice the delay of an autoscaler, above which the new replicas come too late. */
+const FAST_GROWTH = 0.25;
 
-/** Leaves the expectations unknown whose verdict differs at the lowest or the highest rate of a changing load. `start` is the solved starting rate. */
-export function withChangingLoad(results: Results, { architecture, network }: Compiled, start: Measurements, solve: Solve): Results {
-  const factors = network.sources.map(({ load }) => (load.type === 'open' ? factorsOf(load.shape) : [1]));
-  if (results.expectations.length === 0 || factors.every((each) => each.every((factor) => factor === 1))) return results;
-  const unscaled = withoutScaling(network, start);
+/** Evaluates the expectations for a solved network. */
+type Evaluate = (measurements: Measurements, experiment: Experiment) => Results;
+
+/** Leaves the expectations unknown whose verdict differs at the lowest or the highest rate of a changing load. */
+export function withChangingLoad(results: Results, { architecture, network }: Compiled, evaluate: Evaluate): Results {
+  const shapes = network.sources.map(({ load }): LoadShape => (load.type === 'open' ? load.shape : { type: 'flat' }));
+  if (results.expectations.length === 0 || shapes.every(({ type }) => type === 'flat')) return results;
+  const at = (pick: (...factors: number[]) => number): Experiment => ({
+    load: shapes.map((shape) => pick(...factorsOf(shape))),
+    disruptions: [],
+  });
+  const [low, high] = [at(Math.min), at(Math.max)];
+  const lowest = solve(network, low);
   const extremes = [
-    { name: 'highest', load: factors.map((each) => Math.max(...each)), solved: unscaled },
-    { name: 'lowest', load: factors.map((each) => Math.min(...each)), solved: network },
-  ]
-    .filter(({ load }) => load.some((factor) => factor !== 1))
-    .map(({ name, load, solved }) => ({ name, expectations: solve(solved, { load, disruptions: [] }).expectations }));
-  const isDaily = network.sources.every(({ load }) => load.type === 'closed' || ['flat', 'diurnal'].includes(load.shape.type));
+    { name: 'highest', ...evaluate(solve(beforeScaling(network, shapes, lowest), high), high) },
+    { name: 'lowest', ...evaluate(lowest, low) },
+  ];
+  const isDaily = shapes.every(({ type }) => type === 'flat' || type === 'diurnal');
+  const lasts = shapes.some(({ type }) => type === 'ramp' || type === 'steps');
   const judged = (expectation: ExpectationResult, index: number): ExpectationResult => {
     const isMean = isDaily && PROPORTIONAL.has(architecture.expectations[index]?.metric ?? '');
-    // A monthly cost is not that of a peak.
-    if (expectation.passed === null || expectation.unit.startsWith('USD') || isMean) return expectation;
+    // A short peak hardly changes a monthly cost.
+    if (expectation.passed === null || isMean || (expectation.unit.startsWith('USD') && !lasts)) return expectation;
     const other = extremes.find(({ expectations }) => expectations[index]?.passed !== expectation.passed);
     if (!other) return expectation;
     const reason = `the load changes over time, and the verdict may differ at its ${other.name} rate; simulate ${isDaily ? 'a whole day' : 'the design'}`;
@@ -48,12 +56,14 @@ function factorsOf(shape: LoadShape): readonly number[] {
   }
 }
 
-/** A load that jumps meets the replicas of its starting rate. Autoscaling is taken to follow a ramp. */
-function withoutScaling(network: Network, start: Measurements): Network {
-  const jumps = network.sources.some(({ load }) => load.type === 'open' && (load.shape.type === 'spike' || load.shape.type === 'steps'));
-  if (!jumps || !network.scalers) return network;
-  return {
-    ...network,
-    scalers: network.scalers.map((scaler, index) => ({ ...scaler, max: start.scalers?.[index]?.instances.value ?? scaler.max })),
-  };
+/** A load that rises faster than an autoscaler follows meets the replicas of its lowest rate. */
+function beforeScaling(network: Network, shapes: readonly LoadShape[], lowest: Measurements): Network {
+  const scalers = network.scalers?.map((scaler, index) => {
+    const outruns = (shape: LoadShape): boolean =>
+      shape.type === 'ramp'
+        ? (shape.to - 1) * 2 * scaler.delay >= FAST_GROWTH * shape.over
+        : shape.type === 'spike' || shape.type === 'steps';
+    return shapes.some(outruns) ? { ...scaler, max: lowest.scalers?.[index]?.instances.value ?? scaler.max } : scaler;
+  });
+  return scalers ? { ...network, scalers } : network;
 }

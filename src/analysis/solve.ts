@@ -17,10 +17,7 @@ export function solveArchitecture(architecture: Architecture): Results {
   const compiled = compiledOf(architecture);
   const resultsAt = (measurements: Measurements, experiment: Experiment): Results =>
     resultsOf(compiled, measurements, { scenario: null, experiment, seed: null, notes: [] });
-  const start = solve(compiled.network, BASELINE);
-  return withChangingLoad(resultsAt(start, BASELINE), compiled, start, (network, experiment) =>
-    resultsAt(solve(network, experiment), experiment),
-  );
+  return withChangingLoad(resultsAt(solve(compiled.network, BASELINE), BASELINE), compiled, resultsAt);
 }
 
 /** Solves a design at a multiple of its load. */

@@ -13,7 +13,7 @@ import {
 } from '../network/index.js';
 import type { Lattice } from './distributions/lattice.js';
 import { possibleCauses } from './possible-causes.js';
-import { NOTHING } from './program.js';
+import { NOTHING, reentersPool } from './program.js';
 import { isDelay } from './stations/arrivals.js';
 import { noLoad } from './stations/offered-load.js';
 import { CallTimes } from './times.js';
@@ -130,7 +130,7 @@ class HighestLoads {
   /** Returns true when no queue on the way of a step can grow without limit. */
   isStable(step: Step): boolean {
     if (step.do === 'spawn' || step.do === 'publish') return true;
-    if (step.do === 'call' && this.openPools.has(step.pool ?? -1)) return false;
+    if (step.do === 'call' && (this.openPools.has(step.pool ?? -1) || reentersPool(step))) return false;
     if (step.do !== 'serve') return children(step).every((child) => this.isStable(child));
     const { servers = 0, replicas = 0, slowdown, queueing } = this.network.stations[step.station] ?? {};
     const policy = this.network.routers[step.router ?? -1]?.policy;

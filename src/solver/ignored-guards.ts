@@ -25,7 +25,7 @@ import type { State } from './mean-time.js';
 import { FREE, poolWaitOf, type PoolWait } from './stations/pool-wait.js';
 import { isLimitedByPool } from './stations/pooled-waits.js';
 import type { Offered, Served } from './stations/offered-load.js';
-import { NOTHING, programFacts } from './program.js';
+import { NOTHING, programFacts, reentersPool } from './program.js';
 import { isIgnored, NOTHING_SHED } from './stations/shedder.js';
 import type { Admission } from './admission.js';
 
@@ -225,6 +225,8 @@ export class IgnoredGuards {
    */
   mainFeature(step: Step): string | null {
     if (!this.affects(step)) return null;
+    if (step.do === 'call' && this.mayDeadlock(step))
+      return `that calls which hold all threads or connections of ${this.network.pools?.[step.pool ?? -1]?.owner ?? ''} can wait for a second one for ever`;
     if (step.do === 'call' && this.givesUp(step)) return this.pooledBy(step);
     if (step.do === 'call' && this.isCritical(step)) return `${CRITICAL_POOL} of ${this.network.pools?.[step.pool ?? -1]?.owner ?? ''}`;
     if (step.do === 'call' && this.breakerLoad(step) > OPENING) return this.openedFor(step);
@@ -311,6 +313,11 @@ export class IgnoredGuards {
     return this.traffic.outcomes.ofCall(call).attempt.failed[CAUSES.indexOf('timeout')] ?? 0;
   }
 
+  /** Returns true when a pool with a queue can be full of calls that wait for it again. */
+  private mayDeadlock(call: Call): boolean {
+    return poolWaitOf(this.traffic.pools.waits, call).meanWait > 0 && reentersPool(call);
+  }
+
   private isCritical({ pool }: Call): boolean {
     return this.traffic.pools.waits[pool ?? -1]?.isCritical === true;
   }
@@ -326,7 +333,7 @@ export class IgnoredGuards {
   private isGuarded(call: Call): boolean {
     const { breaker, pool, budget } = call;
     if (breaker === undefined && pool === undefined && budget === undefined) return false;
-    if (this.givesUp(call) || this.isBlocked(call) || this.isCritical(call)) return true;
+    if (this.givesUp(call) || this.isBlocked(call) || this.isCritical(call) || this.mayDeadlock(call)) return true;
     if (this.breakerLoad(call) > RARE_FAILURES) return true;
     const { tries } = this.traffic.outcomes.ofCall(call);
     const ratio = budget === undefined ? undefined : this.network.retryBudgets?.[budget]?.ratio;

@@ -58,6 +58,11 @@ function analyse(body: Step): ProgramFacts {
   return { steps, calls, timed, hedged, shortest, longest, guarded, storms, refuses };
 }
 
+/** Returns true when a call needs a second connection of the pool that it holds. */
+export function reentersPool({ pool, body }: Call): boolean {
+  return pool !== undefined && programFacts(body).calls.some((inner) => inner.pool === pool);
+}
+
 /** Maximum number of times that a call is sent when no answer arrives in time. */
 function repeats({ timeout, retries, hedgeAfter }: Call): number {
   return (timeout === null ? 1 : retries + 1) * (hedgeAfter === undefined ? 1 : 2);

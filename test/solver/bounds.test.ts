@@ -41,6 +41,12 @@ describe('bounds of values that ignore a feature', () => {
     expect((await solved(design('count: 300  think: 1s'))).expectations[0]?.passed).toBe(true);
   });
 
+  test('threads that wait for their own server can block each other for ever', async () => {
+    const results = await solved(`users u { count: 100  think: 1s } app_server s { time: 1ms  concurrency: 10  threads: 10 }
+      app_server far { time: 99ms  concurrency: 100 } flow f { u -> s\ns -> far\nfar -> s } expect errors(f) < 1%`);
+    expect(results.expectations[0]).toMatchObject({ passed: null, reason: expect.stringContaining('for ever') as string });
+  });
+
   test('other values have none', async () => {
     const results = await solved('users u { rate: 50/s } app_server s { time: 10ms } flow f { u -> s }');
     expect(figure(results, 'flows.f.mean').bounds).toBeUndefined();

@@ -37,5 +37,18 @@ describe('expectations under a changing load', () => {
     const scaled = (shape: string): string => design(shape, 'expect errors(f) < 1%', 'scaling: { min: 4  max: 40  target: 60% }');
     expect(await verdicts(scaled('ramp(to: 3x, over: 1h)'))).toEqual([true]);
     expect(await verdicts(scaled('spike(to: 3x, at: 10s, lasts: 20s)'))).toEqual([null]);
+    expect(await verdicts(scaled('ramp(to: 5x, over: 10s)'))).toEqual([null]);
+  });
+
+  test('a step up meets the replicas of the step before', async () => {
+    const text = design('steps(every: 10m, factors: [0.1x, 1x])', 'expect errors(f) < 1%', 'scaling: { min: 1  max: 40  target: 60% }');
+    expect(await verdicts(text)).toEqual([null]);
+  });
+
+  test('a cost depends on a load that lasts, and not on a spike', async () => {
+    const billed = (shape: string): string =>
+      `users u { rate: 20/s  shape: ${shape} } function x { time: 10ms } flow f { u -> x } expect cost() < $100/mo`;
+    expect(await verdicts(billed('steps(every: 1m, factors: [20x])'))).toEqual([null]);
+    expect(await verdicts(billed('spike(to: 20x, at: 10s, lasts: 20s)'))).toEqual([true]);
   });
 });

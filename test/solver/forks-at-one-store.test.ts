@@ -43,6 +43,11 @@ describe('parallel calls to a ring', () => {
     const tolerances = { 'flows.f.mean': 0.05, 'flows.f.p99': 0.1, 'components.d.mean': 0.05 };
     await agrees(`${CALLER} ${store} ${forked(40, 5, `api -> d: ${operation}`)}`, 300, tolerances);
   });
+
+  test('a hundred calls wait for those of earlier requests too', async () => {
+    const store = 'wide_column_database d { time: { read: 0.5ms, write: 0.5ms }  concurrency: 1 }';
+    await agrees(`${CALLER} ${store} ${forked(15, 100)}`, 100, { 'flows.f.mean': 0.1 });
+  });
 });
 
 describe('parallel calls beyond the connections', () => {

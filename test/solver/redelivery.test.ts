@@ -16,6 +16,14 @@ describe('consumers whose calls fail', () => {
     for (const results of [formulas, run]) expect(value(results, 'components.q.lag_slope') / (100 - handled)).toBeCloseTo(1, 1);
   });
 
+  test('are held by attempts that all time out', async () => {
+    // Four consumers drop four messages a second.
+    const text = design('delivery: at_most_once')
+      .replace('time: 15ms  concurrency: 16', 'time: constant(2s)  concurrency: 99')
+      .replace('30ms', '995ms');
+    expect(value(await simulated(text, { duration: 50, replications: 2 }), 'components.q.lag_slope') / 96).toBeCloseTo(1, 1);
+  });
+
   test('keep up when they drop a failed message', async () => {
     expect(value(await solved(design('delivery: at_most_once')), 'components.q.lag_slope')).toBe(0);
   });

@@ -68,6 +68,9 @@ class Ahead {
   }
 }
 
+/** Calls of a fork at one queue above which their states are too many to be counted. */
+const MAX_FORK = 1000;
+
 /** Requests of a batch for each server, above which its services take their mean time together. */
 const LARGE_BURST = 10;
 
@@ -141,7 +144,9 @@ export function solveBatches(
   const { rate, servers, service } = of;
   const batch = Math.max(2, Math.round(size));
   const burst =
-    of.places === null && size >= LARGE_BURST * servers ? solveBurst(of, batchRate, size, isPeriodic ? users : Infinity, isPeriodic) : null;
+    of.places === null && size >= LARGE_BURST * servers && (isPeriodic || size > MAX_FORK)
+      ? solveBurst(of, batchRate, size, isPeriodic ? users : Infinity, isPeriodic)
+      : null;
   if (burst) return burst;
   const { single, batched, last } = statesFound(of, batchRate, batch);
   const drain = service / servers;

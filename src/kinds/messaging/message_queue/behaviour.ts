@@ -310,8 +310,11 @@ function simulatedTime(view: Queue, consumer: View<'placed'>, measured: Measured
       .some((id) => id !== view.id)
   )
     return 0;
-  const { latency, availability } = measured.callsOf(consumer.id) ?? {};
-  return timeWithAttempts(redeliveryOf(view), latency?.mean.value ?? 0, 1 - (availability?.value ?? 1));
+  const { latency, availability, inFlight, arrivalRate } = measured.callsOf(consumer.id) ?? {};
+  const failures = 1 - (availability?.value ?? 1);
+  // The latency covers answered attempts only. Little's law covers all.
+  const seconds = failures > 0 && arrivalRate?.value ? (inFlight?.value ?? 0) / arrivalRate.value : (latency?.mean.value ?? 0);
+  return timeWithAttempts(redeliveryOf(view), seconds, failures);
 }
 
 /** Time until the disks are full. The data of all topics on the same brokers counts. */
