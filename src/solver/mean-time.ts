@@ -120,7 +120,7 @@ function forkTime(branches: readonly BranchTime[], need: number): number {
   const longest = Math.max(...branches.map((branch) => branch.time));
   const squares = branches.reduce((sum, branch) => sum + branch.time ** 2, 0);
   const scv = branches.reduce((sum, branch) => sum + branch.scv * branch.time ** 2, 0) / squares;
-  // The power was fitted to the maximum of 2 to 8 equal hyperexponential and lognormal times.
+  // This is within 5% of the sampled maximum of 2 to 8 equal hyperexponential or lognormal times with an `scv` of 2 to 6.
   return longest + (time - longest) * scv ** (0.45 * Math.max(0.35, 1 - (1.3 * longest ** 2) / squares));
 }
 

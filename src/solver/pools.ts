@@ -12,7 +12,7 @@ import { burstOf } from './stations/arrivals.js';
 import { independentLoss, poolOf, poolOfIndependentCalls, queuePeaks, type PoolCalls } from './stations/pool-queue.js';
 import { limitFirstWait, limitWait, parallelCalls, probabilityOfQueue, withLimitedVariation } from './stations/pooled-waits.js';
 import { serviceVariation, type Offered, type Served } from './stations/offered-load.js';
-import { admitted, withDoubt, withLimit, type Stream } from './stations/stream.js';
+import { admitted, randomlyDelayed, withDoubt, withLimit, type Stream } from './stations/stream.js';
 import { dispersionOf } from './stations/dispersion.js';
 import { waitProbability } from './stations/waiting.js';
 
@@ -100,8 +100,9 @@ export class Pools {
     const entered = isQueued ? { ...stream, renewal: null, batch: size > 1 ? { size, spread: 0 } : null } : stream;
     if (found === FREE) return entered;
     const full = waitProbability(found.wait, 1);
+    const waited = found.meanWait > 0 ? randomlyDelayed(entered) : entered;
     // While the pool is full, the queues behind it cannot grow.
-    const inside = withDoubt(admitted(entered, (1 - found.loss) * (1 - found.unserved), found.accuracy), size > 1 ? Math.sqrt(full) : full);
+    const inside = withDoubt(admitted(waited, (1 - found.loss) * (1 - found.unserved), found.accuracy), size > 1 ? Math.sqrt(full) : full);
     return size < SMALL_POOL ? withLimit(inside, Math.min(size, stream.pattern.limit)) : inside;
   }
 

@@ -14,7 +14,7 @@ describe('replication over a link', () => {
     const [wide, narrow] = [await solved(design('10Gbps')), await solved(design('20Mbps'))];
     // A transfer takes 4 ms alone, and waits ρ / (1 − ρ) = 4 times as long.
     for (const place of ['components.copy.replication_lag', 'components.plan.rpo'])
-      expect(value(narrow, place) - value(wide, place)).toBeCloseTo(0.016, 2);
+      expect(value(narrow, place) - value(wide, place)).toBeCloseTo(0.016, 3);
   });
 
   test('lags without end when the link is too narrow', async () => {

@@ -66,7 +66,7 @@ describe('parallel calls beyond the connections', () => {
 });
 
 test('the slowest of calls with long tails holds a thread long enough to overload the pool', async () => {
-  // The maximum of eight such times has a mean of 88 ms. With exponential times it is 54 ms, which 75 threads could hold.
+  // The maximum of eight such times has a mean of 87 ms. With exponential times it is 54 ms, which 75 threads could hold.
   const results = await solved(`app_server api { time: 0ms  concurrency: 75  threads: 75 }
     key_value_store d { time: hyperexponential(mean: 20ms, scv: 6)  concurrency: 1000 } ${forked(1000, 8)} expect p99(f) < 2s`);
   expect(results.expectations[0]?.passed).toBe(false);

@@ -42,6 +42,12 @@ test('even arrivals never wait behind constant times that are shorter than their
   expect(value(results, 'flows.f.p99')).toBeCloseTo(0.046, 4);
 });
 
+test('the wait for a thread closes the gaps of even arrivals', async () => {
+  const results = await solved(`users u { rate: 50/s  arrivals: constant } app_server s { time: constant(18ms)  threads: 6 }
+    app_server far { time: 45ms  concurrency: 100 } flow f { u -> s\ns -> far }`);
+  expect(figure(results, 'flows.f.mean').method).not.toContain('finds a free server');
+});
+
 test('hedged calls that prolong the long queues of bursty arrivals leave the tail unknown', async () => {
   const text = `users u { rate: 64/s  arrivals: bursty(scv: 8) } ${CALLER} app_server d { time: 7ms }
     flow f { u -> api\napi -> d { hedge_after: 54ms } } expect p99(f) < 2s`;

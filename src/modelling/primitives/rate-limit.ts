@@ -46,12 +46,12 @@ const SMALL_LIMIT = 50;
  * the mean load of a client at the component, when it is known.
  */
 export function clientLimitFor(architecture: Architecture, rate = 0): string {
-  const average = Math.max(
+  const peak = Math.max(
     rate,
     ...viewsOf(architecture, 'users').map((users) => (peakOf(users, architecture) * (users.rate ?? 0)) / Math.max(1, users.clients)),
   );
   let limit = SMALL_LIMIT;
-  while (limit < 2 * average) limit *= 2;
+  while (limit < 2 * peak) limit *= 2;
   return `${limit}/s per client`;
 }
 
