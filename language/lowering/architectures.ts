@@ -17,6 +17,7 @@ import type { Catalogues } from './catalogue.js';
 import { lower } from './lower.js';
 import { StatementCache } from './incremental.js';
 import { applySuppressions } from './suppressions.js';
+import { validPartOf } from './valid-part.js';
 
 /** The result of loading a file: its architecture, or the errors that prevent one. */
 export interface LoadResult {
@@ -24,6 +25,18 @@ export interface LoadResult {
   readonly architecture: Architecture | null;
   /** The findings of the file and of its imports. Each names its file. */
   readonly findings: readonly Finding[];
+}
+
+/** What is known of a file with errors. Only an editor uses it. */
+export interface Remains {
+  /** Null for a file without errors, and for one without a valid part. */
+  readonly validPart: Architecture | null;
+  /** True when the file or one of its imports has a syntax error. */
+  readonly hasSyntaxErrors: boolean;
+}
+
+interface Loaded extends Remains {
+  readonly result: LoadResult;
 }
 
 interface Services {
@@ -45,10 +58,18 @@ export class Architectures {
 
   /** The result is cached until the workspace changes. */
   of(document: ArchDocument): LoadResult {
+    return this.loaded(document).result;
+  }
+
+  remainsOf(document: ArchDocument): Remains {
+    return this.loaded(document);
+  }
+
+  private loaded(document: ArchDocument): Loaded {
     return this.services.cache.get('architecture', document, () => this.load(document));
   }
 
-  private load(document: ArchDocument): LoadResult {
+  private load(document: ArchDocument): Loaded {
     const { symbolProvider, kinds, types, scopes, evaluation, catalogues, documents: all } = this.services;
     const symbols = symbolProvider.of(document);
     // Imports come first. A file of the library is checked alone.
@@ -60,10 +81,12 @@ export class Architectures {
       if (places.length > 0) broken.set(each, places);
     }
     for (const each of documents) checkImports(each, all, report);
-    if (broken.has(document) && document.parseResult.value.elements.length === 0) return { architecture: null, findings: report.findings };
+    const hasSyntaxErrors = broken.size > 0;
+    if (broken.has(document) && document.parseResult.value.elements.length === 0)
+      return { result: { architecture: null, findings: report.findings }, validPart: null, hasSyntaxErrors };
     // A broken statement can hide the declaration of a name. So until the syntax is correct, only those other findings are reported that
     // are certain.
-    const otherFindings = broken.size > 0 ? new Report() : report;
+    const otherFindings = hasSyntaxErrors ? new Report() : report;
     checkNameConflicts(documents, symbols.documents.length > 0 ? symbols.library : [], otherFindings);
     for (const each of documents) {
       checkKinds(each, symbols, kinds, otherFindings);
@@ -74,7 +97,10 @@ export class Architectures {
       { document, documents, symbols, kinds, types, scopes, evaluation, report: otherFindings, statementCache: this.statementCache },
       catalogues,
     );
-    if (broken.size > 0) report.addAll(findingsOfCompleteStatements(otherFindings.findings, broken));
-    return report.hasErrors ? { architecture: null, findings: report.findings } : applySuppressions(report.findings, architecture);
+    if (hasSyntaxErrors) report.addAll(findingsOfCompleteStatements(otherFindings.findings, broken, documents));
+    if (!report.hasErrors) return { result: applySuppressions(report.findings, architecture), validPart: null, hasSyntaxErrors };
+    // A full report can lack the error that makes the design unusable.
+    const validPart = otherFindings.isFull ? null : validPartOf(architecture, otherFindings.findings);
+    return { result: { architecture: null, findings: report.findings }, validPart, hasSyntaxErrors };
   }
 }

@@ -51,6 +51,8 @@ export class CallTreeBuilder {
   /** Connections that were followed already. Null when a connection can be followed several times. */
   private followed: Set<string> | null = null;
   private calls = 0;
+  /** True after a wrong name. It may stand for a component that later statements start at. */
+  private hasWrongName = false;
   /** The components that were called in the current block. Null outside of blocks. */
   private block: { readonly owner: string; readonly visited: Set<string> } | null = null;
 
@@ -79,7 +81,7 @@ export class CallTreeBuilder {
     const from = this.entryComponents.get(startId) ?? startId;
     const handler = this.handlers.get(from);
     if (!handler) {
-      this.context.report.error('unreachable', `Nothing in the flow \`${this.flow}\` calls \`${startId}\` before this line`, start);
+      this.reportUnreachable(startId, 'line', start);
       return [];
     }
     if (this.block && from !== this.block.owner && !this.block.visited.has(from)) {
@@ -94,6 +96,11 @@ export class CallTreeBuilder {
     const last = this.addHops(from, handler, hops, called);
     for (const each of handlers) this.addHandler(each, last, called);
     return called;
+  }
+
+  private reportUnreachable(id: string, statement: 'line' | 'block', path: Path): void {
+    if (this.hasWrongName) return;
+    this.context.report.error('unreachable', `Nothing in the flow \`${this.flow}\` calls \`${id}\` before this ${statement}`, path);
   }
 
   private addHandler(written: Connection['handlers'][number], last: LastCall | null, called: string[]): void {
@@ -314,7 +321,7 @@ export class CallTreeBuilder {
     const handler = owner === undefined ? undefined : this.handlers.get(owner);
     if (owner === undefined) return;
     if (!handler || (this.block && owner !== this.block.owner && !this.block.visited.has(owner))) {
-      this.context.report.error('unreachable', `Nothing in the flow \`${this.flow}\` calls \`${owner}\` before this block`, start);
+      this.reportUnreachable(owner, 'block', start);
       return;
     }
     if (written) handler.steps.push(written);
@@ -346,6 +353,7 @@ export class CallTreeBuilder {
   /** The component that a path names. Reports a part, which can neither call nor be called. */
   private componentAt(path: Path): string | undefined {
     const target = path.target?.ref;
+    this.hasWrongName ||= path.target?.error !== undefined;
     if (target?.$type === 'PartDeclaration') {
       this.context.report.error('part-called', `A part cannot call or be called: write \`${path.receiver?.$cstNode?.text ?? ''}\``, path);
       return undefined;

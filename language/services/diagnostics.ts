@@ -4,6 +4,7 @@ import type { Finding } from '../../src/model/index.js';
 import type { LanguageContext } from '../context.js';
 import type { Architectures } from '../lowering/architectures.js';
 import { recordValid } from './last-valid.js';
+import { shownDesignOf } from './shown-design.js';
 import { shiftDiagnostics } from './shifted-diagnostics.js';
 import { spanOf } from '../validation/report.js';
 import { ArchValidator, diagnosticOf } from '../validation/validator.js';
@@ -37,6 +38,8 @@ export class EditorValidator extends ArchValidator {
     const { insight } = this.host;
     const { architecture, findings } = this.results.of(document as ArchDocument);
     if (architecture) recordValid(document, architecture);
+    // The call records the design, also when no request asks for it before the next syntax error.
+    shownDesignOf(document, this.results);
     const imports = new Map<string, Range>();
     const severityPolicy = await insight?.severityPolicy?.(document.uri.toString());
     const toDiagnostics = (found: readonly Finding[], ofDesign: boolean): Diagnostic[] =>

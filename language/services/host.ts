@@ -19,7 +19,7 @@ import {
   type InitializeParams,
   type Range,
 } from 'vscode-languageserver';
-import type { Architecture, DesignEdit, Position } from '../../src/model/index.js';
+import type { Architecture, DesignEdit, Finding, Position } from '../../src/model/index.js';
 import { isComponent, isPath } from '../generated/ast.js';
 import { isDataFile, dataFilesOf } from '../workspace/data-files.js';
 import { isLibrary } from '../workspace/library.js';
@@ -29,7 +29,10 @@ import type { ArchLanguageServices } from './all-services.js';
 import { forgetClosedFiles } from './closed-files.js';
 import { editDesign, type EditResult } from './edits/design-edits.js';
 import { addRequests } from './language-server.js';
+import { shownDesignOf, type ShownDesign } from './shown-design.js';
 import { subjectOf } from './subjects.js';
+
+export type { ShownDesign };
 
 /** The file system of a language server. */
 export type Files = FileSystemProvider;
@@ -41,6 +44,9 @@ export interface BuiltFile {
   readonly text: string;
   /** Null when the file has errors. */
   readonly architecture: Architecture | null;
+  readonly shown: ShownDesign | null;
+  /** The errors in the text of the file and of its imports. */
+  readonly errors: readonly Finding[];
 }
 
 /** The interface of the language for a server. It consists of plain data, so that the server needs no syntax trees. */
@@ -118,9 +124,16 @@ export function hostLanguage(services: ArchLanguageServices): LanguageHost {
     onBuilt: (listener) => {
       builder.onDocumentPhase(DocumentState.Validated, (document) => {
         if (isLibrary(document.uri)) return;
-        const { architecture } = services.arch.architectures.of(document as ArchDocument);
+        const { architecture, findings } = services.arch.architectures.of(document as ArchDocument);
         const { textDocument } = document;
-        listener({ uri: document.uri.toString(), version: textDocument.version, text: textDocument.getText(), architecture });
+        listener({
+          uri: document.uri.toString(),
+          version: textDocument.version,
+          text: textDocument.getText(),
+          architecture,
+          shown: shownDesignOf(document, services.arch.architectures),
+          errors: findings.filter(({ severity }) => severity === 'error'),
+        });
       });
     },
     onDeleted: (listener) => {

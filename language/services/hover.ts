@@ -1,7 +1,7 @@
 import { CstUtils, type AstNode, type CstNode, type LangiumDocument, type LeafCstNode } from 'langium';
 import type { HoverProvider } from 'langium/lsp';
 import { type Hover, type HoverParams } from 'vscode-languageserver';
-import { formatQuantity, parseQuantity, type Architecture } from '../../src/model/index.js';
+import { formatQuantity, parseQuantity } from '../../src/model/index.js';
 import {
   isExpectation,
   isKindDeclaration,
@@ -16,7 +16,7 @@ import {
 import type { ArchLanguageServices } from './all-services.js';
 import type { ArchDocument } from '../workspace/imports.js';
 import { isLibrary } from '../workspace/library.js';
-import { lastValidOf } from './last-valid.js';
+import { PARTIAL_NOTE, shownDesignOf } from './shown-design.js';
 import { block, code, doc, sections } from './markdown.js';
 import { subjectOf } from './subjects.js';
 import { KEYWORDS } from './keywords.js';
@@ -121,8 +121,9 @@ export class ArchHover implements HoverProvider {
 
   private metrics(document: ArchDocument, subject: string | null, metric: string | null): string | null {
     if (subject === null || isLibrary(document.uri)) return null;
-    const architecture: Architecture | null = this.services.arch.architectures.of(document).architecture ?? lastValidOf(document);
-    return architecture && (this.services.arch.context.insight?.metrics(architecture, subject, metric) ?? null);
+    const shown = shownDesignOf(document, this.services.arch.architectures);
+    const table = shown && (this.services.arch.context.insight?.metrics(shown.architecture, subject, metric) ?? null);
+    return table !== null && shown?.partial ? `${PARTIAL_NOTE}\n\n${table}` : table;
   }
 
   private comment(node: AstNode): string | null {

@@ -5,14 +5,15 @@ import type { Hint } from '../context.js';
 import { isComponent, isExpectation, type Component } from '../generated/ast.js';
 import type { ArchLanguageServices } from './all-services.js';
 import type { ArchDocument } from '../workspace/imports.js';
-import { lastValidOf } from './last-valid.js';
+import { PARTIAL_NOTE, shownDesignOf } from './shown-design.js';
 import { subjectOf } from './subjects.js';
 import { RUN_COMMAND } from './code-lens.js';
 
+const NOT_JUDGED: Hint = { label: '? not known', tooltip: 'Expectations are judged when the file has no errors.' };
+
 /**
  * Shows the metrics of a component at the end of its first line, and the result of an expectation at its end. They are updated while the user types,
- * without a simulation. While the text has errors, the last valid architecture is shown, because lines that change their length on every
- * key are hard to edit.
+ * without a simulation. While the text has errors, the metrics are those of `shownDesignOf`, and no expectation has a result.
  */
 export class ArchInlayHints implements InlayHintProvider {
   constructor(private readonly services: ArchLanguageServices) {}
@@ -20,9 +21,9 @@ export class ArchInlayHints implements InlayHintProvider {
   async getInlayHints(document: LangiumDocument, { range }: InlayHintParams): Promise<InlayHint[]> {
     const { insight } = this.services.arch.context;
     const uri = document.uri.toString();
-    const now = this.services.arch.architectures.of(document as ArchDocument).architecture;
-    const architecture = now ?? lastValidOf(document);
-    if (!insight || !architecture || !(await insight.ready(architecture))) return [];
+    const shown = shownDesignOf(document, this.services.arch.architectures);
+    if (!insight || !shown || !(await insight.ready(shown.architecture))) return [];
+    const { architecture, partial, stale } = shown;
     const hints: InlayHint[] = [];
     const add = (cst: CstNode | undefined, hint: Hint | null): void => {
       if (cst && hint && within(cst.range.end, range)) hints.push(toInlayHint(cst.range.end, hint, uri));
@@ -30,22 +31,24 @@ export class ArchInlayHints implements InlayHintProvider {
     const visit = (node: AstNode): void => {
       if (!isComponent(node)) return;
       const id = subjectOf(node);
-      if (id !== null) add(hintAnchor(node), insight.hint(architecture, id));
+      const hint = id === null ? null : insight.hint(architecture, id);
+      if (hint) add(hintAnchor(node), partial ? asPartial(hint) : hint);
       for (const member of node.members) visit(member);
     };
     for (const element of (document as ArchDocument).parseResult.value.elements) {
       visit(element);
       if (!isExpectation(element) || !element.$cstNode) continue;
       const { line, character } = element.$cstNode.range.start;
-      const written = element.$cstNode.text.replace(/^expect\s+/, '');
-      const index = architecture.expectations.findIndex(({ source, text }) =>
-        // In an older architecture, the line numbers can be out of date.
-        now ? source.file === now.file && source.start.line === line && source.start.character === character : text === written,
-      );
-      if (index >= 0) add(element.$cstNode, insight.expectationHint(architecture, index));
+      const index = architecture.expectations.findIndex(({ source: { start } }) => start.line === line && start.character === character);
+      if (!partial && !stale) add(element.$cstNode, insight.expectationHint(architecture, index));
+      else if (element.limit) add(element.$cstNode, NOT_JUDGED);
     }
     return hints;
   }
+}
+
+function asPartial({ label, tooltip }: Hint): Hint {
+  return { label: `${label} (partial)`, tooltip: `${PARTIAL_NOTE}\n\n${tooltip}` };
 }
 
 /**

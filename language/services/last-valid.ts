@@ -2,17 +2,12 @@ import type { LangiumDocument } from 'langium';
 import type { Architecture, Component, Span } from '../../src/model/index.js';
 import { LineMap } from './line-map.js';
 
-/** The last architecture of each document that had no errors, with its text. Half-typed text keeps its hints, hovers and fixes. */
+/** The last architecture of each document that had no errors, with its text. Half-typed text keeps its fixes. */
 const lastValid = new WeakMap<LangiumDocument, { readonly architecture: Architecture; readonly text: string }>();
 
 /** Records the architecture of the current text. */
 export function recordValid(document: LangiumDocument, architecture: Architecture): void {
   lastValid.set(document, { architecture, text: document.textDocument.getText() });
-}
-
-/** The last architecture without errors. Its positions can be out of date. */
-export function lastValidOf(document: LangiumDocument): Architecture | null {
-  return lastValid.get(document)?.architecture ?? null;
 }
 
 /**

@@ -1,5 +1,5 @@
-import type { LanguageHost } from '../../language/services/host.js';
-import type { Architecture } from '../model/index.js';
+import type { LanguageHost, ShownDesign } from '../../language/services/host.js';
+import type { Architecture, Finding } from '../model/index.js';
 
 /** The last architecture of a document whose text had no errors. */
 export interface Design {
@@ -13,12 +13,18 @@ export interface Design {
 export interface DesignStore {
   /** Null when the text of the document always had errors. */
   get(uri: string): Design | null;
+  /** The design of the diagram and of the metrics, which can be partial. Runs, reports and exports never use it. */
+  shown(uri: string): ShownDesign | null;
+  /** The errors in the current text of the document and of its imports. */
+  errors(uri: string): readonly Finding[];
 }
 
 /** Stores the last architecture of each document, so that its diagram stays visible during typing. `onChange` is called after each build. */
 export function createDesignStore(host: LanguageHost, onChange: (uri: string, version: number) => void): DesignStore {
   const designs = new Map<string, Design>();
-  host.onBuilt(({ uri, version, text, architecture }) => {
+  const built = new Map<string, { readonly shown: ShownDesign | null; readonly errors: readonly Finding[] }>();
+  host.onBuilt(({ uri, version, text, architecture, shown, errors }) => {
+    built.set(uri, { shown, errors });
     const previous = designs.get(uri);
     if (architecture) designs.set(uri, { architecture, text, stale: false });
     else if (previous) designs.set(uri, { ...previous, stale: true });
@@ -26,6 +32,11 @@ export function createDesignStore(host: LanguageHost, onChange: (uri: string, ve
   });
   host.onDeleted((uri) => {
     designs.delete(uri);
+    built.delete(uri);
   });
-  return { get: (uri) => designs.get(uri) ?? null };
+  return {
+    get: (uri) => designs.get(uri) ?? null,
+    shown: (uri) => built.get(uri)?.shown ?? null,
+    errors: (uri) => built.get(uri)?.errors ?? [],
+  };
 }

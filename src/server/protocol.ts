@@ -25,25 +25,34 @@ export interface ChangedParams extends DocumentParams {
   readonly version: number;
 }
 
-/** The diagram of a document. While the text has errors, it is the last one without, marked as stale. */
+/** The diagram of a document. A text with errors is drawn as far as it is valid. During a syntax error, the diagram before it stays. */
 export const DIAGRAM = 'arch/diagram';
 export interface DiagramParams extends DocumentParams {
   readonly view: string | null;
 }
 export interface DiagramResult {
   readonly graph: DiagramGraph | null;
+  /** True when the graph belongs to an earlier text. */
   readonly stale: boolean;
+  /** True when the graph and its metrics come from the valid part of a text with errors. It has no findings and no expectations. */
+  readonly partial: boolean;
+  /** The errors in the current text and in its imports, by file and position. */
+  readonly errors: readonly TextError[];
   /** Hash of the graph. */
   readonly hash: string;
   /** Views of the document. */
   readonly views: readonly Titled[];
+}
+export interface TextError {
+  readonly message: string;
+  readonly place: Place;
 }
 export interface Titled {
   readonly name: string;
   readonly title: string | null;
 }
 
-/** The text that belongs to the diagram. Null when there is no diagram. */
+/** The text that belongs to the diagram. Null when there is no diagram, or a partial one. */
 export const SOURCE = 'arch/source';
 
 /** The hash of the last design without errors, as runs and reports have it. Null when there is none. */

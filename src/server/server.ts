@@ -120,18 +120,22 @@ function addDesignRequests(
     protocol.DIAGRAM,
     async ({ uri, view }: protocol.DiagramParams, token: CancellationToken): Promise<protocol.DiagramResult> => {
       await language.waitUntilBuilt(uri, token);
-      const design = designs.get(uri);
-      if (!design) return { graph: null, stale: false, hash: '', views: [] };
+      const design = designs.shown(uri);
+      const errors = designs.errors(uri).map(({ message, source }) => ({ message, place: placeOf(source) }));
+      if (!design) return { graph: null, stale: false, partial: false, errors, hash: '', views: [] };
+      const { stale, partial } = design;
       const analysis = (await analyses.compute(design.architecture)) ?? { results: null, findings: [] };
       const { apply } = await severitySettings.policyFor(uri);
-      const graph = graphOf(design.architecture, { ...analysis, findings: apply(analysis.findings), view });
-      return { graph, stale: design.stale, hash: contentHash(graph), views: design.architecture.views.map(titled) };
+      // The findings of a partial design would follow from its errors.
+      const graph = graphOf(design.architecture, { ...analysis, findings: partial ? [] : apply(analysis.findings), view });
+      return { graph, stale, partial, errors, hash: contentHash(graph), views: design.architecture.views.map(titled) };
     },
   );
 
   connection.onRequest(protocol.SOURCE, async ({ uri }: protocol.DocumentParams, token: CancellationToken): Promise<string | null> => {
     await language.waitUntilBuilt(uri, token);
-    return designs.get(uri)?.text ?? null;
+    const design = designs.shown(uri);
+    return design && !design.partial ? design.text : null;
   });
 
   connection.onRequest(protocol.DESIGN_HASH, async ({ uri }: protocol.DocumentParams, token: CancellationToken): Promise<string | null> => {
@@ -153,11 +157,11 @@ function addDesignRequests(
     protocol.LOCATE,
     async ({ uri, component }: protocol.LocateParams, token: CancellationToken): Promise<protocol.LocateResult> => {
       await language.waitUntilBuilt(uri, token);
-      const design = designs.get(uri);
+      const design = designs.shown(uri);
       const place = design?.architecture.components.find(({ id }) => id === component)?.nameSource;
       if (!place) return null;
       if (!design.stale) return placeOf(place);
-      // The position in the last text without errors may have changed.
+      // The position in the earlier text may have changed.
       const range = language.nameRange(place.file, component);
       return range && { uri: place.file, range };
     },
@@ -176,14 +180,14 @@ function addDesignRequests(
     protocol.DETAILS,
     async ({ uri, component }: protocol.DetailsParams, token: CancellationToken): Promise<protocol.Details | null> => {
       await language.waitUntilBuilt(uri, token);
-      const design = designs.get(uri);
+      const design = designs.shown(uri);
       if (!design) return null;
       return detailsOf(design.architecture, (await analyses.compute(design.architecture))?.results ?? null, component);
     },
   );
 
   connection.onRequest(protocol.METRICS, async ({ uri, subject }: protocol.MetricsParams): Promise<protocol.MetricsResult> => {
-    const design = designs.get(uri);
+    const design = designs.shown(uri);
     return design ? metricList((await analyses.compute(design.architecture))?.results ?? null, subject) : [];
   });
 
@@ -191,7 +195,7 @@ function addDesignRequests(
     protocol.PALETTE,
     async ({ uri }: protocol.DocumentParams, token: CancellationToken): Promise<protocol.PaletteResult> => {
       await language.waitUntilBuilt(uri, token);
-      const design = designs.get(uri);
+      const design = designs.shown(uri);
       return design ? { kinds: paletteOf(design.architecture), flows: writtenFlows(design.architecture) } : { kinds: [], flows: [] };
     },
   );

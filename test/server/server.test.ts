@@ -134,18 +134,18 @@ describe('a language server process', () => {
     expect(await ask({ edit: 'delete', component: 'a' })).toMatchObject({ ok: false });
   });
 
-  test('shows the diagram of the last valid design while the text has errors, and marks it as outdated', async () => {
+  test('keeps the diagram during a syntax error, and draws the valid part of a text with a wrong name', async () => {
     client = await connect(server);
     const ask = (): Promise<protocol.DiagramResult> => client.ask(protocol.DIAGRAM, { uri: FILE, view: null });
-    await client.open(FILE, 'users u {');
-    expect(await ask()).toEqual({ graph: null, stale: false, hash: '', views: [] });
+    await client.open(FILE, '{');
+    expect(await ask()).toMatchObject({ graph: null, stale: false, errors: [{ place: { uri: FILE } }] });
     await client.change(FILE, QUEUE);
     const good = await ask();
     expect(good.graph?.nodes.map(({ id }) => id)).toEqual(['u', 'a']);
     expect(good.graph?.edges).toHaveLength(1);
     expect(good.stale).toBe(false);
     await client.change(FILE, `${QUEUE}cache {`);
-    expect(await ask()).toEqual({ ...good, stale: true });
+    expect(await ask()).toEqual({ ...good, stale: true, errors: expect.arrayContaining([expect.anything()]) as unknown });
     // An exported picture contains its source text.
     expect(await client.ask(protocol.SOURCE, { uri: FILE })).toBe(QUEUE);
     await client.change(FILE, QUEUE.replace('80/s', '40/s'));
@@ -153,6 +153,22 @@ describe('a language server process', () => {
     expect(other.stale).toBe(false);
     expect(other.hash).not.toBe(good.hash);
     expect(client.changes.filter(({ uri }) => uri === FILE)).toHaveLength(4);
+
+    // A text with a wrong name is drawn and solved as far as it is valid, and is neither run nor exported.
+    await client.change(FILE, `${QUEUE}cache c { in: nowhere }\nexpect utilisation(a) < 90%\n`);
+    const partial = await ask();
+    const place = { uri: FILE, range: { start: { line: QUEUE.split('\n').length - 1 } } };
+    expect(partial).toMatchObject({ stale: false, partial: true, errors: [{ place }] });
+    expect(partial.graph?.nodes.map(({ id }) => id)).toEqual(['u', 'a', 'c']);
+    const details = await client.ask<protocol.Details>(protocol.DETAILS, { uri: FILE, component: 'a' });
+    expect(details.metrics.find(({ name }) => name === 'utilisation')?.text).toBe('80%');
+    expect(await client.ask(protocol.SOURCE, { uri: FILE })).toBeNull();
+    const refusal = { ok: false, error: 'The file has 1 error; see the Problems view.' };
+    expect(await client.ask(protocol.SIMULATE, { uri: FILE, scenario: null, seed: 1, replications: 1, duration: 1, run: 'r' })).toEqual(
+      refusal,
+    );
+    expect(await client.ask(protocol.EXPORT, { uri: FILE, target: 'terraform', previous: null })).toEqual(refusal);
+    expect(await client.ask(protocol.REPORT, { uri: FILE, about: 'scorecard', seed: 1, run: 'r' })).toEqual(refusal);
   });
 
   test('a request for a diagram waits until the text has been read', async () => {

@@ -1,4 +1,4 @@
-import { UNITS, nearest } from '../../../src/model/index.js';
+import { parseQuantity, UNITS, nearest } from '../../../src/model/index.js';
 import { FAULTS } from '../../parser/word-types.js';
 import { suggestUnit } from '../../types/quantities.js';
 import { OTHER_LANGUAGES, type Mistake, explanation } from './other-languages.js';
@@ -151,9 +151,10 @@ const QUANTITIES: readonly Mistake[] = [
     explain: (found) => {
       const [number = '', unit = ''] = found.split(/[ \t]+/);
       const correction = UNIT.has(unit) ? unit : suggestUnit(unit);
-      return correction === undefined
-        ? null
-        : explanation(`Write no space between a number and its unit: \`${number}${correction}\``, `${number}${correction}`);
+      if (correction === undefined) return null;
+      const isUnit = UNIT.has(unit) || !('error' in parseQuantity(number + unit));
+      const problem = isUnit ? 'Write no space between a number and its unit:' : `Unknown unit \`${unit}\`: write`;
+      return explanation(`${problem} \`${number}${correction}\``, `${number}${correction}`);
     },
   },
   // `5/s for client`.

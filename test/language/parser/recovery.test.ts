@@ -113,6 +113,30 @@ describe('findings in a text with syntax errors', () => {
     expect(found.filter((each) => !each.startsWith('syntax'))).toEqual([]);
     expect(found.length).toBeGreaterThanOrEqual(3);
   });
+  const DESIGN = 'region east\nusers u\napp_server a { in: east }\ncache c\nflow f {\n  u -> a\n  a -> c\n}\nexpect p99(f) < 1s\n';
+  test('include wrong names, also in the other calls of a broken flow, without their consequences', async () => {
+    const text = DESIGN.replace('in: east', 'in: eats').replace('cache c', 'cache c { ttl 5m }').replace('u -> a', 'u -> aa');
+    expect(await problems(text.replace('a -> c', 'a -> c "reads"').replace('p99(f)', 'p99(g)'))).toEqual([
+      'unknown-name at eats',
+      'syntax at ttl',
+      'unknown-name at aa',
+      'syntax at  "reads"',
+      'unknown-name at g',
+    ]);
+    expect(await problems(DESIGN.replace('u -> a', 'u -> aa'))).toEqual(['unknown-name at aa']);
+  });
+  test.each([
+    ['cache c', 'cache'],
+    ['cache c', 'c = cache'],
+    ['cache c', '/*\ncache c'],
+    ['flow f {', 'flow {'],
+    ['region east', 'import ./regions'],
+    ['users u', 'users u {'],
+  ])('include no unknown name when `%s` is written `%s`', async (right, wrong) => {
+    const found = await problems(DESIGN.replace(right, wrong));
+    expect(found.filter((each) => /^(?:unknown-name|unreachable)/.test(each))).toEqual([]);
+    expect(found).not.toEqual([]);
+  });
   test('have a fix for a missing colon', async () => {
     const { findings } = await read('cache c { ttl 5m }');
     expect(findings[0]?.fixes[0]?.changes).toMatchObject([{ change: 'replace', text: 'ttl:' }]);

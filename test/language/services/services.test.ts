@@ -216,17 +216,14 @@ describe('inlay hints', () => {
     expect(some.map(({ position }) => position.line)).toEqual([3]);
   });
 
-  test('are absent when the text has had errors since it was opened', async () => {
-    expect(await (await editor('users u { rate: 80/s }\napp_server a {\nu -> a')).hints()).toEqual([]);
-  });
-
-  test('stay in place while the text has errors', async () => {
+  test('stay in place during a syntax error, and no expectation holds', async () => {
     const whole = 'users u { rate: 80/s }\napp_server a { time: exponential(10ms) }\nu -> a\nexpect utilisation(a) < 90%\n';
     const { hints, change } = await editor(whole);
-    const before = await hints();
-    expect(before).toHaveLength(3);
+    const valid = await hints();
+    expect(valid).toHaveLength(3);
     await change(`${whole}a -> `);
-    expect(await hints()).toEqual(before);
+    const before = await hints();
+    expect(before).toMatchObject([...valid.slice(0, 2), { label: '? not known' }]);
     await change(`app_server b\na -> \n${whole}`);
     expect((await hints()).map(({ position, label }) => [position.line - 2, label])).toEqual(
       before.map(({ position, label }) => [position.line, label]),

@@ -1,0 +1,36 @@
+import type { LangiumDocument } from 'langium';
+import type { Architecture } from '../../src/model/index.js';
+import type { Architectures } from '../lowering/architectures.js';
+import type { ArchDocument } from '../workspace/imports.js';
+
+/** The design that an editor draws and solves for a document. */
+export interface ShownDesign {
+  readonly architecture: Architecture;
+  /** The text of the architecture. */
+  readonly text: string;
+  /** True when that text has errors. The architecture is then its valid part. */
+  readonly partial: boolean;
+  /** True when that text is an earlier one. */
+  readonly stale: boolean;
+}
+
+/** The note above the metrics of a partial design, as Markdown. */
+export const PARTIAL_NOTE = '**Partial:** the file has errors. These metrics come from its valid part.';
+
+/** The design of the last text of each document that had no syntax errors. */
+const lastParsed = new WeakMap<LangiumDocument, ShownDesign>();
+
+/**
+ * The architecture of a document, or its valid part. While a statement is half typed, the earlier design stays, because a missing brace can
+ * hide the rest of the file. Null when there is nothing to show.
+ */
+export function shownDesignOf(document: LangiumDocument, architectures: Architectures): ShownDesign | null {
+  const { architecture: whole } = architectures.of(document as ArchDocument);
+  const { validPart, hasSyntaxErrors } = architectures.remainsOf(document as ArchDocument);
+  const architecture = whole ?? validPart;
+  const earlier = lastParsed.get(document);
+  if (earlier && (hasSyntaxErrors || !architecture)) return { ...earlier, stale: true };
+  const shown = architecture && { architecture, text: document.textDocument.getText(), partial: !whole, stale: false };
+  if (shown && !hasSyntaxErrors) lastParsed.set(document, shown);
+  return shown;
+}
