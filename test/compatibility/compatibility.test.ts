@@ -1,32 +1,19 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
 import { readRunFile } from '../../src/report/index.js';
 import { build, SHORT_CLI } from '../support/built.js';
 import { workspace } from '../cli/run.js';
-import { fieldsOf, optionsOf, OUTPUTS } from './surface.mjs';
-
-// One folder for each release, written by `record.mjs` with the program of that release.
-const RELEASES = readdirSync(import.meta.dirname).filter((name) => /^\d+\.\d+$/.test(name));
+import { RELEASES, type Surface } from './releases.js';
+import { exitCodesOf, fieldsOf, optionsOf, OUTPUTS } from './surface.mjs';
 
 /** Verbs that simulate start the program again as a thread, so they need the program as a file. */
-const THREADED = new Set(['simulate', 'report']);
+const THREADED = new Set(['simulate', 'report', 'optimize', 'sweep', 'diff']);
 beforeAll(build);
 
-interface Surface {
-  readonly verbs: Record<string, Record<string, { short: string | null; value: boolean; choices: string[] }>>;
-  readonly fields: Record<string, Record<string, string>>;
-  readonly rules: string[];
-  readonly kinds: { name: string; properties: Record<string, string>; metrics: string[] }[];
-  readonly commands: string[];
-  readonly settings: Record<string, { type: string | string[]; default: unknown; enum?: string[] }>;
-}
-
-describe.each(RELEASES)('What worked with %s', (release) => {
-  const recorded = path.join(import.meta.dirname, release);
-  const surface = JSON.parse(readFileSync(path.join(recorded, 'surface.json'), 'utf8')) as Surface;
+describe.each(RELEASES)('What worked with $release', ({ recorded, surface }) => {
   const { cwd, spandrel } = workspace();
   cpSync(path.join(recorded, 'project'), cwd, { recursive: true });
   cpSync(path.join(recorded, 'designs'), cwd, { recursive: true });
@@ -72,8 +59,9 @@ describe.each(RELEASES)('What worked with %s', (release) => {
       expect([exit, text]).toEqual([0, readFileSync(path.join(recorded, 'project/site.arch'), 'utf8')]);
     });
 
-    test('an export is updated, and no file of it is taken for one that a person changed', async () => {
-      const { exit, err } = await spandrel('export terraform site.arch -o terraform');
+    const exports = ['terraform', 'compose', 'kubernetes'].filter((target) => existsSync(path.join(cwd, target)));
+    test.each(exports)('an export to %s is updated, and no file of it is taken for one that a person changed', async (target) => {
+      const { exit, err } = await spandrel(`export ${target} site.arch -o ${target}`);
       expect([exit, err]).toEqual([0, expect.not.stringMatching(/changed|edited/)]);
     });
   });
@@ -86,6 +74,10 @@ describe.each(RELEASES)('What worked with %s', (release) => {
         expect([today[name]?.short ?? null, today[name]?.value], name).toEqual([short ?? today[name]?.short ?? null, value]);
         expect(today[name]?.choices, name).toEqual(expect.arrayContaining(choices));
       }
+    });
+
+    test.each(Object.entries(surface.exitCodes ?? {}))('%s has its exit codes', async (verb, codes) => {
+      expect(exitCodesOf((await spandrel(`${verb} --help`)).out)).toEqual(expect.arrayContaining(codes));
     });
 
     test.each(Object.entries(surface.fields))(

@@ -1,17 +1,19 @@
 #!/usr/bin/env node
 // Records what a release writes and offers, so that `compatibility.test.ts` holds every later version to it.
-//   node test/compatibility/record.mjs [CHECKOUT]
-// CHECKOUT is a built checkout of the release; this one when left out. The folder is named after its version: 0.1 for 0.1.x.
+//   node test/compatibility/record.mjs [CHECKOUT] [NAME]
+// CHECKOUT is a built checkout of the release; this one when left out. NAME is the folder to write; by default the version, 0.1 for 0.1.x.
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { fieldsOf, optionsOf, OUTPUTS, VERBS } from './surface.mjs';
+import { pathToFileURL } from 'node:url';
+import { parse } from 'yaml';
+import { actionInputs, exitCodesOf, fieldsOf, librarySurface, mcpSurface, optionsOf, OUTPUTS, verbsOf } from './surface.mjs';
 
 const here = import.meta.dirname;
 const checkout = path.resolve(process.argv[2] ?? path.join(here, '../..'));
 const manifest = JSON.parse(fs.readFileSync(path.join(checkout, 'package.json'), 'utf8'));
-const folder = path.join(here, manifest.version.split('.').slice(0, 2).join('.'));
+const folder = path.join(here, process.argv[3] ?? manifest.version.split('.').slice(0, 2).join('.'));
 const designs = path.join(folder, 'designs');
 const project = path.join(folder, 'project');
 
@@ -28,7 +30,7 @@ function spandrel(...args) {
   }
 }
 
-fs.rmSync(folder, { recursive: true, force: true });
+if (fs.existsSync(folder)) throw new Error(`${folder} exists. The record of a release is never replaced; name another folder.`);
 fs.mkdirSync(designs, { recursive: true });
 fs.mkdirSync(project);
 
@@ -47,6 +49,49 @@ const run = ['simulate', 'site.arch', '--scenario', 'store_lost', '--duration', 
 fs.writeFileSync(path.join(project, 'run.json'), spandrel(...run));
 spandrel('diagram', 'site.arch', '-o', 'site.svg');
 spandrel('export', 'terraform', 'site.arch', '-o', 'terraform');
+spandrel('export', 'compose', 'site.arch', '-o', 'compose');
+spandrel('export', 'kubernetes', 'site.arch', '-o', 'kubernetes');
+
+const write = (name, text) => fs.writeFileSync(path.join(project, name), text);
+const small = `users visitors { rate: 20/s }
+app_server api { replicas: 4  time: 20ms  concurrency: 1 }
+sql_database db { replicas: 1  backup: on }
+flow visit { visitors -> api -> db }
+scenario crash {
+  duration: 20s
+  at 5s: fail api.replica(1) for 5s
+  expect availability(visit) >= 80%
+}
+expect p99(visit) < 150ms
+`;
+write('small.arch', small);
+write(
+  'smaller.arch',
+  small
+    .replace('replicas: 4', 'replicas: 1')
+    .replace(' -> db', '')
+    .replace(/^sql_database.*\n/m, 'cache spare\n'),
+);
+write(
+  'compose.yaml',
+  `services:
+  api:
+    image: example/api
+    ports: ['8080:8080']
+    environment:
+      DATABASE_URL: postgres://db:5432/shop
+  db:
+    image: postgres:16
+`,
+);
+spandrel('import', 'compose.yaml', '-o', 'imported.arch');
+for (const shard of [1, 2]) {
+  const share = (name) => ['--shard', `${shard}/2`, '-o', `${name}-${shard}.json`];
+  spandrel('sweep', 'small.arch', '--vary', 'api.replicas=1..3', ...share('sweep'));
+  spandrel('simulate', 'small.arch', '--scenario', 'crash', '--replications', '2', ...share('simulation'));
+}
+for (const name of ['sweep', 'simulation'])
+  write(`${name}-merged.json`, spandrel('merge', `${name}-1.json`, `${name}-2.json`, '--format', 'json'));
 
 // What other programs call, read and name. The outputs are made in a copy, since some of them write files.
 cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'spandrel-record-'));
@@ -62,8 +107,10 @@ const kinds = json('kinds').kinds.map(({ name }) => {
     metrics: metrics.map((each) => each.name),
   };
 });
+const helps = verbsOf(spandrel('--help')).map((verb) => [verb, spandrel(verb, '--help')]);
 const surface = {
-  verbs: Object.fromEntries(VERBS.map((verb) => [verb, optionsOf(spandrel(verb, '--help'))])),
+  verbs: Object.fromEntries(helps.map(([verb, help]) => [verb, optionsOf(help)])),
+  exitCodes: Object.fromEntries(helps.map(([verb, help]) => [verb, exitCodesOf(help)])),
   fields: Object.fromEntries(Object.entries(OUTPUTS).map(([name, args]) => [name, fieldsOf(json(...args))])),
   rules: json('rules')
     .rules.map(({ code }) => code)
@@ -71,6 +118,9 @@ const surface = {
   kinds,
   commands: contributes.commands.map(({ command }) => command).sort(),
   settings: contributes.configuration.properties,
+  mcp: await mcpSurface([path.join(checkout, 'dist/cli.js')], cwd),
+  library: await librarySurface(await import(pathToFileURL(path.join(checkout, 'dist/library/index.mjs')).href)),
+  action: actionInputs(parse(fs.readFileSync(path.join(checkout, 'action.yml'), 'utf8'))),
 };
 fs.writeFileSync(path.join(folder, 'surface.json'), `${JSON.stringify(surface, null, 1)}\n`);
 fs.rmSync(cwd, { recursive: true });

@@ -1,6 +1,7 @@
-// What other programs rely on: verbs with their options, and the fields of JSON outputs. Read the same way from a release and from today's program.
-
-export const VERBS = ['check', 'solve', 'simulate', 'report', 'diagram', 'export', 'format', 'kinds', 'rules', 'new'];
+// The interfaces that other programs rely on: verbs, options, exit codes, JSON fields and MCP tools. The same functions read them from a
+// release and from today's program.
+import { Client } from '@modelcontextprotocol/client';
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 
 /** Commands whose JSON is compared, run in a copy of the stored project. */
 export const OUTPUTS = {
@@ -17,7 +18,27 @@ export const OUTPUTS = {
   kinds: ['kinds', 'cache'],
   rules: ['rules', 'cache/no-ttl'],
   new: ['new', 'first', '-o', 'new.arch'],
+  diff: ['diff', 'small.arch', 'smaller.arch'],
+  'diff --simulate': ['diff', 'small.arch', 'smaller.arch', '--simulate', '--replications', '2'],
+  optimize: ['optimize', 'small.arch'],
+  sweep: ['sweep', 'small.arch', '--vary', 'api.replicas=1..2'],
+  import: ['import', 'compose.yaml', '-o', 'again.arch'],
+  'import --update': ['import', '--update', 'imported.arch', '--dry-run'],
+  'merge of a sweep': ['merge', 'sweep-1.json', 'sweep-2.json'],
+  'merge of a simulation': ['merge', 'simulation-1.json', 'simulation-2.json'],
 };
+
+/** The verbs in the help text of the program. */
+export function verbsOf(help) {
+  const [, list = ''] = help.split(/^Commands:$/m);
+  return [...list.matchAll(/^ {2}([a-z]+)/gm)].map(([, verb]) => verb).filter((verb) => verb !== 'help');
+}
+
+/** The exit codes in the help text of a verb. */
+export function exitCodesOf(help) {
+  const [, list = ''] = help.split(/^Exit codes:$/m);
+  return [...list.matchAll(/^ {2}(\d+) /gm)].map(([, code]) => Number(code));
+}
 
 /** The options of a verb by their long names, each with its short form, its value and its choices, from its help text. */
 export function optionsOf(help) {
@@ -55,4 +76,75 @@ export function fieldsOf(value) {
   };
   visit(value, '', false);
   return Object.fromEntries([...fields].sort(([a], [b]) => (a < b ? -1 : 1)).map(([path, types]) => [path, [...types].sort().join('|')]));
+}
+
+/** The fields of a JSON Schema by their paths, each with its types, its allowed values, its range, and whether it is required. */
+function schemaFields(schema, path = '', required = true) {
+  const forms = formsOf(schema);
+  const field = {
+    types: [...new Set(forms.flatMap(({ type }) => type ?? []))].sort(),
+    required,
+    values: schema.enum,
+    minimum: schema.minimum,
+    maximum: schema.maximum,
+  };
+  const members = forms.flatMap((form) => [
+    ...(form.items ? [schemaFields(form.items, `${path}[]`)] : []),
+    ...Object.entries(form.properties ?? {}).map(([name, member]) =>
+      schemaFields(member, path === '' ? name : `${path}.${name}`, form.required?.includes(name) ?? false),
+    ),
+  ]);
+  return Object.assign(path === '' ? {} : { [path]: field }, ...members);
+}
+
+function formsOf(schema) {
+  return schema.anyOf?.flatMap(formsOf) ?? [schema];
+}
+
+/** The tools and resources that `spandrel mcp` lists. `program` has the arguments of Node that start the command. */
+export async function mcpSurface(program, cwd) {
+  const patient = { timeout: 600_000 };
+  const client = new Client({ name: 'compatibility', version: '1.0.0' });
+  await client.connect(new StdioClientTransport({ command: process.execPath, args: [...program, 'mcp'], cwd }), patient);
+  try {
+    const { tools } = await client.listTools(undefined, patient);
+    const { resources } = await client.listResources(undefined, patient);
+    const { resourceTemplates } = await client.listResourceTemplates(undefined, patient);
+    return {
+      tools: Object.fromEntries(
+        tools.map(({ name, inputSchema, outputSchema }) => [
+          name,
+          { input: schemaFields(inputSchema), output: schemaFields(outputSchema) },
+        ]),
+      ),
+      resources: [...resources.map(({ uri }) => uri), ...resourceTemplates.map(({ uriTemplate }) => uriTemplate)].sort(),
+    };
+  } finally {
+    await client.close();
+  }
+}
+
+/** The fields that each function of the library returns, when it is called with every option. */
+export async function librarySurface({ load, check, solve, simulate, draw }) {
+  const text = `import "store.arch"
+users u { rate: 5/s }  app_server a
+flow f { u -> a -> d }
+expect p99(f) < 1s
+scenario s { at 1s: fail a for 1s }
+view v { include: [a] }
+`;
+  const design = await load(text, { name: 'shop.arch', files: { 'store.arch': 'sql_database d\n' } });
+  const returned = {
+    load: { sound: design, broken: await load('app_server a { replicas: many }') },
+    check: check(design),
+    solve: solve(design),
+    simulate: simulate(design, { scenario: 's', seed: 1, duration: 5, replications: 2 }),
+    draw: { text: await draw(design, { format: 'mmd', theme: 'dark', view: 'v' }) },
+  };
+  return Object.fromEntries(Object.entries(returned).map(([name, value]) => [name, fieldsOf(value)]));
+}
+
+/** The inputs of a GitHub Action with their defaults. */
+export function actionInputs({ inputs }) {
+  return Object.fromEntries(Object.entries(inputs).map(([name, input]) => [name, input.default ?? null]));
 }

@@ -1,0 +1,25 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import type { CommandOption, McpSurface } from './surface.mjs';
+
+/** The interfaces of a release. The first release has none of the optional ones. */
+export interface Surface {
+  readonly verbs: Record<string, Record<string, CommandOption>>;
+  readonly exitCodes?: Record<string, number[]>;
+  readonly fields: Record<string, Record<string, string>>;
+  readonly rules: string[];
+  readonly kinds: { name: string; properties: Record<string, string>; metrics: string[] }[];
+  readonly commands: string[];
+  readonly settings: Record<string, { type: string | string[]; default: unknown; enum?: string[] }>;
+  readonly mcp?: McpSurface;
+  readonly library?: Record<string, Record<string, string>>;
+  readonly action?: Record<string, string | null>;
+}
+
+/** One folder for each release, written by `record.mjs` with the program of that release. */
+export const RELEASES = readdirSync(import.meta.dirname)
+  .filter((name) => /^\d+\.\d+/.test(name))
+  .map((release) => {
+    const recorded = path.join(import.meta.dirname, release);
+    return { release, recorded, surface: JSON.parse(readFileSync(path.join(recorded, 'surface.json'), 'utf8')) as Surface };
+  });
