@@ -82,7 +82,7 @@ function wordsIn(text: string): string[] {
 }
 
 function wordsAfterWords(row: string): string[] {
-  return [...row.matchAll(/(?<=\w)[ \t]+(\w+)/g)].map(([, word = '']) => word);
+  return [...row.matchAll(/\b[ \t]+(\w+)/g)].map(([, word = '']) => word);
 }
 
 /** True if a component or a flow has no name yet. */
