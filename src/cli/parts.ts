@@ -64,7 +64,7 @@ export async function loadParts(files: readonly string[], host: Host): Promise<P
     if (typeof part === 'string') throw new CommandError(part);
     parts.push({ file, part });
   }
-  const ordered = orderedParts(parts, VERSION);
+  const ordered = orderedParts(parts);
   if (typeof ordered === 'string') throw new CommandError(ordered);
   return ordered;
 }

@@ -1,8 +1,10 @@
 // The files that `import` and `--shard` of a release wrote.
+import { createHash } from 'node:crypto';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Results } from '../../src/modelling/metrics/results.js';
+import { partText, readPart, type Part } from '../../src/optimize/shards/part.js';
 import { workspace } from '../cli/run.js';
 import { RELEASES } from './releases.js';
 
@@ -39,5 +41,35 @@ describe.each(WITH_RECORDS)('Files of $release', ({ recorded }) => {
     const saved = measured(JSON.parse(read('simulation-merged.json')) as Results);
     expect([...saved.flow, ...saved.utilisation].map((value) => typeof value)).toEqual(Array(5).fill('number'));
     expect(measured(json as Results)).toEqual(saved);
+  });
+
+  describe('parts with another version number', () => {
+    const digest = (text: string) => createHash('sha256').update(text).digest('hex');
+    const older = (name: string, change: (part: Part) => Partial<Part> = () => ({})) => {
+      const part = readPart(name, read(name), digest) as Part;
+      writeFileSync(path.join(cwd, `old-${name}`), partText({ ...part, spandrel: '0.0.1', ...change(part) }, digest));
+      return `old-${name}`;
+    };
+
+    test.each(['sweep', 'simulation'])('of a %s give the same output, with a note', async (run) => {
+      const same = await spandrel(`merge ${run}-1.json ${run}-2.json --format json`);
+      const { out, err } = await spandrel(`merge ${older(`${run}-1.json`)} ${older(`${run}-2.json`)} --format json`);
+      expect([out, err]).toEqual([same.out, expect.stringContaining('The parts were computed by Spandrel 0.0.1')]);
+    });
+
+    test('are not mixed with others', async () => {
+      const { exit, err } = await spandrel(`merge sweep-1.json ${older('sweep-2.json')}`);
+      expect([exit, err]).toEqual([64, expect.stringContaining('one was written by Spandrel 0.0.1, the other by 0.1.0')]);
+    });
+
+    test('are refused when they measured another network', async () => {
+      const withoutStation = ({ result }: Part) => {
+        for (const { samples } of (result as { samples: [number, { stations: unknown[] }][] }[][]).flat())
+          for (const [, sample] of samples) sample.stations.pop();
+        return { result };
+      };
+      const { exit, err } = await spandrel(`merge ${older('simulation-1.json')} ${older('simulation-2.json', withoutStation)}`);
+      expect([exit, err]).toEqual([64, expect.stringContaining('simulated another queueing network')]);
+    });
   });
 });

@@ -2,7 +2,6 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { decode, encode } from '../../src/optimize/shards/codec.js';
-import { orderedParts, type Part } from '../../src/optimize/shards/part.js';
 import { axisOf } from '../../src/optimize/sweep/axes.js';
 import type { Sweep } from '../../src/optimize/sweep/sweep.js';
 import { workspace } from '../cli/run.js';
@@ -119,19 +118,6 @@ describe('merge', () => {
   ])('%s is refused', async (args, message) => {
     const { exit, out, err } = await spandrel(`merge ${args}`);
     expect([exit, out, err]).toEqual([64, '', expect.stringContaining(message)]);
-  });
-
-  test('a part of another version is refused', () => {
-    const part: Part = {
-      spandrel: '0.0.1',
-      verb: 'sweep',
-      shard: { index: 1, count: 1 },
-      design: { name: 'q', hash: '' },
-      options: {},
-      job: null,
-      result: [],
-    };
-    expect(orderedParts([{ file: 'old.json', part }], '0.1.0')).toContain('old.json was written by Spandrel 0.0.1, and this is 0.1.0');
   });
 
   test('a part keeps every bit of its numbers and texts', () => {

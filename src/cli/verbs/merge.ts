@@ -6,6 +6,7 @@ import type { Point, SweepHead } from '../../optimize/sweep/sweep.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import type { Terminal } from '../output/terminal.js';
 import { loadParts } from '../parts.js';
+import { VERSION } from '../version.js';
 import type { ShardedSimulation, ShardReplications } from './simulate-shard.js';
 import { simulateAndPrint } from './simulate.js';
 import { checkFormat, sweepOutput } from './sweep.js';
@@ -19,6 +20,8 @@ export interface MergeOptions {
 /** `spandrel merge PART…`: prints what the verb of the parts prints on one machine. */
 export async function merge(files: readonly string[], options: MergeOptions, host: Host, terminal: Terminal): Promise<number> {
   const parts = await loadParts(files, host);
+  const writer = parts[0]?.spandrel;
+  if (writer !== VERSION) terminal.note(`The parts were computed by Spandrel ${writer}; this is ${VERSION}.`);
   if (parts[0]?.verb === 'simulate') return mergeSimulation(parts as Part<ShardedSimulation, ShardReplications>[], options, host, terminal);
   const swept = parts as Part<SweepHead, readonly Point[]>[];
   const head = jobOf(swept);
@@ -58,10 +61,16 @@ function mergeSimulation(
           architecture,
           settings,
           parts.flatMap(({ result }) => result[run] ?? []),
-        ),
+        ) ?? refuseOtherModel(parts),
     },
     { ...job.options, ...options },
     host,
     terminal,
+  );
+}
+
+function refuseOtherModel([first]: readonly Part[]): never {
+  throw new CommandError(
+    `Spandrel ${first?.spandrel} simulated another queueing network for this design than ${VERSION} does; merge with that version, or run the shards again`,
   );
 }

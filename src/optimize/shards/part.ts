@@ -57,11 +57,8 @@ export function readPart(file: string, text: string, digest: Digest): Part | str
   return digest(content) === stored.checksum ? (decode(content) as Part) : damaged;
 }
 
-/** The parts in the order of their shards, or the reason why they are not all the parts of one run of this version. */
-export function orderedParts(parts: readonly NamedPart[], version: string): Part[] | string {
-  const foreign = parts.find(({ part }) => part.spandrel !== version);
-  if (foreign)
-    return `${foreign.file} was written by Spandrel ${foreign.part.spandrel}, and this is ${version}; use one version for the shards and the merge`;
+/** The parts in the order of their shards, or the reason why they are not all the parts of one run. */
+export function orderedParts(parts: readonly NamedPart[]): Part[] | string {
   const [first] = parts;
   if (!first) return 'there are no parts';
   const byIndex = new Map<number, NamedPart>();
@@ -87,7 +84,8 @@ export function orderedParts(parts: readonly NamedPart[], version: string): Part
 }
 
 function differenceOf(one: Part, other: Part): string | null {
-  if (one.verb !== other.verb) return `one is of \`${one.verb}\` and one of \`${other.verb}\``;
+  if (one.spandrel !== other.spandrel) return `one was written by Spandrel ${one.spandrel}, the other by ${other.spandrel}`;
+  if (one.verb !== other.verb) return `one was written by \`${one.verb}\`, the other by \`${other.verb}\``;
   if (one.design.name !== other.design.name) return `one is of ${one.design.name} and one of ${other.design.name}`;
   if (one.design.hash !== other.design.hash) return `the text of ${one.design.name} differs`;
   if (one.shard.count !== other.shard.count) return `one is a shard of ${one.shard.count} and one of ${other.shard.count}`;
