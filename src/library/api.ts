@@ -13,7 +13,7 @@ export interface Design {
 export interface LoadOptions {
   /** The name of the file, which findings mention. Default: `design.arch`. */
   readonly name?: string;
-  /** The files that the design imports, by their path relative to it. */
+  /** The files that the design imports or takes values from, by their path relative to it. */
   readonly files?: Readonly<Record<string, string>>;
 }
 
@@ -87,14 +87,16 @@ export interface Expectation {
 }
 
 export interface SimulateOptions {
-  /** The name of a scenario. Default: the design without faults. */
+  /** The name of a scenario. Default: the design without faults. An unknown name gives results with `error`. */
   readonly scenario?: string;
   /** The same design, options and seed give the same results. Default: 1. */
   readonly seed?: number;
   /** Simulated seconds of each replication. */
   readonly duration?: number;
-  /** Number of independent replications, which the confidence intervals come from. */
+  /** Number of independent replications, which the confidence intervals come from: 1 to 1000. Default: 6. */
   readonly replications?: number;
+  /** Simulated seconds that are discarded at the start of a steady state. Default: `auto`. */
+  readonly warmup?: number | 'auto';
 }
 
 export interface DrawOptions {
@@ -104,6 +106,8 @@ export interface DrawOptions {
   /** The name of a view of the design. */
   readonly view?: string;
 }
+
+// Each function throws a TypeError for an argument of a wrong type or a misspelt option, and a RangeError for a value outside its range.
 
 /** Reads a design. Errors in the text are in `errors` of the result. */
 export declare function load(text: string, options?: LoadOptions): Promise<Design>;

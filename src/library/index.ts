@@ -1,24 +1,43 @@
-import { createArchServices, loadArchitecture, type ArchServices, type Disk } from '../../language/index.js';
+import { createArchServices, loadArchitecture, type ArchServices, type LoadResult } from '../../language/index.js';
 import { simulateArchitecture } from '../analysis/simulate.js';
 import { solveArchitecture } from '../analysis/solve.js';
 import { bySeverity, checkArchitecture } from '../checks/index.js';
-import { DARK, FORMATS, graphOf, withHeat, isFormat, isLaidOut, layout, LIGHT, tooLarge } from '../diagram/index.js';
+import { DARK, FORMATS, graphOf, withHeat, isLaidOut, layout, LIGHT, tooLarge, type Format } from '../diagram/index.js';
 import type { Architecture, Finding } from '../model/index.js';
 import { LIBRARY } from '../modelling/generated/library.js';
 import type { Results } from '../modelling/metrics/results.js';
 import type * as api from './api.js';
+import { didYouMean, listed, number, oneOf, optionsOf, text, texts, wrongType, type Check } from './arguments.js';
+import { diskOf, FOLDER, nameOf, uriOf } from './files.js';
 
-/** The folder that designs are read in. It exists in no file system. */
-const FOLDER = 'file:///design/';
+const LOAD_OPTIONS = { name: text, files: texts } satisfies Record<keyof api.LoadOptions, unknown>;
+
+const warmupSeconds = number('`auto` or a number of seconds from 0', (value) => value >= 0);
+const SIMULATE_OPTIONS = {
+  scenario: text,
+  seed: number('a finite number', () => true, { orText: true }),
+  duration: number('a number of seconds above 0', (value) => value > 0),
+  replications: number('a whole number from 1 to 1000', (value) => Number.isInteger(value) && value >= 1 && value <= 1000, {
+    orText: true,
+  }),
+  warmup: ((value, name) => (value === 'auto' ? value : warmupSeconds(value, name))) satisfies Check<number | 'auto'>,
+} satisfies Record<keyof api.SimulateOptions, unknown>;
+
+const DRAW_OPTIONS = {
+  format: oneOf(Object.keys(FORMATS) as Format[]),
+  theme: oneOf(['light', 'dark']),
+  view: text,
+} satisfies Record<keyof api.DrawOptions, unknown>;
 
 /** The architecture of each design, null when its text has errors, and the findings in its text. */
 const loaded = new WeakMap<api.Design, { readonly architecture: Architecture | null; readonly findings: readonly Finding[] }>();
 
 let services: ArchServices | null = null;
 
-export const load: typeof api.load = async (text, { name = 'design.arch', files = {} } = {}) => {
-  services ??= createArchServices({ library: LIBRARY });
-  const { architecture, findings } = await loadArchitecture(services, { uri: uriOf(name), text }, diskOf(files));
+export const load: typeof api.load = async (source, ...rest) => {
+  text(source, 'The text of `load`');
+  const { name = 'design.arch', files = new Map<string, string>() } = optionsOf('load', LOAD_OPTIONS, rest).options;
+  const { architecture, findings } = await loadWithFiles(source, name, files);
   const design: api.Design = {
     name: architecture?.name ?? name,
     components: architecture?.components.map(({ id, name: short, kind }) => ({ id, name: short, kind })) ?? [],
@@ -30,25 +49,47 @@ export const load: typeof api.load = async (text, { name = 'design.arch', files 
   return design;
 };
 
+/** The paths of `files` are relative to the design. Programs also write them like its name, as `sub/b.arch` beside `sub/a.arch`. */
+async function loadWithFiles(source: string, name: string, files: ReadonlyMap<string, string>): Promise<LoadResult> {
+  const uri = uriOf(name);
+  const loadFrom = (base: string): Promise<LoadResult> =>
+    loadArchitecture((services ??= createArchServices({ library: LIBRARY })), { uri, text: source }, diskOf(files, base));
+  if (files.has(name) || uriOf('.', uri) === FOLDER) return loadFrom(FOLDER);
+  const missing = ({ findings }: LoadResult): number =>
+    findings.filter(({ code }) => ['missing-import', 'missing-file'].includes(code)).length;
+  const beside = await loadFrom(uri);
+  if (missing(beside) === 0) return beside;
+  const likeName = await loadFrom(FOLDER);
+  return missing(likeName) < missing(beside) ? likeName : beside;
+}
+
 export const check: typeof api.check = (design) => {
-  const { architecture, findings } = loadedFrom(design);
+  const { architecture, findings } = loadedFrom(design, 'check');
   const violations = architecture ? checkArchitecture(architecture, solveArchitecture(architecture)) : [];
   return bySeverity([...findings, ...violations]).map(findingOf);
 };
 
-export const solve: typeof api.solve = (design) => resultsOf(solveArchitecture(architectureOf(design)));
+export const solve: typeof api.solve = (design) => resultsOf(solveArchitecture(architectureOf(design, 'solve')));
 
-export const simulate: typeof api.simulate = (design, { scenario = null, seed = 1, ...options } = {}) =>
-  resultsOf(simulateArchitecture(architectureOf(design), { scenario, seed, ...options }));
+export const simulate: typeof api.simulate = (design, ...rest) => {
+  const architecture = architectureOf(design, 'simulate');
+  const { options, ignored } = optionsOf('simulate', SIMULATE_OPTIONS, rest);
+  const results = resultsOf(simulateArchitecture(architecture, { scenario: null, seed: 1, ...options }));
+  const notes = ignored.map(
+    (key) => `The unknown option \`${key}\` was ignored. The options are ${listed(Object.keys(SIMULATE_OPTIONS))}.`,
+  );
+  return { ...results, notes: [...notes, ...results.notes] };
+};
 
 function resultsOf(results: Results): api.Results {
   return { ...results, expectations: results.expectations.map((each) => ({ ...each, file: nameOf(each.file) })) };
 }
 
-export const draw: typeof api.draw = async (design, { format = 'svg', theme = 'light', view = null } = {}) => {
-  const architecture = architectureOf(design);
-  if (!isFormat(format)) throw new RangeError(`The format ${String(format)} is unknown; there are ${Object.keys(FORMATS).join(', ')}`);
-  if (view !== null && !architecture.views.some((each) => each.name === view)) throw new RangeError(`${design.name} has no view ${view}`);
+export const draw: typeof api.draw = async (design, ...rest) => {
+  const architecture = architectureOf(design, 'draw');
+  const { format = 'svg', theme = 'light', view = null } = optionsOf('draw', DRAW_OPTIONS, rest).options;
+  const views = architecture.views.map(({ name }) => name);
+  if (view !== null && !views.includes(view)) throw new RangeError(`${design.name} has no view ${view}${didYouMean(view, views)}`);
   const results = solveArchitecture(architecture);
   const graph = withHeat(graphOf(architecture, { results, findings: checkArchitecture(architecture, results), view }), 'utilisation');
   const refusal = isLaidOut(format) ? tooLarge(graph) : null;
@@ -58,14 +99,17 @@ export const draw: typeof api.draw = async (design, { format = 'svg', theme = 'l
   return FORMATS[format].write(await layout(graph, elkInProcess()), theme === 'dark' ? DARK : LIGHT);
 };
 
-function loadedFrom(design: api.Design): { readonly architecture: Architecture | null; readonly findings: readonly Finding[] } {
+function loadedFrom(
+  design: api.Design,
+  owner: string,
+): { readonly architecture: Architecture | null; readonly findings: readonly Finding[] } {
   const known = loaded.get(design);
-  if (!known) throw new TypeError('This object is no design that `load` returned');
+  if (!known) throw wrongType(`The design of \`${owner}\``, 'a result of `load` itself', design);
   return known;
 }
 
-function architectureOf(design: api.Design): Architecture {
-  const { architecture } = loadedFrom(design);
+function architectureOf(design: api.Design, owner: string): Architecture {
+  const { architecture } = loadedFrom(design, owner);
   if (architecture) return architecture;
   const [first] = design.errors;
   throw new Error(first ? `${first.file}:${first.range.start.line + 1}: ${first.message}` : `${design.name} has errors`);
@@ -73,23 +117,4 @@ function architectureOf(design: api.Design): Architecture {
 
 function findingOf({ code, severity, message, source: { file, start, end }, fixes }: Finding): api.Finding {
   return { code, severity, message, file: nameOf(file), range: { start, end }, fixes: fixes.map(({ title }) => title) };
-}
-
-function uriOf(name: string): string {
-  return new URL(name.split('/').map(encodeURIComponent).join('/'), FOLDER).href;
-}
-
-function nameOf(uri: string): string {
-  return uri.startsWith(FOLDER) ? decodeURIComponent(uri.slice(FOLDER.length)) : uri;
-}
-
-function diskOf(files: Readonly<Record<string, string>>): Disk {
-  const texts = new Map(Object.entries(files).map(([name, text]) => [nameOf(uriOf(name)), text]));
-  return {
-    read: (uri) => texts.get(nameOf(uri)),
-    list: (uri) => {
-      const folder = nameOf(uri).replace(/\/?$/, '/');
-      return [...texts.keys()].filter((name) => name.startsWith(folder) && !name.slice(folder.length).includes('/')).map(uriOf);
-    },
-  };
 }
