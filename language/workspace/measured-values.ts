@@ -12,7 +12,7 @@ export interface Values {
   readonly values: readonly number[];
 }
 
-/** A line of a table that is neither empty nor a comment. */
+/** A row of a table that is neither empty nor a comment. A quoted cell can continue it in the next lines. */
 interface Line {
   readonly text: string;
   readonly number: number;
@@ -22,7 +22,7 @@ interface Line {
  * Reads the measured values of a table. The column is `named`, or else the one whose heading identifies it. A value without a unit has the
  * unit of the heading (`time_ms`), or else the base unit. Columns are separated by commas, tabs or semicolons. Except between commas, a
  * comma is the decimal separator. Empty lines, comments (`# …`), a title above the headings and the line `sep=;` of spreadsheets are
- * skipped. An error continues a sentence that begins with the name of the file.
+ * skipped, and so is a row whose value is empty. An error continues a sentence that begins with the name of the file.
  */
 export function valuesIn(text: string, dimension: Dimension, named?: string): Values | TableError {
   const [first, ...rest] = linesOf(text);
@@ -52,13 +52,17 @@ export function valuesIn(text: string, dimension: Dimension, named?: string): Va
   if ('error' in column) return column;
 
   const values: number[] = [];
+  const width = cellsIn(heading, separator).length;
   let last = heading;
   for (const line of lines.slice(headings ? top + 1 : 0)) {
     const cells = cellsIn(line, separator);
     if (cells.every((each) => each === '')) continue;
-    const cell = cells[column.index] ?? '';
+    const cell = cells[column.index];
+    if (cell === undefined) return { error: `, line ${line.number}: the line ends before the column with the ${dimension}` };
+    // In a row with too many or too few cells, the empty one may belong to another column.
+    if (cell === '' && cells.length === width) continue;
     const value = valueOf(cell, column.unit, dimension);
-    if (value === undefined) return { error: `, line ${line.number}: expected a ${dimension}, found \`${cell.slice(0, 40)}\`` };
+    if (value === undefined) return { error: `, line ${line.number}: expected a ${dimension}, found ${shown(cell)}` };
     if (headings && cells.length > headings.length) {
       return { error: `, line ${line.number}: more columns than headings; separate columns by \`;\` if the decimal separator is a comma` };
     }
@@ -78,6 +82,10 @@ export function valuesIn(text: string, dimension: Dimension, named?: string): Va
   return values.length > 0 ? { values } : { error: ' contains no values' };
 }
 
+function shown(cell: string): string {
+  return cell === '' ? 'an empty cell' : `\`${cell.slice(0, 40)}\``;
+}
+
 const TOTAL = /^(?:grand |sub)?total:?$|^sum:?$/i;
 
 /** True if the last value is the sum of the others, within the rounding of a spreadsheet. */
@@ -90,15 +98,44 @@ function isSumOfOthers(values: readonly number[]): boolean {
 const SPREADSHEET_ERROR = /^#(?:N\/A|[A-Z\d/]+[!?])$/;
 
 function linesOf(text: string): Line[] {
-  return text.split(/\r\n?|\n/).flatMap((line, index) => {
+  const lines = text.split(/\r\n?|\n/);
+  const rows: Line[] = [];
+  for (let index = 0; index < lines.length; index++) {
+    const line = lines[index] ?? '';
     const cell = cellsOf(line, separatorIn({ text: line }))[0] ?? '';
-    const isComment = cell.startsWith('#') && !SPREADSHEET_ERROR.test(cell);
-    return line.trim() === '' || isComment ? [] : [{ text: line, number: index + 1 }];
-  });
+    if (line.trim() === '' || (line.trimStart().startsWith('#') && isComment(cell))) continue;
+    const last = lastLineOfRow(lines, index);
+    if (!isComment(cell)) rows.push({ text: lines.slice(index, last + 1).join(' '), number: index + 1 });
+    index = last;
+  }
+  return rows;
+}
+
+function isComment(cell: string): boolean {
+  return cell.startsWith('#') && !SPREADSHEET_ERROR.test(cell);
+}
+
+/** A quoted cell that the line does not close, and the end of such a cell. Doubled quotes are removed first. */
+const OPENED = /(?:^|[,;\t]) *"[^"]*$/;
+const CLOSED = /^[^"]*" *(?=[,;\t]|$)/;
+
+/** The line in which a row ends. Quotes that do not enclose a whole cell (RFC 4180), as in `27" monitor`, join no lines. */
+function lastLineOfRow(lines: readonly string[], first: number): number {
+  const plain = (index: number): string => (lines[index] ?? '').replaceAll('""', '');
+  let last = first;
+  let rest = plain(first);
+  while (rest.split('"').length % 2 === 0 && OPENED.test(rest)) {
+    let next = last + 1;
+    while (next < lines.length && !plain(next).includes('"')) next++;
+    const end = CLOSED.exec(plain(next))?.[0];
+    if (end === undefined) break;
+    [last, rest] = [next, plain(next).slice(end.length)];
+  }
+  return last;
 }
 
 function separatorIn({ text }: Pick<Line, 'text'>): string {
-  return /[;\t]/.exec(text)?.[0] ?? ',';
+  return /[;\t]/.exec(text.replace(/"[^"]*"/g, ''))?.[0] ?? ',';
 }
 
 function cellsOf(line: string, separator: string): string[] {

@@ -1,5 +1,7 @@
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { valuesIn } from '../../../language/workspace/measured-values.js';
+import { runs } from '../../support/campaign.js';
 
 const read = (csv: string, column?: string): readonly number[] | string => {
   const result = valuesIn(csv, 'duration', column);
@@ -72,8 +74,39 @@ test.each([
   ['a title above a single column', 'Response times\nlatency_ms\n8.5\n9\n', [0.0085, 0.009]],
   ['empty lines of a spreadsheet', 'time_ms;path\n8,5;/\n;\n;\n', [0.0085]],
   ['a decimal comma and a unit, separated by semicolons', 'path;time\n/;8,5 ms\n', [0.0085]],
+  ['a line break in a quoted cell', 'label,time_ms\n"two\r\nlines",4\nb,5\n', [0.004, 0.005]],
+  ['numbers, comments and empty lines in a quoted cell', 'time_ms,note\n4,"a\n7,b\n\n# ""c""\n"\n5,d\n', [0.004, 0.005]],
+  ['a line break in a heading', 'id,"Latency\n(ms)"\n17,4\n', [0.004]],
+  ['a semicolon in a quoted heading', '"a; b",time_ms\nx,4\n', [0.004]],
+  ['quotes that enclose no cell', 'time_ms,item\n4,27" monitor\n5,24"\n6,"open\n7,"closed"\n', [0.004, 0.005, 0.006, 0.007]],
+  ['quotes in comments', '# a,"b\n4ms\n# c"\n5ms\n', [0.004, 0.005]],
+  ['an empty cell', 'label,time_ms\na,4\nb,\nc,""\nd,5\n', [0.004, 0.005]],
+  ['an empty cell in the first row', 'label,time_ms\na,\nb,5\n', [0.005]],
 ])('values are read with %s', (_, csv, values) => {
   expect(read(csv)).toEqual(values);
+});
+
+test.each([
+  ['label,time_ms\n"a\nb",4\nc,slow\n', ', line 4: expected a duration, found `slow`'],
+  ['label,time_ms\na,4\nb\n', ', line 3: the line ends before the column with the duration'],
+  ['label,time_ms\na,4\nb,,5\n', ', line 3: expected a duration, found an empty cell'],
+  ['label,time_ms\na,\nb,\n', ' contains no values'],
+])('a row without its value is reported with its line in %j', (csv, wrong) => {
+  expect(read(csv)).toBe(wrong);
+});
+
+test('no text in quoted cells changes the values', () => {
+  const cell = fc
+    .array(fc.constantFrom('a', '7', ' ', '"', ',', ';', '\t', '\n', '\r\n', '#'), { maxLength: 6 })
+    .map((signs) => `"${signs.join('').replaceAll('"', '""')}"`);
+  const row = fc.tuple(fc.constant('x'), cell, fc.integer({ min: 1, max: 999 }), cell);
+  fc.assert(
+    fc.property(fc.array(row, { minLength: 1, maxLength: 5 }), fc.constantFrom(',', ';', '\t'), (rows, separator) => {
+      const csv = [['id', 'label', 'time_ms', 'note'], ...rows].map((cells) => cells.join(separator)).join('\n');
+      expect(read(csv)).toEqual(rows.map(([, , value]) => value / 1000));
+    }),
+    { seed: 1, numRuns: runs(300) },
+  );
 });
 
 test('columns of sizes can have a unit in their heading', () => {
