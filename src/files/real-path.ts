@@ -18,7 +18,17 @@ export async function realPathInside(file: string, folders: readonly string[]): 
   }
 }
 
-/** True for one of the folders, and for everything below one. */
-export function isWithin(file: string, folders: readonly string[]): boolean {
-  return folders.some((folder) => file === folder || file.startsWith(folder.endsWith(path.sep) ? folder : folder + path.sep));
+/** True for equal paths, by the rules of `isWithin`. */
+export function isSamePath(one: string, other: string, system: path.PlatformPath = path): boolean {
+  return isWithin(one, [other], system) && isWithin(other, [one], system);
+}
+
+/** True for one of the folders, and for everything below one. The case of a drive or a server of Windows does not count: URIs have it in lower case. */
+export function isWithin(file: string, folders: readonly string[], system: path.PlatformPath = path): boolean {
+  const comparable = (each: string): string => {
+    const { root } = system.parse(each);
+    const lowered = root.toLowerCase() + each.slice(root.length);
+    return lowered.endsWith(system.sep) ? lowered : lowered + system.sep;
+  };
+  return folders.some((folder) => comparable(file).startsWith(comparable(folder)));
 }

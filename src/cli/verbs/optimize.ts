@@ -1,5 +1,6 @@
 import { realpathSync } from 'node:fs';
 import path from 'node:path';
+import { isSamePath } from '../../files/real-path.js';
 import { solveArchitecture } from '../../analysis/solve.js';
 import { encodeText } from '../../files/encoding.js';
 import type { Architecture } from '../../model/index.js';
@@ -78,8 +79,8 @@ export async function optimizeDesign(file: string, options: OptimizeOptions, hos
 /** Refuses an output that would lose the files that the design reads, or replace one of them. */
 function checkBeside(output: string, input: Input, read: readonly string[], host: Host): void {
   const file = path.resolve(host.cwd, output);
-  const others = read.filter((each) => each !== input.path);
-  if (others.includes(file)) throw new CommandError(`${input.label} reads ${output}; choose another file with -o`);
+  const others = read.filter((each) => !isSamePath(each, input.path));
+  if (others.some((each) => isSamePath(each, file))) throw new CommandError(`${input.label} reads ${output}; choose another file with -o`);
   const [first] = others;
   const folder = path.dirname(input.path);
   if (first !== undefined && realpathSync(path.dirname(file)) !== realpathSync(folder))
