@@ -10,7 +10,8 @@ export const MAX_SYNTAX_ERRORS = 100;
 /** The error of a text that exceeds a limit and is not parsed. Null for any other text. The time is linear in the length of the text. */
 export function limitError(text: string): LexerError | null {
   if (text.length > MAX_LENGTH) {
-    const size = (text.length / 1024 / 1024).toFixed(1);
+    // Rounded up, so that a size above the limit never equals it.
+    const size = (Math.ceil((10 * text.length) / 1024 / 1024) / 10).toFixed(1);
     return errorAt(
       text,
       0,

@@ -8,4 +8,7 @@ export type ToolJob<Name extends ToolName = ToolName> = {
 /** The answer of a tool, or the reason why it refused the call. */
 export type ToolResult<Name extends ToolName = ToolName> = { readonly output: Output<Name> } | { readonly refusal: string };
 
+/** Calls that run at the same time. The second one checks while the first one simulates. */
+export const CALLS_AT_ONCE = 2;
+
 export const RESOURCE_SCHEME = 'spandrel://';

@@ -1,26 +1,22 @@
 // The MCP server. Its arguments are the folders of the workspace. It ends when standard input closes.
 import { finished } from 'node:stream';
-import { INVALID_REQUEST } from '@modelcontextprotocol/server';
 import { serveStdio, StdioServerTransport } from '@modelcontextprotocol/server/stdio';
-import { MAX_LENGTH } from '../../../language/parser/limits.js';
 import { nodeThread } from '../../workers/node-thread.js';
 import { WorkerPool } from '../../workers/worker-pool.js';
-import type { ToolJob, ToolResult } from './jobs.js';
-import { limitMessages, MAX_MESSAGE } from './message-limit.js';
+import { CALLS_AT_ONCE, type ToolJob, type ToolResult } from './jobs.js';
+import { filterMessages, MAX_MESSAGE } from './message-filter.js';
 import { createServer } from './server.js';
 
-const mebibytes = (size: number): string => `${Math.round(size / 2 ** 20)} MiB`;
 const log = (message: string): void => void process.stderr.write(`spandrel: ${message}\n`);
 
-// Tools run in threads, so that a cancellation can end them. A second thread checks while the first one simulates.
+// Tools run in threads, so that a cancellation can end them.
 const startThread = <Job, Reply>() => nodeThread<Job, Reply>(new URL('./mcp-thread.cjs', import.meta.url), { background: false });
-const pool = new WorkerPool<ToolJob, number, ToolResult>(startThread, { limit: 2, idle: 1 });
+const pool = new WorkerPool<ToolJob, number, ToolResult>(startThread, { limit: CALLS_AT_ONCE, idle: 1 });
 
-const messages = limitMessages(MAX_MESSAGE, (id, size) => {
-  const message = `The request has ${mebibytes(size)}. The limit is ${mebibytes(MAX_MESSAGE)} for a request and ${mebibytes(MAX_LENGTH)} for a design.`;
-  if (id === null) log(message);
+const messages = filterMessages(MAX_MESSAGE, (rejection) => {
+  log(rejection.error.message);
   // The transport logs a failed write.
-  else transport.send({ jsonrpc: '2.0', id, error: { code: INVALID_REQUEST, message } }).catch(() => undefined);
+  transport.send({ jsonrpc: '2.0', ...rejection }).catch(() => undefined);
 });
 const transport = new StdioServerTransport(process.stdin.pipe(messages), process.stdout, { maxBufferSize: Infinity });
 

@@ -79,7 +79,8 @@ export function createServer(pool: ToolPool, folders: readonly string[]): McpSer
       ...TOOLS[tool],
       inputSchema: toStandardJsonSchema<GenericSchema>(INPUTS[tool]),
       outputSchema: toStandardJsonSchema<GenericSchema>(OUTPUTS[tool]),
-      annotations: { readOnlyHint: tool !== 'export', destructiveHint: false, idempotentHint: true, openWorldHint: false },
+      // An export replaces and deletes the files of an earlier one.
+      annotations: { readOnlyHint: tool !== 'export', destructiveHint: tool === 'export', idempotentHint: true, openWorldHint: false },
     };
     // The SDK has validated the input against the schema of this tool.
     server.registerTool(tool, settings, async (input, context) => toolResult(await run({ tool, input, folders } as ToolJob, context)));

@@ -3,10 +3,12 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { createInterface } from 'node:readline';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { Tiktoken } from 'js-tiktoken/lite';
 import ranks from 'js-tiktoken/ranks/cl100k_base';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { REQUEST_VERSIONS } from '../../../src/cli/mcp/message-filter.js';
 import { estate } from '../../bench/estate.mjs';
 import { build, CLI } from '../../support/built.js';
 import { ROOT } from '../../support/bundle.js';
@@ -48,6 +50,7 @@ test('every tool has valid schemas for its input and output', async () => {
   for (const { inputSchema, outputSchema } of tools)
     for (const schema of [inputSchema, outputSchema ?? {}]) expect(ajv.compile(schema)('a text')).toBe(false);
   expect(tools.filter(({ annotations }) => annotations?.readOnlyHint !== true).map(({ name }) => name)).toEqual(['export']);
+  expect(tools.filter(({ annotations }) => annotations?.destructiveHint !== false).map(({ name }) => name)).toEqual(['export']);
 });
 
 describe('check', () => {
@@ -264,6 +267,28 @@ test('a client of the protocol version 2026-07-28 is served as well', async () =
   onTestFinished(() => modern.client.close());
   expect(modern.client.getNegotiatedProtocolVersion()).toBe('2026-07-28');
   expect((await modern.call('check', { file: 'queue.arch' })).valid).toBe(true);
+});
+
+test('an unknown version in a later request and invalid JSON get errors, and the server goes on', async () => {
+  const server = spawn(process.execPath, [CLI, 'mcp'], { cwd: workspace, stdio: ['pipe', 'pipe', 'ignore'] });
+  onTestFinished(() => void server.kill());
+  const answers = createInterface({ input: server.stdout })[Symbol.asyncIterator]();
+  const send = async (line: string): Promise<any> => {
+    server.stdin.write(`${line}\n`);
+    return JSON.parse((await answers.next()).value);
+  };
+  const ask = (method: string, version: string): Promise<any> => {
+    const _meta = { 'io.modelcontextprotocol/protocolVersion': version, 'io.modelcontextprotocol/clientCapabilities': {} };
+    return send(JSON.stringify({ jsonrpc: '2.0', id: method, method, params: { _meta } }));
+  };
+  expect((await ask('server/discover', '2026-07-28')).result.supportedVersions).toEqual(REQUEST_VERSIONS);
+  expect(await ask('tools/list', '2026-07-28')).toHaveProperty('result.tools');
+  expect(await ask('tools/list', '2099-01-01')).toMatchObject({
+    id: 'tools/list',
+    error: { code: -32022, data: { supported: ['2026-07-28'], requested: '2099-01-01' } },
+  });
+  expect(await send('{not json')).toEqual({ jsonrpc: '2.0', error: { code: -32700, message: 'The message is not valid JSON.' } });
+  expect(await ask('tools/list', '2026-07-28')).toHaveProperty('result.tools');
 });
 
 test('the server ends with its input, also during a simulation', async () => {
