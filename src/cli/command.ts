@@ -1,19 +1,31 @@
+import { errorText } from '../files/error-text.js';
 import { EXIT, type Host } from './host.js';
 import { run } from './program.js';
+import { standardStream } from './standard-stream.js';
 
 /** Listeners for Ctrl-C. Without one, Ctrl-C ends the program. */
 const listeners = new Set<() => void>();
+
+/** Messages that cannot be written change no exit code, because the results are complete. */
+const err = standardStream(process.stderr, () => undefined);
+
+let hasOutputFailed = false;
+/** The verb still runs to its end, so that it leaves no work on files half done. */
+const out = standardStream(process.stdout, (error) => {
+  hasOutputFailed = true;
+  err(`spandrel: the output ${errorText(error)}\n`);
+  process.once('exit', (code) => {
+    if (code !== EXIT.bug && code !== EXIT.interrupted) process.exitCode = EXIT.usage;
+  });
+});
 
 const host: Omit<Host, 'manual' | 'columns'> = {
   cwd: process.cwd(),
   env: process.env,
   terminal: { out: process.stdout.isTTY, err: process.stderr.isTTY },
-  out: (text) => {
-    process.stdout.write(text);
-  },
-  err: (text) => {
-    process.stderr.write(text);
-  },
+  out,
+  err,
+  hasOutputFailed: () => hasOutputFailed,
   stdin: async (limit) => {
     const chunks: Uint8Array[] = [];
     let size = 0;
@@ -38,11 +50,6 @@ export async function command(manual: string): Promise<void> {
     if (listeners.size === 0) process.exit(EXIT.interrupted);
     for (const listener of listeners) listener();
   });
-  // `spandrel solve shop.arch | head` closes the pipe early. The exit code still counts, as a shell with `pipefail` reads it.
-  for (const stream of [process.stdout, process.stderr])
-    stream.on('error', (error: Error & { code?: string }) => {
-      if (error.code !== 'EPIPE') throw error;
-    });
   try {
     process.exitCode = await run(process.argv.slice(2), {
       ...host,
@@ -57,7 +64,7 @@ export async function command(manual: string): Promise<void> {
     // A bug: one line, and the stack trace on request.
     const { message, stack } = error instanceof Error ? error : { message: String(error), stack: undefined };
     const trace = (process.env.SPANDREL_TRACE ?? '') !== '' && stack !== undefined;
-    process.stderr.write(`spandrel: internal error: ${message}\n${trace ? stack : 'Set SPANDREL_TRACE=1 to see where it comes from.'}\n`);
+    err(`spandrel: internal error: ${message}\n${trace ? stack : 'Set SPANDREL_TRACE=1 to see where it comes from.'}\n`);
     process.exitCode = EXIT.bug;
   }
 }

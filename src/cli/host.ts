@@ -12,6 +12,8 @@ export interface Host {
   readonly today?: Date;
   out(text: string): void;
   err(text: string): void;
+  /** True after a write to standard output has failed. The host reports that itself. */
+  readonly hasOutputFailed?: () => boolean;
   /** Standard input, read to its end or until `limit` bytes are exceeded. */
   stdin(limit: number): Promise<Uint8Array>;
   /** Calls the listener on Ctrl-C; returns a function that removes it. */

@@ -31,6 +31,7 @@ export async function watch(host: Host, settings: TerminalSettings, work: Work):
         if (!(error instanceof CommandError) || error === noInput) throw error;
         terminal.error(`spandrel: ${error.message}`);
       }
+      if (host.hasOutputFailed?.() === true) return EXIT.usage;
       terminal.note('Watching for changes. Press Ctrl-C to stop.');
       await reads.change();
     }

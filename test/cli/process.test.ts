@@ -1,5 +1,5 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { build, CLI, SHORT_CLI } from '../support/built.js';
@@ -221,6 +221,33 @@ describe('the process', () => {
       spawnSync('sh', ['-c', pipeline.replace('spandrel', `"${process.execPath}" "${CLI}"`)], { cwd, encoding: 'utf8' });
     expect(shell('{ spandrel check queue.arch 2>&1 >/dev/null; echo $? >&3; } 3>&1 | true').stdout).toBe('');
     expect(shell('{ { spandrel solve - --format json 2>&1 >&4; echo $? >&3; } | true; } 3>&1 4>/dev/null <queue.arch').stdout).toBe('0\n');
+  });
+
+  /** Runs a command of the shell, in which `spandrel` is the built program. */
+  const inShell = (script: string): [exit: number | null, err: string] => {
+    const command = script.replace('spandrel', `exec "${process.execPath}" "${CLI}"`);
+    const { status, stderr } = spawnSync('sh', ['-c', command], { cwd, encoding: 'utf8', timeout: 60_000 });
+    return [status, stderr];
+  };
+
+  test
+    .runIf(existsSync('/dev/full'))
+    .each(['--help', 'solve queue.arch', 'solve queue.arch --watch', 'sweep queue.arch --vary a.replicas=1,2'])(
+    'reports a full disk for the output of %s',
+    (args) => {
+      expect(inShell(`spandrel ${args} > /dev/full`)).toEqual([64, 'spandrel: the output does not fit: the disk is full\n']);
+    },
+  );
+
+  test('reports output of which only a part fits into its file', () => {
+    expect(inShell('ulimit -f 1; spandrel --help > help.txt')).toEqual([
+      64,
+      'spandrel: the output does not fit: the limit for the size of a file is reached\n',
+    ]);
+  });
+
+  test.runIf(existsSync('/dev/full'))('keeps its exit code when messages cannot be written', () => {
+    expect(inShell('spandrel no-such-verb 2> /dev/full')).toEqual([64, '']);
   });
 
   test('loads neither the parser nor the simulator for --help, and executes far fewer functions than for a check', () => {
