@@ -1,8 +1,8 @@
 import { realpathSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import type { SimulationPart } from '../analysis/index.js';
 import { nodeThread, serveJobs } from '../workers/node-thread.js';
 import { runSimulationJob, type ShareJob, type SimulationJob, type SimulationProgress } from '../workers/simulation.js';
+import { threadCount } from '../workers/thread-count.js';
 import type { Thread } from '../workers/thread.js';
 import { WorkerPool, type PoolSize } from '../workers/worker-pool.js';
 
@@ -18,6 +18,6 @@ export function startThread<Job, Reply>(): Thread<Job, Reply> {
 export function serveSimulations(): void {
   const helpers = new WorkerPool<ShareJob, never, SimulationPart>(startThread, POOL_SIZE);
   serveJobs((job: SimulationJob | ShareJob, onProgress: (progress: SimulationProgress) => void) =>
-    runSimulationJob(job, onProgress, helpers, availableParallelism()),
+    runSimulationJob(job, onProgress, helpers, threadCount(job.architecture)),
   );
 }

@@ -1,5 +1,4 @@
 import { readFile } from 'node:fs/promises';
-import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
@@ -9,6 +8,7 @@ import { nodeHistory } from './node-history.js';
 import { createAnalysisCache } from './analysis-cache.js';
 import { startServer } from './server.js';
 import { nodeThread } from '../workers/node-thread.js';
+import { threadCount } from '../workers/thread-count.js';
 import { WorkerPool } from '../workers/worker-pool.js';
 import type { Thread } from '../workers/thread.js';
 
@@ -35,7 +35,7 @@ startServer(createConnection(ProposedFeatures.all), {
   files: nodeFiles,
   rulePage,
   analysisCache: (log) => createAnalysisCache(() => start('design-thread'), log),
-  simulations: new WorkerPool(() => start('simulation-thread'), { limit: Math.max(1, availableParallelism() - 1), idle: 1 }),
+  simulations: new WorkerPool(() => start('simulation-thread'), { limit: Math.max(1, threadCount() - 1), idle: 1 }),
   searches: new WorkerPool(() => start('optimize-thread'), { limit: Infinity, idle: 0 }),
   comparisons: { history: nodeHistory, createPool: () => new WorkerPool(() => start('simulation-thread'), { limit: 1, idle: 1 }) },
   reports: new WorkerPool(() => start('simulation-thread'), { limit: Infinity, idle: 0 }),

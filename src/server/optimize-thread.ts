@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import type { SimulationPart } from '../analysis/index.js';
 import { diskWithin } from '../files/design-disk.js';
@@ -6,6 +5,7 @@ import { pathOfUri } from '../files/uri.js';
 import type { Results } from '../modelling/metrics/results.js';
 import { nodeThread, serveJobs } from '../workers/node-thread.js';
 import { runSimulationJob, type ShareJob } from '../workers/simulation.js';
+import { threadCount } from '../workers/thread-count.js';
 import { WorkerPool } from '../workers/worker-pool.js';
 
 import { runOptimizeJob, type OptimizeJob, type OptimizeProgress } from './optimize-job.js';
@@ -28,6 +28,6 @@ serveJobs((job: OptimizeJob | ShareJob, onProgress: (progress: OptimizeProgress)
     onProgress,
     (simulation, onRun) =>
       // Only a share gives a part.
-      runSimulationJob(simulation, onRun, helpers, availableParallelism()) as Promise<Results>,
+      runSimulationJob(simulation, onRun, helpers, threadCount(simulation.architecture)) as Promise<Results>,
   );
 });

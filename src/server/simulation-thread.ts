@@ -1,9 +1,9 @@
-import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import type { SimulationPart } from '../analysis/index.js';
 import type { Results } from '../modelling/metrics/results.js';
 import { nodeThread, serveJobs } from '../workers/node-thread.js';
 import { runSimulationJob, type ShareJob, type SimulationJob, type SimulationProgress } from '../workers/simulation.js';
+import { threadCount } from '../workers/thread-count.js';
 import { WorkerPool } from '../workers/worker-pool.js';
 import type { ComparisonJob } from './comparisons.js';
 import { measureReport, type ReportJob } from './report-job.js';
@@ -18,5 +18,5 @@ serveJobs((job: SimulationJob | ShareJob | ReportJob | ComparisonJob, onProgress
   if ('base' in job) return import('./comparison-job.js').then(({ runComparison }) => runComparison(job));
   return 'about' in job
     ? measureReport(job, onProgress, new WorkerPool<SimulationJob, SimulationProgress, Results>(startHelper, { limit: 1, idle: 1 }))
-    : runSimulationJob(job, onProgress, helpers, availableParallelism());
+    : runSimulationJob(job, onProgress, helpers, threadCount(job.architecture));
 });

@@ -14,7 +14,7 @@ import type { WorkerPool } from './worker-pool.js';
 export interface SimulationJob {
   readonly architecture: Architecture;
   readonly settings: Omit<SimulationSettings, 'now'>;
-  /** Threads that share the replications, the job's own included. Default: one for each processor. */
+  /** Threads that share the replications, the job's own included. Default: as many as the process may use. */
   readonly threads?: number;
   /** Adds the wall time to the results, which then differ from run to run. */
   readonly timed?: boolean;
@@ -36,12 +36,12 @@ export type SimulationPool = WorkerPool<SimulationJob, SimulationProgress, Resul
 /** Milliseconds between two progress messages. */
 const PROGRESS_INTERVAL = 100;
 
-/** Runs a job in the caller's thread. `helpers` runs shares of the replications; its threads are `processors` less one. */
+/** Runs a job in the caller's thread. `helpers` runs shares of the replications; its threads are `available` less one. */
 export function runSimulationJob(
   { architecture: received, settings, threads, timed, ...job }: SimulationJob | ShareJob,
   onProgress: (progress: SimulationProgress) => void,
   helpers: WorkerPool<ShareJob, never, SimulationPart>,
-  processors: number,
+  available: number,
 ): SimulationPart | Promise<Results> {
   const architecture = removePrototypes(received);
   if ('share' in job) return simulateArchitectureShare(architecture, settings, job.share);
@@ -54,7 +54,7 @@ export function runSimulationJob(
     architecture,
     timed === true ? { ...settings, now: () => performance.now() } : settings,
     paced(onProgress),
-    threads ?? processors,
+    threads ?? available,
     (count) => {
       helpers.prepare(count);
       return Array.from({ length: count }, () => runShare);

@@ -1,10 +1,10 @@
 // The thread that runs the tools of the MCP server. The helper threads of a simulation run this file as well.
-import { availableParallelism } from 'node:os';
 import type { SimulationPart } from '../../analysis/index.js';
 import { nodeThread, serveJobs } from '../../workers/node-thread.js';
 import { runSimulationJob, type ShareJob } from '../../workers/simulation.js';
+import { threadCount } from '../../workers/thread-count.js';
 import { WorkerPool } from '../../workers/worker-pool.js';
-import type { ToolJob } from './jobs.js';
+import { CALLS_AT_ONCE, type ToolJob } from './jobs.js';
 import { runTool } from './run-tool.js';
 
 const startHelper = <Job, Reply>() => nodeThread<Job, Reply>(new URL(import.meta.url), { background: true });
@@ -22,7 +22,7 @@ serveJobs((job: ToolJob | ShareJob, onProgress: (ratio: number) => void) =>
               onProgress(ratio);
             },
             helpers,
-            availableParallelism(),
+            threadCount(simulation.architecture, CALLS_AT_ONCE),
           );
           if ('flows' in done && 'engine' in done) return done;
           throw new Error('a simulation returned a part of its results');

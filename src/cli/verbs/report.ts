@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import {
   oldPriceNotes,
   scorecardHtml,
@@ -8,6 +7,7 @@ import {
   type Run,
   type Scorecard,
 } from '../../report/index.js';
+import { threadCount } from '../../workers/thread-count.js';
 import { EXIT, type Host } from '../host.js';
 import { jsonText } from '../output/json.js';
 import { loadSolved, type Label } from '../load.js';
@@ -39,7 +39,7 @@ export async function report(file: string, { format, seed, fail }: ReportOptions
       solved: results,
       findings,
       simulate,
-      atOnce: availableParallelism(),
+      atOnce: threadCount(architecture),
       onProgress: (ratio) => {
         terminal.progress(`measuring ${architecture.name}`, ratio);
       },

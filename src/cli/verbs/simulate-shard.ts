@@ -1,10 +1,10 @@
-import { availableParallelism } from 'node:os';
 import type { SimulationPart } from '../../analysis/index.js';
 import type { Architecture, Finding } from '../../model/index.js';
 import { decode, encode } from '../../optimize/shards/codec.js';
 import { firstUnit, type Shard } from '../../optimize/shards/part.js';
 import { sharesOfShard } from '../../optimize/shards/simulation.js';
 import type { ShareJob } from '../../workers/simulation.js';
+import { threadCount } from '../../workers/thread-count.js';
 import { WorkerPool } from '../../workers/worker-pool.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { loadSolved, type Label } from '../load.js';
@@ -54,7 +54,7 @@ export async function simulateShard(
       terminal.progress(`simulating ${name ?? architecture.name}`, run / scenarios.length);
       const settings = { scenario: name, seed, replications, duration: duration ?? null, warmup };
       const turns = { first: firstUnit(shard, run * replications), every: shard.count };
-      const shares = await sharesOfShard(architecture, settings, turns, availableParallelism(), pause);
+      const shares = await sharesOfShard(architecture, settings, turns, threadCount(architecture), pause);
       const outcomes = await Promise.all(shares.map((share) => pool.run({ architecture, settings, share }, undefined, signal)));
       await pause();
       result.push(

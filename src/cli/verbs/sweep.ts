@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { solveArchitecture } from '../../analysis/solve.js';
 import type { Architecture } from '../../model/index.js';
@@ -8,6 +7,7 @@ import { heatMap, MAX_CELLS } from '../../optimize/sweep/heat-map.js';
 import { planSweep, type Point, type Sweep, type SweepHead, type SweepPlan, type SweepSimulation } from '../../optimize/sweep/sweep.js';
 import { sweepCsv, sweepText } from '../../optimize/sweep/table.js';
 import type { TextFormat } from '../../report/text.js';
+import { threadCount } from '../../workers/thread-count.js';
 import { withEditable } from '../design-text.js';
 import { didYouMean } from '../did-you-mean.js';
 import { CommandError, EXIT, type Host } from '../host.js';
@@ -48,7 +48,7 @@ export async function sweep(file: string, options: SweepOptions, host: Host, ter
       const plan = await planSweep(design, vary, metric, simulation);
       if (typeof plan === 'string') throw new CommandError(plan);
       if (!part) checkFormat(plan.head, format);
-      return { head: plan.head, points: await measure(plan, shard ?? { index: 1, count: 1 }, run, terminal) };
+      return { head: plan.head, points: await measure(plan, shard ?? { index: 1, count: 1 }, threadCount(architecture), run, terminal) };
     }),
   );
   if (part) {
@@ -87,12 +87,18 @@ function simulationOf(file: string, options: SweepOptions, { scenarios }: Archit
 }
 
 /** Measures the designs of a shard. Simulations run side by side, each in one thread. */
-async function measure(plan: SweepPlan, shard: Shard, { signal, pause }: LongRun, terminal: Terminal): Promise<Point[]> {
+async function measure(
+  plan: SweepPlan,
+  shard: Shard,
+  allThreads: number,
+  { signal, pause }: LongRun,
+  terminal: Terminal,
+): Promise<Point[]> {
   const { simulation, architecture: name } = plan.head;
   const first = firstUnit(shard);
   const count = Math.max(0, Math.ceil((plan.count - first) / shard.count));
   const pool = simulationPool();
-  const threads = Math.max(1, Math.floor(availableParallelism() / Math.max(1, count)));
+  const threads = Math.max(1, Math.floor(allThreads / Math.max(1, count)));
   const engine = async (architecture: Architecture): Promise<Results> =>
     simulation
       ? simulated(await pool.run({ architecture, settings: simulation, threads }, undefined, signal), name)
@@ -108,7 +114,7 @@ async function measure(plan: SweepPlan, shard: Shard, { signal, pause }: LongRun
     }
   };
   try {
-    await Promise.all(Array.from({ length: simulation ? availableParallelism() : 1 }, work));
+    await Promise.all(Array.from({ length: simulation ? allThreads : 1 }, work));
     return points;
   } finally {
     pool.dispose();

@@ -21,7 +21,7 @@ export async function sharesOfShard(
   architecture: Architecture,
   settings: SimulationSettings & { readonly replications: number },
   { first, every }: Pick<SimulationShare, 'first' | 'every'>,
-  processors: number,
+  available: number,
   pause: () => Promise<void>,
 ): Promise<SimulationShare[]> {
   const own = Math.ceil((settings.replications - first) / every);
@@ -33,7 +33,7 @@ export async function sharesOfShard(
     await pause();
   }
   const { warmup = 0, lookups = [] } = simulation.divide(2)[0] ?? {};
-  const threads = Math.min(own, processors, simulation.maxThreads);
+  const threads = Math.min(own, available, simulation.maxThreads);
   return Array.from({ length: threads }, (_, thread) => ({ warmup, lookups, first: first + thread * every, every: every * threads }));
 }
 
