@@ -2,7 +2,7 @@ import { callsIn } from '../modelling/call-graph.js';
 import { targetsOf } from '../kinds/edge/dns/checks.js';
 import { repair, see, wholeRule, type Rule, type RuleContext } from '../modelling/rule.js';
 import { viewsOf } from '../modelling/view.js';
-import { formatQuantity, isKind, property, type CallStep, type FlowStep } from '../model/index.js';
+import { formatQuantity, quantityLiteral, isKind, property, type CallStep, type FlowStep } from '../model/index.js';
 import { hasTrait } from '../modelling/traits.js';
 
 /** Number of attempts that the rule accepts, whatever the capacity of the callee. */
@@ -33,7 +33,7 @@ export const chainRules: readonly Rule[] = [
           if (timeout === undefined || inner === null || inner.seconds <= timeout) return;
           const name = (id: string): string => component(id)?.name ?? id;
           const written = outer.written?.find((each) => each.name === 'timeout');
-          const enough = formatQuantity(roundUp(inner.seconds * 1.1), 'duration');
+          const enough = quantityLiteral(roundUp(inner.seconds * 1.1), 'duration');
           found(
             written?.valueSource ?? outer.source,
             `${flow.name}: the call to ${name(inner.call.to)} may take ${formatQuantity(inner.seconds, 'duration')} (${attemptsText(inner.call)}), and the call to ${name(outer.to)}, which waits for it, times out after ${formatQuantity(timeout, 'duration')}`,

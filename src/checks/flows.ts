@@ -3,7 +3,7 @@ import { callsIn } from '../modelling/call-graph.js';
 import { flowsFrom } from '../modelling/design-index.js';
 import { repair, wholeRule, type Rule } from '../modelling/rule.js';
 import { componentsOf } from '../modelling/view.js';
-import { formatQuantity, type CallStep, type Fix, type Flow, type FlowStep } from '../model/index.js';
+import { formatQuantity, quantityLiteral, type CallStep, type Fix, type Flow, type FlowStep } from '../model/index.js';
 
 export const flowRules: readonly Rule[] = [
   wholeRule(
@@ -53,7 +53,7 @@ export const flowRules: readonly Rule[] = [
           const callee = component(call.to)?.name ?? call.to;
           const written = call.written?.find(({ name }) => name === 'timeout');
           const p99 = metrics?.p99?.value;
-          const longer = formatQuantity(doubled(Math.max(timeout, typeof p99 === 'number' ? p99 : 0)), 'duration');
+          const longer = quantityLiteral(doubled(Math.max(timeout, typeof p99 === 'number' ? p99 : 0)), 'duration');
           found(
             written?.valueSource ?? call.source,
             `${flow.name}: ${formatQuantity(timedOut, 'percent')} of the calls to ${callee} take longer than ${formatQuantity(timeout, 'duration')} and time out`,

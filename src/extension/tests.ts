@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { ExpectationResult } from '../modelling/metrics/results.js';
-import { outcomeText, runLines } from '../report/index.js';
+import { expectationSentence, runLines } from '../report/index.js';
 import { OUTLINE, type OutlineResult, type Place } from '../server/protocol.js';
 import { fileName, toRange } from './documents.js';
 import type { Server } from './server.js';
@@ -220,9 +220,8 @@ function reportResult(run: vscode.TestRun, test: vscode.TestItem, results: reado
     run.passed(test, time);
     return;
   }
-  const measured = outcomeText(result);
   // Expected and actual output are not set, because VS Code would show them as `645ms != p99(browse) < 100ms`.
-  const message = new vscode.TestMessage(result.passed === null ? (result.reason ?? 'not known') : `Measured: ${measured}.`);
+  const message = new vscode.TestMessage(result.passed === null ? (result.reason ?? 'not known') : `${expectationSentence(result)}.`);
   if (test.uri && test.range) message.location = new vscode.Location(test.uri, test.range);
   if (result.passed === null) run.errored(test, message, time);
   else run.failed(test, message, time);

@@ -3,16 +3,9 @@ import { metricText } from '../report/metric-text.js';
 import { NO_STYLE, plain, tableLines, type Cell, type TextFormat } from '../report/text.js';
 import type { Answer, Edit } from './answer.js';
 
-/** Whole dollars, because rounded amounts would not add up: `$13,500`. Small amounts have cents. */
-export function dollars(amount: number): string {
-  const digits = Math.abs(amount) < 10 && Math.abs(amount) >= 0.005 ? 2 : 0;
-  const figures = Math.abs(amount).toLocaleString('en-US', { minimumFractionDigits: digits, maximumFractionDigits: digits });
-  return `${amount <= -0.005 ? '-' : ''}$${figures}`;
-}
-
 export function savingsText(savings: number): string {
   if (Math.abs(savings) < 0.005) return 'costs the same';
-  return savings > 0 ? `saves ${dollars(savings)}/mo` : `costs ${dollars(-savings)}/mo more`;
+  return savings > 0 ? `saves ${formatQuantity(savings, 'price')}` : `costs ${formatQuantity(-savings, 'price')} more`;
 }
 
 export function resizesText({ sizes }: Edit): string {
@@ -23,7 +16,7 @@ export function resizesText({ sizes }: Edit): string {
 export function headline({ verdict, cost: { before, after, isPartial }, effort }: Answer): string {
   const priced = isPartial ? ' for the components with a price' : '';
   const share = before > 0 ? formatQuantity(Math.abs(after - before) / before, 'percent', 2) : '0%';
-  const change = `${dollars(after)}/mo instead of ${dollars(before)}/mo${priced}, ${share} ${after > before ? 'more' : 'less'}`;
+  const change = `${formatQuantity(after, 'price')} instead of ${formatQuantity(before, 'price')}${priced}, ${share} ${after > before ? 'more' : 'less'}`;
   switch (verdict) {
     case 'cheaper':
       return `The cheapest design found costs ${change}.`;
@@ -31,8 +24,8 @@ export function headline({ verdict, cost: { before, after, isPartial }, effort }
       return `The design misses a requirement. The cheapest one found that meets it costs ${change}.`;
     case 'unchanged':
       return effort.variables === 0
-        ? `The design has no size that may change. It costs ${dollars(before)}/mo${priced}.`
-        : `No cheaper design was found. The design costs ${dollars(before)}/mo${priced}.`;
+        ? `The design has no size that may change. It costs ${formatQuantity(before, 'price')}${priced}.`
+        : `No cheaper design was found. The design costs ${formatQuantity(before, 'price')}${priced}.`;
     case 'impossible':
       return 'No design was found that meets the objectives.';
   }
@@ -88,7 +81,7 @@ export function answerText(answer: Answer, details: boolean, format: TextFormat)
     ...section(
       'Designs by cost, with the highest p99 and the lowest availability of their flows',
       (details ? designs : []).map(({ cost, flows, role, failure }) => [
-        `${dollars(cost)}/mo`,
+        formatQuantity(cost, 'price'),
         metricText(
           worst(
             flows.map(({ p99 }) => p99),

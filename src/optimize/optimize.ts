@@ -1,3 +1,4 @@
+import { expectationSentence } from '../modelling/scenarios/expectation-text.js';
 import { solveArchitecture } from '../analysis/solve.js';
 import type { Severities } from '../checks/index.js';
 import type { Architecture, Change } from '../model/index.js';
@@ -6,7 +7,6 @@ import type { Answer, Obstacle, SimulatedExpectation } from './answer.js';
 import type { DesignText } from './design-text.js';
 import { chartedDesigns } from './search/chart.js';
 import { budgetOf, cheapestDesign, spaceOf } from './search/cheapest.js';
-import { valueText } from './search/conditions.js';
 import { editsOf, keptOf } from './search/edits.js';
 import { CENT, type Candidate, type Space } from './search/space.js';
 import { changesFor, isNamedBy, variablesOf } from './search/variables.js';
@@ -127,7 +127,7 @@ function simulationObstacles({ before, after }: RunPair): Obstacle[] {
     problem === null
       ? after.expectations
           .filter(({ passed }) => passed === false)
-          .map((each) => `${each.text} is ${valueText(each)} in ${name}, and fails without the edits as well`)
+          .map((each) => `${expectationSentence(each)}, in ${name}, and fails without the edits as well`)
       : [`${name} has no result, with and without the edits: ${problem}`];
   return texts.map((text) => ({ type: 'simulation', text, isRemoved: false }));
 }

@@ -1,6 +1,6 @@
 import type { ExpectationResult, Metrics, Results } from '../modelling/metrics/results.js';
 import { formatQuantity } from '../model/index.js';
-import { holdCountText, mark, outcomeText, verdict, withInterval } from './metric-text.js';
+import { expectationCountText, mark, outcomeText, overallOutcome, verdict, withInterval } from './metric-text.js';
 import { escaped } from './markdown.js';
 
 /** A short text beside a line of the editor, with a Markdown tooltip. */
@@ -68,16 +68,14 @@ function metricsOf(results: Results | null, id: string): Metrics | null {
 }
 
 /**
- * The hint beside a scenario: the number of expectations that held in its last run, with each of them in the tooltip. Null without
+ * The hint beside a scenario: the outcomes of the expectations in its last run, with each of them in the tooltip. Null without
  * expectations.
  */
 export function runHint({ expectations, seed }: Results): Hint | null {
   if (expectations.length === 0) return null;
-  const held = expectations.filter(({ passed }) => passed === true).length;
-  const all = held === expectations.length;
   const lines = expectations.map((each) => `${mark(each)} ${each.text}: ${outcomeText(each)}`);
   return {
-    label: `${all ? '✓' : '✗'} ${holdCountText(held, expectations.length)}`,
+    label: `${mark({ passed: overallOutcome(expectations) })} ${expectationCountText(expectations)}`,
     tooltip: [`Last simulation, seed ${seed ?? 1}:`, ...lines].join('\n'),
   };
 }

@@ -2,7 +2,9 @@ export { changeOf, compareRuns, type Change } from './comparison.js';
 export {
   changeText,
   metricText,
-  holdCountText,
+  expectationCountText,
+  expectationSentence,
+  overallOutcome,
   idleText,
   isExactZero,
   measured,

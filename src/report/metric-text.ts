@@ -1,18 +1,11 @@
-import { DIGITS_OF, DIMENSION_OF } from '../modelling/metrics/units.js';
+import { DIMENSION_OF } from '../modelling/metrics/units.js';
 import type { ExpectationResult, MetricValue, FlowProgress, Unit } from '../modelling/metrics/results.js';
-import { formatQuantity, formatWithin, parseQuantity } from '../model/index.js';
+import { formatWithin } from '../model/index.js';
+import { metricText, smallestShown } from '../modelling/metrics/value-text.js';
 import type { Span } from './text.js';
 
-/** Formats a value: `24.1ms`, `61%`, `12k/s`, or a dash when it is undefined. The accuracy limits the number of digits. */
-export function metricText(value: number | null, unit: Unit, accuracy: MetricValue['accuracy'] = 'exact'): string {
-  if (value === null) return '–';
-  return formatQuantity(Math.abs(value) < smallestShown(unit) ? 0 : value, DIMENSION_OF[unit], DIGITS_OF[accuracy]);
-}
-
-/** Smaller values are shown as 0: ratios below 10⁻⁶, counts below 10⁻³ and times below a nanosecond. */
-function smallestShown(unit: Unit): number {
-  return unit === 's' ? 1e-9 : unit === '1' ? 1e-3 : 1e-6;
-}
+export { metricText };
+export { expectationCountText, expectationSentence, outcomeText, overallOutcome } from '../modelling/scenarios/expectation-text.js';
 
 /** The metrics of a flow while its simulation runs: `browse 184/s, p99 21.3ms, errors 0.3%`. */
 export function progressText({ flow, throughput, p99, errors }: FlowProgress): string {
@@ -56,11 +49,6 @@ export function idleText(metric: string, value: number | null): string | null {
   return metric.endsWith('utilisation') && value !== null && value > 0 && value < 0.001 ? '<0.1%' : null;
 }
 
-/** `2 of 5 hold`, `1 of 5 holds`. */
-export function holdCountText(held: number, all: number): string {
-  return `${held} of ${all} ${held === 1 ? 'holds' : 'hold'}`;
-}
-
 /** True for a value that is 0 by construction, such as the rejections of a component without a limit. */
 export function isExactZero({ value, accuracy }: MetricValue): boolean {
   return value === 0 && accuracy === 'exact';
@@ -87,21 +75,6 @@ export function changeText(before: number, after: number, unit: Unit): string {
 /** The method and the accuracy of a metric: `M/M/c (Erlang C); exact`. For an undefined metric, the reason. */
 export function provenance(figure: MetricValue): string {
   return figure.value === null ? figure.method : [figure.method, ACCURACY[figure.accuracy]].filter((part) => part !== '').join('; ');
-}
-
-/**
- * The measured value of an expectation. It has as many digits as its accuracy allows, and more when they are needed to show on which side
- * of the limit it is.
- */
-export function outcomeText({ value, unbounded, limit, unit, accuracy = 'exact' }: ExpectationResult): string {
-  if (unbounded) return metricText(Infinity, unit);
-  if (value === null) return metricText(value, unit);
-  for (let digits = DIGITS_OF[accuracy]; digits < 4; digits++) {
-    const text = formatQuantity(value, DIMENSION_OF[unit], digits);
-    const read = parseQuantity(text);
-    if ('value' in read && Math.sign(read.value - limit) === Math.sign(value - limit)) return text;
-  }
-  return metricText(value, unit);
 }
 
 /** The outcome of an expectation: `holds`. Solved values have their accuracy: `holds; rough`. */

@@ -1,6 +1,6 @@
 import type { Fault, Results } from '../modelling/metrics/results.js';
 import { formatQuantity } from '../model/index.js';
-import { metricText, outcomeText } from './metric-text.js';
+import { metricText, expectationSentence } from './metric-text.js';
 
 /** One sentence about a run, and the component that it concerns. */
 export interface Remark {
@@ -42,7 +42,7 @@ function failed({ expectations }: Results): Remark[] {
   }
   return broken.map((each) => ({
     tone: 'bad',
-    text: `${each.text} fails: it was ${outcomeText(each)}.`,
+    text: `${expectationSentence(each)}.`,
     component: null,
   }));
 }

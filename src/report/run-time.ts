@@ -25,13 +25,13 @@ export class RunTime {
     return time < MIN_ELAPSED || progress <= 0 ? null : elapsed + ((1 - ratio) * time) / progress;
   }
 
-  /** The remaining time of a long run as text, such as `about 3.3m`. Null for a short run. */
+  /** The remaining time of a long run as text, such as `about 3m 20s`. Null for a short run. */
   remainingText(ratio: number): string | null {
     const total = this.total(ratio);
     return total === null || total < LONG ? null : roughTime(total - this.#elapsed);
   }
 
-  /** The time of a long run as text, such as `about 3.3m`. Null for a short run. */
+  /** The time of a long run as text, such as `about 3m 20s`. Null for a short run. */
   totalText(ratio: number): string | null {
     const total = this.total(ratio);
     return total === null || total < LONG ? null : roughTime(total);

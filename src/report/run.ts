@@ -1,3 +1,4 @@
+import { formatDollars } from '../model/index.js';
 import { explainsMissing } from '../modelling/metrics/units.js';
 import type { ExpectationResult, MetricValue, Metrics, Results } from '../modelling/metrics/results.js';
 import { metricText, isExactZero, outcomeLabel, mark, markCell, outcomeText, provenance, withInterval } from './metric-text.js';
@@ -231,7 +232,7 @@ function costSection(results: Results): Section {
         what,
         amountText(quantity),
         `$${amountText(price)} per ${unit}`,
-        dollars(amount),
+        formatDollars(amount, true),
       ]),
       [componentName(results, id), `sum (prices of ${dates(lines)})`, '', '', sumText(figure)],
     ];
@@ -249,15 +250,11 @@ function amountText(value: number): string {
   return String(Number(value.toPrecision(6)));
 }
 
-function dollars(amount: number): string {
-  return `$${amount.toFixed(2)}`;
-}
-
 /** Formats a sum to the cent, like the lines above it. */
 function sumText({ value, atLeast, ci }: MetricValue): string {
-  if (atLeast !== undefined) return `at least ${dollars(atLeast)}`;
+  if (atLeast !== undefined) return `at least ${formatDollars(atLeast, true)}`;
   const half = ci ? (ci[1] - ci[0]) / 2 : 0;
-  return dollars(value ?? 0) + (half >= 0.005 ? ` ± ${dollars(half)}` : '');
+  return formatDollars(value ?? 0, true) + (half >= 0.005 ? ` ± ${formatDollars(half, true)}` : '');
 }
 
 function dates(lines: readonly { readonly date: string }[]): string {

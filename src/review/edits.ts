@@ -1,4 +1,12 @@
-import { formatQuantity, type Architecture, type Component, type Dimension, type FaultEvent, type Flow } from '../model/index.js';
+import {
+  formatQuantity,
+  quantityLiteral,
+  type Architecture,
+  type Component,
+  type Dimension,
+  type FaultEvent,
+  type Flow,
+} from '../model/index.js';
 import type { Scenario, Span, Target, Value } from '../model/index.js';
 import { groupBy } from '../modelling/group-by.js';
 import { callText, flatCalls, plainConnections, shareOf, type CallSettings, type FlatCall } from './calls.js';
@@ -223,9 +231,9 @@ function faultText({ at, fault, target, other, amount, duration }: FaultEvent, n
   const end = ({ component, part, index }: Target): string =>
     `${names.component(component)}${part === null ? '' : `.${part}`}${index === null ? '' : `(${index})`}`;
   return [
-    `at ${formatQuantity(at, 'duration')}: ${fault.replace('_share', '')} ${end(target)}`,
+    `at ${quantityLiteral(at, 'duration')}: ${fault.replace('_share', '')} ${end(target)}`,
     ...(other ? [`-> ${end(other)}`] : []),
     ...(amount === null ? [] : [`(${formatQuantity(amount, 'number')})`]),
-    ...(duration === null ? [] : [`for ${formatQuantity(duration, 'duration')}`]),
+    ...(duration === null ? [] : [`for ${quantityLiteral(duration, 'duration')}`]),
   ].join(' ');
 }

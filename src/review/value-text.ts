@@ -1,4 +1,4 @@
-import { formatQuantity, type Architecture, type Component, type Dimension, type Value } from '../model/index.js';
+import { quantityLiteral, type Architecture, type Component, type Dimension, type Value } from '../model/index.js';
 import { declarationOf } from '../modelling/metrics/units.js';
 import { isList, isRecord } from './canonical.js';
 
@@ -26,7 +26,7 @@ const DIMENSIONS = new Map<string, Dimension>([
 ]);
 
 export function written(value: Value, dimension: Dimension): string {
-  if (typeof value === 'number') return formatQuantity(value, dimension);
+  if (typeof value === 'number') return quantityLiteral(value, dimension);
   if (typeof value === 'boolean') return value ? 'on' : 'off';
   if (isList(value)) return `[${value.map((each) => written(each, dimension)).join(', ')}]`;
   if (!isRecord(value)) return value;

@@ -89,10 +89,10 @@ export function money(amount: number): string {
   return metricText(amount, 'USD/mo', 'fair');
 }
 
-/** `+$9.1k/mo (+25%)`. */
+/** `+$9,100/mo (+25%)`. */
 export function costDifference(cost: Pick<CostChange, 'before' | 'after'>): string {
   const ratio = costRatio(cost);
-  const difference = changeText(0, Number((cost.after - cost.before).toPrecision(3)), 'USD/mo');
+  const difference = changeText(0, cost.after - cost.before, 'USD/mo');
   return ratio === null ? difference : `${difference} (${changeText(0, Number(ratio.toPrecision(2)), 'ratio')})`;
 }
 

@@ -1,6 +1,6 @@
+import { formatQuantity } from '../model/index.js';
 import { children, type Network, type Step } from '../network/index.js';
 import { periodsFor } from './statistics/estimates.js';
-import { formatSeconds } from './plan.js';
 import type { Sample } from './statistics/sample.js';
 import { average } from './statistics/statistics.js';
 
@@ -51,7 +51,7 @@ export function intervalNotes(
   if (!station || slowest === null || replications < 2 || calls.every((periods) => periods >= wanted)) return [];
   const time = relaxation[slowest] ?? 0;
   return [
-    `Not enough data for confidence intervals of high percentiles. The relaxation time of ${station.owner} is about ${formatSeconds(time)}, so a 99th percentile needs a run of ${formatSeconds(wanted * time)}.`,
+    `Not enough data for confidence intervals of high percentiles. The relaxation time of ${station.owner} is about ${formatQuantity(time, 'duration')}, so a 99th percentile needs a run of ${formatQuantity(wanted * time, 'duration')}.`,
   ];
 }
 

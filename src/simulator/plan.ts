@@ -1,3 +1,4 @@
+import { formatQuantity } from '../model/index.js';
 import {
   peakCapacity,
   poolSizeAt,
@@ -72,7 +73,7 @@ export function plan(network: Network, experiment: Experiment, options: Simulati
     notes.push(
       `${asked} replications would take too many events: ${replications === 1 ? '1 was run, so there are no confidence intervals' : `${replications} were run`}.`,
     );
-  if (chosen === null) notes.push(`Measured for ${replications} × ${formatSeconds(duration)}, chosen by the simulator.`);
+  if (chosen === null) notes.push(`Measured for ${replications} × ${formatQuantity(duration, 'duration')}, chosen by the simulator.`);
   for (const station of load.overloaded) {
     notes.push(
       `${station.name} gets ${times(station.ratio)} the load that it can serve. There is no steady state, and waits grow with the length of the run.`,
@@ -81,12 +82,12 @@ export function plan(network: Network, experiment: Experiment, options: Simulati
   for (const { owner, breakdowns } of network.stations) {
     if (breakdowns && breakdowns.mtbf > duration)
       notes.push(
-        `A replica of ${owner} fails every ${formatSeconds(breakdowns.mtbf)} on average, and the simulation covers ${replications} × ${formatSeconds(duration)}. The results may not include a failure.`,
+        `A replica of ${owner} fails every ${formatQuantity(breakdowns.mtbf, 'duration')} on average, and the simulation covers ${replications} × ${formatQuantity(duration, 'duration')}. The results may not include a failure.`,
       );
   }
   if (!terminating && load.overloaded.length === 0 && settling > duration) {
     notes.push(
-      `The slowest station needs about ${formatSeconds(settling)} to reach its steady state, more than the ${formatSeconds(duration)} measured. The results may still drift.`,
+      `The slowest station needs about ${formatQuantity(settling, 'duration')} to reach its steady state, more than the ${formatQuantity(duration, 'duration')} measured. The results may still drift.`,
     );
   }
   return {
@@ -290,12 +291,4 @@ function scenarioDuration(network: Network, experiment: Experiment): number {
 /** Rounds to two significant digits, so that a small change of the design does not change the length of the run. */
 function round(value: number): number {
   return Number(value.toPrecision(1)) >= 1e9 ? 1e9 : Number(value.toPrecision(2));
-}
-
-/** Formats seconds for notes. */
-export function formatSeconds(seconds: number): string {
-  if (seconds >= 2 * DAY) return `${Number((seconds / DAY).toPrecision(3))} days`;
-  if (seconds >= 7200) return `${Number((seconds / 3600).toPrecision(3))} h`;
-  if (seconds >= 120) return `${Number((seconds / 60).toPrecision(3))} min`;
-  return seconds >= 1 ? `${Number(seconds.toPrecision(3))} s` : `${Number((seconds * 1000).toPrecision(3))} ms`;
 }

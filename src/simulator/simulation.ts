@@ -1,8 +1,9 @@
+import { formatQuantity } from '../model/index.js';
 import { networkProblem, type Experiment, type Measurements, type Network } from '../network/index.js';
 import { errorMeasurements, measurementsOf } from './statistics/measure.js';
 import { prepare, type Model } from './program/model.js';
 import type { SimulationOptions } from './options.js';
-import { withMeanLoad, plan, routingCost, formatSeconds, type Plan } from './plan.js';
+import { withMeanLoad, plan, routingCost, type Plan } from './plan.js';
 import { Streams } from './kernel/random.js';
 import { LOOKUPS } from './kernel/store.js';
 import { prefill, type Contents } from './program/prefill.js';
@@ -170,7 +171,7 @@ export class Simulation {
 
   measurements(wallSeconds: number): Measurements {
     if (this.stoppedAt !== null)
-      this.notes.push(`The run was aborted after ${formatSeconds(this.stoppedAt)}, because too much work had accumulated.`);
+      this.notes.push(`The run was aborted after ${formatQuantity(this.stoppedAt, 'duration')}, because too much work had accumulated.`);
     if (this.model.network.stores.length > 0) this.notes.push('Caches start with their steady-state content.');
     return measurementsOf(
       this.model,

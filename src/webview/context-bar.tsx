@@ -58,7 +58,7 @@ export function ContextBar(props: ContextBarProps): JSX.Element {
         <Chip text={`Coloured by ${heat.value}`} action="Colour by Utilisation" end={() => (heat.value = 'utilisation')} />
       )}
       {requestsPerDot === null || speed === null ? null : (
-        <Chip text={`● ${formatQuantity(requestsPerDot, 'number')}/s`} action="Hide Requests" end={() => (trafficSpeed.value = null)}>
+        <Chip text={`● ${formatQuantity(requestsPerDot, 'rate')}`} action="Hide Requests" end={() => (trafficSpeed.value = null)}>
           <button
             type="button"
             class="action"

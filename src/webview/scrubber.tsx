@@ -32,7 +32,7 @@ export function Scrubber({ session, playback }: { readonly session: Session; rea
     };
   }, [playing, speed, playback]);
 
-  const time = (at: number): string => (at === 0 ? '0s' : formatQuantity(at * playback.step, 'duration'));
+  const time = (at: number): string => formatQuantity(at * playback.step, 'duration');
   const active = point === null ? [] : activeFaults(playback, point);
   const faults = active.map(({ text }) => text).join(', ');
   const text = faults === '' ? (playback.caption ?? playback.title) : faults;

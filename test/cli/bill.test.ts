@@ -4,7 +4,7 @@ import { workspace } from './run.js';
 
 /** The number of a printed price and half of its last digit: `$5457.91` is accurate to half a cent. */
 function read(text: string): { value: number; half: number } {
-  const found = /^\$(\d+(?:\.(\d+))?)(k|M)?(?:\/mo)?$/.exec(text);
+  const found = /^\$(\d+(?:\.(\d+))?)(k|M)?(?:\/mo)?$/.exec(text.replaceAll(',', ''));
   if (!found) throw new Error(`'${text}' is no price`);
   const scale = { k: 1e3, M: 1e6 }[found[3] ?? ''] ?? 1;
   return { value: Number(found[1]) * scale, half: 0.5 * scale * 10 ** -(found[2]?.length ?? 0) };
@@ -20,7 +20,7 @@ test('the printed prices and quantities of shop.arch give the printed total', as
   for (const row of rows) {
     const cells = row.trim().split(/\s{2,}/);
     const [last = ''] = cells.slice(-1);
-    const line = /(\d[\d.]*) +\$([\d.]+) per [^$]*(\$[\d.]+)$/.exec(row);
+    const line = /(\d[\d.]*) +\$([\d.]+) per [^$]*(\$[\d,.]+)$/.exec(row);
     if (line) {
       const [quantity, price, amount] = [Number(line[1]), Number(line[2]), read(line[3] ?? '')];
       // Both factors are printed with six digits, so each is accurate to five millionths of itself.

@@ -101,9 +101,9 @@ describe('a plan for the loss of a region', () => {
     const report = runText(await solved(PLAN('pilot_light').replace('dns names {', 'dns names { cost: $0/mo ')));
     const [, table = ''] = report.split('Recovery strategies');
     for (const row of [
-      'backup_restore +2h +2h +– +74m +74m',
+      'backup_restore +2h +2h +– +1h 14m +1h 14m',
       'pilot_light +540ms +540ms +– +14m +14m',
-      'active_active +540ms +540ms +– +60s +60s',
+      'active_active +540ms +540ms +– +1m +1m',
     ])
       expect(table).toMatch(new RegExp(`plan +${row}`));
   });

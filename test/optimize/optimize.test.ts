@@ -70,7 +70,7 @@ expect p99(default) < 1s
     // One of n replicas loses 1/n of the requests until the health check notices it.
     expect(sizesOf(answer).sort()).toEqual(['api.replicas 2', 'web.replicas 5']);
     expect(answer.edits.find(({ component }) => component === 'web')?.sizes[0]?.limit).toMatch(
-      /^with 4, availability\(default\) >= 77% is .* in the scenario lost/,
+      /^with 4, availability\(default\) is .*, below 77%, in the scenario lost/,
     );
     expect((await simulated(proposal, { scenario: 'lost', seed: 99 })).expectations[0]?.passed).toBe(true);
   });
@@ -224,7 +224,7 @@ describe('obstacles', () => {
     // The 99th percentile of the service time alone is 461 ms.
     expect([answer.verdict, answer.edits]).toEqual(['impossible', []]);
     expect(obstaclesOf(answer)).toMatch(
-      /^objective: p99\(default\) < 100ms is \d+ms; with the best sizes found, p99\(default\) < 100ms is 46\dms$/,
+      /^objective: p99\(default\) is \d+ms, above 100ms; with the best sizes found, p99\(default\) is 46\dms, above 100ms$/,
     );
   });
 

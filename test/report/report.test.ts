@@ -116,7 +116,7 @@ describe('the report of a run', () => {
       scenario: 'busy',
     });
     const [markdown, text] = [runReport(run), runText(run)];
-    expect(markdown).toMatch(/^# shop: busy\n\nSimulated: 5 replications of [\d.]+s, including [\d.]+s of warm-up/);
+    expect(markdown).toMatch(/^# shop: busy\n\nSimulated: 5 replications of 1m \d+s, including [\d.]+s of warm-up/);
     for (const section of ['Expectations', 'Flows', 'Components', 'Kind-specific metrics', 'Cost']) {
       expect(markdown).toContain(`\n## ${section}\n`);
       expect(text).toContain(`\n${section}\n`);

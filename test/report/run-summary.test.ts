@@ -38,7 +38,7 @@ describe('the summary of a run', () => {
       { ...common, text: 'p99(a) < 100ms', value: 0.25, limit: 0.1, passed: false },
       { ...common, text: 'p50(a) < 100ms', value: 0.05, limit: 0.1, passed: true },
     ];
-    expect(texts({ ...CALM, expectations })[0]).toBe('p99(a) < 100ms fails: it was 250ms.');
+    expect(texts({ ...CALM, expectations })[0]).toBe('p99(a) is 250ms, above 100ms.');
     expect(texts({ ...CALM, expectations: expectations.slice(1) })[0]).toBe('The expectation holds.');
   });
 

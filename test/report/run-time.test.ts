@@ -18,7 +18,7 @@ describe('wall time of a simulation', () => {
 
   it('follows from the progress', () => {
     expect(after(2).total(0.02)).toBe(100);
-    expect(after(2).totalText(0.02)).toBe('about 100s');
+    expect(after(2).totalText(0.02)).toBe('about 1m 40s');
     expect(after(30).remainingText(0.5)).toBe('about 30s');
   });
 

@@ -218,7 +218,7 @@ describe('verdicts', () => {
     // The p99 reaches 200 ms at 77 requests per second, and 1 % of a year is 3.65 days.
     expect(verdict(queue, 'scalability')).toMatch(/^good \| 1\.5\d× the load \| `p99\(f\) < 200ms` fails at .* when `s` is 77% busy\.$/);
     expect(verdict(queue, 'fault tolerance')).toBe('bad | survives 0 of 1 | The loss of one machine of `s` breaks an objective.');
-    expect(verdict(queue, 'availability')).toMatch(/^warning \| 99% uptime \| `f` is down for 3\.6\d*d a year because of `s`\.$/);
+    expect(verdict(queue, 'availability')).toMatch(/^warning \| 99% uptime \| `f` is down for 3d 16h a year because of `s`\.$/);
     expect(verdict(queue, 'consistency')).toMatch(/^unrated/);
     expect(verdict(queue, 'efficiency')).toMatch(/^good \| \$100\/mo/);
   });

@@ -19,10 +19,10 @@ test('the last run of a scenario is available until the design changes', async (
   const architecture = await read(TEXT);
   expect(runs.last(architecture, null)).toBeNull();
   runs.add(architecture, null, solveArchitecture(architecture));
-  expect(runs.last(architecture, null)?.label).toBe('✗ 1 of 2 holds');
+  expect(runs.last(architecture, null)?.label).toBe('✗ 1 of 2 expectations fails');
   expect(runs.last(architecture, null)?.tooltip).toContain('✗ utilisation(a) < 70%: 80%');
   expect(runs.last(architecture, 'rush')).toBeNull();
   // A new position in the text is no change of the design.
-  expect(runs.last(await read(`// A comment\n\n${TEXT}`), null)?.label).toBe('✗ 1 of 2 holds');
+  expect(runs.last(await read(`// A comment\n\n${TEXT}`), null)?.label).toBe('✗ 1 of 2 expectations fails');
   expect(runs.last(await read(TEXT.replace('80/s', '81/s')), null)).toBeNull();
 });

@@ -170,7 +170,7 @@ test('replications after an aborted one in another thread do not count, as in a 
   simulation.join([{ samples: part.samples.slice(0, 1), stoppedAt: 3 }]);
   const measured = simulation.measurements(0);
   expect(measured.run?.replications).toBe(2);
-  expect(measured.notes.join(' ')).toContain('aborted after 3 s');
+  expect(measured.notes.join(' ')).toContain('aborted after 3s');
 });
 
 test('a design with thousands of components runs in one thread, because each thread needs its memory', () => {

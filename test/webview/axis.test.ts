@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { timeTicks, timeText } from '../../src/webview/results/axis.js';
+import { metricText } from '../../src/report/metric-text.js';
+import { timeTicks } from '../../src/webview/results/axis.js';
 
 test.each([
   [180, 6, ['0s', '30s', '1m', '1m 30s', '2m', '2m 30s', '3m']],
@@ -7,5 +8,5 @@ test.each([
   [7200, 5, ['0s', '30m', '1h', '1h 30m', '2h']],
   [0.5, 5, ['0s', '100ms', '200ms', '300ms', '400ms', '500ms']],
 ])('a time axis of %d s has round labels', (end, wanted, labels) => {
-  expect(timeTicks(end, wanted).map(timeText)).toEqual(labels);
+  expect(timeTicks(end, wanted).map((at) => metricText(at, 's'))).toEqual(labels);
 });

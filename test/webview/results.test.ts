@@ -130,10 +130,10 @@ describe('the results panel', () => {
   test('reports the failures and links to their source', async () => {
     const page = await open();
     await show(page);
-    expect(await page.getByText('1 of 2 holds').count()).toBe(1);
+    expect(await page.getByText('1 of 2 expectations fails').count()).toBe(1);
     await page
       .getByRole('list', { name: 'Summary' })
-      .getByText(/^.*availability\(order\) > 99% fails: it was 7\d/)
+      .getByText(/^.*availability\(order\) is 7\d.*, below 99%/)
       .waitFor();
     // Source code in the sentences is marked as code.
     await page

@@ -1,3 +1,4 @@
+import { expectationSentence } from '../../modelling/scenarios/expectation-text.js';
 import { formatQuantity, isDeepEqual, type Architecture, type Expectation, type Finding } from '../../model/index.js';
 import type { ExpectationResult, Results } from '../../modelling/metrics/results.js';
 import type { RuleContext } from '../../modelling/rule.js';
@@ -79,7 +80,7 @@ export function expectationConditions(
         isMet: result.passed === true,
         ratio,
         subject: expectation.subject,
-        text: `${expectation.text} is ${valueText(result)}${load.words}${verdict}`,
+        text: `${expectationSentence(result)}${load.words === '' ? '' : ','}${load.words}${verdict}`,
       },
     ];
   });

@@ -1,3 +1,4 @@
+import { expectationSentence } from '../../modelling/scenarios/expectation-text.js';
 import { formatQuantity, type Architecture, type Expectation, type Scenario } from '../../model/index.js';
 import type { ExpectationResult, MetricValue, Results } from '../../modelling/metrics/results.js';
 import { holds } from '../../modelling/scenarios/expectations.js';
@@ -41,7 +42,7 @@ export function failuresOf(architecture: Architecture, before: Results, after: R
     const [was, now] = [before.expectations[index], after.expectations[index]];
     if (!was || !now || !isHeld(expectation, was)) return [];
     const failure = (more: string): Failure[] => [
-      { scenario, subject: expectation.subject, text: `${expectation.text} is ${valueText(now)} ${where}${more}` },
+      { scenario, subject: expectation.subject, text: `${expectationSentence(now)}, ${where}${more}` },
     ];
     if (was.passed === true ? now.passed !== true : !isHeld(expectation, now)) return failure('');
     const [old, own] = [worstOf(expectation, before), worstOf(expectation, after)];

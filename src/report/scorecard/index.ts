@@ -1,3 +1,4 @@
+import { metricText } from '../metric-text.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { partitions } from '../../analysis/partition/index.js';
 import type { Architecture, Finding } from '../../model/index.js';
@@ -84,7 +85,7 @@ export async function scorecardOf(occasion: ScorecardInput): Promise<Scorecard> 
 function judgement(reactions: readonly Reaction[]): string[] {
   if (reactions.length === 0) return ['No fault was simulated, because the design has no machine that can fail alone.'];
   const times = reactions.map(({ seconds }) => seconds);
-  const [least, most] = [Math.min(...times), Math.max(...times)].map((time) => `${Number(time.toPrecision(3))}s`);
+  const [least, most] = [Math.min(...times), Math.max(...times)].map((time) => metricText(time, 's'));
   return [
     `Each fault happens after ${BEFORE}s and is permanent. Objectives are evaluated from ${least === most ? '' : `${least ?? ''} to `}${most ?? ''} after it, the time of the slowest failover, takeover or health check that responds to it${reactions.every(({ scales }) => scales) ? '' : '. At this load, the run does not wait for autoscaling'}.`,
   ];

@@ -1,7 +1,7 @@
+import { formatQuantity } from '../../model/index.js';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Answer, ChartedDesign } from '../../optimize/answer.js';
-import { dollars } from '../../optimize/answer-text.js';
 import { Mark, ROLES, Scatter } from './scatter.js';
 
 /** Sizes of a design that its description lists. */
@@ -93,5 +93,5 @@ export function Designs({ answer, onOpen }: { readonly answer: Answer; readonly 
 function descriptionOf({ cost, sizes, failure }: ChartedDesign): string {
   const listed = sizes.slice(0, LISTED).map(({ variable, value }) => `${variable} ${value}`);
   const more = sizes.length > LISTED ? ` and ${sizes.length - LISTED} more` : '';
-  return `${dollars(cost)}/mo: ${listed.length === 0 ? 'as written' : listed.join(', ') + more}.${failure === null ? '' : ` Fails: ${failure}.`}`;
+  return `${formatQuantity(cost, 'price')}: ${listed.length === 0 ? 'as written' : listed.join(', ') + more}.${failure === null ? '' : ` Fails: ${failure}.`}`;
 }

@@ -1,7 +1,7 @@
+import { formatQuantity } from '../../model/index.js';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ChartedDesign } from '../../optimize/answer.js';
-import { dollars } from '../../optimize/answer-text.js';
 import { metricText } from '../../report/metric-text.js';
 import { axisMaximum, ticks } from '../results/axis.js';
 
@@ -86,12 +86,12 @@ export function Scatter({ title, metric, designs, values, active, onActive, onOp
             ) : null}
             {ticks(cheap, dear, Math.max(3, Math.floor(width / 100))).map((cost) => (
               <text key={cost} x={x(cost)} y={HEIGHT - 6} text-anchor="middle">
-                {dollars(cost)}
+                {formatQuantity(cost, 'money')}
               </text>
             ))}
           </g>
           {points.map(({ design, index, words, value }) => {
-            const label = `${dollars(design.cost)}/mo, ${metric} ${value === null ? 'unbounded or unknown' : metricText(value, unit, 'fair')}, ${words}`;
+            const label = `${formatQuantity(design.cost, 'price')}, ${metric} ${value === null ? 'unbounded or unknown' : metricText(value, unit, 'fair')}, ${words}`;
             const activate = (): void => {
               onActive(index);
             };

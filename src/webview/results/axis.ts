@@ -1,5 +1,3 @@
-import { metricText } from '../../report/metric-text.js';
-
 /** Three to six round numbers between two limits, for the labels of an axis. */
 export function ticks(low: number, high: number, count = 4): readonly number[] {
   const span = high - low;
@@ -20,15 +18,6 @@ export function timeTicks(end: number, count: number): readonly number[] {
   const step = CLOCK.find((each) => each * count >= end);
   if (end < 1 || step === undefined) return ticks(0, end, count);
   return Array.from({ length: Math.floor(end / step + 1e-9) + 1 }, (_, index) => index * step);
-}
-
-/** Formats a time since the start of a run: `45s`, `1m 30s`, `2h`. */
-export function timeText(seconds: number): string {
-  if (seconds === 0) return '0s';
-  if (seconds < 60) return metricText(seconds, 's');
-  const rounded = Math.round(seconds);
-  const [hours, minutes, remainder] = [Math.floor(rounded / 3600), Math.floor((rounded % 3600) / 60), rounded % 60];
-  return [hours && `${hours}h`, minutes && `${minutes}m`, remainder && `${remainder}s`].filter(Boolean).join(' ');
 }
 
 /** Upper limit of an axis that starts at 0: the next round number above a value. */

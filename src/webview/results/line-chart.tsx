@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Fault, Unit } from '../../modelling/metrics/results.js';
 import { metricText } from '../../report/index.js';
 import { nameText, type TitleList } from '../../report/titles.js';
-import { axisMaximum, linePath, timeTicks, ticks, timeText } from './axis.js';
+import { axisMaximum, linePath, timeTicks, ticks } from './axis.js';
 import { Name } from './names.js';
 
 export interface Series {
@@ -112,13 +112,13 @@ export function LineChart({ title, unit, step, series, titles, faults, baseFault
             <g key={value} class="tick">
               <line x1={LEFT} x2={width - RIGHT} y1={y(value)} y2={y(value)} />
               <text x={LEFT - 6} y={y(value) + 3.5} text-anchor="end">
-                {unit === 's' && axisTop > 60 ? timeText(value) : metricText(value, unit)}
+                {metricText(value, unit)}
               </text>
             </g>
           ))}
           {timeTicks(end, Math.max(2, Math.floor(width / 90))).map((at) => (
             <text key={at} class="time" x={x(at / step)} y={HEIGHT - 6} text-anchor="middle">
-              {timeText(at)}
+              {metricText(at, 's')}
             </text>
           ))}
           {series.map(({ name, values, base }, index) =>
@@ -134,7 +134,7 @@ export function LineChart({ title, unit, step, series, titles, faults, baseFault
       </div>
       <ul class="legend" aria-live={point === null ? 'off' : 'polite'}>
         {/* This element is always present, so that the legend does not move under the pointer. */}
-        <li class="moment">{point === null ? '' : timeText(point * step)}</li>
+        <li class="moment">{point === null ? '' : metricText(point * step, 's')}</li>
         {series.map(({ name, values, base }, index) => (
           <li key={name}>
             <button

@@ -2,7 +2,16 @@ import { signal } from '@preact/signals';
 import { render, type ComponentChildren, type JSX } from 'preact';
 import { kindWords } from '../../diagram/graph/graph.js';
 import type { ExpectationResult, Results } from '../../modelling/metrics/results.js';
-import { metricText, holdCountText, outcomeText, provenanceOf, summaryOf, type TitledResults, type Titles } from '../../report/index.js';
+import {
+  metricText,
+  expectationCountText,
+  outcomeText,
+  overallOutcome,
+  provenanceOf,
+  summaryOf,
+  type TitledResults,
+  type Titles,
+} from '../../report/index.js';
 import type { FromResults, ToResults } from '../../server/protocol.js';
 import './results.css';
 import { Button, Outdated, Progress } from './button.js';
@@ -143,14 +152,13 @@ function Run({ run, base, others }: ShownRun): JSX.Element {
 
 function Heading({ run, base, others }: Omit<ShownRun, 'type'>): JSX.Element {
   const { expectations, scenario, titles, architecture } = run.results;
-  const evaluated = expectations.filter(({ passed }) => passed !== null);
-  const passedCount = evaluated.filter(({ passed }) => passed === true).length;
+  const outcome = overallOutcome(expectations);
   return (
     <header>
       <h1>
         <span class="name">{scenario === null ? 'Steady state' : <Name id={scenario} titles={titles?.scenarios} />}</span>{' '}
-        {evaluated.length === 0 ? null : (
-          <span class={`badge ${passedCount === evaluated.length ? 'good' : 'bad'}`}>{holdCountText(passedCount, evaluated.length)}</span>
+        {expectations.length === 0 ? null : (
+          <span class={`badge ${outcome === null ? 'warning' : outcome ? 'good' : 'bad'}`}>{expectationCountText(expectations)}</span>
         )}
       </h1>
       <p class="occasion">

@@ -1,4 +1,4 @@
-import { formatQuantity, type Expectation, type Scenario } from '../../../src/model/index.js';
+import { quantityLiteral, type Expectation, type Scenario } from '../../../src/model/index.js';
 import { SCALING_DELAY } from './judge.js';
 import { choicesOf, factsOf, sourceText, type Task } from './task.js';
 import { requiredIds, workOf, workText } from './work.js';
@@ -57,7 +57,7 @@ function objectives(expectations: readonly Expectation[]): string {
 
 function scenarioText(task: Task, { title, name, properties: { duration }, load, events, expectations }: Scenario): string {
   const conditions = [
-    ...(typeof duration === 'number' ? [`measured over ${formatQuantity(duration, 'duration')}`] : []),
+    ...(typeof duration === 'number' ? [`measured over ${quantityLiteral(duration, 'duration')}`] : []),
     ...load.map(({ users, factor }) => `${factor} times the load of ${users}`),
     ...events.map(({ source }) => sourceText(task.text, source)),
   ];

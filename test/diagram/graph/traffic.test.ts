@@ -81,7 +81,7 @@ describe('the rate of an edge', () => {
     };
     const text = toSvgText(render(await layout(graph, elkInProcess()), LIGHT));
     expect(text).toContain('>read</tspan>');
-    expect(text).toContain('>1234/s</tspan>');
+    expect(text).toContain('>1.23k/s</tspan>');
     const busier = { ...graph, edges: graph.edges.map((edge) => ({ ...edge, rate: 8, errors: 0.5 })) };
     expect(structureOf(busier)).toBe(structureOf(graph));
     expect(toSvgText(render(await layout(busier, elkInProcess()), LIGHT))).toContain('class="edge sync failing"');

@@ -65,7 +65,7 @@ test('a scenario run from the diagram reports passed and failed expectations wit
   await (await code.pageWith('#panel')).getByRole('slider', { name: 'Time of the run' }).waitFor();
 
   const panel = await results();
-  await panel.getByRole('heading', { name: /^The desk is gone \(outage\) 1 of 2 holds/ }).waitFor();
+  await panel.getByRole('heading', { name: /^The desk is gone \(outage\) 1 of 2 expectations fails/ }).waitFor();
   const expectations = panel.getByRole('table', { name: 'Expectations' });
   await expect.poll(() => expectations.getByRole('row', { name: /availability\(look\)/ }).textContent()).toMatch(/✗ fails/);
   await expect.poll(() => expectations.getByRole('row', { name: /utilisation\(front\)/ }).textContent()).toMatch(/✓ holds/);

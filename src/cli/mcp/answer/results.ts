@@ -1,6 +1,6 @@
 import type { Architecture, Component } from '../../../model/index.js';
 import type { ExpectationResult, Metrics, MetricValue, Results } from '../../../modelling/metrics/results.js';
-import { holdCountText, idleText, outcomeText, withInterval } from '../../../report/metric-text.js';
+import { expectationCountText, idleText, outcomeText, withInterval } from '../../../report/metric-text.js';
 import { didYouMean } from '../../did-you-mean.js';
 import { CommandError } from '../../host.js';
 import type { MetricRow, Output } from '../schemas.js';
@@ -79,8 +79,8 @@ export function costOf({ whole: { cost } }: Results): { cost?: string } {
   return cost && isKnown(cost) ? { cost: valueText(cost) } : {};
 }
 
-/** `Expectations: 2 of 3 hold.` */
+/** `1 of 3 expectations fails.` */
 export function verdictSummary({ expectations }: Results): string {
   if (expectations.length === 0) return 'No expectations.';
-  return `Expectations: ${holdCountText(expectations.filter(({ passed }) => passed === true).length, expectations.length)}.`;
+  return `${expectationCountText(expectations)}.`;
 }

@@ -1,4 +1,4 @@
-import { formatQuantity, type Component } from '../../../model/index.js';
+import { formatQuantity, quantityLiteral, type Component } from '../../../model/index.js';
 import { longerTimeoutHelps } from '../../../modelling/answer-time.js';
 import { MAIN } from '../../../modelling/primitives/server.js';
 import { at, rule, see, setProperty, type Rule, type RuleContext } from '../../../modelling/rule.js';
@@ -86,7 +86,7 @@ export const appServerRules: readonly Rule[] = [
           at(app, 'timeout'),
           `${app.name} times out after ${formatQuantity(app.timeout, 'duration')}, and one answer in a hundred of ${callee.name} takes longer than ${formatQuantity(p99, 'duration')}`,
           ...(longerTimeoutHelps(callee.id, app.timeout, context)
-            ? [setProperty(app.component, 'timeout', formatQuantity(roundUp(2 * p99), 'duration'))]
+            ? [setProperty(app.component, 'timeout', quantityLiteral(roundUp(2 * p99), 'duration'))]
             : []),
           see(callee, `${app.name} calls ${callee.name}`),
         );

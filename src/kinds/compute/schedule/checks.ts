@@ -1,4 +1,4 @@
-import { formatQuantity } from '../../../model/index.js';
+import { quantityLiteral } from '../../../model/index.js';
 import { at, rule, setProperty, type Rule } from '../../../modelling/rule.js';
 
 const ON = 'schedule';
@@ -38,7 +38,7 @@ export const scheduleRules: readonly Rule[] = [
     },
     (schedule, found) => {
       if (schedule.every === undefined || schedule.count < 100 || schedule.jitter > 0) return;
-      const over = formatQuantity(Math.max(1, Math.floor(schedule.every / 10)), 'duration');
+      const over = quantityLiteral(Math.max(1, Math.floor(schedule.every / 10)), 'duration');
       found(
         at(schedule, 'count'),
         `${schedule.name} sends ${schedule.count} requests at the same moment`,

@@ -1,4 +1,4 @@
-import { formatQuantity, property, type Change } from '../../../model/index.js';
+import { formatQuantity, quantityLiteral, property, type Change } from '../../../model/index.js';
 import { selector } from '../../../modelling/selector.js';
 import { faultsOn, unusedName } from '../../../modelling/design-index.js';
 import { at, repair, rule, see, setProperty, type Rule } from '../../../modelling/rule.js';
@@ -215,7 +215,7 @@ export const messageQueueRules: readonly Rule[] = [
       found(
         at(queue, 'retention'),
         `in ${scenario.name}, ${event.target.component} is down for ${formatQuantity(event.duration ?? 0, 'duration')}, and ${queue.name} deletes messages after ${formatQuantity(queue.retention, 'duration')}`,
-        setProperty(queue.component, 'retention', formatQuantity(2 * (event.duration ?? 0), 'duration')),
+        setProperty(queue.component, 'retention', quantityLiteral(2 * (event.duration ?? 0), 'duration')),
         see(event.source, 'the outage'),
       );
     },

@@ -1,5 +1,5 @@
 // The message and the fix of `queue/lag-grows`.
-import { formatQuantity, type Change, type Fix } from '../../../model/index.js';
+import { formatQuantity, quantityLiteral, type Change, type Fix } from '../../../model/index.js';
 import { backlogShare, largestShare, settledReplicas, targetReplicas, type Partitioning, type Scaler } from '../../../network/index.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { withField } from '../../../modelling/record-text.js';
@@ -96,7 +96,7 @@ function scalingFor(
   const { min, max, target, delay, cooldown } = scaler;
   const before = written.startsWith('{')
     ? written
-    : `{ min: ${min}, max: ${max}, target: ${formatQuantity(target, 'percent')}, delay: ${formatQuantity(delay, 'duration')}, cooldown: ${formatQuantity(cooldown, 'duration')} }`;
+    : `{ min: ${min}, max: ${max}, target: ${quantityLiteral(target, 'percent')}, delay: ${quantityLiteral(delay, 'duration')}, cooldown: ${quantityLiteral(cooldown, 'duration')} }`;
   let text = before;
   if (!isAutomatic && replicas > min) text = withField(text, 'min', String(replicas));
   if (replicas > max) text = withField(text, 'max', String(replicas));

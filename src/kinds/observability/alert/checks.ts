@@ -1,4 +1,4 @@
-import { formatQuantity, type Expectation } from '../../../model/index.js';
+import { formatQuantity, quantityLiteral, type Expectation } from '../../../model/index.js';
 import { isTaken } from '../../../modelling/design-index.js';
 import { repair, rule, setProperty, wholeRule, type Rule } from '../../../modelling/rule.js';
 import { componentsOf, viewsOf } from '../../../modelling/view.js';
@@ -92,7 +92,7 @@ function watchedBy(metric: string): string {
 function alertOn({ metric, subject, comparison, limit }: Expectation): string | null {
   const flow = subject ?? '';
   if (watchedBy(metric) === 'latency' && comparison.startsWith('<')) {
-    return `alert ${flow}_slow { when: ${metric}(${flow}) > ${formatQuantity(limit, 'duration')}  for: 5m  severity: page }`;
+    return `alert ${flow}_slow { when: ${metric}(${flow}) > ${quantityLiteral(limit, 'duration')}  for: 5m  severity: page }`;
   }
   const budget =
     metric === 'availability' && comparison.startsWith('>') ? 1 - limit : metric === 'errors' && comparison.startsWith('<') ? limit : 0;

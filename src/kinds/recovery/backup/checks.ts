@@ -1,4 +1,4 @@
-import { formatQuantity, property, type Component } from '../../../model/index.js';
+import { formatQuantity, quantityLiteral, property, type Component } from '../../../model/index.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { regionOf } from '../../../modelling/primitives/network-distance.js';
 import { expectationsOf } from '../../../modelling/design-index.js';
@@ -44,7 +44,7 @@ export const backupRules: readonly Rule[] = [
       found(
         at(backup, 'every'),
         `${backup.name} runs every ${formatQuantity(backup.every, 'duration')}, and ${promise.limit > 0 ? `at most ${formatQuantity(promise.limit, 'duration')} of changes` : 'no change'} may be lost`,
-        ...(possible ? [setProperty(backup.component, 'every', formatQuantity(promise.limit, 'duration'))] : []),
+        ...(possible ? [setProperty(backup.component, 'every', quantityLiteral(promise.limit, 'duration'))] : []),
         see(promise.where, 'the recovery point objective'),
       );
     },
@@ -138,7 +138,7 @@ export const backupRules: readonly Rule[] = [
         found(
           at(backup, 'window'),
           `${backup.name} runs from ${clock(start)} to ${clock(start + length)}, and the load of ${users.name} peaks at ${clock(users.shape.peak)}`,
-          setProperty(backup.component, 'window', `{ start: ${clock(begin)}, length: ${formatQuantity(length, 'duration')} }`),
+          setProperty(backup.component, 'window', `{ start: ${clock(begin)}, length: ${quantityLiteral(length, 'duration')} }`),
           see(at(users, 'shape'), 'the peak'),
         );
         return;

@@ -1,4 +1,13 @@
-import { formatQuantity, isKind, property, type Architecture, type Change, type Component, type Fix } from '../../../model/index.js';
+import {
+  formatQuantity,
+  quantityLiteral,
+  isKind,
+  property,
+  type Architecture,
+  type Change,
+  type Component,
+  type Fix,
+} from '../../../model/index.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { regionOf } from '../../../modelling/primitives/network-distance.js';
 import { failoverTime } from '../../../modelling/dns-failover.js';
@@ -138,7 +147,7 @@ export const disasterRecoveryRules: readonly Rule[] = [
       if (!first) return;
       const twin = twinOf(first, plan, architecture);
       const name = unusedName(architecture, `${plan.name}_copies`);
-      const every = formatQuantity(Math.min(DAY, plan.promise?.rpo ?? DAY), 'duration');
+      const every = quantityLiteral(Math.min(DAY, plan.promise?.rpo ?? DAY), 'duration');
       const add: Change = {
         change: 'add',
         after: null,

@@ -1,4 +1,4 @@
-import { formatQuantity, type Architecture } from '../../../model/index.js';
+import { quantityLiteral, type Architecture } from '../../../model/index.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { datasetOf } from '../../../modelling/declarations.js';
 import type { Size, SizeRange } from '../../../modelling/sizing.js';
@@ -26,6 +26,6 @@ export function objectSizing(view: View<'object_storage'>, architecture: Archite
       effect: `reads of objects older than ${days} days have a fee for each GB, which the cost leaves out`,
     };
   });
-  const written = { text: lifecycle ? `after(${formatQuantity(lifecycle.age, 'duration')}, cold)` : 'none', settings: [] };
+  const written = { text: lifecycle ? `after(${quantityLiteral(lifecycle.age, 'duration')}, cold)` : 'none', settings: [] };
   return [{ name: 'lifecycle', sizes: [...sizes, written], floor: 'objects stay hot for 30 days' }];
 }
