@@ -61,10 +61,12 @@ function index(kinds: readonly KindDeclaration[], families: readonly string[]): 
     '- [Import](import.md): a design from deployment files, traces and metrics',
     '- [Design review](review.md): the effects of a change, in the terminal, in pull requests and in VS Code',
     '- [Exports](exports.md): contents and limits',
-    '- [Coding agents](agents.md): the MCP server, the skill and their benchmark',
+    '- [Coding agents](agents.md): the MCP server and the skill',
     '- [Troubleshooting](troubleshooting.md): symptoms, causes and solutions',
     '- [Library](library.md): the engine for Node and browsers',
     '- [Compatibility](compatibility.md): what later versions keep',
+    '- [Accuracy](accuracy.md): both engines against published results',
+    '- [Benchmarks](benchmarks.md): measured speed and quality, with their commands',
     '',
     '## Kinds',
     '',
@@ -156,25 +158,6 @@ function exampleOf(kind: KindDeclaration): string | null {
   return written.length > 0 ? `${kind.name} ${name} {\n${written.join('\n')}\n}` : `${kind.name} ${name}`;
 }
 
-const VERBS = [
-  'check',
-  'solve',
-  'simulate',
-  'report',
-  'diff',
-  'ci',
-  'diagram',
-  'export',
-  'format',
-  'kinds',
-  'rules',
-  'new',
-  'import',
-  'mcp',
-  'lsp',
-  'completion',
-];
-
 /** Explanations that the help of a verb has no room for. */
 const GUIDES: Readonly<Record<string, string>> = {
   diff: `
@@ -182,6 +165,15 @@ const GUIDES: Readonly<Record<string, string>> = {
 `,
   ci: `
 [Design review](review.md#pull-requests) has the GitHub Action and the GitLab template.
+`,
+  optimize: `
+[Optimize](optimize.md) describes the gates, the sizes that may change, and the search.
+`,
+  sweep: `
+[Sweeps](optimize.md#sweeps) describes the ranges, the metrics and the formats.
+`,
+  merge: `
+[Shards](optimize.md#shards) describes runs on several machines.
 `,
   import: `
 [Import](import.md) describes the formats, the evidence for calls, and updates.
@@ -330,7 +322,12 @@ The script completes verbs, options, their values, file names, and the scenarios
 `,
 };
 
+/** The lines of the exit codes that every verb has. The page prints them once. */
+const COMMON_EXITS = /^ {2}(?:64|70|130) .*\n?/gm;
+
 async function cliPage(): Promise<string> {
+  const help = await helpOf([]);
+  const verbs = [...help.matchAll(/^ {2}(?!help )([a-z]+) /gm)].map(([, verb = '']) => verb);
   const lines = [
     NOTE,
     '# The command line',
@@ -338,12 +335,20 @@ async function cliPage(): Promise<string> {
     'The command `spandrel` checks, solves, simulates and exports architectures in a terminal and in CI.',
     '',
     '```',
-    (await helpOf([])).trim(),
+    help.trim(),
+    '```',
+    '',
+    'Every verb has these exit codes beside its own:',
+    '',
+    '```',
+    ((await helpOf(['kinds'])).match(COMMON_EXITS) ?? []).join('').trimEnd(),
     '```',
     '',
   ];
-  for (const verb of VERBS)
-    lines.push(`## spandrel ${verb}`, '', '```', (await helpOf([verb])).trim(), '```', '', ...(GUIDES[verb] ?? '').split('\n').slice(1));
+  for (const verb of verbs) {
+    const own = (await helpOf([verb])).replace(COMMON_EXITS, '').trim();
+    lines.push(`## spandrel ${verb}`, '', '```', own, '```', '', ...(GUIDES[verb] ?? '').split('\n').slice(1));
+  }
   lines.push(ENVIRONMENT);
   return `${lines.join('\n').trimEnd()}\n`;
 }
@@ -354,6 +359,7 @@ const ENVIRONMENT = `## Terminal and environment
 - **Tables** fit the width of the terminal. Standard output that is no terminal gets one line per row.
 - **Colours** follow, in this order, \`--no-color\`, \`NO_COLOR\`, \`FORCE_COLOR\` (\`0\` disables them, \`1\` to \`3\` enable them) and whether standard output is a terminal.
 - **\`--watch\`** runs \`check\`, \`solve\` or \`diagram\` again when the file, an import, a CSV file or \`.archrc.json\` changes. Ctrl-C ends it with exit code 130.
+- **Compiled code** is cached in \`spandrel\` in your cache folder (\`$XDG_CACHE_HOME\` or \`~/.cache\`, \`~/Library/Caches\`, \`%LOCALAPPDATA%\`): at most 16 files of 1 to 4 MB. \`NODE_DISABLE_COMPILE_CACHE=1\` disables it.
 - **\`SPANDREL_TRACE=1\`** prints the stack trace of an internal error.
 `;
 

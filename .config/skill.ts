@@ -31,7 +31,7 @@ const ESSENTIALS: Readonly<Record<string, string>> = {
 
 /** Facts about kinds that their properties do not show. */
 const REMARKS: Readonly<Record<string, string>> = {
-  placed: 'capacity is `replicas` × `concurrency` / `time`; waiting for a call takes no capacity',
+  placed: 'capacity is `replicas` × `concurrency` / `time`; waiting for a call holds only `threads`, consumers and functions',
   users: 'write `rate` or `count`',
   load_balancer: 'each replica behind it has its own queue',
   app_server: 'any service or external API',
@@ -119,6 +119,9 @@ async function guide(kinds: readonly KindDeclaration[]): Promise<string> {
   const values = from('Values', /^\| Number[\s\S]+?^\| Flag.*/m)
     .split('\n')
     .map((row) => `${row.split('|')[1]?.trim().toLowerCase() ?? ''} ${codeIn(row)}`);
+  const faults = from('Scenarios and expectations', /^\| Fault \| Effect \|[\s\S]*?\n\n/m)
+    .split('\n')
+    .map((row) => row.split('|')[1] ?? '');
   const others = kinds.filter(({ name, abstract, lineage }) => !abstract && lineage.includes('component') && !(name in ESSENTIALS));
   const metricsOf = (name: string): string =>
     kindNamed(kinds, name)
@@ -169,7 +172,7 @@ ${from('Scenarios and expectations', /^expect [\s\S]+?^\}$/m)}
 
 Comparisons: \`<\` \`<=\` \`>\` \`>=\` \`==\`. Metrics of flows and components: ${metricsOf('flow')}. Components also have ${ownMetrics.map(({ name }) => `\`${name}\``).join(' ')} and those of their kind, such as \`hit_ratio\` and \`lost_writes\`. \`cost()\` is the total.
 
-Faults: ${codeIn(from('Scenarios and expectations', /^Faults:[\s\S]*?, each with/m))}. X can be a part: \`web.replica(1)\`, \`db.primary\`, \`home.zone(1)\`.
+Faults: ${codeIn(faults.join(' '))}. X can be a part: \`web.replica(1)\`, \`db.primary\`, \`home.zone(1)\`.
 
 ## Behaviour
 

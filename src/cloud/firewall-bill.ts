@@ -24,7 +24,7 @@ export function addFirewall(
   const isOpen = view.public && callers.some((caller) => OUTSIDE.some((kind) => isKind(caller, kind)));
   if (callers.some((caller) => isKind(caller, 'waf')) || !(isOpen || view.rate_limit !== undefined)) return bill;
   return bill
-    .line('its firewall', 'waf.acl', known(1, 'one'))
-    .line('rules of the firewall', 'waf.rule', known(MANAGED_RULES.length + (view.rate_limit === undefined ? 0 : 1), 'rules'))
-    .events('requests that the firewall looks at', 'waf.request', metricOrZero(usage, 'throughput'));
+    .line('AWS WAF web ACL (added by the export)', 'waf.acl', known(1, 'one'))
+    .line('AWS WAF rules (added by the export)', 'waf.rule', known(MANAGED_RULES.length + (view.rate_limit === undefined ? 0 : 1), 'rules'))
+    .events('AWS WAF requests (added by the export)', 'waf.request', metricOrZero(usage, 'throughput'));
 }
