@@ -14,8 +14,8 @@ export function forgetClosedFiles({ workspace }: LangiumSharedServices): void {
   const check = async (uri: URI): Promise<void> => {
     const isClosed = (): boolean => documents.hasDocument(uri) && texts.get(uri) === undefined;
     if (!isClosed() || (await files.exists(uri))) return;
-    // The file may have been opened again in the meantime.
-    await workspace.WorkspaceLock.write((token) => (isClosed() ? builder.update([], [uri], token) : undefined));
+    // The file may have been opened again or removed in the meantime. The update also resumes the build that the lock has cancelled.
+    await workspace.WorkspaceLock.write((token) => builder.update([], isClosed() ? [uri] : [], token));
   };
   texts.onDidClose(({ document }) => {
     const uri = URI.parse(document.uri);

@@ -4,6 +4,7 @@ import {
   DocumentState,
   EmptyFileSystemProvider,
   interruptAndCheck,
+  isOperationCancelled,
   URI,
   type BuildOptions,
   type Cancellation,
@@ -22,10 +23,13 @@ export class ArchDocumentBuilder extends DefaultDocumentBuilder {
     options: BuildOptions,
     cancelToken: Cancellation.CancellationToken,
   ): Promise<void> {
-    // The text must be parsed before its imports can be read.
-    for (const document of documents) {
-      if (document.state < DocumentState.Parsed) await this.langiumDocumentFactory.update(document, cancelToken);
-    }
+    // The text must be parsed before its imports can be read. `runCancelable` also wakes the requests that wait for a syntax tree.
+    const unreadable: URI[] = [];
+    await this.runCancelable(documents, DocumentState.Parsed, cancelToken, async (document) => {
+      if (!(await this.parse(document, cancelToken))) unreadable.push(document.uri);
+    });
+    // A file can be gone when its change is reported. It is removed, because it would end this build and all later ones.
+    if (unreadable.length > 0) return this.update([], unreadable, cancelToken);
     const loaded = await this.load(documents as ArchDocument[]);
     await super.buildDocuments([...documents, ...loaded], options, cancelToken);
   }
@@ -54,6 +58,18 @@ export class ArchDocumentBuilder extends DefaultDocumentBuilder {
     // Names come only through imports, so the references need no check. A new name can cause a conflict, and a file can be new or deleted.
     const files = closureOf(document as ArchDocument, this.langiumDocuments);
     return files.some((file) => importsOf(file).some((uri) => hasChanged(uri, changedUris)));
+  }
+
+  /** Parses the current text of a document. False when its file cannot be read. */
+  private async parse(document: LangiumDocument, cancelToken: Cancellation.CancellationToken): Promise<boolean> {
+    try {
+      await this.langiumDocumentFactory.update(document, cancelToken);
+      return true;
+    } catch (error) {
+      if (isOperationCancelled(error) || this.textDocuments?.get(document.uri)) throw error;
+      console.warn(`${document.uri.toString(true)} could not be read: ${error instanceof Error ? error.message : String(error)}`);
+      return false;
+    }
   }
 
   /** Reads the files that documents refer to. Without a file system, the caller has added them. */

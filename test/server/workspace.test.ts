@@ -1,4 +1,4 @@
-import { readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, describe, expect, test } from 'vitest';
@@ -86,6 +86,32 @@ describe('a workspace', () => {
     // The findings do not come back.
     await client.open(uriOf(root, 'main.arch'), QUEUE);
     expect(client.diagnostics(gone)).toEqual([]);
+  });
+
+  test('a request that needs only the syntax tree is answered when it arrives before the file is parsed', async () => {
+    const names = Array.from({ length: 20 }, (_, index) => `part${index}.arch`);
+    const root = folder(Object.fromEntries(names.map((name) => [name, 'cache c\n'])));
+    client = await connect(server, pathToFileURL(root).toString());
+    await client.open(uriOf(root, 'main.arch'), QUEUE);
+    // The server reads the files one after the other, and receives the requests in the meantime.
+    const changes = names.map((name) => ({ uri: uriOf(root, name), type: 2 }));
+    void client.connection.sendNotification('workspace/didChangeWatchedFiles', { changes });
+    const answers = changes.map(({ uri }) => client.ask('textDocument/documentSymbol', { textDocument: { uri } }));
+    expect(await Promise.all(answers)).toMatchObject(names.map(() => [{ name: 'c' }]));
+  });
+
+  test('a file that is renamed before its change is reported does not stop the builds', async () => {
+    const root = folder({ 'parts/old.arch': 'cache pages\n' });
+    client = await connect(server, pathToFileURL(root).toString());
+    const main = uriOf(root, 'main.arch');
+    await client.open(main, 'import "./parts"\nusers u\nu -> pages\n');
+    renameSync(path.join(root, 'parts', 'old.arch'), path.join(root, 'parts', 'new.arch'));
+    await client.connection.sendNotification('workspace/didChangeWatchedFiles', {
+      changes: [{ uri: uriOf(root, 'parts', 'old.arch'), type: 2 }],
+    });
+    await client.change(main, 'import "./parts"\nusers u\nu -> pages -> nobody\n');
+    await client.until(() => client.diagnostics(main).some(({ code }) => code === 'unknown-name'), 'the findings of the new text');
+    expect(client.diagnostics(main).filter(({ severity }) => severity === 1)).toMatchObject([{ message: 'Unknown name `nobody`' }]);
   });
 
   test('an unreadable file or a folder with the ending .arch does not stop the server', async () => {
