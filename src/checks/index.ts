@@ -21,6 +21,7 @@ import { scenarioRules } from './scenarios.js';
 import { securityRules } from './security.js';
 import { shareRules } from './shares.js';
 import { structureRules } from './structure.js';
+import { unsolvedDesign } from './unsolved.js';
 import { wasteRules } from './waste.js';
 import { applySeverities as withSeverities, type Severities } from './severities.js';
 import { suppress, unusedSuppression, type SuppressedFinding } from './suppressions.js';
@@ -29,6 +30,7 @@ import { suppress, unusedSuppression, type SuppressedFinding } from './suppressi
 export const RULES: readonly Rule[] = [
   ...kindRules(),
   ...loadRules,
+  unsolvedDesign,
   ...rateLimitRules,
   ...wasteRules,
   ...connectionRules,
@@ -91,7 +93,9 @@ export function checkWithSuppressed(
     architecture,
     CODES,
   );
-  return { findings: bySeverity(withoutDuplicates(reported)), suppressed };
+  // Without metrics, a suppression may belong to a rule that could not run.
+  const certain = results?.error === undefined ? reported : reported.filter(({ code }) => code !== unusedSuppression.code);
+  return { findings: bySeverity(withoutDuplicates(certain)), suppressed };
 }
 
 /**
@@ -186,6 +190,8 @@ export function bySeverity(findings: readonly Finding[]): Finding[] {
   return [...findings].sort(
     (a, b) =>
       ORDER[a.severity] - ORDER[b.severity] ||
+      // The other findings are incomplete then.
+      Number(b.code === unsolvedDesign.code) - Number(a.code === unsolvedDesign.code) ||
       // `localeCompare` is slow, and nearly all findings are in one file.
       (a.source.file === b.source.file ? 0 : a.source.file.localeCompare(b.source.file)) ||
       a.source.start.line - b.source.start.line ||

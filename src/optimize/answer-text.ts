@@ -1,4 +1,5 @@
 import { formatQuantity } from '../model/index.js';
+import { runGapSentences } from '../modelling/metrics/run-gap.js';
 import { metricText } from '../report/metric-text.js';
 import { NO_STYLE, plain, tableLines, type Cell, type TextFormat } from '../report/text.js';
 import type { Answer, Edit } from './answer.js';
@@ -12,8 +13,17 @@ export function resizesText({ sizes }: Edit): string {
   return sizes.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(', ');
 }
 
-/** The result in one sentence. */
-export function headline({ verdict, cost: { before, after, isPartial }, effort }: Answer): string {
+/** The result, and what it leaves open. */
+export function headline(answer: Answer): string {
+  const open = answer.expectations.filter(({ passed }) => passed === null).length;
+  return [
+    verdictText(answer),
+    ...(open > 0 ? [`The simulation leaves ${open} ${open === 1 ? 'expectation' : 'expectations'} undecided.`] : []),
+    ...(answer.effort.isAtLimit && answer.verdict !== 'unknown' ? ['The search ended at its limit.'] : []),
+  ].join(' ');
+}
+
+function verdictText({ verdict, gaps, cost: { before, after, isPartial }, effort }: Answer): string {
   const priced = isPartial ? ' for the components with a price' : '';
   const share = before > 0 ? formatQuantity(Math.abs(after - before) / before, 'percent', 2) : '0%';
   const change = `${formatQuantity(after, 'price')} instead of ${formatQuantity(before, 'price')}${priced}, ${share} ${after > before ? 'more' : 'less'}`;
@@ -28,6 +38,8 @@ export function headline({ verdict, cost: { before, after, isPartial }, effort }
         : `No cheaper design was found. The design costs ${formatQuantity(before, 'price')}${priced}.`;
     case 'impossible':
       return 'No design was found that meets the objectives.';
+    case 'unknown':
+      return ['No edit can be verified.', ...gaps.map(runGapSentences)].join(' ');
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Unit } from '../modelling/metrics/results.js';
+import type { RunGap } from '../modelling/metrics/run-gap.js';
 
 /** The answer of the search for the cheapest design, as in the JSON of the command line. Costs are US dollars per month. */
 export interface Answer {
@@ -8,8 +9,11 @@ export interface Answer {
    * - `repaired`: the design as written misses a requirement, and the edits give the cheapest design that meets all.
    * - `unchanged`: no cheaper design passes the gates.
    * - `impossible`: no design that the search found meets the objectives. There are no edits.
+   * - `unknown`: a gate could not judge the design; see `gaps`. There are no edits.
    */
-  readonly verdict: 'cheaper' | 'repaired' | 'unchanged' | 'impossible';
+  readonly verdict: 'cheaper' | 'repaired' | 'unchanged' | 'impossible' | 'unknown';
+  /** The runs that have no result, with and without the edits. Empty unless the verdict is `unknown`. */
+  readonly gaps: readonly RunGap[];
   readonly headroom: number;
   readonly seed: number;
   /** `isPartial` is true when components without a price are left out. */
@@ -23,7 +27,8 @@ export interface Answer {
   readonly flows: readonly string[];
   /** Designs around the proposal, by rising cost. */
   readonly designs: readonly ChartedDesign[];
-  readonly effort: { readonly variables: number; readonly designs: number; readonly simulations: number };
+  /** `isAtLimit` is true when the search has used all its runs of the solver. */
+  readonly effort: { readonly variables: number; readonly designs: number; readonly simulations: number; readonly isAtLimit: boolean };
 }
 
 /** The new sizes of one component. They belong together: more replicas may be what allows smaller ones. */
@@ -50,7 +55,7 @@ export interface Obstacle {
    * - `headroom`: the design as written has it at the higher load.
    * - `finding`: the checks report an error, with and without the edits.
    * - `price`: a component has no price.
-   * - `simulation`: an expectation fails in the simulation, or a scenario cannot be simulated.
+   * - `simulation`: an expectation fails in the simulation.
    */
   readonly type: 'overload' | 'objective' | 'headroom' | 'finding' | 'price' | 'simulation';
   readonly text: string;

@@ -3,11 +3,13 @@ import { solveArchitecture } from '../analysis/solve.js';
 import type { Severities } from '../checks/index.js';
 import type { Architecture, Change } from '../model/index.js';
 import type { Results } from '../modelling/metrics/results.js';
+import { runGapOf, type RunGap } from '../modelling/metrics/run-gap.js';
 import type { Answer, Obstacle, SimulatedExpectation } from './answer.js';
 import type { DesignText } from './design-text.js';
 import { chartedDesigns } from './search/chart.js';
 import { budgetOf, cheapestDesign, spaceOf } from './search/cheapest.js';
 import { editsOf, keptOf } from './search/edits.js';
+import { costOf } from './search/judge.js';
 import { CENT, type Candidate, type Space } from './search/space.js';
 import { changesFor, isNamedBy, variablesOf } from './search/variables.js';
 import { Verification, type RunPair } from './search/verification.js';
@@ -44,11 +46,34 @@ export async function optimize(
   const { architecture } = text;
   const solved = solveArchitecture(architecture);
   const variables = variablesOf(architecture, solved).filter((variable) => !keep.some((pattern) => isNamedBy(variable, pattern)));
+  const unknown = (gaps: readonly RunGap[], effort: Answer['effort']): Optimized => ({
+    answer: {
+      architecture: architecture.name,
+      verdict: 'unknown',
+      gaps,
+      headroom,
+      seed,
+      cost: { before: costOf(solved), after: costOf(solved), isPartial: solved.whole.cost?.value === null },
+      edits: [],
+      obstacles: [],
+      kept: [],
+      expectations: [],
+      flows: architecture.flows.map(({ name }) => name),
+      designs: [],
+      effort,
+    },
+    changes: [],
+    editChanges: [],
+    designChanges: [],
+  });
+  const unsolved = runGapOf(solved);
+  if (unsolved) return unknown([unsolved], { variables: variables.length, designs: 0, simulations: 0, isAtLimit: false });
   const space = spaceOf(architecture, variables, headroom, severities);
   const steps = cheapestDesign(space);
   let step = steps.next();
   for (; !step.done; step = steps.next()) await host.onSearch(Math.min(1, space.solves / budgetOf(architecture)));
   const { best } = step.value;
+  const isAtLimit = space.solves >= budgetOf(architecture);
   const written = space.at(space.written);
   const needsRepair = !space.passes(written);
 
@@ -59,6 +84,9 @@ export async function optimize(
   });
   const verified = best && best !== written ? await verification.verify(best) : null;
   const accepted = verified && 'candidate' in verified && (needsRepair || verified.candidate.cost < written.cost - CENT) ? verified : null;
+  const effort = (): Answer['effort'] => ({ variables: variables.length, designs: space.candidates.length, simulations, isAtLimit });
+  const gaps = accepted?.runs.flatMap(({ after }) => runGapOf(after) ?? []) ?? [];
+  if (gaps.length > 0) return unknown(gaps, effort());
   const proposal = accepted?.candidate ?? null;
   const verdict = !best || (needsRepair && !proposal) ? 'impossible' : !proposal ? 'unchanged' : needsRepair ? 'repaired' : 'cheaper';
   const final = proposal ?? written;
@@ -78,6 +106,7 @@ export async function optimize(
     answer: {
       architecture: architecture.name,
       verdict,
+      gaps,
       headroom,
       seed,
       cost: { before: written.cost, after: final.cost, isPartial: solved.whole.cost?.value === null },
@@ -87,7 +116,7 @@ export async function optimize(
       expectations: accepted?.runs.flatMap(simulatedExpectations) ?? [],
       flows: architecture.flows.map(({ name }) => name),
       designs: charted.map(({ design }) => design),
-      effort: { variables: variables.length, designs: space.candidates.length, simulations },
+      effort: effort(),
     },
     changes: changesFor(variables, final.choice),
     editChanges: edits.map(({ changes }) => changes),
@@ -119,17 +148,16 @@ function priceObstacles({ components }: Results): Obstacle[] {
   );
 }
 
-/** The expectations that fail with and without the edits, and scenarios that prove nothing. */
-function simulationObstacles({ before, after }: RunPair): Obstacle[] {
-  const name = before.scenario === null ? 'the simulation' : `the scenario ${before.scenario}`;
-  const problem = after.error ?? (after.run?.abortedAt === undefined ? null : 'work accumulates without end');
-  const texts =
-    problem === null
-      ? after.expectations
-          .filter(({ passed }) => passed === false)
-          .map((each) => `${expectationSentence(each)}, in ${name}, and fails without the edits as well`)
-      : [`${name} has no result, with and without the edits: ${problem}`];
-  return texts.map((text) => ({ type: 'simulation', text, isRemoved: false }));
+/** The expectations that fail with the edits. They do not hold without them either. */
+function simulationObstacles({ after }: RunPair): Obstacle[] {
+  const name = after.scenario === null ? 'the simulation' : `the scenario ${after.scenario}`;
+  return after.expectations
+    .filter(({ passed }) => passed === false)
+    .map((each) => ({
+      type: 'simulation',
+      text: `${expectationSentence(each)}, in ${name}, and fails without the edits as well`,
+      isRemoved: false,
+    }));
 }
 
 function simulatedExpectations({ before, after }: RunPair): SimulatedExpectation[] {

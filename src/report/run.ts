@@ -1,6 +1,7 @@
 import { formatDollars } from '../model/index.js';
 import { explainsMissing } from '../modelling/metrics/units.js';
 import type { ExpectationResult, MetricValue, Metrics, Results } from '../modelling/metrics/results.js';
+import { runGapOf, runGapText } from '../modelling/metrics/run-gap.js';
 import { metricText, isExactZero, outcomeLabel, mark, markCell, outcomeText, provenance, withInterval } from './metric-text.js';
 import { largestCosts } from './cost.js';
 import { isMeasured, strategySection } from './recovery.js';
@@ -61,7 +62,7 @@ export function resultsText(results: Results, { warnings, details, ...format }: 
       warningSection(warnings),
       ...(details ? detailSections(results) : []),
     ],
-    notes: details ? results.notes : results.notes.filter((note) => !explainsMissing(note)),
+    notes: details ? results.notes : results.notes.filter((note) => !explainsMissing(note) && note !== results.error),
   };
   return reportText(report, format);
 }
@@ -92,12 +93,18 @@ export function expectationLines(expectations: readonly ExpectationResult[]): st
   });
 }
 
-function titleOf({ architecture, scenario, titles }: TitledResults): string {
-  return scenario === null ? architecture : `${architecture}: ${nameText(titles?.scenarios, scenario)}`;
+/** The title starts every report, so it tells when the run has judged nothing. */
+function titleOf(results: TitledResults): string {
+  const { architecture, scenario, titles } = results;
+  const name = scenario === null ? null : nameText(titles?.scenarios, scenario);
+  const gap = runGapOf(results);
+  if (gap) return `${architecture}: ${runGapText({ ...gap, scenario: name })}`;
+  return name === null ? architecture : `${architecture}: ${name}`;
 }
 
 /** The settings of a run: replications, time, events, seed. */
-export function provenanceOf({ engine, run, seed }: Results): string {
+export function provenanceOf({ engine, run, seed, error }: Results): string {
+  if (error !== undefined) return error;
   if (engine === 'solver') return 'Solved with queueing theory.';
   if (!run) return 'Simulated.';
   const times = run.replications === 1 ? '1 replication' : `${run.replications} replications`;

@@ -1,26 +1,29 @@
-import { sidesOf } from './compare.js';
+import { sidesOf, solverGaps, steadyObjectives, type Solved } from './compare.js';
 import { LARGE_COST } from './consequences.js';
-import type { Design } from './design.js';
 import { costChange, costRatio } from './cost.js';
-import { objectiveChanges } from './objectives.js';
+import { editsOf } from './edits.js';
+import { gapsText, hides, isBlocking } from './gaps.js';
+import { bare } from './print/text.js';
+import { oldTextGaps, type Invalid } from './review.js';
 import { costDifference, firstOf, listed } from './wording.js';
 
-type Solved = Pick<Design, 'architecture' | 'results'>;
-
-/** The objectives that a change breaks, and its cost if that moves by more than 10 %, in one line. Null without either. */
-export function alertOf(before: Solved, after: Solved): string | null {
-  const { matching, label } = sidesOf(before.architecture, after.architecture, (uri) => uri);
-  const expected = ({ architecture: { expectations }, results }: Solved): Parameters<typeof objectiveChanges>[0] => ({
-    expectations,
-    results,
-  });
-  const broken = objectiveChanges(expected(before), expected(after), null, matching.names, label).flatMap(({ change, after: outcome }) =>
-    change === 'fails' && outcome ? outcome.text : [],
-  );
-  const cost = costChange(before.results, after.results, matching);
+/**
+ * In one line: the gaps that block a review, the objectives that a change breaks, and its cost if that moves by more than 10 %. Null
+ * without any.
+ */
+export function alertOf(before: Solved | Invalid, after: Solved): string | null {
+  if ('errors' in before) return bare(gapsText(oldTextGaps(before, (uri) => uri).filter(isBlocking))) || null;
+  const sides = sidesOf(before.architecture, after.architecture, (uri) => uri);
+  const objectives = steadyObjectives(before, after, sides);
+  const broken = objectives.flatMap(({ change, after: outcome }) => (change === 'fails' && outcome ? outcome.text : []));
+  const found = solverGaps(before, after, sides).filter(isBlocking);
+  const gaps = found.length > 0 && objectives.length + editsOf(sides).length > 0 ? found : [];
+  const cost = costChange(before.results, after.results, sides.matching);
+  const isCostKnown = before.results.error === undefined && !hides(gaps, ['cost']);
   const parts = [
+    ...(gaps.length > 0 ? [bare(gapsText(gaps))] : []),
     ...(broken.length > 0 ? [`breaks ${listed(firstOf(broken, 2))}`] : []),
-    ...(Math.abs(costRatio(cost) ?? 0) > LARGE_COST ? [`cost ${costDifference(cost)}`] : []),
+    ...(isCostKnown && Math.abs(costRatio(cost) ?? 0) > LARGE_COST ? [`cost ${costDifference(cost)}`] : []),
   ];
   return parts.length > 0 ? parts.join('; ') : null;
 }

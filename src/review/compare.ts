@@ -1,3 +1,4 @@
+import { SOLVED_RULES } from '../checks/index.js';
 import type { Architecture } from '../model/index.js';
 import { canonical, SAME_NAMES, settingsOf } from './canonical.js';
 import type { Comparison, ObjectiveChange } from './comparison.js';
@@ -6,22 +7,31 @@ import { costChange } from './cost.js';
 import type { Design, Label } from './design.js';
 import { aligned, editsOf, type Sides } from './edits.js';
 import { findingChanges } from './findings.js';
+import { priceGaps, runGaps, type Gap } from './gaps.js';
 import { infrastructureChanges } from './infrastructure.js';
 import { match, renamesOf } from './matching.js';
 import { metricChanges } from './metrics.js';
-import { objectiveChanges } from './objectives.js';
+import { objectiveChanges, objectiveGaps, type Expected } from './objectives.js';
 import { capacityChange, faultChanges } from './resilience.js';
-import { simulateBoth, type Simulate } from './simulation.js';
+import { simulateBoth, skippedScenarios, type Simulate } from './simulation.js';
 
 export interface CompareOptions {
   /** Names the files in the result. Without it, they are URIs. */
   readonly label?: Label;
 }
 
+/** A comparison with everything that it has not judged. */
+export interface Compared extends Comparison {
+  readonly gaps: readonly Gap[];
+}
+
+export type Solved = Pick<Design, 'architecture' | 'results'>;
+
 /** Compares two solved designs. */
-export function compareDesigns(before: Design, after: Design, { label = (uri) => uri }: CompareOptions = {}): Comparison {
+export function compareDesigns(before: Design, after: Design, { label = (uri) => uri }: CompareOptions = {}): Compared {
   const sides = sidesOf(before.architecture, after.architecture, label);
-  return withConsequences(solvedComparison(before, after, sides), sides);
+  const solved = solvedComparison(before, after, sides);
+  return withConsequences({ ...solved, gaps: [...solved.gaps, ...skippedScenarios(solved, sides)] }, sides);
 }
 
 /** Compares two designs as `compareDesigns`, and simulates their scenarios. Rejects when `simulate` does. */
@@ -30,7 +40,7 @@ export async function compareSimulated(
   after: Design,
   simulate: Simulate,
   { label = (uri) => uri }: CompareOptions = {},
-): Promise<Comparison> {
+): Promise<Compared> {
   const sides = sidesOf(before.architecture, after.architecture, label);
   return withConsequences(await simulateBoth(solvedComparison(before, after, sides), before, after, sides, simulate), sides);
 }
@@ -66,16 +76,30 @@ function scenarioObjectives({ before, after, matching, label }: Sides): Objectiv
   );
 }
 
-function solvedComparison(before: Design, after: Design, sides: Sides): Comparison {
+/** The changes of the objectives outside of scenarios. */
+export function steadyObjectives(before: Solved, after: Solved, { matching, label }: Sides): ObjectiveChange[] {
+  return objectiveChanges(expectedOf(before), expectedOf(after), null, matching.names, label);
+}
+
+/** The parts of the steady state that the solver has not judged. */
+export function solverGaps(before: Solved, after: Solved, { matching }: Sides): Gap[] {
+  const gaps = runGaps(before.results, after.results);
+  if (after.results.error !== undefined) return gaps;
+  return [
+    ...gaps,
+    ...objectiveGaps(expectedOf(before), expectedOf(after), null, matching.names),
+    ...priceGaps(before.results, after.results, matching),
+  ];
+}
+
+function expectedOf({ architecture: { expectations }, results }: Solved): Expected {
+  return { expectations, results };
+}
+
+function solvedComparison(before: Design, after: Design, sides: Sides): Compared {
   const { matching, label } = sides;
   const edits = editsOf(sides);
-  const steady = objectiveChanges(
-    { expectations: before.architecture.expectations, results: before.results },
-    { expectations: after.architecture.expectations, results: after.results },
-    null,
-    matching.names,
-    label,
-  );
+  const steady = steadyObjectives(before, after, sides);
   const objectives = [...steady, ...scenarioObjectives(sides)];
   const metrics = metricChanges(before.results, after.results, matching, null);
   const isSameSystem = metrics.length === 0 && edits.every(({ subject }) => subject === 'scenario');
@@ -83,7 +107,8 @@ function solvedComparison(before: Design, after: Design, sides: Sides): Comparis
   const isSame = isSameSystem && edits.length === 0 && objectives.length === 0;
   const isWithoutLoad = edits.length > 0 && [before, after].every(({ architecture }) => architecture.flows.length === 0);
   const isDeleted = after.architecture.components.length === 0 && after.findings.length === 0;
-  return {
+  const isSolved = [before, after].every(({ results }) => results.error === undefined);
+  const comparison: Compared = {
     architecture: after.architecture.name,
     consequences: [],
     edits,
@@ -92,14 +117,27 @@ function solvedComparison(before: Design, after: Design, sides: Sides): Comparis
     metrics,
     findings: isSame || isDeleted ? { added: [], resolved: [] } : findingChanges(before, after, matching, label),
     cost: costChange(before.results, after.results, matching),
-    capacity: isSameSystem ? null : capacityChange(before, after, matching),
+    capacity: isSameSystem || !isSolved ? null : capacityChange(before, after, matching),
     faults: faultChanges(before, after, matching),
     infrastructure: infrastructureChanges(sides),
     simulated: null,
     notes: isWithoutLoad ? ['The design has no flows, so it has no load. Compare the designs that import it.'] : [],
+    gaps: isDeleted || (isSameSystem && steady.length === 0) ? [] : solverGaps(before, after, sides),
+  };
+  return after.results.error === undefined ? comparison : withoutGains(comparison);
+}
+
+/** A design that is not solved has no load, so it seems to cost less, to survive faults and to satisfy rules. */
+function withoutGains(comparison: Compared): Compared {
+  const { findings, faults, cost } = comparison;
+  return {
+    ...comparison,
+    findings: { ...findings, resolved: findings.resolved.filter(({ code }) => !SOLVED_RULES.has(code)) },
+    faults: faults.filter(({ survived }) => !survived),
+    cost: cost.after < cost.before ? { ...cost, components: [] } : cost,
   };
 }
 
-function withConsequences(comparison: Comparison, sides: Sides): Comparison {
+function withConsequences(comparison: Compared, sides: Sides): Compared {
   return { ...comparison, consequences: consequencesOf(comparison, sides) };
 }

@@ -20,7 +20,7 @@ export interface Comparison {
   readonly faults: readonly FaultChange[];
   /** Effects on a deployed Terraform export. */
   readonly infrastructure: readonly InfrastructureChange[];
-  /** Names of the scenarios that were simulated. Null without a simulation. */
+  /** Names of the scenarios that were simulated with the new design. Null without a simulation. */
   readonly simulated: readonly string[] | null;
   readonly notes: readonly string[];
 }
@@ -66,7 +66,7 @@ export interface ObjectiveChange extends Place {
   readonly subject: string | null;
   readonly metric: string;
   readonly scenario: string | null;
-  /** `uncertain`: it held, and now the engine cannot decide it. */
+  /** `uncertain`: it held, and now the engine cannot decide it. An objective fails in a run that is aborted. */
   readonly change: 'fails' | 'holds' | 'uncertain' | 'loosened' | 'tightened' | 'added' | 'removed';
   readonly before: Outcome | null;
   readonly after: Outcome | null;

@@ -5,10 +5,18 @@ import { compareDesigns, compareSimulated } from './compare.js';
 import type { Comparison, Place } from './comparison.js';
 import { designOf, emptyDesign, type Design, type Label } from './design.js';
 import { placeOf } from './edits.js';
+import { ALL_TOPICS, gapOf, isBlocking, type Gap } from './gaps.js';
 import type { Simulate } from './simulation.js';
+import { code, firstOf, listed } from './wording.js';
 
 /** One version of a file: its design, the errors in its text, or null when the file does not exist. */
-export type Version = Design | { readonly errors: readonly Finding[] } | null;
+export type Version = Design | Invalid | null;
+
+export interface Invalid {
+  readonly errors: readonly Finding[];
+  /** The URIs of files that it needs and that could not be read. With them, it may have been valid. */
+  readonly unread?: readonly string[];
+}
 
 /** The change of one file. */
 export interface Review {
@@ -24,6 +32,8 @@ export interface Review {
   readonly errors: readonly (Place & { readonly message: string })[];
   /** Null when no valid design is left to describe. */
   readonly comparison: Comparison | null;
+  /** Everything that the review has not judged. */
+  readonly gaps: readonly Gap[];
 }
 
 export interface ReviewOptions {
@@ -35,8 +45,21 @@ export interface ReviewOptions {
 }
 
 /** Solves and checks a loaded file, or collects the errors in its text. */
-export function versionOf({ architecture, findings }: LoadResult, severities?: Severities): NonNullable<Version> {
-  return architecture ? designOf(architecture, severities) : { errors: findings.filter(({ severity }) => severity === 'error') };
+export function versionOf(loaded: LoadResult & Pick<Invalid, 'unread'>, severities?: Severities): NonNullable<Version> {
+  const { architecture, findings, unread = [] } = loaded;
+  return architecture ? designOf(architecture, severities) : { errors: findings.filter(({ severity }) => severity === 'error'), unread };
+}
+
+/** The gap of an old text with errors. Its own errors block nothing, so that their repair can pass. */
+export function oldTextGaps({ unread = [] }: Invalid, label: Label): Gap[] {
+  if (unread.length === 0) return [gapOf('errors', 'nothing is compared with it, so a loss of data is not found', { version: 'before' })];
+  const reason = `it needs ${listed(
+    firstOf(
+      unread.map((uri) => code(label(uri))),
+      3,
+    ),
+  )}`;
+  return [gapOf('unreadable', reason, { version: 'before', blocks: ALL_TOPICS })];
 }
 
 export function isDesign(version: Version): version is Design {
@@ -55,9 +78,13 @@ export async function reviewOf(before: Version, after: Version, options: ReviewO
   const broken = [after, before].find((version) => version !== null && 'errors' in version);
   const errors = (broken?.errors ?? []).map(({ message, source }) => ({ message, ...placeOf(source, label) }));
   const designs = comparedDesigns(before, after);
-  const comparison =
-    designs && (simulate ? await compareSimulated(...designs, simulate, { label }) : compareDesigns(...designs, { label }));
-  return { file, renamedFrom, status: statusOf(before, after), errors, comparison };
+  const review = { file, renamedFrom, status: statusOf(before, after), errors };
+  const old = before !== null && 'errors' in before && broken === before ? oldTextGaps(before, label) : [];
+  if (!designs) return { ...review, comparison: null, gaps: old };
+  const { gaps, ...comparison } = simulate
+    ? await compareSimulated(...designs, simulate, { label })
+    : compareDesigns(...designs, { label });
+  return { ...review, comparison, gaps: [...old, ...gaps] };
 }
 
 function statusOf(before: Version, after: Version): Review['status'] {
@@ -67,7 +94,7 @@ function statusOf(before: Version, after: Version): Review['status'] {
 }
 
 /** True when a reviewer has to know about the change. */
-export function isRelevant({ status, comparison }: Review): boolean {
+export function isRelevant({ status, comparison, gaps }: Review): boolean {
   // A file with nothing but kinds has no design of its own.
-  return status === 'invalid' || (comparison?.consequences.length ?? 0) > 0;
+  return status === 'invalid' || gaps.some(isBlocking) || (comparison?.consequences.length ?? 0) > 0;
 }

@@ -3,6 +3,7 @@ import type { Section } from '../report/sections.js';
 import type { Span } from '../report/text.js';
 import type { Comparison, Direction, FindingChange, Mark, MetricChange, ObjectiveChange, Place } from './comparison.js';
 import { byRelevance } from './consequences.js';
+import { gapText, isBlocking, type Gap } from './gaps.js';
 import { numberOf } from './metrics.js';
 import type { Review } from './review.js';
 import { code, costDifference, editedPart, metricName, money, propertyText, valueText } from './wording.js';
@@ -20,11 +21,18 @@ const MARKS: Readonly<Record<Mark, Span>> = {
 };
 
 /** The tables of a review. Names and code are between backticks. `verdicts` tell what fails, and `details` have the rest. */
-export function sectionsOf({ errors, status, comparison }: Review): { readonly verdicts: Section[]; readonly details: Section[] } {
+export function sectionsOf({ errors, status, comparison, gaps }: Review): { readonly verdicts: Section[]; readonly details: Section[] } {
   const invalid = table(
     status === 'invalid' ? 'Errors' : 'Errors in the old text',
     ['Where', 'Error'],
     errors.map((each) => [where(each), each.message]),
+  );
+  const unjudged = table(
+    'Not judged',
+    ['', 'Gap', 'Reason'],
+    gaps
+      .toSorted((a, b) => Number(isBlocking(b)) - Number(isBlocking(a)))
+      .map((gap) => [isBlocking(gap) ? SIGNS.worse : DOUBT, gapText(gap), gap.reason]),
   );
   const all = comparison
     ? {
@@ -33,7 +41,9 @@ export function sectionsOf({ errors, status, comparison }: Review): { readonly v
       }
     : { verdicts: [], details: [invalid] };
   const filled = (sections: readonly Section[]): Section[] => sections.filter(({ rows }) => rows.length > 0);
-  return { verdicts: filled(all.verdicts), details: filled(all.details) };
+  return gaps.some(isBlocking)
+    ? { verdicts: filled([unjudged, ...all.verdicts]), details: filled(all.details) }
+    : { verdicts: filled(all.verdicts), details: filled([...all.details, unjudged]) };
 }
 
 const NUMBERS = new Set(['Before', 'After', 'Change']);
@@ -158,8 +168,12 @@ function edits({ edits: all, renames }: Comparison): Section {
   );
 }
 
-/** One sentence about the source of the values. */
-export function provenanceOf({ simulated }: Comparison): string {
-  if (simulated === null) return 'Solved with queueing theory. Scenarios were not simulated.';
-  return `Solved with queueing theory. ${simulated.length > 0 ? `Simulated: ${simulated.map(code).join(', ')}.` : 'No scenario is affected.'}`;
+/** The source of the values, and the notes of the comparison. */
+export function notesOf({ comparison, gaps }: Review): string[] {
+  if (!comparison) return [];
+  const { simulated, notes } = comparison;
+  const has = (cause: Gap['cause']): boolean => gaps.some((gap) => gap.cause === cause && gap.version === 'after');
+  const none = simulated === null || has('not-simulated') ? 'Scenarios were not simulated.' : 'No scenario is affected.';
+  const runs = simulated !== null && simulated.length > 0 ? `Simulated: ${simulated.map(code).join(', ')}.` : none;
+  return [`${has('unsolved') ? 'Not solved.' : 'Solved with queueing theory.'} ${runs}`, ...notes];
 }

@@ -1,12 +1,13 @@
 import type { Comparison, Consequence, Edit, Topic } from './comparison.js';
+import { BREAKING_TOPICS, gapsText, hides, isBlocking, type Gap } from './gaps.js';
 import type { Review } from './review.js';
 import { code, costDifference, counted, editText, firstOf, listed, money, objectiveEditText } from './wording.js';
 
 /** The first three lines of a review. Names and code are between backticks. */
 export interface Summary {
-  /** `breaking`: see `Consequence.isBreaking`; also errors in the text. */
+  /** `breaking`: see `Consequence.isBreaking`; also errors in the text, and a gap that can hide such an effect. */
   readonly outcome: 'breaking' | 'worse' | 'better' | 'neutral';
-  /** One sentence that names the file. */
+  /** One sentence that names the file and the gaps of the review. */
   readonly verdict: string;
   /** The edits that matter most. Null without edits. */
   readonly change: string | null;
@@ -17,23 +18,34 @@ export interface Summary {
 const SHOWN = 3;
 
 export function summaryOf(review: Review): Summary {
-  const { file, renamedFrom, status, errors, comparison } = review;
+  const { file, renamedFrom, status, errors, comparison, gaps } = review;
   const name = renamedFrom === null ? file : `${file} (was ${renamedFrom})`;
   if (status === 'invalid') {
     const first = errors.slice(0, SHOWN).map((each) => `${each.file}:${each.line}: ${each.message}`);
     const verdict = `${name} has ${counted(errors.length, 'error')} in its text, so it cannot be compared`;
     return { outcome: 'breaking', verdict, change: null, consequence: first.join('; ') };
   }
-  if (!comparison) return { outcome: 'neutral', verdict: `${name} is deleted; it had errors in its text`, change: null, consequence: null };
-  const [worst] = comparison.consequences;
-  const shown = mostSerious(comparison.consequences);
-  const edits = editTexts(comparison, shown);
+  const isBlocked = gaps.some(isBlocking);
+  // The new design of an unreadable version is compared with an empty one, which says nothing about the change.
+  const known = gaps.some(({ cause }) => cause === 'unreadable') ? [] : (comparison?.consequences ?? []);
+  const consequences = isBlocked ? known.filter(({ direction }) => direction !== 'better') : known;
+  const shown = mostSerious(consequences);
+  const edits = comparison ? editTexts(comparison, shown) : [];
+  // The verdict on a file tells that its old text had errors.
+  const open = gaps.filter(({ cause }) => cause !== 'errors');
   return {
-    outcome: worst?.isBreaking === true ? 'breaking' : (worst?.direction ?? 'neutral'),
-    verdict: verdictOf(name, status, comparison),
+    outcome: outcomeOf(consequences, gaps),
+    verdict: isBlocked
+      ? blockedVerdict(name, gaps, comparison && { ...comparison, consequences })
+      : verdictOf(name, status, comparison) + (open.length > 0 ? `; ${gapsText(open)}` : ''),
     change: edits.length > 0 && status === 'compared' ? firstOf(edits, SHOWN).join('; ') : null,
     consequence: shown.length > 0 ? shown.map(({ text }) => text).join('; ') : null,
   };
+}
+
+function outcomeOf([worst]: readonly Consequence[], gaps: readonly Gap[]): Summary['outcome'] {
+  if (worst?.isBreaking === true || hides(gaps, BREAKING_TOPICS)) return 'breaking';
+  return gaps.some(isBlocking) ? 'worse' : (worst?.direction ?? 'neutral');
 }
 
 /** Sorts reviews by their outcome. */
@@ -98,7 +110,16 @@ function editTexts({ edits, objectives, consequences }: Comparison, shown: reado
     .map(({ text }) => text);
 }
 
-function verdictOf(name: string, status: Review['status'], comparison: Comparison): string {
+/** The gaps come first, and then the harm that is known. Such a verdict claims no gain. */
+function blockedVerdict(name: string, gaps: readonly Gap[], comparison: Comparison | null): string {
+  // An objective in doubt is one of the gaps.
+  const certain = comparison?.consequences.filter(({ topic, isBreaking }) => topic !== 'objective' || isBreaking) ?? [];
+  const harm = comparison ? harmOf({ ...comparison, consequences: certain }).slice(0, SHOWN) : [];
+  return `${name} is not fully judged: ${gapsText(gaps.filter(isBlocking))}${harm.length > 0 ? `; the change ${listed(harm)}` : ''}`;
+}
+
+function verdictOf(name: string, status: Review['status'], comparison: Comparison | null): string {
+  if (!comparison) return `${name} is deleted; it had errors in its text`;
   const { edits, cost, consequences, objectives, renames } = comparison;
   const components = counted(edits.filter(({ subject }) => subject === 'component').length, 'component');
   const size = `${components} for ${money(Math.max(cost.before, cost.after))}`;

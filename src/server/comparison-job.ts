@@ -1,13 +1,14 @@
 /** Compares a design with an earlier version, in a worker thread on Node. */
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
-import { createArchServices, loadArchitecture, type ArchServices, type Disk, type LoadResult } from '../../language/index.js';
+import { createArchServices, loadArchitecture, type ArchServices, type Disk } from '../../language/index.js';
 import { solveArchitecture } from '../analysis/solve.js';
 import { configurationOf } from '../checks/index.js';
 import { GitError, Revision } from '../files/git.js';
 import { readTextFile } from '../files/read.js';
 import { realPathInside } from '../files/real-path.js';
 import { deletedDesigns, formerFile, revisionDisk } from '../files/revision-disk.js';
+import { loadOldVersion, type OldVersion } from '../files/unread-files.js';
 import { pathOfUri, uriOfPath } from '../files/uri.js';
 import { removePrototypes } from '../model/index.js';
 import { LIBRARY } from '../modelling/generated/library.js';
@@ -21,7 +22,7 @@ class Unavailable extends Error {}
 
 let services: ArchServices | undefined;
 /** The last design that was read from a commit. Commits never change, and its results are cached with it. */
-let cached: { readonly key: string; readonly loaded: LoadResult | null } | null = null;
+let cached: { readonly key: string; readonly loaded: OldVersion | null } | null = null;
 
 export async function runComparison(job: ComparisonJob): Promise<ComparisonAnswer> {
   const architecture = removePrototypes(job.architecture);
@@ -29,7 +30,9 @@ export async function runComparison(job: ComparisonJob): Promise<ComparisonAnswe
   try {
     const old = await loadBase(job, disk);
     if (job.wanted === 'alert') {
-      const before = old?.architecture && { architecture: old.architecture, results: solveArchitecture(old.architecture) };
+      const before = old?.architecture
+        ? { architecture: old.architecture, results: solveArchitecture(old.architecture) }
+        : old && versionOf(old);
       return { alert: before ? alertOf(before, { architecture, results: solveArchitecture(architecture) }) : null };
     }
     // As in CI, the severities are those of the project and not those of the editor.
@@ -54,14 +57,14 @@ function fileName(uri: string): string {
 }
 
 /** Null when the commit does not have the file. */
-async function loadBase({ uri, text, base, folders }: ComparisonJob, disk: Disk): Promise<LoadResult | null> {
-  services ??= createArchServices({ library: LIBRARY });
+async function loadBase({ uri, text, base, folders }: ComparisonJob, disk: Disk): Promise<OldVersion | null> {
+  const language = (services ??= createArchServices({ library: LIBRARY }));
   if ('file' in base) {
     // The user chose this file, so it can import from its own folder.
     const own = diskOf([...folders, base.file.slice(0, base.file.lastIndexOf('/'))]);
     const read = await own.read(base.file);
     if (typeof read !== 'string') throw new Unavailable(`${fileName(base.file)} ${read?.error ?? 'does not exist'}.`);
-    return loadArchitecture(services, { uri: base.file, text: read }, own);
+    return loadOldVersion((watched) => loadArchitecture(language, { uri: base.file, text: read }, watched), own);
   }
   const file = pathOfUri(uri);
   if (file === null) throw new Unavailable('Only a file on the disk has commits.');
@@ -73,9 +76,11 @@ async function loadBase({ uri, text, base, folders }: ComparisonJob, disk: Disk)
   const read = old === null ? null : await revision.read(old);
   if (read && 'error' in read) throw new Unavailable(`${fileName(uri)} of that commit ${read.error}.`);
   const roots = folders.flatMap((folder) => pathOfUri(folder) ?? []);
+  const source = read && { uri: uriOfPath(old ?? file), text: read.text };
   const loaded =
-    read && (await loadArchitecture(services, { uri: uriOfPath(old ?? file), text: read.text }, revisionDisk(revision, roots, disk)));
-  cached = { key, loaded };
+    source && (await loadOldVersion((watched) => loadArchitecture(language, source, watched), revisionDisk(revision, roots, disk), disk));
+  // The unread files depend on the working tree as well.
+  if (loaded?.architecture !== null) cached = { key, loaded };
   return loaded;
 }
 

@@ -1,9 +1,11 @@
+import { fanOut, UNSOLVABLE } from '../support/gaps.js';
 import { fixed, quiet, type Case } from './case.js';
 
 const REGION = 'region r "eu-west-1" ';
 
 /** Cases of limits, quotas, idle machines and shares. */
 export const CAPACITY_CASES: readonly Case[] = [
+  quiet('load/not-solved', 'with fewer steps', UNSOLVABLE, fanOut(1)),
   fixed(
     'load/starts-too-small',
     'start with enough replicas',

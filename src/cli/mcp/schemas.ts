@@ -104,6 +104,7 @@ const results = {
 };
 const difference = {
   summary: v.string(),
+  not_judged: about(texts, 'Parts of the change whose effects are unknown.'),
   effects: about(
     v.array(v.object({ effect: v.picklist(['breaking', 'worse', 'better', 'neutral']), text: v.string() })),
     'The worst first.',

@@ -2,9 +2,13 @@ import type { ExpectationResult, Results } from '../../modelling/metrics/results
 import { outcomeText } from '../../report/index.js';
 
 /**
- * Expectations as JUnit XML for CI servers: a suite for each run and a case for each expectation. An expectation without a result is skipped.
+ * Expectations as JUnit XML for CI servers: a suite for each run and a case for each expectation. An expectation without a result is skipped,
+ * unless its run was aborted: it then fails, as the command does.
  */
-export function junit(runs: readonly Results[]): string {
+export function junit(results: readonly Results[]): string {
+  const runs = results.map((run) =>
+    run.run?.abortedAt === undefined ? run : { ...run, expectations: run.expectations.map((each) => ({ ...each, passed: false })) },
+  );
   const all = runs.flatMap((run) => run.expectations);
   const lines = [
     '<?xml version="1.0" encoding="UTF-8"?>',

@@ -5,6 +5,7 @@ import { loadArchitecture, type Disk, type LoadResult } from '../../../language/
 import { existingFolder, GitError, Revision } from '../../files/git.js';
 import { isWithin } from '../../files/real-path.js';
 import { deletedDesigns, formerFile, revisionDisk } from '../../files/revision-disk.js';
+import { loadOldVersion, type OldVersion } from '../../files/unread-files.js';
 import { uriOfPath } from '../../files/uri.js';
 import { isDeepEqual } from '../../model/index.js';
 import { versionOf, type Version } from '../../review/index.js';
@@ -35,10 +36,16 @@ export async function changeOfFiles(beforeName: string, afterName: string, host:
   const main = current ?? old;
   if (!main) throw new CommandError(`both files are ${NO_FILE}`);
   const { severities } = await configurationFor(main, host);
-  const version = async (input: Input | null): Promise<Version> =>
-    input && versionOf(await load(input.path, input.text, diskFor(input.path, host)), severities);
+  const before = old && (await loadOldVersion((disk) => load(old.path, old.text, disk), diskFor(old.path, host)));
+  const after = current && (await load(current.path, current.text, diskFor(current.path, host)));
   const label = labelOf([main, old ?? main], host);
-  return { file: main.label, renamedFrom: null, before: await version(old), after: await version(current), label };
+  return {
+    file: main.label,
+    renamedFrom: null,
+    before: before && versionOf(before, severities),
+    after: after && versionOf(after, severities),
+    label,
+  };
 }
 
 function load(file: string, text: string, disk: Disk): Promise<LoadResult> {
@@ -82,12 +89,12 @@ async function changesIn(revision: Revision, names: readonly string[], host: Hos
   );
   const imported = new Set(loaded.flatMap(({ reads }) => reads.map(([, uri]) => uri)));
   const oldDisk = (file: string): Disk => revisionDisk(revision, [path.dirname(file), host.cwd], diskFor(file, host));
-  const loadOld = async (file: string): Promise<LoadResult | null> => {
+  const loadOld = async (file: string): Promise<OldVersion | null> => {
     const read = await revision.read(file);
     if ('error' in read && read.missing) return null;
     if ('error' in read) throw new CommandError(`${label(uriOfPath(file))} of ${revision.commit.slice(0, 7)} ${read.error}`);
     const { disk, reads } = recording(oldDisk(file));
-    const result = await load(file, read.text, disk);
+    const result = await loadOldVersion((watched) => load(file, read.text, watched), disk, diskFor(file, host));
     for (const [, uri] of reads) imported.add(uri);
     return result;
   };
@@ -111,7 +118,7 @@ async function changesIn(revision: Revision, names: readonly string[], host: Hos
       label,
     });
   }
-  const gone: (readonly [uri: string, LoadResult | null])[] = [];
+  const gone: (readonly [uri: string, OldVersion | null])[] = [];
   for (const file of deleted) if (isNamed(file)) gone.push([uriOfPath(file), await loadOld(file)]);
   for (const [uri, result] of gone) {
     if (!result || (imported.has(uri) && !hasRequirements(result))) continue;

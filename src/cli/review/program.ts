@@ -5,7 +5,7 @@ import type { CiOptions } from '../verbs/ci.js';
 import type { DiffOptions } from '../verbs/diff.js';
 
 const FAIL_ON =
-  'exit with 2 on these conditions, separated by commas: breaking (objective, error or data-loss), warning, fault, requirement, safeguard, worse, cost=10%, cost=500, never';
+  'exit with 2 on these conditions, separated by commas: breaking (objective, error or data-loss), warning, fault, requirement, safeguard, worse, cost=10%, cost=500, never; a condition that cannot be judged counts as met';
 
 function withRuns(command: Command): Command {
   return command

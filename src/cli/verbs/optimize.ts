@@ -70,6 +70,7 @@ export async function optimizeDesign(file: string, options: OptimizeOptions, hos
   });
   if (options.format === 'json') terminal.raw(jsonText({ version: ANSWER_VERSION, ...answer }));
   else terminal.lines(answerText(answer, options.details === true, terminal));
+  if (answer.verdict === 'unknown') return answer.gaps.some(({ cause }) => cause === 'unsolved') ? EXIT.usage : EXIT.errors;
   if (answer.verdict === 'impossible') return EXIT.expectation;
   if (output !== undefined) await write(output, text, input, host, terminal);
   else if (answer.edits.length > 0) terminal.note('Nothing was written. Add -o FILE to write the design with these edits.');

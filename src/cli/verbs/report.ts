@@ -45,6 +45,8 @@ export async function report(file: string, { format, seed, fail }: ReportOptions
       },
     });
     write({ ...card, notes: [...card.notes, ...oldPriceNotes(results, host.today)] }, format, label, terminal);
+    if (results.error !== undefined) return EXIT.usage;
+    if (card.gaps.some(({ cause }) => cause === 'not-simulated')) return EXIT.errors;
     return printFailures(results.expectations, terminal) && fail ? EXIT.expectation : EXIT.fine;
   } finally {
     terminal.progress(null);

@@ -1,4 +1,5 @@
 import type { Results, StrategyFigures } from '../../modelling/metrics/results.js';
+import { runGapOf, runGapText } from '../../modelling/metrics/run-gap.js';
 import { measureStrategies, progressText, RunTime, strategiesText, titlesOf, type Run, type Titles } from '../../report/index.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { allResultsJson, resultsJson } from '../output/json.js';
@@ -61,8 +62,9 @@ export async function simulateAndPrint(
       terminal,
     );
     // An aborted run cannot show that its expectations hold.
-    const isOpen = done.runs.some(({ run, expectations }) => run?.abortedAt !== undefined && expectations.length > 0);
-    return (hasFailed || isOpen) && options.fail ? EXIT.expectation : EXIT.fine;
+    const open = done.runs.flatMap((run) => (run.expectations.length > 0 ? (runGapOf(run) ?? []) : []));
+    for (const gap of open) terminal.note(`✗ ${runGapText(gap)}`);
+    return (hasFailed || open.length > 0) && options.fail ? EXIT.expectation : EXIT.fine;
   } finally {
     terminal.progress(null);
     stopListening();

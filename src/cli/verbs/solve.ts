@@ -13,5 +13,6 @@ export async function solve(file: string, options: SolveOptions, host: Host, ter
   const notes = [...results.notes, ...oldPriceNotes(results, host.today)];
   if (options.format === 'json') terminal.raw(resultsJson(withLabels(results, label)));
   else printResults({ ...results, notes }, findings, label, options.details === true, terminal);
+  if (results.error !== undefined) return EXIT.usage;
   return printFailures(results.expectations, terminal) && options.fail ? EXIT.expectation : EXIT.fine;
 }

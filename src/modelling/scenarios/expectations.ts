@@ -38,7 +38,7 @@ const TIMEOUT_POWER = 0.5;
  * Bounds of the solver decide it all the same.
  */
 export function evaluate(expectation: Expectation, figures: Figures, abortedAt?: number): ExpectationResult {
-  const found = find(expectation, figures);
+  const found = metricOf(expectation, figures);
   const result = byValue(expectation, found, figures, abortedAt);
   return result.passed === null && found?.bounds ? byBounds(expectation, found.bounds, result) : result;
 }
@@ -114,10 +114,10 @@ function failsInAnyCase({ metric, comparison, limit }: Expectation, value: numbe
 /** Returns true for the solved latency of requests of which none is answered before its timeout, or by an overloaded component. No limit on it holds. */
 function timesOutAlways(expectation: Expectation, figures: Figures): boolean {
   if (!LATENCIES.test(expectation.metric)) return false;
-  const errors = find({ ...expectation, metric: 'errors' }, figures);
-  const late = find({ ...expectation, metric: 'timed_out' }, figures);
+  const errors = metricOf({ ...expectation, metric: 'errors' }, figures);
+  const late = metricOf({ ...expectation, metric: 'timed_out' }, figures);
   if (errors?.accuracy === 'simulated') return false;
-  const isOverloaded = find(expectation, figures)?.method.endsWith(' overloaded') === true && (errors?.value ?? 0) > 0;
+  const isOverloaded = metricOf(expectation, figures)?.method.endsWith(' overloaded') === true && (errors?.value ?? 0) > 0;
   return isOverloaded || ((errors?.value ?? 0) > 1 - 1e-6 && (late?.value ?? 0) > 0);
 }
 
@@ -129,8 +129,8 @@ function doubtAbout(expectation: Expectation, value: number, found: MetricValue,
   if (sawNoError && found.ci && found.ci[0] < limit && limit < found.ci[1]) return 'the run is too short for such rare errors';
   if (found.accuracy === 'simulated' || !(QUEUEING_METRICS.test(metric) || CAUSE_METRICS.test(metric)) || !holds(value, comparison, limit))
     return null;
-  const errors = find({ ...expectation, metric: 'errors' }, figures);
-  const ratioOf = (name: string): number => find({ ...expectation, metric: name }, figures)?.value ?? 0;
+  const errors = metricOf({ ...expectation, metric: 'errors' }, figures);
+  const ratioOf = (name: string): number => metricOf({ ...expectation, metric: name }, figures)?.value ?? 0;
   // A request that is turned away at once leaves no queue behind.
   const stuck = ratioOf('errors') - ratioOf('rejected') - ratioOf('refused');
   if (LATENCIES.test(metric) && (stuck > MOST || ratioOf('errors') > NEARLY_ALL))
@@ -149,7 +149,8 @@ function doubtAbout(expectation: Expectation, value: number, found: MetricValue,
   return `the limit is within the possible error of the solved value (${margin >= 1 ? `a factor of ${Number((1 + margin).toPrecision(2))}` : `${Math.round(100 * margin)}%`}); simulate the design`;
 }
 
-function find({ metric, subject, subjectKind }: Expectation, figures: Figures): MetricValue | undefined {
+/** The metric that an expectation is about. */
+export function metricOf({ metric, subject, subjectKind }: Expectation, figures: Figures): MetricValue | undefined {
   switch (subjectKind) {
     case 'architecture':
       return figures.whole[metric];

@@ -1,7 +1,7 @@
 import { expectationSentence } from '../../modelling/scenarios/expectation-text.js';
 import { formatQuantity, type Architecture, type Expectation, type Scenario } from '../../model/index.js';
 import type { ExpectationResult, MetricValue, Results } from '../../modelling/metrics/results.js';
-import { holds } from '../../modelling/scenarios/expectations.js';
+import { holds, metricOf } from '../../modelling/scenarios/expectations.js';
 import { valueText } from './conditions.js';
 
 /** An expectation that a simulation breaks. */
@@ -61,11 +61,6 @@ export function failuresOf(architecture: Architecture, before: Results, after: R
 /** True also for a run without errors that is too short to prove the limit. */
 function isHeld({ comparison, limit }: Expectation, { passed, value }: ExpectationResult): boolean {
   return passed ?? (value !== null && holds(value, comparison, limit));
-}
-
-function metricOf({ subjectKind, subject, metric }: Expectation, results: Results): MetricValue | undefined {
-  if (subjectKind === 'architecture') return results.whole[metric];
-  return (subjectKind === 'flow' ? results.flows[subject ?? ''] : results.components[subject ?? '']?.metrics)?.[metric];
 }
 
 function halfOf(metric: MetricValue | undefined): number {

@@ -1,6 +1,7 @@
 import { solveArchitecture } from '../../analysis/solve.js';
 import type { Architecture } from '../../model/index.js';
 import type { Metrics, MetricValue, Results, Unit } from '../../modelling/metrics/results.js';
+import { runGapOf, runGapSentences } from '../../modelling/metrics/run-gap.js';
 import { changesOf, type DesignText } from '../design-text.js';
 import { axisOf, hint, MAX_POINTS, type Axis } from './axes.js';
 
@@ -32,7 +33,7 @@ export interface SweepSimulation {
 export interface Point {
   /** The value of each axis. */
   readonly values: readonly string[];
-  /** The value of each column. Null when the design has an error. */
+  /** The value of each column. Null when the design has an error, or its run was aborted. */
   readonly metrics: readonly (Omit<MetricValue, 'method'> | null)[];
   readonly held: number;
   /** The expectations that fail, and those that the engine cannot decide. */
@@ -132,12 +133,13 @@ function columnOf(name: string, solved: Results): Column | string {
 }
 
 function pointOf(values: readonly string[], columns: readonly Column[], outcome: Results | string): Point {
-  if (typeof outcome === 'string' || outcome.error !== undefined) {
-    const error = typeof outcome === 'string' ? outcome : (outcome.error ?? '');
-    return { values, metrics: columns.map(() => null), held: 0, failed: [], unknown: [], error };
-  }
+  const empty = { values, metrics: columns.map(() => null), held: 0, failed: [], unknown: [] };
+  if (typeof outcome === 'string') return { ...empty, error: outcome };
   const having = (passed: boolean | null): string[] =>
     outcome.expectations.filter((each) => each.passed === passed).map(({ text }) => text);
+  const gap = runGapOf(outcome);
+  // The metrics of an aborted run would look better than those of a milder overload.
+  if (gap) return { ...empty, unknown: having(null), error: runGapSentences(gap) };
   const metrics = columns.map(({ subject, metric }) => {
     const found = metricsOf(outcome, subject)?.[metric];
     if (!found) return null;

@@ -20,9 +20,11 @@ export function sweepText(sweep: Sweep, format: TextFormat): string[] {
   const hasVerdicts = points.some((point) => verdictOf(point) !== '');
   const head = [...[...axes, ...columns].map(({ name }) => name), ...(hasVerdicts ? ['Expectations'] : [])];
   const rows = points.map((point) => [...point.values, ...point.metrics.map(cellText), ...(hasVerdicts ? [verdictOf(point)] : [])]);
+  const unmeasured = points.filter(({ error }) => error !== null).length;
+  const gaps = unmeasured === 0 ? '' : `; ${unmeasured.toLocaleString('en-US')} without a result`;
   const align = [...axes, ...columns].map(() => 'right' as const);
   return [
-    `${style.heading(plain(architecture))}  ${points.length.toLocaleString('en-US')} design${points.length === 1 ? '' : 's'}, ${plain(engineText(sweep))}`,
+    `${style.heading(plain(architecture))}  ${points.length.toLocaleString('en-US')} design${points.length === 1 ? '' : 's'}, ${plain(engineText(sweep))}${gaps}`,
     '',
     ...tableLines([head.map((text): Cell => ({ text, tone: 'heading' })), ...rows], { ...format, align }),
   ];

@@ -1,3 +1,4 @@
+import type { RunGap } from '../../modelling/metrics/run-gap.js';
 import type { MetricValue, StrategyFigures, Unit } from '../../modelling/metrics/results.js';
 import type { PartitionOutcome } from '../../analysis/partition/index.js';
 import type { Architecture } from '../../model/index.js';
@@ -78,6 +79,8 @@ export interface Scorecard {
   readonly partitions: readonly PartitionOutcome[];
   /** The recovery strategies after the loss of a plan's primary region. Empty without a plan. */
   readonly strategies: readonly StrategyFigures[];
+  /** The runs that have no result or were aborted. The aspects that need them are incomplete. */
+  readonly gaps: readonly Omit<RunGap, 'scenario'>[];
   readonly notes: readonly string[];
 }
 

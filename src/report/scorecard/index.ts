@@ -1,5 +1,6 @@
 import { metricText } from '../metric-text.js';
 import type { Results } from '../../modelling/metrics/results.js';
+import { runGapOf } from '../../modelling/metrics/run-gap.js';
 import { partitions } from '../../analysis/partition/index.js';
 import type { Architecture, Finding } from '../../model/index.js';
 import { isMeasured } from '../recovery.js';
@@ -78,6 +79,7 @@ export async function scorecardOf(occasion: ScorecardInput): Promise<Scorecard> 
     stores,
     partitions: cut,
     strategies: failed.flatMap(({ strategies: all = [] }) => all.filter(isMeasured)),
+    gaps: [solved, ...runs].flatMap((each) => runGapOf(each) ?? []).map(({ cause, reason }) => ({ cause, reason })),
     notes: [...new Set([...judgement(faults.map(({ reaction }) => reaction)), ...runs.flatMap(({ error }) => error ?? []), ...run.notes])],
   };
 }

@@ -29,7 +29,7 @@ export function scorecardHtml(card: Scorecard, label: Label): string {
 function reportOf(card: Scorecard, label: Label, titles?: Titles): Report {
   const name: Name = (id) => nameText(titles?.components, id);
   return {
-    title: `${card.architecture}: scorecard`,
+    title: `${card.architecture}: scorecard${incompleteText(card)}`,
     provenance: SCORECARD_METHOD,
     sections: [
       verdicts(card, titles),
@@ -43,6 +43,11 @@ function reportOf(card: Scorecard, label: Label, titles?: Titles): Report {
     ],
     notes: card.notes,
   };
+}
+
+function incompleteText({ gaps }: Scorecard): string {
+  if (gaps.some(({ cause }) => cause === 'unsolved')) return ', incomplete because the design could not be solved';
+  return gaps.length === 0 ? '' : `, incomplete because ${gaps.length} ${gaps.length === 1 ? 'simulation' : 'simulations'} did not finish`;
 }
 
 const TONES = { good: 'good', warning: 'warning', bad: 'bad', unrated: 'detail' } as const;

@@ -1,7 +1,7 @@
 import type { Section } from '../../report/sections.js';
 import { quoted } from '../../report/share-page.js';
 import { plain, textOf, type Cell } from '../../report/text.js';
-import { provenanceOf, sectionsOf } from '../sections.js';
+import { notesOf, sectionsOf } from '../sections.js';
 import { summaryOf, worstFirst } from '../summary.js';
 import type { Illustrated } from './markdown.js';
 import { OUTCOME_SIGNS } from './text.js';
@@ -39,7 +39,7 @@ function article({ review, picture }: Illustrated): string {
     ...verdicts.map(table),
     ...(picture === null ? [] : [`<figure>${picture}</figure>`]),
     ...details.map(table),
-    ...(comparison ? [provenanceOf(comparison), ...comparison.notes].map((note) => `<p>${inline(note)}</p>`) : []),
+    ...notesOf(review).map((note) => `<p>${inline(note)}</p>`),
     '</article>',
   ].join('\n');
 }

@@ -2,7 +2,7 @@ import { escaped, markdownTable } from '../../report/markdown.js';
 import type { Section } from '../../report/sections.js';
 import { plain, textOf } from '../../report/text.js';
 import { isRelevant, type Review } from '../review.js';
-import { provenanceOf, sectionsOf } from '../sections.js';
+import { notesOf, sectionsOf } from '../sections.js';
 import { summaryOf, worstFirst, type Summary } from '../summary.js';
 import { counted } from '../wording.js';
 
@@ -62,7 +62,7 @@ function body({ review, picture }: Illustrated): string[] {
     ...verdicts.map((section) => `**${section.title}**\n\n${table(section)}`),
     ...details.map((section) => folded(`${section.title} (${section.rows.length})`, table(section), section.title === 'Metrics')),
     ...(picture === null ? [] : [folded('Diagram', `\`\`\`mermaid\n${picture}\`\`\``, true)]),
-    ...(comparison ? [`<sub>${[provenanceOf(comparison), ...comparison.notes].map(inline).join(' ')}</sub>`] : []),
+    ...(comparison ? [`<sub>${notesOf(review).map(inline).join(' ')}</sub>`] : []),
   ];
 }
 

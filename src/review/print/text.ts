@@ -1,7 +1,7 @@
 import { reportText, type Section } from '../../report/sections.js';
 import { NO_STYLE, plain, wrapped, type Cell, type TextFormat } from '../../report/text.js';
 import type { Review } from '../review.js';
-import { provenanceOf, sectionsOf } from '../sections.js';
+import { notesOf, sectionsOf } from '../sections.js';
 import { summaryOf, type Summary } from '../summary.js';
 
 export const OUTCOME_SIGNS: Readonly<Record<Summary['outcome'], string>> = { breaking: '✗', worse: '!', better: '✓', neutral: '·' };
@@ -29,7 +29,7 @@ export function reviewText(review: Review, { width = Infinity, style = NO_STYLE 
   const cell = (each: Cell): Cell => (typeof each === 'string' ? bare(each) : each);
   const sections = [...verdicts, ...details].map((each): Section => ({ ...each, rows: each.rows.map((row) => row.map(cell)) }));
   const { comparison } = review;
-  const notes = comparison && comparison.edits.length > 0 ? [provenanceOf(comparison), ...comparison.notes].map(bare) : [];
+  const notes = comparison && comparison.edits.length > 0 ? notesOf(review).map(bare) : [];
   // The first two lines of a report are its title and its provenance.
   const tables = reportText({ title: '', provenance: '', sections, notes }, { width, style }).split('\n').slice(2);
   return [...head, ...tables].join('\n');

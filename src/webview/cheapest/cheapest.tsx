@@ -27,7 +27,7 @@ function Page(): JSX.Element | null {
   return (
     <main>
       <h1>{architecture}: the cheapest design</h1>
-      <p class={verdict === 'impossible' ? 'headline bad' : 'headline'}>{headline(answer)}</p>
+      <p class={verdict === 'impossible' || verdict === 'unknown' ? 'headline bad' : 'headline'}>{headline(answer)}</p>
       <p class="occasion">{effortText(answer)}</p>
       {edits.length === 0 ? null : (
         <div class="actions">

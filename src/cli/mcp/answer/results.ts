@@ -1,5 +1,6 @@
 import type { Architecture, Component } from '../../../model/index.js';
 import type { ExpectationResult, Metrics, MetricValue, Results } from '../../../modelling/metrics/results.js';
+import { runGapOf, runGapSentences } from '../../../modelling/metrics/run-gap.js';
 import { expectationCountText, idleText, outcomeText, withInterval } from '../../../report/metric-text.js';
 import { didYouMean } from '../../did-you-mean.js';
 import { CommandError } from '../../host.js';
@@ -77,6 +78,12 @@ export function valueText(value: MetricValue): string {
 
 export function costOf({ whole: { cost } }: Results): { cost?: string } {
   return cost && isKnown(cost) ? { cost: valueText(cost) } : {};
+}
+
+/** Starts a summary with the reason why the run has judged nothing, if there is one. */
+export function withGap(results: Results, summary: string): string {
+  const gap = runGapOf(results);
+  return gap ? `${runGapSentences(gap)} ${summary}` : summary;
 }
 
 /** `1 of 3 expectations fails.` */

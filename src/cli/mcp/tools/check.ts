@@ -1,7 +1,7 @@
 import type { Finding } from '../../../model/index.js';
 import { plural } from '../../output/findings.js';
 import { fitted, rows, section } from '../answer/budget.js';
-import { costOf, resultSections, verdictSummary } from '../answer/results.js';
+import { costOf, resultSections, verdictSummary, withGap } from '../answer/results.js';
 import { checkDraft } from '../design.js';
 import type { Input, Output } from '../schemas.js';
 import type { Workspace } from '../workspace.js';
@@ -18,7 +18,7 @@ export async function check(input: Input<'check'>, workspace: Workspace): Promis
   // Hints concern exports. They are shown for single components only.
   const shown = findings.filter(({ component = '', severity }) => only?.includes(component) ?? severity !== 'hint');
   return fitted(
-    { summary: `${countsOf(findings)}. ${verdictSummary(results)}`, valid: true, ...costOf(results) },
+    { summary: withGap(results, `${countsOf(findings)}. ${verdictSummary(results)}`), valid: true, ...costOf(results) },
     {
       findings: section(6, variedFirst(shown), rowOf),
       ...resultSections(architecture, results, only),

@@ -1,5 +1,6 @@
 import type { Finding } from '../../../model/index.js';
 import type { Comparison, Outcome } from '../../../review/comparison.js';
+import { gapText } from '../../../review/gaps.js';
 import { compareDesigns, summaryOf } from '../../../review/index.js';
 import { code, editText, firstOf, listed, objectiveEditText } from '../../../review/wording.js';
 import { assumptions } from '../answer/assumptions.js';
@@ -26,9 +27,11 @@ export function differenceOf(
   workspace: Workspace,
 ): { summary: string; sections: { [Name in keyof Lists]: Section<Lists[Name][number]> } } {
   const label = (uri: string): string => workspace.label(uri);
-  const comparison = compareDesigns(before, after, { label });
+  const { gaps: all, ...comparison } = compareDesigns(before, after, { label });
+  // The note about scenarios names the tool that judges them.
+  const gaps = all.filter(({ cause }) => cause !== 'skipped');
   const { consequences, edits, renames, objectives, metrics, findings } = comparison;
-  const review = { file: label(after.architecture.file), renamedFrom: null, status: 'compared' as const, errors: [], comparison };
+  const review = { file: label(after.architecture.file), renamedFrom: null, status: 'compared' as const, errors: [], comparison, gaps };
   const isAdded = ({ code: rule, message, severity }: Finding): boolean =>
     severity !== 'hint' && findings.added.some((each) => each.code === rule && each.message === message);
   const edited = new Set(edits.flatMap(({ components }) => components));
@@ -36,6 +39,7 @@ export function differenceOf(
   return {
     summary: `${summaryOf(review).verdict}. ${verdictSummary(after.results)}${scenarioNote(after)}`,
     sections: {
+      not_judged: section(4, gaps, (gap) => `${gapText(gap)}: ${gap.reason}`),
       effects: section(4, consequences, ({ direction, isBreaking, text }) => ({ effect: isBreaking ? 'breaking' : direction, text })),
       changes: rows(2, [
         ...edits.map(editText),
@@ -76,6 +80,7 @@ function outcomeText(outcome: Outcome | null): string {
 }
 
 function costRow(before: Solved, after: Solved): Lists['metrics'] {
+  if ([before, after].some(({ results }) => results.error !== undefined)) return [];
   const [old = 'not known', current = 'not known'] = [before, after].map(({ results }) => costOf(results).cost);
   return old === current ? [] : [{ metric: 'cost()', before: old, after: current }];
 }

@@ -5,7 +5,7 @@ import type { SimulationJob } from '../../../workers/simulation.js';
 import { didYouMean } from '../../did-you-mean.js';
 import { CommandError } from '../../host.js';
 import { fitted, section } from '../answer/budget.js';
-import { costOf, resultSections, verdictSummary } from '../answer/results.js';
+import { costOf, resultSections, verdictSummary, withGap } from '../answer/results.js';
 import { solveDraft, withStatements } from '../design.js';
 import type { Input, Output } from '../schemas.js';
 import type { Workspace } from '../workspace.js';
@@ -27,7 +27,7 @@ export async function simulate(input: Input<'simulate'>, workspace: Workspace, r
   const results = await run({ architecture, settings: { scenario, seed, replications, duration, warmup: 'auto' } });
   if (results.error !== undefined) throw new CommandError(`The design could not be simulated: ${results.error}`);
   return fitted(
-    { summary: `${verdictSummary(results)} ${provenanceOf(results)}`, ...costOf(results) },
+    { summary: withGap(results, `${verdictSummary(results)} ${provenanceOf(results)}`), ...costOf(results) },
     { faults: section(1, results.faults, faultText), ...resultSections(architecture, results, only) },
     input.max_tokens,
   );

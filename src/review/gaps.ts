@@ -1,0 +1,103 @@
+/** The parts of a change that a review has not judged. */
+import type { Results } from '../modelling/metrics/results.js';
+import { runGapOf, runGapText, type RunGap } from '../modelling/metrics/run-gap.js';
+import type { Topic } from './comparison.js';
+import type { Matching } from './matching.js';
+import { code, counted, firstOf, listed } from './wording.js';
+
+export interface Gap {
+  /**
+   * Beside the causes of a run:
+   * - `undecided`: an objective neither holds nor fails.
+   * - `noise`: a simulation cannot tell on which side of its limit an objective is.
+   * - `skipped`: a scenario with expectations was not simulated, because no simulation was asked for.
+   * - `unpriced`: a cost is unknown that was known or is new.
+   * - `errors`: the old text has errors.
+   * - `unreadable`: the old text needs a file that could not be read.
+   */
+  readonly cause: RunGap['cause'] | 'undecided' | 'noise' | 'skipped' | 'unpriced' | 'errors' | 'unreadable';
+  readonly version: 'before' | 'after';
+  readonly scenario: string | null;
+  /** The expectation, for `undecided` and `noise`. */
+  readonly objective: string | null;
+  readonly reason: string;
+  /** The topics in which the gap can hide harm. A condition of a policy about one of them counts as met. */
+  readonly blocks: readonly Topic[];
+}
+
+/** The topics that break a promise of the design. */
+export const BREAKING_TOPICS: readonly Topic[] = ['data', 'objective', 'finding'];
+/** The topics that need the solver's results. */
+const SOLVED_TOPICS: readonly Topic[] = ['objective', 'finding', 'fault', 'cost', 'metric', 'capacity'];
+export const ALL_TOPICS: readonly Topic[] = ['data', ...SOLVED_TOPICS, 'requirement', 'safeguard', 'structure'];
+
+export function gapOf(cause: Gap['cause'], reason: string, more: Partial<Gap> = {}): Gap {
+  return { cause, version: 'after', scenario: null, objective: null, reason, blocks: [], ...more };
+}
+
+export function isBlocking({ blocks }: Gap): boolean {
+  return blocks.length > 0;
+}
+
+/** True when a gap can hide harm in one of the topics. */
+export function hides(gaps: readonly Gap[], topics: readonly Topic[]): boolean {
+  return gaps.some(({ blocks }) => blocks.some((topic) => topics.includes(topic)));
+}
+
+/** The gap of two runs of an engine. One of the old design alone blocks nothing, so that its repair can pass. */
+export function runGaps(before: Results | null, after: Results): Gap[] {
+  const [was, is] = [before && runGapOf(before), runGapOf(after)];
+  if (is) return [gapOf(is.cause, is.reason, { ...is, blocks: is.cause === 'unsolved' ? SOLVED_TOPICS : ['objective', 'metric'] })];
+  return was ? [gapOf(was.cause, was.reason, { scenario: after.scenario, version: 'before' })] : [];
+}
+
+/** A cost without a price counts as 0, which would pass every limit on the cost. */
+export function priceGaps(before: Results, after: Results, { components }: Matching): Gap[] {
+  const costs = [
+    ...[...components].map(([old, id]) => ({
+      was: before.components[old]?.metrics.cost,
+      is: after.components[id]?.metrics.cost,
+      prefix: `${id}: `,
+    })),
+    { was: before.whole.cost, is: after.whole.cost, prefix: '' },
+  ];
+  const lost = costs.find(({ was, is }) => typeof was?.value === 'number' && is?.value === null);
+  return lost?.is && after.whole.cost?.value === null ? [gapOf('unpriced', lost.prefix + lost.is.method, { blocks: ['cost'] })] : [];
+}
+
+/** A gap as a clause. */
+export function gapText({ cause, version, scenario, objective }: Gap): string {
+  const name = scenario === null ? null : code(scenario);
+  const subject = `${code(objective ?? '')}${name === null ? '' : ` in scenario ${name}`}`;
+  switch (cause) {
+    case 'unsolved':
+      return version === 'before' ? 'the old design could not be solved' : runGapText({ cause, scenario });
+    case 'not-simulated':
+    case 'aborted':
+      return `${runGapText({ cause, scenario: name })}${version === 'before' ? ' for the old design' : ''}`;
+    case 'undecided':
+      return `${subject} is undecided`;
+    case 'noise':
+      return `${subject} is too near to its limit to be decided`;
+    case 'skipped':
+      return `scenario ${name ?? ''} was not simulated`;
+    case 'unpriced':
+      return 'the cost is unknown';
+    case 'errors':
+      return 'the old version has errors';
+    case 'unreadable':
+      return 'the old version could not be read';
+  }
+}
+
+/** Several gaps in one clause. Objectives and skipped scenarios are counted when there are several. */
+export function gapsText(gaps: readonly Gap[]): string {
+  const objectives = gaps.filter(({ objective }) => objective !== null);
+  const skipped = gaps.filter(({ cause }) => cause === 'skipped');
+  const runs = gaps.filter((gap) => gap.objective === null && gap.cause !== 'skipped');
+  return listed([
+    ...firstOf(runs.map(gapText), 2),
+    ...(objectives.length > 1 ? [`${counted(objectives.length, 'objective')} are undecided`] : objectives.map(gapText)),
+    ...(skipped.length > 1 ? [`${counted(skipped.length, 'scenario')} were not simulated`] : skipped.map(gapText)),
+  ]);
+}
