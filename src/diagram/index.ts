@@ -18,6 +18,15 @@ export { nodeBeside } from './navigate.js';
 export type { Elk, LevelCache } from './layout/level.js';
 export { cardTextSize, detailAt, hasSameBareCard, readableSize, type Detail } from './drawing/draw-zoomed-out.js';
 export { coveredPlaces } from './drawing/draw-map.js';
-export { originOf, elementDrawers, render, renderGround, renderMap, type MapLayers, type ElementDrawers } from './drawing/render.js';
+export {
+  originOf,
+  elementDrawers,
+  render,
+  renderGround,
+  renderMap,
+  sameConnections,
+  type MapLayers,
+  type ElementDrawers,
+} from './drawing/render.js';
 export { attributeText, SVG_NAMESPACE, toSvgText, type SvgElement } from './drawing/svg.js';
 export { DARK, LIGHT, type Theme } from './drawing/theme.js';

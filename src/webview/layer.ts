@@ -5,15 +5,13 @@ import { mount, patch } from './mount.js';
 export type Draw = (index: number) => SvgElement | null | undefined;
 export type Decorate = (element: SVGElement, index: number) => void;
 
-/**
- * Draws the children of an SVG group one at a time, when there is time. New children come first, in order. Updates of existing children
- * wait until all new ones are drawn.
- */
+/** Draws the children of an SVG group one at a time, when there is time. They are in the order of their indices, whichever is drawn first. */
 export class Layer {
   readonly #drawn: { readonly element: SVGElement; readonly tree: SvgElement }[] = [];
   readonly #pending = new Set<number>();
   /** Pending children that are visible. */
   readonly #urgent = new Set<number>();
+  #count = 0;
 
   constructor(
     private readonly parent: SVGElement,
@@ -33,12 +31,14 @@ export class Layer {
 
   /** Sets the number of children and schedules those that have changed. */
   refresh(count: number, isSame: (index: number) => boolean): void {
+    this.#count = count;
     for (const { element } of this.#drawn.splice(count)) element.remove();
     for (const queue of [this.#pending, this.#urgent]) for (const index of queue) if (index >= count) queue.delete(index);
     for (let index = 0; index < count; index++) if (index >= this.#drawn.length || !isSame(index)) this.#pending.add(index);
   }
 
   invalidate(index: number, isUrgent = false): void {
+    if (index >= this.#count) return;
     this.#pending.add(index);
     if (isUrgent) this.#urgent.add(index);
   }
@@ -60,9 +60,15 @@ export class Layer {
       this.#drawn[index] = { element: existing.element, tree };
       return existing.element;
     }
+    // The children before an urgent one are still pending.
+    while (this.#drawn.length < index) this.#append(EMPTY);
+    return this.#append(tree);
+  }
+
+  #append(tree: SvgElement): SVGElement {
     const element = mount(tree);
     this.parent.append(element);
-    this.#drawn[index] = { element, tree };
+    this.#drawn.push({ element, tree });
     return element;
   }
 }

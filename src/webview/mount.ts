@@ -28,12 +28,25 @@ export function patch(find: () => Element, before: SvgElement, after: SvgElement
     if (after.text !== before.text) write(find(), before, after);
     return;
   }
-  after.children.forEach((child, index) => {
-    const old = before.children[index];
-    if (old) patch(() => childOf(find(), index), old, child);
-    else find().append(mount(child));
+  patchChildren(find, before.children, after.children);
+}
+
+/** Pairs children with a key by their key, and the others by their position. A layer holds elements that its tree does not list. */
+function patchChildren(find: () => Element, before: readonly SvgElement[], after: readonly SvgElement[]): void {
+  /** The first old child that is neither updated nor removed. */
+  let next = 0;
+  after.forEach((child, index) => {
+    const match = child.key === undefined ? next : before.findIndex(({ key }, at) => at >= next && key === child.key);
+    const old = before[match];
+    if (!old || old.key !== child.key) {
+      find().insertBefore(mount(child), next < before.length ? childOf(find(), index) : null);
+      return;
+    }
+    for (; next < match; next++) childOf(find(), index).remove();
+    patch(() => childOf(find(), index), old, child);
+    next++;
   });
-  for (let surplus = before.children.length; surplus > after.children.length; surplus--) find().lastElementChild?.remove();
+  for (; next < before.length; next++) find().lastElementChild?.remove();
 }
 
 function write(node: Element, before: SvgElement, after: SvgElement): void {

@@ -6,6 +6,7 @@ import {
   originOf,
   elementDrawers,
   renderGround,
+  sameConnections,
   type Box,
   type DiagramEdge,
   type LaidOut,
@@ -112,10 +113,10 @@ export class Scene {
       }
       return this.#detailed?.nodes.has(index) === false && !node.container ? hasSameBareCard(old, node) : isDeepEqual(old, node);
     };
-    const isSameEdge = (index: number): boolean => !hasMoved && isDeepEqual(previous.graph.edges[index], edges[index]);
-    this.#layers?.edges.refresh(edges.length, isSameEdge);
+    const same = hasMoved ? null : sameConnections(previous.graph, laidOut.graph);
+    this.#layers?.edges.refresh(edges.length, (index) => same?.edge(index) === true);
     this.#layers?.nodes.refresh(nodes.length, isSameNode);
-    this.#layers?.labels.refresh(edges.length, isSameEdge);
+    this.#layers?.labels.refresh(edges.length, (index) => same?.label(index) === true);
     this.#focusPending = focused && this.#svg?.contains(document.activeElement) !== true;
     if (hasMoved) this.#findMapElements();
     this.#slices.run(this.#detailed === null ? Infinity : this.#isMoving ? MOVING_SLICE : SLICE);
@@ -134,12 +135,14 @@ export class Scene {
     const drawing = renderGround(laidOut, this.#map.layers, PANEL, this.#cardSize);
     this.#size = { width: Number(drawing.attributes.width), height: Number(drawing.attributes.height) };
     const frame = { ...drawing, attributes: { ...drawing.attributes, ...IN_PANEL } };
-    const layered = frame.children.at(-1)?.children.some(({ attributes }) => attributes.class === 'nodes') ?? false;
+    const layered = frame.children.at(-1)?.children.some(({ key }) => key === 'nodes') ?? false;
     if (this.#svg && this.#frame && layered === (this.#layers !== null)) {
       const svg = this.#svg;
       patch(() => svg, this.#frame, frame);
     } else this.#build(frame);
     this.#frame = frame;
+    // The nodes have the text alternatives.
+    for (const layer of this.#svg?.lastElementChild?.children ?? []) if (layer.matches('g:not(.nodes)')) layer.ariaHidden = 'true';
   }
 
   clear(): void {
@@ -284,7 +287,6 @@ export class Scene {
             labels: new Layer(labels, drawLabel, decorateEdge),
           }
         : null;
-    for (const each of svg.querySelectorAll('.edges, .labels, .grounds, .legend, .map')) each.setAttribute('aria-hidden', 'true');
   }
 
   #idOf(index: number): string | null {

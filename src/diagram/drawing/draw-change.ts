@@ -2,7 +2,7 @@
 import type { ChangeMark } from '../graph/graph.js';
 import type { Box, LaidOut, Point, Route } from '../layout/geometry.js';
 import { FONT } from '../layout/sizes.js';
-import { element, round, textElement, type SvgElement } from './svg.js';
+import { element, layer, round, textElement, type SvgElement } from './svg.js';
 import { fitted, widthOf } from './text.js';
 import type { Theme } from './theme.js';
 
@@ -25,7 +25,7 @@ export function drawChangeBands({ graph, geometry }: LaidOut, theme: Theme): Svg
     const route = geometry.edges[index];
     return mark && route ? drawBand(mark, route, theme) : [];
   });
-  return bands.length > 0 ? element('g', { class: 'change-bands', 'pointer-events': 'none' }, bands) : null;
+  return bands.length > 0 ? layer('change-bands', bands, { 'pointer-events': 'none' }) : null;
 }
 
 /** Draws the marks of all nodes and edges, to be put above them. Null without marks. */
@@ -38,7 +38,7 @@ export function drawChanges({ graph, geometry }: LaidOut, theme: Theme): SvgElem
     const box = geometry.nodes[index];
     return mark && box ? drawNodeMark(mark, box, container, theme) : [];
   });
-  return edges.length + nodes.length > 0 ? element('g', { class: 'changes', 'pointer-events': 'none' }, [...edges, ...nodes]) : null;
+  return edges.length + nodes.length > 0 ? layer('changes', [...edges, ...nodes], { 'pointer-events': 'none' }) : null;
 }
 
 /** A circle with a plus, a square with a minus, or a diamond with a tilde. */

@@ -4,7 +4,7 @@ import { drawArrow, drawLine } from './draw-edge.js';
 import type { Size } from '../layout/sizes.js';
 import { FONT } from '../layout/sizes.js';
 import { BUSY, levelOf, OVERLOADED, type DiagramGraph, type EdgeMode, type Heat, type Level } from '../graph/graph.js';
-import { element, textElement, type SvgElement } from './svg.js';
+import { element, layer, textElement, type SvgElement } from './svg.js';
 import { widthOf } from './text.js';
 import { colourOf, type Theme } from './theme.js';
 
@@ -46,7 +46,7 @@ export function drawLegend(
     right = Math.max(right, x + entryWidth);
     x += entryWidth + GAP;
   }
-  return { drawn: element('g', { class: 'legend' }, children), size: { width: right - left, height: y + ROW - top } };
+  return { drawn: layer('legend', children), size: { width: right - left, height: y + ROW - top } };
 }
 
 function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {

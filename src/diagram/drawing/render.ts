@@ -1,13 +1,14 @@
+import { isDeepEqual } from '../../model/deep-equal.js';
 import { drawCard, drawGround, drawPlace } from './draw-card.js';
 import { drawChangeBands, drawChanges } from './draw-change.js';
 import { drawBareCard } from './draw-zoomed-out.js';
 import { beforeStack, drawEdge, drawEdgeLabel, repeatedRates } from './draw-edge.js';
 import type { Box, LaidOut } from '../layout/geometry.js';
-import { isStack, type DiagramNode } from '../graph/graph.js';
+import { isStack, type DiagramGraph, type DiagramNode } from '../graph/graph.js';
 import { drawCovers, drawMapNames, type CoveredPlaces } from './draw-map.js';
 import { drawLegend } from './legend.js';
 import { FONT } from '../layout/sizes.js';
-import { element, SVG_NAMESPACE, textElement, type SvgElement } from './svg.js';
+import { element, layer, SVG_NAMESPACE, textElement, type SvgElement } from './svg.js';
 import { drawable, fitted, widthOf } from './text.js';
 import type { Theme } from './theme.js';
 
@@ -97,6 +98,17 @@ export function elementDrawers({ graph, geometry }: LaidOut, theme: Theme, afarS
   };
 }
 
+/** Tells which edges and labels of one geometry look the same in two graphs. Both also depend on their neighbours. */
+export function sameConnections(before: DiagramGraph, after: DiagramGraph): Record<'edge' | 'label', (index: number) => boolean> {
+  const restacked = new Set(after.nodes.flatMap((node, index) => (isStack(node) === isStack(before.nodes[index] ?? node) ? [] : node.id)));
+  const withNewRate = new Set(after.edges.flatMap(({ rate, to }, index) => (rate === before.edges[index]?.rate ? [] : to)));
+  const isSame = (index: number): boolean => isDeepEqual(before.edges[index], after.edges[index]);
+  return {
+    edge: (index) => isSame(index) && !restacked.has(after.edges[index]?.to ?? ''),
+    label: (index) => isSame(index) && !withNewRate.has(after.edges[index]?.from ?? ''),
+  };
+}
+
 function document(laidOut: LaidOut, theme: Theme, layers: readonly SvgElement[], headingSize: number = FONT.heading): SvgElement {
   const { graph, geometry, notice } = laidOut;
   const origin = originOf(laidOut);
@@ -118,6 +130,9 @@ function document(laidOut: LaidOut, theme: Theme, layers: readonly SvgElement[],
 
   const grounds = boxesOf(laidOut).flatMap(({ node, box }, index) => (node.container ? [drawGround(index, box, theme)] : []));
   const drawing = declined ? [] : [layer('grounds', grounds), drawChangeBands(laidOut, theme), ...layers, drawChanges(laidOut, theme)];
+  const texts = lines.map((line, index) =>
+    textElement('text', { x: 0, y: 14 + index * 24, 'font-size': FONT.title, fill: theme.muted }, line),
+  );
   return element(
     'svg',
     {
@@ -139,11 +154,7 @@ function document(laidOut: LaidOut, theme: Theme, layers: readonly SvgElement[],
             { class: 'heading', x: MARGIN, y: MARGIN + 16, 'font-size': headingSize, 'font-weight': 600, fill: theme.text },
             heading,
           ),
-      element('g', { class: 'drawing', transform: `translate(${origin.x} ${origin.y})` }, [
-        ...drawing,
-        ...lines.map((line, index) => textElement('text', { x: 0, y: 14 + index * 24, 'font-size': FONT.title, fill: theme.muted }, line)),
-        legend?.drawn ?? null,
-      ]),
+      layer('drawing', [...drawing, ...texts, legend?.drawn ?? null], { transform: `translate(${origin.x} ${origin.y})` }),
     ],
   );
 }
@@ -155,8 +166,4 @@ interface PlacedNode {
 
 function boxesOf({ graph, geometry }: LaidOut): PlacedNode[] {
   return graph.nodes.map((node, index) => ({ node, box: geometry.nodes[index] ?? { x: 0, y: 0, width: 0, height: 0 } }));
-}
-
-function layer(name: string, children: readonly (SvgElement | null)[]): SvgElement {
-  return element('g', { class: name }, children);
 }

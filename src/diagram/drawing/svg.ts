@@ -8,6 +8,8 @@ export interface SvgElement {
   readonly children: readonly SvgElement[];
   /** Text content. An element has either text or children. */
   readonly text: string | null;
+  /** Identifies the element among its siblings when a panel updates a drawing. Elements with keys always have the same order. */
+  readonly key?: string;
 }
 
 export const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
@@ -16,6 +18,11 @@ type Attributes = Readonly<Record<string, string | number>>;
 
 export function element(tag: string, attributes: Attributes, children: readonly (SvgElement | null)[] = []): SvgElement {
   return { tag, attributes, children: children.filter((child) => child !== null), text: null };
+}
+
+/** A group whose class is its key. It stays the same element of a panel when its siblings come and go. */
+export function layer(name: string, children: readonly (SvgElement | null)[], attributes: Attributes = {}): SvgElement {
+  return { ...element('g', { class: name, ...attributes }, children), key: name };
 }
 
 export function textElement(tag: string, attributes: Attributes, text: string): SvgElement {
