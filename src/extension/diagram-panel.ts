@@ -22,7 +22,9 @@ import { fileName, toRange } from './documents.js';
 import { diagramPage } from './page.js';
 import { readMessage } from './panel-messages.js';
 import { savePicture } from './picture.js';
+import { NO_COMPARISON, type ComparisonMessage } from './run-comparison.js';
 import type { Server } from './server.js';
+import { returnFocus } from './tabs.js';
 
 /** Milliseconds without cursor movement before the diagram selects the component at the cursor. */
 const CURSOR_DELAY = 60;
@@ -53,14 +55,20 @@ export function diagramTitle(uri: vscode.Uri, isLocked: boolean): string {
   return `${isLocked ? LOCKED : 'Diagram'} ${fileName(uri)}`;
 }
 
-export type ComparisonMessage = ToPanel & { readonly type: 'differences' };
-
 /** The latest run of a document, and the hash of the design that it simulated. */
 export interface LatestRun {
   readonly playback: RunPlayback | null;
   readonly hash: string;
   /** A run from before a window reload does not open at its worst time. */
   readonly isRestored: boolean;
+}
+
+export interface DiagramServices {
+  readonly extension: vscode.Uri;
+  readonly server: Server;
+  readonly output: vscode.LogOutputChannel;
+  /** Called when the user ends the comparison of two runs. */
+  readonly endRunComparison: () => void;
 }
 
 /** Diagram panel of one document. It requests the graph from the server after each change; the page lays it out and draws it. */
@@ -80,7 +88,7 @@ export class DiagramPanel {
   #view: string | null = null;
   #run: LatestRun | null = null;
   #designWatch: vscode.Disposable | undefined;
-  #comparison: ComparisonMessage | null = null;
+  #comparison = NO_COMPARISON;
   /** The earlier version of the design that the diagram is compared with. */
   #base: NamedBase | null = null;
   /** Component shown in the details panel. */
@@ -89,10 +97,9 @@ export class DiagramPanel {
   constructor(
     readonly panel: vscode.WebviewPanel,
     readonly uri: vscode.Uri,
-    extension: vscode.Uri,
-    private readonly server: Server,
-    private readonly output: vscode.LogOutputChannel,
+    private readonly services: DiagramServices,
   ) {
+    const { extension } = services;
     const files = vscode.Uri.joinPath(extension, 'dist', 'webview');
     const { webview } = panel;
     const address = (name: string): string => webview.asWebviewUri(vscode.Uri.joinPath(files, name)).toString();
@@ -182,15 +189,16 @@ export class DiagramPanel {
     if (this.#isDetached) return;
     const report = (isOutdated: boolean): void => void this.#post({ type: 'outdated', isOutdated });
     this.#designWatch?.dispose();
-    this.#designWatch = watchDesign(this.server, this.output, { uri: this.uri.toString(), hash }, report);
+    this.#designWatch = watchDesign(this.services.server, this.services.output, { uri: this.uri.toString(), hash }, report);
     const isNew = course !== null && !isRestored && !sentRuns.has(course);
     if (course) sentRuns.add(course);
     await this.#post({ type: 'course', course, isNew });
   }
 
-  /** Colours the diagram by the differences between two runs, or ends the comparison. */
+  /** Colours the diagram by the differences between two runs, or ends that. A diagram shows one comparison at a time. */
   showComparison(comparison: ComparisonMessage): void {
     this.#comparison = comparison;
+    if (comparison.differences && this.#base) this.compareWith(null);
     if (this.#ready) void this.#post(comparison);
   }
 
@@ -221,7 +229,7 @@ export class DiagramPanel {
 
   /** Shows the source, and selects the name of the component. */
   async showSource(component: string | null, preserveFocus: boolean): Promise<void> {
-    const location = component === null ? null : await this.server.request(LOCATE, { uri: this.uri.toString(), component });
+    const location = component === null ? null : await this.services.server.request(LOCATE, { uri: this.uri.toString(), component });
     if (component !== null && !location) return;
     const uri = location ? vscode.Uri.parse(location.uri) : this.uri;
     const visibleEditor = vscode.window.visibleTextEditors.find((editor) => editor.document.uri.toString() === uri.toString());
@@ -244,11 +252,12 @@ export class DiagramPanel {
         // The page restarts after the panel was hidden, and sends this message again.
         this.#ready = true;
         this.#lastDrawing = null;
+        await returnFocus(this.panel);
         await this.showEdges();
         await this.#openDocument();
         this.refresh();
         if (this.#run) await this.#sendPlayback(this.#run);
-        if (this.#comparison) await this.#post(this.#comparison);
+        if (this.#comparison.differences) await this.#post(this.#comparison);
         return;
       case 'view':
         this.#view = request.view;
@@ -261,16 +270,17 @@ export class DiagramPanel {
         await vscode.commands.executeCommand('arch.runSimulation', this.uri);
         return;
       case 'endComparison':
-        this.compareWith(null);
+        if (this.#comparison.differences) this.services.endRunComparison();
+        else this.compareWith(null);
         return;
       case 'reveal':
         await this.showSource(request.component, true);
         return;
       case 'edit':
-        await this.#enqueueEdit(() => editDesign(this.uri, request.change, this.server));
+        await this.#enqueueEdit(() => editDesign(this.uri, request.change, this.services.server));
         return;
       case 'rename':
-        await this.#enqueueEdit(() => renameComponent(this.uri, request.component, this.server));
+        await this.#enqueueEdit(() => renameComponent(this.uri, request.component, this.services.server));
         return;
       case 'undo':
       case 'redo':
@@ -281,7 +291,7 @@ export class DiagramPanel {
         await this.#sendDetails();
         return;
       case 'palette': {
-        const { kinds } = await this.server.request(PALETTE, { uri: this.uri.toString() });
+        const { kinds } = await this.services.server.request(PALETTE, { uri: this.uri.toString() });
         await this.#post({ type: 'palette', kinds });
         return;
       }
@@ -289,7 +299,7 @@ export class DiagramPanel {
         await savePicture(this.uri, request.format, await this.#withSource(request));
         return;
       case undefined:
-        this.output.warn('The diagram sent an unknown message, which was ignored.');
+        this.services.output.warn('The diagram sent an unknown message, which was ignored.');
     }
   }
 
@@ -297,7 +307,7 @@ export class DiagramPanel {
   async #withSource({ format, data }: FromPanel & { readonly type: 'save' }): Promise<string> {
     if (format !== 'svg') return data;
     // Without a running server the picture is saved without its source.
-    const text = await this.server.request(SOURCE, { uri: this.uri.toString() }).catch(() => null);
+    const text = await this.services.server.request(SOURCE, { uri: this.uri.toString() }).catch(() => null);
     return text === null ? data : withSource(data, { name: fileName(this.uri), text });
   }
 
@@ -340,7 +350,7 @@ export class DiagramPanel {
   async #sendDetails(): Promise<void> {
     const component = this.#detailsComponent;
     if (component === null) return;
-    const details = await this.server.request(DETAILS, { uri: this.uri.toString(), component });
+    const details = await this.services.server.request(DETAILS, { uri: this.uri.toString(), component });
     if (component === this.#detailsComponent) await this.#post({ type: 'details', details });
   }
 
@@ -358,7 +368,7 @@ export class DiagramPanel {
     await this.#sendDetails();
     // The user can select another view before the response arrives.
     const requestedView = this.#view;
-    const { graph, stale, hash, views } = await this.server.request(DIAGRAM, { uri, view: requestedView });
+    const { graph, stale, hash, views } = await this.services.server.request(DIAGRAM, { uri, view: requestedView });
     if (!graph) {
       this.#lastDrawing = null;
       await this.#post({ type: 'empty', message: `${fileName(this.uri)} has no components to draw yet.` });
@@ -378,15 +388,21 @@ export class DiagramPanel {
   async #change(view: string | null): Promise<{ readonly graph: DiagramGraph; readonly hash: string; readonly shown: ShownReview } | null> {
     const chosen = this.#base;
     if (!chosen) return null;
-    const result = await this.server.request(COMPARE, { uri: this.uri.toString(), view, base: chosen.base });
+    const result = await this.services.server.request(COMPARE, { uri: this.uri.toString(), view, base: chosen.base });
+    // The comparison has ended in the meantime, or another one follows.
+    if (this.#base !== chosen) return null;
     if ('graph' in result) return { ...result, shown: { against: chosen.name, review: result.review } };
-    if (this.#base === chosen) this.#base = null;
+    this.#base = null;
     void vscode.window.showErrorMessage(result.error);
     return null;
   }
 
   async #select(position: vscode.Position, selectionId: number): Promise<void> {
-    const at = await this.server.request(COMPONENT_AT, { uri: this.uri.toString(), line: position.line, character: position.character });
+    const at = await this.services.server.request(COMPONENT_AT, {
+      uri: this.uri.toString(),
+      line: position.line,
+      character: position.character,
+    });
     if (selectionId === this.#selectionId) await this.#post({ type: 'select', component: at?.component ?? null });
   }
 
@@ -395,6 +411,6 @@ export class DiagramPanel {
   }
 
   #logError(error: unknown): void {
-    this.output.error(error instanceof Error ? error : String(error));
+    this.services.output.error(error instanceof Error ? error : String(error));
   }
 }

@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
-import { differencesOf } from '../diagram/graph/comparison.js';
-import { playbackOf } from '../diagram/graph/run-playback.js';
-import type { Results } from '../modelling/metrics/results.js';
+import type { StoredRun } from '../server/protocol.js';
 import type { NamedBase } from './compare.js';
-import { DiagramPanel, diagramTitle, type ComparisonMessage, type LatestRun } from './diagram-panel.js';
+import { watchDesign } from './design-watch.js';
+import { DiagramPanel, diagramTitle, type DiagramServices, type LatestRun } from './diagram-panel.js';
 import { panelColumn } from './documents.js';
 import { readState } from './panel-messages.js';
+import { RunComparison } from './run-comparison.js';
 import type { Server } from './server.js';
 import { bringToFront, tabsOf } from './tabs.js';
 
@@ -14,17 +14,24 @@ export const DIAGRAM_VIEW = 'arch.diagram';
 /** All open diagram panels. A diagram follows the active document unless it is locked. */
 export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disposable {
   readonly #panels = new Map<vscode.WebviewPanel, DiagramPanel>();
-  /** The latest run and comparison of each document, for diagrams that open after it. */
+  /** The latest run of each document, for diagrams that open after it. */
   readonly #runs = new Map<string, LatestRun>();
-  readonly #comparisons = new Map<string, ComparisonMessage>();
+  readonly #comparison: RunComparison;
+  readonly #comparisonEnded = new vscode.EventEmitter<void>();
+  /** Fires when the user ends the comparison of two runs in a diagram. */
+  readonly onComparisonEnded = this.#comparisonEnded.event;
+  /** The earlier version for a diagram that VS Code is still restoring. */
+  readonly #awaitedBases = new Map<string, NamedBase>();
+  readonly #services: DiagramServices;
   readonly #subscriptions: vscode.Disposable[];
 
-  constructor(
-    private readonly extension: vscode.Uri,
-    private readonly server: Server,
-    private readonly output: vscode.LogOutputChannel,
-  ) {
+  constructor(extension: vscode.Uri, server: Server, output: vscode.LogOutputChannel) {
+    this.#services = { extension, server, output, endRunComparison: this.#comparisonEnded.fire.bind(this.#comparisonEnded) };
+    this.#comparison = new RunComparison(watchDesign.bind(null, server, output), (uri, message) => {
+      for (const panel of this.#panelsOf(uri)) panel.showComparison(message);
+    });
     this.#subscriptions = [
+      this.#comparisonEnded,
       server.onChanged(({ uri }) => {
         for (const panel of this.#panelsOf(uri)) panel.refresh();
       }),
@@ -65,9 +72,10 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
   /** Opens the diagram with marks for the changes since an earlier version. */
   async compare(uri: vscode.Uri, base: NamedBase): Promise<void> {
     await this.show(uri);
-    // A tab of the previous session has no panel until VS Code restores it.
-    if (this.#panelsOf(uri.toString()).length === 0) this.open(uri, false);
-    this.#panelsOf(uri.toString())[0]?.compareWith(base);
+    this.#comparison.end();
+    const [panel] = this.#panelsOf(uri.toString());
+    if (panel) panel.compareWith(base);
+    else this.#awaitedBases.set(uri.toString(), base);
   }
 
   refresh(): void {
@@ -102,17 +110,9 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
     for (const panel of this.#panelsOf(uri)) panel.showPlayback(run);
   }
 
-  /** Colours the diagrams of a document by the differences between two runs; null ends the comparison. */
-  showComparison(uri: string, results: Results, base: { readonly title: string; readonly results: Results } | null): void {
-    const [before, after] = base ? [playbackOf(base.results), playbackOf(results)] : [];
-    const comparison: ComparisonMessage = {
-      type: 'differences',
-      against: base?.title ?? '',
-      differences: base && differencesOf(base.results, results),
-      ...(before && after && { runs: [before, after] }),
-    };
-    this.#comparisons.set(uri, comparison);
-    for (const panel of this.#panelsOf(uri)) panel.showComparison(comparison);
+  /** Colours the diagrams of a run's document by its differences from another run; null ends the comparison. */
+  showComparison(run: StoredRun, base: StoredRun | null): void {
+    this.#comparison.follow(run, base);
   }
 
   /** Shows the source of the active diagram. */
@@ -145,11 +145,12 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
 
   #load(panel: vscode.WebviewPanel, uri: vscode.Uri): void {
     this.#panels.get(panel)?.detach();
-    const diagram = new DiagramPanel(panel, uri, this.extension, this.server, this.output);
+    const diagram = new DiagramPanel(panel, uri, this.#services);
     const run = this.#runs.get(uri.toString());
     if (run) diagram.showPlayback(run);
-    const comparison = this.#comparisons.get(uri.toString());
-    if (comparison) diagram.showComparison(comparison);
+    diagram.showComparison(this.#comparison.messageFor(uri.toString()));
+    diagram.compareWith(this.#awaitedBases.get(uri.toString()) ?? null);
+    this.#awaitedBases.delete(uri.toString());
     this.#panels.set(panel, diagram);
   }
 

@@ -11,7 +11,7 @@ import { readResultsMessage } from './results-messages.js';
 import { save } from './save.js';
 import type { Server } from './server.js';
 import { saveSharedPage } from './share.js';
-import { bringToFront, tabsOf } from './tabs.js';
+import { bringToFront, returnFocus, tabsOf } from './tabs.js';
 
 export const RESULTS_VIEW = 'arch.results';
 /** Maximum number of runs for comparisons. The oldest are dropped. */
@@ -95,6 +95,12 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
     this.#sendRun();
   }
 
+  /** Shows the run without its baseline. */
+  endComparison(): void {
+    this.#base = null;
+    this.#sendRun();
+  }
+
   /** Asks for a results file, and shows its runs. */
   async openFile(): Promise<void> {
     const chosen = await vscode.window.showOpenDialog({ filters: { 'Simulation results': ['json'] }, title: 'Open Simulation Results' });
@@ -153,6 +159,7 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
       case 'ready':
         if (shown) this.#sendRun();
         if (this.#progress) await this.#post(this.#progress);
+        if (this.#panel) await returnFocus(this.#panel);
         return;
       case 'again':
         if (shown) this.#runner?.repeat(shown);

@@ -42,10 +42,11 @@ export class Simulations implements vscode.Disposable {
         this.stop();
       },
       showComparison: (run, base) => {
-        panels.showComparison(run.uri, run.results, base);
+        panels.showComparison(run, base);
         this.#showPlayback(run);
       },
     });
+    panels.onComparisonEnded(results.endComparison.bind(results));
   }
 
   /** Gives the diagrams the run of the results panel, also one that a reloaded window has restored. A run from a file has no design. */

@@ -303,6 +303,7 @@ export type FromPanel =
   /** Let the user enter another name, and change it everywhere. */
   | { readonly type: 'rename'; readonly component: string }
   | { readonly type: 'undo' | 'redo' }
+  /** End the comparison with another run or with an earlier version. */
   | { readonly type: 'endComparison' }
   /** Send the details of a component, now and after each change. Null ends that. */
   | { readonly type: 'details'; readonly component: string | null }

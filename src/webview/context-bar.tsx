@@ -18,6 +18,9 @@ interface ContextBarProps extends FiltersProps {
   readonly requestsPerDot: number | null;
   /** Speed of the moving requests; null while they are hidden. */
   readonly trafficSpeed: Signal<number | null>;
+  /** Name of the run that the diagram is compared with; null without a comparison. */
+  readonly comparedRun: string | null;
+  readonly endComparison: () => void;
   /** Explanations that stay while the diagram is shown. They are here, because a notice would cover a part of it. */
   readonly explanations: readonly string[];
   /** Reports the height of the bar in pixels. It is 0 while the diagram shows everything. */
@@ -26,7 +29,8 @@ interface ContextBarProps extends FiltersProps {
 
 /** Row below the toolbar that names everything that restricts or changes the diagram, each with a button that ends it. */
 export function ContextBar(props: ContextBarProps): JSX.Element {
-  const { search, outline, views, view, setView, heat, requestsPerDot, trafficSpeed, explanations, onResize } = props;
+  const { search, outline, views, view, setView, heat, requestsPerDot, trafficSpeed, comparedRun, endComparison, explanations, onResize } =
+    props;
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const observer = new ResizeObserver(([entry]) => {
@@ -43,6 +47,7 @@ export function ContextBar(props: ContextBarProps): JSX.Element {
   return (
     <div ref={element} class="context">
       {outline.inside.value.length > 0 ? <Crumbs outline={outline} /> : null}
+      {comparedRun === null ? null : <Chip text={`Compared with ${comparedRun}`} action="End Comparison" end={endComparison} />}
       {view === null ? null : (
         <Chip text={views.find(({ name }) => name === view)?.title ?? view} action="Show Everything" end={setView.bind(null, null)} />
       )}

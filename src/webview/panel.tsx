@@ -99,6 +99,8 @@ function Panel(): JSX.Element {
           session.isRunOutdated.value = message.isOutdated;
           return;
         case 'differences':
+          // The picture of a change is replaced a moment later.
+          if (message.differences) shownReview.value = null;
           session.setComparison(message.differences && { ...message, differences: message.differences, runs: message.runs ?? null });
           return;
         case 'review':
@@ -171,6 +173,8 @@ function Panel(): JSX.Element {
         hidden={!shown}
       />
       {shown ? null : <Empty message={session.empty.value ?? ''} />}
+      {/* The details follow the diagram in the tab order. */}
+      {shown && editing.showsDetails.value ? <Details editing={editing} host={host} onClose={() => stage.current?.focus()} /> : null}
       {shown ? <Controls stage={stage} /> : null}
       {shown ? <Editors stage={stage} /> : null}
       {shown && session.laidOut.value ? (
@@ -188,7 +192,9 @@ function Panel(): JSX.Element {
         {search.step.value === null ? null : <Note kind="working">{describeStep(search.step.value)}</Note>}
         {session.working.value ? <Note kind="working">Drawing…</Note> : null}
       </div>
-      {shown && session.shownRun.value ? <Scrubber session={session} playback={session.shownRun.value} /> : null}
+      {shown && session.shownRun.value ? (
+        <Scrubber session={session} playback={session.shownRun.value} endComparison={endComparison} />
+      ) : null}
       {hoveredElement.value === null ? null : (
         <HoverCard hovered={hoveredElement.value} titleOf={titleOf} playback={session.shownRun.value} />
       )}
@@ -198,8 +204,11 @@ function Panel(): JSX.Element {
   );
 }
 
-/** Listens to the events of the whole page: undo keys, the focus and the size. */
+/** Listens to the events of the whole page: Escape, undo keys, the focus and the size. */
 function watchPage(stage: Stage): void {
+  document.addEventListener('keydown', ({ key }) => {
+    if (key === 'Escape' && (session.comparison.value ?? shownReview.value)) endComparison();
+  });
   document.addEventListener('keydown', (event) => {
     const command = historyCommand(event);
     const { target } = event;
@@ -249,7 +258,14 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
   };
   return (
     <div class="bars">
-      <Toolbar search={search} goTo={(component) => stage.current?.focusWhenDrawn(component)} zoom={zoom} press={press} openMenu={openMenu}>
+      <Toolbar
+        search={search}
+        goTo={(component) => stage.current?.focusWhenDrawn(component)}
+        leave={() => stage.current?.focus()}
+        zoom={zoom}
+        press={press}
+        openMenu={openMenu}
+      >
         <Filters {...filters} />
       </Toolbar>
       <ContextBar
@@ -257,17 +273,16 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
         outline={session.outline}
         requestsPerDot={requestsPerDot.value}
         trafficSpeed={trafficSpeed}
-        explanations={[
-          ...(session.comparison.value ? [`Compared with ${session.comparison.value.against}. Green is better, red is worse.`] : []),
-          ...(session.laidOut.value?.geometry.sharesLanes ? ['Select a card to see its calls.'] : []),
-        ]}
+        comparedRun={session.comparison.value?.against ?? null}
+        endComparison={endComparison}
+        explanations={session.laidOut.value?.geometry.sharesLanes ? ['Select a card to see its calls.'] : []}
         onResize={(height) => stage.current?.setContextHeight(height)}
       />
     </div>
   );
 }
 
-/** Editing controls above the diagram: palette, details and title field. */
+/** Editing controls above the diagram: palette, list of keys and title field. */
 function Editors({ stage }: { readonly stage: { readonly current: Stage | null } }): JSX.Element {
   const focusStage = (): void => {
     stage.current?.focus();
@@ -278,7 +293,6 @@ function Editors({ stage }: { readonly stage: { readonly current: Stage | null }
   return (
     <>
       {editing.palette.value === null ? null : <Palette editing={editing} onClose={focusStage} />}
-      {editing.showsDetails.value ? <Details editing={editing} host={host} onClose={focusStage} /> : null}
       {showsShortcuts.value ? (
         <Shortcuts
           onClose={() => {
@@ -334,6 +348,10 @@ function endedRunOf(comparison: Comparison | null, point: number | null): string
   return runs && point !== null && pointAt(runs[0], point * runs[1].step) === null ? against : null;
 }
 
+function endComparison(): void {
+  host.send({ type: 'endComparison' });
+}
+
 /** Copies the diagram to the clipboard. */
 function copy(): void {
   const laidOut = session.drawn.value;
@@ -373,7 +391,7 @@ function save(format: Format | 'png'): void {
 
 render(
   <>
-    <Review host={host} />
+    <Review onEnd={endComparison} />
     <Panel />
   </>,
   root,

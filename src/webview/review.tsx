@@ -1,7 +1,6 @@
 import { signal } from '@preact/signals';
 import type { ComponentChildren, JSX } from 'preact';
 import type { ShownReview } from '../server/protocol.js';
-import type { Host } from './host.js';
 
 /** Null while the diagram is compared with nothing. */
 export const shownReview = signal<ShownReview | null>(null);
@@ -17,12 +16,9 @@ const TONES = new Map([
 ]);
 
 /** The verdict on a change, above its diagram. The tables unfold below it. */
-export function Review({ host }: { readonly host: Host }): JSX.Element | null {
+export function Review({ onEnd }: { readonly onEnd: () => void }): JSX.Element | null {
   if (shownReview.value === null) return null;
   const { against, review } = shownReview.value;
-  const close = (): void => {
-    host.send({ type: 'endComparison' });
-  };
   const { outcome, verdict, consequence, tables } = review;
   return (
     <section class={`review ${outcome}`} aria-label={`Comparison with ${against}`}>
@@ -32,7 +28,7 @@ export function Review({ host }: { readonly host: Host }): JSX.Element | null {
           <strong>{withCode(`${verdict}.`)}</strong>
           <span class="against">{` Compared with ${against}.`}</span>
         </p>
-        <button type="button" onClick={close}>
+        <button type="button" onClick={onEnd}>
           End Comparison
         </button>
       </header>

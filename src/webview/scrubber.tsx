@@ -11,8 +11,14 @@ const PLAYBACK_TIME = 15_000;
 const FRAME_INTERVAL = 100;
 const SPEEDS = [1, 2, 4] as const;
 
+interface ScrubberProps {
+  readonly session: Session;
+  readonly playback: RunPlayback;
+  readonly endComparison: () => void;
+}
+
 /** Playback controls of a run: play button and a time slider with the faults. */
-export function Scrubber({ session, playback }: { readonly session: Session; readonly playback: RunPlayback }): JSX.Element {
+export function Scrubber({ session, playback, endComparison }: ScrubberProps): JSX.Element {
   const [playing, setPlaying] = useState(false);
   const [speed, setSpeed] = useState<(typeof SPEEDS)[number]>(1);
   const lastPoint = playback.points - 1;
@@ -71,12 +77,17 @@ export function Scrubber({ session, playback }: { readonly session: Session; rea
             session.point.value = Number(currentTarget.value);
           }}
           onPointerDown={() => (session.point.value ??= 0)}
-          onKeyDown={consumeKey}
+          onKeyDown={(event) => {
+            if (event.key !== 'Escape') consumeKey(event);
+          }}
         />
       </div>
       <div class="moment">
         {point === null ? (
-          <span class="unset">{session.comparison.value ? 'Whole runs' : 'Calculated metrics'}</span>
+          <>
+            <span class="unset">{session.comparison.value ? 'Whole runs' : 'Calculated metrics'}</span>
+            {session.comparison.value ? <Button icon="close" label="End Comparison" shortcut="Esc" onPress={endComparison} /> : null}
+          </>
         ) : (
           <>
             <span class="time">{time(point)}</span>

@@ -14,6 +14,7 @@ const SHORTCUTS: readonly (readonly [keys: string, action: string])[] = [
   ['U', 'Show the surrounding place'],
   ['G', 'Group or ungroup components'],
   ['I', 'Show details'],
+  ['Esc', 'End the comparison'],
   ['A', 'Add component'],
   ['L', 'Connect to'],
   ['R', 'Rename'],

@@ -131,6 +131,8 @@ export class Stage {
     element.addEventListener('keydown', (event) => {
       // Holding a key down deletes only one component.
       if (event.altKey || event.ctrlKey || event.metaKey || (event.repeat && DELETE_KEYS.has(event.key))) return;
+      // Escape cancels the connection and ends nothing else.
+      if (event.key === 'Escape' && editing.connectionSource.value !== null) event.stopPropagation();
       if (this.handleKey(event.key)) event.preventDefault();
     });
     effect(() => {

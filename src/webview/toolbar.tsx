@@ -9,6 +9,8 @@ interface ToolbarProps {
   readonly search: Search;
   /** Selects a component and scrolls it into view. */
   readonly goTo: (component: string) => void;
+  /** Moves the focus to the current card. */
+  readonly leave: () => void;
   readonly zoom: ReadonlySignal<number>;
   /** Runs the action of a key of the diagram. */
   readonly press: (key: string) => void;
@@ -18,10 +20,10 @@ interface ToolbarProps {
 }
 
 /** The bar above the diagram: search, filters and zoom. All other actions are in its menu. */
-export function Toolbar({ search, goTo, zoom, press, openMenu, children }: ToolbarProps): JSX.Element {
+export function Toolbar({ search, goTo, leave, zoom, press, openMenu, children }: ToolbarProps): JSX.Element {
   return (
     <div class="toolbar" role="toolbar" aria-label="Diagram">
-      <Find search={search} goTo={goTo} />
+      <Find search={search} goTo={goTo} leave={leave} />
       {children}
       <span class="space" />
       <Button icon="minus" label="Zoom Out" shortcut="-" onPress={press.bind(null, '-')} />
@@ -41,7 +43,7 @@ function Zoom({ zoom }: Pick<ToolbarProps, 'zoom'>): JSX.Element {
   );
 }
 
-function Find({ search, goTo }: Pick<ToolbarProps, 'search' | 'goTo'>): JSX.Element {
+function Find({ search, goTo, leave }: Pick<ToolbarProps, 'search' | 'goTo' | 'leave'>): JSX.Element {
   useEffect(() => {
     // The slash key moves the focus to the search field from anywhere.
     const focusSearch = (event: KeyboardEvent): void => {
@@ -70,7 +72,10 @@ function Find({ search, goTo }: Pick<ToolbarProps, 'search' | 'goTo'>): JSX.Elem
         }}
         onKeyDown={(event) => {
           consumeKey(event);
-          if (event.key === 'Escape') query.value = '';
+          if (event.key === 'Escape') {
+            query.value = '';
+            leave();
+          }
           if (event.key !== 'Enter') return;
           const next = search.next(event.shiftKey ? -1 : 1);
           if (next !== null) goTo(next);

@@ -1,6 +1,6 @@
-import type { Results, Unit } from '../../modelling/metrics/results.js';
+import type { Metrics, MetricValue, Results } from '../../modelling/metrics/results.js';
 import { metricText } from '../drawing/badges.js';
-import { FAILING_ERRORS, hasMetrics, kindWords, type DiagramGraph, type DiagramNode } from './graph.js';
+import { FAILING_ERRORS, hasMetrics, kindWords, OVERLOADED, type DiagramGraph, type DiagramNode } from './graph.js';
 import { flowsBySource, NOT_MEASURED, type RunPlayback } from './run-playback.js';
 
 /** The largest change of a component between two runs. */
@@ -9,9 +9,14 @@ export interface Difference {
   /** Metric with the largest change, such as `p99`. Its change is in `text`, such as `+12ms`. */
   readonly title: string;
   readonly text: string;
-  /** From -1 (much better) over 0 (unchanged) to 1 (much worse). */
+  /** From -1 (much better) over 0 (neither) to 1 (much worse). */
   readonly change: number;
 }
+
+type Change = Omit<Difference, 'component'>;
+
+const NEW: Change = { title: '', text: 'new', change: 0 };
+const NOT_COMPARED: Change = { title: '', text: 'not compared', change: 0 };
 
 /**
  * Compared metrics; lower is better for all of them. A change counts from `minimum` (half a percentage point of utilisation, one failure in
@@ -28,26 +33,36 @@ const COMPARED = [
  * percentile, then utilisation. A difference is significant when the confidence intervals do not overlap. Unchanged components are omitted.
  */
 export function differencesOf(before: Results, after: Results): readonly Difference[] {
-  const differences: Difference[] = [];
-  for (const [component, { metrics }] of Object.entries(after.components)) {
+  return Object.entries(after.components).flatMap(([component, { metrics }]) => {
     const old = before.components[component]?.metrics;
-    if (!old) continue;
-    for (const { metric, title: label, minimum, relative } of COMPARED) {
-      const a = old[metric];
-      const b = metrics[metric];
-      if (a?.value == null || b?.value == null || !Number.isFinite(a.value) || !Number.isFinite(b.value)) continue;
-      const difference = b.value - a.value;
-      if (Math.abs(difference) <= Math.max(minimum, relative * Math.abs(a.value)) || overlaps(a.ci, b.ci)) continue;
-      const size =
-        metric === 'p99'
-          ? Math.min(1, Math.abs(Math.log2(Math.max(b.value, 1e-9) / Math.max(a.value, 1e-9))) / 2)
-          : Math.min(1, Math.abs(difference) * 4);
-      const text = `${difference > 0 ? '+' : '−'}${metricText({ ...b, value: Math.abs(difference) })}`;
-      differences.push({ component, title: label, text, change: Math.sign(difference) * Math.max(0.15, size) });
-      break;
-    }
+    const change = old ? changeBetween(old, metrics) : NEW;
+    return change ? { component, ...change } : [];
+  });
+}
+
+/** Null when the metrics are the same. */
+function changeBetween(old: Metrics, current: Metrics): Change | null {
+  let isCompared = false;
+  for (const { metric, title, minimum, relative } of COMPARED) {
+    const [a, b] = [old[metric], current[metric]];
+    if (a?.value == null || b?.value == null || !Number.isFinite(a.value) || !Number.isFinite(b.value)) continue;
+    isCompared = true;
+    const difference = b.value - a.value;
+    if (Math.abs(difference) <= Math.max(minimum, relative * Math.abs(a.value)) || overlaps(a.ci, b.ci)) continue;
+    if (metric === 'utilisation') return utilisationChange(a.value, b.value, 4);
+    const size = metric === 'p99' ? Math.abs(Math.log2(Math.max(b.value, 1e-9) / Math.max(a.value, 1e-9))) / 2 : Math.abs(difference) * 4;
+    return changeOf(title, difference, b, size);
   }
-  return differences;
+  return isCompared ? null : NOT_COMPARED;
+}
+
+/**
+ * Utilisation is better or worse only where one run is overloaded. Below that, it also rises when more requests succeed, and the errors and
+ * the latency show any harm.
+ */
+function utilisationChange(before: number, after: number, weight: number): Change {
+  const change = changeOf('utilisation', after - before, { unit: 'ratio' }, Math.abs(after - before) * weight);
+  return Math.max(before, after) >= OVERLOADED ? change : { ...change, change: 0 };
 }
 
 function overlaps(a: readonly [number, number] | null, b: readonly [number, number] | null): boolean {
@@ -63,7 +78,7 @@ const AT_POINT = { machines: 1, utilisation: 0.1, queue: 5, latencyFactor: 2, st
  */
 export function differencesAt(graph: DiagramGraph, [before, after]: readonly [RunPlayback, RunPlayback], point: number): Difference[] {
   const earlier = pointAt(before, point * after.step);
-  if (earlier === null) return [];
+  if (earlier === null) return graph.nodes.map(({ id }) => ({ component: id, ...NOT_COMPARED }));
   const sources = flowsBySource(graph);
   const [old, current] = [before, after].map(({ components }) => new Map(components.map((each) => [each.id, each])));
   const ofFlow = (name: string): Change[] => {
@@ -75,25 +90,26 @@ export function differencesAt(graph: DiagramGraph, [before, after]: readonly [Ru
     const [successesA, successesB] = [(a.throughput?.[earlier] ?? 0) * before.step, (b.throughput?.[point] ?? 0) * after.step];
     const noise = AT_POINT.standardErrors * Math.sqrt(variance(errorsA, successesA) + variance(errorsB, successesB));
     const errors = errorsB - errorsA;
-    if (Math.abs(errors) >= Math.max(FAILING_ERRORS, noise)) return [changeOf('errors', errors, 'ratio', Math.abs(errors) * 4)];
+    if (Math.abs(errors) >= Math.max(FAILING_ERRORS, noise)) return [changeOf('errors', errors, { unit: 'ratio' }, Math.abs(errors) * 4)];
     const [latencyA, latencyB] = [a.p99?.[earlier] ?? 0, b.p99?.[point] ?? 0];
     const factor = latencyA > 0 && latencyB > 0 ? Math.max(latencyA / latencyB, latencyB / latencyA) : 1;
-    return factor >= AT_POINT.latencyFactor ? [changeOf('p99', latencyB - latencyA, 's', Math.log2(factor) / 4)] : [];
+    return factor >= AT_POINT.latencyFactor ? [changeOf('p99', latencyB - latencyA, { unit: 's' }, Math.log2(factor) / 4)] : [];
   };
   const ofComponent = (node: DiagramNode): Change[] => {
     const [a, b] = [old?.get(node.id), current?.get(node.id)];
+    if (b && !a) return [NEW];
     const down = (b?.down?.[point] ?? 0) - (a?.down?.[earlier] ?? 0);
     // Random failures make the counts of two runs differ by fractions.
     if (Math.abs(down) >= AT_POINT.machines) {
       const text = `${Math.round(Math.abs(down))} ${down > 0 ? 'more' : 'fewer'} down`;
-      return [{ ...changeOf('', down, '1', Math.abs(down) / (node.machines ?? 1)), text }];
+      return [{ ...changeOf('', down, { unit: '1' }, Math.abs(down) / (node.machines ?? 1)), text }];
     }
     if (!a || !b) return [];
     const [queueA, queueB] = [a.queue[earlier] ?? 0, b.queue[point] ?? 0];
     if (Math.abs(queueB - queueA) >= Math.max(AT_POINT.queue, Math.min(queueA, queueB)))
-      return [changeOf('queue', Math.round(queueB - queueA), '1', 0.5)];
-    const utilisation = (b.utilisation[point] ?? 0) - (a.utilisation[earlier] ?? 0);
-    return Math.abs(utilisation) >= AT_POINT.utilisation ? [changeOf('utilisation', utilisation, 'ratio', Math.abs(utilisation) * 2)] : [];
+      return [changeOf('queue', Math.round(queueB - queueA), { unit: '1' }, 0.5)];
+    const [loadA, loadB] = [a.utilisation[earlier] ?? 0, b.utilisation[point] ?? 0];
+    return Math.abs(loadB - loadA) >= AT_POINT.utilisation ? [utilisationChange(loadA, loadB, 2)] : [];
   };
   return graph.nodes.flatMap((node) => {
     const changes = [...(sources.get(node.id) ?? []).flatMap(ofFlow), ...ofComponent(node)];
@@ -108,10 +124,8 @@ export function pointAt({ step, points }: RunPlayback, seconds: number): number 
   return point < points ? point : null;
 }
 
-type Change = Omit<Difference, 'component'>;
-
-function changeOf(title: string, difference: number, unit: Unit, size: number): Change {
-  const text = `${difference > 0 ? '+' : '−'}${metricText({ value: Math.abs(difference), unit })}`;
+function changeOf(title: string, difference: number, format: Pick<MetricValue, 'unit'> & Partial<MetricValue>, size: number): Change {
+  const text = `${difference > 0 ? '+' : '−'}${metricText({ ...format, value: Math.abs(difference) })}`;
   return { title, text, change: Math.sign(difference) * Math.min(1, Math.max(0.15, size)) };
 }
 
@@ -123,7 +137,7 @@ export function withDifferences(graph: DiagramGraph, differences: readonly Diffe
   const byId = new Map(differences.map((each) => [each.component, each]));
   const nodes = graph.nodes.map((node): DiagramNode => {
     const difference = byId.get(node.id);
-    const level = !difference ? 'plain' : difference.change > 0 ? 'bad' : 'good';
+    const level = !difference || difference.change === 0 ? 'plain' : difference.change > 0 ? 'bad' : 'good';
     const change = difference ? `${difference.title} ${difference.text}`.trim() : 'the same in both runs';
     return {
       ...node,

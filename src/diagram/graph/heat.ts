@@ -25,10 +25,13 @@ export function withHeat(graph: DiagramGraph, heat: Heat): DiagramGraph {
     // A card without a bar stays without one: a new bar would change the layout.
     if (node.heat === null) return node;
     const value = node.measured[heat];
+    // The 99th percentile moves to the bar, so that the card has it once.
+    const p99 = heat === 'latency' ? node.badges.find(({ title }) => title === 'p99') : undefined;
     return {
       ...node,
+      badges: node.badges.filter((badge) => badge !== p99),
       heat: value === null || maximum <= 0 ? 0 : Math.min(1, Math.max(0, value / maximum)),
-      heatText: value === null ? '–' : metricLabel(value, heat),
+      heatText: p99?.text ?? (value === null ? '–' : metricLabel(value, heat)),
     };
   });
   return { ...graph, nodes, heat };

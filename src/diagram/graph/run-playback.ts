@@ -81,7 +81,7 @@ const WAITING = 0.5;
 export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: number): DiagramGraph {
   const timelines = new Map(playback.components.map((each) => [each.id, each]));
   const active = activeFaults(playback, point);
-  const errors = new Map(playback.flows.map((flow) => [flow.name, flow.errors[point] ?? 0]));
+  const errors = new Map(playback.flows.map((flow) => [flow.name, flow.errors[point]]));
   const worstOf = (flows: readonly string[]): number => Math.max(0, ...flows.map((flow) => errors.get(flow) ?? 0));
   const sources = flowsBySource(graph);
   const nodes = graph.nodes.map((node): DiagramNode => {
@@ -91,7 +91,7 @@ export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: numbe
     const name = [node.title ?? node.name, kindWords(node.kind)];
     if (!timeline) {
       const blank: DiagramNode = { ...withoutMetrics(node), problem, description: [...name, ...faults].join(', ') };
-      const flows = sources.get(node.id)?.filter((flow) => errors.has(flow)) ?? [];
+      const flows = sources.get(node.id)?.filter((flow) => errors.get(flow) != null) ?? [];
       return flows.length > 0 ? withErrors(blank, worstOf(flows), flows.length) : blank;
     }
     const utilisation = timeline.utilisation[point] ?? null;
@@ -141,14 +141,14 @@ function withoutMetrics(node: DiagramNode): DiagramNode {
 /** Shows the error ratio of the worst of the flows that start at a node. */
 function withErrors(node: DiagramNode, errors: number, flows: number): DiagramNode {
   const isFailing = errors >= FAILING_ERRORS;
-  const title = flows > 1 ? 'errors up to' : 'errors';
-  const text = metricText({ value: errors, unit: 'ratio' });
+  const ratio = metricText({ value: errors, unit: 'ratio' });
+  const [title, text] = errors === 0 ? ['', 'no errors'] : [flows > 1 ? 'errors up to' : 'errors', ratio];
   return {
     ...node,
     badges: node.badges.map(() => ({ title, text, level: isFailing ? 'bad' : 'plain' })),
     measured: { ...NOT_MEASURED, errors },
     problem: isFailing ? 'error' : node.problem,
-    description: `${node.description}, ${title} ${text}`,
+    description: `${node.description}, ${`${title} ${text}`.trim()}`,
   };
 }
 

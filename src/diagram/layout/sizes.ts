@@ -10,6 +10,8 @@ export const CARD = {
   gap: 8,
   narrowest: 144,
   widestText: 176,
+  /** Room for a title of about 36 letters. */
+  widestTitle: 320,
   header: 48,
   metrics: 16,
   heat: 6,
@@ -36,7 +38,7 @@ export interface Size {
 }
 
 export function headingOf(node: DiagramNode): string {
-  return fitted(node.title ?? node.name, CARD.widestText, FONT.title, 'bold') || node.kind;
+  return fitted(node.title ?? node.name, CARD.widestTitle, FONT.title, 'bold') || node.kind;
 }
 
 /** Line below the heading: "api · app server ×20". The name is left out when the title repeats it. The kind gives way to the name. */
