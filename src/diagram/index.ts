@@ -5,6 +5,7 @@ export { placesToCollapse, innermostPlaces, pathTo, contentsOf } from './graph/f
 export { graphOf, type GraphOptions } from './graph/graph-of.js';
 export { isGroup, withGroups, type Grouping } from './graph/groups.js';
 export { withHeat } from './graph/heat.js';
+export { objectivesOf, type Objective } from './graph/objectives.js';
 export { HEATS, kindWords, ROUTINGS, type Heat, type Routing } from './graph/graph.js';
 export type { Badge, DiagramEdge, DiagramGraph, DiagramNode, FlowCall, Level, Direction } from './graph/graph.js';
 export { around, centre, overlap } from './layout/geometry.js';

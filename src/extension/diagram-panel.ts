@@ -11,8 +11,10 @@ import {
   LOCATE,
   PALETTE,
   SOURCE,
+  type ErrorLine,
   type FromPanel,
   type ShownReview,
+  type TextError,
   type ToPanel,
 } from '../server/protocol.js';
 import type { NamedBase } from './compare.js';
@@ -21,6 +23,7 @@ import { watchDesign } from './design-watch.js';
 import { fileName, toRange } from './documents.js';
 import { diagramPage } from './page.js';
 import { readMessage } from './panel-messages.js';
+import { showLine } from './panel-support.js';
 import { savePicture } from './picture.js';
 import { NO_COMPARISON, type ComparisonMessage } from './run-comparison.js';
 import type { Server } from './server.js';
@@ -55,6 +58,11 @@ export function diagramTitle(uri: vscode.Uri, isLocked: boolean): string {
   return `${isLocked ? LOCKED : 'Diagram'} ${fileName(uri)}`;
 }
 
+function errorLine({ message, place }: TextError, drawn: string): ErrorLine {
+  const imported = place.uri === drawn ? null : fileName(vscode.Uri.parse(place.uri));
+  return { message, file: place.uri, line: place.range.start.line + 1, imported };
+}
+
 /** The latest run of a document, and the hash of the design that it simulated. */
 export interface LatestRun {
   readonly playback: RunPlayback | null;
@@ -67,8 +75,7 @@ export interface DiagramServices {
   readonly extension: vscode.Uri;
   readonly server: Server;
   readonly output: vscode.LogOutputChannel;
-  /** Called when the user ends the comparison of two runs. */
-  readonly endRunComparison: () => void;
+  readonly endRunComparison: (cause: 'user' | 'edit') => void;
 }
 
 /** Diagram panel of one document. It requests the graph from the server after each change; the page lays it out and draws it. */
@@ -270,11 +277,14 @@ export class DiagramPanel {
         await vscode.commands.executeCommand('arch.runSimulation', this.uri);
         return;
       case 'endComparison':
-        if (this.#comparison.differences) this.services.endRunComparison();
+        if (this.#comparison.differences) this.services.endRunComparison('user');
         else this.compareWith(null);
         return;
       case 'reveal':
         await this.showSource(request.component, true);
+        return;
+      case 'line':
+        await showLine(request.file, request.line);
         return;
       case 'edit':
         await this.#enqueueEdit(() => editDesign(this.uri, request.change, this.services.server));
@@ -368,15 +378,21 @@ export class DiagramPanel {
     await this.#sendDetails();
     // The user can select another view before the response arrives.
     const requestedView = this.#view;
-    const { graph, stale, hash, views } = await this.services.server.request(DIAGRAM, { uri, view: requestedView });
+    const result = await this.services.server.request(DIAGRAM, { uri, view: requestedView });
+    const { graph, hash, views, errors, objectives } = result;
+    await this.#post({ type: 'status', errors: errors.map((each) => errorLine(each, uri)), objectives });
+    if (result.partial && this.#comparison.differences) this.services.endRunComparison('edit');
     if (!graph) {
       this.#lastDrawing = null;
-      await this.#post({ type: 'empty', message: `${fileName(this.uri)} has no components to draw yet.` });
+      const reason = errors.length > 0 ? 'cannot be drawn' : 'has no components to draw yet';
+      await this.#post({ type: 'empty', message: `${fileName(this.uri)} ${reason}.` });
       return;
     }
     // A view that no longer exists shows the whole architecture.
     const view = views.some(({ name }) => name === requestedView) ? requestedView : null;
     const change = await this.#change(view);
+    // A comparison uses the last design without errors.
+    const stale = result.stale || (change !== null && result.partial);
     const drawing = JSON.stringify([change?.hash ?? hash, change?.shown, stale, views, view]);
     if (this.#lastDrawing === drawing) return;
     this.#lastDrawing = drawing;

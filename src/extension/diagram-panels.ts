@@ -26,12 +26,16 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
   readonly #subscriptions: vscode.Disposable[];
 
   constructor(extension: vscode.Uri, server: Server, output: vscode.LogOutputChannel) {
-    this.#services = { extension, server, output, endRunComparison: this.#comparisonEnded.fire.bind(this.#comparisonEnded) };
+    const endRunComparison: DiagramServices['endRunComparison'] = (cause) => {
+      this.#comparison.end();
+      // After an edit the results keep their baseline for the next run.
+      if (cause === 'user') this.#comparisonEnded.fire();
+    };
+    this.#services = { extension, server, output, endRunComparison };
     this.#comparison = new RunComparison(watchDesign.bind(null, server, output), (uri, message) => {
       for (const panel of this.#panelsOf(uri)) panel.showComparison(message);
     });
     this.#subscriptions = [
-      this.#comparisonEnded,
       server.onChanged(({ uri }) => {
         for (const panel of this.#panelsOf(uri)) panel.refresh();
       }),
@@ -133,6 +137,7 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
   dispose(): void {
     // The panels stay open, because a reloaded window restores them.
     for (const each of this.#subscriptions) each.dispose();
+    this.#comparisonEnded.dispose();
   }
 
   #add(panel: vscode.WebviewPanel, uri: vscode.Uri): void {

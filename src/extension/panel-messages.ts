@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { ROUTINGS } from '../diagram/graph/graph.js';
 import type { FromPanel } from '../server/protocol.js';
+import { LineMessage } from './results-messages.js';
 
 /** Maximum length of a saved picture, as text or base64 (PNG). */
 const MAX_PICTURE_LENGTH = 64 * 1024 * 1024;
@@ -19,6 +20,7 @@ const Change = v.variant('edit', [
 const Message = v.variant('type', [
   v.strictObject({ type: v.literal('ready') }),
   v.strictObject({ type: v.literal('reveal'), component: Id }),
+  LineMessage,
   v.strictObject({ type: v.literal('view'), view: v.nullable(Id) }),
   v.strictObject({ type: v.literal('edges'), edges: v.picklist(ROUTINGS) }),
   v.strictObject({ type: v.literal('simulate') }),

@@ -5,6 +5,7 @@
 import type { RunPlayback } from '../diagram/graph/run-playback.js';
 import type { Difference } from '../diagram/graph/comparison.js';
 import type { DiagramGraph, Routing } from '../diagram/graph/graph.js';
+import type { Objective } from '../diagram/graph/objectives.js';
 import type { Format } from '../diagram/notation/formats.js';
 import type { FlowProgress } from '../modelling/metrics/results.js';
 import type { DesignEdit, Range } from '../model/index.js';
@@ -38,6 +39,8 @@ export interface DiagramResult {
   readonly partial: boolean;
   /** The errors in the current text and in its imports, by file and position. */
   readonly errors: readonly TextError[];
+  /** The objectives of the drawn design. */
+  readonly objectives: readonly Objective[];
   /** Hash of the graph. */
   readonly hash: string;
   /** Views of the document. */
@@ -251,6 +254,15 @@ export type ExportResult = ({ readonly ok: true } & Exported) | { readonly ok: f
 export const LIBRARY_TEXT = 'arch/libraryText';
 export const LIBRARY_SCHEME = 'arch-library';
 
+export interface ErrorLine {
+  readonly message: string;
+  readonly file: string;
+  /** From 1. */
+  readonly line: number;
+  /** The name of the file when it is an imported one; otherwise null. */
+  readonly imported: string | null;
+}
+
 /** From the extension to the diagram panel. */
 export type ToPanel =
   | {
@@ -276,6 +288,8 @@ export type ToPanel =
       readonly differences: readonly Difference[] | null;
       readonly runs?: readonly [RunPlayback, RunPlayback];
     }
+  /** The errors in the text, and the objectives of the drawn design. */
+  | { readonly type: 'status'; readonly errors: readonly ErrorLine[]; readonly objectives: readonly Objective[] }
   /** Line style of connections. */
   | { readonly type: 'edges'; readonly edges: Routing }
   | { readonly type: 'empty'; readonly message: string }
@@ -292,6 +306,8 @@ export type FromPanel =
   | { readonly type: 'ready' }
   /** Put the cursor on the component. */
   | { readonly type: 'reveal'; readonly component: string }
+  /** Put the cursor on a line, counted from 1. */
+  | { readonly type: 'line'; readonly file: string; readonly line: number }
   /** Draw a view, or the whole design for null. */
   | { readonly type: 'view'; readonly view: string | null }
   /** Change the line style of connections, also for later diagrams. */

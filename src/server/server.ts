@@ -4,7 +4,7 @@ import { hostLanguage, type Files, type LanguageHost } from '../../language/serv
 import { createLanguageServices } from '../../language/services/module.js';
 import { diagnosticOf } from '../../language/validation/validator.js';
 import { RULES } from '../checks/index.js';
-import { graphOf } from '../diagram/index.js';
+import { graphOf, objectivesOf } from '../diagram/index.js';
 import { EXPORT_TARGETS, exportArchitecture, isExportTarget } from '../export/index.js';
 import type { Rule } from '../modelling/rule.js';
 import { addressOf } from '../modelling/rule-sources.js';
@@ -122,13 +122,14 @@ function addDesignRequests(
       await language.waitUntilBuilt(uri, token);
       const design = designs.shown(uri);
       const errors = designs.errors(uri).map(({ message, source }) => ({ message, place: placeOf(source) }));
-      if (!design) return { graph: null, stale: false, partial: false, errors, hash: '', views: [] };
+      if (!design) return { graph: null, stale: false, partial: false, errors, objectives: [], hash: '', views: [] };
       const { stale, partial } = design;
       const analysis = (await analyses.compute(design.architecture)) ?? { results: null, findings: [] };
       const { apply } = await severitySettings.policyFor(uri);
       // The findings of a partial design would follow from its errors.
       const graph = graphOf(design.architecture, { ...analysis, findings: partial ? [] : apply(analysis.findings), view });
-      return { graph, stale, partial, errors, hash: contentHash(graph), views: design.architecture.views.map(titled) };
+      const objectives = objectivesOf(design.architecture, analysis.results);
+      return { graph, stale, partial, errors, objectives, hash: contentHash(graph), views: design.architecture.views.map(titled) };
     },
   );
 

@@ -1,5 +1,5 @@
 import type { Signal } from '@preact/signals';
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { kindWords } from '../diagram/index.js';
 import { formatQuantity } from '../model/index.js';
@@ -25,6 +25,8 @@ interface ContextBarProps extends FiltersProps {
   readonly explanations: readonly string[];
   /** Reports the height of the bar in pixels. It is 0 while the diagram shows everything. */
   readonly onResize: (height: number) => void;
+  /** The start of the bar. */
+  readonly children: ComponentChildren;
 }
 
 /** Row below the toolbar that names everything that restricts or changes the diagram, each with a button that ends it. */
@@ -46,6 +48,7 @@ export function ContextBar(props: ContextBarProps): JSX.Element {
   const speed = trafficSpeed.value;
   return (
     <div ref={element} class="context">
+      {props.children}
       {outline.inside.value.length > 0 ? <Crumbs outline={outline} /> : null}
       {comparedRun === null ? null : <Chip text={`Compared with ${comparedRun}`} action="End Comparison" end={endComparison} />}
       {view === null ? null : (

@@ -23,7 +23,7 @@ const Node = v.object({
   badges: v.array(v.object({ text: Text, title: Text, level: Level })),
   heat: v.nullable(v.number()),
   measured: v.object({ utilisation: NullableNumber, latency: NullableNumber, errors: NullableNumber, cost: NullableNumber }),
-  problem: v.nullable(v.picklist(['error', 'warning'])),
+  problem: v.nullable(v.picklist(['error', 'objective', 'warning'])),
   tags: v.exactOptional(v.array(Text)),
   description: Text,
 });
@@ -86,6 +86,15 @@ const Review = v.object({
   ),
 });
 
+const Objective = v.object({
+  text: Text,
+  verdict: v.picklist(['holds', 'fails', 'unknown']),
+  flow: v.nullable(Text),
+  component: v.nullable(Text),
+  file: Text,
+  line: v.number(),
+});
+
 const Message = v.variant('type', [
   v.object({
     type: v.literal('diagram'),
@@ -105,6 +114,11 @@ const Message = v.variant('type', [
     runs: v.exactOptional(v.tuple([Course, Course])),
   }),
   v.object({ type: v.literal('review'), shown: v.nullable(v.object({ against: Text, review: Review })) }),
+  v.object({
+    type: v.literal('status'),
+    errors: v.array(v.object({ message: Text, file: Text, line: v.number(), imported: v.nullable(Text) })),
+    objectives: v.array(Objective),
+  }),
   v.object({ type: v.literal('edges'), edges: v.picklist(ROUTINGS) }),
   v.object({ type: v.literal('empty'), message: Text }),
   v.object({ type: v.literal('select'), component: v.nullable(Text) }),

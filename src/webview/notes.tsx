@@ -1,7 +1,7 @@
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 
 /** A message in the corner of the diagram. Warnings have a sign. */
-export function Note({ kind, children }: { readonly kind: string; readonly children: string }): JSX.Element {
+export function Note({ kind, children }: { readonly kind: string; readonly children: ComponentChildren }): JSX.Element {
   return (
     <div class={`note ${kind}`}>
       {kind === 'working' || kind === 'hint' ? null : (
@@ -22,7 +22,7 @@ export function Note({ kind, children }: { readonly kind: string; readonly child
 }
 
 /** The reason why the panel has no diagram. */
-export function Empty({ message }: { readonly message: string }): JSX.Element {
+export function Empty({ message, children }: { readonly message: string; readonly children: ComponentChildren }): JSX.Element {
   return (
     <div class="empty">
       <svg viewBox="0 0 24 24" width="48" height="48" aria-hidden="true">
@@ -34,6 +34,7 @@ export function Empty({ message }: { readonly message: string }): JSX.Element {
         </g>
       </svg>
       <p>{message}</p>
+      {children}
     </div>
   );
 }

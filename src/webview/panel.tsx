@@ -2,8 +2,8 @@ import { computed, effect, signal, useSignalEffect } from '@preact/signals';
 import { render, type JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import './panel.css';
-import { isLaidOut, pointAt, type Box, type Format } from '../diagram/index.js';
-import type { Titled, ToPanel } from '../server/protocol.js';
+import { isLaidOut, pointAt, type Box, type Format, type Objective } from '../diagram/index.js';
+import type { ErrorLine, Titled, ToPanel } from '../server/protocol.js';
 import { ContextBar } from './context-bar.js';
 import { Details } from './details.js';
 import { Editing } from './editing.js';
@@ -25,6 +25,7 @@ import { Search, type Step } from './search.js';
 import { Session, type Comparison } from './session.js';
 import { Shortcuts } from './shortcuts.js';
 import { Stage } from './stage.js';
+import { ErrorLink, errorsText, Objectives, objectivesText } from './status.js';
 import { TitleInput } from './title-input.js';
 import { Toolbar } from './toolbar.js';
 
@@ -52,7 +53,13 @@ const errorMessage = signal<string | null>(null);
 const showsShortcuts = signal(false);
 /** Milliseconds after the last change of the panel's size before the direction of the diagram is checked. */
 const RESIZE_DELAY = 250;
-const STALE = 'The file has errors. This is the last valid diagram.';
+const errors = signal<readonly ErrorLine[]>([]);
+const objectives = signal<readonly Objective[]>([]);
+/** What the errors of the text mean for the diagram; null without errors. */
+const errorEffect = computed(() => {
+  if (session.stale.value) return 'This is the last valid diagram.';
+  return errors.value.length > 0 ? 'This is the valid part.' : null;
+});
 const title = computed(() => {
   const written = session.laidOut.value?.graph.title ?? '';
   return written === '' ? 'Architecture' : written;
@@ -105,6 +112,10 @@ function Panel(): JSX.Element {
           return;
         case 'review':
           shownReview.value = message.shown;
+          return;
+        case 'status':
+          errors.value = message.errors;
+          objectives.value = message.objectives;
           return;
         case 'edges':
           session.edges.value = message.edges;
@@ -160,6 +171,7 @@ function Panel(): JSX.Element {
   }, []);
 
   const endedRun = endedRunOf(session.comparison.value, session.point.value);
+  const errorLink = <ErrorLink errors={errors.value} goTo={showLine} />;
   const shown = session.laidOut.value !== null && session.empty.value === null;
   return (
     <main class={editing.showsDetails.value ? 'detailed' : ''}>
@@ -172,7 +184,7 @@ function Panel(): JSX.Element {
         aria-label={`${title.value}. Arrow keys follow connections, Enter goes to the source, the question mark lists all keys.`}
         hidden={!shown}
       />
-      {shown ? null : <Empty message={session.empty.value ?? ''} />}
+      {shown ? null : <Empty message={session.empty.value ?? ''}>{errorLink}</Empty>}
       {/* The details follow the diagram in the tab order. */}
       {shown && editing.showsDetails.value ? <Details editing={editing} host={host} onClose={() => stage.current?.focus()} /> : null}
       {shown ? <Controls stage={stage} /> : null}
@@ -181,7 +193,12 @@ function Panel(): JSX.Element {
         <Minimap laidOut={session.laidOut.value} part={visiblePart} lookAt={(point) => stage.current?.lookAt(point)} />
       ) : null}
       <div class="notices">
-        {session.stale.value ? <Note kind="stale">{STALE}</Note> : null}
+        {shown && errorEffect.value !== null ? (
+          <Note kind="stale">
+            {errorLink}
+            {errorEffect.value}
+          </Note>
+        ) : null}
         {session.notice.value === null ? null : <Note kind="notice">{session.notice.value}</Note>}
         {errorMessage.value === null ? null : <Note kind="notice">{errorMessage.value}</Note>}
         {editing.connectionSource.value === null ? null : (
@@ -238,6 +255,13 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
   const setView = (view: string | null): void => {
     host.send({ type: 'view', view });
   };
+  // A run and a change have verdicts of their own.
+  const showsCalculated = session.point.value === null && !session.comparison.value && !shownReview.value;
+  const showObjective = (objective: Objective): void => {
+    search.flow.value = objective.flow;
+    if (objective.component !== null) stage.current?.bringIntoView(objective.component);
+    showLine(objective);
+  };
   const filters = { search, views: views.value.all, view: views.value.shown, heat: session.heat, setView };
   const openMenu = (button: HTMLElement): void => {
     const sections = moreMenu({
@@ -277,7 +301,9 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
         endComparison={endComparison}
         explanations={session.laidOut.value?.geometry.sharesLanes ? ['Select a card to see its calls.'] : []}
         onResize={(height) => stage.current?.setContextHeight(height)}
-      />
+      >
+        {showsCalculated ? <Objectives objectives={objectives.value} goTo={showObjective} /> : null}
+      </ContextBar>
     </div>
   );
 }
@@ -317,8 +343,12 @@ function Announcer(): JSX.Element {
     const drawn = `${title.value}: ${nodes.length} components, ${edges.length} connections${problems > 0 ? `, ${problems} with problems` : ''}`;
     const result = editing.lastResult.value;
     const step = search.step.value;
-    const warnings = [session.stale.value ? STALE : null, session.notice.value].filter((each) => each !== null);
-    const state = session.empty.value ?? (warnings.length > 0 ? warnings.join(' ') : step ? describeStep(step) : drawn);
+    const counted = errorsText(errors.value);
+    const warnings = [counted && `${counted}.`, session.empty.value ?? errorEffect.value, session.notice.value].filter(
+      (each) => each !== null,
+    );
+    const summary = [drawn, objectivesText(objectives.value)].filter((each) => each !== null).join('. ');
+    const state = warnings.length > 0 ? warnings.join(' ') : step ? describeStep(step) : summary;
     clearTimeout(timer.current);
     timer.current = setTimeout(() => {
       // The result of an edit is announced once; later changes are announced without it.
@@ -346,6 +376,10 @@ function describeStep({ at, edge, label }: Step): string {
 function endedRunOf(comparison: Comparison | null, point: number | null): string | null {
   const { runs, against = null } = comparison ?? {};
   return runs && point !== null && pointAt(runs[0], point * runs[1].step) === null ? against : null;
+}
+
+function showLine({ file, line }: ErrorLine | Objective): void {
+  host.send({ type: 'line', file, line });
 }
 
 function endComparison(): void {

@@ -263,6 +263,9 @@ describe('while the source changes', () => {
     // Only the properties of the source have a field at first.
     await page.getByRole('textbox', { name: 'replicas' }).waitFor();
     expect(await timeout.count()).toBe(0);
+    // The details follow the card in the tab order.
+    await page.keyboard.press('Tab');
+    expect(await page.locator('.details :focus').count()).toBe(1);
     await page.getByRole('combobox', { name: 'Add Property' }).selectOption('timeout');
     expect(await timeout.evaluate((field) => field === document.activeElement)).toBe(true);
     await page.getByRole('textbox', { name: 'replicas' }).fill('24');

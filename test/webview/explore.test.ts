@@ -27,6 +27,8 @@ describe('navigation', () => {
     expect(await dimmed(page)).toBeGreaterThan(3);
     await page.keyboard.press('Escape');
     expect(await dimmed(page)).toBe(0);
+    expect(await page.locator('.node[aria-current]:focus').count()).toBe(1);
+    await page.keyboard.press('/');
     // Keys typed into the search field do not trigger commands of the diagram.
     await page.keyboard.type('zzz');
     expect(await status.textContent()).toBe('none');

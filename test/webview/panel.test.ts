@@ -187,7 +187,7 @@ describe('a changed architecture', () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     await draw(page, SHOP_GRAPH, { stale: true });
-    await page.locator('.note.stale', { hasText: 'The file has errors. This is the last valid diagram.' }).waitFor();
+    await page.locator('.note.stale', { hasText: 'This is the last valid diagram.' }).waitFor();
     await page.locator('[role=status]', { hasText: 'last valid diagram' }).waitFor();
     expect(await page.locator('.card').count()).toBe(10);
     await draw(page, SHOP_GRAPH);
@@ -196,8 +196,9 @@ describe('a changed architecture', () => {
     // The result of an edit is announced once and does not hide later announcements.
     await tell(page, { type: 'said', text: 'The picture was copied to the clipboard.', failed: false });
     await page.locator('[role=status]', { hasText: 'clipboard' }).waitFor();
+    await tell(page, { type: 'status', errors: [{ message: 'Expected }', file: URI, line: 3, imported: null }], objectives: [] });
     await draw(page, SHOP_GRAPH, { stale: true });
-    await page.locator('[role=status]', { hasText: /^The file has errors/ }).waitFor();
+    await page.locator('[role=status]', { hasText: /^1 error in line 3\. This is the last valid diagram/ }).waitFor();
   });
 
   test('without components shows the reason for the empty panel', async () => {

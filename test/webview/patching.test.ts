@@ -75,7 +75,7 @@ class RandomUser {
       'add a call': () => edit({ edges: [...edges, edgeOf(id, other.id, { id: `call${this.#added++}`, label: 'read', rate: 20 })] }),
       'remove a call': () => edit({ edges: edges.filter(({ from }) => from !== id) }),
       'change a rate': () => edit({ edges: edges.map((edge) => (edge.to === id ? { ...edge, rate: edge.rate === 20 ? 50 : 20 } : edge)) }),
-      'change the load': () => editCard({ heat: this.#random(), problem: this.#pick([null, 'warning', 'error'] as const) }),
+      'change the load': () => editCard({ heat: this.#random(), problem: this.#pick([null, 'warning', 'objective'] as const) }),
       'change the machines': () => editCard({ machines: this.#pick([1, 4]) }),
       'add or remove the title': () => edit({ title: title === '' ? 'Shop' : '' }),
       'compare with the commit': () => (this.#isCompared = true),

@@ -2,7 +2,7 @@ import { ICONS } from '../../modelling/generated/icons.js';
 import { heatLabel } from './badges.js';
 import { borderOf, drawZoomedOutCard, drawZoomedOutHeader, keepsIcon } from './draw-zoomed-out.js';
 import type { Box, Point } from '../layout/geometry.js';
-import { isStack, levelOf, stateOf, type Badge, type DiagramNode, type Level } from '../graph/graph.js';
+import { isStack, levelOf, stateOf, type Badge, type DiagramNode, type Level, type Problem } from '../graph/graph.js';
 import { badgeText, badgeWidth, CARD, detailOf, FONT, headingOf, PLACE, placeSize } from '../layout/sizes.js';
 import { element, round, textElement, type SvgElement } from './svg.js';
 import { drawable, fitted, widthOf } from './text.js';
@@ -20,7 +20,7 @@ const SIGN_WIDTH = 12;
  */
 export function drawCard(node: DiagramNode, number: number, box: Box, theme: Theme, afarSize: number | null): SvgElement {
   const { width, height } = box;
-  const level = stateOf(node);
+  const level = node.problem === 'objective' ? 'bad' : stateOf(node);
   const frame = { x: 0, y: 0, width, height, rx: CARD.radius };
   const changeColour = node.change === undefined || node.change === 0 ? null : node.change > 0 ? theme.bad : theme.good;
   const isDown = node.contents === undefined && node.machinesDown !== undefined && node.machinesDown >= (node.machines ?? 1);
@@ -157,10 +157,16 @@ export function drawSign(level: Level, x: number, y: number, theme: Theme): SvgE
   return element('path', { class: 'sign', d, fill: colourOf(theme, level) });
 }
 
-/** Draws the mark of a finding: a triangle for a warning, a disc for an error. */
-export function drawMark(problem: 'error' | 'warning', x: number, y: number, theme: Theme): SvgElement {
+/** Draws the mark of a finding: a triangle for a warning, a disc for an error, a square with a cross for an objective. */
+export function drawMark(problem: Problem, x: number, y: number, theme: Theme): SvgElement {
   const exclamation = { stroke: theme.card, 'stroke-width': 1.7, 'stroke-linecap': 'round', fill: 'none' } as const;
   const at = `translate(${x} ${y})`;
+  if (problem === 'objective') {
+    return element('g', { class: 'mark objective', transform: at }, [
+      element('rect', { x: -7, y: -7, width: 14, height: 14, rx: 3, fill: theme.bad }),
+      element('path', { d: 'M-3-3 3 3M3-3-3 3', ...exclamation }),
+    ]);
+  }
   if (problem === 'error') {
     return element('g', { class: 'mark error', transform: at }, [
       element('circle', { cx: 0, cy: 0, r: 7.5, fill: theme.bad }),

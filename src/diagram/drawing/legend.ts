@@ -3,7 +3,7 @@ import { drawChangeSign } from './draw-change.js';
 import { drawArrow, drawLine } from './draw-edge.js';
 import type { Size } from '../layout/sizes.js';
 import { FONT } from '../layout/sizes.js';
-import { BUSY, levelOf, OVERLOADED, type DiagramGraph, type EdgeMode, type Heat, type Level } from '../graph/graph.js';
+import { BUSY, levelOf, OVERLOADED, type DiagramGraph, type EdgeMode, type Heat, type Level, type Problem } from '../graph/graph.js';
 import { element, layer, textElement, type SvgElement } from './svg.js';
 import { widthOf } from './text.js';
 import { colourOf, type Theme } from './theme.js';
@@ -71,8 +71,8 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
       ...(level === 'good' ? [] : [drawSign(level, x + 31, y, theme)]),
     ],
   });
-  const mark = (problem: 'error' | 'warning'): Entry => ({
-    words: problem,
+  const mark = (problem: Problem): Entry => ({
+    words: problem === 'objective' ? 'objective fails' : problem,
     width: 16,
     sample: (x, y) => [drawMark(problem, x + 8, y, theme)],
   });
@@ -92,6 +92,7 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
     ...(changes.has(-1) ? [bar('good', 'better')] : []),
     ...(changes.has(1) ? [bar('bad', 'worse')] : []),
     ...(problems.has('warning') ? [mark('warning')] : []),
+    ...(problems.has('objective') ? [mark('objective')] : []),
     ...(problems.has('error') ? [mark('error')] : []),
   ];
 }

@@ -1,5 +1,5 @@
 import { machinesUp } from '../drawing/badges.js';
-import type { DiagramEdge, DiagramGraph, DiagramNode } from './graph.js';
+import { PROBLEMS, type DiagramEdge, type DiagramGraph, type DiagramNode } from './graph.js';
 
 /**
  * Draws each of the given places as one card. The card replaces the contents of the place, takes over their edges, and shows the highest
@@ -33,7 +33,7 @@ export function collapse(graph: DiagramGraph, collapsed: ReadonlySet<string>): D
 function cardOf(place: DiagramNode, contents: readonly DiagramNode[]): DiagramNode {
   const hottest = largest(contents, ({ heat }) => heat);
   const changed = largest(contents, ({ change }) => (change === undefined ? null : change > 0 ? 1 + change : -change));
-  const problems = contents.map(({ problem }) => problem);
+  const problems = [place, ...contents].map(({ problem }) => problem);
   const count = contents.length === 1 ? '1 component' : `${contents.length} components`;
   const marked = contents.filter(({ mark }) => mark !== undefined).length;
   const down = contents.reduce((sum, { machinesDown = 0 }) => sum + machinesDown, 0);
@@ -50,7 +50,7 @@ function cardOf(place: DiagramNode, contents: readonly DiagramNode[]): DiagramNo
     ...(changed?.change === undefined ? {} : { change: changed.change }),
     ...(marked > 0 && !place.mark ? { mark: { change: 'changed', text: marked === 1 ? '1 change' : `${marked} changes` } } : {}),
     ...(down > 0 ? { machinesDown: down } : {}),
-    problem: [place.problem, ...problems].includes('error') ? 'error' : problems.includes('warning') ? 'warning' : place.problem,
+    problem: PROBLEMS.find((each) => problems.includes(each)) ?? null,
     description: [place.description, 'collapsed', count, ...notable.map(({ title, text }) => `${title} ${text}`.trim())].join(', '),
   };
 }

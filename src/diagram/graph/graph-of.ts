@@ -4,8 +4,9 @@ import { machinesOf } from '../../analysis/machines.js';
 import { isKind, type Architecture, type Component, type Fields, type Finding, type Span, type View } from '../../model/index.js';
 import { badgesOf, heatOf, describeUtilisation } from '../drawing/badges.js';
 import { connectionsOf, referencesOf } from './connections.js';
-import { kindWords, type DiagramEdge, type DiagramGraph, type DiagramNode } from './graph.js';
+import { kindWords, type DiagramEdge, type DiagramGraph, type DiagramNode, type Problem } from './graph.js';
 import { measuredOf } from './heat.js';
+import { objectivesOf, type Objective } from './objectives.js';
 import { placesOf, selectedBy } from '../selection.js';
 import { arrowKey, trafficOf } from './traffic.js';
 
@@ -40,6 +41,7 @@ export function graphOf(architecture: Architecture, { results, findings, view: n
     .map((edge): DiagramEdge => ({ ...edge, ...traffic.get(arrowKey(edge.from, edge.to, edge.mode)) }));
   const containers = new Set([...shown].map((id) => places.get(id) ?? null));
   const worstFinding = worstFindings(components, findings);
+  const failing = objectivesOf(architecture, results).filter(({ verdict }) => verdict === 'fails');
   const families = new Map(architecture.catalogue.kinds.map((kind) => [kind.name, kind.family]));
   const titleOf = (id: string): string => byId.get(id)?.title ?? byId.get(id)?.name ?? id;
   const callees = new Map<string, Set<string>>();
@@ -55,7 +57,10 @@ export function graphOf(architecture: Architecture, { results, findings, view: n
     .filter((component) => shown.has(component.id))
     .map((component): DiagramNode => {
       const metrics = results?.components[component.id]?.metrics;
-      const finding = worstFinding.get(component.id) ?? null;
+      const problem = problemOf(
+        worstFinding.get(component.id),
+        failing.filter((each) => each.component === component.id),
+      );
       const place = parentOf(component);
       const node = {
         id: component.id,
@@ -71,11 +76,11 @@ export function graphOf(architecture: Architecture, { results, findings, view: n
         heat: heatOf(metrics),
         measured: measuredOf(metrics),
         ...tagsOf(component),
-        problem: finding?.severity === 'error' ? ('error' as const) : finding ? ('warning' as const) : null,
+        problem: problem?.kind ?? null,
       };
       return {
         ...node,
-        description: describe(node, place === null ? null : titleOf(place), finding, callsOf([...(callees.get(component.id) ?? [])])),
+        description: describe(node, place === null ? null : titleOf(place), problem, callsOf([...(callees.get(component.id) ?? [])])),
       };
     });
   const flowTitles = architecture.flows.flatMap(({ name: flow, title }) => (title === null ? [] : [[flow, title] as const]));
@@ -116,6 +121,17 @@ function tagsOf({ properties: { tags } }: Component): Pick<DiagramNode, 'tags'> 
   return texts.length > 0 ? { tags: texts } : {};
 }
 
+interface DescribedProblem {
+  readonly kind: Problem;
+  readonly message: string;
+}
+
+function problemOf(finding: Finding | undefined, failing: readonly Objective[]): DescribedProblem | null {
+  if (finding?.severity === 'error') return { kind: 'error', message: finding.message };
+  if (failing.length > 0) return { kind: 'objective', message: failing.map(({ text }) => `${text} fails`).join(', ') };
+  return finding ? { kind: 'warning', message: finding.message } : null;
+}
+
 /** Finds the worst finding of each component. A finding in a nested component belongs to the nested one. */
 function worstFindings(components: readonly Component[], findings: readonly Finding[]): Map<string, Finding> {
   const worst = new Map<string, Finding>();
@@ -147,7 +163,12 @@ function callsOf(callees: readonly string[]): string | null {
 }
 
 /** Text alternative of a node: "Shop API, app server, 20 machines, in virginia, utilisation 61%, p99 28ms, calls Orders." */
-function describe(node: Omit<DiagramNode, 'description'>, place: string | null, finding: Finding | null, calls: string | null): string {
+function describe(
+  node: Omit<DiagramNode, 'description'>,
+  place: string | null,
+  problem: DescribedProblem | null,
+  calls: string | null,
+): string {
   return [
     node.title ?? node.name,
     kindWords(node.kind),
@@ -155,7 +176,7 @@ function describe(node: Omit<DiagramNode, 'description'>, place: string | null, 
     ...(place === null ? [] : [`in ${place}`]),
     ...(node.heat === null ? [] : [describeUtilisation(node.heat)]),
     ...node.badges.map((badge) => `${badge.title} ${badge.text}`),
-    ...(finding ? [`${finding.severity}: ${finding.message}`] : []),
+    ...(problem ? [`${problem.kind}: ${problem.message}`] : []),
     ...(calls === null ? [] : [calls]),
   ].join(', ');
 }

@@ -49,13 +49,17 @@ export interface DiagramNode {
   readonly change?: number;
   /** Set while two designs are compared, for a component that differs. */
   readonly mark?: ChangeMark;
-  /** Severity of the worst finding of the component. */
-  readonly problem: 'error' | 'warning' | null;
+  /** The worst problem of the component. */
+  readonly problem: Problem | null;
   /** Tags as "team: payments"; absent without tags. */
   readonly tags?: readonly string[];
   /** Text alternative of the node, for the tooltip and for assistive technology. */
   readonly description: string;
 }
+
+/** The severity of a finding, or an objective that fails. The worst one comes first. */
+export const PROBLEMS = ['error', 'objective', 'warning'] as const;
+export type Problem = (typeof PROBLEMS)[number];
 
 /** Metrics that the heat bars can show. */
 export const HEATS = ['utilisation', 'latency', 'errors', 'cost'] as const;

@@ -96,7 +96,7 @@ describe('the playback of a run', () => {
     const during = atPoint(design, course, 1);
     expect(during.edges.map(({ flowErrors }) => flowErrors)).toEqual([1, 0]);
     expect(during.nodes[0]).toMatchObject({ problem: 'error', badges: [{ title: 'errors', text: '100%', level: 'bad' }] });
-    expect(atPoint(design, course, 0).nodes[0]).toMatchObject({ problem: null, badges: [{ text: '0%', level: 'plain' }] });
+    expect(atPoint(design, course, 0).nodes[0]).toMatchObject({ problem: null, badges: [{ text: 'no errors', level: 'plain' }] });
   });
 
   test('does not change the layout', () => {

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { graphOf, type DiagramGraph } from '../../../src/diagram/index.js';
+import { headingOf } from '../../../src/diagram/layout/sizes.js';
 import type { Finding } from '../../../src/model/index.js';
+import { nodeOf } from '../random.js';
 import { architectureOf, at, call, figure, flowOf, resultsOf, SHOP, SHOP_RESULTS, viewOf } from '../shop.js';
 
 const plain = { results: null, findings: [], view: null };
@@ -215,4 +217,9 @@ test('names such as __proto__ and constructor have no special meaning', () => {
   expect(graph.nodes.map((each) => [each.id, each.parent])).toEqual(names.map((id, index) => [id, index === 0 ? null : '__proto__']));
   expect(graph.edges).toMatchObject([{ from: 'constructor', to: 'toString', flows: ['constructor'] }]);
   expect(({} as Record<string, unknown>).in).toBeUndefined();
+});
+
+test('a card has the whole name of a service', () => {
+  const names = ['recommendationservice', 'productcatalogservice', 'opentelemetry_collector_gateway'];
+  expect(names.map((name) => headingOf(nodeOf(name)))).toEqual(names);
 });

@@ -52,6 +52,10 @@ describe('a second of a run', () => {
     expect([6, 22].map((second) => badgeAt(second, 'db'))).toEqual(['2 of 3 up', '0 of 3 up']);
   });
 
+  test('shows the errors at the users, or that there are none', () => {
+    expect([2, 22].map((second) => badgeAt(second, 'people'))).toEqual(['no errors', '100%']);
+  });
+
   test('shows the stopped machines of a collapsed place, and its failing edges', () => {
     const closed = (each: DiagramGraph): DiagramGraph => collapse(each, new Set(['west']));
     expect(badgeAt(6, 'west', closed)).toBe('6 of 9 up');
@@ -128,7 +132,7 @@ describe('a second of two runs', () => {
     expect(at(22, [outage, calm])).toEqual(['people errors −100%', 'db 3 fewer down']);
   });
 
-  test('has no difference after the end of the other run', () => {
-    expect(at(22, [{ ...calm, points: pointOf(20) }, outage])).toEqual([]);
+  test('compares nothing after the end of the other run', () => {
+    expect(at(22, [{ ...calm, points: pointOf(20) }, outage])).toEqual(graph.nodes.map(({ id }) => `${id} not compared`));
   });
 });

@@ -203,6 +203,12 @@ describe('the heat metric', () => {
     ]);
   });
 
+  test('latency is on a card once', () => {
+    const badges = [{ title: 'p99', text: '212ms', level: 'plain' as const }];
+    const card = nodeOf('a', { heat: 0.5, badges, measured: { utilisation: 0.5, latency: 0.212, errors: 0, cost: 1 } });
+    expect(withHeat({ ...graph, nodes: [card] }, 'latency').nodes).toMatchObject([{ badges: [], heatText: '212ms' }]);
+  });
+
   test('does not change the layout, and is explained in the legend', async () => {
     expect(structureOf(withHeat(graph, 'cost'))).toBe(structureOf(graph));
     expect(toSvgText(render(await layout(withHeat(graph, 'latency'), elkInProcess()), LIGHT))).toContain('p99, relative to the slowest');
@@ -221,6 +227,20 @@ describe('the comparison of two runs', () => {
     expect(text(run(0.1, 0), run(0.05, 0))).toBe('p99 −50ms');
     expect(text(run(0.1, 0, 0.5), run(0.1, 0, 0.75))).toBe('utilisation +25%');
     expect(differencesOf(run(0.1, 0), run(0.102, 0.0005))).toEqual([]);
+  });
+
+  test('judges utilisation only where a run is overloaded', () => {
+    const sign = (before: number, after: number): number[] =>
+      differencesOf(run(0.1, 0, before), run(0.1, 0, after)).map(({ change }) => Math.sign(change));
+    expect([sign(0.2, 0.23), sign(0.8, 0.2), sign(0.5, 0.96), sign(0.96, 0.5)]).toEqual([[0], [0], [1], [-1]]);
+    const graph = { title: '', direction: 'right' as const, nodes: [nodeOf('a', { heat: 0.2 })], edges: [] };
+    const [card] = withDifferences(graph, differencesOf(run(0.1, 0, 0.2), run(0.1, 0, 0.23))).nodes;
+    expect(card?.badges).toEqual([{ title: 'utilisation', text: '+3%', level: 'plain' }]);
+  });
+
+  test('does not call a new component or one without values the same', () => {
+    expect(differencesOf(measured(1, 1), run(0.1, 0))).toMatchObject([{ text: 'new', change: 0 }]);
+    expect(differencesOf(measured(1, 1, { a: {} }), run(0.1, 0))).toMatchObject([{ text: 'not compared', change: 0 }]);
   });
 
   test('reports no difference when the confidence intervals overlap', () => {

@@ -184,6 +184,9 @@ test('a code lens reports an unsaved change that breaks an objective, and opens 
   expect(await axeViolations(await code.pageWith('#panel'))).toEqual([]);
   await code.panel.getByRole('button', { name: 'End Comparison' }).click();
   await code.panel.locator('.change').waitFor({ state: 'detached' });
+  await code.panel.getByRole('button', { name: /^1 of \d objectives? fails$/ }).click();
+  const line = SMALLER_SHOP.split('\n').findIndex((text) => text.startsWith('expect utilisation(api)')) + 1;
+  await expect.poll(() => code.cursor.innerText()).toContain(`Ln ${line},`);
 });
 
 test('the cheapest design leaves deselected sizes, opens its points as designs, and applies through the refactor preview', async () => {

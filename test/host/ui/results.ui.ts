@@ -162,7 +162,7 @@ test('comparing two runs shows differences in the tables, both runs in the chart
   await panel.getByRole('columnheader', { name: 'before' }).waitFor();
   await expect.poll(() => panel.locator('figure', { hasText: 'Utilisation' }).locator('path.base').count()).toBeGreaterThan(0);
   const drawn = await diagram();
-  await drawn.locator('.note', { hasText: 'Compared with Run 1: desk.time was 5ms' }).waitFor();
+  await drawn.locator('.chip', { hasText: 'Compared with Run 1: desk.time was 5ms' }).waitFor();
   await expect.poll(() => drawn.locator('g.node[aria-label^="Ticket desk,"]').getAttribute('aria-label')).toMatch(/p99 \+/);
   const again = await results();
   await again.getByRole('columnheader', { name: 'before' }).waitFor();
@@ -170,7 +170,12 @@ test('comparing two runs shows differences in the tables, both runs in the chart
   await again.getByRole('columnheader', { name: 'before' }).waitFor({ state: 'detached' });
   const plain = await diagram();
   await plain.locator('g.node').first().waitFor();
-  await plain.locator('.note', { hasText: 'Compared with' }).waitFor({ state: 'detached' });
+  await plain.locator('.chip', { hasText: 'Compared with' }).waitFor({ state: 'detached' });
+  // The diagram ends the comparison in the results too.
+  await against(await results()).selectOption({ index: 1 });
+  await (await diagram()).locator('.chip').getByRole('button', { name: 'End Comparison' }).click();
+  await (await diagram()).locator('.chip', { hasText: 'Compared with' }).waitFor({ state: 'detached' });
+  await expect.poll(async () => against(await results()).inputValue()).toBe('');
 });
 
 test('a run can be saved to a file and opened again', async () => {

@@ -1,0 +1,32 @@
+import type { Architecture } from '../../model/index.js';
+import type { Results } from '../../modelling/metrics/results.js';
+
+/** An expectation outside of the scenarios, with the verdict of the calculated metrics. */
+export interface Objective {
+  /** As written: `p99(order) < 1s`. */
+  readonly text: string;
+  readonly verdict: 'holds' | 'fails' | 'unknown';
+  /** The flow that it is about; null for other subjects. */
+  readonly flow: string | null;
+  /** The card that it belongs to: its component, or the users of its flow. Null for the whole architecture. */
+  readonly component: string | null;
+  readonly file: string;
+  /** From 1. */
+  readonly line: number;
+}
+
+/** The objectives in the order of the text. Without results, all are unknown. */
+export function objectivesOf({ expectations, flows }: Architecture, results: Results | null): Objective[] {
+  return expectations.map(({ text, subject, subjectKind, source }, index) => {
+    const passed = results?.expectations[index]?.passed ?? null;
+    const flow = subjectKind === 'flow' ? subject : null;
+    return {
+      text,
+      verdict: passed === null ? 'unknown' : passed ? 'holds' : 'fails',
+      flow,
+      component: flow === null ? subject : (flows.find(({ name }) => name === flow)?.origin ?? null),
+      file: source.file,
+      line: source.start.line + 1,
+    };
+  });
+}
