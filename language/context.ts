@@ -50,6 +50,8 @@ export interface Insight {
    * simulation, or when the architecture has changed since. Absent in hosts that do not simulate.
    */
   lastRun?(architecture: Architecture, scenario: string | null): Hint | null;
+  /** The command of the client that shows an added statement. Its argument is `{ uri, line }`. Null when the client has none. */
+  revealCommand?(): string | null;
   /** The metric table of a component or flow, as Markdown. With a metric, the table contains only that one. */
   metrics(architecture: Architecture, subject: string, metric: string | null): string | null;
 }

@@ -1,6 +1,14 @@
 import type { LangiumDocument } from 'langium';
 import type { CodeActionProvider } from 'langium/lsp';
-import { CodeActionKind, type CodeAction, type Diagnostic, type Range, type CodeActionParams } from 'vscode-languageserver';
+import {
+  CodeActionKind,
+  type CodeAction,
+  type Diagnostic,
+  type Range,
+  type WorkspaceEdit,
+  type CodeActionParams,
+} from 'vscode-languageserver';
+import type { Fix } from '../../src/model/index.js';
 import type { ArchLanguageServices } from './all-services.js';
 import type { ArchDocument } from '../workspace/imports.js';
 import { extractKind } from './actions/extract.js';
@@ -92,10 +100,22 @@ function quickFixes({ services, document, range }: ActionRequest, sent: readonly
         diagnostics: [clientCopy(diagnostic, sent)],
         isPreferred: index === 0 && fixes.length === 1,
         edit,
+        ...revealOf(fix, edit, services.arch.context.insight?.revealCommand?.() ?? null),
       });
     }
   }
   return actions;
+}
+
+/** The command that shows the statement which a fix adds, because that can be far from the cursor. */
+function revealOf({ changes }: Fix, edit: WorkspaceEdit, command: string | null): Pick<CodeAction, 'command'> {
+  const line = changes
+    .find((each) => each.change === 'add')
+    ?.text.trim()
+    .split('\n')[0];
+  if (command === null || line === undefined) return {};
+  const [uri] = Object.entries(edit.changes ?? {}).find(([, edits]) => edits.some(({ newText }) => newText.includes(line))) ?? [];
+  return uri === undefined ? {} : { command: { title: 'Show the new statement', command, arguments: [{ uri, line }] } };
 }
 
 /** The client's copy of a diagnostic. The client uses it to connect an action with its problem. */

@@ -91,6 +91,7 @@ export const structureRules: readonly Rule[] = [
         repair(`Add users who call \`${first.id}\``, {
           change: 'add',
           after: null,
+          near: first.id,
           text: `users ${name} { rate: 100/s }\n${name} -> ${first.id}`,
         }),
       );

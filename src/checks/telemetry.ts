@@ -147,7 +147,7 @@ function keepIn(component: Component, architecture: Architecture): Fix {
   return repair(
     `Add the object storage \`${name}\``,
     { change: 'set', component: component.id, property: 'store', value: name },
-    { change: 'add', after: null, text: `object_storage ${name}${place}` },
+    { change: 'add', after: null, near: component.id, text: `object_storage ${name}${place}` },
   );
 }
 

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { METRICS_COMMAND } from '../server/protocol.js';
+import { METRICS_COMMAND, REVEAL_COMMAND } from '../server/protocol.js';
 import { showAllMetrics } from './all-metrics.js';
 import { ChangeLens } from './change-lens.js';
 import { chooseBase, commitOf, LAST_COMMIT, mayUseGit, resourceOf, type NamedBase } from './compare.js';
@@ -14,6 +14,7 @@ import { newArchitecture } from './new-architecture.js';
 import { Proposals } from './proposals.js';
 import { RESULTS_VIEW, ResultsPanel } from './results-panel.js';
 import { Reports } from './reports.js';
+import { revealStatement } from './reveal.js';
 import { createServer } from './server.js';
 import { Simulations } from './simulation.js';
 import { ExpectationTests } from './tests.js';
@@ -100,6 +101,7 @@ export function activate(context: vscode.ExtensionContext): void {
   command('arch.showResults', () => results.open());
   command('arch.openResults', () => results.openFile());
   command(METRICS_COMMAND, (argument) => showAllMetrics(argument, server));
+  command(REVEAL_COMMAND, revealStatement);
   command('arch.new', newArchitecture);
   command('arch.import', (clicked, selection) =>
     importSystem(Array.isArray(selection) ? selection : clicked, {

@@ -77,9 +77,9 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
     void this.#post({ type: 'ended', error });
   }
 
-  /** The number of the next run. */
-  get nextNumber(): number {
-    return Math.max(0, ...this.#runs.map(({ number = 0 }) => number)) + 1;
+  /** The number of the next run of a document. */
+  nextNumber(uri: string): number {
+    return Math.max(0, ...this.#runs.filter((run) => run.uri === uri).map(({ number = 0 }) => number)) + 1;
   }
 
   /** Shows a run and stores it for comparisons. */

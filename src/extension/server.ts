@@ -4,7 +4,9 @@ import {
   CHANGED,
   METRICS_COMMAND,
   PROGRESS,
+  REMOVED,
   type ChangedParams,
+  type ClientOptions,
   type CompareParams,
   type CompareResult,
   type ComponentAtParams,
@@ -70,6 +72,7 @@ export interface Server {
   /** Sends a request. Rejects when the server cannot start or does not respond. */
   request<M extends keyof Requests>(method: M, params: Requests[M][0], token?: vscode.CancellationToken): Promise<Requests[M][1]>;
   readonly onChanged: vscode.Event<ChangedParams>;
+  readonly onRemoved: vscode.Event<DocumentParams>;
   readonly onProgress: vscode.Event<ProgressParams>;
   /** Fires when the server is running again after an exit. Earlier requests must be sent again. */
   readonly onStarted: vscode.Event<void>;
@@ -88,6 +91,7 @@ const HEAP_OPTION = '--max-semi-space-size=4';
 
 export function createServer(module: string, output: vscode.LogOutputChannel): Server {
   const changed = new vscode.EventEmitter<ChangedParams>();
+  const removed = new vscode.EventEmitter<DocumentParams>();
   const progress = new vscode.EventEmitter<ProgressParams>();
   const started = new vscode.EventEmitter<void>();
   const exitTimes: number[] = [];
@@ -108,7 +112,7 @@ export function createServer(module: string, output: vscode.LogOutputChannel): S
       {
         documentSelector: [{ language: 'arch' }],
         outputChannel: output,
-        initializationOptions: { listsMetrics: true },
+        initializationOptions: { listsMetrics: true, revealsStatements: true } satisfies ClientOptions,
         markdown: { isTrusted: { enabledCommands: [METRICS_COMMAND] } },
         synchronize: { fileEvents: vscode.workspace.createFileSystemWatcher(WATCHED_FILES) },
         middleware: {
@@ -127,6 +131,9 @@ export function createServer(module: string, output: vscode.LogOutputChannel): S
     );
     newClient.onNotification(CHANGED, (params: ChangedParams) => {
       changed.fire(params);
+    });
+    newClient.onNotification(REMOVED, (params: DocumentParams) => {
+      removed.fire(params);
     });
     newClient.onNotification(PROGRESS, (params: ProgressParams) => {
       progress.fire(params);
@@ -204,12 +211,14 @@ export function createServer(module: string, output: vscode.LogOutputChannel): S
     request: async <M extends keyof Requests>(method: M, params: Requests[M][0], token?: vscode.CancellationToken) =>
       (await connect()).sendRequest<Requests[M][1]>(method, params, token),
     onChanged: changed.event,
+    onRemoved: removed.event,
     onProgress: progress.event,
     onStarted: started.event,
     dispose: () => {
       disposed = true;
       settings.dispose();
       changed.dispose();
+      removed.dispose();
       progress.dispose();
       started.dispose();
       // A server that failed to start needs no stop.

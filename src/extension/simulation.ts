@@ -115,7 +115,7 @@ export class Simulations implements vscode.Disposable {
     this.results.show({
       id: randomUUID(),
       title: titleOf(outline.name, argument.scenario),
-      number: this.results.nextNumber,
+      number: this.results.nextNumber(document.uri.toString()),
       design: result.design,
       origin: originOf(document.uri),
       uri: document.uri.toString(),

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import type { ExpectationResult } from '../modelling/metrics/results.js';
 import { expectationSentence, runLines } from '../report/index.js';
 import { OUTLINE, type OutlineResult, type Place } from '../server/protocol.js';
-import { fileName, toRange } from './documents.js';
+import { toRange } from './documents.js';
 import type { Server } from './server.js';
 import type { Simulations } from './simulation.js';
 import { idsFor } from './test-ids.js';
@@ -71,6 +71,9 @@ export class ExpectationTests implements vscode.Disposable {
       server.onChanged(({ uri }) => {
         logErrors(this.#update(vscode.Uri.parse(uri)));
       }),
+      server.onRemoved(({ uri }) => {
+        controller.items.delete(uri);
+      }),
     ];
   }
 
@@ -86,7 +89,7 @@ export class ExpectationTests implements vscode.Disposable {
 
   async #update(uri: vscode.Uri): Promise<void> {
     const document = vscode.workspace.textDocuments.find((each) => each.uri.toString() === uri.toString());
-    if (document?.languageId !== 'arch') return;
+    if (document?.languageId !== 'arch' || !isEditable(uri)) return;
     await this.#updateItems(document);
     for (const request of this.#continuousRequests) {
       const items = request.include?.filter((item) => item.uri?.toString() === uri.toString()) ?? this.#itemsOf(uri);
@@ -120,7 +123,7 @@ export class ExpectationTests implements vscode.Disposable {
       return;
     }
     const existing = this.#controller.items.get(uri.toString());
-    const file = existing ?? this.#controller.createTestItem(uri.toString(), fileName(uri), uri);
+    const file = existing ?? this.#controller.createTestItem(uri.toString(), vscode.workspace.asRelativePath(uri), uri);
     file.description = outline.name;
     file.children.replace(this.#groups(uri, outline, file.children));
     if (!existing) this.#controller.items.add(file);
@@ -201,6 +204,11 @@ export class ExpectationTests implements vscode.Disposable {
       }
     }
   }
+}
+
+/** False for a read-only copy of a design, such as its last commit in a diff. */
+function isEditable({ scheme }: vscode.Uri): boolean {
+  return scheme === 'untitled' || vscode.workspace.fs.isWritableFileSystem(scheme) === true;
 }
 
 function leaves(item: vscode.TestItem, excluded: ReadonlySet<vscode.TestItem>): vscode.TestItem[] {

@@ -39,8 +39,11 @@ export interface Fix {
 export type Change =
   | { readonly change: 'set'; readonly component: string; readonly property: string; readonly value: string }
   | { readonly change: 'remove'; readonly component: string; readonly property: string }
-  /** Adds a full statement after the component, or at the end of the file when `after` is null. */
-  | { readonly change: 'add'; readonly after: string | null; readonly text: string }
+  /**
+   * Adds a full statement after the component, in the same body. When `after` is null, it is a statement of the file itself: below the one
+   * that contains the component `near`, or else at the end.
+   */
+  | { readonly change: 'add'; readonly after: string | null; readonly near?: string; readonly text: string }
   /** Replaces the text that a finding points at. */
   | { readonly change: 'replace'; readonly source: Span; readonly text: string };
 

@@ -3,17 +3,17 @@ import { RULES, SOLVED_RULES } from '../checks/index.js';
 import type { Architecture } from '../model/index.js';
 import { expectationHint, hintOf, mainMetricTable, metricTable } from '../report/index.js';
 import type { AnalysisCache } from './analysis-cache.js';
-import { METRICS_COMMAND } from './protocol.js';
+import { METRICS_COMMAND, REVEAL_COMMAND, type ClientOptions } from './protocol.js';
 import type { RunStore } from './run-store.js';
 
 /**
  * The analysis results that the language services show: hints beside names and expectations, hovers, and diagnostics. Hovers are
- * short when `listsMetrics` says that the client has the command that lists all metrics.
+ * short when the client has the command that lists all metrics.
  */
-export function createInsight(analyses: AnalysisCache, runs?: RunStore, listsMetrics = (): boolean => false): Insight {
+export function createInsight(analyses: AnalysisCache, runs?: RunStore, client = (): ClientOptions => ({})): Insight {
   const metrics: Insight['metrics'] = (architecture, subject, metric) => {
     const results = analyses.get(architecture)?.results ?? null;
-    if (metric !== null || !listsMetrics()) return metricTable(architecture, results, subject, metric);
+    if (metric !== null || client().listsMetrics !== true) return metricTable(architecture, results, subject, metric);
     const table = mainMetricTable(results, subject);
     return table === null ? null : `${table}\n\n${allMetricsLink(architecture, subject)}`;
   };
@@ -31,6 +31,7 @@ export function createInsight(analyses: AnalysisCache, runs?: RunStore, listsMet
     },
     expectationHint: (architecture, index) => expectationHint(analyses.get(architecture)?.results ?? null, index),
     ...(runs && { lastRun: (architecture, scenario) => runs.last(architecture, scenario) }),
+    revealCommand: () => (client().revealsStatements === true ? REVEAL_COMMAND : null),
     metrics,
   };
 }

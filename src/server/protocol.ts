@@ -26,6 +26,9 @@ export interface ChangedParams extends DocumentParams {
   readonly version: number;
 }
 
+/** Server to client, with `DocumentParams`: a file was deleted or renamed, or a document without a file was closed. */
+export const REMOVED = 'arch/removed';
+
 /** The diagram of a document. A text with errors is drawn as far as it is valid. During a syntax error, the diagram before it stays. */
 export const DIAGRAM = 'arch/diagram';
 export interface DiagramParams extends DocumentParams {
@@ -134,6 +137,15 @@ export interface MetricsParams extends DocumentParams {
   readonly subject: string;
 }
 export type MetricsResult = readonly { readonly name: string; readonly text: string; /** Method and accuracy. */ readonly from: string }[];
+
+/** The command that shows the statement which a quick fix has added. A client with it sends `{ revealsStatements: true }`. */
+export const REVEAL_COMMAND = 'arch.revealStatement';
+
+/** The initialisation options of a client. Each names a command that the client has. */
+export interface ClientOptions {
+  readonly listsMetrics?: boolean;
+  readonly revealsStatements?: boolean;
+}
 
 /** The kinds that can be added to a design, and the flows that can be extended. */
 export const PALETTE = 'arch/palette';
@@ -331,7 +343,7 @@ export interface StoredRun {
   readonly id: string;
   /** `shop, primary_lost`. */
   readonly title: string;
-  /** Counts the runs of a window. A run from a file has neither a number nor a design. */
+  /** Counts the runs of a document in a window. A run from a file has neither a number nor a design. */
   readonly number?: number;
   readonly design?: DesignSnapshot;
   /** The file and the time of the run: `shop.arch · 17:56`. */

@@ -55,9 +55,9 @@ export function startServer(
     settings: (file) => language.settings(file, 'arch.checks.severity'),
     publish: (uri, findings) => void connection.sendDiagnostics({ uri, diagnostics: findings.map(diagnosticOf) }),
   });
-  const listsMetrics = (): boolean => (Object(language.clientOptions()) as { listsMetrics?: unknown }).listsMetrics === true;
+  const client = (): protocol.ClientOptions => Object(language.clientOptions()) as protocol.ClientOptions;
   const services = createLanguageServices(
-    { library: LIBRARY, insight: { ...createInsight(analyses, runs, listsMetrics), severityPolicy: severitySettings.policyFor } },
+    { library: LIBRARY, insight: { ...createInsight(analyses, runs, client), severityPolicy: severitySettings.policyFor } },
     { connection, files: files(() => language.readableFolders()) },
   );
   const language: LanguageHost = hostLanguage(services);
@@ -65,6 +65,7 @@ export function startServer(
     const params: protocol.ChangedParams = { uri, version };
     void connection.sendNotification(protocol.CHANGED, params);
   });
+  language.onDeleted((uri) => void connection.sendNotification(protocol.REMOVED, { uri }));
   // The findings about a large design are published when it has been solved, after those about its text.
   language.onBuilt(({ uri, architecture }) => {
     if (!architecture || analyses.get(architecture)) return;

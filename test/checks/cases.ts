@@ -205,7 +205,7 @@ export const CASES: readonly Case[] = [
     'flows/no-users',
     'add users',
     'app_server s\nsql_database d\ns -> d\n',
-    'app_server s\nsql_database d\ns -> d\nusers visitors { rate: 100/s }\nvisitors -> s\n',
+    'app_server s\nusers visitors { rate: 100/s }\nvisitors -> s\nsql_database d\ns -> d\n',
   ),
   fixed(
     'region/forgotten',

@@ -101,7 +101,7 @@ export const QUEUE_CASES: readonly Case[] = [
     'queue/no-dead-letter',
     'add a dead-letter queue',
     'app_server s\nmessage_queue q { min_in_sync: 2 }\nworker w\ns -> q\nq -> w\n',
-    'app_server s\nmessage_queue q { min_in_sync: 2  dead_letter: q_dead }\nworker w\ns -> q\nq -> w\nmessage_queue q_dead { in: q }\n',
+    'app_server s\nmessage_queue q { min_in_sync: 2  dead_letter: q_dead }\nmessage_queue q_dead { in: q }\nworker w\ns -> q\nq -> w\n',
   ),
   fixed(
     'queue/not-idempotent',

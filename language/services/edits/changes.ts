@@ -1,4 +1,13 @@
-import { AstUtils, CstUtils, GrammarUtils, type CstNode, type LangiumDocument, type LangiumDocuments, URI } from 'langium';
+import {
+  AstUtils,
+  CstUtils,
+  GrammarUtils,
+  type CompositeCstNode,
+  type CstNode,
+  type LangiumDocument,
+  type LangiumDocuments,
+  URI,
+} from 'langium';
 import type { TextEdit, WorkspaceEdit } from 'vscode-languageserver';
 import type { Architecture, Change, Component as Part, Span } from '../../../src/model/index.js';
 import { isComponent, isProperty, type Component, type Property } from '../../generated/ast.js';
@@ -17,7 +26,7 @@ export function workspaceEdit(
   const add = (file: string, edit: TextEdit): void => {
     edits.set(file, [...(edits.get(file) ?? []), edit]);
   };
-  const statements: string[] = [];
+  const statements: { readonly text: string; readonly near?: string }[] = [];
   // New properties of a component are inserted together, so that a component without a body gets only one body.
   const additions = new Map<string, { readonly property: string; readonly value: string }[]>();
 
@@ -28,7 +37,7 @@ export function workspaceEdit(
     }
     if (!architecture) return null;
     if (change.change === 'add' && change.after === null) {
-      statements.push(change.text);
+      statements.push(change);
       continue;
     }
     const id = change.change === 'add' ? change.after : change.component;
@@ -69,10 +78,14 @@ export function workspaceEdit(
     );
   }
   // New statements come last, so that they follow new properties of the last component in the file.
-  for (const text of statements) {
+  for (const { text, near } of statements) {
     const document = architecture && documentOf(architecture.file, documents);
     if (!document) return null;
-    add(architecture.file, append(document, text));
+    const line = near === undefined ? null : lineBelow(document, near, architecture);
+    add(
+      architecture.file,
+      line === null ? append(document, text) : insertion(document, document.textDocument.offsetAt({ line, character: 0 }), `${text}\n`),
+    );
   }
   return { changes: Object.fromEntries(edits) };
 }
@@ -168,6 +181,23 @@ function insertAfter(document: LangiumDocument, part: Part, text: string): TextE
     .map((each) => (each === '' ? each : indent + each))
     .join('\n');
   return insertion(document, offset, terminated ? `${statement}\n` : `\n${statement}`);
+}
+
+/**
+ * The first line after the top-level statement that contains a component, or its composite. Null when another file has the component, and
+ * when no statement follows.
+ */
+function lineBelow(document: LangiumDocument, id: string, { components, file }: Architecture): number | null {
+  const [outermost] = id.split('.');
+  const source = components.find((component) => component.id === outermost)?.source;
+  if (source?.file !== file) return null;
+  let { line } = source.end;
+  // Statements and comments that begin on the last line of another one must not be cut.
+  for (const { range } of (document.parseResult.value.$cstNode as CompositeCstNode | undefined)?.content ?? []) {
+    if (range.start.line > line) return line + 1;
+    line = Math.max(line, range.end.line);
+  }
+  return null;
 }
 
 function append(document: LangiumDocument, text: string): TextEdit {

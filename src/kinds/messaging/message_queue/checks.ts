@@ -248,6 +248,7 @@ export const messageQueueRules: readonly Rule[] = [
           {
             change: 'add',
             after: null,
+            near: queue.id,
             text: `message_queue ${name}${queue.engine === 'kafka' ? ` { in: ${brokersFor(queue, context.component).id} }` : ''}`,
           },
         ),

@@ -23,6 +23,7 @@ export const alertRules: readonly Rule[] = [
     (found, { architecture }) => {
       const alerts = viewsOf(architecture, 'alert');
       if (alerts.length === 0 && componentsOf(architecture, 'alertmanager').length === 0) return;
+      const near = alerts.at(-1)?.id ?? componentsOf(architecture, 'alertmanager').at(-1)?.id;
       const watched = new Set(alerts.flatMap(({ when }) => (when ? [`${watchedBy(when.metric)} ${when.subject ?? ''}`] : [])));
       for (const expectation of architecture.expectations) {
         const { metric, subject, subjectKind, text } = expectation;
@@ -36,7 +37,14 @@ export const alertRules: readonly Rule[] = [
           `no alert covers \`${text}\``,
           ...(taken
             ? []
-            : [repair(`Add an alert on the ${watchedBy(metric)} of \`${subject}\``, { change: 'add', after: null, text: alert })]),
+            : [
+                repair(`Add an alert on the ${watchedBy(metric)} of \`${subject}\``, {
+                  change: 'add',
+                  after: null,
+                  ...(near && { near }),
+                  text: alert,
+                }),
+              ]),
         );
       }
     },
@@ -76,7 +84,7 @@ export const alertRules: readonly Rule[] = [
       }
       found(alert.component, `no Prometheus evaluates ${alert.name}`, {
         title: 'Add a Prometheus server',
-        changes: [{ change: 'add', after: null, text: 'prometheus metrics { replicas: 2 }' }],
+        changes: [{ change: 'add', after: null, near: alert.id, text: 'prometheus metrics { replicas: 2 }' }],
       });
     },
   ),

@@ -151,6 +151,7 @@ export const disasterRecoveryRules: readonly Rule[] = [
       const add: Change = {
         change: 'add',
         after: null,
+        near: plan.id,
         text: `backup ${name} { of: [${lonely.map(({ id }) => id).join(', ')}]  every: ${every}  copy_to: ${secondary}  restore_test: 30d }`,
       };
       found(

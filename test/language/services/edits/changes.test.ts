@@ -90,6 +90,18 @@ describe('adding a statement', () => {
     expect(await applyChanges(before, add('sql_database d', where))).toBe(after);
   });
 
+  test.each([
+    ['the component', 'c', 'cache c // fast\n<|>\ncache e\n'],
+    ['the statement that contains it', 'c', 'region r {\n  cache c\n}\n<|>cache e\n'],
+    ['its composite', 'k.c', 'kind pair { cache c }\npair k\n<|>cache e\n'],
+    ['a statement that begins on its line', 'c', 'cache c  cache e {\n  ttl: 5m\n}\n<|>cache f\n'],
+    ['a comment that begins on its line', 'c', 'cache c /* one\ntwo */\n<|>cache f\n'],
+    ['the last statement', 'c', 'cache c\n<|>'],
+  ])('near a component, inserts it below %s', async (_, near, marked) => {
+    const change: Change = { change: 'add', after: null, near, text: 'sql_database d' };
+    expect(await applyChanges(marked, change)).toBe(marked.replace('<|>', 'sql_database d\n'));
+  });
+
   test('changes nothing when the component before it does not exist', async () => {
     expect(await applyChanges('cache c', add('sql_database d', 'nobody'))).toBeUndefined();
   });

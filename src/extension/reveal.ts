@@ -1,0 +1,16 @@
+import * as v from 'valibot';
+import * as vscode from 'vscode';
+
+const Argument = v.object({ uri: v.string(), line: v.string() });
+
+/** Puts the cursor on the statement that a quick fix has added. `line` is the text of its first line. */
+export async function revealStatement(argument: unknown): Promise<void> {
+  const { uri, line } = v.parse(Argument, argument);
+  const document = await vscode.workspace.openTextDocument(vscode.Uri.parse(uri, true));
+  const rows = document.getText().split('\n');
+  const index = rows.findIndex((row) => row.trim() === line);
+  if (index < 0) return;
+  const { range, firstNonWhitespaceCharacterIndex } = document.lineAt(index);
+  const start = range.start.with({ character: firstNonWhitespaceCharacterIndex });
+  await vscode.window.showTextDocument(document, { selection: new vscode.Range(start, start) });
+}
