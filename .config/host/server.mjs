@@ -48,7 +48,7 @@ export async function startServer({
   }
   const env = { EXTENSIONS_GALLERY: '{}', ...process.env }; // An empty gallery prevents requests to a marketplace.
   for (const name of Object.keys(env)) {
-    if (/^(VSCODE_IPC_|VSCODE_CLI|VSCODE_ESM|VSCODE_NLS|ELECTRON_|CODE_SERVER_)/.test(name)) delete env[name];
+    if (/^(?:VSCODE_IPC_|VSCODE_CLI|VSCODE_ESM|VSCODE_NLS|ELECTRON_|CODE_SERVER_)/.test(name)) delete env[name];
   }
   // The token prevents access by other users of this machine, because the window can open a terminal.
   const token = randomUUID();

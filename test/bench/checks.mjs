@@ -7,6 +7,7 @@ import { parseArgs } from 'node:util';
 import { bundled } from './bundle.mjs';
 import { everyKind } from './models.mjs';
 import { median } from './server-client.mjs';
+import { args, sized } from './size.mjs';
 
 const {
   contextOf,
@@ -24,9 +25,10 @@ const {
   export { solveArchitecture } from './src/analysis/index.ts'; export { componentsOf, viewOf } from './src/modelling/view.ts';
   export { deltaEncoder, deltaDecoder } from './src/server/architecture-delta.ts'; export { Workspace } from './test/language/workspace/workspace.ts';`);
 const { values: options } = parseArgs({
+  args,
   options: {
-    groups: { type: 'string', default: '62' },
-    runs: { type: 'string', default: '9' },
+    groups: { type: 'string', default: sized('62', '2') },
+    runs: { type: 'string', default: sized('9', '1') },
     top: { type: 'string', default: '15' },
     limits: { type: 'boolean' },
   },

@@ -12,12 +12,15 @@ import { gzipSync } from 'node:zlib';
 import { launchBrowser } from '../../.config/host/browser.mjs';
 import { bundled, root } from './bundle.mjs';
 import { estate } from './estate.mjs';
+import { args, sized } from './size.mjs';
 
-const { values: options } = parseArgs({ options: { rounds: { type: 'string', default: '3' }, only: { type: 'string' } } });
+const { values: options } = parseArgs({
+  args,
+  options: { rounds: { type: 'string', default: sized('3', '1') }, only: { type: 'string' } },
+});
 const LIMITS = { first: 1500, edit: { 200: 400, 1000: 1500, 2000: 3000 }, frames: 45, blocked: 50, script: 200 };
 const URI = 'file:///bench.arch';
-const SECONDS = 4;
-const TIMEOUT = 240_000;
+const SECONDS = sized(4, 0.5);
 
 const { createArchServices, loadArchitecture, LIBRARY, graphOf, solveArchitecture, diagramPage } = await bundled(`
   export { createArchServices, loadArchitecture } from './language/index.ts'; export { LIBRARY } from './src/modelling/generated/library.ts';
@@ -89,7 +92,6 @@ function withAddedComponent(graph, round) {
  * frames, and the maximum within one second.
  */
 async function measurePanning([seconds, zoom]) {
-  const [graph] = window.graphs;
   const stage = document.querySelector('.stage');
   const mouse = (type, x, y) =>
     new MouseEvent(type, { clientX: x, clientY: y, bubbles: true, cancelable: true, view: window, button: 0, buttons: 1 });
@@ -188,7 +190,7 @@ try {
   }
   row('shop: from opening to the first diagram', best.time, LIMITS.first, 'ms', { clock: best.clock });
 
-  for (const size of options.only ? [Number(options.only)] : [200, 1000]) {
+  for (const size of options.only ? [Number(options.only)] : sized([200, 1000], [20])) {
     const graph = await graphOfText(estate(size));
     const small = { ...graph, nodes: graph.nodes.filter(({ parent }) => parent === null), edges: [] };
     const page = await openPanel(browser, [
@@ -215,7 +217,7 @@ try {
       await page.evaluate(() => window.show(window.graphs[0], 'body'));
       await page.waitForFunction(() => document.querySelectorAll('[data-node]').length === window.graphs[0].nodes.length);
     }
-    row(`${size}: from an added component to the new diagram`, edit.time, LIMITS.edit[size], 'ms', { clock: edit.clock });
+    row(`${size}: from an added component to the new diagram`, edit.time, LIMITS.edit[Math.max(200, size)], 'ms', { clock: edit.clock });
     row(`${size}: longest task for it`, blocked, LIMITS.blocked, 'ms');
     await page.evaluate(showPlayback);
     for (const [name, zoom] of [

@@ -7,9 +7,15 @@ import { layout, type DiagramGraph, type Route } from '../../src/diagram/index.j
 import { crossingPoints } from '../../src/diagram/layout/geometry.js';
 import { byEngine, SPACING, type Drawn } from '../diagram/nested.js';
 import { randomGraph } from '../diagram/random.js';
+import { args, sized } from './size.mjs';
 
 const { values: options } = parseArgs({
-  options: { graphs: { type: 'string', default: '200' }, least: { type: 'string', default: '4' }, most: { type: 'string', default: '20' } },
+  args,
+  options: {
+    graphs: { type: 'string', default: sized('200', '2') },
+    least: { type: 'string', default: '4' },
+    most: { type: 'string', default: '20' },
+  },
 });
 
 const engine = elkInProcess();

@@ -9,9 +9,15 @@ import { EXPORT_TARGETS, exportArchitecture } from '../../src/export/index.ts';
 import { LIBRARY } from '../../src/modelling/generated/library.ts';
 import { estate } from './estate.mjs';
 import { median } from './server-client.mjs';
+import { args, sized } from './size.mjs';
 
 const { values: options } = parseArgs({
-  options: { size: { type: 'string', default: '500' }, runs: { type: 'string', default: '5' }, limits: { type: 'boolean' } },
+  args,
+  options: {
+    size: { type: 'string', default: sized('500', '20') },
+    runs: { type: 'string', default: sized('5', '1') },
+    limits: { type: 'boolean' },
+  },
 });
 /** Limits in milliseconds. */
 const MOST = { shop: 1000, estate: 5000 };

@@ -1,10 +1,13 @@
 #!/usr/bin/env node
 // Processor time and peak memory of `spandrel import` for large inputs, after a build.
-import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { root } from './bundle.mjs';
+import { measureCommand } from './peak-memory.mjs';
+import { sized } from './size.mjs';
+
+const MEGABYTES = sized(200, 0.1);
+const FILES = sized(50_000, 8);
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'spandrel-import-'));
 const at = (...names) => path.join(folder, ...names);
@@ -37,25 +40,20 @@ function writeTraces(file, bytes) {
 }
 
 function measure(label, source) {
-  const { stderr } = spawnSync(process.execPath, ['-r', at('usage.cjs'), path.join(root, 'dist/cli.js'), 'import', source], {
-    encoding: 'utf8',
-  });
-  const lines = stderr.trim().split('\n');
-  const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(lines.at(-1));
-  const counts = lines.filter((line) => /^ *\d/.test(line)).map((line) => line.trim());
-  console.log(`${label}: ${((userCPUTime + systemCPUTime) / 1e6).toFixed(1)} s, ${Math.round(maxRSS / 1024)} MiB; ${counts.join('; ')}`);
+  const { peak, seconds, messages } = measureCommand(['import', source]);
+  const counts = messages.split('\n').flatMap((line) => (/^ *\d/.test(line) ? [line.trim()] : []));
+  console.log(`${label}: ${seconds.toFixed(1)} s, ${Math.round(peak)} MiB; ${counts.join('; ')}`);
 }
 
 try {
-  fs.writeFileSync(at('usage.cjs'), "process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())));");
-  writeTraces(at('traces.json'), 200e6);
-  measure('200 MB of traces', at('traces.json'));
-  for (let file = 0; file < 50_000; file++) {
+  writeTraces(at('traces.json'), MEGABYTES * 1e6);
+  measure(`${MEGABYTES} MB of traces`, at('traces.json'));
+  for (let file = 0; file < FILES; file++) {
     if (file < 500) fs.mkdirSync(at('files', String(file)), { recursive: true });
     fs.writeFileSync(at('files', String(file % 500), `${file}.${['ts', 'json', 'md', 'yaml'][file % 4]}`), '{ "a": 1 }');
   }
   fs.writeFileSync(at('files', 'compose.yaml'), 'services: { api: { image: api } }');
-  measure('50,000 files', at('files'));
+  measure(`${FILES.toLocaleString('en-US')} files`, at('files'));
 } finally {
   fs.rmSync(folder, { recursive: true });
 }

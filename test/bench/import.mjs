@@ -6,12 +6,14 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { bundled, root } from './bundle.mjs';
+import { args, sized } from './size.mjs';
 
 const { values: options, positionals } = parseArgs({
+  args,
   allowPositionals: true,
   options: { details: { type: 'boolean' }, keep: { type: 'string' } },
 });
-const folders = positionals.flatMap((start) =>
+const folders = sized(positionals, [path.join(root, 'test/bench/import-sample')]).flatMap((start) =>
   fs
     .readdirSync(start, { recursive: true })
     .filter((file) => path.basename(file) === 'expected.json')

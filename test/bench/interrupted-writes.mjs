@@ -7,6 +7,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { args, sized } from './size.mjs';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 // Comments make the file large but quick to read.
@@ -30,22 +31,22 @@ export const COMMANDS = {
  * command, and the damaged files.
  */
 export async function interrupt(cli, name, { times, seed }) {
-  const { args, files, change = {}, watched = '.' } = COMMANDS[name];
+  const { args: command, files, change = {}, watched = '.' } = COMMANDS[name];
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'spandrel-kill-'));
   const random = generator(seed);
   const problems = [];
   let kills = 0;
   try {
     write(folder, files);
-    if (watched !== '.') await run(cli, args, folder);
+    if (watched !== '.') await run(cli, command, folder);
     write(folder, change);
     const before = read(folder);
-    const complete = await run(cli, args, folder, { watched });
+    const complete = await run(cli, command, folder, { watched });
     const after = read(folder);
     if (complete.exit !== 0 || same(before, after)) throw new Error(`${name} changed nothing: ${complete.output}`);
     for (let time = 0; time < times; time++) {
       reset(folder, before);
-      const { killed } = await run(cli, args, folder, { watched, delay: random() * complete.writing });
+      const { killed } = await run(cli, command, folder, { watched, delay: random() * complete.writing });
       if (killed) kills += 1;
       const left = read(folder);
       for (const [file, bytes] of before) {
@@ -56,7 +57,7 @@ export async function interrupt(cli, name, { times, seed }) {
           problems.push(`${file} has ${present?.length ?? 'no'} bytes`);
       }
       if (watched === '.') continue;
-      const next = await run(cli, args, folder);
+      const next = await run(cli, command, folder);
       if (next.exit !== 0) problems.push(`the next export ended with ${next.exit}: ${next.output}`);
       else if (!same(read(folder), after)) problems.push('the next export left other files');
     }
@@ -67,10 +68,10 @@ export async function interrupt(cli, name, { times, seed }) {
 }
 
 /** Runs a command. With a delay, kills it that many milliseconds after its first change in the watched folder. */
-function run(cli, args, cwd, { watched, delay } = {}) {
+function run(cli, command, cwd, { watched, delay } = {}) {
   return new Promise((resolve, reject) => {
     let [first, output, timer] = [0, '', undefined];
-    const child = spawn(process.execPath, [cli, ...args], { cwd, stdio: ['ignore', 'ignore', 'pipe'] });
+    const child = spawn(process.execPath, [cli, ...command], { cwd, stdio: ['ignore', 'ignore', 'pipe'] });
     const watcher =
       watched === undefined
         ? null
@@ -125,7 +126,7 @@ function generator(seed) {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const [times = '100', seed = '1', cli = path.join(ROOT, 'dist/cli.js')] = process.argv.slice(2);
+  const [times = sized('100', '1'), seed = '1', cli = path.join(ROOT, 'dist/cli.js')] = args;
   for (const name of Object.keys(COMMANDS)) {
     const { kills, problems } = await interrupt(path.resolve(cli), name, { times: Number(times), seed: Number(seed) });
     console.log(`${name}: killed ${kills} times during writing, ${problems.length} problems`);

@@ -8,7 +8,7 @@
 //   keystroke  from a change to the findings of the changed file; findings about its whole design may still be the previous ones
 //   busy       processor time of the server's main thread during `keystroke`
 //   all        until the last findings of all files, including those about whole designs, which a background thread computes after a pause
-// in typing
+//              in typing
 //   cpu        processor time of all threads for a change
 //   broken     the time for a change that causes a syntax error
 import { execFileSync } from 'node:child_process';
@@ -20,9 +20,16 @@ import { buildSync } from 'esbuild';
 import { needsBuild } from '../../.config/build.mjs';
 import { arch, GROUP, likec4 } from './models.mjs';
 import { median, sleep, start } from './server-client.mjs';
+import { args, sized } from './size.mjs';
 
 const { values: options } = parseArgs({
-  options: { peers: { type: 'boolean' }, runs: { type: 'string', default: '9' }, only: { type: 'string' }, profile: { type: 'string' } },
+  args,
+  options: {
+    peers: { type: 'boolean' },
+    runs: { type: 'string', default: sized('9', '1') },
+    only: { type: 'string' },
+    profile: { type: 'string' },
+  },
 });
 const runs = Number(options.runs);
 const root = path.resolve(import.meta.dirname, '../..');
@@ -30,11 +37,12 @@ if (needsBuild()) execFileSync(process.execPath, [path.join(root, '.config/build
 const profiling = options.profile === undefined ? [] : ['--cpu-prof', `--cpu-prof-dir=${path.resolve(options.profile)}`];
 // The same options as in the extension.
 const SMALL_NURSERY = '--max-semi-space-size=4';
-const CASES = [
+const LARGE = [
   { name: '1,000 lines, one file', groups: 77, parts: 1, most: 60 },
   { name: '10,000 lines, one file', groups: 770, parts: 1, most: 600 },
   { name: '10,000 lines, twenty files', groups: 770, parts: 20, most: 100 },
 ];
+const CASES = sized(LARGE, [{ name: '50 lines, two files', groups: 4, parts: 2, most: 60 }]);
 
 const servers = [
   {
@@ -71,7 +79,7 @@ async function measure({ name, language, model, command }, groups, parts) {
   try {
     const [file, word] = typed;
     const first = await client.open(file, language);
-    await sleep(2000);
+    await sleep(sized(2000, 500));
     const errors = first.diagnostics.filter(({ severity }) => severity === 1).length;
     if (errors > 0) throw new Error(`${name} does not accept its model: ${first.diagnostics[0].message}`);
     const offset = client.text(file).indexOf(word) + word.length;
@@ -79,7 +87,7 @@ async function measure({ name, language, model, command }, groups, parts) {
     const busy = [];
     const broken = [];
     // Warms up the code, as the first minute of typing does.
-    for (let run = 0; run < 3; run++) await stroke(client, file, offset, 'x', []);
+    for (let run = 0; run < sized(3, 1); run++) await stroke(client, file, offset, 'x', []);
     const cpu = client.cpu();
     for (let run = 0; run < runs; run++) await stroke(client, file, offset, 'x', keystrokes, busy);
     const spent = (client.cpu() - cpu) / keystrokes.length;
@@ -89,7 +97,7 @@ async function measure({ name, language, model, command }, groups, parts) {
         [0, 'x'],
         [1, ''],
       ]) {
-        complete.push((await client.change(file, offset, length, text, 2500)).all);
+        complete.push((await client.change(file, offset, length, text, sized(2500, 500))).all);
       }
     }
     const end = client.text(file).indexOf('\n', offset) + 1;
@@ -107,7 +115,7 @@ async function measure({ name, language, model, command }, groups, parts) {
       formattings.push((await client.request('textDocument/formatting', file, { options: { tabSize: 2, insertSpaces: true } })).time);
     }
     // Unused threads have exited by then.
-    await sleep(7000);
+    await sleep(sized(7000, 0));
     const { now, peak } = client.memory();
     return {
       name,

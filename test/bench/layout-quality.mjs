@@ -11,14 +11,21 @@ import { bundled } from './bundle.mjs';
 import { designs } from './layout/designs.mjs';
 import { blankShare, crossings, movement, textSize, zoomOf } from './layout/measures.mjs';
 import { installPeers, startD2, startMermaid } from './layout/peers.mjs';
+import { args, isSmallest, sized } from './size.mjs';
 
 const text = { type: 'string' };
 const { values: options } = parseArgs({
-  options: { width: { ...text, default: '540' }, height: { ...text, default: '770' }, only: { ...text, default: '' }, pictures: text },
+  args,
+  options: {
+    width: { ...text, default: '540' },
+    height: { ...text, default: '770' },
+    only: { ...text, default: sized('', '^first$') },
+    pictures: text,
+  },
 });
 const panel = { width: Number(options.width), height: Number(options.height) };
 
-installPeers();
+if (!isSmallest) installPeers();
 const spandrel = await bundled(`
   export { createArchServices, loadArchitecture } from './language/index.ts'; export { LIBRARY } from './src/modelling/generated/library.ts';
   export * from './src/diagram/index.ts'; export { solveArchitecture } from './src/analysis/index.ts';
@@ -101,16 +108,22 @@ function summary(rows) {
   };
 }
 
-const browser = await launchBrowser();
+async function peersIn(browser) {
+  const [d2, mermaid] = [await startD2(), await startMermaid(browser)];
+  return {
+    D2: (graph) => byPeer(graph, (each) => d2(NOTATIONS.d2.write(each))),
+    Mermaid: (graph) => byPeer(graph, (each) => mermaid(NOTATIONS.mermaid.write(each))),
+  };
+}
+
+const browser = isSmallest ? null : await launchBrowser();
 const results = new Map();
 try {
-  const [d2, mermaid] = [await startD2(), await startMermaid(browser)];
   const tools = {
     Spandrel: (graph) => bySpandrel(graph, false),
     'Spandrel, all expanded': (graph) => bySpandrel(graph, true),
     ELK: (graph) => byPeer(graph, byElk),
-    D2: (graph) => byPeer(graph, (each) => d2(NOTATIONS.d2.write(each))),
-    Mermaid: (graph) => byPeer(graph, (each) => mermaid(NOTATIONS.mermaid.write(each))),
+    ...(browser && (await peersIn(browser))),
   };
   console.log('For each tool: names in px / blank in % / crossings / movement in px');
   for (const [name, source] of designs()) {
@@ -135,7 +148,7 @@ try {
     console.log(`${name} (${graph.nodes.length}): ${cells.join('; ')}`);
   }
 } finally {
-  await browser.close();
+  await browser?.close();
 }
 console.table(Object.fromEntries([...results].map(([tool, rows]) => [tool, summary(rows)])));
 // The worker of D2 has no method that ends it.

@@ -3,9 +3,12 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { Client } from '@modelcontextprotocol/client';
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { ensureBuilt } from '../../.config/fresh.mjs';
 import { ensureHost, hostNode } from '../../.config/host/install.mjs';
 import { main, root, run, Stop } from '../../.config/say.mjs';
+import { sized } from './size.mjs';
 
 const VERSION = '2.12.0';
 const folder = path.join(root, '.vscode-test', `inspector-${VERSION}`);
@@ -36,8 +39,8 @@ async function install() {
   fs.writeFileSync(path.join(folder, 'installed'), '');
 }
 
-await main(async () => {
-  await ensureBuilt();
+/** Sends each request with the inspector. An answer is JSON text. */
+async function startInspector() {
   await install();
   // The inspector needs Node 22.19. The VS Code of the tests brings a later one.
   await ensureHost();
@@ -50,22 +53,43 @@ await main(async () => {
       encoding: 'utf8',
       env: { ...process.env, HOME: home, USERPROFILE: home },
     });
-  const verify = (name, answer, text) => {
-    if (JSON.parse(answer).isError === true || !answer.includes(text)) throw new Stop(`${name} did not answer with ${text}:\n${answer}`);
-    console.log(`✓ ${name}`);
+  const toArguments = ([key, value]) => ['--tool-arg', `${key}=${typeof value === 'string' ? value : JSON.stringify(value)}`];
+  return {
+    list: () => inspect('tools/list'),
+    call: (name, input) => inspect('tools/call', '--tool-name', name, ...Object.entries(input).flatMap(toArguments)),
+    read: (uri) => inspect('resources/read', '--uri', uri),
+    close: () => fs.rmSync(home, { recursive: true, force: true }),
   };
+}
+
+/** Sends the same requests with the client of the SDK, which needs no installation. */
+async function startClient() {
+  const client = new Client({ name: 'bench', version: '1.0.0' });
+  await client.connect(new StdioClientTransport({ command: process.execPath, args: ['dist/cli.js', 'mcp'], cwd: root }));
+  return {
+    list: async () => JSON.stringify(await client.listTools()),
+    call: async (name, input) => JSON.stringify(await client.callTool({ name, arguments: input })),
+    read: async (uri) => JSON.stringify(await client.readResource({ uri })),
+    close: () => client.close(),
+  };
+}
+
+function verify(name, answer, text) {
+  if (JSON.parse(answer).isError === true || !answer.includes(text)) throw new Stop(`${name} did not answer with ${text}:\n${answer}`);
+  console.log(`✓ ${name}`);
+}
+
+await main(async () => {
+  await ensureBuilt();
+  const client = await sized(startInspector, startClient)();
   try {
-    for (const { name } of JSON.parse(inspect('tools/list')).tools) {
+    for (const { name } of JSON.parse(await client.list()).tools) {
       if (!(name in CALLS)) throw new Stop(`This script has no call of the tool ${name}.`);
       const [input, text] = CALLS[name];
-      const args = Object.entries(input).flatMap(([key, value]) => [
-        '--tool-arg',
-        `${key}=${typeof value === 'string' ? value : JSON.stringify(value)}`,
-      ]);
-      verify(name, inspect('tools/call', '--tool-name', name, ...args), text);
+      verify(name, await client.call(name, input), text);
     }
-    verify('spandrel://guide', inspect('resources/read', '--uri', 'spandrel://guide'), 'Common mistakes');
+    verify('spandrel://guide', await client.read('spandrel://guide'), 'Common mistakes');
   } finally {
-    fs.rmSync(home, { recursive: true, force: true });
+    await client.close();
   }
 });

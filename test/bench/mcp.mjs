@@ -6,8 +6,9 @@ import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { getEncoding } from 'js-tiktoken';
 import { root } from '../../.config/say.mjs';
 import { estate } from './estate.mjs';
+import { sized } from './size.mjs';
 
-const [WARM_UP, ROUNDS] = [5, 21];
+const [WARM_UP, ROUNDS] = sized([5, 21], [0, 1]);
 const LIMITS = { milliseconds: 300, tokens: 2000 };
 const example = (name) => fs.readFileSync(path.join(root, 'examples', name), 'utf8');
 const DESIGNS = {

@@ -5,9 +5,10 @@ import { cheapestDesign, spaceOf } from '../../src/optimize/search/cheapest.js';
 import { variablesOf } from '../../src/optimize/search/variables.js';
 import { design } from '../kinds/design.js';
 import { finished } from '../optimize/designs.js';
+import { args, sized } from './size.mjs';
 
 const LIMIT = 30;
-const files = process.argv.length > 2 ? process.argv.slice(2) : ['examples/social_network.arch'];
+const files = args.length > 0 ? args : [sized('examples/social_network.arch', 'examples/first.arch')];
 
 for (const file of files) {
   const architecture = await design(readFileSync(file, 'utf8'));

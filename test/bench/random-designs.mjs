@@ -9,12 +9,14 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { deserialize, serialize } from 'node:v8';
 import { bundled } from './bundle.mjs';
+import { args, sized } from './size.mjs';
 
 const { values } = parseArgs({
+  args,
   options: {
-    designs: { type: 'string', default: '200' },
+    designs: { type: 'string', default: sized('200', '3') },
     seed: { type: 'string', default: '1000' },
-    events: { type: 'string', default: '1000000' },
+    events: { type: 'string', default: sized('1000000', '20000') },
     examples: { type: 'string', default: '3' },
     cache: { type: 'string' },
     json: { type: 'string' },

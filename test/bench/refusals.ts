@@ -3,13 +3,17 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { refusalsOf, type Refusal } from '../language/guesses/refusals.js';
+import { args, sized } from './size.mjs';
 
-const folder = process.argv[2] ?? path.join(import.meta.dirname, '../language/guesses/designs');
-const files = readdirSync(folder).filter((file) => file.endsWith('.arch'));
+const folder = args[0] ?? path.join(import.meta.dirname, '../language/guesses/designs');
+const files = readdirSync(folder)
+  .filter((file) => file.endsWith('.arch'))
+  .sort()
+  .slice(0, sized(Infinity, 2));
 const all: Refusal[] = [];
 let valid = 0;
 console.log(['place', 'round', 'answer', 'written', 'message', 'fix'].join('\t'));
-for (const file of files.sort()) {
+for (const file of files) {
   const { refusals, isValid } = await refusalsOf(readFileSync(path.join(folder, file), 'utf8'));
   for (const { line, round, answer, written, message, fix } of refusals)
     console.log([`${file}:${line}`, round, answer, written.replace(/\s+/g, ' '), message, fix ?? ''].join('\t'));

@@ -24,7 +24,7 @@ export async function start(command, folder) {
   const rootUri = pathToFileURL(folder).href;
   const listeners = new Set();
   connection.onNotification('textDocument/publishDiagnostics', (params) => {
-    for (const listener of [...heard]) listener(params);
+    for (const listener of [...listeners]) listener(params);
   });
   connection.onRequest('workspace/configuration', ({ items }) => items.map(() => null));
   connection.onRequest('workspace/workspaceFolders', () => [{ uri: rootUri, name: 'bench' }]);

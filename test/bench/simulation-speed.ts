@@ -166,7 +166,7 @@ async function designed(file: string): Promise<Model> {
 
 const median = (list: readonly number[]): number => [...list].sort((a, b) => a - b)[list.length >> 1] ?? NaN;
 
-const figure = (value: number): string => (Number.isNaN(value) ? '-' : value.toFixed(1)).padStart(7);
+const figure = (value: number, digits = 1): string => (Number.isNaN(value) ? '-' : value.toFixed(digits)).padStart(7);
 
 function compare(name: string, model: Model, ofLimit: () => number): void {
   if (values.only !== undefined && values.only !== name) return;
@@ -178,13 +178,7 @@ function compare(name: string, model: Model, ofLimit: () => number): void {
     compiled.push(simulated(model, true));
     plain.push(simulated(model, false));
   }
-  console.log(
-    name.padEnd(6),
-    figure(median(c)),
-    figure(median(compiled)),
-    figure(median(plain)),
-    (median(compiled) / median(c)).toFixed(2).padStart(7),
-  );
+  console.log(name.padEnd(6), figure(median(c)), figure(median(compiled)), figure(median(plain)), figure(median(compiled) / median(c), 2));
 }
 
 console.log('M events/s of CPU time: C, WebAssembly, TypeScript; WebAssembly of C');

@@ -6,8 +6,9 @@
 // Measures the speed-up of two threads for the shop (on Linux). The wall time is meaningful only on an idle machine.
 import { spawnSync } from 'node:child_process';
 import { buildSync } from 'esbuild';
+import { args, sized } from './size.mjs';
 
-const threads = process.argv.includes('--threads');
+const threads = args.includes('--threads');
 const name = threads ? 'simulation-threads' : 'simulation-speed';
 const outfile = `out/bench/${name}.mjs`;
 buildSync({
@@ -20,5 +21,6 @@ buildSync({
   format: 'esm',
   logLevel: 'error',
 });
-const options = process.argv.slice(2).filter((option) => option !== '--threads');
+const smallest = ['--rounds', '1', ...(threads ? ['--duration', '1'] : ['--seconds', '0.01'])];
+const options = [...sized([], smallest), ...args.filter((option) => option !== '--threads')];
 process.exitCode = spawnSync(process.execPath, [outfile, ...options], { stdio: 'inherit' }).status ?? 1;

@@ -8,12 +8,14 @@
 import { parseArgs } from 'node:util';
 import { bundled } from './bundle.mjs';
 import { median } from './server-client.mjs';
+import { args, sized } from './size.mjs';
 
-const { values: options } = parseArgs({ options: { only: { type: 'string' } } });
-const CASES = [
+const { values: options } = parseArgs({ args, options: { only: { type: 'string' } } });
+const LARGE = [
   { components: 200, flows: 20, most: 10, warm: 150, runs: 150 },
   { components: 2000, flows: 200, most: 150, warm: 30, runs: 30 },
 ];
+const CASES = sized(LARGE, [{ components: 20, flows: 2, most: 10, warm: 1, runs: 1 }]);
 
 const { solve, networkOf, createArchServices, loadArchitecture, LIBRARY } = await bundled(`
   export { solve } from './src/solver/index.ts'; export { networkOf } from './src/analysis/index.ts';

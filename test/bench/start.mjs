@@ -9,8 +9,9 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { median } from './server-client.mjs';
+import { args, sized } from './size.mjs';
 
-const { values: options } = parseArgs({ options: { runs: { type: 'string', default: '15' } } });
+const { values: options } = parseArgs({ args, options: { runs: { type: 'string', default: sized('15', '1') } } });
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const cli = path.join(root, 'dist/cli.js');
 const folder = mkdtempSync(path.join(tmpdir(), 'spandrel-start-'));
@@ -44,9 +45,9 @@ writeFileSync(
 );
 
 /** Processor time of a process and its threads in seconds. */
-function processorTime(args) {
+function processorTime(command) {
   return new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, ['-r', reporter, ...args], { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
+    const child = spawn(process.execPath, ['-r', reporter, ...command], { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
     let told = '';
     child.stdio[3].on('data', (data) => {
       told += String(data);
@@ -54,7 +55,7 @@ function processorTime(args) {
     child.on('error', reject);
     child.on('close', (code) => {
       if (code === 0 && told !== '') resolve(Number(told));
-      else reject(new Error(`${args.join(' ')} ended with code ${String(code)}`));
+      else reject(new Error(`${command.join(' ')} ended with code ${String(code)}`));
     });
   });
 }
@@ -62,8 +63,8 @@ function processorTime(args) {
 const times = new Map(Object.keys(COMMANDS).map((name) => [name, []]));
 try {
   for (let run = 0; run <= Number(options.runs); run++) {
-    for (const [name, args] of Object.entries(COMMANDS)) {
-      const took = await processorTime(args);
+    for (const [name, command] of Object.entries(COMMANDS)) {
+      const took = await processorTime(command);
       if (run > 0) times.get(name).push(took);
     }
   }

@@ -7,6 +7,7 @@ import { Command, InvalidArgumentError } from 'commander';
 import { judge } from './judge.js';
 import { promptOf } from './prompt.js';
 import { readTask, TASK_IDS } from './task.js';
+import { args, sized } from '../size.mjs';
 
 interface Options {
   readonly command?: string;
@@ -32,7 +33,7 @@ const program = new Command('run.ts')
   .option('--skill', 'put the skill before each prompt')
   .option('--save <folder>', 'record the replies of --command')
   .option('--timeout <seconds>', 'time limit of one reply', seconds, 600)
-  .parse();
+  .parse([...sized([], ['--answers', path.join(import.meta.dirname, 'answers'), '02']), ...args], { from: 'user' });
 const options = program.opts<Options>();
 if ([options.command, options.answers, options.prompts].filter((each) => each !== undefined).length !== 1)
   program.error('Pass one of --command, --answers and --prompts.');

@@ -68,6 +68,7 @@ export async function startMermaid(browser) {
 async function renderMermaid(text) {
   window.mermaid.initialize({ startOnLoad: false, maxEdges: 5000, maxTextSize: 1e6, flowchart: { useMaxWidth: false } });
   document.body.replaceChildren();
+  // oxlint-disable-next-line no-restricted-properties -- Mermaid returns markup, and the designs are our own.
   document.body.innerHTML = (await window.mermaid.render('picture', text)).svg;
   const svg = document.querySelector('svg');
   const { left, top, width, height } = svg.getBoundingClientRect();

@@ -1,0 +1,46 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { run } from '../../.config/say.mjs';
+import { build } from '../support/built.js';
+import { ROOT } from '../support/bundle.js';
+import { isCampaign } from '../support/campaign.js';
+
+const FOLDER = path.join(ROOT, 'test/bench');
+
+/** Scripts that only benchmarks use. Every other script is a benchmark. */
+const PARTS = [
+  ...['bare-server.ts', 'bundle.mjs', 'estate.mjs', 'models.mjs', 'peak-memory.mjs', 'server-client.mjs', 'size.mjs'],
+  ...['simulation-speed.ts', 'simulation-threads.ts'],
+  ...['agents/judge.ts', 'agents/prompt.ts', 'agents/task.ts', 'agents/work.ts'],
+  ...['layout/designs.mjs', 'layout/measures.mjs', 'layout/peers.mjs'],
+];
+
+const scripts = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
+  .filter((file) => /(?<!\.d)\.[cm]?[jt]s$/.test(file))
+  .map((file) => file.replaceAll(path.sep, '/'));
+const benchmarks = scripts.filter((file) => !PARTS.includes(file));
+
+test('every benchmark has a smallest size', () => {
+  expect(scripts).toEqual(expect.arrayContaining(PARTS));
+  const without = benchmarks.filter(
+    (file) =>
+      !/^import \{[^}]*\b(?:sized|isSmallest)\b[^}]*\} from '[./]+size\.mjs';$/m.test(readFileSync(path.join(FOLDER, file), 'utf8')),
+  );
+  expect(without, 'Use `sized` of test/bench/size.mjs, or add a script that is not a benchmark to PARTS').toEqual([]);
+});
+
+describe.runIf(isCampaign)('at its smallest size', () => {
+  beforeAll(build);
+
+  test.each([...benchmarks, 'simulator.mjs --threads'])('%s runs', async (command) => {
+    const [file = '', ...args] = command.split(' ');
+    // The first lines of a script tell whether it needs tsx.
+    const needsTsx = file.endsWith('.ts') || readFileSync(path.join(FOLDER, file), 'utf8').includes(`npx tsx test/bench/${file}`);
+    const node = [...(needsTsx ? ['--import', 'tsx'] : []), path.join(FOLDER, file), ...args, '--smallest'];
+    const { code, output } = await run(process.execPath, node, { timeout: 300_000 });
+    expect(code, output).toBe(0);
+    expect(output.trim()).not.toBe('');
+    expect(output).not.toMatch(/\b(?:NaN|undefined|Infinity)\b/);
+  });
+});
