@@ -180,7 +180,7 @@ const GUIDES: Readonly<Record<string, string>> = {
 `,
   check: `
 **Files.** A folder stands for the \`.arch\` files in it and below it. A pattern can contain \`*\`, \`**\`, \`?\`, \`[…]\` and \`{…,…}\`; put it in quotes, so that every shell passes it on
-unchanged. Folders and patterns leave out \`node_modules\`, folders whose name starts with a dot, and files that Git ignores. A pattern without a match is an error (exit code 64).
+unchanged. Folders and patterns leave out \`node_modules\`, folders whose name starts with a dot, and untracked files that Git ignores. A pattern without a match is an error (exit code 64).
 
 **Fixes.** \`--fix\` applies the safe fixes of rules (🔧 in the [list of rules](rules/README.md)) and the fixes of text errors that have only one solution. It repeats until none is left. It
 changes the named files, not the files that they import, and skips findings that \`arch-ignore\` or the configuration suppresses. \`--fix-all\` applies the other fixes as well; review the result.
@@ -191,7 +191,7 @@ by its file, rule and component, so it can move in the file and its message can 
 
 **CI.** \`--format github\` prints workflow commands, which GitHub Actions shows beside the changed lines. \`--format sarif\` prints SARIF 2.1.0 for code scanning. It contains the rules with their reasons
 and sources, related locations, fixes as replacements, \`arch-ignore\` as suppressions in the source and, with a baseline, whether a finding is new or unchanged. \`--format json\` is stable: fields are
-added, never renamed. Hints appear only in the editor, in JSON and in SARIF.
+added, never renamed. Hints appear only in the editor, in JSON and in SARIF. Workflow commands and SARIF name each file from the root of its repository.
 
 \`\`\`
 spandrel check .

@@ -7,7 +7,7 @@ import { TEST_WORKERS } from './test-workers.js';
 const LONG = /^(?:webview\/|diagram\/layout\/|cli\/(?:process|outage)\.|server\/(?:server|simulation)\.|package\/|kinds\/examples\.)/;
 
 /** The test files that start many programs. A start copies the page tables of the worker, which has five times the memory after some minutes. */
-const SPAWNING = /^(?:review\/(?:ci|diff|editor)|export\/merge|optimize\/shards|cli\/(?:interrupted-writes|completion))\./;
+const SPAWNING = /^(?:review\/(?:base|ci|diff|editor|jobs)|export\/merge|optimize\/shards|cli\/(?:interrupted-writes|completion))\./;
 
 /** Starts with the files that profit from a new worker. The long files follow, so that no worker is left with one of them at the end. */
 class CheapestOrder extends BaseSequencer {

@@ -79,7 +79,12 @@ async function load<T>(
     const files = await disk.list(at.toString());
     return isReadFailure(files) ? files : files.map((each) => URI.parse(each));
   };
-  const open = (at: URI, content: string): ArchDocument => documents.createDocument(at, content) as ArchDocument;
+  // Documents are also removed when the disk throws.
+  const created: URI[] = [];
+  const open = (at: URI, content: string): ArchDocument => {
+    created.push(at);
+    return documents.createDocument(at, content) as ArchDocument;
+  };
   const document = open(URI.parse(uri), text);
   const opened = [document];
   try {
@@ -100,9 +105,9 @@ async function load<T>(
       return edit && new Map(Object.entries(edit.changes ?? {}));
     });
   } finally {
-    for (const each of opened) {
-      documents.deleteDocument(each.uri);
-      index.remove(each.uri);
+    for (const each of created) {
+      documents.deleteDocument(each);
+      index.remove(each);
     }
     services.arch.cache.clear();
   }

@@ -1,14 +1,15 @@
-import { readdir, stat } from 'node:fs/promises';
+import { readdir, realpath, stat } from 'node:fs/promises';
 import path from 'node:path';
 import ignore, { type Ignore } from 'ignore';
 import picomatch from 'picomatch';
 import { readTextFile } from '../files/read.js';
 import { errorText } from '../files/error-text.js';
+import { GitError, nameBelow, rootAround, trackedFiles } from '../files/git.js';
 import { CommandError, type Host } from './host.js';
 
 /**
  * Expands the file arguments of `check` and `format`. A folder stands for all `.arch` files below it, and a pattern for all that match. Both skip
- * `node_modules`, folders whose names start with a dot, and files that Git ignores. The name of an existing file is never a pattern.
+ * `node_modules`, folders whose names start with a dot, and files that Git ignores, which tracked files never are. The name of an existing file is never a pattern.
  */
 export async function expandFiles(names: readonly string[], host: Host): Promise<string[]> {
   const files: string[] = [];
@@ -51,7 +52,8 @@ async function expand(name: string, host: Host): Promise<string[] | null> {
 async function designsBelow(folder: string, host: Host): Promise<string[]> {
   const start = path.resolve(host.cwd, folder);
   const files: string[] = [];
-  const visit = async (below: string, outer: readonly Rules[]): Promise<void> => {
+  const hasTracked = trackedDesigns();
+  const visit = async (below: string, outer: readonly Rules[], isInIgnored: boolean): Promise<void> => {
     const absolute = path.join(start, below);
     host.onRead?.(absolute);
     const entries = await readdir(absolute, { withFileTypes: true }).catch((error: unknown) => {
@@ -62,13 +64,37 @@ async function designsBelow(folder: string, host: Host): Promise<string[]> {
       const { name } = entry;
       const isFolder = entry.isDirectory();
       if (isFolder ? name === 'node_modules' || name.startsWith('.') : !name.toLowerCase().endsWith('.arch')) continue;
-      if (isIgnored(path.join(absolute, name), isFolder, rules)) continue;
-      if (isFolder) await visit(path.join(below, name), rules);
+      const ignored = isInIgnored || isIgnored(path.join(absolute, name), isFolder, rules);
+      if (ignored && !(await hasTracked(absolute, name))) continue;
+      if (isFolder) await visit(path.join(below, name), rules, ignored);
       else files.push(path.join(folder, below, name));
     }
   };
-  await visit('', await rulesAbove(start));
+  await visit('', await rulesAbove(start), false);
   return files;
+}
+
+/** Tells whether an entry of a folder is a tracked design or contains one. Git runs once for each repository, when it is first asked. */
+function trackedDesigns(): (folder: string, entry: string) => Promise<boolean> {
+  const designs = new Map<string, readonly string[]>();
+  return async (folder, entry) => {
+    const root = await rootAround(folder);
+    if (root === null) return false;
+    const names = designs.get(root) ?? (await designsOfIndex(root));
+    designs.set(root, names);
+    const name = nameBelow(root, path.join(await realpath(folder), entry)) ?? '';
+    return names.some((each) => each === name || each.startsWith(`${name}/`));
+  };
+}
+
+/** Empty when Git cannot read the repository. Then only the rules count. */
+async function designsOfIndex(root: string): Promise<string[]> {
+  try {
+    return [...(await trackedFiles(root)).keys()].filter((name) => name.toLowerCase().endsWith('.arch'));
+  } catch (error) {
+    if (error instanceof GitError) return [];
+    throw error;
+  }
 }
 
 /** The `.gitignore` of one folder. */

@@ -10,6 +10,8 @@ export interface Host {
   readonly manual: string | null;
   /** The date by which prices count as old. Without it, none does. */
   readonly today?: Date;
+  /** The time of the waits between calls of an API. Without it, the real time. */
+  readonly clock?: Clock;
   out(text: string): void;
   err(text: string): void;
   /** True after a write to standard output has failed. The host reports that itself. */
@@ -20,6 +22,12 @@ export interface Host {
   onInterrupt(listener: () => void): () => void;
   /** Called with the absolute path of each file or folder before it is read, also when it does not exist. */
   readonly onRead?: (path: string) => void;
+}
+
+/** Times in milliseconds. */
+export interface Clock {
+  now(): number;
+  sleep(duration: number): Promise<void>;
 }
 
 /**

@@ -174,8 +174,8 @@ export async function loadDesign(
 }
 
 /** The configuration of a file. Invalid configuration ends the command, because a pipeline may rely on its settings. */
-export async function configurationFor(input: Input, host: Host): Promise<Configuration> {
-  const configuration = await configurationOf(uriOf(input), diskFor(input.path, host).configuration);
+export async function configurationFor(input: Input, host: Host, disk = diskFor(input.path, host)): Promise<Configuration> {
+  const configuration = await configurationOf(uriOf(input), disk.configuration);
   const error = configuration.findings.find(({ severity }) => severity === 'error');
   if (!error) return configuration;
   const { file, start } = error.source;

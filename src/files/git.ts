@@ -1,38 +1,41 @@
-/** Reads earlier versions of files. It uses only Git's plumbing commands, which run no hooks and no filters, and changes nothing. */
+/** Runs Git. No command runs a hook or a filter, and only `fetchCommit` changes the repository. */
 import { execFile } from 'node:child_process';
-import { stat } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { realpath, stat } from 'node:fs/promises';
 import path from 'node:path';
-import { decodeFile, MAX_SIZE, TOO_LARGE, type Unreadable } from './read.js';
 
-/** Git is missing, or it refused a command. The message is one line for the user. */
+/** Git is missing, it refused a command, or it lacks the content of a file. The message is one line for the user. */
 export class GitError extends Error {}
 
 /** Maximum output of a command, in bytes: the list of the files of a large repository. */
 const MAX_OUTPUT = 256 * 2 ** 20;
 
+/** A checkout can contain hooks, and a folder that looks like a bare repository with a configuration of its own. */
+const SETTINGS = ['core.fsmonitor=false', 'core.hooksPath=/dev/null', 'safe.bareRepository=explicit'].flatMap((each) => ['-c', each]);
+
+/** Git sets these variables for a hook. They would lead a command for a submodule to the outer repository. */
+const LOCATIONS = { GIT_DIR: undefined, GIT_WORK_TREE: undefined, GIT_INDEX_FILE: undefined, GIT_COMMON_DIR: undefined };
+
 /** Runs Git in a folder and returns its output. */
 export function git(folder: string, args: readonly string[], input = ''): Promise<Buffer> {
   return new Promise((resolve, reject) => {
-    // With `cwd`, Windows would look for the program in that folder first.
-    const options = { encoding: 'buffer', maxBuffer: MAX_OUTPUT, windowsHide: true } as const;
-    const child = execFile(
-      'git',
-      ['-C', folder, '--literal-pathspecs', '-c', 'core.fsmonitor=false', ...args],
-      options,
-      (error, out, err) => {
-        const [line = ''] = err.toString().trim().split('\n');
-        if (!error) resolve(out);
-        else
-          reject(
-            new GitError(
-              error.code === 'ENOENT' ? 'Git is not installed' : line.replace(/^(?:fatal|error): /, '') || `git ${args[0] ?? ''} failed`,
-            ),
-          );
-      },
-    );
+    const env = { ...process.env, ...(isRoot(folder) && LOCATIONS), GIT_TERMINAL_PROMPT: '0' };
+    // Windows, and a relative entry of PATH, look for the program in `cwd`. That must not be the checkout.
+    const options = { cwd: path.dirname(process.execPath), env, encoding: 'buffer', maxBuffer: MAX_OUTPUT, windowsHide: true } as const;
+    const child = execFile('git', ['-C', path.resolve(folder), '--literal-pathspecs', ...SETTINGS, ...args], options, (error, out, err) => {
+      if (!error) resolve(out);
+      else
+        reject(new GitError(error.code === 'ENOENT' ? 'Git is not installed' : reasonIn(err.toString()) || `git ${args[0] ?? ''} failed`));
+    });
     // Git can end before it reads its input. Its exit code tells the reason.
     child.stdin?.on('error', () => undefined).end(input);
   });
+}
+
+/** The first error that Git printed. The address of a remote can contain a token. */
+function reasonIn(output: string): string {
+  const line = /^(?:fatal|error): (.*)/m.exec(output)?.[1] ?? output.trim().split('\n')[0] ?? '';
+  return line.replace(/\/\/[^\s/]*@/g, '//');
 }
 
 /** The output of a command without its last line break, or null when the command fails. */
@@ -46,103 +49,49 @@ export function gitLine(folder: string, args: readonly string[]): Promise<string
   );
 }
 
+/** The entries that a command prints with `-z`. */
+export async function gitList(folder: string, args: readonly string[], input = ''): Promise<string[]> {
+  return (await git(folder, args, input)).toString().split('\0').slice(0, -1);
+}
+
 /** The id of the commit that a name stands for. Null when the repository has none of that name. */
 export function commitOf(folder: string, name: string): Promise<string | null> {
   return name.startsWith('-') ? Promise.resolve(null) : gitLine(folder, ['rev-parse', '--verify', '--quiet', `${name}^{commit}`]);
+}
+
+/** Fetches a commit from `origin` by its id. */
+export async function fetchCommit(root: string, commit: string): Promise<void> {
+  const isShallow = (await gitLine(root, ['rev-parse', '--is-shallow-repository'])) === 'true';
+  await git(root, ['fetch', '--quiet', '--no-tags', '--no-recurse-submodules', ...(isShallow ? ['--depth=1'] : []), 'origin', commit]);
+}
+
+/** The files of the index and of the submodules, by their names in the repository. A sparse checkout leaves the `skipped` ones out. */
+export async function trackedFiles(root: string): Promise<Map<string, 'checked out' | 'skipped'>> {
+  const lines = await gitList(root, ['ls-files', '-z', '-t', '--recurse-submodules']);
+  return new Map(lines.map((line) => [line.slice(2), line.startsWith('S') ? 'skipped' : 'checked out']));
+}
+
+/** True for the top folder of a working tree. No commit can contain the name `.git`. */
+export function isRoot(folder: string): boolean {
+  return existsSync(path.join(folder, '.git'));
+}
+
+/** The real path of the working tree around a folder. Null without one. */
+export async function rootAround(folder: string): Promise<string | null> {
+  for (let each = await realpath(folder).catch(() => folder); ; each = path.dirname(each)) {
+    if (isRoot(each)) return each;
+    if (path.dirname(each) === each) return null;
+  }
+}
+
+/** The path of a file from a folder, as Git writes it. Null when the folder does not contain it. */
+export function nameBelow(root: string, file: string): string | null {
+  const name = path.relative(root, file).replaceAll(path.sep, '/');
+  return path.isAbsolute(name) || name === '..' || name.startsWith('../') ? null : name;
 }
 
 /** The nearest folder of a path that exists. */
 export async function existingFolder(file: string): Promise<string> {
   const isFolder = (await stat(file).catch(() => null))?.isDirectory() === true;
   return isFolder || path.dirname(file) === file ? file : existingFolder(path.dirname(file));
-}
-
-const MISSING: Unreadable = { error: 'does not exist', missing: true };
-
-/** The files of one commit, by their absolute paths in the working tree. */
-export class Revision {
-  private readonly texts = new Map<string, Promise<{ readonly text: string } | Unreadable>>();
-
-  private constructor(
-    /** A folder of the working tree, and its path in the repository. */
-    private readonly folder: string,
-    private readonly prefix: string,
-    readonly commit: string,
-  ) {}
-
-  /** Opens a commit, branch or tag of the repository around a folder. `main...` is the last commit that `main` and `HEAD` share. */
-  static async open(folder: string, name: string): Promise<Revision> {
-    const prefix = (await git(folder, ['rev-parse', '--show-prefix'])).toString().replace(/\r?\n$/, '');
-    const plain = name.replace(/\.\.\.$/, '');
-    const named = await commitOf(folder, plain);
-    if (named === null) throw new GitError(`the repository has no commit ${plain}`);
-    const commit = plain === name ? named : await gitLine(folder, ['merge-base', named, 'HEAD']);
-    if (commit === null) throw new GitError(`${plain} and HEAD have no common commit; a shallow clone needs more history`);
-    return new Revision(folder, prefix, commit);
-  }
-
-  /** False for a file outside of the repository. */
-  covers(file: string): boolean {
-    return this.nameOf(file) !== null;
-  }
-
-  /** Reads a file, and follows links within the repository. */
-  read(file: string): Promise<{ readonly text: string } | Unreadable> {
-    const text = this.texts.get(file) ?? this.readBlob(file);
-    this.texts.set(file, text);
-    return text;
-  }
-
-  /** The files directly in a folder. */
-  async list(folder: string): Promise<string[]> {
-    const found = await this.lookUp(folder);
-    if (found?.type !== 'tree') return (await this.submoduleOf(folder))?.list(folder) ?? [];
-    return (await this.entries(found.id, [])).map((name) => path.join(folder, name));
-  }
-
-  /** All files of the repository whose names end with a text. */
-  async find(ending: string): Promise<string[]> {
-    const root = path.resolve(this.folder, path.posix.relative(`/${this.prefix}`, '/'));
-    return (await this.entries(this.commit, ['-r']))
-      .filter((name) => name.toLowerCase().endsWith(ending))
-      .map((name) => path.join(root, name));
-  }
-
-  private async entries(tree: string, options: readonly string[]): Promise<string[]> {
-    const lines = (await git(this.folder, ['ls-tree', '-z', '--full-tree', ...options, tree])).toString().split('\0');
-    return lines.flatMap((line) => /^\d+ blob \w+\t(.+)$/s.exec(line)?.[1] ?? []);
-  }
-
-  private nameOf(file: string): string | null {
-    const relative = path.relative(this.folder, file);
-    const name = path.posix.join(this.prefix, relative.replaceAll(path.sep, '/')).replace(/\/$/, '');
-    return path.isAbsolute(relative) || name === '..' || name.startsWith('../') ? null : name === '.' ? '' : name;
-  }
-
-  private async lookUp(file: string): Promise<{ readonly id: string; readonly type: string; readonly size: number } | null> {
-    const name = this.nameOf(file);
-    if (name === null || /[\n\r]/.test(name)) return null;
-    const line = await git(this.folder, ['cat-file', '--batch-check', '--follow-symlinks'], `${this.commit}:${name}\n`);
-    const [, id, type = '', size] = /^([\da-f]+) (blob|tree) (\d+)\n$/.exec(line.toString()) ?? [];
-    return id === undefined ? null : { id, type, size: Number(size) };
-  }
-
-  private async readBlob(file: string): Promise<{ readonly text: string } | Unreadable> {
-    const found = await this.lookUp(file);
-    if (!found) return (await this.submoduleOf(path.dirname(file)))?.read(file) ?? MISSING;
-    if (found.type !== 'blob') return { error: 'is a directory', missing: false };
-    if (found.size > MAX_SIZE) return { error: TOO_LARGE, missing: false };
-    return decodeFile(await git(this.folder, ['cat-file', 'blob', found.id]));
-  }
-
-  /** The commit that this one records for the submodule around a folder. Null outside of submodules. */
-  private async submoduleOf(folder: string): Promise<Revision | null> {
-    const inner = await existingFolder(folder);
-    const up = await gitLine(inner, ['rev-parse', '--show-cdup']);
-    const root = path.resolve(inner, up ?? '');
-    const name = up === null ? null : this.nameOf(root);
-    if (name === null || name === '') return null;
-    const commit = await gitLine(this.folder, ['rev-parse', '--verify', '--quiet', `${this.commit}:${name}`]);
-    return commit !== null && (await commitOf(root, commit)) !== null ? new Revision(root, '', commit) : null;
-  }
 }

@@ -1,8 +1,11 @@
+/** Gives designs the files of a commit. */
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
-import type { Disk } from '../../language/index.js';
-import type { Revision } from './git.js';
+import type { Disk, LoadResult } from '../../language/index.js';
+import { GitError, gitList } from './git.js';
 import { isWithin } from './real-path.js';
+import type { Revision } from './revision.js';
+import { loadOldVersion, type OldVersion } from './unread-files.js';
 import { pathOfUri, uriOfPath } from './uri.js';
 
 /** Gives a design the files of a commit, as far as they are in the folders. `outside` answers for all other files. */
@@ -11,14 +14,12 @@ export function revisionDisk(revision: Revision, folders: readonly string[], out
     const file = pathOfUri(uri);
     // A URI has its drive letter in lower case.
     const roots = folders.map((folder) => pathOfUri(uriOfPath(folder)) ?? folder);
-    return file !== null && isWithin(file, roots) && revision.covers(file) ? file : null;
+    return file !== null && isWithin(file, roots) && revision.nameOf(file) !== null ? file : null;
   };
   return {
     read: async (uri) => {
       const file = fileOf(uri);
-      if (file === null) return outside.read(uri);
-      const read = await revision.read(file);
-      return 'text' in read ? read.text : read.missing ? undefined : read;
+      return file === null ? outside.read(uri) : ((await revision.read(file)) ?? undefined);
     },
     list: async (uri) => {
       const folder = fileOf(uri);
@@ -27,11 +28,46 @@ export function revisionDisk(revision: Revision, folders: readonly string[], out
   };
 }
 
-/** The designs of a commit that the working tree does not have. */
-export async function deletedDesigns(revision: Revision): Promise<string[]> {
-  const files = await revision.find('.arch');
-  const present = await Promise.all(files.map((file) => stat(file).catch(() => null)));
-  return files.filter((_, index) => present[index] === null);
+/** Loads a design of a commit. Null when the commit does not have it. */
+export async function loadCommitted(
+  revision: Revision,
+  file: string,
+  { folders, workingTree }: { readonly folders: readonly string[]; readonly workingTree: Disk },
+  load: (text: string, disk: Disk) => Promise<LoadResult>,
+): Promise<OldVersion | null> {
+  const text = await revision.read(file);
+  if (text === null) return null;
+  const disk = revisionDisk(revision, folders, workingTree);
+  const files = [file];
+  const read: Disk['read'] = (uri) => {
+    files.push(pathOfUri(uri) ?? file);
+    return disk.read(uri);
+  };
+  const loaded = await loadOldVersion((watched) => load(text, watched), { ...disk, read }, workingTree);
+  if (!loaded.architecture) await refuseFiltered(revision, files);
+  return loaded;
+}
+
+/** A filter can store another text than the checkout has, for example an encrypted one. Git LFS is the only one that is understood. */
+async function refuseFiltered(revision: Revision, files: readonly string[]): Promise<void> {
+  const names = files.flatMap((file) => revision.nameOf(file) ?? []);
+  const fields = await gitList(revision.root, ['check-attr', '-z', '--stdin', 'filter'], names.map((name) => `${name}\0`).join(''));
+  for (let at = 0; at < fields.length; at += 3) {
+    const [name = '', , filter = ''] = fields.slice(at, at + 3);
+    if (!['unspecified', 'unset', 'lfs'].includes(filter))
+      throw new GitError(`${name} is stored through the filter ${filter}, which is not run`);
+  }
+}
+
+export async function isOnDisk(file: string): Promise<boolean> {
+  return (await stat(file).catch(() => null))?.isFile() === true;
+}
+
+/** The designs of a commit that were deleted since. A design that a sparse checkout leaves out is not deleted. */
+export async function deletedDesigns(revision: Revision, designs: readonly string[]): Promise<string[]> {
+  const tracked = await revision.tracked();
+  const present = await Promise.all(designs.map(isOnDisk));
+  return designs.filter((file, index) => !present[index] && tracked.get(revision.nameOf(file) ?? '') !== 'skipped');
 }
 
 /** The share of equal lines from which a new file counts as a renamed one, as in Git. */
@@ -47,8 +83,8 @@ export async function formerFile(revision: Revision, deleted: Iterable<string>, 
   let best: { readonly file: string; readonly score: number } | null = null;
   for (const candidate of deleted) {
     const read = await revision.read(candidate);
-    if (!('text' in read)) continue;
-    const old = linesOf(read.text);
+    if (read === null) continue;
+    const old = linesOf(read);
     const shared = [...old].filter((line) => lines.has(line)).length / Math.max(1, old.size, lines.size);
     const score = shared > 0 && path.basename(candidate) === path.basename(file) ? Math.max(shared, SIMILAR) : shared;
     if (score >= SIMILAR && score > (best?.score ?? 0)) best = { file: candidate, score };

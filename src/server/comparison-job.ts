@@ -1,13 +1,14 @@
 /** Compares a design with an earlier version, in a worker thread on Node. */
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
-import { createArchServices, loadArchitecture, type ArchServices, type Disk } from '../../language/index.js';
+import { createArchServices, loadArchitecture, type ArchServices, type Disk, type LoadResult } from '../../language/index.js';
 import { solveArchitecture } from '../analysis/solve.js';
 import { configurationOf } from '../checks/index.js';
-import { GitError, Revision } from '../files/git.js';
+import { GitError } from '../files/git.js';
 import { readTextFile } from '../files/read.js';
 import { realPathInside } from '../files/real-path.js';
-import { deletedDesigns, formerFile, revisionDisk } from '../files/revision-disk.js';
+import { deletedDesigns, formerFile, loadCommitted } from '../files/revision-disk.js';
+import { Revision } from '../files/revision.js';
 import { loadOldVersion, type OldVersion } from '../files/unread-files.js';
 import { pathOfUri, uriOfPath } from '../files/uri.js';
 import { removePrototypes } from '../model/index.js';
@@ -56,29 +57,29 @@ function fileName(uri: string): string {
   return decodeURIComponent(uri.split('/').at(-1) ?? uri);
 }
 
+function load(uri: string, text: string, disk: Disk): Promise<LoadResult> {
+  services ??= createArchServices({ library: LIBRARY });
+  return loadArchitecture(services, { uri, text }, disk);
+}
+
 /** Null when the commit does not have the file. */
 async function loadBase({ uri, text, base, folders }: ComparisonJob, disk: Disk): Promise<OldVersion | null> {
-  const language = (services ??= createArchServices({ library: LIBRARY }));
   if ('file' in base) {
     // The user chose this file, so it can import from its own folder.
     const own = diskOf([...folders, base.file.slice(0, base.file.lastIndexOf('/'))]);
     const read = await own.read(base.file);
     if (typeof read !== 'string') throw new Unavailable(`${fileName(base.file)} ${read?.error ?? 'does not exist'}.`);
-    return loadOldVersion((watched) => loadArchitecture(language, { uri: base.file, text: read }, watched), own);
+    return loadOldVersion((watched) => load(base.file, read, watched), own);
   }
   const file = pathOfUri(uri);
   if (file === null) throw new Unavailable('Only a file on the disk has commits.');
   const revision = await Revision.open(path.dirname(file), base.commit);
   const key = `${revision.commit} ${uri}`;
   if (cached?.key === key) return cached.loaded;
-  const own = await revision.read(file);
-  const old = 'error' in own && own.missing ? await formerFile(revision, await deletedDesigns(revision), file, text) : file;
-  const read = old === null ? null : await revision.read(old);
-  if (read && 'error' in read) throw new Unavailable(`${fileName(uri)} of that commit ${read.error}.`);
-  const roots = folders.flatMap((folder) => pathOfUri(folder) ?? []);
-  const source = read && { uri: uriOfPath(old ?? file), text: read.text };
-  const loaded =
-    source && (await loadOldVersion((watched) => loadArchitecture(language, source, watched), revisionDisk(revision, roots, disk), disk));
+  const deleted = async (): Promise<string[]> => deletedDesigns(revision, await revision.find('.arch', () => false));
+  const old = (await revision.read(file)) === null ? await formerFile(revision, await deleted(), file, text) : file;
+  const place = { folders: folders.flatMap((folder) => pathOfUri(folder) ?? []), workingTree: disk };
+  const loaded = old === null ? null : await loadCommitted(revision, old, place, (oldText, files) => load(uriOfPath(old), oldText, files));
   // The unread files depend on the working tree as well.
   if (loaded?.architecture !== null) cached = { key, loaded };
   return loaded;

@@ -1,5 +1,6 @@
 import path from 'node:path';
-import { GitError, gitLine, Revision } from '../files/git.js';
+import { GitError, gitLine } from '../files/git.js';
+import { Revision } from '../files/revision.js';
 import { pathOfUri } from '../files/uri.js';
 import type { History } from './comparisons.js';
 import type { NamedCommit } from './protocol.js';
@@ -12,8 +13,9 @@ export const nodeHistory: History = {
   lastCommitted: async (uri) => {
     const file = pathOfUri(uri);
     try {
-      const read = file === null ? null : await (await Revision.open(path.dirname(file), 'HEAD')).read(file);
-      return read && ('text' in read ? read.text : '');
+      if (file === null) return null;
+      const text = await (await Revision.open(path.dirname(file), 'HEAD')).read(file);
+      return (text ?? '').replaceAll('\r\n', '\n');
     } catch (error) {
       if (error instanceof GitError) return null;
       throw error;

@@ -4,7 +4,7 @@ import { uriOfPath } from '../../src/files/uri.js';
 import { CHANGE_ALERT, COMMITS, COMPARE, type CompareResult, type NamedCommit } from '../../src/server/protocol.js';
 import { connect } from '../server/client.js';
 import { serverBundles } from '../server/process.js';
-import { repository, SHOP } from './repository.js';
+import { git, repository, SHOP } from './repository.js';
 
 const { server } = serverBundles();
 const MAIN = `import "kinds.arch"\n${SHOP.replace('app_server', 'service')}view store { include: [db] }\n`;
@@ -57,4 +57,14 @@ test('a comparison marks the changed component, within the chosen view', async (
   expect(await marks({ file: uriOf('old.arch') })).toEqual(['visitors', 'time, cost', 'db']);
   expect(await marks({ file: uriOf('none.arch') })).toBe('none.arch does not exist.');
   expect(await marks({ commit: 'none' })).toBe('The commit cannot be read: the repository has no commit none.');
+});
+
+test('a comparison names an import that the commit cannot give', async () => {
+  write('kinds.arch', `version https://git-lfs.github.com/spec/v1\noid sha256:${'a'.repeat(64)}\nsize 9\n`);
+  git(cwd, 'commit', '--quiet', '--all', '--message', 'Pointer');
+  write('kinds.arch', KINDS);
+  expect(await client.ask<CompareResult>(COMPARE, { uri, base: { commit: 'HEAD' }, view: null })).toEqual({
+    error: expect.stringContaining('The commit cannot be read: kinds.arch is in Git LFS'),
+  });
+  expect(await client.ask<CompareResult>(COMPARE, { uri, base: { commit: 'HEAD~2' }, view: null })).toHaveProperty('graph');
 });

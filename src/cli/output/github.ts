@@ -16,6 +16,11 @@ export function github(findings: readonly ReportedFinding[]): string {
   return findings.map((finding) => `${command(finding)}\n`).join('');
 }
 
+/** A warning on the page of the job, without a file. */
+export function githubWarning(message: string): string {
+  return `::warning title=Spandrel::${data(message)}`;
+}
+
 function command({ code, severity, message, file, range: { start, end }, fixes }: ReportedFinding): string {
   // GitHub shows columns only for findings within one line.
   const columns = start.line === end.line ? { col: start.character + 1, endColumn: end.character + 1 } : {};

@@ -2,9 +2,12 @@
 import path from 'node:path';
 import picomatch from 'picomatch';
 import { loadArchitecture, type Disk, type LoadResult } from '../../../language/index.js';
-import { existingFolder, GitError, Revision } from '../../files/git.js';
+import type { DesignDisk } from '../../files/design-disk.js';
+import { existingFolder, GitError } from '../../files/git.js';
 import { isWithin } from '../../files/real-path.js';
-import { deletedDesigns, formerFile, revisionDisk } from '../../files/revision-disk.js';
+import { deletedDesigns, formerFile, loadCommitted, revisionDisk } from '../../files/revision-disk.js';
+import { Revision } from '../../files/revision.js';
+import { sparseCheckout } from '../../files/sparse-checkout.js';
 import { loadOldVersion, type OldVersion } from '../../files/unread-files.js';
 import { uriOfPath } from '../../files/uri.js';
 import { isDeepEqual } from '../../model/index.js';
@@ -55,6 +58,7 @@ function load(file: string, text: string, disk: Disk): Promise<LoadResult> {
 /** A design in the working tree, with everything that it read. */
 interface Loaded {
   readonly input: Input;
+  readonly disk: DesignDisk;
   readonly result: LoadResult;
   readonly reads: readonly (readonly [what: keyof Disk, uri: string, answer: unknown])[];
 }
@@ -64,52 +68,49 @@ interface Loaded {
  * folders and patterns. A file that another one imports is compared as a part of that one.
  */
 export async function changesSince(base: string, names: readonly string[], host: Host): Promise<FileChange[]> {
-  if (names.includes('-')) throw new CommandError('standard input has no history; name a file, or compare two files without --base');
   try {
-    const start = path.resolve(host.cwd, picomatch.scan(names[0] ?? '.').base);
-    return await changesIn(await Revision.open(await existingFolder(start), base), names, host);
+    return await changesIn(await Revision.open(await existingFolder(startOf(names[0] ?? '.', host)), base), names, host);
   } catch (error) {
     throw error instanceof GitError ? new CommandError(`--base ${base}: ${error.message}`) : error;
   }
 }
 
-async function changesIn(revision: Revision, names: readonly string[], host: Host): Promise<FileChange[]> {
-  const deleted = new Set(await deletedDesigns(revision));
-  const isNamed = (file: string, by = names): boolean => by.some((name) => selects(name, file, host));
-  const loaded: Loaded[] = [];
-  for (const file of await presentFiles(names, (name) => [...deleted].some((each) => isNamed(each, [name])), host)) {
-    const input = await readInput(file, host);
-    if (!revision.covers(input.path)) throw new CommandError(`${file} is outside the repository of ${names[0] ?? ''}`);
-    const { disk, reads } = recording(diskFor(input.path, host));
-    loaded.push({ input, reads, result: await load(input.path, input.text, disk) });
-  }
+/** The same for a commit that is open. Throws a `GitError` when a file of the commit cannot be read. */
+export async function changesIn(revision: Revision, names: readonly string[], host: Host): Promise<FileChange[]> {
+  if (names.includes('-')) throw new CommandError('standard input has no history; name a file, or compare two files without --base');
+  const starts = names.map((name) => startOf(name, host));
+  const designs = await revision.find('.arch', (folder) => isWithin(folder, starts) || starts.some((start) => isWithin(start, [folder])));
+  const deleted = new Set(await deletedDesigns(revision, designs));
+  const loaded = await loadPresent(revision, names, designs, host);
+  const isNamed = (file: string): boolean => names.some((name) => selects(name, file, host));
+  // The disk can still have a design that Git deleted: as an ignored file, or behind a link to a folder.
+  const [tracked, present] = [await revision.tracked(), new Set(loaded.map(({ input }) => input.path))];
+  for (const file of designs) if (!tracked.has(revision.nameOf(file) ?? '') && !present.has(file) && isNamed(file)) deleted.add(file);
   const label = labelOf(
     loaded.map(({ input }) => input),
     host,
   );
   const imported = new Set(loaded.flatMap(({ reads }) => reads.map(([, uri]) => uri)));
-  const oldDisk = (file: string): Disk => revisionDisk(revision, [path.dirname(file), host.cwd], diskFor(file, host));
-  const loadOld = async (file: string): Promise<OldVersion | null> => {
-    const read = await revision.read(file);
-    if ('error' in read && read.missing) return null;
-    if ('error' in read) throw new CommandError(`${label(uriOfPath(file))} of ${revision.commit.slice(0, 7)} ${read.error}`);
-    const { disk, reads } = recording(oldDisk(file));
-    const result = await loadOldVersion((watched) => load(file, read.text, watched), disk, diskFor(file, host));
-    for (const [, uri] of reads) imported.add(uri);
-    return result;
-  };
+  const foldersOf = (file: string): string[] => [path.dirname(file), host.cwd];
+  const loadOld = async (file: string): Promise<OldVersion | null> =>
+    loadCommitted(revision, file, { folders: foldersOf(file), workingTree: diskFor(file, host) }, async (text, files) => {
+      const { disk, reads } = recording(files);
+      const result = await load(file, text, disk);
+      for (const [, uri] of reads) imported.add(uri);
+      return result;
+    });
 
   const changes: FileChange[] = [];
   const parts = partsOf(loaded);
   for (const each of loaded) {
-    const { input, result } = each;
+    const { input, disk, result } = each;
     const old = await revision.read(input.path);
-    const former = 'error' in old && old.missing ? await formerFile(revision, deleted, input.path, input.text) : null;
+    const former = old === null ? await formerFile(revision, deleted, input.path, input.text) : null;
     if (former !== null) deleted.delete(former);
     if (parts.has(each) && !names.includes(input.label)) continue;
-    if ('text' in old && old.text === input.text && (await readsTheSame(each, oldDisk(input.path)))) continue;
-    const { severities } = await configurationFor(input, host);
+    if (isSameAnswer(old, input.text) && (await readsTheSame(each, revisionDisk(revision, foldersOf(input.path), disk)))) continue;
     const before = await loadOld(former ?? input.path);
+    const { severities } = await configurationFor(input, host, disk);
     changes.push({
       file: input.label,
       renamedFrom: former && label(uriOfPath(former)),
@@ -125,6 +126,32 @@ async function changesIn(revision: Revision, names: readonly string[], host: Hos
     changes.push({ file: label(uri), renamedFrom: null, before: versionOf(result), after: null, label });
   }
   return changes;
+}
+
+/** Loads the named designs of the working tree, with those that a sparse checkout leaves out. `former` are the designs of the commit. */
+async function loadPresent(revision: Revision, names: readonly string[], former: readonly string[], host: Host): Promise<Loaded[]> {
+  const sparse = await sparseCheckout(revision);
+  const hadFiles = (name: string): boolean => [...former, ...sparse.designs].some((file) => selects(name, file, host));
+  const inputs: Input[] = [];
+  for (const file of await presentFiles(names, hadFiles, host)) inputs.push(await readInput(file, host));
+  for (const file of sparse.designs) {
+    const text = names.some((name) => selects(name, file, host)) ? await sparse.read(file) : null;
+    const form = { encoding: 'utf-8', mark: false, lineEnd: '\n' } as const;
+    if (text !== null) inputs.push({ label: path.relative(host.cwd, file), path: file, text, form });
+  }
+  const loaded: Loaded[] = [];
+  for (const input of inputs) {
+    if (revision.nameOf(input.path) === null) throw new CommandError(`${input.label} is outside the repository of ${names[0] ?? ''}`);
+    const disk = sparse.complete(diskFor(input.path, host));
+    const { disk: recorded, reads } = recording(disk);
+    loaded.push({ input, disk, reads, result: await load(input.path, input.text, recorded) });
+  }
+  return loaded;
+}
+
+/** The file or the folder that contains everything that a file argument stands for. */
+function startOf(name: string, { cwd }: Host): string {
+  return path.resolve(cwd, picomatch.scan(name).base);
 }
 
 /** The designs of the working tree. A name without any is an error, unless it had some in the commit. */
@@ -180,8 +207,15 @@ function recording(disk: Disk): { readonly disk: Disk; readonly reads: Loaded['r
 }
 
 async function readsTheSame({ reads }: Loaded, disk: Disk): Promise<boolean> {
-  const designs = (answer: unknown): unknown =>
-    Array.isArray(answer) ? answer.filter((uri) => /\.arch$/i.test(String(uri))).sort() : answer;
-  for (const [what, uri, answer] of reads) if (!isDeepEqual(designs(answer), designs(await disk[what](uri)))) return false;
+  for (const [what, uri, answer] of reads) if (!isSameAnswer(answer, await disk[what](uri))) return false;
   return true;
+}
+
+/** Compares two texts or the designs of two folders. Git can convert line ends in a checkout. */
+function isSameAnswer(a: unknown, b: unknown): boolean {
+  const essence = (answer: unknown): unknown => {
+    if (typeof answer === 'string') return answer.replaceAll('\r\n', '\n');
+    return Array.isArray(answer) ? answer.filter((uri) => /\.arch$/i.test(String(uri))).sort() : answer;
+  };
+  return isDeepEqual(essence(a), essence(b));
 }

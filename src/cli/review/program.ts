@@ -35,6 +35,7 @@ export function addReviews(program: Command, runVerb: (options: CommonOptions, w
     .description('in GitHub Actions or GitLab CI: check, compare and simulate a pull request, and comment on it')
     .argument('[file...]', 'files, folders or patterns (default: the working directory)')
     .option('--fail-on <conditions>', FAIL_ON, 'breaking')
+    .option('--base <commit>', 'compare with this Git commit, as in diff (default: the base of the pull request or of the merge queue)')
     .option('--baseline <file>', 'check only for findings that are not in this baseline')
     .option('--no-simulate', 'do not simulate the scenarios')
     .option('--no-comment', 'do not write a comment')

@@ -8,6 +8,7 @@ import { github } from '../output/github.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { findingsJson, type ReportedFinding } from '../output/json.js';
 import { loadFindings, loadAndFix } from '../load.js';
+import { fromRepositoryRoot } from '../output/repository-paths.js';
 import { sarif, type SarifFinding } from '../output/sarif.js';
 import type { Terminal } from '../output/terminal.js';
 import { save } from '../save.js';
@@ -49,11 +50,12 @@ export async function check(
   const hasTooManyWarnings = options.maxWarnings !== undefined && warnings > options.maxWarnings;
 
   if (options.format === 'json') terminal.raw(findingsJson(findings, otherFields(compared, fixes, options)));
-  else if (options.format === 'github') terminal.raw(github(shown));
+  else if (options.format === 'github') terminal.raw(github(shown.map(await fromRepositoryRoot(shown, host))));
   else if (options.format === 'sarif') {
     const state = (finding: ReportedFinding): SarifFinding['state'] =>
       !compared ? undefined : compared.known.includes(finding) ? 'unchanged' : 'new';
-    const reported = all.map((finding) => ({ finding, state: state(finding) }));
+    const renamed = await fromRepositoryRoot(all, host);
+    const reported = all.map((finding) => ({ finding: renamed(finding), state: state(finding) }));
     terminal.raw(sarif(reported, { rules: RULES, version, manual: host.manual }));
   } else {
     printFindings(shown, terminal);
