@@ -1,7 +1,10 @@
 # Save this file as .github/workflows/design-review.yml.
 name: Design review
 
-on: pull_request
+on:
+  pull_request:
+  # A merge queue waits for each required check, so the job must also run there.
+  merge_group:
 
 permissions:
   contents: read
@@ -9,7 +12,7 @@ permissions:
 
 # A new push cancels the previous run, so that an old result never replaces a new one.
 concurrency:
-  group: design-review-${{ github.event.pull_request.number }}
+  group: design-review-${{ github.event.pull_request.number || github.ref }}
   cancel-in-progress: true
 
 jobs:
@@ -21,3 +24,4 @@ jobs:
       - uses: OWNER/spandrel@main
         with:
           fail-on: breaking,cost=10%
+          cache: true
