@@ -7,6 +7,9 @@ import { errorText } from '../files/error-text.js';
 import { GitError, nameBelow, rootAround, trackedFiles } from '../files/git.js';
 import { CommandError, type Host } from './host.js';
 
+/** A folder or a pattern stands for no file. */
+export class NoDesigns extends CommandError {}
+
 /**
  * Expands the file arguments of `check` and `format`. A folder stands for all `.arch` files below it, and a pattern for all that match. Both skip
  * `node_modules`, folders whose names start with a dot, and files that Git ignores, which tracked files never are. The name of an existing file is never a pattern.
@@ -33,7 +36,7 @@ async function expand(name: string, host: Host): Promise<string[] | null> {
   const entry = await stat(path.resolve(host.cwd, name)).catch(() => null);
   if (entry?.isDirectory() === true) {
     const files = await designsBelow(name, host);
-    if (files.length === 0) throw new CommandError(`${name} has no .arch files`);
+    if (files.length === 0) throw new NoDesigns(`${name} has no .arch files`);
     return files;
   }
   // On Windows a backslash separates folders. In a pattern it would escape a character.
@@ -44,7 +47,7 @@ async function expand(name: string, host: Host): Promise<string[] | null> {
   const folder = base === '' ? '.' : base;
   const files = (await exists(path.resolve(host.cwd, folder))) ? await designsBelow(folder, host) : [];
   const matching = files.filter((file) => matches(file.replaceAll(path.sep, '/')));
-  if (matching.length === 0) throw new CommandError(`${name} matches no .arch files`);
+  if (matching.length === 0) throw new NoDesigns(`${name} matches no .arch files`);
   return matching;
 }
 

@@ -106,6 +106,20 @@ describe('Git decides what is tracked', () => {
     expect(result(await spandrel(DIFF))).toEqual([2, 'compared out/a/shop.arch', 'deleted gen.arch']);
   });
 
+  it('a named design that became unreadable is not left out', async () => {
+    const { spandrel, write } = repository({ 'shop.arch': SHOP });
+    write('shop.arch', '\0');
+    expect(await spandrel(`${DIFF} shop.arch`)).toMatchObject(refusal('shop.arch is not a text file'));
+  });
+
+  it('a design that moved into an import is compared with the file that imports it', async () => {
+    const { spandrel, write } = repository({ 'shop.arch': SHOP });
+    write('shop.arch', null);
+    write('main.arch', 'import "part.arch"\nexpect utilisation(api) < 40%\n');
+    write('part.arch', 'users visitors { rate: 100/s }\napp_server api { replicas: 3  time: 10ms }\n');
+    expect((await spandrel('diff --base HEAD')).out).toMatch(/^✗ main\.arch \(was shop\.arch\): the change destroys the data of db/);
+  });
+
   it('a design is deleted when its folder becomes a link', async () => {
     const { cwd, spandrel, commit } = repository({ 'a/shop.arch': SHOP });
     renameSync(path.join(cwd, 'a'), path.join(cwd, '.hidden'));

@@ -5,7 +5,7 @@ import { loadArchitecture, type Disk, type LoadResult } from '../../../language/
 import type { DesignDisk } from '../../files/design-disk.js';
 import { existingFolder, GitError } from '../../files/git.js';
 import { isWithin } from '../../files/real-path.js';
-import { deletedDesigns, formerFile, loadCommitted, revisionDisk } from '../../files/revision-disk.js';
+import { deletedDesigns, formerFile, isOnDisk, loadCommitted, revisionDisk } from '../../files/revision-disk.js';
 import { Revision } from '../../files/revision.js';
 import { sparseCheckout } from '../../files/sparse-checkout.js';
 import { loadOldVersion, type OldVersion } from '../../files/unread-files.js';
@@ -13,7 +13,7 @@ import { uriOfPath } from '../../files/uri.js';
 import { isDeepEqual } from '../../model/index.js';
 import { versionOf, type Version } from '../../review/index.js';
 import { diskFor } from '../disk.js';
-import { expandFiles } from '../files.js';
+import { expandFiles, NoDesigns } from '../files.js';
 import { CommandError, type Host } from '../host.js';
 import { readInput, type Input } from '../input.js';
 import { configurationFor, labelOf, type Label } from '../load.js';
@@ -104,10 +104,10 @@ export async function changesIn(revision: Revision, names: readonly string[], ho
   const parts = partsOf(loaded);
   for (const each of loaded) {
     const { input, disk, result } = each;
-    const old = await revision.read(input.path);
-    const former = old === null ? await formerFile(revision, deleted, input.path, input.text) : null;
-    if (former !== null) deleted.delete(former);
     if (parts.has(each) && !names.includes(input.label)) continue;
+    const old = await revision.read(input.path);
+    const former = old === null ? await formerOf(each, revision, deleted) : null;
+    if (former !== null) deleted.delete(former);
     if (isSameAnswer(old, input.text) && (await readsTheSame(each, revisionDisk(revision, foldersOf(input.path), disk)))) continue;
     const before = await loadOld(former ?? input.path);
     const { severities } = await configurationFor(input, host, disk);
@@ -126,6 +126,13 @@ export async function changesIn(revision: Revision, names: readonly string[], ho
     changes.push({ file: label(uri), renamedFrom: null, before: versionOf(result), after: null, label });
   }
   return changes;
+}
+
+/** The deleted file that a new design was renamed from. The design can also have been split into files that it imports. */
+async function formerOf({ input, reads }: Loaded, revision: Revision, deleted: ReadonlySet<string>): Promise<string | null> {
+  const imports = reads.flatMap(([, uri, text]) => (typeof text === 'string' && /\.arch$/i.test(uri) ? text : []));
+  const renamed = await formerFile(revision, deleted, input.path, input.text);
+  return renamed ?? formerFile(revision, deleted, input.path, [input.text, ...imports].join('\n'));
 }
 
 /** Loads the named designs of the working tree, with those that a sparse checkout leaves out. `former` are the designs of the commit. */
@@ -160,10 +167,10 @@ export async function presentFiles(names: readonly string[], hadFiles: (name: st
   for (const name of names) {
     try {
       const found = await expandFiles([name], host);
-      if (found[0] === name) await readInput(name, host);
+      if (found[0] === name && hadFiles(name) && !(await isOnDisk(path.resolve(host.cwd, name)))) continue;
       for (const file of found) files.set(path.resolve(host.cwd, file), file);
     } catch (error) {
-      if (!(error instanceof CommandError) || !hadFiles(name)) throw error;
+      if (!(error instanceof NoDesigns) || !hadFiles(name)) throw error;
     }
   }
   return [...files.values()];
