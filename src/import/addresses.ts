@@ -1,3 +1,4 @@
+import { isSecretKey, withoutCredentials } from './secrets/credentials.js';
 import { snakeCase } from './words.js';
 
 /** An environment variable, an option of a command, or a line of a configuration file. */
@@ -45,16 +46,12 @@ export function addressesIn({ key, value }: Setting): Address[] {
     if (host === undefined || !(certain || port || host.includes('.svc'))) return;
     found.push({ host, ...(port ? { port: Number(port) } : {}), ...(scheme !== undefined && { scheme }) });
   };
-  const rest = value
+  const rest = withoutCredentials(value)
     .toLowerCase()
-    // Everything up to the last `@` of a URL may be a password.
-    .replace(
-      /\b([a-z][a-z\d+]*):\/\/(?:(?:(?!:\/\/)\S)*@)?\/?((?:[\w.:-]|,(?![a-z\d+]+:\/\/))+)[^\s,;"']*/g,
-      (_, scheme: string, hosts: string) => {
-        for (const host of hosts.split(',')) add(host, true, scheme);
-        return ' ';
-      },
-    )
+    .replace(/\b([a-z][a-z\d+]*):\/\/\/?((?:[\w.:-]|,(?![a-z\d+]+:\/\/))+)[^\s,;"']*/g, (_, scheme: string, hosts: string) => {
+      for (const host of hosts.split(',')) add(host, true, scheme);
+      return ' ';
+    })
     .replace(/\b(?:host|server|data source)=(?:tcp:)?([\w.:-]+)/g, (_, host: string) => {
       add(host, true);
       return ' ';
@@ -62,6 +59,11 @@ export function addressesIn({ key, value }: Setting): Address[] {
   const isBare = found.length === 0 && ADDRESS_KEY.test(words) && /^[\w.:/,-]+$/.test(rest.replaceAll(', ', ',').trim());
   for (const token of rest.split(/[\s,;="'()[\]]+/)) add(token.slice(token.lastIndexOf('@') + 1), isBare);
   return found;
+}
+
+/** True when the host of an address may not be shown. Under a key such as `REDIS_AUTH`, only a URL is certain to be an address. */
+export function isSecret({ key, secret }: Setting, { scheme }: Address): boolean {
+  return secret === true || (scheme === undefined && isSecretKey(key));
 }
 
 /** The host of a URL outside of the system, if it may be shown. */

@@ -9,6 +9,7 @@ import { mergeSystems } from './design/merge.js';
 import { printDesign } from './design/print.js';
 import type { Disk } from './input/disk.js';
 import { findSources, type Format, type Source } from './input/sources.js';
+import { withCleanNames, withoutSecrets } from './secrets/index.js';
 import { readStructurizr } from './structurizr.js';
 import { ImportError, type Notes, type System } from './system.js';
 import { readServiceGraph } from './telemetry/service-graph.js';
@@ -30,11 +31,32 @@ export interface Imported {
 
 /** Reads files and folders, and writes the design that they describe. Throws an `ImportError` when they describe none. */
 export function importSystem(paths: readonly string[], disk: Disk): Imported {
+  const isPath = (word: string): boolean => {
+    const path = word.replace(/(?::\d+)?[`:;,.?]*$/, '');
+    return paths.includes(path) || disk.kind(path) !== null;
+  };
+  const shown = (message: string): string => oneLine(withoutSecrets(message, isPath));
+  try {
+    const { read, leftOut, questions, unreadable, ...design } = designOf(paths, disk);
+    return {
+      ...design,
+      read: read.map(shown),
+      leftOut: leftOut.map(shown),
+      questions: questions.map(shown),
+      unreadable: unreadable.map(({ path, message }) => ({ path, message: shown(message) })),
+    };
+  } catch (error) {
+    throw error instanceof ImportError ? new ImportError(shown(error.message)) : error;
+  }
+}
+
+/** The design, with notes and errors that can still contain secrets. */
+function designOf(paths: readonly string[], disk: Disk): Imported {
   const notes: Notes = { read: new Set(), leftOut: new Set(), questions: new Set(), unreadable: [] };
   const sources = findSources(paths, disk, notes);
   const read = (format: Format, reader: (found: readonly Source[]) => System | System[]): System[] => {
     const found = sources.get(format);
-    return found ? [reader(found)].flat() : [];
+    return found ? [reader(found)].flat().map(withCleanNames) : [];
   };
   // The formats that are closest to production come first, and take precedence.
   const systems = [
@@ -59,9 +81,9 @@ export function importSystem(paths: readonly string[], disk: Disk): Imported {
     text,
     components: system.components.map((each) => ({ name: nameOf(each), kind: each.kind, origin: each.origin })),
     calls: calls.map(({ from, to, async = false }) => ({ from: nameOf(from), to: nameOf(to), async })),
-    read: [...notes.read].map(oneLine),
-    leftOut: [...notes.leftOut].map(oneLine),
-    questions: [...notes.questions].map(oneLine),
+    read: [...notes.read],
+    leftOut: [...notes.leftOut],
+    questions: [...notes.questions],
     unreadable: notes.unreadable,
   };
 }

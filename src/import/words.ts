@@ -1,4 +1,5 @@
 import { unique } from './data.js';
+import { withoutSecrets } from './secrets/index.js';
 
 /** A name in lower case with underscores. */
 export function snakeCase(name: string): string {
@@ -17,7 +18,7 @@ export function oneLine(written: string): string {
 }
 
 export function quoted(written: string): string {
-  return `"${oneLine(written).slice(0, 80).replace(/["\\]/g, '\\$&')}"`;
+  return `"${oneLine(withoutSecrets(written)).slice(0, 80).replace(/["\\]/g, '\\$&')}"`;
 }
 
 /** The first names of a list, and the number of the others. */

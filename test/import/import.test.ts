@@ -3,6 +3,7 @@ import './containers.cases.js';
 import './aws.cases.js';
 import './telemetry.cases.js';
 import './structurizr.cases.js';
+import './secrets.cases.js';
 import './update.cases.js';
 import './command.cases.js';
 import './round-trip.cases.js';

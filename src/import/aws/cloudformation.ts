@@ -1,5 +1,6 @@
 import { at, entries, fromJson, isFields, list, mapFields, only, text, texts } from '../data.js';
 import { baseName, folderOf, join, lineAt, optionalText, type Disk, type Document } from '../input/disk.js';
+import { withoutCredentials } from '../secrets/credentials.js';
 import type { Notes } from '../system.js';
 import { snakeCase } from '../words.js';
 import { isUnknown, reference, unknownFrom, unsetVariable, withoutMarks } from './references.js';
@@ -101,7 +102,8 @@ class Stack {
         const own = newResource(this.idOf(id), typeOf(type), nameOf(id, text(resource, 'Metadata', 'aws:cdk:path')), values, region);
         return [own, ...(isSam ? entries(values, 'Events').flatMap(([name, event]) => this.samEvent(own, name, event)) : [])];
       })
-      .filter((resource, index, all) => !resource.id.endsWith('#ServerlessApi') || all.findIndex(({ id }) => id === resource.id) === index);
+      .filter((resource, index, all) => !resource.id.endsWith('#ServerlessApi') || all.findIndex(({ id }) => id === resource.id) === index)
+      .map((resource) => ({ ...resource, address: resource.id.slice(this.idOf('').length) }));
   }
 
   /** The resources that SAM creates for an event of a function. */
@@ -254,7 +256,7 @@ function logic(name: string, args: readonly unknown[]): unknown {
 
 /** The name of a resource without the hash and the generic parts that the CDK adds. */
 function nameOf(logicalId: string, cdkPath: string): string {
-  const constructs = cdkPath
+  const constructs = withoutCredentials(cdkPath)
     .split('/')
     .slice(1)
     .filter((part) => !/^(?:Resource|Default|Service)$/.test(part));

@@ -2,6 +2,7 @@ import { at, groupBy, only, text, unique } from '../data.js';
 import { containerComponent } from '../containers/workloads.js';
 import { classified, isProgram, isStore } from '../kinds.js';
 import { newSchedule } from '../schedules.js';
+import { withoutSecrets } from '../secrets/index.js';
 import { newComponent, set, type Component } from '../system.js';
 import { listed } from '../words.js';
 import { containersOf } from './programs.js';
@@ -182,7 +183,7 @@ function componentOf(resource: Resource, tag: string, resources: Resources): Com
     [tag, zone && tagOf(zone, 'Component'), type === 'ecs_service' && id.includes('module.') && given, resource.name, given].find(
       (each): each is string => Boolean(each),
     ) ?? kind;
-  const origin = id.replace(/^.*#/, '');
+  const origin = resource.address;
   if (kind === 'schedule') return newSchedule(name.replace(/(?<=.)-?Schedule$/, ''), origin, textOf(resource, 'scheduleexpression'));
   let component = kind === 'app_server' ? classified(name, origin) : newComponent(name, kind, origin);
   const image = text(at(containersOf(resource, resources)[0], 'image'));
@@ -193,6 +194,6 @@ function componentOf(resource: Resource, tag: string, resources: Resources): Com
   component.aliases.push(given, resource.name);
   const isGlobal = kind === 'dns' || kind === 'cdn' || textOf(resource, 'scope') === 'CLOUDFRONT';
   component.region = isGlobal ? undefined : (resource.region ?? resources.onlyRegion);
-  component.scope = /module\.([\w-]+)/.exec(id)?.[1];
+  component.scope = /module\.([\w-]+)/.exec(withoutSecrets(origin))?.[1];
   return component;
 }

@@ -168,7 +168,7 @@ function database({ component, resource, group, resources, number, isOn, attache
   if (isInstance && isOn('multiaz')) set(component, 'replication', replicas === 0 ? 'sync' : 'semi_sync', 'Multi-AZ');
   set(component, 'storage', size((number('allocatedstorage') ?? 0) * 2 ** 30));
   // The default retention is one day, except for an instance in Terraform.
-  const retention = number('backupretentionperiod') ?? Number(!isInstance || resource.id.includes('#'));
+  const retention = number('backupretentionperiod') ?? Number(!isInstance || resource.id !== resource.address);
   if (retention > 0 || attached('backup_selection', 'resources').length > 0) set(component, 'backup', 'on');
   setEncryption(component, isOn('storageencrypted'));
   if (isOn('publiclyaccessible'))

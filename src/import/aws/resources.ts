@@ -5,6 +5,8 @@ import { isUnknown, marksIn, reference, unsetMessages, withoutMarks } from './re
 /** A resource of Terraform or CloudFormation. */
 export interface Resource {
   readonly id: string;
+  /** Terraform's address, or CloudFormation's logical id. Only the `id` of the latter differs: it includes the template. */
+  readonly address: string;
   /** Terraform's type without `aws_`. */
   readonly type: string;
   readonly name: string;
@@ -24,6 +26,7 @@ export function newResource(id: string, type: string, name: string, written: unk
   const places = [text(values, 'region'), text(values, 'arn'), region ?? '', text(values, 'availabilityzone')];
   return {
     id,
+    address: id,
     name,
     values,
     type: type.replace(/^aws_/, '').replace(/^alb/, 'lb'),

@@ -2,6 +2,8 @@ import { at, entries, groupBy, isFields, list, mapFields, text, texts, type Fiel
 import { baseName, folderOf, join, lineAt, optionalText, readText, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
 import { parseYaml } from '../input/yaml.js';
+import { isSecretKey } from '../secrets/credentials.js';
+import { withoutSecrets } from '../secrets/index.js';
 import { ImportError, type Notes } from '../system.js';
 import { listed } from '../words.js';
 import { interpolate, parseEnv, type Variables } from './variables.js';
@@ -73,12 +75,17 @@ class Loader {
   private file(path: string, variables: Variables): unknown {
     const content = readText(this.disk, path);
     const unset = new Set<string>();
-    const substitute = (value: unknown): unknown => {
-      if (typeof value === 'string') return interpolate(value, variables, unset);
-      if (Array.isArray(value)) return value.map(substitute);
-      return isFields(value) ? mapFields(value, substitute) : value;
+    const substitute = (value: unknown, key: string): unknown => {
+      if (Array.isArray(value)) return value.map((each, index) => substitute(each, /^--[\w-]+$/.exec(text(value[index - 1]))?.[0] ?? ''));
+      if (typeof value !== 'string') return isFields(value) ? mapFields(value, substitute) : value;
+      const missing = new Set<string>();
+      const result = interpolate(value, variables, missing);
+      // In a secret, the word after a `$` is often a part of the secret.
+      const shown = missing.size === 0 || isSecretKey(key) ? '' : withoutSecrets(value);
+      for (const name of missing) if (shown.includes(name)) unset.add(name);
+      return result;
     };
-    const file = substitute(parseYaml(content, path)[0]);
+    const file = substitute(parseYaml(content, path)[0], '');
     const [first] = unset;
     if (first !== undefined) {
       const line = lineAt(content, content.search(new RegExp(`\\$\\{?${first}\\b`)));
@@ -98,10 +105,13 @@ class Loader {
       if (key === 'environment' || key === 'labels') return mapFields(pairs(value), (inner, variable) => inner ?? variables.get(variable));
       if (key === 'env_file') {
         return list(value).map((each) => {
-          const envFile = join(folder, text(at(each, 'path') ?? each));
+          const own = text(at(each, 'path') ?? each);
+          const envFile = join(folder, own);
           const content = optionalText(this.disk, envFile);
           if (content === undefined)
-            this.notes.leftOut.add(`${this.place(path, baseName(envFile))}: ${envFile} is missing; add it to find the calls in it`);
+            this.notes.leftOut.add(
+              `${this.place(path, baseName(envFile))}: ${join(folder, withoutSecrets(own))} is missing; add it to find the calls in it`,
+            );
           return { path: envFile, values: Object.fromEntries(parseEnv(content ?? '', variables)) };
         });
       }
@@ -125,7 +135,11 @@ class Loader {
   private reference(from: string, written: string): string {
     const path = join(folderOf(from), written);
     if (this.disk.kind(path) !== 'file')
-      this.fail(from, written, `${baseName(path)} does not exist; add it, or import the output of \`docker compose config\``);
+      this.fail(
+        from,
+        written,
+        `${baseName(withoutSecrets(written))} does not exist; add it, or import the output of \`docker compose config\``,
+      );
     if (path !== from) this.referenced.add(path);
     return path;
   }

@@ -1,4 +1,4 @@
-import type { Address, Setting } from '../addresses.js';
+import { isSecret, type Address, type Setting } from '../addresses.js';
 import { classified, isQueue, isStore, softwareAtPort, softwareOf, type Software } from '../kinds.js';
 import { set, type Component } from '../system.js';
 
@@ -28,7 +28,7 @@ export class ExternalStores {
    */
   at(setting: Setting, address: Address, host = address.host): Component | undefined {
     // The name of an alias is in the manifests, so it is no secret.
-    if ((setting.secret === true && host === address.host) || !/\.[a-z]{2,}$/.test(host) || /\.svc\b/.test(host)) return undefined;
+    if ((isSecret(setting, address) && host === address.host) || !/\.[a-z]{2,}$/.test(host) || /\.svc\b/.test(host)) return undefined;
     const software = softwareAt(host, address, setting.key);
     if (!software || !(isStore(software) || isQueue(software))) return undefined;
     let store = this.bySetting.get(setting) ?? this.byHost.get(host);

@@ -1,6 +1,7 @@
 import { at, deep, ensure, entries, groupBy, list, number, only, text, texts, unique } from '../data.js';
 import { folderOf, lineAt, optionalText, type Disk, type Document } from '../input/disk.js';
 import { isProgram, isQueue, isRouter, isStore, isTelemetry, setScaling } from '../kinds.js';
+import { withoutCredentials } from '../secrets/credentials.js';
 import { newComponent, numberOf, set, type Call, type Component, type Notes, type System } from '../system.js';
 import { listed } from '../words.js';
 import { Cluster, sameNamespace, selects, type Manifest } from './cluster.js';
@@ -132,7 +133,7 @@ function addEntries({ components, calls }: System, cluster: Cluster, resolve: Re
       .filter((parent) => text(parent, 'kind') !== 'Service')
       .map((parent) => text(parent, 'name'));
     return [...parents, ...texts(route.spec, 'gateways').filter((name) => name !== 'mesh')].map((name) => ({
-      name: name.replace(/^.*\//, ''),
+      name: withoutCredentials(name).replace(/^.*\//, ''),
       route,
     }));
   });

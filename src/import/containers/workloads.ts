@@ -1,6 +1,7 @@
 import { activeSettings, addressesIn, outsideHost, type Address, type Setting } from '../addresses.js';
 import { ensure, groupBy, only, unique } from '../data.js';
 import { classified, isProgram, isQueue, isSource, isStore, isTelemetry, softwareAtPort, softwareOf, type Software } from '../kinds.js';
+import { withoutCredentials } from '../secrets/credentials.js';
 import { set, type Call, type Component, type Notes } from '../system.js';
 import { listed, rounded, size, snakeCase } from '../words.js';
 import type { ExternalStores } from './external-stores.js';
@@ -16,7 +17,7 @@ const SERVER_VARIABLE = /^(?:(?:MYSQL|MARIADB)_ROOT_PASSWORD|POSTGRES_INITDB_ARG
 
 /** The repository of an image without its registry, tag and digest. */
 export function imageName(image: string): string {
-  return image
+  return withoutCredentials(image)
     .replace(/@sha.*/, '')
     .replace(/:[^/]*$/, '')
     .replace(/^[^/.:]*[.:][^/]*\//, '');

@@ -1,6 +1,10 @@
 import { at, entries, list, number, text } from '../data.js';
+import { withoutCredentials } from '../secrets/credentials.js';
+import { withoutSecrets } from '../secrets/index.js';
 
 const KINDS = ['internal', 'internal', 'server', 'client', 'producer', 'consumer'] as const;
+const DATABASE = ['db.system.name', 'db.system', 'db.type'];
+const STATEMENT = ['db.query.text', 'db.statement'];
 
 /** The other end of a client, producer or consumer span. */
 export interface Peer {
@@ -54,8 +58,7 @@ export function compactSpan(written: unknown): Span {
   const name = text(written, 'name') || text(written, 'operationName');
   const method = first('http.request.method', 'http.method');
   const path =
-    first('http.route') ||
-    (name.startsWith(`${method} /`) ? '' : first('url.path', 'http.target', 'url.full', 'http.url').replace(/^\w+:\/\/[^/]*/, ''));
+    first('http.route') || (name.startsWith(`${method} /`) ? '' : pathOf(first('url.path', 'http.target', 'url.full', 'http.url')));
   const peer = peerOf(kind, name, first);
   const own = idsOf(written);
   return {
@@ -69,7 +72,7 @@ export function compactSpan(written: unknown): Span {
     follows: text(reference, 'refType') === 'FOLLOWS_FROM',
     kind,
     // The name of a database span can be a statement with its values.
-    route: peer?.type === 'database' ? 'query' : path === '' ? name : `${method} ${path}`.trim(),
+    route: kind !== 'server' && first(...DATABASE, ...STATEMENT) !== '' ? 'query' : path === '' ? name : `${method} ${path}`.trim(),
     start,
     end: Math.max(start, end),
     peer,
@@ -79,20 +82,30 @@ export function compactSpan(written: unknown): Span {
   };
 }
 
+function pathOf(url: string): string {
+  return url.startsWith('/') ? url : withoutCredentials(url).replace(/^\w+:\/\/[^/]*/, '');
+}
+
+/** The host and port of an address. Instrumentations also write whole URLs and connection strings where a host belongs. */
+function hostOf(address: string): string {
+  if (/^[\w.-]*(?::\d+)?$/.test(address)) return address;
+  const plain = withoutCredentials(address);
+  return /^[\w+:]+:\/\/([\w.-]*)/.exec(plain)?.[1] ?? withoutSecrets(plain);
+}
+
 function idsOf(written: unknown): { trace: string; id: string } {
   return { trace: text(written, 'traceId') || text(written, 'traceID'), id: text(written, 'spanId') || text(written, 'spanID') };
 }
 
 function peerOf(kind: Span['kind'], spanName: string, first: (...keys: string[]) => string): Peer | undefined {
   if (kind === 'server') return undefined;
-  const address =
-    first('peer.service', 'server.address', 'net.peer.name', 'peer.hostname') ||
-    (/^\w+:\/\/(?:\S*@)?([\w.-]+)/.exec(first('url.full', 'http.url'))?.[1] ?? '');
+  const url = first('url.full', 'http.url');
+  const address = hostOf(first('peer.service', 'server.address', 'net.peer.name', 'peer.hostname') || (/^\w+:\/\//.test(url) ? url : ''));
   const host = /^(?:localhost|[\d.:]+)$/.test(address) ? '' : address.replace(/(?:\.[\w-]+\.svc\b.*|:\d+)$/, '');
-  const database = first('db.system.name', 'db.system', 'db.type');
+  const database = first(...DATABASE);
   if (/^(?:sqlite|h2|h2database|hsqldb|derby)$/.test(database)) return undefined;
   if (database !== '') {
-    const statement = first('db.operation.name', 'db.operation', 'db.query.text', 'db.statement') || spanName;
+    const statement = first('db.operation.name', 'db.operation', ...STATEMENT) || spanName;
     const operation = /^\s*(?:insert|update|del|upsert|merge|replace|put|h?m?set|incr|expire|[lr]push|[sz]add|commit)/i.test(statement)
       ? 'write'
       : 'read';

@@ -1,6 +1,7 @@
 import { ensure, groupBy, sum } from '../data.js';
 import type { Document } from '../input/disk.js';
 import { classified, isQueue, isSource, isStore, setMachines, softwareOf } from '../kinds.js';
+import { withoutSecrets } from '../secrets/index.js';
 import {
   callsIn,
   newComponent,
@@ -78,9 +79,9 @@ export function readTraces(documents: readonly Document[], notes: Notes): System
   };
 }
 
-/** A route without its query, and without segments that identify a record or a person. */
+/** A route without its query, and without segments that identify a record or a person. Requests with the same title are one flow. */
 function routeTitle(route: string): string {
-  return route
+  return withoutSecrets(route)
     .replace(/[?#;].*/s, '')
     .replace(/\/[^/]+/g, (segment) =>
       /^\/\d+$|@|%40/.test(segment) || /^\/(?=.*\d)[\w=-]{8,}$/.test(segment) || segment.length > 60 ? '/{id}' : segment,

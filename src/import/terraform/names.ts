@@ -1,5 +1,10 @@
+import { withoutSecrets } from '../secrets/index.js';
+
 /** The most specific part of a resource address: its key, its name, or the name of its module. Empty when all are generic. */
 export function nameOfAddress(address: string): string {
-  const parts = [...address.matchAll(/\b[\w-]+\.([\w-]+)(?:\["([^"]*)"\]|\[\d+\])?/g)].flatMap(([, name, key]) => [name, key]);
+  const parts = [...withoutSecrets(address).matchAll(/\b[\w-]+\.([\w-]+)(?:\["([^"]*)"\]|\[\d+\])?/g)].flatMap(([, name, key]) => [
+    name,
+    key,
+  ]);
   return parts.findLast((part) => part !== undefined && !/^(?:this|main|default|service|db_instance|\d+)$/.test(part)) ?? '';
 }
