@@ -7,8 +7,10 @@ import { flowsOf } from './design/flows.js';
 import { setLoad, setPartitions } from './design/load.js';
 import { mergeSystems } from './design/merge.js';
 import { printDesign } from './design/print.js';
+import { checkFlows, checkProperties, checkText } from './design/ranges.js';
 import type { Disk } from './input/disk.js';
 import { findSources, type Format, type Source } from './input/sources.js';
+import { checkLimit } from './limits.js';
 import { withCleanNames, withoutSecrets } from './secrets/index.js';
 import { readStructurizr } from './structurizr.js';
 import { ImportError, type Notes, type System } from './system.js';
@@ -46,6 +48,9 @@ export function importSystem(paths: readonly string[], disk: Disk): Imported {
       unreadable: unreadable.map(({ path, message }) => ({ path, message: shown(message) })),
     };
   } catch (error) {
+    // The named limits cover the evaluation. Other input can still exceed the stack, such as a list of a million addresses.
+    if (error instanceof RangeError)
+      throw new ImportError(`${listed(paths)}: a list or a text exceeds the limit of the JavaScript engine; import a part of the sources`);
     throw error instanceof ImportError ? new ImportError(shown(error.message)) : error;
   }
 }
@@ -71,12 +76,16 @@ function designOf(paths: readonly string[], disk: Disk): Imported {
   ];
   const system = mergeSystems(systems, notes);
   if (system.components.length === 0) throw nothingFound(paths, notes);
+  checkLimit('components', system.components.length);
   const calls = settleCalls(system, notes);
   const components = [...system.components];
   const flows = flowsOf(components, calls, system.routes ?? [], notes);
   setLoad(components, flows, systems.find((each) => each.observed === true && each.components.length > 0)?.period, notes);
   setPartitions(calls);
+  checkProperties(components);
+  checkFlows(flows);
   const { text, nameOf } = printDesign(components, flows);
+  checkText(text);
   return {
     text,
     components: system.components.map((each) => ({ name: nameOf(each), kind: each.kind, origin: each.origin })),

@@ -130,7 +130,7 @@ export function setMachines(component: Component, machines: number | undefined, 
   const { kind, properties } = component;
   const engine = properties.get('engine')?.value;
   if (machines === undefined || isSource(component) || kind === 'object_storage' || engine === 'dynamodb' || engine === 'sqs') return;
-  const count = Math.min(100_000, Math.max(1, Math.round(machines)));
+  const count = Math.max(1, Math.round(machines));
   const remark = machines < 1 ? 'assumed: it is scaled to zero' : note;
   if (kind === 'search_engine') {
     set(component, 'nodes', count, remark);

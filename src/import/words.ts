@@ -35,7 +35,7 @@ export function counted(count: number, noun: string): string {
 export function rounded(value: number): string {
   return Number(value.toPrecision(3))
     .toFixed(9)
-    .replace(/\.?0+$/, '');
+    .replace(/\.0+$|(?<=\.\d*[1-9])0+$/, '');
 }
 
 export function duration(seconds: number): string {

@@ -4,7 +4,7 @@ import { checkArchitecture } from '../../src/checks/index.js';
 import type { Architecture, FlowStep } from '../../src/model/index.js';
 import { LIBRARY } from '../../src/modelling/generated/library.js';
 
-const services = createArchServices({ library: LIBRARY });
+export const services = createArchServices({ library: LIBRARY });
 
 /** The calls of all flows, and of gateways to their identity providers, as `a -> b`, sorted. */
 export function callsOf(architecture: Architecture | null): string[] {

@@ -4,6 +4,7 @@ import './aws.cases.js';
 import './telemetry.cases.js';
 import './structurizr.cases.js';
 import './secrets.cases.js';
+import './limits.cases.js';
 import './update.cases.js';
 import './command.cases.js';
 import './round-trip.cases.js';

@@ -1,5 +1,6 @@
 import { at, entries, fromJson, isFields, list, mapFields, only, text, texts } from '../data.js';
 import { baseName, folderOf, join, lineAt, optionalText, type Disk, type Document } from '../input/disk.js';
+import { Budget, joined, located, replaced } from '../limits.js';
 import { withoutCredentials } from '../secrets/credentials.js';
 import type { Notes } from '../system.js';
 import { snakeCase } from '../words.js';
@@ -62,7 +63,8 @@ function typeOf(written: string): string {
 /** The resources of templates. Stacks are joined by their exports, and nested stacks by their parameters and outputs. */
 export function readCloudFormation(documents: readonly Document[], disk: Disk, notes: Notes): Resource[] {
   const stacks: Stack[] = [];
-  for (const document of documents) stacks.push(new Stack(document, stacks, disk, notes));
+  const budget = new Budget();
+  for (const document of documents) stacks.push(new Stack(document, stacks, disk, notes, budget));
   return stacks.flatMap((stack) => stack.resources());
 }
 
@@ -78,6 +80,7 @@ class Stack {
     private readonly stacks: readonly Stack[],
     private readonly disk: Disk,
     private readonly notes: Notes,
+    private readonly budget: Budget,
   ) {
     this.path = path;
     this.template = value;
@@ -88,22 +91,37 @@ class Stack {
   resources(): Resource[] {
     const region = text(this.artifact?.[1], 'environment');
     return entries(this.template, 'Resources')
-      .flatMap(([id, resource]) => {
-        if (this.condition(text(resource, 'Condition')) === false) return [];
-        const type = text(resource, 'Type');
-        if (type === '' || (type.endsWith('::Stack') && !this.nested(id))) {
-          this.notes.leftOut.add(`${this.place(id)}: ${id} is a nested stack or a loop; also import its processed template`);
-        }
-        const isSam = type === 'AWS::Serverless::Function';
-        const values = this.resolve({
-          ...Object.fromEntries(entries(resource, 'Properties')),
-          ...(isSam && { globals: at(this.template, 'Globals', 'Function') }),
-        });
-        const own = newResource(this.idOf(id), typeOf(type), nameOf(id, text(resource, 'Metadata', 'aws:cdk:path')), values, region);
-        return [own, ...(isSam ? entries(values, 'Events').flatMap(([name, event]) => this.samEvent(own, name, event)) : [])];
-      })
+      .flatMap(([id, resource]) =>
+        located(
+          () => this.place(id),
+          () => this.resource(id, resource, region),
+        ),
+      )
       .filter((resource, index, all) => !resource.id.endsWith('#ServerlessApi') || all.findIndex(({ id }) => id === resource.id) === index)
       .map((resource) => ({ ...resource, address: resource.id.slice(this.idOf('').length) }));
+  }
+
+  /** A resource with those that SAM adds for it. Empty when its condition is false. */
+  private resource(id: string, resource: unknown, region: string): Resource[] {
+    this.budget.addResource();
+    if (this.condition(text(resource, 'Condition')) === false) return [];
+    const type = text(resource, 'Type');
+    if (type === '' || (type.endsWith('::Stack') && !this.nested(id))) {
+      this.notes.leftOut.add(`${this.place(id)}: ${id} is a nested stack or a loop; also import its processed template`);
+    }
+    const isSam = type === 'AWS::Serverless::Function';
+    const values = this.resolve({
+      ...Object.fromEntries(entries(resource, 'Properties')),
+      ...(isSam && { globals: at(this.template, 'Globals', 'Function') }),
+    });
+    const own = newResource(
+      this.idOf(id),
+      typeOf(type),
+      nameOf(id, text(resource, 'Metadata', 'aws:cdk:path')),
+      this.budget.read(values),
+      region,
+    );
+    return [own, ...(isSam ? entries(values, 'Events').flatMap(([name, event]) => this.samEvent(own, name, event)) : [])];
   }
 
   /** The resources that SAM creates for an event of a function. */
@@ -205,21 +223,25 @@ class Stack {
   }
 
   private resolve(value: unknown): unknown {
+    return this.budget.nested(() => this.budget.checked(this.valueOf(value)));
+  }
+
+  private valueOf(value: unknown): unknown {
     if (Array.isArray(value)) return value.map((each) => this.resolve(each)).filter((each) => each !== undefined);
     if (!isFields(value)) return value;
     const [key = '', written] = only(entries(value)) ?? [];
     if (!/^(?:!|Fn::|Ref$|Condition$)/.test(key)) return mapFields(value, (inner) => this.resolve(inner));
     const name = key.replace(/^(?:!|Fn::)/, '');
-    const args = list(written).map((each) => this.resolve(each));
+    const args = this.budget.read(list(written).map((each) => this.resolve(each)));
     const [first, second, third] = args;
     switch (name) {
       case 'Ref':
       case 'GetAtt':
         return this.named(texts(args).join('.'));
       case 'Sub':
-        return text(first).replace(/\$\{([\w:.]+)\}/g, (_, variable: string) => text(at(second, variable) ?? this.named(variable)));
+        return replaced(text(first), /\$\{([\w:.]+)\}/g, (variable = '') => text(at(second, variable) ?? this.named(variable)));
       case 'Join':
-        return texts(second).join(text(first));
+        return joined(texts(second), text(first));
       case 'Split':
         return isUnknown(second) ? second : text(second).split(text(first));
       case 'Select':

@@ -1,4 +1,5 @@
 import { at, deep, ensure, entries, fromJson, groupBy, isFields, list, number, only, stringsIn, text, texts, unique } from '../data.js';
+import { Budget, checkLimit } from '../limits.js';
 import type { Notes } from '../system.js';
 import { isUnknown, marksIn, reference, unsetMessages, withoutMarks } from './references.js';
 
@@ -22,7 +23,7 @@ const REGION = /\b[a-z]{2}(?:-gov)?-(?:north|south|east|west|central)+-\d/;
 const USER_MAP = /^(?:variables|environmentvariables|runtimeenvironmentvariables|tags|userpooltags|secretstring)$/;
 
 export function newResource(id: string, type: string, name: string, written: unknown, region?: string): Resource {
-  const values = normalised(written, false);
+  const values = normalised(written, false, 0);
   const places = [text(values, 'region'), text(values, 'arn'), region ?? '', text(values, 'availabilityzone')];
   return {
     id,
@@ -34,14 +35,16 @@ export function newResource(id: string, type: string, name: string, written: unk
   };
 }
 
-function normalised(written: unknown, keepKeys: boolean): unknown {
+function normalised(written: unknown, keepKeys: boolean, level: number): unknown {
+  checkLimit('nesting', level);
   const value = typeof written === 'string' && /^\s*[[{]/.test(written) ? (fromJson(written) ?? written) : written;
-  if (Array.isArray(value)) return value.map((each) => normalised(each, false));
-  if (!isFields(value) || keepKeys) return value;
+  if (Array.isArray(value)) return value.map((each) => normalised(each, false, level + 1));
+  if (!isFields(value)) return value;
+  if (keepKeys) return new Budget().checked(value);
   return Object.fromEntries(
     entries(value).map(([key, inner]) => {
       const plain = key.toLowerCase().replaceAll('_', '');
-      return [plain, normalised(inner, USER_MAP.test(plain))];
+      return [plain, normalised(inner, USER_MAP.test(plain), level + 1)];
     }),
   );
 }

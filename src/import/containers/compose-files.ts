@@ -1,7 +1,8 @@
-import { at, entries, groupBy, isFields, list, mapFields, text, texts, type Fields } from '../data.js';
+import { at, ensure, entries, groupBy, isFields, list, mapFields, text, texts, type Fields } from '../data.js';
 import { baseName, folderOf, join, lineAt, optionalText, readText, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
 import { parseYaml } from '../input/yaml.js';
+import { Budget, LimitError, located } from '../limits.js';
 import { isSecretKey } from '../secrets/credentials.js';
 import { withoutSecrets } from '../secrets/index.js';
 import { ImportError, type Notes } from '../system.js';
@@ -10,6 +11,7 @@ import { interpolate, parseEnv, type Variables } from './variables.js';
 
 const DEFAULT_FILE = /^(?:docker-)?compose\.ya?ml$/;
 const OVERRIDE_FILE = /^(?:docker-)?compose\.override\.ya?ml$/;
+const MAX_EXTENDS = 20;
 
 /** The services of a Compose project after overlays, `include`, `extends` and interpolation. */
 export interface Project {
@@ -27,9 +29,17 @@ export function loadProjects(sources: readonly Source[], disk: Disk, notes: Note
     const paths = main === undefined ? all : [main, ...all.filter((path) => OVERRIDE_FILE.test(baseName(path)))];
     unused.push(...all.filter((path) => !paths.includes(path)));
     try {
-      return [{ paths, project: loader.project(paths, new Map(), []) }];
+      return [
+        {
+          paths,
+          project: located(
+            () => paths.join(', '),
+            () => loader.project(paths, new Map(), []),
+          ),
+        },
+      ];
     } catch (error) {
-      if (folder === null || !(error instanceof ImportError)) throw error;
+      if (folder === null || !(error instanceof ImportError) || error instanceof LimitError) throw error;
       notes.leftOut.add(error.message);
       notes.unreadable.push({ path: folder, message: error.message });
       return [];
@@ -43,6 +53,8 @@ export function loadProjects(sources: readonly Source[], disk: Disk, notes: Note
 class Loader {
   /** Files that another file includes or extends. */
   readonly referenced = new Set<string>();
+  private readonly budget = new Budget();
+  private readonly parsed = new Map<string, { content: string; value: unknown }>();
 
   constructor(
     private readonly disk: Disk,
@@ -52,8 +64,8 @@ class Loader {
   /** `chain` has the files that include this project. */
   project(paths: readonly string[], outer: Variables, chain: readonly string[], envFiles: readonly string[] = []): Project {
     const folder = folderOf(paths[0] ?? '');
-    const env = (envFiles.length > 0 ? envFiles : [join(folder, '.env')]).map((file) => optionalText(this.disk, file) ?? '').join('\n');
-    const variables = new Map([...parseEnv(env, outer), ...outer]);
+    const own = envFiles.length > 0 ? envFiles : [join(folder, '.env')];
+    const variables = new Map([...this.variables(own, own.map((file) => this.optional(file) ?? '').join('\n'), outer), ...outer]);
     let services: unknown = {};
     for (const path of paths) {
       const file = this.file(path, variables);
@@ -62,9 +74,10 @@ class Loader {
         if (included.some((each) => each === path || chain.includes(each)))
           this.fail(path, 'include', 'the file includes itself; remove the cycle');
         const ownEnv = texts(include, 'env_file').map((each) => join(folderOf(path), each));
-        services = merged(services, this.project(included, variables, [...chain, path], ownEnv).services);
+        const inner = this.budget.nested(() => this.project(included, variables, [...chain, path], ownEnv));
+        services = this.merged(services, inner.services);
       }
-      services = merged(
+      services = this.merged(
         services,
         mapFields(at(file, 'services'), (_, name) => this.service(file, name, path, folder, variables, 0)),
       );
@@ -72,20 +85,40 @@ class Loader {
     return { services: isFields(services) ? services : {}, profiles: variables.get('COMPOSE_PROFILES')?.split(',') ?? [] };
   }
 
+  /** Opening a file takes as long as many steps. */
+  private optional(path: string): string | undefined {
+    this.budget.spend(200);
+    return optionalText(this.disk, path);
+  }
+
+  private variables(paths: readonly string[], content: string, outer: Variables): Variables {
+    return located(
+      () => paths.join(', '),
+      () => parseEnv(content, outer, this.budget),
+    );
+  }
+
   private file(path: string, variables: Variables): unknown {
-    const content = readText(this.disk, path);
+    const { content, value: written } = ensure(this.parsed, path, () => {
+      const own = readText(this.disk, path);
+      return { content: own, value: parseYaml(own, path)[0] };
+    });
     const unset = new Set<string>();
     const substitute = (value: unknown, key: string): unknown => {
+      this.budget.spend(1);
       if (Array.isArray(value)) return value.map((each, index) => substitute(each, /^--[\w-]+$/.exec(text(value[index - 1]))?.[0] ?? ''));
       if (typeof value !== 'string') return isFields(value) ? mapFields(value, substitute) : value;
       const missing = new Set<string>();
-      const result = interpolate(value, variables, missing);
+      const result = interpolate(value, variables, missing, this.budget);
       // In a secret, the word after a `$` is often a part of the secret.
       const shown = missing.size === 0 || isSecretKey(key) ? '' : withoutSecrets(value);
       for (const name of missing) if (shown.includes(name)) unset.add(name);
       return result;
     };
-    const file = substitute(parseYaml(content, path)[0], '');
+    const file = located(
+      () => path,
+      () => substitute(written, ''),
+    );
     const [first] = unset;
     if (first !== undefined) {
       const line = lineAt(content, content.search(new RegExp(`\\$\\{?${first}\\b`)));
@@ -102,17 +135,18 @@ class Loader {
     const normalised = (value: unknown, key: string): unknown => {
       if (at(value, '!reset') !== undefined) return value;
       if (at(value, '!override') !== undefined) return { '!override': normalised(at(value, '!override'), key) };
-      if (key === 'environment' || key === 'labels') return mapFields(pairs(value), (inner, variable) => inner ?? variables.get(variable));
+      if (key === 'environment' || key === 'labels')
+        return mapFields(pairs(value), (inner, variable) => inner ?? this.budget.read(variables.get(variable)));
       if (key === 'env_file') {
         return list(value).map((each) => {
           const own = text(at(each, 'path') ?? each);
           const envFile = join(folder, own);
-          const content = optionalText(this.disk, envFile);
+          const content = this.optional(envFile);
           if (content === undefined)
             this.notes.leftOut.add(
               `${this.place(path, baseName(envFile))}: ${join(folder, withoutSecrets(own))} is missing; add it to find the calls in it`,
             );
-          return { path: envFile, values: Object.fromEntries(parseEnv(content ?? '', variables)) };
+          return { path: envFile, values: Object.fromEntries(this.variables([envFile], content ?? '', variables)) };
         });
       }
       if (key === 'build') return join(folder, text(at(value, 'context') ?? value));
@@ -127,9 +161,26 @@ class Loader {
     const other = text(written, 'extends', 'file');
     const parentPath = other === '' ? path : this.reference(path, other);
     const parentFile = other === '' ? file : this.file(parentPath, variables);
-    if (depth > 20 || !at(parentFile, 'services', parent))
-      this.fail(path, 'extends', `${name} extends ${parent}, which is missing or extends itself; correct \`extends\``);
-    return merged(this.service(parentFile, parent, parentPath, other === '' ? folder : folderOf(parentPath), variables, depth + 1), own);
+    if (depth > MAX_EXTENDS || !at(parentFile, 'services', parent))
+      this.fail(
+        path,
+        'extends',
+        `${name} extends ${parent}, which is missing, extends itself, or exceeds the limit of ${MAX_EXTENDS} levels; correct \`extends\``,
+      );
+    return this.merged(
+      this.service(parentFile, parent, parentPath, other === '' ? folder : folderOf(parentPath), variables, depth + 1),
+      own,
+    );
+  }
+
+  /** Merges an overlay by the rules of the Compose specification. */
+  private merged(base: unknown, overlay: unknown, key = ''): unknown {
+    if (at(overlay, '!reset') !== undefined) return undefined;
+    if (at(overlay, '!override') !== undefined) return at(overlay, '!override');
+    this.budget.spend(list(base).length + entries(base).length);
+    if (Array.isArray(overlay) && key !== 'command' && key !== 'entrypoint') return [...list(base), ...list(overlay)];
+    if (!isFields(overlay)) return overlay ?? base;
+    return { ...Object.fromEntries(entries(base)), ...mapFields(overlay, (inner, name) => this.merged(at(base, name), inner, name)) };
   }
 
   private reference(from: string, written: string): string {
@@ -160,13 +211,4 @@ export function pairs(value: unknown): Fields {
   return Object.fromEntries(
     texts(value).map((each) => (each.includes('=') ? [each.replace(/=.*/s, ''), each.slice(each.indexOf('=') + 1)] : [each, null])),
   );
-}
-
-/** Merges an overlay by the rules of the Compose specification. */
-function merged(base: unknown, overlay: unknown, key = ''): unknown {
-  if (at(overlay, '!reset') !== undefined) return undefined;
-  if (at(overlay, '!override') !== undefined) return at(overlay, '!override');
-  if (Array.isArray(overlay) && key !== 'command' && key !== 'entrypoint') return [...list(base), ...list(overlay)];
-  if (!isFields(overlay)) return overlay ?? base;
-  return { ...Object.fromEntries(entries(base)), ...mapFields(overlay, (inner, name) => merged(at(base, name), inner, name)) };
 }

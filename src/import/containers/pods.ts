@@ -1,6 +1,7 @@
 import { commandSettings, fileSettings, type Setting } from '../addresses.js';
 import { at, deep, entries, list, number, sum, text, texts } from '../data.js';
 import { classified, isProgram, isTelemetry, setMachines, softwareOf } from '../kinds.js';
+import { replaced } from '../limits.js';
 import { newSchedule } from '../schedules.js';
 import { numberOf, set, type Component, type Notes } from '../system.js';
 import type { Cluster, Manifest } from './cluster.js';
@@ -133,7 +134,7 @@ function settingsOf(container: unknown, template: unknown, { name, namespace }: 
   const variables = new Map<string, Setting>();
   const expanded = (setting: Setting): Setting => {
     let { secret = false } = setting;
-    const value = setting.value.replace(/\$\((\w+)\)|\$\{(?:env:)?(\w+)\}/g, (_, key?: string, braced?: string) => {
+    const value = replaced(setting.value, /\$\((\w+)\)|\$\{(?:env:)?(\w+)\}/g, (key, braced) => {
       const variable = variables.get(key ?? braced ?? '');
       secret ||= variable?.secret === true;
       return variable?.value.slice(0, 4096) ?? '';

@@ -1,5 +1,6 @@
 import { ensure, groupBy, sum } from '../data.js';
 import { isProgram, isQueue, isRouter, isSource, isStore } from '../kinds.js';
+import { checkLimit } from '../limits.js';
 import { callsIn, newComponent, repeated, type Call, type CallStep, type Component, type Notes, type Route, type Step } from '../system.js';
 import { listed } from '../words.js';
 
@@ -97,6 +98,7 @@ class Graph {
   private readonly incoming: ReadonlyMap<Component, Call[]>;
   private readonly traced = new Set<Call>();
   private readonly placed = new Set<Call>();
+  private routes = 0;
 
   constructor(calls: readonly Call[]) {
     this.outgoing = groupBy(calls, ({ from }) => from);
@@ -137,6 +139,7 @@ class Graph {
     const isProxy = path.length === 0 && component.kind === 'web_server' && /nginx|openresty/.test(component.name + component.origin);
     const splits = component.kind === 'users' || isProxy || (isRouter(component) && !component.properties.has('routing'));
     if (!splits || calls.length === 0 || path.includes(component) || path.length > 6) {
+      checkLimit('flows', ++this.routes);
       return [
         {
           name: component.name,

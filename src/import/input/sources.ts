@@ -1,4 +1,5 @@
 import { at, ensure, entries, isFields, list, text } from '../data.js';
+import { LimitError } from '../limits.js';
 import { ImportError, type Notes } from '../system.js';
 import { counted, listed } from '../words.js';
 import { baseName, folderOf, join, readText, type Disk, type Document } from './disk.js';
@@ -54,7 +55,7 @@ export function findSources(paths: readonly string[], disk: Disk, notes: Notes):
         else if (!isFolder && CANDIDATE.test(name) && !/^\.|\.import\.json$/.test(name)) add(join(folder, name), false);
         else if (!isFolder) others++;
       } catch (error) {
-        if (!(error instanceof ImportError)) throw error;
+        if (!(error instanceof ImportError) || error instanceof LimitError) throw error;
         problems.push({ path: join(folder, name), message: error.message });
       }
     }
@@ -94,9 +95,24 @@ function documentsOf(path: string, named: boolean, disk: Disk): [Format, unknown
   const isJson = /^\s*(?:\{\s*["}]|\[\s*[{[\]])/.test(head) || /\.json$/i.test(path);
   if (!isJson && PROMETHEUS.test(head)) return [['Service graph', readText(disk, path)]];
   return (isJson ? parseJson(disk, path) : parseYaml(readText(disk, path), path)).flatMap((value): [Format, unknown][] => {
+    checkVersion(value, path);
     const format = formatOf(value, named || /compose|stack/i.test(baseName(path)));
     return format ? [[format, value]] : [];
   });
+}
+
+/** Terraform asks readers to reject a major version that they do not know. */
+function checkVersion(value: unknown, path: string): void {
+  const isShown = at(value, 'format_version') !== undefined;
+  const known = ['terraform_version', ...(isShown ? ['planned_values', 'values'] : [])];
+  if (known.every((key) => at(value, key) === undefined) || (!isShown && at(value, 'lineage') === undefined && !at(value, 'resources')))
+    return;
+  const major = Number.parseInt(text(value, isShown ? 'format_version' : 'version'), 10);
+  const [what, newest] = isShown ? ['JSON format', 1] : ['state format', 4];
+  if (major > newest)
+    throw new ImportError(
+      `${path}:1: this is version ${major} of Terraform's ${what}, and Spandrel reads up to version ${newest}; import the .tf files, or update Spandrel`,
+    );
 }
 
 /** `overlay` accepts a Compose file in which no service has an image. */

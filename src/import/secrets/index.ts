@@ -10,7 +10,7 @@ const SQL =
 /** The starts of statements. Words such as "select items from the catalogue" are one only in capitals, or with a value. */
 const STATEMENTS = [
   new RegExp(`(?<![A-Z])(?:${SQL})\\b`, 's'),
-  new RegExp(`(?<![a-z])(?:${SQL})(?=\\W).*(?:=|[\\s(,]['"]|\\bvalues\\b)`, 'is'),
+  new RegExp(`(?<![a-z])(?:${SQL})[\\s(].*(?:=|(?<=[\\s(,])['"]|\\bvalues\\b)`, 'is'),
   /\b(?:select|call|exec(?:ute)?)\s+(?:[\w.]+\(\s*)?['"]/i,
   /(?<![a-z])(?:query|mutation|subscription)\b[^{/]*\{\s*\w+\s*[({]/,
 ];

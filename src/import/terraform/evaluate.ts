@@ -1,5 +1,6 @@
 import { isUnknown, unknownFrom } from '../aws/references.js';
-import { at, entries, groupBy, list, text, type Fields } from '../data.js';
+import { at, entries, groupBy, list, sum, text, type Fields } from '../data.js';
+import type { Budget } from '../limits.js';
 import { apply } from './functions.js';
 import type { Body, Expression, Loop } from './hcl-syntax.js';
 
@@ -13,23 +14,34 @@ export interface Scope {
   readonly member: (reference: string, key: string) => unknown;
   /** The result of `file` or, with variables, of `templatefile`. */
   readonly file: (path: string, variables: unknown) => unknown;
+  readonly budget: Budget;
 }
 
 /** An expression such as `aws.west` as text. Empty for anything but names with dots. */
 export function dotted(expression: Expression | undefined): string {
-  if (expression?.is === 'name') return expression.name;
-  if (expression?.is === 'literal') return text(expression.value);
-  return expression?.is === 'call' && expression.name === '.' && expression.args[1]?.is === 'literal'
-    ? expression.args.map(dotted).join('.')
-    : '';
+  let [first, rest] = [expression, ''];
+  for (; first?.is === 'call' && first.name === '.' && first.args[1]?.is === 'literal'; first = first.args[0])
+    rest = `.${text(first.args[1].value)}${rest}`;
+  if (first?.is === 'name') return first.name + rest;
+  return (first?.is === 'literal' ? text(first.value) : '') + rest;
 }
 
 export function withNames(scope: Scope, names: Fields): Scope {
+  scope.budget.spend(1);
   return { ...scope, names: { ...scope.names, ...names } };
 }
 
 export function evaluate(expression: Expression | undefined, scope: Scope): unknown {
-  if (!expression) return undefined;
+  const { budget } = scope;
+  return expression && budget.nested(() => budget.checked(valueOf(expression, scope)));
+}
+
+/** Functions that take the same time for a value of any size. */
+const SELECTING = /^(?:\[\]|\{\}|\[\*\]|try|can|coalesce|coalescelist|lookup|element|one)$/;
+/** Functions that do not look into the items of their arguments. */
+const SHALLOW = /^(?:length|keys|values|contains|merge|concat|slice|toset|tolist|tomap|distinct)$/;
+
+function valueOf(expression: Expression, scope: Scope): unknown {
   if (expression.is === 'literal') return expression.value;
   if (expression.is === 'name') return at(scope.names, expression.name);
   if (expression.is === 'for') return loop(expression, scope);
@@ -37,13 +49,16 @@ export function evaluate(expression: Expression | undefined, scope: Scope): unkn
   if (name === '?') {
     const condition = evaluate(args[0], scope);
     if (!isUnknown(condition)) return evaluate(args[text(condition) === 'true' ? 1 : 2], scope);
-    return unknownFrom([condition, evaluate(args[1], scope), evaluate(args[2], scope)]);
+    return unknownFrom(scope.budget.read([condition, evaluate(args[1], scope), evaluate(args[2], scope)]));
   }
   const address = dotted(expression);
   if (/^(?:data\.)?[^.]+\.[^.]+$/.test(address) && !Object.hasOwn(scope.names, address.replace(/\..*/, ''))) return scope.declared(address);
   const values = args.map((each) => evaluate(each, scope));
   const [first, second] = values;
   if (name === 'file' || name === 'templatefile') return scope.file(text(first), second);
+  if (values.some(isUnknown) || spread === true) scope.budget.read(values);
+  else if (SHALLOW.test(name)) scope.budget.spend(sum(values.map((each) => Object.keys(each ?? {}).length)));
+  else if (name !== '.' && !SELECTING.test(name)) scope.budget.read(values);
   if (name !== '.') return apply(name, spread === true ? [...values.slice(0, -1), ...list(values.at(-1))] : values);
   if (isUnknown(first)) return scope.member(text(first), text(second));
   if (isUnknown(second)) return unknownFrom(values);
@@ -69,6 +84,7 @@ function loop({ names, collection, key, value, condition, grouped }: Loop, outer
 
 /** The values of a body as in a plan: nested blocks are lists. */
 export function evaluateBody({ attributes, blocks }: Body, scope: Scope): Fields {
+  scope.budget.spend(1 + blocks.length);
   const values = new Map<string, unknown>();
   for (const [name, expression] of attributes) {
     if (!/^(?:depends_on|count|for_each|providers?)$/.test(name)) values.set(name, evaluate(expression, scope));
@@ -82,7 +98,7 @@ export function evaluateBody({ attributes, blocks }: Body, scope: Scope): Fields
           block.blocks.map((content) => evaluateBody(content, withNames(scope, { [iterator]: { key, value } }))),
         )
       : [evaluateBody(block, scope)];
-    values.set(name, [...list(values.get(name)), ...bodies]);
+    values.set(name, scope.budget.checked([...list(values.get(name)), ...bodies]));
   }
   return Object.fromEntries(values);
 }

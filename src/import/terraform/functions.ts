@@ -1,5 +1,6 @@
 import { isUnknown, unknownFrom } from '../aws/references.js';
 import { at, entries, fromJson, list, sum, text, texts, unique } from '../data.js';
+import { joined } from '../limits.js';
 
 type Implementation = (...args: unknown[]) => unknown;
 
@@ -30,7 +31,7 @@ const PARTIAL: Record<string, Implementation> = {
   merge: (...maps) => Object.fromEntries(maps.flatMap((each) => (isUnknown(each) ? [[text(each), each]] : entries(each)))),
   jsonencode: (value) => JSON.stringify(value),
   jsondecode: (value) => fromJson(text(value)) ?? unknownFrom(value),
-  join: (separator, items) => texts(items).join(text(separator)),
+  join: (separator, items) => joined(texts(items), text(separator)),
   format: (pattern, ...values) => text(pattern).replace(/%[\d.]*[sdvfq]/g, () => text(values.shift())),
   sensitive: same,
   nonsensitive: same,
@@ -93,7 +94,7 @@ const STRICT: Record<string, Implementation> = {
   upper: (value) => text(value).toUpperCase(),
   trimspace: (value) => text(value).trim(),
   split: (separator, value) => text(value).split(text(separator)),
-  replace: (value, part, other) => (/^\/.+\/$/.test(text(part)) ? unknownFrom(value) : text(value).split(text(part)).join(text(other))),
+  replace: (value, part, other) => (/^\/.+\/$/.test(text(part)) ? unknownFrom(value) : joined(text(value).split(text(part)), text(other))),
 };
 
 /** Applies an operator or a function of Terraform. The result of any other function is unknown, and keeps the references of its arguments. */

@@ -22,8 +22,8 @@ export function parseTemplate(content: string, path: string): Expression {
 export function jsonBlocks(document: unknown, path: string): HclBlock[] {
   const expressionOf = (value: unknown): Expression => {
     if (typeof value === 'string') return parseTemplate(value, path);
-    if (Array.isArray(value)) return call('[]', ...value.map(expressionOf));
-    return isFields(value) ? call('{}', ...entries(value).flat().map(expressionOf)) : literal(value);
+    if (Array.isArray(value)) return { is: 'call', name: '[]', args: value.map(expressionOf) };
+    return isFields(value) ? { is: 'call', name: '{}', args: entries(value).flat().map(expressionOf) } : literal(value);
   };
   const blocksOf = (type: string, value: unknown, labels: readonly string[]): HclBlock[] =>
     list(value).flatMap((each) => {
@@ -63,7 +63,8 @@ class Parser {
       }
       const labels: string[] = [];
       while (!this.accept(/\{/y)) labels.push(this.expect(/"[^"\n]*"|[\w-]+/y, '`=` or `{`').replaceAll('"', ''));
-      blocks.push({ type, labels, place: () => this.place(offset), ...this.nested(() => this.body(/\}/y)) });
+      let place: string | undefined;
+      blocks.push({ type, labels, place: () => (place ??= this.place(offset)), ...this.nested(() => this.body(/\}/y)) });
     }
     return { attributes, blocks };
   }

@@ -4,6 +4,7 @@ import { ensure, entries, fromJson, groupBy, list, number, text, type Fields } f
 import { folderOf, join, optionalText, readText, type Disk } from '../input/disk.js';
 import { parseJson } from '../input/json.js';
 import type { Source } from '../input/sources.js';
+import { Budget, LIMITS, located } from '../limits.js';
 import { ImportError, type Notes } from '../system.js';
 import { dotted, evaluate, evaluateBody, itemsOf, withNames, type Scope } from './evaluate.js';
 import { MAX_RANGE } from './functions.js';
@@ -36,9 +37,13 @@ const IDENTITY = /^(?:name|bucket|family|identifier|cluster_identifier|cluster_i
 
 /** State shared by the modules of one configuration. */
 interface Configuration {
-  readonly disk: Disk;
   readonly notes: Notes;
+  readonly budget: Budget;
   readonly root: string;
+  /** The entries of the manifest that `terraform init` writes. */
+  readonly installed: readonly unknown[];
+  /** The text of a file that an expression reads. */
+  readonly textOf: (path: string) => string | undefined;
   readonly blocksOf: (folder: string) => readonly HclBlock[];
   /** Access to the attributes or outputs of each instance, by its reference. */
   readonly members: Map<string, (key: string) => unknown>;
@@ -60,6 +65,9 @@ export function readHcl(sources: readonly Source[], disk: Disk, notes: Notes): R
         path.endsWith('.json') ? jsonBlocks(parseJson(disk, path)[0], path) : parseHcl(readText(disk, path), path),
       );
     });
+  const budget = new Budget();
+  const texts = new Map<string, string | undefined>();
+  const textOf = (path: string): string | undefined => ensure(texts, path, () => optionalText(disk, path));
   const used = new Set(
     [...folders.keys()].flatMap((folder) =>
       blocksOf(folder)
@@ -70,7 +78,8 @@ export function readHcl(sources: readonly Source[], disk: Disk, notes: Notes): R
   return [...folders.keys()]
     .filter((folder) => !used.has(folder))
     .map((root) => {
-      const configuration: Configuration = { disk, notes, root, blocksOf, members: new Map(), pending: [] };
+      const installed = list(fromJson(textOf(join(root, '.terraform/modules/modules.json')) ?? ''), 'Modules');
+      const configuration: Configuration = { notes, budget, root, installed, textOf, blocksOf, members: new Map(), pending: [] };
       const values = variableValues(root, disk);
       const module: Module = new Module(
         configuration,
@@ -125,7 +134,9 @@ class Module {
       if (type === 'locals') for (const name of attributes.keys()) this.blocks.set(`local.${name}`, block);
       else this.blocks.set([type.replace('resource', '').replace('variable', 'var'), ...labels, alias].filter(Boolean).join('.'), block);
     }
+    shared.budget.spend(this.blocks.size);
     this.scope = {
+      budget: shared.budget,
       names: { path: { module: this.folder, root: shared.root, cwd: shared.root }, terraform: { workspace: 'default' } },
       declared: (address) => this.once(address, () => this.declared(address)),
       member: (instance, key) => (shared.members.has(instance) ? shared.members.get(instance)?.(key) : instance),
@@ -146,7 +157,10 @@ class Module {
 
   private declared(address: string): unknown {
     const block = this.blocks.get(address);
-    if (!block) return unknownFrom([]);
+    return block ? located(block.place, () => this.valueOf(block, address)) : unknownFrom([]);
+  }
+
+  private valueOf(block: HclBlock, address: string): unknown {
     const { type, attributes } = block;
     const name = address.slice(address.indexOf('.') + 1);
     const value = (key: string): unknown => evaluate(attributes.get(key), this.scope);
@@ -179,7 +193,9 @@ class Module {
   }
 
   private instance(block: HclBlock, address: string, scope: Scope): string {
-    const { members, pending } = this.shared;
+    const { members, pending, budget } = this.shared;
+    budget.addResource();
+    budget.read(address);
     const own = reference(address);
     const attribute = (key: string): unknown => this.once(`${address} ${key}`, () => evaluate(block.attributes.get(key), scope));
     const regionOf = (provider: string): string | undefined => {
@@ -196,23 +212,22 @@ class Module {
       return own;
     }
     if (block.type !== 'module') members.set(own, (key) => (IDENTITY.test(key) ? own : (attribute(key) ?? own)));
-    pending.push(() => {
-      const values = evaluateBody(block, scope);
+    const resource = (): Resource => {
+      const values = budget.read(evaluateBody(block, scope));
       const type =
         block.type === 'module' ? this.moduleType(block, values) : `${block.type === 'data' ? 'data.' : ''}${block.labels[0] ?? ''}`;
       return newResource(address, type, nameOfAddress(address), values, regionOf(dotted(block.attributes.get('provider')) || 'aws'));
-    });
+    };
+    pending.push(() => located(block.place, resource));
     return own;
   }
 
   /** The folder of a local module, or of one that `terraform init` has installed. */
   private moduleFolder(block: HclBlock, address: string): string | undefined {
-    const { disk, root, blocksOf } = this.shared;
+    const { root, blocksOf } = this.shared;
     const source = dotted(block.attributes.get('source'));
     const key = address.replace(/\[[^\]]*\]|\bmodule\./g, '');
-    const installed = list(fromJson(optionalText(disk, join(root, '.terraform/modules/modules.json')) ?? ''), 'Modules').find(
-      (each) => text(each, 'Key') === key,
-    );
+    const installed = this.shared.installed.find((each) => text(each, 'Key') === key);
     if (!source.startsWith('.') && installed === undefined) return undefined;
     const folder = source.startsWith('.') ? join(this.folder, source) : join(root, text(installed, 'Dir'));
     if (this.folders.includes(folder)) throw new ImportError(`${block.place()}: the module contains itself; correct its source`);
@@ -233,9 +248,14 @@ class Module {
   }
 
   private file(path: string, variables: unknown): unknown {
-    const { disk, root } = this.shared;
-    const content = optionalText(disk, join(root, path)) ?? optionalText(disk, join('.', path));
-    if (content === undefined || variables === undefined) return content ?? unknownFrom(variables);
+    const { textOf, root, budget } = this.shared;
+    // Looking for a file takes as long as many expressions.
+    budget.spend(50);
+    const content = textOf(join(root, budget.read(path))) ?? textOf(join('.', path));
+    // An archive or a script that is too long for a value has no part in the design.
+    if (content === undefined || content.length > LIMITS.characters[0]) return unknownFrom(budget.read(variables));
+    if (variables === undefined) return content;
+    budget.spend(content.length / 8);
     return evaluate(parseTemplate(content, path), {
       ...this.scope,
       names: Object.fromEntries(entries(variables)),

@@ -2,6 +2,7 @@ import { reference } from '../aws/references.js';
 import { newResource, type Resource } from '../aws/resources.js';
 import { at, entries, groupBy, isFields, list, mapFields, text, texts } from '../data.js';
 import type { Document } from '../input/disk.js';
+import { Budget } from '../limits.js';
 import { ImportError, type Notes } from '../system.js';
 import { nameOfAddress } from './names.js';
 
@@ -50,6 +51,7 @@ const INDEX = /\[[^[\]]*\]$/;
 /** The `configuration` of a plan. It has the references of values that are known only after the apply. */
 class PlanConfiguration {
   usesLocals = false;
+  private readonly budget = new Budget();
   private readonly instances: ReadonlyMap<string, string[]>;
 
   constructor(
@@ -94,6 +96,7 @@ class PlanConfiguration {
   /** The resources that an expression refers to, through variables and outputs of modules. `index` is that of the referring instance. */
   private references(expression: unknown, modules: readonly string[], index: string, depth: number): string[] {
     const all = depth > 20 ? [] : texts(expression, 'references');
+    this.budget.spend(5 * all.length);
     // Terraform also lists each prefix of a reference.
     return all
       .filter((each) => !all.some((other) => other.startsWith(`${each}.`) || other.startsWith(`${each}[`)))
