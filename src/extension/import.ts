@@ -1,8 +1,8 @@
 import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import type { ImportProposal, ImportRequest } from '../files/import-design.js';
-import { createFile, replaceFile } from '../files/write.js';
+import type { ImportProposal, ImportRefusal, ImportRequest } from '../files/import-design.js';
+import { createWithRecord, updateWithRecord } from '../files/import-write.js';
 import type { Proposals } from './proposals.js';
 
 export interface ImportContext {
@@ -15,7 +15,7 @@ export interface ImportContext {
 /** Imports the selected files and folders into a new design beside them. A design among the selection is updated instead. */
 export async function importSystem(selection: unknown, context: ImportContext): Promise<void> {
   const given = [selection].flat().filter((each) => each instanceof vscode.Uri);
-  const selected = given.length > 0 ? given : await askForSources();
+  const selected = given.length > 0 ? given : await askForSources('Import Existing System', importedDesign());
   const [first] = selected;
   if (!first) return;
   if (selected.some(({ scheme }) => scheme !== 'file')) throw new Error('The import reads only files on a disk.');
@@ -28,11 +28,18 @@ export async function importSystem(selection: unknown, context: ImportContext): 
   const paths = selected.filter((each) => each !== existing).map(({ fsPath }) => path.relative(folder, fsPath) || '.');
   const proposal = await propose({ folder, paths, design, existing: document?.getText() }, context.thread);
   if (!proposal) return;
+  if ('error' in proposal) {
+    if (proposal.needsSources !== true || !existing) throw new Error(proposal.error);
+    const sources = await askForSources(`Sources of ${design}`);
+    if (sources.length > 0) await importSystem([existing, ...sources], context);
+    return;
+  }
   context.output.appendLine(`Import of ${design}: ${proposal.summary.join('\n')}`);
   const file = vscode.Uri.file(path.join(folder, design));
-  if (!document) await createFile(file.fsPath, proposal.text);
-  else if (!(await update(document, version, proposal, context))) return;
-  await replaceFile(path.join(folder, proposal.record.path), proposal.record.text);
+  const record = { path: path.join(folder, proposal.record.path), name: proposal.record.path, text: proposal.record.text };
+  if (!document) await createWithRecord({ path: file.fsPath, name: design, text: proposal.text }, record);
+  else if (await confirm(document, proposal, context)) await updateWithRecord(() => apply(document, version, proposal), record);
+  else return;
   await vscode.window.showTextDocument(file);
   const conflicts = proposal.conflicts.length > 0 ? ' Some changes conflict with your edits and were not applied.' : '';
   void vscode.window
@@ -43,18 +50,25 @@ export async function importSystem(selection: unknown, context: ImportContext): 
     });
 }
 
-async function askForSources(): Promise<readonly vscode.Uri[]> {
-  const active = vscode.window.activeTextEditor?.document.uri;
-  const isImported = active?.path.endsWith('.arch') === true && existsSync(active.fsPath.replace(/\.arch$/, '.import.json'));
+/** The design in the active editor, if it has a record or the heading of an import. */
+function importedDesign(): vscode.Uri | undefined {
+  const document = vscode.window.activeTextEditor?.document;
+  if (document?.uri.path.endsWith('.arch') !== true) return undefined;
+  const hasRecord = existsSync(document.uri.fsPath.replace(/\.arch$/, '.import.json'));
+  return hasRecord || document.lineAt(0).text.includes('`spandrel import`') ? document.uri : undefined;
+}
+
+/** `active` is a design that is offered for an update. */
+async function askForSources(title: string, active?: vscode.Uri): Promise<readonly vscode.Uri[]> {
   const items: (vscode.QuickPickItem & { uri?: vscode.Uri; folders?: boolean })[] = [
-    ...(isImported ? [{ label: `Update ${path.basename(active.fsPath)}`, description: 'from its sources', uri: active }] : []),
+    ...(active ? [{ label: `Update ${path.basename(active.fsPath)}`, description: 'from its sources', uri: active }] : []),
     ...(vscode.workspace.workspaceFolders ?? []).map(({ name, uri }) => ({ label: name, description: 'workspace folder', uri })),
     // On Windows and Linux, one dialog cannot offer both.
     { label: 'Select Files…' },
     { label: 'Select Folders…', folders: true },
   ];
   const chosen = await vscode.window.showQuickPick(items, {
-    title: 'Import Existing System',
+    title,
     placeHolder: 'Compose, Kubernetes, Terraform, CloudFormation, Structurizr, traces or metrics',
   });
   if (!chosen) return [];
@@ -76,12 +90,12 @@ function freeName(folder: string): string {
 }
 
 /** Runs the import in a thread, so that large files do not block the extension host. Undefined when the user cancels it. */
-async function propose(request: ImportRequest, thread: string): Promise<ImportProposal | undefined> {
+async function propose(request: ImportRequest, thread: string): Promise<ImportProposal | ImportRefusal | undefined> {
   const { Worker } = await import('node:worker_threads');
-  const result = await vscode.window.withProgress(
+  return vscode.window.withProgress(
     { location: vscode.ProgressLocation.Notification, title: 'Importing', cancellable: true },
     (_, token) =>
-      new Promise<ImportProposal | { error: string } | undefined>((resolve, reject) => {
+      new Promise<ImportProposal | ImportRefusal | undefined>((resolve, reject) => {
         const worker = new Worker(thread, { workerData: request }).once('message', resolve).once('error', reject);
         token.onCancellationRequested(() => {
           void worker.terminate();
@@ -89,26 +103,24 @@ async function propose(request: ImportRequest, thread: string): Promise<ImportPr
         });
       }),
   );
-  if (result && 'error' in result) throw new Error(result.error);
-  return result;
 }
 
-/** Shows the difference, and applies it as one edit that can be undone. `version` is that of the text which the proposal is based on. */
-async function update(
-  document: vscode.TextDocument,
-  version: number | undefined,
-  { text }: ImportProposal,
-  { proposals }: ImportContext,
-): Promise<boolean> {
+/** Shows the difference, and asks whether to apply it. */
+async function confirm(document: vscode.TextDocument, { text }: ImportProposal, { proposals }: ImportContext): Promise<boolean> {
   if (text === document.getText().replaceAll('\r\n', '\n')) return true;
   const name = path.basename(document.uri.fsPath);
   await proposals.show(`Update of ${name}`, vscode.Uri.joinPath(document.uri, '..'), [{ path: name, text }]);
-  if (
-    (await vscode.window.showQuickPick(['Apply', 'Cancel'], { title: `Apply these changes to ${name}?`, ignoreFocusOut: true })) !== 'Apply'
-  )
-    return false;
+  const title = `Apply these changes to ${name}?`;
+  return (await vscode.window.showQuickPick(['Apply', 'Cancel'], { title, ignoreFocusOut: true })) === 'Apply';
+}
+
+/** Applies the difference as one edit that can be undone, and saves it. `version` is that of the text which the proposal is based on. */
+async function apply(document: vscode.TextDocument, version: number | undefined, { text }: ImportProposal): Promise<void> {
+  if (text === document.getText().replaceAll('\r\n', '\n')) return;
+  const name = path.basename(document.uri.fsPath);
   if (document.version !== version) throw new Error(`${name} changed during the update. Run it again.`);
   const edit = new vscode.WorkspaceEdit();
   edit.replace(document.uri, new vscode.Range(0, 0, document.lineCount, 0), text);
-  return (await vscode.workspace.applyEdit(edit)) && document.save();
+  if (!(await vscode.workspace.applyEdit(edit)) || !(await document.save()))
+    throw new Error(`${name} could not be saved. Save it, and run the update again.`);
 }

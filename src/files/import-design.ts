@@ -1,13 +1,12 @@
 import path from 'node:path';
-import { at, fromJson, texts } from '../import/data.js';
-import { importSystem, summaryOf, type Imported } from '../import/index.js';
-import { readText, type Disk } from '../import/input/disk.js';
+import { importSystem, NothingFound, summaryOf, type Imported } from '../import/index.js';
+import { noContents } from '../import/input/contents.js';
+import type { Disk } from '../import/input/disk.js';
 import { ImportError } from '../import/system.js';
+import { lostSource, usedFiles, type LostSource } from '../import/update/lost-sources.js';
+import { readRecord, recordText, type ImportRecord } from '../import/update/record.js';
 import { updateDesign, type Updated } from '../import/update/update.js';
-import { newerFormat } from '../model/format-version.js';
 import { importDisk, STDIN } from './import-disk.js';
-
-const RECORD_VERSION = 1;
 
 export interface ImportRequest {
   /** The folder at which relative paths start. */
@@ -29,44 +28,48 @@ export interface ImportProposal extends Updated {
   readonly record: { readonly path: string; readonly text: string };
 }
 
+export interface ImportRefusal {
+  readonly error: string;
+  /** True when the update works once the user names its sources. */
+  readonly needsSources?: boolean;
+}
+
+/** The command that updates a design from some sources. */
+export function updateCommand(design: string, sources: readonly string[]): string {
+  const words = [design, ...(sources.length > 0 ? sources : ['SOURCE...'])].map((word) => (word === STDIN ? '-' : word));
+  return `spandrel import --update ${words.map((word) => (/\s/.test(word) ? `"${word}"` : word)).join(' ')}`;
+}
+
 /** Imports or updates a design, and writes nothing. */
-export function proposeImport({ folder, paths, stdin, design, existing }: ImportRequest): ImportProposal | { readonly error: string } {
+export function proposeImport({ folder, paths, stdin, design, existing }: ImportRequest): ImportProposal | ImportRefusal {
   const disk = importDisk(folder, stdin);
   const home = path.dirname(path.resolve(folder, design));
   const recordPath = `${design.replace(/\.arch$/i, '')}.import.json`;
   const moved = (source: string, from: string, to: string): string =>
-    source === '-' ? source : path.relative(to, path.resolve(from, source)).replaceAll(path.sep, '/') || '.';
+    path.relative(to, path.resolve(from, source)).replaceAll(path.sep, '/') || '.';
+  /** One spelling for each file, by which paths are compared. */
+  const plain = (source: string): string => (source === STDIN ? source : moved(source, folder, folder));
   try {
-    const record = existing === undefined ? undefined : readRecord(recordPath, disk);
-    const sources = paths.length > 0 ? paths : texts(record, 'sources').map((source) => moved(source, home, folder));
-    if (sources.length === 0) return { error: `${recordPath} does not exist; name the sources of ${design}` };
-    if (paths.length === 0 && sources.includes('-')) return { error: `${design} was imported from standard input; name its sources again` };
-    const imported = importSystem(
-      sources.map((source) => (source === '-' ? STDIN : source.replaceAll(path.sep, '/'))),
-      disk,
-    );
-    // The components of a file that has become unreadable would be removed from the design.
-    const broken =
-      record === undefined
-        ? undefined
-        : imported.unreadable.find(({ path: file }) => !texts(record, 'unreadable').includes(moved(file, folder, home)));
-    if (broken) return { error: broken.message };
+    const record =
+      existing === undefined ? undefined : readRecord(recordPath, disk, (source) => (source === '-' ? STDIN : moved(source, home, folder)));
+    const given = paths.map((source) => (source === '-' ? STDIN : source.replaceAll(path.sep, '/')));
+    const sources = given.length > 0 ? given : (record?.sources ?? []);
+    if (given.length === 0 && (sources.length === 0 || sources.includes(STDIN))) {
+      const cause = sources.length === 0 ? `${recordPath} does not exist` : `${design} was imported from standard input`;
+      return { error: `${cause}; name the sources: ${updateCommand(design, [])}`, needsSources: true };
+    }
+    const { imported, files, referenced } = importAgain(sources, disk, plain, design, record);
     const updated =
       existing === undefined
         ? { text: imported.text, conflicts: [] }
-        : updateDesign(texts(record, 'design').join('\n'), existing.replaceAll('\r\n', '\n'), imported.text);
-    const stored = {
-      version: RECORD_VERSION,
-      sources: sources.map((source) => moved(source, folder, home)),
-      unreadable: imported.unreadable.map((file) => moved(file.path, folder, home)),
-      design: imported.text.split('\n'),
-    };
+        : updateDesign(record?.design ?? '', existing.replaceAll('\r\n', '\n'), imported.text);
+    const stored = { sources, files, referenced, unreadable: imported.unreadable.map((file) => file.path), design: imported.text };
     const conflicts = updated.conflicts.length > 0 ? ['', 'Not applied', ...updated.conflicts.map((line) => `  ${line}`)] : [];
     return {
       ...updated,
       imported,
       summary: [...summaryOf(imported), ...conflicts],
-      record: { path: recordPath, text: `${JSON.stringify(stored, null, 2)}\n` },
+      record: { path: recordPath, text: recordText(stored, (source) => (source === STDIN ? '-' : moved(source, folder, home))) },
     };
   } catch (error) {
     if (error instanceof ImportError) return { error: error.message };
@@ -74,11 +77,47 @@ export function proposeImport({ folder, paths, stdin, design, existing }: Import
   }
 }
 
-function readRecord(file: string, disk: Disk): unknown {
-  if (disk.kind(file) === null) return undefined;
-  const record = fromJson(readText(disk, file));
-  const newer = newerFormat(file, at(record, 'version'), RECORD_VERSION);
-  if (newer !== null) throw new ImportError(newer);
-  if (!Array.isArray(at(record, 'design'))) throw new ImportError(`${file} is damaged; restore it, or delete it and name the sources`);
-  return record;
+const PROBLEMS: Readonly<Record<LostSource['content'], string>> = {
+  empty: 'is empty',
+  text: 'is in no supported format',
+  other: 'is in no supported format',
+  unreadable: 'cannot be read',
+  none: 'contains no source',
+};
+
+/** Imports the sources. With a record, refuses those whose components would vanish from the design by accident. */
+function importAgain(
+  sources: readonly string[],
+  disk: Disk,
+  plain: (path: string) => string,
+  design: string,
+  record: ImportRecord | undefined,
+): { imported: Imported; files: string[]; referenced: string[] } {
+  const refusal = (problem: string, lost: string, named: boolean): ImportError => {
+    const others = sources.filter((source) => plain(source) !== lost);
+    const drop = named ? `name the other sources: ${updateCommand(design, others)}` : 'delete it';
+    return new ImportError(`${problem}. ${design} was not changed. To drop this source on purpose, ${drop}`);
+  };
+  const missing = record?.sources.find((source) => sources === record.sources && disk.kind(source) === null);
+  if (missing !== undefined) throw refusal(`${missing} does not exist`, missing, true);
+
+  const contents = noContents();
+  let result: Imported | NothingFound;
+  try {
+    result = importSystem(sources, disk, contents);
+  } catch (error) {
+    if (!(error instanceof NothingFound)) throw error;
+    result = error;
+  }
+  const respelled = <T>(map: ReadonlyMap<string, T>): Map<string, T> => new Map([...map].map(([file, value]) => [plain(file), value]));
+  const [files, referenced] = [respelled(contents.files), respelled(contents.referenced)];
+  if (record) {
+    // The message of the parser has the line.
+    const broken = result.unreadable.find((file) => !record.unreadable.includes(plain(file.path)));
+    if (broken) throw refusal(broken.message, broken.path, false);
+    const lost = lostSource(record, sources.map(plain), { files, referenced }, result instanceof NothingFound ? '' : result.text);
+    if (lost) throw refusal(`${lost.path} ${PROBLEMS[lost.content]}`, lost.path, lost.named);
+  }
+  if (result instanceof NothingFound) throw result;
+  return { imported: result, files: usedFiles(files), referenced: usedFiles(referenced).filter((file) => files.get(file) !== 'used') };
 }

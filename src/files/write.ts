@@ -22,21 +22,27 @@ const NOT_REPLACEABLE: ReadonlySet<string> = new Set(['EBUSY', 'EXDEV', 'EACCES'
  *
  * Pipes, devices and `/dev/stdout` are written to directly. A file that cannot be replaced is overwritten in place: after a failed write it gets its
  * old content back, but a kill in the middle can leave it incomplete.
+ *
+ * `before` runs once, at the last moment before the file changes. When it fails, the file stays as it is.
  * @throws the error of the operating system
  */
-export async function replaceFile(file: string, content: string | Uint8Array): Promise<void> {
+export async function replaceFile(file: string, content: string | Uint8Array, before?: () => Promise<void>): Promise<void> {
+  let started: Promise<void> | undefined;
+  const ready = (): Promise<void> => (started ??= before?.() ?? Promise.resolve());
   const target = await targetOf(path.resolve(file));
   const existing = await statOf(target);
   if (isStream(target) || (existing && !existing.isFile())) {
+    await ready();
     await writeFile(target, content);
     return;
   }
   // A rename needs only permissions for the folder, so it would also replace a read-only file.
   if (existing) await access(target, constants.W_OK);
   try {
-    await replace(target, content, existing);
+    await replace(target, content, existing, ready);
   } catch (error) {
     if (!existing || !NOT_REPLACEABLE.has(codeOf(error))) throw error;
+    await ready();
     await overwrite(target, content);
   }
 }
@@ -92,7 +98,7 @@ async function removeAbandoned(folder: string): Promise<void> {
   }
 }
 
-async function replace(target: string, content: string | Uint8Array, existing: Stats | null): Promise<void> {
+async function replace(target: string, content: string | Uint8Array, existing: Stats | null, ready: () => Promise<void>): Promise<void> {
   const folder = path.dirname(target);
   await removeAbandoned(folder);
   const temporary = temporaryIn(folder);
@@ -109,6 +115,7 @@ async function replace(target: string, content: string | Uint8Array, existing: S
     } finally {
       await handle.close();
     }
+    await ready();
     await rename(temporary, target);
   } catch (error) {
     await rm(temporary, { force: true }).catch(() => undefined);

@@ -8,6 +8,7 @@ import { setLoad, setPartitions } from './design/load.js';
 import { mergeSystems } from './design/merge.js';
 import { printDesign } from './design/print.js';
 import { checkFlows, checkProperties, checkText } from './design/ranges.js';
+import { noContents, notingDisk } from './input/contents.js';
 import type { Disk } from './input/disk.js';
 import { findSources, type Format, type Source } from './input/sources.js';
 import { checkLimit } from './limits.js';
@@ -31,34 +32,47 @@ export interface Imported {
   readonly unreadable: Notes['unreadable'];
 }
 
-/** Reads files and folders, and writes the design that they describe. Throws an `ImportError` when they describe none. */
-export function importSystem(paths: readonly string[], disk: Disk): Imported {
+/** The sources describe no component. */
+export class NothingFound extends ImportError {
+  constructor(
+    message: string,
+    readonly unreadable: Notes['unreadable'],
+  ) {
+    super(message);
+  }
+}
+
+/** Reads files and folders, and writes the design that they describe. Throws an `ImportError` when they describe none. Fills `contents`. */
+export function importSystem(paths: readonly string[], disk: Disk, contents = noContents()): Imported {
   const isPath = (word: string): boolean => {
     const path = word.replace(/(?::\d+)?[`:;,.?]*$/, '');
     return paths.includes(path) || disk.kind(path) !== null;
   };
   const shown = (message: string): string => oneLine(withoutSecrets(message, isPath));
+  const notes: Notes = { read: new Set(), leftOut: new Set(), questions: new Set(), unreadable: [], contents };
+  const unreadable = (): Notes['unreadable'] => notes.unreadable.map(({ path, message }) => ({ path, message: shown(message) }));
   try {
-    const { read, leftOut, questions, unreadable, ...design } = designOf(paths, disk);
+    const design = designOf(paths, disk, notes);
     return {
       ...design,
-      read: read.map(shown),
-      leftOut: leftOut.map(shown),
-      questions: questions.map(shown),
-      unreadable: unreadable.map(({ path, message }) => ({ path, message: shown(message) })),
+      read: [...notes.read].map(shown),
+      leftOut: [...notes.leftOut].map(shown),
+      questions: [...notes.questions].map(shown),
+      unreadable: unreadable(),
     };
   } catch (error) {
     // The named limits cover the evaluation. Other input can still exceed the stack, such as a list of a million addresses.
     if (error instanceof RangeError)
       throw new ImportError(`${listed(paths)}: a list or a text exceeds the limit of the JavaScript engine; import a part of the sources`);
+    if (error instanceof NothingFound) throw new NothingFound(shown(error.message), unreadable());
     throw error instanceof ImportError ? new ImportError(shown(error.message)) : error;
   }
 }
 
-/** The design, with notes and errors that can still contain secrets. */
-function designOf(paths: readonly string[], disk: Disk): Imported {
-  const notes: Notes = { read: new Set(), leftOut: new Set(), questions: new Set(), unreadable: [] };
-  const sources = findSources(paths, disk, notes);
+/** The design. The notes and errors of this function can still contain secrets. */
+function designOf(paths: readonly string[], files: Disk, notes: Notes): Pick<Imported, 'text' | 'components' | 'calls'> {
+  const sources = findSources(paths, files, notes);
+  const disk = notingDisk(files, notes.contents.referenced);
   const read = (format: Format, reader: (found: readonly Source[]) => System | System[]): System[] => {
     const found = sources.get(format);
     return found ? [reader(found)].flat().map(withCleanNames) : [];
@@ -90,19 +104,16 @@ function designOf(paths: readonly string[], disk: Disk): Imported {
     text,
     components: system.components.map((each) => ({ name: nameOf(each), kind: each.kind, origin: each.origin })),
     calls: calls.map(({ from, to, async = false }) => ({ from: nameOf(from), to: nameOf(to), async })),
-    read: [...notes.read],
-    leftOut: [...notes.leftOut],
-    questions: [...notes.questions],
-    unreadable: notes.unreadable,
   };
 }
 
-function nothingFound(paths: readonly string[], { leftOut }: Notes): ImportError {
+function nothingFound(paths: readonly string[], { leftOut, unreadable }: Notes): NothingFound {
   // A note with a next step has it after a semicolon.
   const reason = [...leftOut].find((note) => note.includes('; '));
   const formats = 'name files of Docker Compose, Kubernetes, Terraform, CloudFormation or Structurizr, traces, or service-graph metrics';
-  return new ImportError(
+  return new NothingFound(
     reason !== undefined && /^\S+:\d+: /.test(reason) ? reason : `no components in ${listed(paths)}: ${reason ?? formats}`,
+    unreadable,
   );
 }
 

@@ -77,6 +77,17 @@ export interface System {
   readonly observed?: boolean;
 }
 
+/** What an import found in a file. `text` is neither a supported format nor data of another tool, such as the message of a failed command. */
+export type Content = 'used' | 'empty' | 'text' | 'other' | 'unreadable';
+
+/** The content of each file that an import opened, by its path. An update uses it to notice a source that was lost. */
+export interface Contents {
+  /** The named files, and those in the named folders. */
+  readonly files: Map<string, Content>;
+  /** The files that the readers opened. */
+  readonly referenced: Map<string, Content>;
+}
+
 /** The summary of an import. Readers add to it. */
 export interface Notes {
   readonly read: Set<string>;
@@ -84,6 +95,7 @@ export interface Notes {
   readonly questions: Set<string>;
   /** Files in folders that cannot be read. They are also in `leftOut`. */
   readonly unreadable: { readonly path: string; readonly message: string }[];
+  readonly contents: Contents;
 }
 
 /** Input that cannot be imported. The message names the file, the line if there is one, and the next step. */

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { Budget } from '../../src/import/limits.js';
 import { evaluateBody } from '../../src/import/terraform/evaluate.js';
 import { parseHcl } from '../../src/import/terraform/hcl-parser.js';
 import { imported } from './imported.js';
@@ -16,7 +17,13 @@ describe('Terraform', () => {
   ])('the value of %s', (expression, value) => {
     const none = (): undefined => undefined;
     expect(
-      evaluateBody(parseHcl(`locals {\n x = ${expression}\n}`, 'a.tf')[0]!, { names: {}, declared: none, member: none, file: none }),
+      evaluateBody(parseHcl(`locals {\n x = ${expression}\n}`, 'a.tf')[0]!, {
+        budget: new Budget(),
+        names: {},
+        declared: none,
+        member: none,
+        file: none,
+      }),
     ).toEqual({ x: value });
   });
 

@@ -7,4 +7,5 @@ import './secrets.cases.js';
 import './limits.cases.js';
 import './update.cases.js';
 import './command.cases.js';
+import './lost-sources.cases.js';
 import './round-trip.cases.js';

@@ -1,8 +1,7 @@
 import path from 'node:path';
 import { encodeText } from '../../files/encoding.js';
-import { errorText } from '../../files/error-text.js';
-import { proposeImport, type ImportProposal } from '../../files/import-design.js';
-import { createFile } from '../../files/write.js';
+import { proposeImport, updateCommand, type ImportProposal } from '../../files/import-design.js';
+import { createWithRecord, updateWithRecord, WriteError, type Output } from '../../files/import-write.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { readInput, type Input } from '../input.js';
 import { jsonText } from '../output/json.js';
@@ -36,11 +35,12 @@ export async function importDesign(paths: readonly string[], options: ImportOpti
   const { text, imported, conflicts, record, summary } = proposal;
   const isText = options.format === 'text';
   let writes = design !== '-' && options.dryRun !== true;
-  if (!existing && writes) await create(design, text, host);
+  if (!existing && writes) await create(design, paths, proposal, host);
   else if (!existing && isText) terminal.raw(text);
   if (isText) for (const line of [...summary, '']) terminal.note(line);
-  if (existing) writes = await update(existing, proposal, { ...options, yes: options.yes === true || stdin !== undefined }, host, terminal);
-  if (writes) await save(path.resolve(host.cwd, record.path), record.path, record.text);
+  if (existing)
+    writes = await confirm(existing, proposal, { ...options, yes: options.yes === true || stdin !== undefined }, host, terminal);
+  if (existing && writes) await write(existing, proposal, host);
   const outcome = text === existing?.text.replaceAll('\r\n', '\n') ? 'is up to date' : 'was updated';
   if (!isText) terminal.raw(jsonText({ file: writes ? design : null, ...imported, text, conflicts }));
   else if (writes && existing)
@@ -49,18 +49,46 @@ export async function importDesign(paths: readonly string[], options: ImportOpti
   return EXIT.fine;
 }
 
-async function create(file: string, text: string, host: Host): Promise<void> {
+async function create(design: string, paths: readonly string[], proposal: ImportProposal, host: Host): Promise<void> {
   try {
-    await createFile(path.resolve(host.cwd, file), text);
+    await createWithRecord({ path: path.resolve(host.cwd, design), name: design, text: proposal.text }, recordOf(proposal, host));
   } catch (error) {
-    if (!(error instanceof Error && 'code' in error && error.code === 'EEXIST')) throw new CommandError(`${file} ${errorText(error)}`);
-    throw new CommandError(`${file} exists and was not changed; use --update ${file}, or choose another file with -o`, EXIT.conflict);
+    if (!(error instanceof WriteError)) throw error;
+    if (!error.exists) throw new CommandError(error.message);
+    throw new CommandError(
+      `${design} exists and was not changed; choose another file with -o, or run ${updateCommand(design, paths)}`,
+      EXIT.conflict,
+    );
   }
 }
 
-/** Shows the difference, asks on a terminal, and writes the design. False when the update is not applied. */
-async function update(existing: Input, { text }: ImportProposal, options: ImportOptions, host: Host, terminal: Terminal): Promise<boolean> {
-  const { label, form } = existing;
+function recordOf({ record }: ImportProposal, host: Host): Output {
+  return { path: path.resolve(host.cwd, record.path), name: record.path, text: record.text };
+}
+
+async function write({ path: file, label, form, text: before }: Input, proposal: ImportProposal, host: Host): Promise<void> {
+  const { text } = proposal;
+  try {
+    await updateWithRecord(
+      async () => {
+        if (text !== before.replaceAll('\r\n', '\n')) await save(file, label, encodeText(text, form));
+      },
+      recordOf(proposal, host),
+    );
+  } catch (error) {
+    throw error instanceof WriteError ? new CommandError(error.message) : error;
+  }
+}
+
+/** Shows the difference, and asks on a terminal. False when the update is not to be applied. */
+async function confirm(
+  existing: Input,
+  { text }: ImportProposal,
+  options: ImportOptions,
+  host: Host,
+  terminal: Terminal,
+): Promise<boolean> {
+  const { label } = existing;
   const before = existing.text.replaceAll('\r\n', '\n');
   if (text === before) return options.dryRun !== true;
   const isText = options.format === 'text';
@@ -78,6 +106,5 @@ async function update(existing: Input, { text }: ImportProposal, options: Import
   }
   if ((await readInput(existing.path, host)).text !== existing.text)
     throw new CommandError(`${label} changed during the update; run it again`, EXIT.conflict);
-  await save(existing.path, label, encodeText(text, form));
   return true;
 }

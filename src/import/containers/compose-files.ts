@@ -1,4 +1,5 @@
 import { at, ensure, entries, groupBy, isFields, list, mapFields, text, texts, type Fields } from '../data.js';
+import { foreignContent } from '../input/contents.js';
 import { baseName, folderOf, join, lineAt, optionalText, readText, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
 import { parseYaml } from '../input/yaml.js';
@@ -101,7 +102,10 @@ class Loader {
   private file(path: string, variables: Variables): unknown {
     const { content, value: written } = ensure(this.parsed, path, () => {
       const own = readText(this.disk, path);
-      return { content: own, value: parseYaml(own, path)[0] };
+      const [value] = parseYaml(own, path);
+      if (entries(value, 'services').length + list(value, 'include').length === 0)
+        this.notes.contents.referenced.set(path, foreignContent(path, own) === 'text' ? 'text' : 'empty');
+      return { content: own, value };
     });
     const unset = new Set<string>();
     const substitute = (value: unknown, key: string): unknown => {
@@ -165,7 +169,7 @@ class Loader {
       this.fail(
         path,
         'extends',
-        `${name} extends ${parent}, which is missing, extends itself, or exceeds the limit of ${MAX_EXTENDS} levels; correct \`extends\``,
+        `${name} extends ${parent}${other === '' ? '' : ` of ${parentPath}`}, which is missing, extends itself, or exceeds the limit of ${MAX_EXTENDS} levels; correct \`extends\``,
       );
     return this.merged(
       this.service(parentFile, parent, parentPath, other === '' ? folder : folderOf(parentPath), variables, depth + 1),

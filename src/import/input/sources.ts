@@ -1,7 +1,9 @@
-import { at, ensure, entries, isFields, list, text } from '../data.js';
+import { at, deep, ensure, entries, isFields, list, text } from '../data.js';
 import { LimitError } from '../limits.js';
 import { ImportError, type Notes } from '../system.js';
+import { spansOf } from '../telemetry/spans.js';
 import { counted, listed } from '../words.js';
+import { foreignContent } from './contents.js';
 import { baseName, folderOf, join, readText, type Disk, type Document } from './disk.js';
 import { parseJson } from './json.js';
 import { parseYaml } from './yaml.js';
@@ -41,7 +43,12 @@ export function findSources(paths: readonly string[], disk: Disk, notes: Notes):
   const add = (path: string, named: boolean): void => {
     if (seen.has(path)) return;
     seen.add(path);
-    const documents = documentsOf(path, named, disk);
+    const { files } = notes.contents;
+    files.set(path, 'unreadable');
+    const [head = ''] = disk.chunks(path);
+    const documents = documentsOf(path, head, named, disk);
+    if (documents.length === 0) files.set(path, foreignContent(path, head));
+    else files.set(path, /\S/.test(head) && !documents.every(isEmpty) ? 'used' : 'empty');
     for (const [format, value] of documents) ensure(sources, format, () => []).push({ path, value, named });
     if (documents.length > 0) return;
     if (named) notes.leftOut.add(`${path}: empty, or in no supported format`);
@@ -78,8 +85,7 @@ export function findSources(paths: readonly string[], disk: Disk, notes: Notes):
   return sources;
 }
 
-function documentsOf(path: string, named: boolean, disk: Disk): [Format, unknown][] {
-  const [head = ''] = disk.chunks(path);
+function documentsOf(path: string, head: string, named: boolean, disk: Disk): [Format, unknown][] {
   if (/\.(?:tf|tofu|tf\.json)$/.test(path) || (named && HCL.test(head))) return [['Terraform', null]];
   // Kustomize needs no `kind` in its files.
   if (/^kustomization\.ya?ml$/.test(baseName(path)))
@@ -99,6 +105,17 @@ function documentsOf(path: string, named: boolean, disk: Disk): [Format, unknown
     const format = formatOf(value, named || /compose|stack/i.test(baseName(path)));
     return format ? [[format, value]] : [];
   });
+}
+
+/** True for a document without any item. Tools write one when they find nothing, and `kubectl get` also when it fails. */
+function isEmpty([format, value]: [Format, unknown]): boolean {
+  const lacks = (...keys: string[]): boolean => deep(value, ...keys).every((each) => isFields(each) && entries(each).length === 0);
+  if (format === 'Kubernetes') return text(value, 'kind').endsWith('List') && list(value, 'items').length === 0;
+  if (format === 'Docker Compose') return lacks('services', 'include');
+  if (format === 'Terraform JSON') return lacks('resources');
+  if (format === 'Traces') return spansOf(value).next().done === true;
+  if (format !== 'Service graph') return false;
+  return typeof value === 'string' ? !/^\w*(?:service_graph|istio)_request/m.test(value) : lacks('result', 'dataPoints', 'callCount');
 }
 
 /** Terraform asks readers to reject a major version that they do not know. */

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { existsSync, rmSync } from 'node:fs';
 import { afterEach, describe, it } from 'mocha';
 import * as vscode from 'vscode';
 import { closeAll, file, until } from './editor.js';
@@ -41,5 +42,19 @@ describe('Import Existing System', () => {
     );
     await updated;
     assert.equal(document.isDirty, false);
+
+    // Without the record, the update asks for the sources. The first choice is the workspace folder.
+    const record = vscode.Uri.joinPath(folder, 'design.import.json').fsPath;
+    rmSync(record);
+    const repaired = vscode.commands.executeCommand('arch.import', document.uri);
+    await until(
+      'a new record',
+      async () => {
+        await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
+        return existsSync(record);
+      },
+      (exists) => exists,
+    );
+    await repaired;
   });
 });

@@ -1,0 +1,50 @@
+import { rm } from 'node:fs/promises';
+import { errorText } from './error-text.js';
+import { createFile, replaceFile } from './write.js';
+
+/** A file to write. `name` is its name in a message. */
+export interface Output {
+  readonly path: string;
+  readonly name: string;
+  readonly text: string;
+}
+
+/** A file that could not be written. Its cause is the error of the operating system. */
+export class WriteError extends Error {
+  /** True when a new design would replace a file. */
+  readonly exists: boolean;
+
+  constructor({ name }: Output, cause: unknown) {
+    super(`${name} ${errorText(cause)}; nothing was written`, { cause });
+    this.exists = cause instanceof Error && 'code' in cause && cause.code === 'EEXIST';
+  }
+}
+
+/** Writes a new design and its record, or neither. */
+export async function createWithRecord(design: Output, record: Output): Promise<void> {
+  await createFile(design.path, design.text).catch((error: unknown) => Promise.reject(new WriteError(design, error)));
+  try {
+    await replaceFile(record.path, record.text);
+  } catch (error) {
+    await rm(design.path, { force: true });
+    throw new WriteError(record, error);
+  }
+}
+
+/**
+ * Changes a design with `apply` and replaces its record, or does neither. The record is on the disk first, and gets its name last: after a
+ * kill between the two, the next update finds the changes already applied. In the other order it would take the old values for edits.
+ */
+export async function updateWithRecord(apply: () => Promise<void>, record: Output): Promise<void> {
+  let failure: { readonly error: unknown } | undefined;
+  try {
+    await replaceFile(record.path, record.text, () =>
+      apply().catch((error: unknown) => {
+        failure = { error };
+        throw error;
+      }),
+    );
+  } catch (error) {
+    throw failure ? failure.error : new WriteError(record, error);
+  }
+}
