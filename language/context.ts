@@ -43,7 +43,7 @@ export interface Insight {
   readonly severityPolicy?: (file: string) => Promise<SeverityPolicy>;
   /** Shown after a component's name: `61% · p99 24ms`. */
   hint(architecture: Architecture, component: string): Hint | null;
-  /** Shown after an expectation: `241ms, holds`. The index counts the expectations of the architecture outside scenarios. */
+  /** Shown after an expectation: `✓ 241ms, holds`. The index counts the expectations of the architecture outside scenarios. */
   expectationHint(architecture: Architecture, index: number): Hint | null;
   /**
    * The result of the last simulation of a scenario, such as `4 of 5 hold`. The scenario null is the steady state. Null when there was no

@@ -11,6 +11,7 @@ import { nearestConfiguration, type Configuration, type ReadConfiguration } from
 import { connectionRules } from './connections.js';
 import { contextOf } from './context.js';
 import { cycleRules } from './cycles.js';
+import { failedExpectation } from './expectations.js';
 import { flowRules } from './flows.js';
 import { kindRules } from './kind-rules.js';
 import { loadRules } from './load.js';
@@ -43,6 +44,7 @@ export const RULES: readonly Rule[] = [
   ...chainRules,
   ...callDepthRules,
   ...cycleRules,
+  failedExpectation,
   ...objectiveRules,
   ...scenarioRules,
   ...cloudRules,
@@ -50,6 +52,7 @@ export const RULES: readonly Rule[] = [
 ];
 
 export { CONFIGURATION_FILE, type Configuration, type ReadConfiguration } from './configuration.js';
+export { isFailedExpectation } from './expectations.js';
 export type { SuppressedFinding } from './suppressions.js';
 export { severitySetting, SEVERITY_SETTINGS, type Severities } from './severities.js';
 

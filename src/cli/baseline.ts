@@ -1,5 +1,6 @@
 import path from 'node:path';
 import * as v from 'valibot';
+import { isFailedExpectation } from '../checks/index.js';
 import { readTextFile } from '../files/read.js';
 import { newerFormat, withoutNumbers } from '../model/index.js';
 import { CommandError } from './host.js';
@@ -91,7 +92,8 @@ export function compareWith(baseline: Baseline, findings: readonly ReportedFindi
   const known = new Set<ReportedFinding>();
   const all = findings.map((finding) => ({ finding, entry: entryOf(finding, file, cwd) }));
   // When two findings match one entry, the one with the same message is the known one.
-  for (const isSame of [hasMessage, () => true]) {
+  // Only its message names the metric of an expectation, so the entry of one never accepts another.
+  for (const isSame of [hasMessage, (stored: Entry) => !isFailedExpectation(stored)]) {
     for (const { finding, entry } of all) {
       if (known.has(finding)) continue;
       const match = byRule.get(ruleOf(entry))?.find((each) => each.count > 0 && fits(each.entry, entry) && isSame(each.entry, entry));

@@ -4,6 +4,7 @@ import {
   bySeverity,
   checkArchitecture,
   checkWithSuppressed,
+  isFailedExpectation,
   configurationOf,
   applySeverities,
   RULES,
@@ -145,7 +146,9 @@ export async function loadSolved(
   accept?.(architecture);
   const results = solveArchitecture(architecture);
   const { severities } = await configurationFor(input, host);
-  return { architecture, results, findings: applySeverities(checkArchitecture(architecture, results), severities), label, input };
+  // These commands print the verdicts of the expectations, and that of a simulation can differ from the solver's.
+  const findings = checkArchitecture(architecture, results).filter((each) => !isFailedExpectation(each));
+  return { architecture, results, findings: applySeverities(findings, severities), label, input };
 }
 
 /** The same without metrics and rules. */

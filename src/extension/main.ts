@@ -11,6 +11,7 @@ import { importSystem } from './import.js';
 import { registerLibrary } from './library.js';
 import { registerMcpServer } from './mcp.js';
 import { newArchitecture } from './new-architecture.js';
+import { ObjectiveStatus } from './objective-status.js';
 import { Proposals } from './proposals.js';
 import { RESULTS_VIEW, ResultsPanel } from './results-panel.js';
 import { Reports } from './reports.js';
@@ -33,7 +34,7 @@ export function activate(context: vscode.ExtensionContext): void {
   context.subscriptions.push(vscode.window.registerWebviewPanelSerializer(DIAGRAM_VIEW, panels));
   context.subscriptions.push(vscode.window.registerWebviewPanelSerializer(RESULTS_VIEW, results));
   context.subscriptions.push(registerMcpServer(context));
-  context.subscriptions.push(new ExpectationTests(server, simulations, output));
+  context.subscriptions.push(new ExpectationTests(server, simulations, output), new ObjectiveStatus(server, output));
   context.subscriptions.push(new ChangeLens(server, output, panels.refresh.bind(panels)));
   // The menu of Source Control cannot ask for the type of its file, so its entry appears once a design was opened.
   void vscode.commands.executeCommand('setContext', 'arch.isActive', true);

@@ -24,6 +24,7 @@ import {
   type LocateResult,
   type MetricsParams,
   type MetricsResult,
+  type ObjectivesResult,
   type OptimizeParams,
   type OptimizeResult,
   type NamedCommit,
@@ -53,6 +54,7 @@ interface Requests {
   readonly 'arch/metrics': readonly [MetricsParams, MetricsResult];
   readonly 'arch/palette': readonly [DocumentParams, PaletteResult];
   readonly 'arch/outline': readonly [DocumentParams, OutlineResult];
+  readonly 'arch/objectives': readonly [DocumentParams, ObjectivesResult];
   readonly 'arch/simulate': readonly [SimulateParams, SimulateResult];
   readonly 'arch/report': readonly [ReportParams, ReportResult];
   readonly 'arch/sizes': readonly [DocumentParams, SizesResult];

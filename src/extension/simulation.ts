@@ -20,9 +20,19 @@ const Argument = v.object({
 });
 type Argument = v.InferOutput<typeof Argument>;
 
+export interface FinishedRun {
+  readonly uri: vscode.Uri;
+  readonly results: Results;
+  /** The hash of the simulated design. */
+  readonly hash: string;
+}
+
 /** Runs simulations for the commands, the results panel and the Testing view. */
 export class Simulations implements vscode.Disposable {
   readonly #cancellations = new Set<vscode.CancellationTokenSource>();
+  readonly #finished = new vscode.EventEmitter<FinishedRun>();
+  /** Fires after a simulation that a command or the results panel has started. */
+  readonly onFinished = this.#finished.event;
   #last: { readonly uri: vscode.Uri; readonly argument: Argument } | null = null;
   /** The run that the diagrams received last. */
   #playedId: string | null = null;
@@ -90,6 +100,7 @@ export class Simulations implements vscode.Disposable {
 
   dispose(): void {
     this.stop();
+    this.#finished.dispose();
   }
 
   /** Runs a simulation without questions and without showing results, for the Testing view. */
@@ -121,6 +132,7 @@ export class Simulations implements vscode.Disposable {
       uri: document.uri.toString(),
       results: result.results,
     });
+    this.#finished.fire({ uri: document.uri, results: result.results, hash: result.design.hash });
     // Completes the step of the walkthrough. A code lens does not raise `onCommand`.
     void vscode.commands.executeCommand('setContext', 'arch.hasSimulated', true);
     return result.results;

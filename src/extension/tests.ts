@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
-import type { ExpectationResult } from '../modelling/metrics/results.js';
-import { expectationSentence, runLines } from '../report/index.js';
-import { OUTLINE, type OutlineResult, type Place } from '../server/protocol.js';
+import { runLines } from '../report/index.js';
+import { OBJECTIVES, OUTLINE, type OutlineResult, type Place } from '../server/protocol.js';
 import { toRange } from './documents.js';
 import type { Server } from './server.js';
 import type { Simulations } from './simulation.js';
 import { idsFor } from './test-ids.js';
+import { TestMarks } from './test-marks.js';
 
 /** Maximum number of files searched for tests. The tests of further files appear when the files are opened. */
 const MAX_FILES = 500;
@@ -33,6 +33,7 @@ interface Group {
  */
 export class ExpectationTests implements vscode.Disposable {
   readonly #controller = vscode.tests.createTestController('arch.expectations', 'Architecture');
+  readonly #marks = new TestMarks(this.#controller);
   readonly #subjects = new WeakMap<vscode.TestItem, Subject>();
   readonly #continuousRequests = new Set<vscode.TestRunRequest>();
   readonly #subscriptions: vscode.Disposable[];
@@ -70,6 +71,10 @@ export class ExpectationTests implements vscode.Disposable {
     this.#subscriptions = [
       server.onChanged(({ uri }) => {
         logErrors(this.#update(vscode.Uri.parse(uri)));
+      }),
+      simulations.onFinished(({ uri, results, hash }) => {
+        const tests = this.#testsOf(uri).filter((test) => this.#subjects.get(test)?.scenario === results.scenario);
+        this.#marks.showSimulated(tests, results.expectations, hash);
       }),
       server.onRemoved(({ uri }) => {
         controller.items.delete(uri);
@@ -113,9 +118,13 @@ export class ExpectationTests implements vscode.Disposable {
     return item ? [item] : [];
   }
 
+  #testsOf(uri: vscode.Uri): vscode.TestItem[] {
+    return this.#itemsOf(uri).flatMap((item) => leaves(item, new Set()));
+  }
+
   /** Updates the test items of a document. They stay unchanged while the document has errors. */
   async #updateItems(document: vscode.TextDocument): Promise<void> {
-    const { uri } = document;
+    const { uri, version } = document;
     const outline = await this.server.request(OUTLINE, { uri: uri.toString() });
     if (outline.errors > 0) return;
     if (outline.expectations.length === 0) {
@@ -127,6 +136,9 @@ export class ExpectationTests implements vscode.Disposable {
     file.description = outline.name;
     file.children.replace(this.#groups(uri, outline, file.children));
     if (!existing) this.#controller.items.add(file);
+    const { objectives, hash } = await this.server.request(OBJECTIVES, { uri: uri.toString() });
+    // A newer text causes another update.
+    if (hash !== null && document.version === version) this.#marks.showSolved(this.#testsOf(uri), objectives, hash);
   }
 
   #groups(uri: vscode.Uri, outline: OutlineResult, before: vscode.TestItemCollection): vscode.TestItem[] {
@@ -195,7 +207,7 @@ export class ExpectationTests implements vscode.Disposable {
         return;
       }
       run.appendOutput(`${runLines(result.results).join('\r\n')}\r\n\r\n`);
-      for (const test of tests) reportResult(run, test, result.results.expectations, Date.now() - startTime);
+      for (const test of tests) this.#marks.report(run, test, result.results.expectations, result.design.hash, Date.now() - startTime);
     } catch (error) {
       if (token.isCancellationRequested) for (const test of tests) run.skipped(test);
       else {
@@ -214,23 +226,4 @@ function isEditable({ scheme }: vscode.Uri): boolean {
 function leaves(item: vscode.TestItem, excluded: ReadonlySet<vscode.TestItem>): vscode.TestItem[] {
   if (excluded.has(item)) return [];
   return item.children.size === 0 ? [item] : [...item.children].flatMap(([, child]) => leaves(child, excluded));
-}
-
-/** Reports the result of a test. Text and line identify an expectation, because the same text can occur twice in a file. */
-function reportResult(run: vscode.TestRun, test: vscode.TestItem, results: readonly ExpectationResult[], time: number): void {
-  const line = (test.range?.start.line ?? -1) + 1;
-  const result = results.find((each) => each.text === test.label && each.line === line) ?? results.find((each) => each.text === test.label);
-  if (!result) {
-    run.skipped(test);
-    return;
-  }
-  if (result.passed === true) {
-    run.passed(test, time);
-    return;
-  }
-  // Expected and actual output are not set, because VS Code would show them as `645ms != p99(browse) < 100ms`.
-  const message = new vscode.TestMessage(result.passed === null ? (result.reason ?? 'not known') : `${expectationSentence(result)}.`);
-  if (test.uri && test.range) message.location = new vscode.Location(test.uri, test.range);
-  if (result.passed === null) run.errored(test, message, time);
-  else run.failed(test, message, time);
 }

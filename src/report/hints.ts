@@ -27,11 +27,11 @@ export function hintOf(results: Results | null, id: string): string | null {
   return parts.length > 0 ? parts.join(' · ') : null;
 }
 
-/** The hint behind an expectation: `241ms, holds`. `index` counts the expectations of the results. */
+/** The hint behind an expectation: `✓ 241ms, holds`. `index` counts the expectations of the results. */
 export function expectationHint(results: Results | null, index: number): Hint | null {
   const expectation = results?.expectations[index];
   if (!expectation) return null;
-  const hint = { label: expectationLabel(expectation), tooltip: tooltipOf(expectation, results) };
+  const hint = { label: `${mark(expectation)} ${expectationLabel(expectation)}`, tooltip: tooltipOf(expectation, results) };
   const isOpen = expectation.passed === null && results.engine === 'solver' && /simulate|overloaded/.test(expectation.reason ?? '');
   return isOpen ? { ...hint, needsSimulation: true } : hint;
 }

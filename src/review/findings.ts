@@ -1,3 +1,4 @@
+import { isFailedExpectation } from '../checks/index.js';
 import { withoutNumbers, type Finding } from '../model/index.js';
 import { groupBy } from '../modelling/group-by.js';
 import type { Comparison, FindingChange } from './comparison.js';
@@ -7,7 +8,8 @@ import type { Matching } from './matching.js';
 
 /**
  * The new and the resolved findings. As in a baseline, the rule and the component identify a finding, and its message tells several of
- * them apart. Suppressed findings take part, so that a comment neither adds nor resolves one.
+ * them apart. Suppressed findings take part, so that a comment neither adds nor resolves one. Failing expectations are
+ * compared as objectives.
  */
 export function findingChanges(before: Design, after: Design, matching: Matching, label: Label): Comparison['findings'] {
   const { names } = matching;
@@ -39,5 +41,5 @@ function entriesOf({ findings, suppressed = [] }: Design, label: Label): Finding
   return [
     ...findings.map((finding) => entry(finding, null)),
     ...suppressed.map(({ finding, suppression }) => entry(finding, suppression.reason)),
-  ].filter(({ code }) => code !== 'suppression/unused');
+  ].filter((each) => each.code !== 'suppression/unused' && !isFailedExpectation(each));
 }

@@ -173,6 +173,17 @@ export interface OutlineResult {
   readonly errors: number;
 }
 
+/** The verdicts of the solver on the expectations outside of scenarios. There are none while the text has errors. */
+export const OBJECTIVES = 'arch/objectives';
+export interface ObjectivesResult {
+  /** Number of errors in the text. */
+  readonly errors: number;
+  /** The hash of the design, as runs have it. Null while the text has errors. */
+  readonly hash: string | null;
+  /** `sentence` has the mark and the value: `✗ p99(order) is 1.43s, above 1s`. */
+  readonly objectives: readonly (Objective & { readonly sentence: string })[];
+}
+
 /** Runs a simulation in a worker thread. The protocol's cancellation ends it. */
 export const SIMULATE = 'arch/simulate';
 export interface SimulateParams extends DocumentParams {

@@ -17,6 +17,7 @@ import type { AnalysisCache } from './analysis-cache.js';
 import { detailsOf, paletteOf, writtenFlows } from './details.js';
 import { createInsight } from './insight.js';
 import { createSeveritySettings, isConfiguration, type SeveritySettings } from './severity-settings.js';
+import { objectivesResult } from './objectives.js';
 import type { OptimizePool } from './optimize-job.js';
 import { addOptimize } from './optimize-requests.js';
 import * as protocol from './protocol.js';
@@ -223,6 +224,16 @@ function addDesignRequests(
         // Only errors in the text count. An overloaded design is an error that a simulation helps to understand.
         errors: currentDesign(uri, language, designs).ok ? 0 : language.errorCount(uri),
       };
+    },
+  );
+
+  connection.onRequest(
+    protocol.OBJECTIVES,
+    async ({ uri }: protocol.DocumentParams, token: CancellationToken): Promise<protocol.ObjectivesResult> => {
+      await language.waitUntilBuilt(uri, token);
+      const design = designs.get(uri);
+      if (!design || design.stale) return { errors: designs.errors(uri).length, hash: null, objectives: [] };
+      return objectivesResult(design.architecture, (await analyses.compute(design.architecture))?.results ?? null);
     },
   );
 

@@ -1,3 +1,4 @@
+import { objectivesText } from '../diagram/graph/objectives.js';
 import { computed, effect, signal, useSignalEffect } from '@preact/signals';
 import { render, type JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
@@ -25,7 +26,7 @@ import { Search, type Step } from './search.js';
 import { Session, type Comparison } from './session.js';
 import { Shortcuts } from './shortcuts.js';
 import { Stage } from './stage.js';
-import { ErrorLink, errorsText, Objectives, objectivesText } from './status.js';
+import { ErrorLink, errorsText, Objectives } from './status.js';
 import { TitleInput } from './title-input.js';
 import { Toolbar } from './toolbar.js';
 

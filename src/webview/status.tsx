@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { Objective } from '../diagram/index.js';
+import { objectivesText, type Objective } from '../diagram/graph/objectives.js';
 import type { ErrorLine } from '../server/protocol.js';
 
 /** "1 error in line 39", or "3 errors, the first in line 2 of base.arch". */
@@ -24,17 +24,6 @@ export function ErrorLink({
       {errorsText(errors)}
     </button>
   ) : null;
-}
-
-/** "1 of 3 objectives fails, 1 is unknown"; null when all hold. */
-export function objectivesText(objectives: readonly Objective[]): string | null {
-  const [failing = 0, unknown = 0] = (['fails', 'unknown'] as const).map(
-    (each) => objectives.filter(({ verdict }) => verdict === each).length,
-  );
-  const total = `of ${objectives.length} ${objectives.length === 1 ? 'objective' : 'objectives'}`;
-  const areUnknown = `${unknown === 1 ? 'is' : 'are'} unknown`;
-  if (failing === 0) return unknown === 0 ? null : `${unknown} ${total} ${areUnknown}`;
-  return `${failing} ${total} ${failing === 1 ? 'fails' : 'fail'}${unknown === 0 ? '' : `, ${unknown} ${areUnknown}`}`;
 }
 
 interface ObjectivesProps {

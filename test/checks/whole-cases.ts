@@ -6,6 +6,12 @@ const PEOPLE = 'dataset p { classification: pii } ';
 
 /** Cases of rules about the whole design: chains of calls, boundaries, objectives. */
 export const WHOLE_CASES: readonly Case[] = [
+  quiet(
+    'expectation/fails',
+    'with a limit above the solved value',
+    `${ENTRY} app_server s { time: 100ms } flow f { u -> s } expect mean(f) < 50ms`,
+    `${ENTRY} app_server s { time: 100ms } flow f { u -> s } expect mean(f) < 500ms`,
+  ),
   // Chains of calls
   fixed(
     'flows/timeout-above-caller',

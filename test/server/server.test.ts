@@ -50,9 +50,26 @@ describe('a language server process', () => {
     const range = { start: { line: 3, character: 0 }, end: { line: 4, character: 0 } };
     const [hint] = await client.ask<InlayHint[]>('textDocument/inlayHint', { textDocument: { uri: FILE }, range });
     expect(hint?.label).toMatchObject([
-      { value: 'not known · ' },
+      { value: '? not known · ' },
       { value: 'simulate', command: { command: 'arch.runSimulation', arguments: [{ uri: FILE, scenario: null }] } },
     ]);
+  });
+
+  test('a failing expectation is a warning at its line, and the verdicts of a text with errors are withheld', async () => {
+    client = await connect(server);
+    const text = `${QUEUE}expect utilisation(a) < 70%\nexpect utilisation(a) > 0%\n`;
+    const line = QUEUE.split('\n').length - 1;
+    await client.open(FILE, text);
+    const failing = client.diagnostics(FILE).filter(({ code }) => code === 'expectation/fails');
+    expect(failing).toMatchObject([{ severity: 2, message: 'utilisation(a) is 80%, above 70%', range: { start: { line } } }]);
+    const ask = (): Promise<protocol.ObjectivesResult> => client.ask(protocol.OBJECTIVES, { uri: FILE });
+    expect((await ask()).objectives).toMatchObject([
+      { verdict: 'holds' },
+      { verdict: 'fails', line: line + 1, sentence: '✗ utilisation(a) is 80%, above 70%' },
+      { verdict: 'holds' },
+    ]);
+    await client.change(FILE, `${text}a -> nobody\n`);
+    expect(await ask()).toEqual({ errors: 1, hash: null, objectives: [] });
   });
 
   test('solves a large design in the background; until then, the old findings move with the text', async () => {

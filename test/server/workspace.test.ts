@@ -2,6 +2,7 @@ import { readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'no
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, describe, expect, test } from 'vitest';
+import * as protocol from '../../src/server/protocol.js';
 import { connect, type Client } from './client.js';
 import { QUEUE, serverBundles } from './process.js';
 
@@ -63,7 +64,9 @@ describe('a workspace', () => {
     const [kept, deleted, draft] = [uriOf(root, 'kept.arch'), uriOf(root, 'deleted.arch'), 'untitled:Untitled-1'] as const;
     for (const uri of [kept, deleted, draft]) await client.open(uri, wrong);
     const close = (uri: string) => client.connection.sendNotification('textDocument/didClose', { textDocument: { uri } });
+    const removed = new Promise((resolve) => client.connection.onNotification(protocol.REMOVED, resolve));
     await close(draft);
+    expect(await removed).toEqual({ uri: draft });
     await client.until(() => client.diagnostics(draft).length === 0, 'the problems of a draft to go');
 
     await close(kept);

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Objective } from '../../src/diagram/index.js';
 import type { ShownReview } from '../../src/server/protocol.js';
-import { errorsText, objectivesText } from '../../src/webview/status.js';
+import { objectivesText } from '../../src/diagram/graph/objectives.js';
+import { errorsText } from '../../src/webview/status.js';
 import { heard, node, panelTests, SHOP_GRAPH, tell, URI } from './panel.js';
 
 const { open, draw } = panelTests();

@@ -2,7 +2,7 @@ import { compiledOf } from '../../analysis/compile.js';
 import { resultsOf } from '../../analysis/metrics/results-of.js';
 import { solveArchitecture } from '../../analysis/solve.js';
 import { contextOf } from '../../checks/context.js';
-import { applySeverities, checkArchitecture, type Severities } from '../../checks/index.js';
+import { applySeverities, checkArchitecture, isFailedExpectation, type Severities } from '../../checks/index.js';
 import { formatQuantity, type Architecture, type Finding } from '../../model/index.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { viewAt } from '../../modelling/view.js';
@@ -111,8 +111,9 @@ export class Judge {
     ].filter((condition) => this.isViolated(condition));
   }
 
+  /** The findings without those of expectations, which have conditions of their own. */
   findingsOf(design: Architecture, results: Results): readonly Finding[] {
-    return applySeverities(checkArchitecture(design, results), this.severities);
+    return applySeverities(checkArchitecture(design, results), this.severities).filter((each) => !isFailedExpectation(each));
   }
 }
 

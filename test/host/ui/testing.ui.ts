@@ -52,19 +52,26 @@ async function press(line: number): Promise<void> {
   if (at) await code.page.mouse.click(at.x, at.y);
 }
 
-test('the test icon at a line runs only this expectation and shows its result', async () => {
+test('an expectation that fails in the solver is marked at its line and in the status bar', async () => {
   await code.open('judged.arch');
-  await expect.poll(verdicts).toEqual(['run', 'run', 'run', 'run']);
+  await expect.poll(verdicts).toEqual(['run', 'failed', 'run', 'run']);
+  await code.page.locator('.statusbar-item', { hasText: '1 of 2 objectives fails' }).locator('a').click();
+  await expect.poll(() => code.cursor.textContent()).toMatch(/^Ln 5,/);
+});
+
+test('the test icon at a line runs only this expectation, and Run Simulation sets the icons of its scenario', async () => {
   // The two code lenses move the lines down when they appear, so that a click would hit the icon above.
   await expect.poll(() => code.text.locator('.codelens-decoration a').count()).toBe(2);
   // The icons are redrawn while tests are discovered, so a lost click is repeated.
   const pressed = async (): Promise<string | undefined> => {
-    const verdict = (await verdicts())[1];
-    if (verdict === 'run') await press(1);
+    const [verdict] = await verdicts();
+    if (verdict === 'run') await press(0);
     return verdict;
   };
-  await expect.poll(pressed, { interval: 3000 }).toBe('failed');
-  expect((await verdicts())[0]).toBe('run');
+  await expect.poll(pressed, { interval: 3000 }).toBe('passed');
+  expect((await verdicts()).slice(2)).toEqual(['run', 'run']);
+  await code.text.locator('.codelens-decoration a', { hasText: 'Run' }).last().click();
+  await expect.poll(verdicts).toEqual(['passed', 'failed', 'passed', 'passed']);
 });
 
 test('the Testing view runs single expectations and whole scenarios, and the results appear at their lines', async () => {
@@ -106,9 +113,9 @@ test('the Testing view runs single expectations and whole scenarios, and the res
   await open('chosen', 'no faults');
   await open('no faults', 'mean\\(default\\)');
   await run('mean\\(default\\)');
-  await expect.poll(verdicts).toEqual(['passed', 'run', 'run', 'run']);
+  await expect.poll(verdicts).toEqual(['passed', 'failed', 'run', 'run']);
   await run('dead');
-  await expect.poll(verdicts).toEqual(['passed', 'run', 'passed', 'passed']);
+  await expect.poll(verdicts).toEqual(['passed', 'failed', 'passed', 'passed']);
 });
 
 test('a test in continuous mode runs after every change', async () => {

@@ -1,0 +1,26 @@
+import type { Finding } from '../model/index.js';
+import { wholeRule, type Rule } from '../modelling/rule.js';
+import { expectationSentence } from '../modelling/scenarios/expectation-text.js';
+
+/** Reports the expectations outside of scenarios that fail in the solver. */
+export const failedExpectation: Rule = wholeRule(
+  'expectation/fails',
+  {
+    severity: 'warning',
+    solved: true,
+    title: 'An expectation fails',
+    doc: 'The solved metric is outside the limit of an `expect` line. Change the design, or the limit. The rule does not report an expectation that the solver cannot decide, or one of a scenario: `spandrel simulate` checks those. `solve`, `simulate`, `diff` and `optimize` judge expectations themselves, so the severity of this rule and an `arch-ignore` comment do not change their results.',
+    sources: [{ text: 'Definition of `expect`', url: 'language.md#scenarios-and-expectations' }],
+  },
+  (found, { architecture, results }) => {
+    for (const [index, { source }] of architecture.expectations.entries()) {
+      const result = results?.expectations[index];
+      if (result?.passed === false) found(source, expectationSentence(result));
+    }
+  },
+);
+
+/** True for the finding of a failing expectation. A report that has the verdicts of the expectations leaves it out. */
+export function isFailedExpectation({ code }: Pick<Finding, 'code'>): boolean {
+  return code === failedExpectation.code;
+}

@@ -1,0 +1,91 @@
+import * as vscode from 'vscode';
+import { objectivesText, type Objective } from '../diagram/graph/objectives.js';
+import { OBJECTIVES, type ObjectivesResult } from '../server/protocol.js';
+import type { Server } from './server.js';
+
+const ICONS: Readonly<Record<Objective['verdict'], string>> = { fails: '$(warning)', unknown: '$(question)', holds: '$(check)' };
+
+/** Shows in the status bar how many objectives of the visible design fail or are unknown. */
+export class ObjectiveStatus implements vscode.Disposable {
+  readonly #item = vscode.window.createStatusBarItem('arch.objectives', vscode.StatusBarAlignment.Left);
+  readonly #subscriptions: vscode.Disposable[];
+  #document: vscode.TextDocument | undefined;
+  #latest = 0;
+
+  constructor(
+    private readonly server: Server,
+    private readonly output: vscode.LogOutputChannel,
+  ) {
+    this.#item.name = 'Spandrel objectives';
+    const follow = (): void => {
+      const document = shownDocument(this.#document);
+      if (document === this.#document) return;
+      this.#document = document;
+      this.#item.hide();
+      void this.#update();
+    };
+    this.#subscriptions = [
+      vscode.window.onDidChangeActiveTextEditor(follow),
+      vscode.window.onDidChangeVisibleTextEditors(follow),
+      // A document whose language changes is opened again.
+      vscode.workspace.onDidOpenTextDocument(follow),
+      server.onChanged(({ uri }) => {
+        if (uri === this.#document?.uri.toString()) void this.#update();
+      }),
+    ];
+    follow();
+  }
+
+  dispose(): void {
+    this.#latest++;
+    this.#item.dispose();
+    for (const each of this.#subscriptions) each.dispose();
+  }
+
+  async #update(): Promise<void> {
+    const request = ++this.#latest;
+    const document = this.#document;
+    if (!document) return;
+    try {
+      const result = await this.server.request(OBJECTIVES, { uri: document.uri.toString() });
+      if (request === this.#latest) this.#show(document, result);
+    } catch (error) {
+      this.output.warn(`The objectives could not be read: ${error instanceof Error ? error.message : String(error)}`);
+      if (request === this.#latest) this.#item.hide();
+    }
+  }
+
+  #show(document: vscode.TextDocument, { errors, objectives }: ObjectivesResult): void {
+    const item = this.#item;
+    const worst = (['fails', 'unknown', 'holds'] as const).flatMap((each) => objectives.find(({ verdict }) => verdict === each) ?? [])[0];
+    item.backgroundColor = worst?.verdict === 'fails' ? new vscode.ThemeColor('statusBarItem.warningBackground') : undefined;
+    if (worst) {
+      const { length } = objectives;
+      item.text = `${ICONS[worst.verdict]} ${objectivesText(objectives) ?? `${length} ${length === 1 ? 'objective holds' : 'objectives hold'}`}`;
+      item.tooltip = ['Solved without faults. Scenarios need a simulation.', ...objectives.map(({ sentence }) => sentence)].join('\n');
+      const selection = new vscode.Range(worst.line - 1, 0, worst.line - 1, 0);
+      item.command = {
+        title: 'Go to the objective',
+        command: 'vscode.open',
+        arguments: [document.uri, { selection, viewColumn: columnOf(document) }],
+      };
+    } else if (errors > 0 && /^[ \t]*expect\b/m.test(document.getText())) {
+      item.text = `${ICONS.unknown} Objectives are unknown: ${errors} ${errors === 1 ? 'error' : 'errors'}`;
+      item.tooltip = 'Objectives are judged when the file has no errors.';
+      item.command = 'workbench.actions.view.problems';
+    } else item.text = '';
+    if (item.text === '') item.hide();
+    else item.show();
+  }
+}
+
+/** The design in the active editor. While a panel has the focus, the earlier design as long as it is visible. */
+function shownDocument(earlier: vscode.TextDocument | undefined): vscode.TextDocument | undefined {
+  const { activeTextEditor: active, visibleTextEditors: visible } = vscode.window;
+  const designs = (active ? [active] : visible).map(({ document }) => document).filter(({ languageId }) => languageId === 'arch');
+  return designs.find((each) => each === earlier) ?? designs[0];
+}
+
+function columnOf(document: vscode.TextDocument): vscode.ViewColumn | undefined {
+  return vscode.window.visibleTextEditors.find((editor) => editor.document === document)?.viewColumn;
+}

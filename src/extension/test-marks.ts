@@ -1,0 +1,82 @@
+import * as vscode from 'vscode';
+import type { Objective } from '../diagram/graph/objectives.js';
+import type { ExpectationResult } from '../modelling/metrics/results.js';
+import { expectationSentence } from '../report/index.js';
+
+/** The result that the gutter shows for a test. */
+interface Mark {
+  readonly verdict: Objective['verdict'];
+  /** The hash of the simulated design. Null for a verdict of the solver. */
+  readonly simulated: string | null;
+}
+
+/**
+ * The marks of tests in the gutter. A simulation sets them, wherever it was started. After a change of the design, the solver corrects
+ * them, because the green icon of a test without a result looks like a pass.
+ */
+export class TestMarks {
+  readonly #marks = new Map<string, Mark>();
+
+  constructor(private readonly controller: vscode.TestController) {}
+
+  /** Reports the result of a simulation. Text and line identify an expectation, because the same text can occur twice in a file. */
+  report(run: vscode.TestRun, test: vscode.TestItem, results: readonly ExpectationResult[], hash: string, time?: number): void {
+    const result =
+      results.find((each) => each.text === test.label && each.line === lineOf(test)) ?? results.find((each) => each.text === test.label);
+    if (!result) {
+      run.skipped(test);
+      return;
+    }
+    this.#marks.set(test.id, { verdict: result.passed === null ? 'unknown' : result.passed ? 'holds' : 'fails', simulated: hash });
+    if (result.passed === true) {
+      run.passed(test, time);
+      return;
+    }
+    // Expected and actual output are not set, because VS Code would show them as `645ms != p99(browse) < 100ms`.
+    const message = new vscode.TestMessage(result.passed === null ? (result.reason ?? 'not known') : `${expectationSentence(result)}.`);
+    if (test.uri && test.range) message.location = new vscode.Location(test.uri, test.range);
+    if (result.passed === null) run.errored(test, message, time);
+    else run.failed(test, message, time);
+  }
+
+  /** Shows the results of a simulation that a command has started. */
+  showSimulated(tests: readonly vscode.TestItem[], results: readonly ExpectationResult[], hash: string): void {
+    this.#quietly('Simulation', tests, (run, test) => {
+      this.report(run, test, results, hash);
+    });
+  }
+
+  /** Dims the results of simulations of an earlier design, and shows the verdicts of the solver that differ from the marks. */
+  showSolved(tests: readonly vscode.TestItem[], objectives: readonly Objective[], hash: string): void {
+    const verdicts = new Map<vscode.TestItem, Mark['verdict']>();
+    const outdated: vscode.TestItem[] = [];
+    for (const test of tests) {
+      const mark = this.#marks.get(test.id);
+      if (mark?.simulated === hash) continue;
+      const verdict = objectives.find(({ text, line }) => text === test.label && line === lineOf(test))?.verdict;
+      if (verdict && verdict !== (mark?.verdict ?? 'holds')) verdicts.set(test, verdict);
+      else if (mark && mark.simulated !== null) outdated.push(test);
+    }
+    if (outdated.length > 0) this.controller.invalidateTestResults(outdated);
+    this.#quietly('Solver', [...verdicts.keys()], (run, test) => {
+      const verdict = verdicts.get(test) ?? 'unknown';
+      this.#marks.set(test.id, { verdict, simulated: null });
+      // The warning at the line has the message.
+      if (verdict === 'fails') run.failed(test, []);
+      else if (verdict === 'holds') run.passed(test);
+      else run.skipped(test);
+    });
+  }
+
+  /** Reports results in a continuous run, for which VS Code opens no view. */
+  #quietly(name: string, tests: readonly vscode.TestItem[], report: (run: vscode.TestRun, test: vscode.TestItem) => void): void {
+    if (tests.length === 0) return;
+    const run = this.controller.createTestRun(new vscode.TestRunRequest(tests, [], undefined, true), name, false);
+    for (const test of tests) report(run, test);
+    run.end();
+  }
+}
+
+function lineOf({ range }: vscode.TestItem): number {
+  return (range?.start.line ?? -1) + 1;
+}
