@@ -1,18 +1,26 @@
 import { sharedBrokers } from '../kinds/messaging/message_queue/brokers.js';
-import { isKind, type Architecture, type Component } from '../model/index.js';
+import { isKind, property, type Architecture, type Component } from '../model/index.js';
+import { hasTrait } from '../modelling/traits.js';
 import { componentAt } from '../modelling/view.js';
 
-/**
- * Number of machines of a component: replicas times shards. Kinds whose replicas default to 0 count them beside a primary, so the primaries
- * are added. Null for a component without machines of its own.
- */
+/** Number of machines of a component, over all shards and with its primaries. Null for a component without machines of its own. */
 export function machinesOf(architecture: Architecture, component: Component): number | null {
-  const { replicas, shards } = component.properties;
   // A topic runs on the machines of its cluster.
-  if (typeof replicas !== 'number' || sharedBrokers(component, (id) => componentAt(architecture, id))) return null;
-  // Without redundancy, a load balancer is one machine.
-  if (isKind(component, 'load_balancer') && component.properties.redundancy === 'none') return 1;
-  const kind = architecture.catalogue.kinds.find((each) => each.name === component.kind);
-  const besidePrimary = kind?.properties.find((property) => property.name === 'replicas')?.default === '0';
-  return (replicas + (besidePrimary ? 1 : 0)) * (typeof shards === 'number' ? shards : 1);
+  if (property(component, 'replicas') === undefined || sharedBrokers(component, (id) => componentAt(architecture, id))) return null;
+  // The shards of a cluster share its nodes.
+  const shards = property(component, 'nodes') === undefined ? Number(property(component, 'shards') ?? 1) : 1;
+  return machinesPerShard(component) * shards;
+}
+
+/** Kinds that run one machine even with `replicas: 0`. */
+const NEVER_EMPTY = ['cache', 'key_value_store', 'block_storage'] as const;
+
+/** Number of machines that can serve one shard of a component. */
+export function machinesPerShard(component: Component): number {
+  const nodes = property(component, 'nodes');
+  if (typeof nodes === 'number') return nodes;
+  if (isKind(component, 'load_balancer') && property(component, 'redundancy') === 'none') return 1;
+  const replicas = Number(property(component, 'replicas') ?? 1);
+  if (hasTrait(component, 'counts_followers')) return replicas + 1;
+  return NEVER_EMPTY.some((kind) => isKind(component, kind)) ? Math.max(1, replicas) : replicas;
 }

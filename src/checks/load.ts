@@ -1,7 +1,7 @@
 import { at, rule, setProperty, type RuleContext, wholeRule, type Rule } from '../modelling/rule.js';
 import { formatQuantity, isKind, property, type Architecture, type Component, type Fix } from '../model/index.js';
 import { has } from '../modelling/declarations.js';
-import { machinesOf } from '../modelling/topology.js';
+import { machinesOf } from '../analysis/machines.js';
 import { poolSizeAt, steadyReplicas, targetReplicas, type Station } from '../network/index.js';
 import { POOL } from '../modelling/primitives/guard-roles.js';
 import { viewOf, viewsOf } from '../modelling/view.js';
@@ -142,7 +142,7 @@ export const loadRules: readonly Rule[] = [
       safe: false,
     },
     (placed, found, context) => {
-      if (placed.replicas > 0 || machinesOf(placed.component, context) > 0) return;
+      if (placed.replicas > 0 || placed.managed || machinesOf(context.architecture, placed.component) !== 0) return;
       found(
         { component: placed.component, property: 'replicas' },
         `${placed.name} has no replicas: no machine serves its requests`,

@@ -2,7 +2,8 @@ import { REGIONS } from '../modelling/geography.js';
 import { regionName, regionOf } from '../modelling/primitives/network-distance.js';
 import { datasetOf, familyOf } from '../modelling/declarations.js';
 import { selector } from '../modelling/selector.js';
-import { machinesOf, requiredComponents } from '../modelling/topology.js';
+import { machinesOf } from '../analysis/machines.js';
+import { requiredComponents } from '../modelling/topology.js';
 import { unusedName, hasOtherReplicas, hasAvailabilityObjective } from '../modelling/design-index.js';
 import { repair, rule, setProperty, wholeRule, type Rule, type RuleContext } from '../modelling/rule.js';
 import { componentAt, componentsOf, viewsOf } from '../modelling/view.js';
@@ -23,7 +24,7 @@ export const structureRules: readonly Rule[] = [
       safe: false,
     },
     (placed, found, context) => {
-      if (hasOwnRule(placed.component) || machinesOf(placed.component, context) !== 1) return;
+      if (hasOwnRule(placed.component) || placed.managed || machinesOf(context.architecture, placed.component) !== 1) return;
       const { architecture } = context;
       if (!hasAvailabilityObjective(architecture) && !hasOtherReplicas(architecture, placed.component)) return;
       const flows = flowsThatNeed(placed.id, architecture);

@@ -36,20 +36,6 @@ export function reachable(from: string, context: RuleContext): ReadonlySet<strin
 /** A context exists for one check of a design. */
 const reachableByContext = memoiseByObject<RuleContext, Map<string, ReadonlySet<string>>>(() => new Map());
 
-/**
- * The number of machines of a component, as its behaviour counts them: with the primary of a database, over all shards. Infinite for a
- * managed service, which survives the loss of any machine.
- */
-export function machinesOf(component: Component, context: Pick<RuleContext, 'compiled'>): number {
-  if (property(component, 'managed') === true) return Infinity;
-  const nodes = property(component, 'nodes');
-  if (typeof nodes === 'number') return nodes;
-  const { builder } = context.compiled;
-  const serving = builder.stations(component.id).reduce((sum, station) => sum + builder.stationAt(station).replicas, 0);
-  // Standbys are no part of a station until they take over.
-  return Math.max(serving, Number(property(component, 'replicas') ?? 0));
-}
-
 /** The number of zones that a component's machines can use. Null when the component has no region. */
 export function zonesOf(component: Component, context: RuleContext): number | null {
   const region = regionOf(context.architecture, component);

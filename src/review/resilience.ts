@@ -1,10 +1,10 @@
+import { machinesOf, machinesPerShard } from '../analysis/machines.js';
 import { contextOf } from '../checks/context.js';
-import { isKind, memoiseByObject, property, type Component } from '../model/index.js';
+import { isKind, memoiseByObject, property } from '../model/index.js';
 import { familyOf } from '../modelling/declarations.js';
 import type { Results } from '../modelling/metrics/results.js';
 import type { RuleContext } from '../modelling/rule.js';
-import { machinesOf, zonesOf } from '../modelling/topology.js';
-import { hasTrait } from '../modelling/traits.js';
+import { zonesOf } from '../modelling/topology.js';
 import { metricText } from '../report/metric-text.js';
 import { breakingLoad } from '../report/scorecard/scalability.js';
 import { canonical, conditionText, isRecord, SAME_NAMES, type Names } from './canonical.js';
@@ -81,7 +81,7 @@ function failuresOf(id: string, context: RuleContext): Failures | null {
   // The machines of a store have roles, and each shard has its own. The others share their load evenly.
   const isStore = isKind(component, 'data_store') || ['data', 'messaging'].includes(familyOf(context.architecture, component));
   const metrics = context.results?.components[id]?.metrics;
-  const running = isStore ? machinesPerShard(component, context) : (metrics?.instances?.value ?? machinesOf(component, context));
+  const running = isStore ? machinesPerShard(component) : (metrics?.instances?.value ?? machinesOf(context.architecture, component) ?? 0);
   // An autoscaler replaces lost capacity, up to its maximum.
   const scaling = property(component, 'scaling');
   const machines = !isStore && isRecord(scaling) ? Math.max(running, Number(scaling.max ?? MOST_MACHINES)) : running;
@@ -97,11 +97,4 @@ function failuresOf(id: string, context: RuleContext): Failures | null {
   };
   if (zones === null) return { machine: without(1), zone: undefined };
   return { machine: without(1), zone: zones === 1 && running > 1 ? 'it runs in one zone' : without(Math.ceil(machines / zones)) };
-}
-
-function machinesPerShard(component: Component, context: RuleContext): number {
-  const machines = machinesOf(component, context);
-  if (property(component, 'nodes') !== undefined) return machines;
-  const replicas = Number(property(component, 'replicas') ?? 1);
-  return hasTrait(component, 'counts_followers') ? replicas + 1 : replicas;
 }

@@ -4,7 +4,7 @@ import type { CompiledDesign } from '../../modelling/compiled-design.js';
 import { replicationOf } from '../../kinds/registry.js';
 import type { Leader } from '../../modelling/primitives/leader-replication.js';
 import { atLeast } from '../../modelling/metrics/k-of-n.js';
-import { machinesOf } from '../../modelling/topology.js';
+import { machinesOf } from '../machines.js';
 import { viewOf } from '../../modelling/view.js';
 
 /** The compiled design and its offered load. */
@@ -27,8 +27,8 @@ export function availabilityOf(component: Component, context: OfferedLoad): numb
   const leader = replicationOf(component)?.leader?.(viewOf(component));
   if (leader) return availabilityOfLeader(leader, mtbf, mttr);
   if (isBoundToNode(component, context)) return atLeast(1, Math.max(1, Number(property(component, 'replicas') ?? 1)), mtbf / (mtbf + mttr));
-  const machines = machinesOf(component, context);
-  if (!Number.isFinite(machines) || machines < 1) return null;
+  const machines = machinesOf(context.compiled.architecture, component) ?? 0;
+  if (property(component, 'managed') === true || machines < 1) return null;
   return atLeast(Math.min(neededMachines(component, context), machines), machines, mtbf / (mtbf + mttr));
 }
 
