@@ -211,6 +211,13 @@ a metric fails, and the result names the overloaded component.
 the plan’s primary region, in a scenario that loses it or in a run of its own. The manual steps (decide, start machines, restore data) are added to the measured time until clients are served again.
 In JSON the strategies are in \`strategies\`, beside \`runs\`.
 
+| Value | Rule |
+| --- | --- |
+| Recovery time | Only a lower bound (\`atLeast\` in JSON) when a restored store has no dataset with a size |
+| \`backup_restore\` | Not known when a store is in no backup that is copied, unless it is the strategy of the design |
+| Cost of the design’s strategy | The bill of the components in the secondary region, and of the backups that it restores |
+| Cost of another strategy | Estimated from the primary region; a warm standby runs the share \`scale\` of its machines. This also applies when the secondary region has no components |
+
 **Locations.** When users come \`from\` several locations, a table shows the metrics of each location. In JSON, also of \`solve\`, \`locations\` has the metrics of each flow by location, without \`apdex\`.
 `,
   report: `
@@ -220,23 +227,32 @@ The scorecard has these aspects:
 | --- | --- |
 | Scalability | The solver increases the load until an \`expect\` fails that holds at the stated load, or until all servers of a component are busy. It repeats this with two, three and four times the replicas of the component that limits the load. |
 | Concurrency | The simulator counts the requests in flight. The result is compared with Little’s law. |
-| Consistency | The simulator counts stale reads and lost writes of every store. Then each component that stores data (databases, caches, queues, search, storage, Hadoop) is partitioned in a run of its own. |
-| Fault tolerance | Every machine (\`primary\`, \`broker\`, \`replica(1)\`), zone and region fails in a run of its own. The objectives of a flow are evaluated after the failovers and health checks that respond to the fault. A flow without objectives may lose at most 1 % more of its responses. |
+| Consistency | The simulator counts stale reads and lost writes of every store, with the writes that had not reached the second region of a plan. Then each component that stores data (databases, caches, queues, search, storage, Hadoop) is partitioned in a run of its own. |
+| Fault tolerance | Every machine (\`primary\`, \`broker\`, \`replica(1)\`), zone and region fails in a run of its own. The objectives of a flow are evaluated after the failovers and health checks that respond to the fault. An objective that fails without a fault is left out and named. A flow without objectives may lose at most 1 % more of its responses. The outage excludes the manual steps of a plan, which are stated beside it. |
 | Availability | The product over all components that a flow needs, k of n machines each, from \`mtbf\` and \`mttr\`. A database with replicas is unavailable for its failover time whenever its leader fails. |
 | Efficiency | Capacity that is paid for and not used. |
 | Security | The findings at trust boundaries, and the effect of ten times the load. The load comes from \`malicious\` users when there are any. |
 
-Each aspect has a verdict. The limits are estimates of this project; your own limits belong in \`expect\` lines. An aspect without the data for a verdict is not rated.
+Each aspect has a verdict. The limits are estimates of this project; your own limits belong in \`expect\` lines. An objective fails when the solver or the simulation without faults says so. An aspect that needs an unknown value, or a run that was aborted, is not rated.
 
 | Aspect | Fails | Needs a review |
 | --- | --- | --- |
 | Scalability | The design is overloaded, or an objective on latency, utilisation or queues fails at the stated load | The load limit is below 1.5 times the stated load |
 | Concurrency | A queue grows without limit | More than 70 % of the requests in flight wait |
 | Consistency | | A single fault loses acknowledged writes, or at least 1 % of the reads of a store are stale |
-| Fault tolerance | The loss of a machine or zone breaks an objective | Only the loss of a region does, or requests keep failing after a fault |
+| Fault tolerance | The loss of a machine or zone breaks an objective | Only the loss of a region does, requests keep failing after a fault, a store loses all its data, or the design fails without a fault |
 | Availability | An expectation on \`availability\` or \`errors\` fails, or the uptime is below 99 % | The uptime is below 99.9 % |
 | Efficiency | An expectation on cost fails | The machines are less than 20 % busy |
 | Security | A finding at a trust boundary is an error | There is such a finding, or a flow keeps less than 90 % of its throughput under attack |
+
+Each single fault has a mark:
+
+| Mark | Meaning |
+| --- | --- |
+| ✓ | The objectives hold, all flows are served again, and no write is lost |
+| ! | The objectives hold, but writes are lost or requests keep failing |
+| ✗ | An objective fails |
+| ? | An objective or a loss is not known, for example a p99 that is too near to its limit for the length of the run |
 
 **Partitions.** The leader stays with a minority of the replicas. A cache without replicas, and a CDN, is separated from the data that it copies. Clients on both sides read and write one record. Refused
 requests, stale reads, diverging values and lost writes classify the store as CP, AP or neither; stale reads without a partition classify it as EL or EC (PACELC). An unreachable relational primary is

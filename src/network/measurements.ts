@@ -245,3 +245,6 @@ export const BOUNDED_OVERLOAD = 'that an overload ends in rejections at the limi
 export const ABANDONED_CALLS = 'calls that give up while they wait for a free thread, connection or lock';
 /** End of the name of such a feature. */
 export const BY_CODEL = 'by CoDel';
+
+/** A note of every simulation with a cache. */
+export const WARM_CACHES = 'Caches start with their steady-state content.';

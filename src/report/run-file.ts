@@ -89,6 +89,7 @@ const ResultsShape = v.object({
         rpo: FigureShape,
         rto: FigureShape,
         lostWrites: FigureShape,
+        stores: v.exactOptional(v.array(v.object({ store: Text, lostWrites: FigureShape }))),
         planned: v.object({ rpo: FigureShape, rto: FigureShape }),
         cost: FigureShape,
       }),

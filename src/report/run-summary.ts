@@ -1,6 +1,6 @@
 import type { Fault, Results } from '../modelling/metrics/results.js';
 import { formatQuantity } from '../model/index.js';
-import { metricText, expectationSentence } from './metric-text.js';
+import { metricText, expectationSentence, overallOutcome } from './metric-text.js';
 
 /** One sentence about a run, and the component that it concerns. */
 export interface Remark {
@@ -31,14 +31,14 @@ export function summaryOf(results: Results): readonly Remark[] {
     ...remark,
     subject: { group: 'components', id: remark.component ?? '' },
   }));
-  return [...failed(results), ...losses(results), ...busiest, ...undecided(results)].slice(0, REMARKS);
+  return [...failed(results), ...undecided(results), ...losses(results), ...busiest].slice(0, REMARKS);
 }
 
 function failed({ expectations }: Results): Remark[] {
   const broken = expectations.filter(({ passed }) => passed === false);
-  if (broken.length === 0 && expectations.some(({ passed }) => passed === true)) {
-    const known = expectations.filter(({ passed }) => passed !== null).length;
-    return [{ tone: 'good', text: known === 1 ? 'The expectation holds.' : `All ${known} expectations hold.`, component: null }];
+  if (expectations.length > 0 && overallOutcome(expectations) === true) {
+    const text = expectations.length === 1 ? 'The expectation holds.' : `All ${expectations.length} expectations hold.`;
+    return [{ tone: 'good', text, component: null }];
   }
   return broken.map((each) => ({
     tone: 'bad',

@@ -75,7 +75,8 @@ describe('a plan for the loss of a region', () => {
   test('costs the backups, the replicated data, a part of the machines, or all machines, by strategy', async () => {
     const expected = new Map([
       ['backup_restore', 50],
-      ['pilot_light', 1000],
+      // The design has this strategy, and its own components in the second region.
+      ['pilot_light', 30 + 700],
       ['warm_standby', 1000 + 100],
       ['active_active', 1400],
     ]);
@@ -91,10 +92,21 @@ describe('a plan for the loss of a region', () => {
       ['q', money(1000)],
       ['copies', money(50)],
       ['front', money(0)],
+      ['idle', money(30)],
+      ['r', money(700)],
     ]);
     const table = compareStrategies(architecture, costs);
     expect(table.map(({ strategy }) => strategy)).toEqual(strategies);
     for (const { strategy, cost } of table) expect(cost.value, strategy).toBeCloseTo(expected.get(strategy) ?? NaN, 9);
+    // As an alternative, a pilot light costs what the stores of the first region cost.
+    expect(compareStrategies(await design(PLAN('warm_standby')), costs)[1]?.cost.value).toBe(1000);
+  });
+
+  test('has only a lower bound of its recovery time when it restores data of unknown size', async () => {
+    const run = await solved(`${PLAN('backup_restore').replace('holds: d', '')} expect rto(plan) < 1h expect rto(plan) < 10m`);
+    expect(run.components.plan?.metrics.rto).toMatchObject({ value: null, atLeast: 600 + 180 + 60 });
+    expect(run.expectations.map(({ passed }) => passed)).toEqual([null, false]);
+    expect(run.expectations[0]?.reason).toMatch(/^at least 14m; give the size of the data/);
   });
 
   test('is listed with the other three strategies in a report without a scenario', async () => {

@@ -1,11 +1,23 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Results } from '../../src/modelling/metrics/results.js';
 import { simulateArchitecture, solveArchitecture } from '../../src/analysis/index.js';
-import { comparePlans, measureStrategies, strategiesMarkdown, strategiesText, type Run } from '../../src/report/index.js';
+import {
+  comparePlans,
+  measureStrategies,
+  strategiesMarkdown,
+  strategiesText,
+  type PlanComparison,
+  type Run,
+} from '../../src/report/index.js';
 import { design } from '../kinds/design.js';
 
 const EXAMPLE = readFileSync('examples/recovery.arch', 'utf8');
+
+async function compared(text: string): Promise<PlanComparison | undefined> {
+  const architecture = await design(text);
+  return comparePlans(architecture, solveArchitecture(architecture).strategies ?? [])[0];
+}
 
 test('recovery strategies are measured in a scenario that loses the region, or else in a separate run', async () => {
   const architecture = await design(EXAMPLE);
@@ -28,7 +40,8 @@ test('recovery strategies are measured in a scenario that loses the region, or e
   const lost = simulateArchitecture(architecture, { scenario: 'virginia_lost', seed: 1, replications: 1 });
   const again = await measureStrategies(architecture, solved, [lost], simulate);
   expect(runs).toHaveLength(1);
-  expect(again).toEqual(lost.strategies);
+  // The costs are those of the bill, without the fault.
+  expect(again).toEqual(lost.strategies?.map((each, index) => ({ ...each, cost: solved.strategies?.[index]?.cost })));
 
   const table = strategiesText('recovery', strategies);
   // The lag of 200 ms and half of the round trip. Five minutes to decide, and one for the DNS failover.
@@ -46,10 +59,6 @@ test('without a recovery plan the table is empty and a note gives the reason', a
 });
 
 test('strategies are rated against the promise of the plan, and the cheapest one that keeps it is named', async () => {
-  const compared = async (text: string) => {
-    const architecture = await design(text);
-    return comparePlans(architecture, solveArchitecture(architecture).strategies ?? [])[0];
-  };
   const plan = await compared(EXAMPLE);
   // Hourly backups lose more than a minute. A pilot light needs 5 + 2 + 1 minutes of the 15.
   expect(plan?.strategies.map(({ grade }) => grade)).toEqual(['bad', 'good', 'good', 'good']);
@@ -61,4 +70,40 @@ test('strategies are rated against the promise of the plan, and the cheapest one
   // A plan without a promise is rated against the defaults of its fields.
   const [none, empty] = [await compared(EXAMPLE.replace(/promise: .*/, '')), await compared(EXAMPLE.replace(/promise: .*/, 'promise: {}'))];
   expect(none).toEqual({ ...empty, hasPromise: false });
+});
+
+describe('a comparison with unknown values', () => {
+  const TWO_STORES = `region here "us-east-1" {} region there "eu-west-1" {} dataset d { size: 6GB }
+    users u { rate: 5/s } app_server api { in: here  cost: $400/mo } app_server spare { in: there  cost: $100/mo }
+    sql_database db { in: here  cost: $300/mo } sql_database follower { in: there  follows: db  cost: $200/mo }
+    object_storage files { in: here  holds: d  cost: $10/mo } backup copies { of: [files]  every: 60s  copy_to: there  cost: $5/mo }
+    disaster_recovery plan { primary: here  secondary: there  strategy: active_active  decide: 5m }
+    flow f { u -> api  api -> db: write  api -> files: write }`;
+
+  test('does not rate a strategy that restores data of unknown size, unless it is too slow in any case', async () => {
+    const unsized = TWO_STORES.replace('holds: d', '');
+    const plan = await compared(unsized);
+    expect(plan).toMatchObject({ grade: 'unrated', cheapest: null });
+    expect(plan?.strategies[1]).toMatchObject({
+      sentence: 'Not rated: give the size of the data that is restored: a dataset in `holds` of files.',
+      steps: [{ seconds: 300 }, { seconds: 120 }, { step: 'restoring data', seconds: null }],
+    });
+    const strict = await compared(unsized.replace('decide: 5m', 'decide: 5m  promise: { rto: 6m }'));
+    expect(strict?.strategies[1]?.sentence).toBe('It takes at least 7m to recover instead of 6m.');
+  });
+
+  test('does not rate backups that omit a store, and prices the strategy of the design by its bill', async () => {
+    const plan = await compared(TWO_STORES);
+    expect(plan?.strategies[0]).toMatchObject({ grade: 'unrated', sentence: 'Not rated: db is in no backup that is copied to there.' });
+    // The stores, with all machines for the warm standby, and `spare` with `follower` for the design. All restore `copies`.
+    expect(plan?.strategies.map(({ cost }) => cost.value)).toEqual([null, 315, 715, 305]);
+    expect(plan?.strategies[2]?.standby).toBe('The second region runs all machines, because `scale` is 100%.');
+    expect(plan?.sentence).toBe('`active_active` meets the objectives, and no cheaper strategy is known to.');
+  });
+
+  test('names no cheapest strategy when a price is missing', async () => {
+    const plan = await compared(TWO_STORES.replace('in: here  cost: $300/mo', 'in: here  instance: "db.x9z.large"'));
+    expect(plan).toMatchObject({ grade: 'good', cheapest: null });
+    expect(plan?.sentence).toContain('a price is missing');
+  });
 });

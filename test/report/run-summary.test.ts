@@ -40,6 +40,8 @@ describe('the summary of a run', () => {
     ];
     expect(texts({ ...CALM, expectations })[0]).toBe('p99(a) is 250ms, above 100ms.');
     expect(texts({ ...CALM, expectations: expectations.slice(1) })[0]).toBe('The expectation holds.');
+    const open = [...expectations.slice(1), { ...common, text: 'p999(a) < 1s', value: null, limit: 1, passed: null }];
+    expect(summaryOf({ ...CALM, expectations: open }).map(({ tone }) => tone)).not.toContain('good');
   });
 
   test('states the effect of a fault, its time, and the cause', () => {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { simulateArchitecture, solveArchitecture } from '../../src/analysis/index.js';
 import { RULES } from '../../src/checks/index.js';
-import { scorecardHtml, scorecardMarkdown, scorecardText, type Scorecard } from '../../src/report/index.js';
+import { scorecardHtml, scorecardMarkdown, scorecardOf, scorecardText, type Scorecard } from '../../src/report/index.js';
 import type { Aspect, Scored } from '../../src/report/scorecard/card.js';
 import { singleFaults } from '../../src/report/scorecard/trials.js';
 import { CONCERNS } from '../../src/report/scorecard/security.js';
@@ -232,12 +233,47 @@ describe('verdicts', () => {
 
   test('an objective that fails at the stated load leaves no headroom, and a missed budget fails', async () => {
     const strict = await card(`${QUEUE.replace('200ms', '50ms')}\nexpect cost() < $50/mo`);
-    expect(verdict(strict, 'scalability')).toBe('bad | no headroom | `p99(f) < 50ms` already fails at the stated load.');
+    expect(verdict(strict, 'scalability')).toMatch(
+      /^bad \| no headroom \| `p99\(f\) < 50ms` already fails at the stated load, with 92ms\. Without this objective, the load limit is (1\.99|2)×/,
+    );
+    expect(strict.leftOut).toEqual(['p99(f) < 50ms']);
     expect(verdict(strict, 'efficiency')).toMatch(/^bad/);
   });
 
   test('a failing objective that does not depend on the load leaves the headroom', async () => {
     expect(verdict(await card(`${QUEUE}\nexpect throughput(f) > 60/s`), 'scalability')).toMatch(/^good/);
+  });
+
+  test('a p99 that a fault breaks does not hold with five requests in a second, whose maximum is usually within the limit', async () => {
+    // The p99 is 0.49 s with two machines, and ln 100 / (10 − 5) = 0.92 s with one. The mean maximum of five is about 0.4 s.
+    const slow = await card(`users u { rate: 5/s } app_server s { time: exponential(100ms)  replicas: 2 } flow f { u -> s }
+      expect p99(f) < 600ms`);
+    expect(slow.faults.map(({ objectives }) => objectives.map(({ holds }) => holds === true))).toEqual([[false]]);
+  });
+
+  test('of runs that were aborted are not good', async () => {
+    const architecture = await design(QUEUE.replace('mtbf', 'replicas: 2  mtbf'));
+    const aborted = await scorecardOf({
+      architecture,
+      solved: solveArchitecture(architecture),
+      findings: [],
+      atOnce: 1,
+      simulate: (settings) => {
+        const results = simulateArchitecture(settings.architecture, { ...settings, seed: 1 });
+        return Promise.resolve({ ...results, run: results.run && { ...results.run, abortedAt: settings.duration } });
+      },
+    });
+    expect(aborted.lines.filter(({ verdict: { grade } }) => grade === 'good').map(({ aspect }) => aspect)).toEqual(['scalability']);
+    expect(verdict(aborted, 'fault tolerance')).toBe('unrated | survives 0 of 1 | The outcome of `fail s.replica(1)` is not known.');
+    expect(scorecardText(aborted, () => 'a.arch')).toMatch(/\? {2}fail s\.replica\(1\) {2}\? +not known/);
+  });
+
+  test('that need an unknown value are not rated', async () => {
+    const open = await card(`users u { rate: 40/s } app_server a { time: 20ms  cost: $900/mo  mtbf: 1000d  mttr: 1m }
+      sql_database d { replicas: 1  instance: "db.x9z.large" }
+      flow f { u -> a } flow g { u -> d: read  u -> d: write }
+      expect p99(idle) < 1s  app_server idle`);
+    for (const aspect of ['scalability', 'availability', 'efficiency'] as const) expect(verdict(open, aspect)).toMatch(/^unrated/);
   });
 
   test('a design that only the loss of its region stops needs a review', async () => {

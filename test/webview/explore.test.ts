@@ -242,7 +242,7 @@ describe('the playback of a run', () => {
   test('is controlled by the slider, and can return to the calculated metrics', async () => {
     const page = await open();
     await draw(page, { ...SHOP_GRAPH, edges: SHOP_GRAPH.edges.map((edge) => ({ ...edge, rate: 1200 })) });
-    const rates = (): Promise<number> => page.locator('.label', { hasText: '1200/s' }).count();
+    const rates = (): Promise<number> => page.locator('.label', { hasText: '1.2k/s' }).count();
     await expect.poll(rates).toBeGreaterThan(0);
     const solved = await rates();
     const api = sure(SHOP_GRAPH.nodes.find(({ id }) => id === 'api'));

@@ -111,7 +111,7 @@ describe('metrics in the diagram', () => {
     expect(await card.locator('polyline').count()).toBe(2);
     await page.locator('.label text').hover({ force: true });
     await card.getByText('web → db').waitFor();
-    expect(await card.locator('tr').allTextContents()).toEqual(['rate1200/s', 'fail5%']);
+    expect(await card.locator('tr').allTextContents()).toEqual(['rate1.2k/s', 'fail5%']);
     await page.mouse.move(5, 5);
     await card.waitFor({ state: 'detached' });
     // Typing hides the hover card although the mouse has not moved.

@@ -1,10 +1,12 @@
-import type { FaultEvent } from '../../model/index.js';
+import type { Architecture, FaultEvent } from '../../model/index.js';
 import type { Estimate, ReplicaSetMeasure } from '../../network/index.js';
 import type { Measured, View } from '../../modelling/behaviour.js';
+import { followersOf } from '../../modelling/followers.js';
+import { linkBacklog } from '../../modelling/primitives/network-links.js';
 import { derive, known, total, unknown } from '../../modelling/metrics/estimate.js';
 import { FOLLOWS, SNAPSHOT } from './copies.js';
-import { copyOf, storesIn, type Strategy } from './data-copies.js';
-import { lossWithoutCopy, manualSteps } from './planned-recovery.js';
+import { storesIn, type Strategy } from './data-copies.js';
+import { copiesOf, lossWithoutCopy, manualSteps, plannedRpo, recoveryTime } from './planned-recovery.js';
 
 /** Error rate above which a flow counts as unavailable. Our estimate. */
 const MAX_ERRORS = 0.05;
@@ -19,8 +21,6 @@ export function lossOf(view: View<'disaster_recovery'>, { scenario }: Measured):
 export function measuredRto(view: View<'disaster_recovery'>, measured: Measured, strategy: Strategy): Estimate | null {
   const loss = lossOf(view, measured);
   if (!loss) return null;
-  const lost = lossWithoutCopy(view, measured.architecture, strategy);
-  if (lost?.value === Infinity) return lost;
   let recovered = loss.at;
   for (const { name } of measured.architecture.flows) {
     const errors = measured.timeSeries(`flows.${name}.errors`);
@@ -30,14 +30,30 @@ export function measuredRto(view: View<'disaster_recovery'>, measured: Measured,
       const end = (index + 1) * errors.step;
       if ((value ?? 0) > MAX_ERRORS && end > loss.at && index * errors.step < lossEnd) recovered = Math.max(recovered, end);
     });
-    if (recovered >= errors.values.length * errors.step) return unknown(`${name} was still unavailable at the end`);
+    if (recovered >= errors.values.length * errors.step) return rtoAfter(view, measured.architecture, strategy, null, name);
   }
-  const manual = manualSteps(view, measured.architecture, strategy).reduce((sum, [, seconds]) => sum + seconds, 0);
+  return rtoAfter(view, measured.architecture, strategy, recovered - loss.at);
+}
+
+/** The recovery time after a run in which the flows were unavailable for `outage` seconds. Null stands for an outage until the end. */
+export function rtoAfter(
+  view: View<'disaster_recovery'>,
+  architecture: Architecture,
+  strategy: Strategy,
+  outage: number | null,
+  flow = 'a flow',
+): Estimate {
+  const manual = manualSteps(view, architecture, strategy).reduce((sum, [, seconds]) => sum + seconds, 0);
   const method =
-    manual > 0
-      ? 'time until all flows were available again in the run + manual steps'
-      : 'time until all flows were available again in the run';
-  return { value: manual + recovered - loss.at, ci: null, accuracy: 'simulated', method };
+    outage === null
+      ? `${flow} was still unavailable at the end`
+      : `time until all flows were available again in the run${manual > 0 ? ' + manual steps' : ''}`;
+  return recoveryTime(view, architecture, strategy, {
+    value: outage === null ? null : manual + outage,
+    ci: null,
+    accuracy: 'simulated',
+    method,
+  });
 }
 
 /** Data that was lost with the primary region. */
@@ -45,6 +61,8 @@ export interface DataLoss {
   /** Age of the newest data in the secondary region, in seconds. */
   readonly point: Estimate;
   readonly writes: Estimate;
+  /** The parts of `writes`. */
+  readonly stores: readonly { readonly store: string; readonly writes: Estimate }[];
 }
 
 /** The data that was not in the secondary region when the primary one failed; null without such a failure. */
@@ -52,27 +70,51 @@ export function measuredRpo(view: View<'disaster_recovery'>, measured: Measured,
   const loss = lossOf(view, measured);
   if (!loss) return null;
   const { architecture, measurements } = measured;
-  const without = lossWithoutCopy(view, architecture, strategy);
-  if (without) return { point: without, writes: without };
-  const stores = storesIn(view.primary, architecture);
-  if (stores.length === 0) return { point: known(0, 'the region has no stores'), writes: known(0, 'the region has no stores') };
-  const copies = stores.flatMap((store) => {
-    const isReplica = copyOf(store, view, architecture, strategy).is === 'replica';
-    const copy = measurements.replicaSets[measured.index(`${isReplica ? FOLLOWS : SNAPSHOT}${store.id}`) ?? -1];
-    return copy ? [{ copy, isReplica }] : [];
+  const sets = copiesOf(view, architecture, strategy).flatMap(({ store, copy }) => {
+    const set = measurements.replicaSets[measured.index(`${copy.is === 'replica' ? FOLLOWS : SNAPSHOT}${store.id}`) ?? -1];
+    return set ? [{ store, set, isReplica: copy.is === 'replica' }] : [];
   });
-  if (copies.length === 0) return null;
-  return {
-    point: derive(
-      copies.every(({ isReplica }) => isReplica) ? 'replication lag in the run' : 'age of the last complete backup in the run',
-      copies.map(({ copy }) => copy.copyAge),
-      (...ages) => Math.max(...ages),
-    ),
-    writes: total(
-      'acknowledged writes without a copy in the other region',
-      copies.map(({ copy }) => writesLost(copy, loss.at)),
-    ),
-  };
+  const counted = sets.map(({ store, set }) => ({ store: store.id, writes: writesLost(set, loss.at) }));
+  const without = lossWithoutCopy(view, architecture, strategy);
+  if (without) {
+    const uncopied = copiesOf(view, architecture, strategy).flatMap(({ store, copy }) =>
+      copy.is === (without.value === null ? 'unstated' : 'nothing') ? [{ store: store.id, writes: without }] : [],
+    );
+    return { point: without, writes: without, stores: [...counted, ...uncopied] };
+  }
+  const none = known(0, 'the region has no stores');
+  if (storesIn(view.primary, architecture).length === 0) return { point: none, writes: none, stores: [] };
+  if (sets.length === 0) return null;
+  const point = derive(
+    sets.every(({ isReplica }) => isReplica) ? 'replication lag in the run' : 'age of the last complete backup in the run',
+    sets.map(({ set }) => set.copyAge),
+    (...ages) => Math.max(...ages),
+  );
+  if ((longestBacklog(view, measured, strategy)?.value ?? 0) > (point.value ?? 0)) {
+    const uncounted = unknown('the run does not count the changes that wait at a network link when the region is lost');
+    return { point: uncounted, writes: uncounted, stores: counted.map(({ store }) => ({ store, writes: uncounted })) };
+  }
+  const writes = total(
+    'acknowledged writes without a copy in the other region',
+    counted.map((each) => each.writes),
+  );
+  return { point, writes, stores: counted };
+}
+
+/** The recovery point of the plan, with the wait of changes at network links. */
+export function expectedRpo(view: View<'disaster_recovery'>, measured: Measured, strategy: Strategy): Estimate {
+  const planned = plannedRpo(view, measured.architecture, strategy);
+  const backlog = longestBacklog(view, measured, strategy);
+  return backlog ? derive(`${planned.method}, and the wait at network links`, [planned, backlog], (own, wait) => own + wait) : planned;
+}
+
+/** The longest wait of the changes of the stores at the links to their followers. Null when they pass no link. */
+function longestBacklog(view: View<'disaster_recovery'>, measured: Measured, strategy: Strategy): Estimate | null {
+  const { architecture } = measured;
+  const replicated = copiesOf(view, architecture, strategy).filter(({ copy }) => copy.is === 'replica');
+  const followers = replicated.flatMap(({ store }) => followersOf(architecture).get(store.id) ?? []);
+  const waits = followers.flatMap((follower) => linkBacklog(follower, measured) ?? []);
+  return waits.reduce<Estimate | null>((most, wait) => ((wait.value ?? 0) > (most?.value ?? 0) ? wait : most), null);
 }
 
 /** Lost writes of the run. When the copy is older than the run, they are extrapolated to its age. */

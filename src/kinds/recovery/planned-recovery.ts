@@ -55,12 +55,38 @@ export function lossWithoutCopy(plan: Plan, architecture: Architecture, strategy
   const lost = copies.filter(({ copy }) => copy.is === 'nothing').map(({ store }) => store.id);
   if (lost.length > 0)
     return known(Infinity, `${lost.join(', ')}: all data is lost, because nothing copies it to ${plan.secondary ?? 'another region'}`);
+  const omitted = withoutBackup(plan, architecture, strategy);
+  if (omitted) return unknown(`${omitted.id} is in no backup that is copied to ${plan.secondary ?? ''}`);
   for (const { store, copy } of copies)
     if (copy.is === 'unstated')
       return unknown(
         `${store.id}: the design has no backup of it in ${plan.secondary ?? ''} and does not say how ${copy.in} gets its data`,
       );
   return null;
+}
+
+/** The first store that `backup_restore` cannot restore. The design itself keeps its replicas with this strategy, and an alternative has none. */
+export function withoutBackup(plan: Plan, architecture: Architecture, strategy: Strategy): Component | undefined {
+  if (strategy !== 'backup_restore' || plan.strategy === strategy) return undefined;
+  return copiesOf(plan, architecture, strategy).find(({ copy }) => copy.is === 'replica')?.store;
+}
+
+/** The reason why the time to restore data is unknown. Null when it is known, or when nothing is restored. */
+export function restoreGap(plan: Plan, architecture: Architecture, strategy: Strategy): string | null {
+  const without = lossWithoutCopy(plan, architecture, strategy);
+  if (without) return without.method;
+  const unsized = copiesOf(plan, architecture, strategy).flatMap(({ store, copy }) =>
+    copy.is === 'snapshots' && sizeOf(architecture, store) === 0 ? store.id : [],
+  );
+  return unsized.length > 0 ? `give the size of the data that is restored: a dataset in \`holds\` of ${unsized.join(', ')}` : null;
+}
+
+/** The time of a recovery whose known steps take `seconds`. It is only a lower bound when the time to restore data is unknown. */
+export function recoveryTime(plan: Plan, architecture: Architecture, strategy: Strategy, seconds: Estimate): Estimate {
+  const lost = lossWithoutCopy(plan, architecture, strategy);
+  if (lost?.value === Infinity) return lost;
+  const gap = restoreGap(plan, architecture, strategy);
+  return gap === null || seconds.value === null ? seconds : { ...unknown(gap), accuracy: seconds.accuracy, atLeast: seconds.value };
 }
 
 /** The recovery point that a plan reaches in the worst case: the age of the oldest data that survives. */

@@ -63,7 +63,7 @@ export interface MetricValue {
   readonly margin?: number;
   /** Limits of a solved value that hold whatever the solver ignores. Absent where they say no more than the value. */
   readonly bounds?: Bounds;
-  /** The known part of a cost whose value is null, because a price is missing. */
+  /** The known part of a sum whose value is null: of a cost with a missing price, or of a recovery time with an unknown step. */
   readonly atLeast?: number;
 }
 
@@ -113,6 +113,8 @@ export interface StrategyFigures {
   readonly rto: MetricValue;
   /** Acknowledged writes that no replica had. Null without such a run. */
   readonly lostWrites: MetricValue;
+  /** The lost writes of each store. Absent without such a run. */
+  readonly stores?: readonly { readonly store: string; readonly lostWrites: MetricValue }[];
   /** Values that follow from the plan alone. With backups at intervals, the worst case. */
   readonly planned: { readonly rpo: MetricValue; readonly rto: MetricValue };
   /** Cost of the standby resources, in US dollars per month. */

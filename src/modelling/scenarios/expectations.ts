@@ -1,3 +1,4 @@
+import { metricText } from '../metrics/value-text.js';
 import { formatQuantity, type Comparison, type Expectation } from '../../model/index.js';
 import {
   ABANDONED_CALLS,
@@ -53,7 +54,7 @@ function byBounds({ comparison, limit }: Expectation, { low = 0, high = Infinity
 }
 
 function byValue(expectation: Expectation, found: MetricValue | undefined, figures: Figures, abortedAt?: number): ExpectationResult {
-  // The known part of a cost decides the expectation when it is above the limit already.
+  // The known part of a sum decides the expectation when it is above the limit already.
   const bound = found?.atLeast !== undefined && found.atLeast > expectation.limit ? found.atLeast : null;
   const value =
     found?.unbounded === true || (found?.value === null && timesOutAlways(expectation, figures)) ? Infinity : (found?.value ?? bound);
@@ -182,7 +183,7 @@ export function holds(value: number, comparison: Comparison, limit: number): boo
 function reasonOf(expectation: Expectation, found: MetricValue | undefined): string | null {
   if (!found) return `${expectation.subject ?? 'the architecture'} has no metric ${expectation.metric}`;
   if (found.ignores !== undefined) return `the solver ignores ${found.ignores}; simulate the design`;
-  if (found.atLeast !== undefined) return `at least ${formatQuantity(found.atLeast, 'price', 3)}; ${found.method}`;
+  if (found.atLeast !== undefined) return `at least ${metricText(found.atLeast, found.unit)}; ${found.method}`;
   if (found.value === null) return found.method;
   if (!found.ci) return null;
   const [low, high] = found.ci;

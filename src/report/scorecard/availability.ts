@@ -7,8 +7,10 @@ import { SECONDS_PER_MONTH, type Architecture, type Flow } from '../../model/ind
 import { metricText } from '../metric-text.js';
 import { countText, verdictOf, type Verdict } from '../verdict.js';
 import { computed, heldBack, scored, type HeldBack, type ScoreLine } from './card.js';
+import { firstWith, unknownText, type Objective } from './objectives.js';
 
 const SHOWN = 3;
+const METRICS = /^(?:availability|errors)$/;
 /** Uptime of a good design, and the uptime below which it fails: three and two nines (our estimate). */
 const UPTIME = { good: 0.999, least: 0.99 } as const;
 const SECONDS_PER_YEAR = 12 * SECONDS_PER_MONTH;
@@ -23,7 +25,7 @@ interface Structure {
   readonly silent: readonly string[];
 }
 
-export function availability(architecture: Architecture, run: Results): ScoreLine {
+export function availability(architecture: Architecture, run: Results, objectives: readonly Objective[]): ScoreLine {
   const structures = structuresOf(architecture);
   const worst = structures.filter((each) => each.availability !== null).sort((a, b) => (a.availability ?? 1) - (b.availability ?? 1))[0];
   const silent = [...new Set(structures.flatMap((each) => each.silent))];
@@ -33,7 +35,7 @@ export function availability(architecture: Architecture, run: Results): ScoreLin
   const least = measuredFlows.sort((a, b) => a.value - b.value)[0];
   return {
     aspect: 'availability',
-    verdict: rate(run, worst, least),
+    verdict: rate(objectives, worst && { ...worst, silent }, least),
     figures: [
       least
         ? scored(`successful requests of ${least.flow}`, least.share)
@@ -54,9 +56,13 @@ export function availability(architecture: Architecture, run: Results): ScoreLin
 }
 
 /** `worst` is the flow with the lowest uptime, and `least` the one with the lowest share of successful requests. */
-function rate(run: Results, worst: Structure | undefined, least: { readonly flow: string; readonly value: number } | undefined): Verdict {
+function rate(
+  objectives: readonly Objective[],
+  worst: Structure | undefined,
+  least: { readonly flow: string; readonly value: number } | undefined,
+): Verdict {
   const succeeded = least ? `${metricText(least.value, 'ratio')} succeed` : 'no requests';
-  const failing = run.expectations.find(({ text, passed }) => passed === false && /^(?:availability|errors)\(/.test(text));
+  const failing = firstWith(objectives, METRICS, false);
   if (failing) return verdictOf('bad', succeeded, `\`${failing.text}\` fails even without a fault.`);
   if (worst?.availability == null) {
     return verdictOf('unrated', succeeded, 'The uptime is not known: set `mtbf` and `mttr` on the components of the flows.');
@@ -69,6 +75,8 @@ function rate(run: Results, worst: Structure | undefined, least: { readonly flow
   const omitted = silent.length > 0 ? `; this omits ${countText(silent.length, 'component')} without \`mtbf\`` : '';
   // Omitted components can only lower the uptime.
   const grade = uptime < UPTIME.least ? 'bad' : uptime < UPTIME.good ? 'warning' : silent.length > 0 ? 'unrated' : 'good';
+  const open = firstWith(objectives, METRICS, null);
+  if (grade === 'good' && open) return verdictOf('unrated', succeeded, unknownText(open));
   return verdictOf(grade, `${metricText(uptime, 'ratio')} uptime`, `\`${flow}\` is down for ${downtime} a year${cause}${omitted}.`);
 }
 

@@ -36,6 +36,8 @@ export interface HeldBack {
 /** The effect of more replicas of the first bottleneck. */
 export interface Growth {
   readonly component: string;
+  /** The objectives that already fail at the stated load, and do not limit these loads. */
+  readonly leftOut: readonly string[];
   readonly steps: readonly {
     readonly replicas: number;
     /** Multiple of the load in the design. */
@@ -57,6 +59,12 @@ export interface FaultTrial {
   readonly servedAfter: number | null;
   /** Acknowledged writes that were lost, over all stores; null when no store counts them. */
   readonly lostWrites: number | null;
+  /** The stores that lost writes or whose loss is unknown, the largest loss first. A loss is unbounded when all data is lost. */
+  readonly losses: readonly { readonly component: string; readonly lostWrites: MetricValue }[];
+  /** The plan for this fault, with the time until it has recovered: the outage and its manual steps. Absent without one. */
+  readonly recovery?: { readonly plan: string; readonly rto: MetricValue };
+  /** The reason why the run proves nothing. Absent for a complete run. */
+  readonly problem?: string;
 }
 
 /** The consistency of a store. */
@@ -74,6 +82,8 @@ export interface Scorecard {
   readonly lines: readonly ScoreLine[];
   readonly growth: Growth | null;
   readonly faults: readonly FaultTrial[];
+  /** The objectives of flows that fail without a fault. The faults are not judged by them. */
+  readonly leftOut: readonly string[];
   readonly stores: readonly StoreLine[];
   /** The behaviour of every store during a network partition. */
   readonly partitions: readonly PartitionOutcome[];

@@ -27,15 +27,15 @@ export function concurrency(architecture: Architecture, solved: Results, run: Re
 
 /** `longest` is the component with the longest queue. */
 function rate(solved: Results, run: Results, longest: string | undefined): Verdict {
+  if (Object.values(solved.flows).some((metrics) => metrics.in_flight?.unbounded ?? metrics.mean?.unbounded)) {
+    return verdictOf('bad', 'growing queue', `${longest === undefined ? 'A queue' : `The queue of \`${longest}\``} grows without limit.`);
+  }
   const count = inFlight(run, '').value;
   if (!count) return verdictOf('unrated', 'no requests', 'No flow was measured.');
   const headline = `${metricText(count, '1', 'fair')} in flight`;
   const queued = waiting(run).value ?? 0;
   if (longest === undefined) {
     return verdictOf('good', headline, 'Requests rarely wait: every queue holds less than one request on average.');
-  }
-  if (Object.values(solved.flows).some((metrics) => metrics.in_flight?.unbounded ?? metrics.mean?.unbounded)) {
-    return verdictOf('bad', 'growing queue', `The queue of \`${longest}\` grows without limit.`);
   }
   const sentence = `${metricText(queued, '1', 'fair')} requests wait on average, and \`${longest}\` has the longest queue.`;
   return verdictOf(queued > MAX_WAITING * count ? 'warning' : 'good', headline, sentence);

@@ -1,55 +1,61 @@
+import { callsByCallee } from '../../modelling/call-graph.js';
 import { isStateful } from '../../modelling/declarations.js';
 import type { MetricValue, Results } from '../../modelling/metrics/results.js';
 import type { PartitionOutcome } from '../../analysis/partition/index.js';
 import { isKind, type Architecture } from '../../model/index.js';
 import { metricText } from '../metric-text.js';
 import { verdictOf, type Verdict } from '../verdict.js';
-import { heldBack, measured, scored, type HeldBack, type ScoreLine, type StoreLine } from './card.js';
+import { heldBack, measured, scored, type FaultTrial, type HeldBack, type Scorecard, type ScoreLine, type StoreLine } from './card.js';
+import { compareLosses, lossesOf, type FaultRun } from './fault-outcome.js';
+import { countOfWrites, lossOf, lossSentence, lossText, totalLoss } from './wording.js';
 
 /** Share of stale reads from which a store needs a review (our estimate). */
 const NOTABLY_STALE = 0.01;
 
 /** Stale reads of every store in a run without faults, and its largest loss of writes over all single faults. */
-export function storesOf(architecture: Architecture, run: Results, trials: readonly Results[]): readonly StoreLine[] {
+export function storesOf(architecture: Architecture, run: Results, faults: readonly FaultRun[]): readonly StoreLine[] {
+  const losses = faults.map(lossesOf);
+  const worstLoss = (id: string): MetricValue | null => losses.flatMap((each) => each.get(id) ?? []).sort(compareLosses)[0] ?? null;
   return architecture.components
     .filter(
       (component) =>
         isStateful(architecture, component) ||
         isKind(component, 'message_queue') ||
-        run.components[component.id]?.metrics.stale_reads?.value != null,
+        run.components[component.id]?.metrics.stale_reads?.value != null ||
+        worstLoss(component.id)?.value,
     )
     .map(({ id, kind }) => ({
       component: id,
       kind,
       staleReads: run.components[id]?.metrics.stale_reads ?? null,
-      lostWrites: worstLoss(id, trials),
+      lostWrites: worstLoss(id),
     }));
 }
 
-function worstLoss(component: string, trials: readonly Results[]): MetricValue | null {
-  const figures = trials.flatMap(({ components }) => {
-    const metrics = components[component]?.metrics;
-    return metrics?.lost_writes ?? metrics?.lost_messages ?? [];
-  });
-  const known = figures.filter(({ value }) => value !== null);
-  const worst = known.sort((a, b) => (b.value ?? 0) - (a.value ?? 0))[0] ?? figures[0];
-  return worst ?? null;
-}
-
-export function consistency(architecture: Architecture, stores: readonly StoreLine[], partitions: readonly PartitionOutcome[]): ScoreLine {
+/** `run` is the simulation without faults. */
+export function consistency(
+  architecture: Architecture,
+  run: Results,
+  { stores, faults, partitions }: Pick<Scorecard, 'stores' | 'faults' | 'partitions'>,
+): ScoreLine {
   const tried = partitions.filter(({ cap }) => cap !== null);
   const consistent = tried.filter(({ cap }) => cap === 'CP').length;
   const stale = stores.flatMap(({ staleReads }) => staleReads?.value ?? []);
-  const lost = stores.flatMap(({ lostWrites }) => lostWrites?.value ?? []);
+  const worst = faults.reduce<FaultTrial | undefined>(
+    (most, each) => ((totalLoss(each) ?? -1) > ((most && totalLoss(most)) ?? -1) ? each : most),
+    undefined,
+  );
   const nowhere = 'no store has such requests';
   return {
     aspect: 'consistency',
-    verdict: rate(stores, tried),
+    verdict: rate(stores, worst, tried, gapOf(architecture, run, stores, faults)),
     figures: [
       scored('stale reads of the worst store', measured(largest(stale), 'ratio', stale.length > 0 ? 'counted without faults' : nowhere)),
       scored(
         'acknowledged writes lost at worst',
-        measured(largest(lost), '1', lost.length > 0 ? 'counted with one thing failing at a time' : nowhere),
+        worst && totalLoss(worst) === Infinity
+          ? (worst.losses[0]?.lostWrites ?? measured(null, '1', nowhere))
+          : measured(worst?.lostWrites ?? null, '1', worst ? 'counted over all stores, with one thing failing at a time' : nowhere),
       ),
       scored(
         'stores that are consistent in a partition (CP)',
@@ -71,25 +77,43 @@ export function consistency(architecture: Architecture, stores: readonly StoreLi
   };
 }
 
-function rate(stores: readonly StoreLine[], partitions: readonly PartitionOutcome[]): Verdict {
-  const worst = (metric: 'lostWrites' | 'staleReads'): { readonly name: string; readonly value: number } | undefined =>
-    stores
-      .flatMap((store) => (store[metric]?.value == null ? [] : [{ name: `\`${store.component}\``, value: store[metric].value }]))
-      .sort((a, b) => b.value - a.value)[0];
-  const [lost, stale] = [worst('lostWrites'), worst('staleReads')];
-  if (!lost && !stale) return verdictOf('unrated', 'no stores', 'No store was measured.');
-  if (lost && lost.value > 0) {
-    const [count, noun] = [metricText(lost.value, '1'), lost.value === 1 ? 'write' : 'writes'];
-    return verdictOf('warning', `${count} lost ${noun}`, `${lost.name} loses ${count} acknowledged ${noun} in its worst single fault.`);
+/** The first missing value that could change a good verdict, as a sentence. */
+function gapOf(architecture: Architecture, run: Results, stores: readonly StoreLine[], faults: readonly FaultTrial[]): string | undefined {
+  const isRead = (id: string): boolean =>
+    Boolean(run.components[id]?.metrics.throughput?.value) &&
+    (callsByCallee(architecture).get(id) ?? []).some(({ call }) => call.operation === 'read');
+  const unread = stores.find(({ component, staleReads }) => staleReads?.value === null && isRead(component));
+  if (unread) return `The stale reads of \`${unread.component}\` are not known: ${unread.staleReads?.method ?? ''}.`;
+  const open = faults.find(({ problem, losses }) => problem !== undefined || losses.length > 0);
+  return open && `The writes that \`${open.fault}\` loses are not known: ${open.problem ?? open.losses[0]?.lostWrites.method ?? ''}.`;
+}
+
+/** `worst` is the fault with the largest known loss. */
+function rate(
+  stores: readonly StoreLine[],
+  worst: FaultTrial | undefined,
+  partitions: readonly PartitionOutcome[],
+  gap: string | undefined,
+): Verdict {
+  const lost = worst ? totalLoss(worst) : null;
+  if (worst && lost) {
+    const headline = lost === Infinity ? 'data is lost' : `${countOfWrites(lost)} lost ${countOfWrites(lost) === '1' ? 'write' : 'writes'}`;
+    return verdictOf('warning', headline, `The worst single fault, \`${worst.fault}\`, loses ${lossSentence(worst) ?? ''}.`);
   }
-  if (stale && stale.value > 0) {
+  const [stale] = stores
+    .flatMap(({ component, staleReads }) => (staleReads?.value == null ? [] : [{ component, value: staleReads.value }]))
+    .sort((a, b) => b.value - a.value);
+  const noLoss = gap === undefined && lost === 0 ? ', and no single fault lost a write' : '';
+  if (stale && stale.value > 0 && (stale.value >= NOTABLY_STALE || gap === undefined)) {
     const share = metricText(stale.value, 'ratio', 'fair');
-    const sentence = `${share} of the reads of ${stale.name} are stale, and no single fault lost a write.`;
+    const sentence = `${share} of the reads of \`${stale.component}\` are stale${noLoss}.`;
     return verdictOf(stale.value < NOTABLY_STALE ? 'good' : 'warning', `${share} stale reads`, sentence);
   }
+  if (stores.length > 0 && gap !== undefined) return verdictOf('unrated', 'not known', gap);
+  if (lost === null && !stale) return verdictOf('unrated', 'no stores', 'No store was measured.');
   const diverging = partitions.find(({ cap }) => cap !== 'CP');
   const exception = diverging ? `; only a network partition makes \`${diverging.component}\` inconsistent` : '';
-  return verdictOf('good', 'no lost writes', `No read was stale and no single fault lost a write${exception}.`);
+  return verdictOf('good', lost === 0 ? 'no lost writes' : 'no stale reads', `No read was stale${noLoss}${exception}.`);
 }
 
 function largest(values: readonly number[]): number | null {
@@ -99,7 +123,7 @@ function largest(values: readonly number[]): number | null {
 function complaint(architecture: Architecture, { component, staleReads, lostWrites }: StoreLine): HeldBack[] {
   const what = [
     ...((staleReads?.value ?? 0) > 0 ? [`${metricText(staleReads?.value ?? 0, 'ratio')} of its reads are stale`] : []),
-    ...((lostWrites?.value ?? 0) > 0 ? [`it loses ${metricText(lostWrites?.value ?? 0, '1')} acknowledged writes in a fault`] : []),
+    ...(lostWrites && lossOf(lostWrites) ? [`it loses ${lossText(lossOf(lostWrites))} in a fault`] : []),
   ];
   return what.length > 0 ? heldBack(architecture, component, what.join(', ')) : [];
 }

@@ -4,6 +4,7 @@ import { largestCosts } from '../cost.js';
 import { metricText, withInterval } from '../metric-text.js';
 import { verdictOf, type Verdict } from '../verdict.js';
 import { computed, heldBack, measured, scored, type HeldBack, type ScoreLine } from './card.js';
+import { unknownText, type Objective } from './objectives.js';
 
 const SHOWN = 3;
 /** Utilisation of the machines below which a design is oversized (our estimate). */
@@ -11,15 +12,16 @@ const MIN_UTILISATION = 0.2;
 const UNKNOWN: MetricValue = { value: null, ci: null, unit: 'USD/mo', accuracy: 'exact', method: 'not defined' };
 
 /** The cost of the design, and the share of it that pays for idle machines. */
-export function efficiency(architecture: Architecture, run: Results): ScoreLine {
-  const cost = run.whole.cost ?? UNKNOWN;
+export function efficiency(architecture: Architecture, solved: Results, run: Results, objectives: readonly Objective[]): ScoreLine {
+  // The bill is that of `spandrel solve`, so that every report has the same total.
+  const cost = solved.whole.cost ?? UNKNOWN;
   const idle = idleMoney(run);
   const rates = Object.values(run.flows).map(({ throughput }) => throughput?.value ?? 0);
   const rate = rates.reduce((sum, each) => sum + each, 0);
   const millions = (rate * SECONDS_PER_MONTH) / 1e6;
   return {
     aspect: 'efficiency',
-    verdict: rateCost(run, cost, idle),
+    verdict: rateCost(run, cost, idle, objectives),
     figures: [
       scored('utilisation of the machines, weighted by cost', run.whole.efficiency ?? { ...UNKNOWN, unit: 'ratio' }),
       scored('total cost', cost),
@@ -39,7 +41,7 @@ export function efficiency(architecture: Architecture, run: Results): ScoreLine 
           'hourly cost of the machines × (1 − utilisation)',
         ),
       ),
-      ...largestCosts(run).map(({ component, what, amount, share }) =>
+      ...largestCosts(solved).map(({ component, what, amount, share }) =>
         scored(`cost of ${component}: ${what}`, computed(amount, 'USD/mo', `${Math.round(100 * share)}% of the total`)),
       ),
     ],
@@ -47,16 +49,20 @@ export function efficiency(architecture: Architecture, run: Results): ScoreLine 
   };
 }
 
-function rateCost(run: Results, cost: MetricValue, idle: readonly Idle[]): Verdict {
+function rateCost(run: Results, cost: MetricValue, idle: readonly Idle[], objectives: readonly Objective[]): Verdict {
   const headline = cost.value === null && cost.atLeast === undefined ? 'no price' : withInterval({ ...cost, ci: null, accuracy: 'fair' });
-  const failing = run.expectations.find(({ unit, passed }) => passed === false && (unit === 'USD' || unit === 'USD/mo'));
+  const budgets = objectives.map(({ result }) => result).filter(({ unit }) => unit === 'USD' || unit === 'USD/mo');
+  const failing = budgets.find(({ passed }) => passed === false);
   if (failing) return verdictOf('bad', headline, `\`${failing.text}\` fails.`);
   const utilisation = run.whole.efficiency?.value ?? null;
   if (utilisation === null) return verdictOf('unrated', headline, 'The design has no priced machines whose utilisation was measured.');
   const [most] = idle;
   const waste = most ? `; \`${most.component}\` has the most idle capacity, ${metricText(most.money, 'USD/mo', 'fair')}` : '';
   const sentence = `The machines are ${metricText(utilisation, 'ratio', 'fair')} busy${waste}.`;
-  return verdictOf(utilisation < MIN_UTILISATION ? 'warning' : 'good', headline, sentence);
+  if (utilisation < MIN_UTILISATION) return verdictOf('warning', headline, sentence);
+  if (cost.value === null) return verdictOf('unrated', headline, `${sentence} A price is missing: ${cost.method}.`);
+  const open = budgets.find(({ passed }) => passed === null);
+  return open ? verdictOf('unrated', headline, `${sentence} ${unknownText(open)}`) : verdictOf('good', headline, sentence);
 }
 
 interface Idle {

@@ -1,18 +1,24 @@
-import { metricText } from '../metric-text.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { runGapOf } from '../../modelling/metrics/run-gap.js';
 import { partitions } from '../../analysis/partition/index.js';
 import type { Architecture, Finding } from '../../model/index.js';
-import { isMeasured } from '../recovery.js';
+import { explainsMissing } from '../../modelling/metrics/units.js';
+import { viewsOf } from '../../modelling/view.js';
+import { WARM_CACHES } from '../../network/index.js';
+import { metricText } from '../metric-text.js';
+import { strategiesAfter } from '../recovery.js';
+import { verdictOf } from '../verdict.js';
 import { availability } from './availability.js';
-import type { FaultTrial, Scorecard } from './card.js';
+import type { Scorecard, ScoreLine } from './card.js';
 import { concurrency } from './concurrency.js';
 import { consistency, storesOf } from './consistency.js';
 import { efficiency } from './efficiency.js';
-import { faultTolerance, verdictsOf } from './faults.js';
+import { leftOutOf, outcomeOf } from './fault-outcome.js';
+import { faultTolerance } from './faults.js';
+import { objectivesOf } from './objectives.js';
 import { scalability } from './scalability.js';
 import { attackOn, attackSeconds, security } from './security.js';
-import { BEFORE, lengthOf, reactionOf, runOf, singleFaults, trialOf, VERDICT, type Reaction, type Run } from './trials.js';
+import { BEFORE, lengthOf, problemOf, reactionOf, runOf, singleFaults, trialOf, VERDICT, type Reaction, type Run } from './trials.js';
 
 export type { Scorecard } from './card.js';
 export type { Run } from './trials.js';
@@ -53,35 +59,55 @@ export async function scorecardOf(occasion: ScorecardInput): Promise<Scorecard> 
   const runs = await allOf([plain, ...faults.map(({ trial }) => runOf(trial)), ...(attack ? [runOf(attack)] : [])], occasion);
 
   const run = runs[0] ?? solved;
-  const failed = runs.slice(1, 1 + faults.length);
-  const trials = faults.flatMap(({ reaction }, index): FaultTrial[] => {
-    const its = failed[index];
-    const trial = its && verdictsOf(architecture, solved, its, reaction.seconds);
-    return trial ? [trial] : [];
+  const objectives = objectivesOf(architecture, solved, run);
+  const leftOut = leftOutOf(objectives);
+  const failed = faults.flatMap(({ reaction, trial }, index) => {
+    const its = runs[1 + index];
+    if (!its) return [];
+    const { component, part } = trial.event.target;
+    const plans = viewsOf(architecture, 'disaster_recovery').filter(({ primary }) => part === null && primary === component);
+    const strategies = plans.flatMap((plan) => strategiesAfter(plan, architecture, solved, its));
+    const chosen = strategies.filter((each) => plans.some(({ id, strategy }) => id === each.plan && strategy === each.strategy));
+    return [{ trial, run: its, reaction: reaction.seconds, strategies, plans: chosen }];
   });
   const underAttack = attack ? runs.at(-1) : undefined;
-  const stores = storesOf(architecture, run, failed);
-  const { line, growth } = scalability(architecture, solved);
-  const cut = partitions(architecture);
+  const { line, growth, isOverloaded } = scalability(architecture, solved, objectives);
+  const details = {
+    faults: failed.map((fault) => outcomeOf(fault, solved, leftOut)),
+    stores: storesOf(architecture, run, failed),
+    partitions: partitions(architecture),
+  };
+  const fromRun = (each: ScoreLine): ScoreLine => unlessComplete(each, run);
+  // A missing metric matters only where a verdict needs it, and that verdict names it.
+  const notes = [
+    ...runs.flatMap(({ error }) => error ?? []),
+    ...run.notes.filter((note) => !explainsMissing(note) && note !== WARM_CACHES),
+  ];
   return {
     architecture: architecture.name,
     lines: [
       line,
-      concurrency(architecture, solved, run),
-      consistency(architecture, stores, cut),
-      faultTolerance(architecture, run, trials),
-      availability(architecture, run),
-      efficiency(architecture, run),
+      fromRun(concurrency(architecture, solved, run)),
+      fromRun(consistency(architecture, run, details)),
+      faultTolerance(architecture, details.faults, { leftOut, isOverloaded }),
+      fromRun(availability(architecture, run, objectives)),
+      fromRun(efficiency(architecture, solved, run, objectives)),
       security(architecture, findings, underAttack ? { run: underAttack, seconds } : null),
     ],
     growth,
-    faults: trials,
-    stores,
-    partitions: cut,
-    strategies: failed.flatMap(({ strategies: all = [] }) => all.filter(isMeasured)),
+    leftOut,
+    ...details,
+    strategies: failed.flatMap(({ strategies }) => strategies),
     gaps: [solved, ...runs].flatMap((each) => runGapOf(each) ?? []).map(({ cause, reason }) => ({ cause, reason })),
-    notes: [...new Set([...judgement(faults.map(({ reaction }) => reaction)), ...runs.flatMap(({ error }) => error ?? []), ...run.notes])],
+    notes: [...new Set([...judgement(faults.map(({ reaction }) => reaction)), ...notes])],
   };
+}
+
+/** Takes a good grade away when the run behind it did not end. */
+function unlessComplete(line: ScoreLine, run: Results): ScoreLine {
+  const problem = problemOf(run);
+  if (problem === null || line.verdict.grade !== 'good') return line;
+  return { ...line, verdict: verdictOf('unrated', 'not known', `The simulation without faults has no result: ${problem}.`) };
 }
 
 function judgement(reactions: readonly Reaction[]): string[] {

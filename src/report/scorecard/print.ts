@@ -5,8 +5,18 @@ import { reportHtml, reportMarkdown, reportText, type Report, type Section } fro
 import type { TextFormat } from '../text.js';
 import { nameText, sentenceText, type Titles } from '../titles.js';
 import { GRADE_LABELS } from '../verdict.js';
-import type { FaultTrial, Scorecard } from './card.js';
-import { SCORECARD_METHOD, servedText, survives } from './wording.js';
+import type { Scorecard } from './card.js';
+import {
+  countOfWrites,
+  gradeOf,
+  lossOf,
+  lossSentence,
+  recoveryText,
+  SCORECARD_METHOD,
+  servedText,
+  totalLoss,
+  withoutText,
+} from './wording.js';
 
 /** Converts the URI of a file to a readable path. */
 type Label = (uri: string) => string;
@@ -36,7 +46,7 @@ function reportOf(card: Scorecard, label: Label, titles?: Titles): Report {
       figures(card),
       holdbacks(card, label, name),
       growth(card, name),
-      ...matrix(card.faults),
+      ...matrix(card, titles),
       stores(card, name),
       partitions(card, name),
       strategySection(card.strategies),
@@ -50,6 +60,7 @@ function incompleteText({ gaps }: Scorecard): string {
   return gaps.length === 0 ? '' : `, incomplete because ${gaps.length} ${gaps.length === 1 ? 'simulation' : 'simulations'} did not finish`;
 }
 
+const MARKS = { good: '✓', warning: '!', bad: '✗', unrated: '?' } as const;
 const TONES = { good: 'good', warning: 'warning', bad: 'bad', unrated: 'detail' } as const;
 
 function verdicts({ lines }: Scorecard, titles: Titles | undefined): Section {
@@ -95,7 +106,7 @@ function holdbacks({ lines }: Scorecard, label: Label, name: Name): Section {
 
 function growth({ growth: curve }: Scorecard, name: Name): Section {
   return {
-    title: curve ? `More replicas of ${name(curve.component)}` : '',
+    title: curve ? `More replicas of ${name(curve.component)}${withoutText(curve)}` : '',
     head: ['Replicas', 'Load limit', 'Fails first', 'Busiest'],
     align: ['right', 'right', 'left', 'left'],
     rows: (curve?.steps ?? []).map(({ replicas, load, objective, bottleneck }) => [
@@ -108,26 +119,30 @@ function growth({ growth: curve }: Scorecard, name: Name): Section {
 }
 
 /** A matrix of faults and objectives, and a table that explains its columns. */
-function matrix(faults: readonly FaultTrial[]): Section[] {
+function matrix({ faults, leftOut }: Scorecard, titles: Titles | undefined): Section[] {
   const objectives = [...new Set(faults.flatMap((fault) => fault.objectives.map(({ text }) => text)))];
   return [
     {
       title: 'Single faults',
-      head: ['', 'Fault', ...objectives.map((_, index) => String(index + 1)), 'Served again', 'Lost writes'],
-      align: ['left', 'left', ...objectives.map(() => 'left' as const), 'right', 'right'],
+      head: ['', 'Fault', ...objectives.map((_, index) => String(index + 1)), 'Served again', 'Lost writes', ''],
+      align: ['left', 'left', ...objectives.map(() => 'left' as const), 'right', 'right', 'left'],
       rows: faults.map((fault) => [
-        markCell(survives(fault)),
+        { text: MARKS[gradeOf(fault)], tone: TONES[gradeOf(fault)] },
         fault.fault,
         ...objectives.map((text) => markCell(fault.objectives.find((each) => each.text === text)?.holds ?? null)),
         servedText(fault),
-        fault.lostWrites === null ? '–' : metricText(fault.lostWrites, '1'),
+        countOfWrites(totalLoss(fault)),
+        sentenceText(titles, [fault.problem, lossSentence(fault), recoveryText(fault)].flatMap((remark) => remark ?? []).join('; ')),
       ]),
     },
     {
       title: 'Objectives',
       head: ['', 'Expected'],
       align: ['right', 'left'],
-      rows: objectives.map((text, index) => [String(index + 1), text]),
+      rows: [
+        ...objectives.map((text, index) => [String(index + 1), text]),
+        ...leftOut.map((text) => ['–', `${text}: left out, because it fails without a fault`]),
+      ],
     },
   ];
 }
@@ -141,7 +156,7 @@ function stores({ stores: all }: Scorecard, name: Name): Section {
       name(component),
       kind,
       metricText(staleReads?.value ?? null, 'ratio'),
-      metricText(lostWrites?.value ?? null, '1'),
+      countOfWrites(lostWrites && lossOf(lostWrites)),
       [staleReads, lostWrites].flatMap((figure) => (figure ? [reasonOf(figure)] : [])).join('; '),
     ]),
   };

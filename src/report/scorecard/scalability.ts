@@ -2,9 +2,11 @@ import { solveAtLoad } from '../../analysis/solve.js';
 import type { ExpectationResult, Metrics, Results } from '../../modelling/metrics/results.js';
 import { property, type Architecture, type Component, type Fields } from '../../model/index.js';
 import { componentAt } from '../../modelling/view.js';
-import { metricText } from '../metric-text.js';
+import { metricText, outcomeText } from '../metric-text.js';
 import { verdictOf, type Verdict } from '../verdict.js';
 import { computed, heldBack, scored, type Growth, type ScoreLine } from './card.js';
+import { unknownText, type Objective } from './objectives.js';
+import { withoutText } from './wording.js';
 
 /** Range of the tested loads, as multiples of the load in the design. */
 const LEAST = 1 / 1024;
@@ -18,7 +20,7 @@ const MULTIPLES = [2, 3, 4];
 const HEADROOM = 1.5;
 
 /** Objectives that fail because of load. A hit ratio or a recovery time that fails says nothing about the headroom. */
-const LOAD_OBJECTIVE = /^(?:mean|p\d+|apdex|\w*utilisation|queue_length|lag)\(/;
+const LOAD_OBJECTIVE = /^(?:mean|p\d+|apdex|\w*utilisation|queue_length|lag)$/;
 
 /** The load limit of a design. */
 interface Breaking {
@@ -33,24 +35,29 @@ interface Breaking {
 interface Scalability {
   readonly line: ScoreLine;
   readonly growth: Growth | null;
+  readonly isOverloaded: boolean;
 }
 
 /**
  * Finds the load at which the first objective fails that holds at the load in the design, or at which a component is saturated. The solver
  * evaluates each load, and a bisection finds the limit.
  */
-export function scalability(architecture: Architecture, solved: Results): Scalability {
-  const breaking = breakingLoad(architecture, solved);
+export function scalability(architecture: Architecture, solved: Results, objectives: readonly Objective[]): Scalability {
+  const ofLoad = objectives.filter(({ expectation }) => LOAD_OBJECTIVE.test(expectation.metric));
+  // The search cannot tell when an objective starts to fail that fails already, or that the solver does not know.
+  const leftOut = ofLoad.flatMap(({ result, solved: own }) => (result.passed === false || !isMet(own) ? result.text : []));
+  const breaking = breakingLoad(architecture, without(solved, leftOut));
   const { load, objective, bottleneck } = breaking;
   const why = objective === null ? 'a component is saturated first' : `${objective} fails first`;
   const component = bottleneck && componentAt(architecture, bottleneck.component);
-  const growth = component && load !== null ? growthOf(architecture, component, breaking) : null;
+  const growth = component && load !== null ? growthOf(architecture, component, breaking, leftOut) : null;
+  const isOverloaded = load !== null && load < 1;
   const line: ScoreLine = {
     aspect: 'scalability',
-    verdict: rate(breaking, solved),
+    verdict: rate(breaking, solved, ofLoad),
     figures: [
       scored(
-        'load limit, as a multiple of the stated load',
+        `load limit${withoutText({ leftOut })}, as a multiple of the stated load`,
         computed(load, '1', load === null ? `nothing fails up to ${MOST} times the load` : `solved at growing load: ${why}`),
       ),
       ...(bottleneck
@@ -60,18 +67,29 @@ export function scalability(architecture: Architecture, solved: Results): Scalab
     ],
     heldBackBy: bottleneck ? heldBack(architecture, bottleneck.component, remedy(growth, bottleneck.utilisation)) : [],
   };
-  return { line, growth };
+  return { line, growth, isOverloaded };
 }
 
-function rate({ load, objective, bottleneck }: Breaking, solved: Results): Verdict {
+function without(results: Results, leftOut: readonly string[]): Results {
+  return { ...results, expectations: results.expectations.filter(({ text }) => !leftOut.includes(text)) };
+}
+
+function rate({ load, objective, bottleneck }: Breaking, solved: Results, objectives: readonly Objective[]): Verdict {
   if (!goodput(solved).value && !busiest(solved)?.utilisation) return verdictOf('unrated', 'no load', 'No flow has requests.');
   const times = `${metricText(load, '1', 'fair')}×`;
   const name = bottleneck ? `\`${bottleneck.component}\`` : 'A component';
   if (load !== null && load < 1) {
     return verdictOf('bad', 'overloaded', `${name} is saturated at ${metricText(load, 'ratio', 'fair')} of the stated load.`);
   }
-  const failing = objectivesOf(solved).find(({ text, passed }) => passed === false && LOAD_OBJECTIVE.test(text));
-  if (failing) return verdictOf('bad', 'no headroom', `\`${failing.text}\` already fails at the stated load.`);
+  const others = `Without this objective, ${load === null ? 'no load limit was found' : `the load limit is ${times} the stated load`}.`;
+  const failing = objectives.filter(({ result }) => result.passed === false);
+  const open = objectives.filter(({ result, solved: own }) => result.passed !== false && !isMet(own));
+  const rest = failing.length + open.length > 1 ? '' : ` ${others}`;
+  if (failing[0]) {
+    const { result } = failing[0];
+    return verdictOf('bad', 'no headroom', `\`${result.text}\` already fails at the stated load, with ${outcomeText(result)}.${rest}`);
+  }
+  if (open[0]) return verdictOf('unrated', 'not known', `${unknownText(open[0].solved)}${rest}`);
   if (load === null) return verdictOf('good', 'no limit found', `No objective starts to fail up to ${MOST} times the stated load.`);
   const busy = bottleneck ? `, when ${name} is ${percentText(bottleneck.utilisation)} busy` : '';
   const sentence =
@@ -153,7 +171,7 @@ function busyness(metrics: Metrics): number | null {
 }
 
 /** The load limit with more replicas of one component. */
-function growthOf(architecture: Architecture, component: Component, plain: Breaking): Growth | null {
+function growthOf(architecture: Architecture, component: Component, plain: Breaking, leftOut: readonly string[]): Growth | null {
   const replicas = property(component, 'replicas');
   if (typeof replicas !== 'number' || replicas < 1) return null;
   const step = (count: number, { load, objective, bottleneck }: Breaking): Growth['steps'][number] => ({
@@ -167,11 +185,11 @@ function growthOf(architecture: Architecture, component: Component, plain: Break
   for (const times of MULTIPLES) {
     const grown = withReplicas(architecture, component, replicas * times, times);
     // Often another component is the limit by then, and more replicas change nothing.
-    const breaking = breakingLoad(grown, solveAtLoad(grown, 1), load);
+    const breaking = breakingLoad(grown, without(solveAtLoad(grown, 1), leftOut), load);
     load = breaking.load;
     steps.push(step(replicas * times, breaking));
   }
-  return { component: component.id, steps };
+  return { component: component.id, leftOut, steps };
 }
 
 function withReplicas(architecture: Architecture, component: Component, replicas: number, times: number): Architecture {

@@ -1,9 +1,9 @@
-import { isKind, property, type Architecture, type Component, type FaultEvent, type Finding } from '../../model/index.js';
+import { isKind, property, type Architecture, type Component, type FaultEvent, type Finding, type Flow } from '../../model/index.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { metricText } from '../metric-text.js';
 import { countText, verdictOf, type Verdict } from '../verdict.js';
 import { computed, heldBack, measured, scored, type HeldBack, type ScoreLine, type Scored } from './card.js';
-import { BEFORE, courseFrom, eventAt, meanOf, rateOf } from './trials.js';
+import { BEFORE, courseFrom, eventAt, meanOf, problemOf, rateOf } from './trials.js';
 
 /** The security rules, by the missing protection. */
 export const CONCERNS: readonly (readonly [concern: string, codes: readonly string[]])[] = [
@@ -66,7 +66,7 @@ export function security(
   const saturated = attack ? overrun(architecture, attack.run) : [];
   return {
     aspect: 'security',
-    verdict: rate(open, worst, saturated[0]?.component),
+    verdict: rate(open, worst, saturated[0]?.component, attack && gapOf(architecture, attack.run, worst)),
     figures: [
       scored(
         'findings at trust boundaries',
@@ -95,6 +95,7 @@ function rate(
   concerns: readonly { readonly concern: string; readonly found: readonly Finding[] }[],
   worst: Kept | undefined,
   saturated: string | undefined,
+  gap: string | null,
 ): Verdict {
   const open = concerns.filter(({ found }) => found.length > 0);
   const findings = open.flatMap(({ found }) => found);
@@ -107,15 +108,23 @@ function rate(
     const share = metricText(worst.share, 'ratio', 'fair');
     return verdictOf('warning', 'denial of service', `Under ${ATTACK} times the load, \`${worst.name}\` keeps ${share} of its throughput.`);
   }
+  if (gap !== null) return verdictOf('unrated', 'no findings', `The checks found no gap. The effect of an attack is not known: ${gap}.`);
   const flood = saturated === undefined ? '' : `, though ${ATTACK} times the load saturates \`${saturated}\``;
   return verdictOf('good', 'no findings', `The checks found no gap at a trust boundary${flood}.`);
 }
 
+/** The reason why the run of an attack proves nothing. */
+function gapOf(architecture: Architecture, attack: Results, worst: Kept | undefined): string | null {
+  return problemOf(attack) ?? (!worst && legitimateFlows(architecture).length > 0 ? 'no flow was measured' : null);
+}
+
+/** The requests of the attackers themselves do not count. */
+function legitimateFlows({ flows, components }: Architecture): readonly Flow[] {
+  return flows.filter(({ origin }) => !components.some((each) => each.id === origin && isMalicious(each)));
+}
+
 function worstFlow(architecture: Architecture, attack: Results): Kept | undefined {
-  const kept = architecture.flows.flatMap(({ name, origin }) => {
-    const component = architecture.components.find(({ id }) => id === origin);
-    // The requests of the attackers themselves do not count.
-    if (component && isMalicious(component)) return [];
+  const kept = legitimateFlows(architecture).flatMap(({ name }) => {
     const series = `flows.${name}.throughput`;
     const [before, during] = [meanOf(courseFrom(attack, series, 0, BEFORE)), meanOf(courseFrom(attack, series, BEFORE + 1))];
     return before === null || during === null || before === 0 ? [] : [{ name, share: during / before }];

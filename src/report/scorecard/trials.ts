@@ -2,6 +2,7 @@ import { callGraph } from '../../modelling/call-graph.js';
 import { compiledOf } from '../../analysis/compile.js';
 import { disruptionsOf } from '../../analysis/scenarios/experiment.js';
 import type { Results } from '../../modelling/metrics/results.js';
+import { runGapOf } from '../../modelling/metrics/run-gap.js';
 import { componentAt } from '../../modelling/view.js';
 import { isKind, property, type Architecture, type Component, type FaultEvent, type Scenario } from '../../model/index.js';
 
@@ -182,4 +183,10 @@ export function lengthOf(solved: Results, answers: number): number {
 /** Total throughput of all flows, in requests per second. */
 export function rateOf(solved: Results): number {
   return Object.values(solved.flows).reduce((sum, { throughput }) => sum + (throughput?.value ?? 0), 0);
+}
+
+/** The reason why the metrics of a run prove nothing. Null for a complete run. */
+export function problemOf(run: Results): string | null {
+  const gap = runGapOf(run);
+  return gap && (gap.cause === 'aborted' ? 'the run was aborted, because too much work had accumulated' : 'the run could not be simulated');
 }

@@ -1,19 +1,18 @@
 import type { JSX } from 'preact';
-import type { MetricValue, Unit } from '../../../modelling/metrics/results.js';
-import { metricText } from '../../../report/metric-text.js';
+import type { MetricValue } from '../../../modelling/metrics/results.js';
+import { metricText, withInterval } from '../../../report/metric-text.js';
 import type { PlanComparison, RatedStrategy } from '../../../report/recovery-comparison.js';
 import { Button } from '../button.js';
 import { isStandalone, send, state } from './host.js';
 import { capitalise, ComponentLink, Entry, GradeIcon, MetricList, Part, Row, Sentence } from './parts.js';
 
-/** The names that AWS gives the strategies, and their standby resources. */
-const STRATEGIES: ReadonlyMap<string, readonly [title: string, standby: string]> = new Map([
-  ['backup_restore', ['Backup and restore', 'The second region has only backups.']],
-  ['pilot_light', ['Pilot light', 'The second region has live data, and starts its machines after the loss.']],
-  ['warm_standby', ['Warm standby', 'The second region runs a smaller system.']],
-  ['active_active', ['Active-active', 'The second region runs the full system and serves requests.']],
+/** The names that AWS gives the strategies. */
+const STRATEGY_TITLES: ReadonlyMap<string, string> = new Map([
+  ['backup_restore', 'Backup and restore'],
+  ['pilot_light', 'Pilot light'],
+  ['warm_standby', 'Warm standby'],
+  ['active_active', 'Active-active'],
 ]);
-const STRATEGY_TITLES: ReadonlyMap<string, string> = new Map([...STRATEGIES].map(([id, [title]]) => [id, title]));
 
 const EXAMPLE = `disaster_recovery plan {
   primary: virginia
@@ -65,10 +64,10 @@ function Plan({ plan }: { readonly plan: PlanComparison }): JSX.Element {
 }
 
 function Strategy({ plan, rated }: { readonly plan: PlanComparison; readonly rated: RatedStrategy }): JSX.Element {
-  const { strategy, grade, sentence, meets, rpo, rto, planned, lostWrites, cost, steps } = rated;
-  const [title, standby] = STRATEGIES.get(strategy) ?? [strategy, ''];
+  const { strategy, grade, sentence, meets, rpo, rto, planned, lostWrites, cost, standby, steps } = rated;
+  const title = STRATEGY_TITLES.get(strategy) ?? strategy;
   const highest = (of: (each: RatedStrategy) => MetricValue, least = 0): number =>
-    Math.max(least, ...plan.strategies.map((each) => of(each).value ?? 0));
+    Math.max(least, ...plan.strategies.map((each) => of(each).value ?? of(each).atLeast ?? 0));
   const tags = (
     <>
       {strategy === plan.current ? <span class="badge">in the design</span> : null}
@@ -79,7 +78,7 @@ function Strategy({ plan, rated }: { readonly plan: PlanComparison; readonly rat
   const summary = (
     <>
       <p>
-        <Sentence text={grade === 'good' ? standby : sentence} />
+        <Sentence text={grade === 'good' ? standby : `${standby} ${sentence}`} />
       </p>
       <div class="gauges">
         <Gauge
@@ -106,7 +105,7 @@ function Strategy({ plan, rated }: { readonly plan: PlanComparison; readonly rat
         <Part title="Manual steps in the recovery time">
           <ul class="entries">
             {steps.map(({ step, seconds }) => (
-              <Entry key={step} value={metricText(seconds, 's')}>
+              <Entry key={step} value={seconds === null ? 'not known' : metricText(seconds, 's')}>
                 {capitalise(step)}
               </Entry>
             ))}
@@ -152,21 +151,25 @@ interface GaugeProps {
   readonly meets?: boolean | null;
 }
 
-function Gauge({ name, metric: { value, unbounded, unit }, top, limit, meets }: GaugeProps): JSX.Element {
+function Gauge({ name, metric, top, limit, meets }: GaugeProps): JSX.Element {
+  const { value, unbounded, atLeast, unit } = metric;
+  const isOpen = value === null && !unbounded;
   const position = (amount: number): string => `${Math.min(100, (100 * amount) / (top || 1)).toFixed(2)}%`;
   return (
     <div class={meets === false ? 'gauge bad' : 'gauge'} title={limit === undefined ? undefined : `Objective: ${metricText(limit, unit)}`}>
       <span class="note">{name}</span>
-      <b>{gaugeText(unbounded ? Infinity : value, unit)}</b>
+      <b>{isOpen && atLeast === undefined ? 'not known' : withInterval({ ...metric, ci: null })}</b>
       <svg height="10" aria-hidden="true">
         <rect class="track" y="3" width="100%" height="4" rx="2" />
-        <rect class="amount" y="3" width={unbounded ? '100%' : position(value ?? 0)} height="4" rx="2" />
+        <rect
+          class={isOpen ? 'amount open' : 'amount'}
+          y="3"
+          width={unbounded ? '100%' : position(value ?? atLeast ?? 0)}
+          height="4"
+          rx="2"
+        />
         {limit === undefined ? null : <line x1={position(limit)} x2={position(limit)} y2="10" />}
       </svg>
     </div>
   );
-}
-
-function gaugeText(value: number | null, unit: Unit): string {
-  return value === null ? 'not known' : metricText(value, unit, unit === 's' ? 'exact' : 'fair');
 }

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { metricText } from '../../../report/metric-text.js';
 import type { FaultTrial, Growth, HeldBack, Scorecard, ScoreLine } from '../../../report/scorecard/card.js';
-import { servedText, survives } from '../../../report/scorecard/wording.js';
+import { countOfWrites, faultRemarks, gradeOf, lossOf, servedText, withoutText } from '../../../report/scorecard/wording.js';
 import { countText, type Grade } from '../../../report/verdict.js';
 import { Button } from '../button.js';
 import { Name } from '../names.js';
@@ -111,7 +111,8 @@ function Place({ component, file, line }: HeldBack): JSX.Element {
   );
 }
 
-function GrowthChart({ growth: { component, steps } }: { readonly growth: Growth }): JSX.Element {
+function GrowthChart({ growth }: { readonly growth: Growth }): JSX.Element {
+  const { component, steps } = growth;
   const highest = Math.max(...steps.map(({ load }) => load ?? 0)) || 1;
   const titles = state.value?.content?.titles.components;
   return (
@@ -119,6 +120,7 @@ function GrowthChart({ growth: { component, steps } }: { readonly growth: Growth
       title={
         <>
           Load limit with more replicas of <Name id={component} titles={titles} />
+          {withoutText(growth)}
         </>
       }
     >
@@ -142,24 +144,27 @@ function GrowthChart({ growth: { component, steps } }: { readonly growth: Growth
   );
 }
 
-/** Faults that break an objective come first. */
+/** The grades of a fault, the worst first. */
+const FAULT_LABELS: ReadonlyMap<Grade, string> = new Map([
+  ['bad', 'Not survived'],
+  ['warning', 'Survived with losses'],
+  ['unrated', 'Not known'],
+  ['good', 'Survived'],
+]);
+
 function Faults({ faults }: { readonly faults: readonly FaultTrial[] }): JSX.Element {
-  const sorted = [...faults].sort((a, b) => Number(survives(a)) - Number(survives(b)));
+  const sorted = [...FAULT_LABELS].flatMap(([grade, label]) =>
+    faults.filter((trial) => gradeOf(trial) === grade).map((trial) => ({ trial, grade, label })),
+  );
   return (
     <Part title="Single faults, and when all flows are served again">
       <ul class="entries">
-        {sorted.map((trial) => {
-          const { fault, component, objectives, lostWrites } = trial;
-          const broken = objectives.filter(({ holds }) => holds === false).map(({ text }) => `\`${text}\``);
-          const notes = [
-            ...(broken.length > 0 ? [`breaks ${broken.join(', ')}`] : []),
-            ...(lostWrites ? [`loses ${metricText(lostWrites, '1')} acknowledged ${lostWrites === 1 ? 'write' : 'writes'}`] : []),
-          ];
+        {sorted.map(({ trial, grade, label }) => {
+          const { fault, component } = trial;
           const part = fault.slice(`fail ${component}.`.length);
           return (
-            <Entry key={fault} value={servedText(trial)} note={notes.join('; ')}>
-              <GradeIcon grade={survives(trial) ? 'good' : 'bad'} label={survives(trial) ? 'Survived' : 'Not survived'} />{' '}
-              <ComponentLink id={component} /> {part === '' ? null : <code>{part}</code>}
+            <Entry key={fault} value={servedText(trial)} note={faultRemarks(trial).join('; ')}>
+              <GradeIcon grade={grade} label={label} /> <ComponentLink id={component} /> {part === '' ? null : <code>{part}</code>}
             </Entry>
           );
         })}
@@ -177,10 +182,10 @@ function Stores({ card: { stores, partitions } }: { readonly card: Scorecard }):
         {ids.map((id) => {
           const store = stores.find(({ component }) => component === id);
           const partition = partitions.find(({ component }) => component === id);
-          const [stale, lost] = [store?.staleReads?.value ?? null, store?.lostWrites?.value ?? null];
+          const [stale, lost] = [store?.staleReads?.value ?? null, store?.lostWrites ? lossOf(store.lostWrites) : null];
           const values = [
             ...(stale === null ? [] : [`${metricText(stale, 'ratio')} stale`]),
-            ...(lost === null ? [] : [`${metricText(lost, '1')} lost`]),
+            ...(lost === null ? [] : [`${countOfWrites(lost)} lost`]),
           ];
           const note = partition?.cap
             ? `In a partition (${partition.cap}, ${partition.pacelc ?? '–'}) it ${partition.text}.`

@@ -1,0 +1,128 @@
+/** The outcome of one simulated fault: its objectives, its outage and its lost writes. */
+import { faultsOf } from '../../analysis/scenarios/experiment.js';
+import { isKind, type Expectation } from '../../model/index.js';
+import type { MetricValue, Results, StrategyFigures } from '../../modelling/metrics/results.js';
+import { holds } from '../../modelling/scenarios/expectations.js';
+import type { FaultTrial } from './card.js';
+import type { Objective } from './objectives.js';
+import { isServed, servedAfter, unservedIn } from './outage.js';
+import { BEFORE, courseFrom, meanOf, problemOf, type Trial } from './trials.js';
+import { lossOf } from './wording.js';
+
+/** A simulated fault. */
+export interface FaultRun {
+  readonly trial: Trial;
+  readonly run: Results;
+  /** Seconds that the design has to react. */
+  readonly reaction: number;
+  /** The strategy in the design, of each plan for this fault. */
+  readonly plans: readonly StrategyFigures[];
+}
+
+/** The objectives of flows that fail without a fault. */
+export function leftOutOf(objectives: readonly Objective[]): string[] {
+  return objectives.flatMap(({ expectation: { text, subjectKind }, result }) =>
+    subjectKind === 'flow' && result.passed === false ? text : [],
+  );
+}
+
+export function outcomeOf(fault: FaultRun, solved: Results, leftOut: readonly string[]): FaultTrial {
+  const { trial, run, reaction, plans } = fault;
+  const { architecture } = trial;
+  const from = BEFORE + reaction;
+  const problem = problemOf(run);
+  const objectives = architecture.flows.flatMap(({ name }) => {
+    const expected = architecture.expectations.filter(
+      ({ text, subject, subjectKind, metric }) =>
+        subjectKind === 'flow' && subject === name && metric !== 'throughput' && !leftOut.includes(text),
+    );
+    if (expected.length === 0) return [{ text: `${name} is served`, holds: isServed(name, run, solved, from) }];
+    return expected.map((each) => ({ text: each.text, holds: holdsAfter(each, name, run, solved, from) }));
+  });
+  const stores = [...lossesOf(fault)].map(([component, lostWrites]) => ({ component, lostWrites }));
+  const counts = stores.flatMap(({ lostWrites }) => lostWrites.value ?? []);
+  const [slowest] = plans.toSorted((a, b) => (b.rto.value ?? Number.MAX_VALUE) - (a.rto.value ?? Number.MAX_VALUE));
+  return {
+    fault: faultsOf(architecture.scenarios[0] ?? null)[0]?.text ?? '',
+    component: trial.event.target.component,
+    // A run that ended early can break an objective, but cannot show that it holds.
+    objectives: objectives.map((each) => (problem !== null && each.holds ? { ...each, holds: null } : each)),
+    servedAfter: problem === null ? servedAfter(architecture, run, solved) : null,
+    lostWrites: counts.length > 0 ? counts.reduce((sum, each) => sum + each, 0) : null,
+    losses: stores.filter(({ lostWrites }) => lostWrites.value !== 0).sort((a, b) => compareLosses(a.lostWrites, b.lostWrites)),
+    ...(slowest && { recovery: { plan: slowest.plan, rto: slowest.rto } }),
+    ...(problem === null ? {} : { problem }),
+  };
+}
+
+/**
+ * The lost writes of each store in a fault. A store counts those of its own failover, and a plan those that had not reached the other
+ * region. The same writes can be in both numbers, so the larger one counts.
+ */
+export function lossesOf({ trial, run, plans }: FaultRun): ReadonlyMap<string, MetricValue> {
+  const losses = new Map<string, MetricValue>();
+  for (const component of trial.architecture.components) {
+    const metrics = run.components[component.id]?.metrics;
+    const own = metrics?.lost_writes ?? metrics?.lost_messages;
+    // A store without calls has no value, and loses nothing.
+    if (own && own.value !== null && !isKind(component, 'disaster_recovery')) losses.set(component.id, own);
+  }
+  for (const { store, lostWrites } of plans.flatMap(({ stores = [] }) => stores)) {
+    const own = losses.get(store);
+    if (!own || compareLosses(lostWrites, own) < 0) losses.set(store, lostWrites);
+  }
+  return losses;
+}
+
+/** Sorts losses from the largest to the smallest. An unknown loss is larger than none. */
+export function compareLosses(a: MetricValue, b: MetricValue): number {
+  const [first = 0, second = 0] = [a, b].map((loss) => lossOf(loss) ?? Number.MIN_VALUE);
+  return first === second ? 0 : second - first;
+}
+
+/**
+ * Evaluates an expectation over the time after the reaction. Percentiles that the timeline does not contain are evaluated over the whole
+ * run.
+ */
+function holdsAfter(expectation: Expectation, flow: string, run: Results, solved: Results, from: number): boolean | null {
+  const { metric, comparison, limit } = expectation;
+  const unserved = unservedIn(flow, run, solved, from);
+  if (unserved === null) return null;
+  if (metric === 'availability') return holds(1 - unserved, comparison, limit);
+  if (metric === 'errors') return holds(unserved, comparison, limit);
+  // An unanswered request has no latency, so the expectation fails.
+  if (unserved >= 1) return false;
+  const value = metric === 'p99' ? meanOf(courseFrom(run, `flows.${flow}.p99`, from)) : (run.flows[flow]?.[metric]?.value ?? null);
+  if (value === null) return null;
+  if (!holds(value, comparison, limit)) return false;
+  return metric === 'p99' && value < limit ? isTailWithin(limit, flow, run, from) : true;
+}
+
+/** Standard deviations by which the slow steps must outnumber the expected ones to break an objective. */
+const SIGNIFICANT = 2;
+
+/**
+ * Tests the 99th percentile of all steps from `from` on. With few requests, the mean of the steps' own percentiles is far too low: that of
+ * ten requests is their maximum. So the steps above the limit are counted, and compared with their number when 1 % of the requests are
+ * above it. Null when chance can explain the excess.
+ */
+function isTailWithin(limit: number, flow: string, run: Results, from: number): boolean | null {
+  const rates = courseFrom(run, `flows.${flow}.throughput`, from);
+  let [slow, expected, variance] = [0, 0, 0];
+  for (const [index, p99] of courseFrom(run, `flows.${flow}.p99`, from).entries()) {
+    const chance = chanceOfSlowStep((rates[index] ?? 0) * (run.timeline?.step ?? 1));
+    slow += Number((p99 ?? 0) > limit);
+    expected += chance;
+    variance += chance * (1 - chance);
+  }
+  return slow <= expected ? true : slow > expected + SIGNIFICANT * Math.sqrt(variance) ? false : null;
+}
+
+/** Probability that more than 1 % of some requests are slow, when each is with a probability of 1 % (Poisson). */
+function chanceOfSlowStep(requests: number): number {
+  const mean = requests / 100;
+  if (mean > 100) return 0.5;
+  let [term, atMost] = [Math.exp(-mean), 0];
+  for (let count = 0; count <= mean; term *= mean / ++count) atMost += term;
+  return 1 - atMost;
+}

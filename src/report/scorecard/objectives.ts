@@ -1,0 +1,29 @@
+import type { Architecture, Expectation } from '../../model/index.js';
+import type { ExpectationResult, Results } from '../../modelling/metrics/results.js';
+
+/** An expectation of the design with its outcome without faults. All aspects of the scorecard use the same outcome. */
+export interface Objective {
+  readonly expectation: Expectation;
+  readonly result: ExpectationResult;
+  /** The result of the solver alone. */
+  readonly solved: ExpectationResult;
+}
+
+/** An objective fails when the solver or the simulation `run` says so. Otherwise it holds when one of them says so. */
+export function objectivesOf(architecture: Architecture, solvedResults: Results, run: Results): readonly Objective[] {
+  return architecture.expectations.flatMap((expectation, index) => {
+    const [solved, simulated] = [solvedResults.expectations[index], run.expectations[index]];
+    if (!solved) return [];
+    const result = [false, true].flatMap((outcome) => [solved, simulated].find((each) => each?.passed === outcome) ?? [])[0] ?? solved;
+    return [{ expectation, result, solved }];
+  });
+}
+
+/** The first objective on one of some metrics with an outcome. */
+export function firstWith(objectives: readonly Objective[], metrics: RegExp, passed: false | null): ExpectationResult | undefined {
+  return objectives.find(({ expectation, result }) => result.passed === passed && metrics.test(expectation.metric))?.result;
+}
+
+export function unknownText({ text, reason }: ExpectationResult): string {
+  return `\`${text}\` is not known${reason === null ? '' : `: ${reason}`}.`;
+}
