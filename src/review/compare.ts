@@ -1,13 +1,13 @@
 import { SOLVED_RULES } from '../checks/index.js';
 import type { Architecture } from '../model/index.js';
 import { canonical, SAME_NAMES, settingsOf } from './canonical.js';
-import type { Comparison, ObjectiveChange } from './comparison.js';
+import type { ObjectiveChange } from './comparison.js';
 import { consequencesOf } from './consequences.js';
 import { costChange } from './cost.js';
 import type { Design, Label } from './design.js';
 import { aligned, editsOf, type Sides } from './edits.js';
 import { findingChanges } from './findings.js';
-import { priceGaps, runGaps, type Gap } from './gaps.js';
+import { priceGaps, runGaps, type Compared, type Gap } from './gaps.js';
 import { infrastructureChanges } from './infrastructure.js';
 import { match, renamesOf } from './matching.js';
 import { metricChanges } from './metrics.js';
@@ -18,11 +18,6 @@ import { simulateBoth, skippedScenarios, type Simulate } from './simulation.js';
 export interface CompareOptions {
   /** Names the files in the result. Without it, they are URIs. */
   readonly label?: Label;
-}
-
-/** A comparison with everything that it has not judged. */
-export interface Compared extends Comparison {
-  readonly gaps: readonly Gap[];
 }
 
 export type Solved = Pick<Design, 'architecture' | 'results'>;

@@ -1,7 +1,7 @@
 /** The parts of a change that a review has not judged. */
 import type { Results } from '../modelling/metrics/results.js';
 import { runGapOf, runGapText, type RunGap } from '../modelling/metrics/run-gap.js';
-import type { Topic } from './comparison.js';
+import type { Comparison, Topic } from './comparison.js';
 import type { Matching } from './matching.js';
 import { code, counted, firstOf, listed } from './wording.js';
 
@@ -23,6 +23,11 @@ export interface Gap {
   readonly reason: string;
   /** The topics in which the gap can hide harm. A condition of a policy about one of them counts as met. */
   readonly blocks: readonly Topic[];
+}
+
+/** A comparison with everything that it has not judged. */
+export interface Compared extends Comparison {
+  readonly gaps: readonly Gap[];
 }
 
 /** The topics that break a promise of the design. */
@@ -65,6 +70,8 @@ export function priceGaps(before: Results, after: Results, { components }: Match
   return lost?.is && after.whole.cost?.value === null ? [gapOf('unpriced', lost.prefix + lost.is.method, { blocks: ['cost'] })] : [];
 }
 
+export const UNREADABLE = 'the old version could not be read';
+
 /** A gap as a clause. */
 export function gapText({ cause, version, scenario, objective }: Gap): string {
   const name = scenario === null ? null : code(scenario);
@@ -86,7 +93,7 @@ export function gapText({ cause, version, scenario, objective }: Gap): string {
     case 'errors':
       return 'the old version has errors';
     case 'unreadable':
-      return 'the old version could not be read';
+      return UNREADABLE;
   }
 }
 

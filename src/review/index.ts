@@ -3,6 +3,7 @@ export { alertOf } from './alert.js';
 export { compareDesigns } from './compare.js';
 export type { Comparison } from './comparison.js';
 export { designOf, type Design } from './design.js';
+export { UNREADABLE } from './gaps.js';
 export { commentPicture, pictureOf } from './picture.js';
 export { readPolicy, violations, type Condition } from './policy.js';
 export { reviewsHtml } from './print/html.js';

@@ -1,11 +1,10 @@
 import type { Architecture, Scenario } from '../model/index.js';
 import type { Results } from '../modelling/metrics/results.js';
 import { runGapOf } from '../modelling/metrics/run-gap.js';
-import type { Compared } from './compare.js';
 import type { MetricChange, ObjectiveChange } from './comparison.js';
 import type { Design } from './design.js';
 import { aligned, type Sides } from './edits.js';
-import { gapOf, runGaps, type Gap } from './gaps.js';
+import { gapOf, runGaps, type Compared, type Gap } from './gaps.js';
 import { metricChanges } from './metrics.js';
 import { objectiveChanges, objectiveGaps } from './objectives.js';
 

@@ -14,7 +14,7 @@ import { pathOfUri, uriOfPath } from '../files/uri.js';
 import { removePrototypes } from '../model/index.js';
 import { LIBRARY } from '../modelling/generated/library.js';
 import { textOf } from '../report/text.js';
-import { alertOf, comparedDesigns, designOf, pictureOf, reviewOf, sectionsOf, summaryOf, versionOf } from '../review/index.js';
+import { alertOf, comparedDesigns, designOf, pictureOf, reviewOf, sectionsOf, summaryOf, UNREADABLE, versionOf } from '../review/index.js';
 import type { ComparisonAnswer, ComparisonJob } from './comparisons.js';
 import { contentHash } from './content-hash.js';
 
@@ -47,10 +47,14 @@ export async function runComparison(job: ComparisonJob): Promise<ComparisonAnswe
     const tables = [...verdicts, ...details].map(({ rows, ...table }) => ({ ...table, rows: rows.map((row) => row.map(textOf)) }));
     return { graph, hash: contentHash(graph), review: { ...summaryOf(review), tables } };
   } catch (error) {
-    if (error instanceof GitError) return { error: `The commit cannot be read: ${error.message}.` };
-    if (error instanceof Unavailable) return { error: error.message };
-    throw error;
+    if (error instanceof GitError) return { error: commitError(error) };
+    if (!(error instanceof Unavailable)) throw error;
+    return job.wanted === 'alert' ? { alert: UNREADABLE } : { error: error.message };
   }
+}
+
+function commitError({ message }: GitError): string {
+  return `The commit cannot be read: ${message}.`;
 }
 
 function fileName(uri: string): string {
@@ -74,6 +78,18 @@ async function loadBase({ uri, text, base, folders }: ComparisonJob, disk: Disk)
   const file = pathOfUri(uri);
   if (file === null) throw new Unavailable('Only a file on the disk has commits.');
   const revision = await Revision.open(path.dirname(file), base.commit);
+  // A repository without a commit has nothing to report, unlike a commit whose files cannot be read.
+  return loadFrom(revision, file, { uri, text, folders }, disk).catch((error: unknown) => {
+    throw error instanceof GitError ? new Unavailable(commitError(error)) : error;
+  });
+}
+
+async function loadFrom(
+  revision: Revision,
+  file: string,
+  { uri, text, folders }: Pick<ComparisonJob, 'uri' | 'text' | 'folders'>,
+  disk: Disk,
+): Promise<OldVersion | null> {
   const key = `${revision.commit} ${uri}`;
   if (cached?.key === key) return cached.loaded;
   const deleted = async (): Promise<string[]> => deletedDesigns(revision, await revision.find('.arch', () => false));

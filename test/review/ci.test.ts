@@ -38,6 +38,17 @@ describe.each(['github', 'gitlab'] as const)('spandrel ci on %s', (platform) => 
 });
 
 describe('spandrel ci', () => {
+  it('starts its log and its comment with a gap, and does not pass', async () => {
+    const { exit, log } = await ci(
+      pullRequest(api.url, SHOP, SHOP.replace('backup: on', 'backup: on  instance: "db.x99.huge"')).github(),
+      {},
+      '--fail-on',
+      'cost=10%',
+    );
+    expect([exit, log.split('\n')[0]]).toEqual([2, '! shop.arch is not fully judged: the cost is unknown']);
+    expect(headings()).toEqual(['### ⚠️ shop.arch is not fully judged: the cost is unknown']);
+  });
+
   it('keeps the exit code of the review when the comment or the summary fails, and warns with the cause', async () => {
     const { github, gitlab, runner } = pullRequest(api.url);
     const job = github();

@@ -66,5 +66,6 @@ test('a comparison names an import that the commit cannot give', async () => {
   expect(await client.ask<CompareResult>(COMPARE, { uri, base: { commit: 'HEAD' }, view: null })).toEqual({
     error: expect.stringContaining('The commit cannot be read: kinds.arch is in Git LFS'),
   });
+  expect(await alertFor(MAIN)).toBe('the old version could not be read');
   expect(await client.ask<CompareResult>(COMPARE, { uri, base: { commit: 'HEAD~2' }, view: null })).toHaveProperty('graph');
 });

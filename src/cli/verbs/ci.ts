@@ -35,6 +35,9 @@ export async function ci(given: readonly string[], options: CiOptions, host: Hos
     warn(`nothing was compared: ${reason}`, host, terminal);
     await addSummary(`Spandrel only checked the designs. Nothing was compared: ${reason}.\n`, host, terminal);
   }
+  // The verdict comes first, because the checks can pass for a change that is rejected or not fully judged.
+  const all = changes ? await reviewAll(changes, options, host, terminal) : [];
+  for (const { review } of worstFirst(all)) terminal.line(`${withoutCommands(reviewText(review, terminal).trimEnd())}\n`);
   // The comparison has rejected names without files, unless the pull request deletes those.
   const files = await presentFiles(names, () => changes !== null, host);
   const { baseline } = options;
@@ -42,8 +45,6 @@ export async function ci(given: readonly string[], options: CiOptions, host: Hos
   const checked = files.length > 0 ? await check(files, settings, host, terminal, VERSION) : EXIT.fine;
   if (!changes) return checked;
   if (changes.length === 0) terminal.note('No design differs from the base');
-  const all = await reviewAll(changes, options, host, terminal);
-  for (const { review } of worstFirst(all)) terminal.line(`\n${withoutCommands(reviewText(review, terminal).trimEnd())}`);
   const comment = commentOf(all);
   await addSummary(comment, host, terminal);
   const exit = exitOf(all, policy, terminal);
