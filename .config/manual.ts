@@ -371,12 +371,20 @@ async function cliPage(): Promise<string> {
 
 const ENVIRONMENT = `## Terminal and environment
 
-- **Results** go to standard output, messages to standard error.
+- **Results** go to standard output, messages to standard error. Results that cannot be written completely, as on a full disk, give exit code 64. A reader that closes its pipe early changes no exit code.
 - **Tables** fit the width of the terminal. Standard output that is no terminal gets one line per row.
 - **Colours** follow, in this order, \`--no-color\`, \`NO_COLOR\`, \`FORCE_COLOR\` (\`0\` disables them, \`1\` to \`3\` enable them) and whether standard output is a terminal.
 - **\`--watch\`** runs \`check\`, \`solve\` or \`diagram\` again when the file, an import, a CSV file or \`.archrc.json\` changes. Ctrl-C ends it with exit code 130.
 - **Compiled code** is cached in \`spandrel\` in your cache folder (\`$XDG_CACHE_HOME\` or \`~/.cache\`, \`~/Library/Caches\`, \`%LOCALAPPDATA%\`): at most 16 files of 1 to 4 MB. \`NODE_DISABLE_COMPILE_CACHE=1\` disables it.
 - **\`SPANDREL_TRACE=1\`** prints the stack trace of an internal error.
+
+## Threads
+
+Simulations run in one thread for each processor, as far as the CPU quota and the memory allow. The results do not depend on the number of threads.
+
+The memory is the limit of the container or control group, or else that of the machine. Spandrel reserves 384 MiB of it. Each thread counts with 1,280 MiB and 256 KiB for each component, which is [the measured peak](benchmarks.md#memory-of-threads) of an overload. So two threads need 3 GiB, and eight need 11 GiB. One thread always runs.
+
+The MCP server gives each of its two calls half of the memory. In the editor, the limit applies to each simulation, report or search.
 `;
 
 async function helpOf(verb: readonly string[]): Promise<string> {

@@ -64,9 +64,9 @@ spec:
                 --vary "shoppers.rate=4k/s..16k/s step 4k/s" --vary "orders.replicas=1,2" \
                 --shard "$shard/$SHARDS" -o "parts/part-$shard.json"
           resources:
-            # Spandrel starts one thread for each CPU of the limit. It needs 384Mi, and up to 900Mi for each thread.
-            requests: { cpu: '2', memory: 2560Mi }
-            limits: { cpu: '2', memory: 2560Mi }
+            # Spandrel starts one thread for each CPU of the limit. It needs 384Mi, and up to 1.3Gi for each thread.
+            requests: { cpu: '2', memory: 3Gi }
+            limits: { cpu: '2', memory: 3Gi }
           volumeMounts:
             - { name: design, mountPath: /data/design, readOnly: true }
             - { name: parts, mountPath: /data/parts }

@@ -27,14 +27,15 @@ export interface ReportJob {
 /** Measures reports. The progress is a number from 0 to 1. */
 export type ReportPool = WorkerPool<ReportJob, number, MeasuredReport>;
 
-/** Simulations at the same time: one in the report's own thread and one in a helper thread. */
+/** Most simulations at the same time: one in the report's own thread and one in a helper thread. */
 const AT_ONCE = 2;
 
-/** Measures a report in the caller's thread and one of `helpers`. */
+/** Measures a report in the caller's thread, and in one of `helpers` when `threads` allows a second one. */
 export async function measureReport(
   { about, architecture: received, solved, findings, seed }: ReportJob,
   onProgress: (ratio: number) => void,
   helpers: SimulationPool,
+  threads: number,
 ): Promise<MeasuredReport> {
   const architecture = removePrototypes(received);
   const design = { name: architecture.name, title: architecture.title, titles: titlesOf(architecture) };
@@ -45,10 +46,11 @@ export async function measureReport(
       content: { about, ...design, plans: comparePlans(architecture, strategies) },
     };
   }
-  helpers.prepare(1);
+  const atOnce = Math.min(AT_ONCE, threads);
+  helpers.prepare(atOnce - 1);
   let isHelperBusy = false;
   const simulate = async (run: Run): Promise<Results> => {
-    if (isHelperBusy) return simulateHere(run, seed);
+    if (isHelperBusy || atOnce === 1) return simulateHere(run, seed);
     isHelperBusy = true;
     const { architecture: variant, ...settings } = run;
     const outcome = await helpers.run({ architecture: variant, settings: { ...settings, seed }, threads: 1 });
@@ -57,7 +59,7 @@ export async function measureReport(
     throw new Error(outcome.type === 'failed' ? `The simulator stopped: ${outcome.error}` : 'The simulator was cancelled.');
   };
   try {
-    const card = await scorecardOf({ architecture, solved, findings, atOnce: AT_ONCE, simulate, onProgress });
+    const card = await scorecardOf({ architecture, solved, findings, atOnce, simulate, onProgress });
     return { report: scorecardMarkdown(card, fileName, design.titles), content: { about, ...design, card } };
   } finally {
     helpers.dispose();

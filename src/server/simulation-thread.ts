@@ -16,7 +16,13 @@ const helpers = new WorkerPool<ShareJob, never, SimulationPart>(startHelper, { l
 serveJobs((job: SimulationJob | ShareJob | ReportJob | ComparisonJob, onProgress: (progress: SimulationProgress | number) => void) => {
   // Only a comparison needs the parser.
   if ('base' in job) return import('./comparison-job.js').then(({ runComparison }) => runComparison(job));
+  const threads = threadCount(job.architecture);
   return 'about' in job
-    ? measureReport(job, onProgress, new WorkerPool<SimulationJob, SimulationProgress, Results>(startHelper, { limit: 1, idle: 1 }))
-    : runSimulationJob(job, onProgress, helpers, threadCount(job.architecture));
+    ? measureReport(
+        job,
+        onProgress,
+        new WorkerPool<SimulationJob, SimulationProgress, Results>(startHelper, { limit: 1, idle: 1 }),
+        threads,
+      )
+    : runSimulationJob(job, onProgress, helpers, threads);
 });

@@ -1,11 +1,11 @@
-import { processLimits, type Limits } from './process-limits.js';
+import { processLimits, type Limits } from './node-limits.js';
 
 // `node test/bench/thread-memory.mjs` measures these amounts.
 
 /** Bytes of the process without its simulations. */
 const RESERVED = 384 * 2 ** 20;
 /** Bytes of a thread with the largest caches and the most waiting requests that the simulator allows. An overload is not known before its run. */
-const PER_THREAD = 896 * 2 ** 20;
+const PER_THREAD = 1280 * 2 ** 20;
 /** Further bytes of a thread for each component. */
 const PER_COMPONENT = 256 * 2 ** 10;
 

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { controlGroupLimits } from '../../src/workers/process-limits.js';
+import { controlGroupLimits } from '../../src/workers/node-limits.js';
 import { threadCount } from '../../src/workers/thread-count.js';
 import { ROOT } from '../support/bundle.js';
 
@@ -11,12 +11,12 @@ const design = (length: number) => ({ components: { length } });
 
 test.each([
   ['a pod with 2 GiB on a large node', 32, 2, 20, 1, 1],
-  ['a pod with 8 GiB on a large node', 32, 8, 20, 1, 8],
+  ['a pod with 8 GiB on a large node', 32, 8, 20, 1, 6],
   ['a workstation', 16, 64, 20, 1, 16],
   ['a quota of one and a half processors', 1.5, 64, 20, 1, 2],
   ['less memory than one thread may need', 4, 0.25, 20, 1, 1],
-  ['a design with 6,000 components', 32, 8, 6000, 1, 3],
-  ['one of two jobs', 32, 8, 20, 2, 4],
+  ['a design with 6,000 components', 32, 8, 6000, 1, 2],
+  ['one of two jobs', 32, 8, 20, 2, 3],
 ])('the threads for %s', (_, processors, gibibytes, components, jobs, threads) => {
   expect(threadCount(design(components), jobs, { processors, memory: gibibytes * GIB })).toBe(threads);
 });
@@ -58,12 +58,12 @@ test('the memory of the Indexed Job is enough for a thread on each of its proces
   const job = parseAllDocuments(readFileSync(path.join(ROOT, 'examples/shards/sweep-job.yaml'), 'utf8'))[1]!.toJS();
   const { requests, limits } = job.spec.template.spec.containers[0].resources;
   expect(requests).toEqual(limits);
-  const memory = Number(/^(\d+)Mi$/.exec(limits.memory)?.[1]) * 2 ** 20;
+  const memory = Number(/^(\d+)Gi$/.exec(limits.memory)?.[1]) * GIB;
   expect(threadCount(design(100), 1, { processors: 64, memory })).toBe(Number(limits.cpu));
 });
 
 test('no other source file counts processors', () => {
   const files = readdirSync(path.join(ROOT, 'src'), { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'));
   const counting = files.filter((file) => /availableParallelism|\bcpus\(\)/.test(readFileSync(path.join(ROOT, 'src', file), 'utf8')));
-  expect(counting).toEqual([path.join('workers', 'process-limits.ts')]);
+  expect(counting).toEqual([path.join('workers', 'node-limits.ts')]);
 });
