@@ -200,6 +200,8 @@ spandrel check --baseline known.json --max-warnings 0 --format github shop.arch
 \`\`\`
 `,
   solve: `
+**Limit.** For a design beyond a limit of the solver, the first line says so, \`error\` in the JSON has the reason, and the exit code is 64. \`check\` reports it as the error \`load/not-solved\`.
+
 **Text.** The summary has expectations, flows, components with their cost, and warnings. \`--details\` adds the rest, such as hit ratios and the itemised bill.
 
 **JSON.** A metric has a \`value\` in SI units (seconds, per second, bytes, ratios from 0 to 1, US dollars per month), its \`unit\`, its \`accuracy\` and the formula (\`method\`). When \`value\` is \`null\`, the
@@ -207,6 +209,9 @@ metric is not defined, and \`method\` gives the reason. With \`unbounded: true\`
 a metric fails, and the result names the overloaded component.
 `,
   simulate: `
+**Aborted runs.** A run in which too much work accumulates is aborted, and its first line says so. If it has expectations, the exit code is 2 and they are failures in JUnit. In JSON, \`run.abortedAt\`
+has the time.
+
 **All scenarios.** \`--all\` simulates the design without a scenario, then every scenario. With a \`disaster_recovery\` plan it also compares the four recovery strategies. For that it simulates the loss of
 the plan’s primary region, in a scenario that loses it or in a run of its own. The manual steps (decide, start machines, restore data) are added to the measured time until clients are served again.
 In JSON the strategies are in \`strategies\`, beside \`runs\`.
@@ -221,6 +226,8 @@ In JSON the strategies are in \`strategies\`, beside \`runs\`.
 **Locations.** When users come \`from\` several locations, a table shows the metrics of each location. In JSON, also of \`solve\`, \`locations\` has the metrics of each flow by location, without \`apdex\`.
 `,
   report: `
+The title says when the design could not be solved (exit code 64), or when a simulation did not finish; \`gaps\` in the JSON has the reasons.
+
 The scorecard has these aspects:
 
 | Aspect | Measurement |
