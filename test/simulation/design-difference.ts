@@ -1,9 +1,10 @@
 import { loadArchitecture, type createArchServices } from '../../language/index.js';
-import { networkOf, simulateArchitecture, solveArchitecture } from '../../src/analysis/index.js';
+import { solveArchitecture } from '../../src/analysis/index.js';
 import type { Architecture } from '../../src/model/index.js';
-import { sourceRates, visits, type Accuracy } from '../../src/network/index.js';
-import type { ExpectationResult, MetricValue, Results } from '../../src/modelling/metrics/results.js';
+import type { ExpectationResult, Metrics, Results } from '../../src/modelling/metrics/results.js';
+import type { Accuracy } from '../../src/network/index.js';
 import { promised } from './promised.js';
+import { simulatedValues, type Measured, type SimulatedValues } from './simulated-values.js';
 
 type Services = ReturnType<typeof createArchServices>;
 
@@ -28,28 +29,21 @@ export interface MetricDifference {
 export interface ExpectationDifference {
   readonly text: string;
   readonly solved: ExpectationResult;
-  readonly simulated: ExpectationResult;
+  readonly simulated: number | null;
   /** True when the whole simulated interval contradicts the verdict of the solver. */
   readonly isWrong: boolean;
 }
 
 /** Both engines on one design. */
 export interface DesignDifference {
-  readonly seed: number;
+  /** The seed of a random design, or the name of a file. */
+  readonly id: number | string;
   readonly text: string;
   readonly metrics: readonly MetricDifference[];
   readonly expectations: readonly ExpectationDifference[];
   /** Labels of all solved flow metrics, judged or not. */
   readonly flowLabels: readonly Accuracy[];
 }
-
-const REPLICATIONS = 6;
-/** Factor from a 95% to a 99.9% interval (Student's t with five degrees of freedom). */
-const WIDER = 2.67;
-/** Metrics that depend on more than the steady state. The imbalance of a random choice shrinks with the length of the run. */
-const OMITTED: ReadonlySet<string> = new Set(['cost', 'efficiency', 'imbalance']);
-/** Ratios of failures that are too rare to be compared. */
-const RARE = 5e-4;
 
 /** Error of percentiles that are inverted from a Laplace transform, whatever their label. */
 const INVERSION = 0.006;
@@ -58,10 +52,16 @@ const INVERSION = 0.006;
 export const isWithinLabel = ({ metric, accuracy, beyond, solved, simulated }: MetricDifference): boolean =>
   beyond <= promised(accuracy, solved < simulated) + (/^p\d/.test(metric) ? INVERSION : 1e-3);
 
-/** Returns the results of a simulation, which it may have stored before. */
-export type SimulationCache = (simulate: () => Results) => Results;
+/** Returns the values of a simulation, which it may have stored before. */
+export type SimulationCache = (simulate: () => SimulatedValues) => SimulatedValues;
 
-/** Solves and simulates a design. `events` limits the work of the simulation. */
+export async function architectureOf(services: Services, id: number | string, text: string): Promise<Architecture> {
+  const { architecture, findings } = await loadArchitecture(services, { uri: `file:///random${id}.arch`, text });
+  if (!architecture) throw new Error(`Design ${id}: ${findings[0]?.message ?? ''}\n${text}`);
+  return architecture;
+}
+
+/** Solves and simulates a random design. `events` limits the work of the simulation. */
 export async function compareDesign(
   services: Services,
   seed: number,
@@ -69,24 +69,28 @@ export async function compareDesign(
   events: number,
   cached: SimulationCache = (simulate) => simulate(),
 ): Promise<DesignDifference> {
-  const { architecture, findings } = await loadArchitecture(services, { uri: `file:///random${seed}.arch`, text });
-  if (!architecture) throw new Error(`Design ${seed}: ${findings[0]?.message ?? ''}\n${text}`);
-  const solved = solveArchitecture(architecture);
-  const simulated = cached(() =>
-    simulateArchitecture(architecture, {
-      scenario: null,
-      seed: seed + 1,
-      replications: REPLICATIONS,
-      duration: durationFor(architecture, events),
-    }),
-  );
+  const architecture = await architectureOf(services, seed, text);
+  const simulated = cached(() => simulatedValues(architecture, seed + 1, events));
+  return differenceOf(seed, text, solveArchitecture(architecture), simulated);
+}
+
+export function differenceOf(id: number | string, text: string, solved: Results, simulated: SimulatedValues): DesignDifference {
+  // Until a retry storm starts, the metrics depend on the length of the run.
+  const awaitsStorm = solved.notes.some((note) => note.startsWith('Retries keep'));
   return {
-    seed,
+    id,
     text,
-    metrics: hasNoSteadyState(solved, simulated) ? [] : metricDifferences(solved, simulated),
-    expectations: solved.expectations.flatMap((each, index) => {
-      const other = simulated.expectations[index];
-      return other ? [{ text: each.text, solved: each, simulated: other, isWrong: contradicts(each, other, simulated) }] : [];
+    metrics: awaitsStorm
+      ? []
+      : [
+          ...Object.entries(solved.flows).flatMap(([name, metrics]) => metricDifferences('flow', name, metrics, simulated.flows[name])),
+          ...Object.entries(solved.components).flatMap(([name, { kind, metrics }]) =>
+            metricDifferences(kind, name, metrics, simulated.components[name]),
+          ),
+        ],
+    expectations: solved.expectations.map((each, index) => {
+      const [value = null, passed = null] = simulated.expectations[index] ?? [];
+      return { text: each.text, solved: each, simulated: value, isWrong: each.passed !== null && passed === !each.passed };
     }),
     flowLabels: Object.values(solved.flows).flatMap((metrics) =>
       Object.values(metrics).flatMap(({ value, unbounded, accuracy }) => (value === null && !unbounded ? [] : [accuracy])),
@@ -94,67 +98,13 @@ export async function compareDesign(
   };
 }
 
-/** Returns true when the metrics depend on the length of the run: during an overload, and until a retry storm. */
-function hasNoSteadyState(solved: Results, simulated: Results): boolean {
-  return (
-    simulated.notes.some((note) => note.includes('There is no steady state')) ||
-    solved.notes.some((note) => note.startsWith('Retries keep'))
-  );
-}
-
-/** Seconds of each replication that take about this number of events. */
-function durationFor(architecture: Architecture, events: number): number {
-  const network = networkOf(architecture);
-  const rates = sourceRates(network, { load: [], disruptions: [] });
-  const { steps } = visits(network, rates, () => 0.5);
-  return Number(Math.max(1, events / REPLICATIONS / (1.5 * steps + rates.reduce((sum, rate) => sum + rate, 0))).toPrecision(2));
-}
-
-function metricDifferences(solved: Results, simulated: Results): MetricDifference[] {
-  const found: MetricDifference[] = [];
-  const compare = (subject: string, name: string, one: Results['whole'], other: Results['whole']): void => {
-    for (const [metric, value] of Object.entries(one)) {
-      const measured = other[metric];
-      const difference =
-        OMITTED.has(metric) || (isScheduled(name) && RATES.has(metric)) || !measured
-          ? null
-          : compareMetric(value, measured, leastOf(metric, other));
-      if (difference) found.push({ subject, name, metric, ...difference });
-    }
-  };
-  for (const [name, metrics] of Object.entries(solved.flows)) compare('flow', name, metrics, simulated.flows[name] ?? {});
-  for (const [name, { kind, metrics }] of Object.entries(solved.components))
-    compare(kind, name, metrics, simulated.components[name]?.metrics ?? {});
-  return found;
-}
-
-/** A run with fixed intervals may contain one more or one less than the mean. */
-const RATES: ReadonlySet<string> = new Set(['throughput', 'offered', 'goodput']);
-const isScheduled = (name: string): boolean => name === 'reports' || name === 'nightly';
-
-/** Minimum reference value for relative errors. Short queues are compared to a tenth of the requests inside. */
-function leastOf(metric: string, { in_flight: inside }: Results['whole']): number {
-  return metric === 'queue_length' ? 0.1 * (inside?.value ?? 0) : 0;
-}
-
-function compareMetric(
-  { value, accuracy, ignores, method, unit }: MetricValue,
-  measured: MetricValue,
-  least: number,
-): Omit<MetricDifference, 'subject' | 'name' | 'metric'> | null {
-  // A value that ignores an important feature makes no promise.
-  if (value === null || ignores !== undefined || measured.value === null || !measured.ci || accuracy === 'simulated') return null;
-  const half = ((measured.ci[1] - measured.ci[0]) / 2) * WIDER;
-  const scale = Math.max(Math.abs(measured.value), least);
-  // A wide interval is no evidence, and neither are a few rare events.
-  if (half > 0.3 * scale || scale === 0 || (unit === 'ratio' && measured.value < RARE)) return null;
-  const beyond = Math.max(0, Math.abs(value - measured.value) - half) / scale;
-  return { accuracy, method, solved: value, simulated: measured.value, half, beyond };
-}
-
-/** Returns true when the solver knows the verdict and the whole simulated interval gives the opposite one. */
-function contradicts(solved: ExpectationResult, simulated: ExpectationResult, run: Results): boolean {
-  if (solved.passed === null || simulated.passed === null || solved.passed === simulated.passed) return false;
-  // The reason says that the limit lies within the interval.
-  return run.run?.abortedAt === undefined && simulated.reason === null;
+function metricDifferences(subject: string, name: string, solved: Metrics, run: Record<string, Measured> = {}): MetricDifference[] {
+  return Object.entries(solved).flatMap(([metric, { value, accuracy, ignores, method }]) => {
+    const measured = run[metric];
+    // A value that ignores an important feature makes no promise.
+    if (!measured || value === null || ignores !== undefined || accuracy === 'simulated') return [];
+    const [simulated, half, scale = Math.abs(simulated)] = measured;
+    const beyond = Math.max(0, Math.abs(value - simulated) - half) / scale;
+    return [{ subject, name, metric, accuracy, method, solved: value, simulated, half, beyond }];
+  });
 }

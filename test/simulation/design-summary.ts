@@ -8,7 +8,7 @@ const LABELS: readonly Accuracy[] = ['exact', 'close', 'fair', 'rough'];
 export interface DesignSummary {
   /** Number of metrics with an interval that is narrow enough, and of those outside their label. */
   readonly judged: number;
-  readonly outside: readonly (MetricDifference & { readonly seed: number })[];
+  readonly outside: readonly (MetricDifference & Pick<DesignDifference, 'id'>)[];
   /** Ratio of the solved flow metrics that are `rough`. */
   readonly roughRatio: number;
   readonly expectations: number;
@@ -21,14 +21,14 @@ export interface DesignSummary {
 export function summarise(designs: readonly DesignDifference[]): DesignSummary {
   const metrics = metricsOf(designs);
   const labels = designs.flatMap(({ flowLabels }) => flowLabels);
-  const expectations = designs.flatMap(({ seed, expectations: list }) => list.map((each) => ({ seed, ...each })));
+  const expectations = designs.flatMap(({ id, expectations: list }) => list.map((each) => ({ id, ...each })));
   const wrong = expectations.filter(({ isWrong }) => isWrong);
   const texts = (passed: boolean): string[] =>
     wrong
       .filter(({ solved }) => solved.passed === passed)
       .map(
-        ({ seed, text, solved, simulated }) =>
-          `${seed}: ${text}: solved ${show(solved.value)} (${solved.accuracy}), simulated ${show(simulated.value)}`,
+        ({ id, text, solved, simulated }) =>
+          `${id}: ${text}: solved ${show(solved.value)} (${solved.accuracy}), simulated ${show(simulated)}`,
       );
   return {
     judged: metrics.length,
@@ -42,7 +42,7 @@ export function summarise(designs: readonly DesignDifference[]): DesignSummary {
 }
 
 function metricsOf(designs: readonly DesignDifference[]): DesignSummary['outside'] {
-  return designs.flatMap(({ seed, metrics }) => metrics.map((each) => ({ seed, ...each })));
+  return designs.flatMap(({ id, metrics }) => metrics.map((each) => ({ id, ...each })));
 }
 
 /** Prints the summary: tables by label and by metric, wrong expectations, and the smallest designs with wrong metrics. */
@@ -86,7 +86,7 @@ export function describeDesigns(designs: readonly DesignDifference[], examples: 
     .filter(({ found }) => found.length > 0)
     .sort((a, b) => a.design.text.length - b.design.text.length);
   for (const { design, found } of wrong.slice(0, examples)) {
-    lines.push('', `Design ${design.seed}`, design.text.trimEnd());
+    lines.push('', `Design ${design.id}`, design.text.trimEnd());
     for (const { subject, name, metric, accuracy, solved, simulated, half } of found)
       lines.push(`  // ${subject} ${name} ${metric}: solved ${show(solved)} (${accuracy}), simulated ${show(simulated)} ± ${show(half)}`);
   }
