@@ -36,7 +36,7 @@ export function withChangingLoad(results: Results, { architecture, network }: Co
     const other = extremes.find(({ expectations }) => expectations[index]?.passed !== expectation.passed);
     if (!other) return expectation;
     const reason = `the load changes over time, and the verdict may differ at its ${other.name} rate; simulate ${isDaily ? 'a whole day' : 'the design'}`;
-    return { ...expectation, passed: null, uncertain: true, reason };
+    return { ...expectation, passed: null, uncertain: true, needsSimulation: true, reason };
   };
   return { ...results, expectations: results.expectations.map(judged) };
 }

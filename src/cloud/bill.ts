@@ -132,7 +132,8 @@ export function totalOf(bill: Bill): Estimate {
 
 /** A cost of which only a part is known. */
 export function incompleteCost(atLeast: number, reason: string): Estimate {
-  return atLeast > 0 ? { ...unknown(reason), accuracy: 'fair', atLeast } : unknown(reason);
+  const cost: Estimate = { ...unknown(reason), lacks: 'price' };
+  return atLeast > 0 ? { ...cost, accuracy: 'fair', atLeast } : cost;
 }
 
 function methodOf(bill: readonly BillLine[]): string {

@@ -1,6 +1,7 @@
 export * from './caching.js';
 export * from './consumer-capacity.js';
 export * from './distribution.js';
+export * from './doubt.js';
 export * from './handling.js';
 export * from './lfu.js';
 export * from './log.js';

@@ -1,3 +1,4 @@
+import type { Doubt } from './doubt.js';
 import type { Cause } from './network.js';
 
 /**
@@ -52,7 +53,11 @@ export interface Estimate {
   /** The formula or method: `M/M/c (Erlang C)`, `Che's approximation`, `5 replications`. */
   readonly method: string;
   /** A feature that the formula ignores and that can change the value by more than its accuracy. Absent when there is none. */
-  readonly ignores?: string;
+  readonly doubt?: Doubt;
+  /** The overloaded components at which the requests of a solved latency wait. Absent when there is none. */
+  readonly overloaded?: readonly string[];
+  /** The cause of a null value that a simulation or a price would give. */
+  readonly lacks?: 'simulation' | 'price';
   /** Ratio by which a solved value may be too low, where the solver knows that better than its accuracy says. Absent otherwise. */
   readonly margin?: number;
   /** Limits of a solved value that hold whatever the solver ignores. Absent where they say no more than the value. */
@@ -234,17 +239,6 @@ export interface RunFacts {
   /** Simulated seconds after which a replication was aborted, because too much work had accumulated. Absent when all were completed. */
   readonly abortedAt?: number;
 }
-
-/** Start of the name of an ignored feature that only ever adds latency and errors. */
-export const RECURRING_STORMS = 'recurring storms of repeated calls';
-/** Starts of the names of other ignored features that expectations treat in their own way. */
-export const OPENING_BREAKER = 'that failures can open the circuit breaker';
-export const CRITICAL_LOAD = 'how near the load is to the capacity of the servers';
-export const CRITICAL_POOL = 'how near the load is to the capacity of the threads, connections or locks';
-export const BOUNDED_OVERLOAD = 'that an overload ends in rejections at the limit of';
-export const ABANDONED_CALLS = 'calls that give up while they wait for a free thread, connection or lock';
-/** End of the name of such a feature. */
-export const BY_CODEL = 'by CoDel';
 
 /** A note of every simulation with a cache. */
 export const WARM_CACHES = 'Caches start with their steady-state content.';

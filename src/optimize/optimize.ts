@@ -142,7 +142,7 @@ function priceObstacles({ components }: Results): Obstacle[] {
         metrics: { cost },
       },
     ]): Obstacle[] =>
-      cost?.value === null && (cost.atLeast !== undefined || /\bwrite `/.test(cost.method))
+      cost?.lacks === 'price'
         ? [{ type: 'price', text: `${id} stays as it is, because its cost is unknown: ${cost.method}`, isRemoved: false }]
         : [],
   );

@@ -32,8 +32,7 @@ export function expectationHint(results: Results | null, index: number): Hint | 
   const expectation = results?.expectations[index];
   if (!expectation) return null;
   const hint = { label: `${mark(expectation)} ${expectationLabel(expectation)}`, tooltip: tooltipOf(expectation, results) };
-  const isOpen = expectation.passed === null && results.engine === 'solver' && /simulate|overloaded/.test(expectation.reason ?? '');
-  return isOpen ? { ...hint, needsSimulation: true } : hint;
+  return expectation.needsSimulation ? { ...hint, needsSimulation: true } : hint;
 }
 
 /** The measured value and the outcome: `241ms, holds`. Without a value, `not known`. */

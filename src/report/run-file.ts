@@ -20,6 +20,7 @@ const FigureShape = v.object({
   value: v.nullable(number),
   unbounded: v.exactOptional(v.literal(true)),
   atLeast: v.exactOptional(number),
+  lacks: v.exactOptional(v.picklist(['simulation', 'price'])),
   ci: v.nullable(v.tuple([number, number])),
   unit: oneOf(['s', '1/s', 'B', 'B/s', 'ratio', 'USD', 'USD/mo', '1'], '1'),
   accuracy: oneOf(['exact', 'close', 'fair', 'rough', 'simulated'], 'rough'),

@@ -24,8 +24,8 @@ const INVERSION_ERROR = 0.03;
 
 /** Adds bounds to the estimates that ignore a feature or have a margin. `network` has the service times without slowdown. */
 export function withBounds(found: Measurements, network: Network, experiment: Experiment, lattice: Lattice): Measurements {
-  const isOpen = ({ ignores, margin }: Estimate): boolean => ignores !== undefined || margin !== undefined;
-  const hasIgnored = found.flows.some(({ availability }) => availability.ignores !== undefined);
+  const isOpen = ({ doubt, margin }: Estimate): boolean => doubt !== undefined || margin !== undefined;
+  const hasIgnored = found.flows.some(({ availability }) => availability.doubt !== undefined);
   if (!hasIgnored && !found.stations.some(({ utilisation }) => isOpen(utilisation))) return found;
   const loads = new HighestLoads(network, experiment);
   const unloaded = hasIgnored ? withoutWaits(network, experiment, lattice) : null;
@@ -34,12 +34,12 @@ export function withBounds(found: Measurements, network: Network, experiment: Ex
     stations: found.stations.map((measure, station) => {
       const { utilisation } = measure;
       const high = isOpen(utilisation) ? loads.utilisation(station) : Infinity;
-      const most = utilisation.ignores === undefined ? (utilisation.value ?? 0) * (1 + (utilisation.margin ?? 0)) : Infinity;
+      const most = utilisation.doubt === undefined ? (utilisation.value ?? 0) * (1 + (utilisation.margin ?? 0)) : Infinity;
       return high < Math.min(1, most) ? { ...measure, utilisation: { ...utilisation, bounds: { high } } } : measure;
     }),
     flows: found.flows.map((measure, flow) => {
       const program = network.flows[flow];
-      if (!program || !unloaded || measure.availability.ignores === undefined) return measure;
+      if (!program || !unloaded || measure.availability.doubt === undefined) return measure;
       const { mass, mean: least, percentiles } = unloaded.flow({ ...program, body: fastestWay(program.body) }).summary;
       const slow = mass > 0 ? withLeastLatency(measure, { mean: least, ...percentiles }) : measure;
       const isSure = possibleCauses(network, program.body) === 0 && loads.isStable(program.body);

@@ -75,6 +75,16 @@ export function summary(curve: Curve | null, threshold: number): Summary {
   };
 }
 
+/** A value that only a simulation gives. */
+export const NOT_SOLVED: Estimate = {
+  ...estimate(null, 'exact', 'the solver does not compute this: simulate the design'),
+  lacks: 'simulation',
+};
+
+export function mapLatency({ mean, p50, p90, p95, p99, p999 }: LatencyMeasure, map: (each: Estimate) => Estimate): LatencyMeasure {
+  return { mean: map(mean), p50: map(p50), p90: map(p90), p95: map(p95), p99: map(p99), p999: map(p999) };
+}
+
 /**
  * Corrects a mean and percentiles for the ratio of requests that wait in a queue that grows without limit. The given values cover the other
  * requests only.

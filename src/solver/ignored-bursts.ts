@@ -1,4 +1,4 @@
-import { mean, slowdownOf, type Station } from '../network/index.js';
+import { mean, slowdownOf, type Doubt, type Station } from '../network/index.js';
 import type { Encounters } from './encounters.js';
 import type { Offered } from './stations/offered-load.js';
 
@@ -8,20 +8,18 @@ const SLOWER = 1.1;
 const HIGH_PEAK = 0.5;
 
 /** The effect of requests that reach a station together for which the solver has no formula. Null when there is none. */
-export function ignoredInBatches(station: Station | undefined, offered: Offered, { periodic }: Encounters): string | null {
+export function ignoredInBatches(station: Station | undefined, offered: Offered, { periodic }: Encounters): Doubt | null {
   if (!station) return null;
   const { slowdown, servers, replicas, owner, capacity } = station;
   const { batchAhead, rate, work, services, router } = offered;
   const among = (others: number): number => (slowdown ? slowdownOf(slowdown, Math.min(servers, 1 + others / replicas)) : 1);
-  if (among(work + batchAhead / rate) > SLOWER * among(work)) return `that requests which reach ${owner} together slow each other down`;
+  if (among(work + batchAhead / rate) > SLOWER * among(work)) return { cause: 'burst_contention', owner };
   const bursts = services.filter(({ stream }) => stream.batch && periodic[stream.pattern.source]);
-  if ((station.discipline ?? 'fifo') !== 'fifo' && bursts.some(({ isBatched }) => isBatched))
-    return `how the bursts of a schedule share ${owner} with other requests`;
+  if ((station.discipline ?? 'fifo') !== 'fifo' && bursts.some(({ isBatched }) => isBatched)) return { cause: 'burst_discipline', owner };
   if (router?.policy === 'ip_hash' && replicas > 1 && bursts.some(({ isRouted }) => isRouted))
-    return `that the bursts of a schedule reach a single replica of ${owner}`;
-  if (new Set(bursts.map(({ stream }) => stream.pattern.source)).size > 1)
-    return `that the bursts of several schedules can reach ${owner} together`;
+    return { cause: 'burst_on_one_replica', owner };
+  if (new Set(bursts.map(({ stream }) => stream.pattern.source)).size > 1) return { cause: 'overlapping_bursts', owner };
   const isPeak = ({ stream: { batch }, time, isBatched }: (typeof bursts)[number]): boolean =>
     !isBatched && batch !== null && (batch.size * mean(time)) / batch.spread > HIGH_PEAK * replicas * servers;
-  return capacity !== null && bursts.some(isPeak) ? `the rejections of ${owner} while a burst arrives` : null;
+  return capacity !== null && bursts.some(isPeak) ? { cause: 'burst_rejections', owner } : null;
 }

@@ -1,16 +1,11 @@
 import {
-  ABANDONED_CALLS,
   awaitedDemand,
   CAUSES,
   children,
-  BOUNDED_OVERLOAD,
-  BY_CODEL,
-  CRITICAL_LOAD,
-  CRITICAL_POOL,
-  OPENING_BREAKER,
-  RECURRING_STORMS,
   type Accuracy,
   type Call,
+  type Doubt,
+  type DoubtCause,
   type Network,
   type Source,
   type Station,
@@ -23,7 +18,6 @@ import { ignoredInBatches } from './ignored-bursts.js';
 import { errorOf } from './latency-distribution.js';
 import type { State } from './mean-time.js';
 import { FREE, poolWaitOf, type PoolWait } from './stations/pool-wait.js';
-import { isLimitedByPool } from './stations/pooled-waits.js';
 import type { Offered, Served } from './stations/offered-load.js';
 import { NOTHING, programFacts, reentersPool } from './program.js';
 import { isIgnored, NOTHING_SHED } from './stations/shedder.js';
@@ -64,7 +58,7 @@ export class IgnoredGuards {
   private readonly cached = new Map<Call, boolean>();
   private readonly hasIgnoredGuards: boolean;
   /** Stations whose load swings, those behind a breaker that opens, and those behind overloaded pools whose calls give up. Their load is unknown, also for other requests. */
-  private readonly unknownLoads = new Map<number, string>();
+  private readonly unknownLoads = new Map<number, Doubt>();
 
   /** Pools whose connections are all held by calls that wait at an overloaded station. */
   private readonly blockedPools = new Set<number>();
@@ -80,7 +74,7 @@ export class IgnoredGuards {
           : null;
       if (feature !== null) this.unknownLoads.set(index, feature);
       else if (mayBeOverloaded(network.stations[index], offered, traffic.stations[index], network))
-        this.unknownLoads.set(index, `${CRITICAL_LOAD} of ${network.stations[index]?.owner ?? ''}`);
+        this.unknownLoads.set(index, doubt('critical_load', network.stations[index]?.owner));
     });
     this.hasIgnoredGuards =
       this.unknownLoads.size > 0 ||
@@ -102,12 +96,10 @@ export class IgnoredGuards {
   /** A fallback gets the calls that an ignored feature lets fail. */
   private findFallbackLoads(): void {
     for (const call of this.network.flows.flatMap(({ body }) => programFacts(body).calls)) {
-      const feature = call.onFailure && this.mainFeature(call);
+      const feature = call.onFailure && this.mainDoubt(call);
       if (!call.onFailure || feature === null) continue;
-      // The fallback may get more, so the name must not start like that of a feature that only lowers a load.
       for (const station of awaitedDemand(call.onFailure, () => 0.5).keys())
-        if (!this.unknownLoads.has(station))
-          this.unknownLoads.set(station, `how many calls to ${this.network.owners[call.owner] ?? ''} fail and reach their fallback`);
+        if (!this.unknownLoads.has(station)) this.unknownLoads.set(station, doubt('fallback_load', this.network.owners[call.owner]));
       this.cached.clear();
     }
   }
@@ -129,14 +121,14 @@ export class IgnoredGuards {
   /** Finds the stations with an unknown load. */
   private findUnknownLoads(): void {
     for (const station of this.traffic.swinging)
-      this.unknownLoads.set(station, `that the load of ${this.network.stations[station]?.owner ?? ''} swings between two states`);
+      this.unknownLoads.set(station, doubt('oscillating_load', this.network.stations[station]?.owner));
     const { breakers, flows } = this.network;
     for (const step of breakers && !this.traffic.outcomes.allSucceed ? flows.flatMap(({ body }) => programFacts(body).guarded) : [])
       if (step.do === 'call' && this.breakerLoad(step) > OPENING)
         for (const station of awaitedDemand(step.body, () => 0.5).keys()) this.unknownLoads.set(station, this.openedFor(step));
     for (const store of this.traffic.arrivers.burstLookups)
       for (const station of awaitedDemand(this.traffic.storeLoads.loads[store] ?? NOTHING, () => 0.5).keys())
-        this.unknownLoads.set(station, this.collapseOf(store) ?? '');
+        this.unknownLoads.set(station, doubt('burst_misses', this.network.stores[store]?.owner));
     this.findShedOverloads();
     this.findLoadsInStorms();
     if (!this.hasOverloadAndPools()) return;
@@ -157,8 +149,8 @@ export class IgnoredGuards {
     const { flows, sources } = this.network;
     const awaited = new Set(sources.flatMap(({ load, mix }) => (load.type === 'closed' ? mix.map(({ flow }) => flow) : [])));
     flows.forEach(({ body }, flow) => {
-      const feature = awaited.has(flow) || outcomes.of(body).ok < 1 - MANY_FAILURES ? this.mainFeature(body) : null;
-      if (!feature?.startsWith(RECURRING_STORMS)) return;
+      const feature = awaited.has(flow) || outcomes.of(body).ok < 1 - MANY_FAILURES ? this.mainDoubt(body) : null;
+      if (feature?.cause !== 'retry_storm' && feature?.cause !== 'cache_storm') return;
       for (const station of awaitedDemand(body, () => 0.5).keys())
         if (awaited.has(flow) || offered[station]?.error !== 0) this.unknownLoads.set(station, feature);
     });
@@ -172,38 +164,36 @@ export class IgnoredGuards {
       for (const step of programFacts(body).guarded) {
         const shedder = step.do === 'shed' && this.isIgnored(step) ? shedders?.[step.shedder] : undefined;
         if (!shedder || (this.traffic.stations[shedder.station]?.unserved ?? 0) === 0) continue;
-        for (const station of awaitedDemand(body, () => 0.5).keys())
-          this.unknownLoads.set(station, `the load shedding of ${shedder.owner}`);
+        for (const station of awaitedDemand(body, () => 0.5).keys()) this.unknownLoads.set(station, doubt('load_shedding', shedder.owner));
       }
   }
 
   /** The ignored feature that leaves the rate of the calls of an owner unknown. Null when there is none. */
-  unknownCalls(owner: string): string | null {
+  unknownCalls(owner: string): Doubt | null {
     for (const [station, feature] of this.unknownLoads) if (this.network.stations[station]?.owner === owner) return feature;
     return null;
   }
 
   /** The ignored feature that leaves the load of a station unknown. Null when the load is known. */
-  unknownLoad(station: number): string | null {
+  unknownLoad(station: number): Doubt | null {
     return this.unknownLoads.get(station) ?? null;
   }
 
   /** The ignored feature of a cache that is empty for a burst, or that a load peak can empty. Null for other caches. */
-  collapseOf(store: number): string | null {
-    if (this.traffic.arrivers.burstLookups.has(store))
-      return `that the values of ${this.network.stores[store]?.owner ?? ''} expire between bursts, whose lookups then miss together`;
+  collapseOf(store: number): Doubt | null {
+    if (this.traffic.arrivers.burstLookups.has(store)) return doubt('burst_misses', this.network.stores[store]?.owner);
     if (!this.traffic.collapsing.has(store)) return null;
-    return `${RECURRING_STORMS} for the values of ${this.network.stores[store]?.owner ?? ''}, whose loads time out or take long`;
+    return doubt('cache_storm', this.network.stores[store]?.owner);
   }
 
-  private openedFor({ owner }: Call): string {
-    return `${OPENING_BREAKER} for calls to ${this.network.owners[owner] ?? ''}`;
+  private openedFor({ owner }: Call): Doubt {
+    return doubt('open_breaker', this.network.owners[owner]);
   }
 
-  private pooledBy({ pool, owner }: Call): string {
+  private pooledBy({ pool, owner }: Call): Doubt {
     const name = this.network.pools?.[pool ?? -1]?.owner ?? this.network.owners[owner] ?? '';
-    if (typeof this.network.pools?.[pool ?? -1]?.waiting === 'number') return `${BOUNDED_OVERLOAD} ${name}`;
-    return `${ABANDONED_CALLS} of ${name}`;
+    if (typeof this.network.pools?.[pool ?? -1]?.waiting === 'number') return doubt('limited_overload', name);
+    return doubt('abandoned_calls', name);
   }
 
   /** Returns true when a request that takes this step meets an ignored feature. Work in the background does not count. */
@@ -223,33 +213,31 @@ export class IgnoredGuards {
    * The ignored feature on the way of a request that can change its results by factors: timeouts at an overloaded pool, or load
    * shedding without a solution. Null when there is none.
    */
-  mainFeature(step: Step): string | null {
+  mainDoubt(step: Step): Doubt | null {
     if (!this.affects(step)) return null;
-    if (step.do === 'call' && this.mayDeadlock(step))
-      return `that calls which hold all threads or connections of ${this.network.pools?.[step.pool ?? -1]?.owner ?? ''} can wait for a second one for ever`;
+    if (step.do === 'call' && this.mayDeadlock(step)) return doubt('deadlock', this.network.pools?.[step.pool ?? -1]?.owner);
     if (step.do === 'call' && this.givesUp(step)) return this.pooledBy(step);
-    if (step.do === 'call' && this.isCritical(step)) return `${CRITICAL_POOL} of ${this.network.pools?.[step.pool ?? -1]?.owner ?? ''}`;
+    if (step.do === 'call' && this.isCritical(step)) return doubt('critical_pool', this.network.pools?.[step.pool ?? -1]?.owner);
     if (step.do === 'call' && this.breakerLoad(step) > OPENING) return this.openedFor(step);
-    if (step.do === 'call' && this.isBlocked(step))
-      return `that calls of an overloaded component hold the threads or connections of ${this.network.pools?.[step.pool ?? -1]?.owner ?? ''}`;
+    if (step.do === 'call' && this.isBlocked(step)) return doubt('blocked_pool', this.network.pools?.[step.pool ?? -1]?.owner);
     if (step.do === 'call' && this.traffic.outcomes.relapsing.has(step) && !this.isStuck(step))
-      return `${RECURRING_STORMS} to ${this.network.owners[step.owner] ?? ''}`;
+      return doubt('retry_storm', this.network.owners[step.owner]);
     if (step.do === 'call' && step.retries > 0 && this.traffic.outcomes.ofCall(step).attempt.failed[CAUSES.indexOf('unavailable')])
-      return `that retries meet the same outage of ${this.network.owners[step.owner] ?? ''}`;
-    if (step.do === 'shed' && this.isIgnored(step)) return `the load shedding of ${this.network.shedders?.[step.shedder]?.owner ?? ''}`;
+      return doubt('repeated_outage', this.network.owners[step.owner]);
+    if (step.do === 'shed' && this.isIgnored(step)) return doubt('load_shedding', this.network.shedders?.[step.shedder]?.owner);
     if (step.do === 'serve' && this.unknownLoads.has(step.station)) return this.unknownLoad(step.station);
     if (step.do === 'serve' && this.traffic.outcomes.relapsingStations.has(step.station))
-      return `${RECURRING_STORMS} to ${this.network.stations[step.station]?.owner ?? ''}`;
+      return doubt('retry_storm', this.network.stations[step.station]?.owner);
     if (step.do === 'serve' && this.traffic.stations[step.station]?.ignoresCodel)
-      return `the load shedding of ${this.network.stations[step.station]?.owner ?? ''} ${BY_CODEL}`;
+      return doubt('codel', this.network.stations[step.station]?.owner);
     if (step.do === 'lookup' && this.traffic.saturating.has(step.store))
-      return `that the misses of ${this.network.stores[step.store]?.owner ?? ''} queue until enough of them share a load`;
+      return doubt('queued_misses', this.network.stores[step.store]?.owner);
     if (step.do === 'lookup' && this.collapseOf(step.store) !== null) return this.collapseOf(step.store);
     if (step.do === 'call' && this.traffic.outcomes.swinging.has(step))
-      return `that the timeouts of calls to ${this.network.owners[step.owner] ?? ''} swing between two states`;
+      return doubt('oscillating_timeouts', this.network.owners[step.owner]);
     if (step.do === 'spawn' || step.do === 'publish') return null;
     for (const child of children(step)) {
-      const found = this.mainFeature(child);
+      const found = this.mainDoubt(child);
       if (found !== null) return found;
     }
     return null;
@@ -341,6 +329,10 @@ export class IgnoredGuards {
   }
 }
 
+function doubt(cause: DoubtCause, owner = ''): Doubt {
+  return { cause, owner };
+}
+
 /** Largest ratio by which a rate counts as too low. */
 const MAX_RATE_ERROR = 0.05;
 
@@ -353,7 +345,7 @@ function mayBeOverloaded(
 ): boolean {
   if (!served || served.utilisation * (1 + Math.min(MAX_RATE_ERROR, error / 2)) <= 1 || served.unserved > 0) return false;
   const isOpen = services.every(({ stream: { pattern } }) => sources[pattern.source]?.load.type === 'open' && pattern.limit === Infinity);
-  return station?.capacity === null && isOpen && !isLimitedByPool(served);
+  return station?.capacity === null && isOpen && !served.isLimitedByPool;
 }
 
 /** Returns true when a visible ratio of the requests waits while another one loads the same value. The solver takes that wait as the whole load. */

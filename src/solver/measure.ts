@@ -2,6 +2,7 @@ import {
   type Accuracy,
   type CallMeasure,
   type Cause,
+  type Doubt,
   type Estimate,
   type LatencyMeasure,
   type Measurements,
@@ -13,12 +14,12 @@ import { guardMeasures } from './stations/guards.js';
 import { refusalAccuracy } from './stations/limiter.js';
 import { noGuardLoad } from './stations/shedder.js';
 import { logMeasures } from './stations/logs.js';
-import { estimate, latencyOf, meanError, rounded, withUnbounded } from './estimates.js';
+import { estimate, latencyOf, mapLatency, meanError, rounded, withUnbounded } from './estimates.js';
 import { replicaSetMeasure, unmeasured } from './replica-sets.js';
 import { unknownRates, type UnknownRates } from './unknown-rates.js';
 import { possibleCauses } from './possible-causes.js';
 import { IgnoredGuards } from './ignored-guards.js';
-import { isOverloaded, Methods } from './methods.js';
+import { Methods, type Method } from './methods.js';
 import type { Times, CallTimes } from './times.js';
 import { accuracyOf, better, errorOf, limitQuality, withError, worse } from './latency-distribution.js';
 import { byCause, equalOutcomes, mixOutcomes, type Outcome } from './step-outcome.js';
@@ -59,10 +60,10 @@ export function measure(solved: Solved): Measurements {
         unknown.stores.has(store) ? 'rough' : (traffic.lookupAccuracy[store] ?? 'exact'),
       );
       const used = rate + (traffic.changes[store]?.writes ?? 0);
-      const ignores = ignored.unknownCalls(each.owner) ?? ignored.collapseOf(store);
+      const doubt = ignored.unknownCalls(each.owner) ?? ignored.collapseOf(store);
       const toEstimate = (value: number | undefined): Estimate => {
         const found = estimate(value ?? null, rateAccuracy, state?.method ?? '');
-        return ignores === null ? found : { ...found, ignores };
+        return doubt === null ? found : { ...found, doubt };
       };
       // A load that fails stores nothing.
       const load = traffic.storeLoads.loads[store];
@@ -132,7 +133,7 @@ function flowMeasure(
   const program = network.flows[flow];
   if (!program) return noCalls('no such flow');
   const closed = closedAt(all, 'flows', flow);
-  const feature = ignored.mainFeature(program.body);
+  const feature = ignored.mainDoubt(program.body);
   return callMeasure({
     times: times.flow(program),
     outcome: traffic.outcomes.of(program.body),
@@ -145,8 +146,12 @@ function flowMeasure(
     feature,
     causes: ignored.affects(program.body) ? possibleCauses(network, program.body) : 0,
     closed,
-    method: closed.method ?? methods.of(program.body),
+    method: methodOf(closed) ?? methods.of(program.body),
   });
+}
+
+function methodOf({ method }: Closed): Method | null {
+  return method === null ? null : { text: method, overloaded: [] };
 }
 
 function hasClosedSource({ sources }: Network, flow: number): boolean {
@@ -162,11 +167,11 @@ interface Calls {
   /** True when the calls depend on a feature that the solver ignores. */
   readonly ignored: boolean;
   /** The feature among them that can change the results by factors. */
-  readonly feature: string | null;
+  readonly feature: Doubt | null;
   /** Causes of failures that such features can change, as bits in the order of `CAUSES`. */
   readonly causes: number;
   readonly closed: Closed;
-  readonly method: string;
+  readonly method: Method;
 }
 
 /** Additional error of the times when the rates of closed sources are approximate. */
@@ -194,21 +199,14 @@ function callMeasure(calls: Calls): CallMeasure {
 }
 
 /** Names the ignored feature in every estimate of the calls. */
-function withIgnored(measure: CallMeasure, ignores: string): CallMeasure {
-  const marked = (estimate: Estimate): Estimate => ({ ...estimate, ignores });
+function withIgnored(measure: CallMeasure, doubt: Doubt): CallMeasure {
+  const marked = (estimate: Estimate): Estimate => ({ ...estimate, doubt });
   const { latency, errors } = measure;
   return {
     arrivalRate: measure.arrivalRate,
     throughput: marked(measure.throughput),
     inFlight: marked(measure.inFlight),
-    latency: {
-      mean: marked(latency.mean),
-      p50: marked(latency.p50),
-      p90: marked(latency.p90),
-      p95: marked(latency.p95),
-      p99: marked(latency.p99),
-      p999: marked(latency.p999),
-    },
+    latency: mapLatency(latency, marked),
     errors: {
       refused: marked(errors.refused),
       rejected: marked(errors.rejected),
@@ -225,22 +223,38 @@ function areEqual(one: Calls, other: Calls): boolean {
     one.rate === other.rate &&
     one.rateAccuracy === other.rateAccuracy &&
     one.ignored === other.ignored &&
-    one.feature === other.feature &&
+    one.feature?.cause === other.feature?.cause &&
+    one.feature?.owner === other.feature?.owner &&
     one.causes === other.causes &&
-    one.method === other.method &&
+    one.method.text === other.method.text &&
+    one.method.overloaded.join() === other.method.overloaded.join() &&
     one.closed.accuracy === other.closed.accuracy &&
     one.closed.users === other.closed.users &&
     equalOutcomes(one.outcome, other.outcome)
   );
 }
 
-function computeMeasure({ times, outcome: ended, rate, rateAccuracy, ignored, causes, closed, method }: Calls): CallMeasure {
+function computeMeasure({
+  times,
+  outcome: ended,
+  rate,
+  rateAccuracy,
+  ignored,
+  causes,
+  closed,
+  method: { text: method, overloaded },
+}: Calls): CallMeasure {
+  const isOverloaded = overloaded.length > 0;
   const found = withError(times.quality, CLOSED_SOURCE_ERRORS[closed.accuracy] + (FEW_USERS * times.quality.mean) / closed.users);
   // Which requests an overloaded queue answers depends on how long it has grown.
-  const quality = ignored || times.isUnbounded || isOverloaded(method) ? limitQuality(found, 'rough') : found;
+  const quality = ignored || times.isUnbounded || isOverloaded ? limitQuality(found, 'rough') : found;
   const outcome: Outcome = ignored ? { ...ended, accuracy: 'rough' } : ended;
   const latencyMethod = times.isUnbounded ? `${method}: latency grows without end` : method;
   const { latency, apdex } = latencyOf(times.summary, { quality, queues: times.queues }, latencyMethod);
+  const whole =
+    times.isUnbounded && outcome.unserved > 0
+      ? withUnbounded(latency, 1 - times.summary.mass / (outcome.ok + outcome.unserved), latencyMethod)
+      : latency;
   const hasCalls = rate > 0;
   // In a queue that grows without limit no request is fast, and the number inside is as certain as the overload.
   const isEndless = times.isUnbounded && !ignored && ended.accuracy !== 'rough';
@@ -263,10 +277,7 @@ function computeMeasure({ times, outcome: ended, rate, rateAccuracy, ignored, ca
       ),
       `${method}; Little's law`,
     ),
-    latency:
-      times.isUnbounded && outcome.unserved > 0
-        ? withUnbounded(latency, 1 - times.summary.mass / (outcome.ok + outcome.unserved), latencyMethod)
-        : latency,
+    latency: isOverloaded ? mapLatency(whole, (each) => ({ ...each, overloaded })) : whole,
     errors: byCause((cause) => {
       const failed = outcome.failed[cause] ?? 0;
       if (hasCalls && failed > ROUNDING) return estimate(failed, ratioAccuracy(failed), method);
@@ -285,8 +296,7 @@ function computeMeasure({ times, outcome: ended, rate, rateAccuracy, ignored, ca
       ? estimate(null, 'exact', method)
       : {
           ...apdex,
-          accuracy:
-            isEndless && apdex.value === 0 ? 'fair' : times.isUnbounded || isOverloaded(method) ? 'rough' : worse(apdex.accuracy, answered),
+          accuracy: isEndless && apdex.value === 0 ? 'fair' : times.isUnbounded || isOverloaded ? 'rough' : worse(apdex.accuracy, answered),
         },
   };
 }
@@ -326,10 +336,10 @@ function ownerMeasures(
         owners.has(owner) ? 'rough' : closed.accuracy,
       ),
       ignored: isIgnored,
-      feature: isIgnored ? reached.reduce<string | null>((found, { call }) => found ?? ignored.mainFeature(call), null) : null,
+      feature: isIgnored ? reached.reduce<Doubt | null>((found, { call }) => found ?? ignored.mainDoubt(call), null) : null,
       causes: isIgnored ? reached.reduce((bits, { call }) => bits | possibleCauses(network, call), 0) : 0,
       closed,
-      method: closed.method ?? methods.of(...parts.map(({ call }) => call.body)),
+      method: methodOf(closed) ?? methods.of(...parts.map(({ call }) => call.body)),
     });
   });
 }

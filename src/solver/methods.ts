@@ -1,28 +1,38 @@
 import { children, type Network, type Step } from '../network/index.js';
 import type { Traffic } from './traffic.js';
 
+/** The formulas that solved the stations on the way of a request. */
+export interface Method {
+  readonly text: string;
+  /** The owners of the overloaded stations on the way. */
+  readonly overloaded: readonly string[];
+}
+
+/** The formula of a station, or the owner of an overloaded one. */
+type StationMethod = string | { readonly overloaded: string };
+
 /** Lists the formulas that solved the stations on the way of a request. */
 export class Methods {
-  private readonly bodies = new Map<Step, readonly string[]>();
-  /** The method of each station, or a marked owner name when the station is overloaded. */
-  private readonly stationMethods: readonly string[];
+  private readonly bodies = new Map<Step, readonly StationMethod[]>();
+  /** Null for a station without a queue to solve. */
+  private readonly stationMethods: readonly (StationMethod | null)[];
 
   constructor(network: Network, traffic: Traffic) {
-    this.stationMethods = traffic.stations.map(({ unserved, method }, station) =>
-      unserved > 0 ? OVERLOADED + (network.stations[station]?.owner ?? '') : method,
+    this.stationMethods = traffic.stations.map(({ unserved, method, isIdle }, station) =>
+      unserved > 0 ? { overloaded: network.stations[station]?.owner ?? '' } : isIdle || method === '' ? null : method,
     );
   }
 
-  of(...bodies: readonly Step[]): string {
+  of(...bodies: readonly Step[]): Method {
     const [only] = bodies;
     if (only && bodies.length === 1) return describe(this.methodsWithin(only));
-    const found: string[] = [];
+    const found: StationMethod[] = [];
     for (const body of bodies) for (const method of this.methodsWithin(body)) addUnique(found, method);
     return describe(found);
   }
 
-  private add(step: Step, found: string[]): void {
-    if (step.do === 'serve') addUnique(found, this.stationMethods[step.station] ?? '');
+  private add(step: Step, found: StationMethod[]): void {
+    if (step.do === 'serve') addUnique(found, this.stationMethods[step.station] ?? null);
     else if (step.do === 'call') {
       for (const method of this.methodsWithin(step.body)) addUnique(found, method);
       if (step.onFailure) this.add(step.onFailure, found);
@@ -31,10 +41,10 @@ export class Methods {
   }
 
   /** Methods of the body of a call or of a flow, computed once. */
-  private methodsWithin(body: Step): readonly string[] {
+  private methodsWithin(body: Step): readonly StationMethod[] {
     const cached = this.bodies.get(body);
     if (cached) return cached;
-    const found: string[] = [];
+    const found: StationMethod[] = [];
     this.add(body, found);
     this.bodies.set(body, found);
     return found;
@@ -42,33 +52,18 @@ export class Methods {
 }
 
 /** A linear search is faster than a set, because there are few methods. */
-function addUnique(found: string[], method: string): void {
-  if (!found.includes(method)) found.push(method);
+function addUnique(found: StationMethod[], method: StationMethod | null): void {
+  if (method !== null && !found.includes(method)) found.push(method);
 }
-
-/** Prefix of the owner name of an overloaded station. */
-const OVERLOADED = '!';
 
 /** Formats the methods, each once. An overloaded station explains everything else, so in that case only the overloaded owners are named. */
-function describe(methods: readonly string[]): string {
-  const [only] = methods;
-  if (only && methods.length === 1 && !only.startsWith(OVERLOADED) && isFormula(only)) return only;
-  const overloaded = methods.filter((name) => name.startsWith(OVERLOADED)).map((name) => name.slice(OVERLOADED.length));
-  if (overloaded.length > 0) return `${shortened(overloaded)} ${overloaded.length === 1 ? 'is' : 'are'} overloaded`;
-  const distinct = methods.filter(isFormula);
-  if (distinct.length === 0) return 'sum of times';
-  return shortened(distinct);
-}
-
-function isFormula(name: string): boolean {
-  return name !== '' && name !== 'no load' && name !== 'no service time';
+function describe(methods: readonly StationMethod[]): Method {
+  const formulas = methods.filter((method) => typeof method === 'string');
+  if (formulas.length === methods.length) return { text: formulas.length === 0 ? 'sum of times' : shortened(formulas), overloaded: [] };
+  const overloaded = [...new Set(methods.flatMap((method) => (typeof method === 'string' ? [] : method.overloaded)))];
+  return { text: `${shortened(overloaded)} ${overloaded.length === 1 ? 'is' : 'are'} overloaded`, overloaded };
 }
 
 function shortened(list: readonly string[]): string {
   return list.length > 3 ? `${list.slice(0, 3).join(', ')} and ${list.length - 3} more` : list.join(', ');
-}
-
-/** Returns true when the methods of a request name an overloaded station. */
-export function isOverloaded(methods: string): boolean {
-  return methods.endsWith(' overloaded');
 }

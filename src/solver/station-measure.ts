@@ -1,4 +1,4 @@
-import type { Accuracy, Network, StationMeasure } from '../network/index.js';
+import type { Accuracy, Doubt, Network, StationMeasure } from '../network/index.js';
 import { estimate, rounded } from './estimates.js';
 import { accuracyOf, limitOf, worse } from './latency-distribution.js';
 import type { Closed } from './stations/closed-result.js';
@@ -77,8 +77,8 @@ export function stationMeasure(network: Network, traffic: Traffic, closed: Close
 }
 
 /** Names the ignored feature in the estimates of a station that depend on its load. */
-export function withUnknownLoad(measure: StationMeasure, ignores: string | null): StationMeasure {
-  if (ignores === null) return measure;
+export function withUnknownLoad(measure: StationMeasure, doubt: Doubt | null): StationMeasure {
+  if (doubt === null) return measure;
   const { utilisation, queueLength, wait } = measure;
-  return { ...measure, utilisation: { ...utilisation, ignores }, queueLength: { ...queueLength, ignores }, wait: { ...wait, ignores } };
+  return { ...measure, utilisation: { ...utilisation, doubt }, queueLength: { ...queueLength, doubt }, wait: { ...wait, doubt } };
 }

@@ -136,7 +136,7 @@ describe('connection pools', () => {
 
   test('calls that give up at an overloaded pool are not solved', () => {
     const { flows } = solved(pooled(2, 25, null, 1));
-    expect(flows[0]?.throughput).toMatchObject({ accuracy: 'rough', ignores: expect.stringContaining('give up') as string });
+    expect(flows[0]?.throughput).toMatchObject({ accuracy: 'rough', doubt: { cause: 'abandoned_calls' } });
   });
 });
 

@@ -26,8 +26,8 @@ export function derive(method: string, inputs: readonly Estimate[], formula: (..
   const value = formula(...inputs.map((input) => input.value ?? NaN));
   if (Number.isNaN(value)) return unknown(inputs.find((input) => input.value === Infinity)?.method ?? 'not defined: nothing arrived');
   const derived = { value, ci: interval(inputs, formula), accuracy: worst(inputs.map((input) => input.accuracy)), method };
-  const ignores = inputs.find((input) => input.ignores !== undefined)?.ignores;
-  return ignores === undefined ? derived : { ...derived, ignores };
+  const doubt = inputs.find((input) => input.doubt)?.doubt;
+  return doubt ? { ...derived, doubt } : derived;
 }
 
 function interval(inputs: readonly Estimate[], formula: (...values: number[]) => number): readonly [number, number] | null {

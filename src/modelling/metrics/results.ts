@@ -1,4 +1,4 @@
-import type { Accuracy, Bounds } from '../../network/index.js';
+import type { Accuracy, Bounds, Doubt } from '../../network/index.js';
 import type { SoFar } from '../../simulator/index.js';
 
 /** The results of the solver or the simulator, as in the JSON of the command line. Objects with user-chosen keys have no prototype. */
@@ -58,7 +58,13 @@ export interface MetricValue {
   /** The method that the value was computed with. */
   readonly method: string;
   /** A feature that the solver ignores and that can change the value by factors. Absent when there is none. */
+  readonly doubt?: Doubt;
+  /** The text of `doubt`. */
   readonly ignores?: string;
+  /** The overloaded components at which the requests of a solved latency wait. Absent when there is none. */
+  readonly overloaded?: readonly string[];
+  /** The cause of a null value that a simulation or a price would give. */
+  readonly lacks?: 'simulation' | 'price';
   /** Ratio by which a solved value may be too low, where the solver knows that better than its accuracy says. Absent otherwise. */
   readonly margin?: number;
   /** Limits of a solved value that hold whatever the solver ignores. Absent where they say no more than the value. */
@@ -97,6 +103,8 @@ export interface ExpectationResult {
   readonly passed: boolean | null;
   /** Set when the solved value meets the limit, and another one within its possible error does not. `passed` is null then. */
   readonly uncertain?: true;
+  /** Set when the solver has no verdict and a simulation can give one. */
+  readonly needsSimulation?: true;
   /** Line number, from 1 as in editors. */
   readonly line: number;
   readonly file: string;

@@ -1,5 +1,5 @@
 import { memoiseByObject, type Architecture, type Component, type Dimension, type KindDeclaration } from '../../model/index.js';
-import type { Estimate } from '../../network/index.js';
+import { doubtText, type Estimate } from '../../network/index.js';
 import type { MetricValue, Unit } from './results.js';
 
 /** The unit of a dimension's base values. */
@@ -38,12 +38,15 @@ export function explainsMissing(note: string): boolean {
 }
 
 export function metricValue(estimate: Estimate, unit: Unit): MetricValue {
-  const { value, ci, accuracy, method, ignores, bounds } = estimate;
+  const { value, ci, accuracy, method, doubt, overloaded, lacks, bounds } = estimate;
   const plain: MetricValue =
     value === Infinity ? { value: null, unbounded: true, ci: null, unit, accuracy, method } : { value, ci, unit, accuracy, method };
-  const metric = bounds ? { ...plain, bounds } : plain;
+  const metric =
+    (bounds ?? overloaded ?? lacks)
+      ? { ...plain, ...(bounds && { bounds }), ...(overloaded && { overloaded }), ...(lacks && { lacks }) }
+      : plain;
   if (estimate.atLeast !== undefined) return { ...metric, atLeast: estimate.atLeast };
-  if (ignores !== undefined) return { ...metric, ignores };
+  if (doubt) return { ...metric, doubt, ignores: doubtText(doubt) };
   return estimate.margin === undefined ? metric : { ...metric, margin: estimate.margin };
 }
 

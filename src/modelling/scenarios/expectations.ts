@@ -1,16 +1,6 @@
 import { metricText } from '../metrics/value-text.js';
 import { formatQuantity, type Comparison, type Expectation } from '../../model/index.js';
-import {
-  ABANDONED_CALLS,
-  BOUNDED_OVERLOAD,
-  BY_CODEL,
-  CRITICAL_LOAD,
-  CRITICAL_POOL,
-  OPENING_BREAKER,
-  RECURRING_STORMS,
-  type Accuracy,
-  type Bounds,
-} from '../../network/index.js';
+import { effectOf, type Accuracy, type Bounds, type Doubt } from '../../network/index.js';
 import type { ExpectationResult, MetricValue, Metrics } from '../metrics/results.js';
 
 interface Figures {
@@ -48,7 +38,7 @@ export function evaluate(expectation: Expectation, figures: Figures, abortedAt?:
 function byBounds({ comparison, limit }: Expectation, { low = 0, high = Infinity }: Bounds, open: ExpectationResult): ExpectationResult {
   const passed = holds(low, comparison, limit);
   if (comparison === '==' || passed !== holds(high, comparison, limit)) return open;
-  const { uncertain: _, ...result } = open;
+  const { uncertain: _, needsSimulation: __, ...result } = open;
   const text = (value: number): string => formatQuantity(value, open.unit === 's' ? 'duration' : 'percent', 3);
   return { ...result, passed, reason: low >= limit ? `at least ${text(low)} in any case` : `at most ${text(high)} in any case` };
 }
@@ -59,7 +49,8 @@ function byValue(expectation: Expectation, found: MetricValue | undefined, figur
   const value =
     found?.unbounded === true || (found?.value === null && timesOutAlways(expectation, figures)) ? Infinity : (found?.value ?? bound);
   const doubt = found === undefined || value === null ? null : doubtAbout(expectation, value, found, figures);
-  const isIgnored = found?.ignores !== undefined && !(value !== null && isDecided(expectation, value, found.ignores));
+  const isIgnored = found?.doubt !== undefined && !(value !== null && isDecided(expectation, value, found.doubt));
+  const isOpen = value === null ? found?.lacks === 'simulation' || found?.overloaded !== undefined : doubt !== null;
   return {
     text: expectation.text,
     ...(value === Infinity ? { value: null, unbounded: true } : { value }),
@@ -71,11 +62,12 @@ function byValue(expectation: Expectation, found: MetricValue | undefined, figur
         ? null
         : holds(value, expectation.comparison, expectation.limit),
     ...(doubt === null ? {} : { uncertain: true }),
+    ...((isIgnored || isOpen) && found?.accuracy !== 'simulated' ? { needsSimulation: true } : {}),
     line: expectation.source.start.line + 1,
     file: expectation.source.file,
     reason:
       abortedAt === undefined
-        ? found?.ignores !== undefined && !isIgnored
+        ? found?.doubt && !isIgnored
           ? doubt
           : (reasonOf(expectation, found) ?? doubt)
         : `the run was aborted after ${formatQuantity(abortedAt, 'duration', 2)}, because too much work had accumulated`,
@@ -89,27 +81,13 @@ const MOST = 0.5;
 /** The same for requests that are rejected. */
 const NEARLY_ALL = 0.95;
 
-/** Returns true when an ignored feature cannot change a verdict. An open breaker only lowers the load behind it. */
-function isDecided(expectation: Expectation, value: number, ignores: string): boolean {
-  const { metric, comparison, limit } = expectation;
-  const isRelieved = metric === 'utilisation' && ignores.startsWith(OPENING_BREAKER);
-  return (isRelieved && comparison.startsWith('<') && value < limit) || failsInAnyCase(expectation, value, ignores);
-}
-
-/**
- * Returns true when an upper limit fails whatever an ignored feature does. Storms make latencies and errors worse, and an open breaker or
- * an overload the errors. A pool or a station near its capacity has long waits in any case.
- */
-function failsInAnyCase({ metric, comparison, limit }: Expectation, value: number, ignores: string): boolean {
-  if (!comparison.startsWith('<')) return false;
-  if (ignores.startsWith(CRITICAL_LOAD) && metric === 'utilisation') return value > 1.05 * limit;
-  if (value <= 2 * limit) return false;
-  if (ignores.startsWith(RECURRING_STORMS)) return LATENCIES.test(metric) || metric === 'errors';
-  if (ignores.startsWith(OPENING_BREAKER) || ignores.startsWith(ABANDONED_CALLS)) return metric === 'errors';
-  // A limit shortens only the longest waits, so a latency that is solved as finite stays long.
-  if (ignores.startsWith(BOUNDED_OVERLOAD) || ignores.endsWith(BY_CODEL))
-    return metric === 'errors' || (LATENCIES.test(metric) && value < Infinity);
-  return (ignores.startsWith(CRITICAL_POOL) || ignores.startsWith(CRITICAL_LOAD)) && LATENCIES.test(metric);
+/** Returns true when an upper limit has the same verdict for every value that an ignored feature can cause. */
+function isDecided({ metric, comparison, limit }: Expectation, value: number, doubt: Doubt): boolean {
+  const affected = LATENCIES.test(metric) ? 'latency' : metric === 'errors' || metric === 'utilisation' ? metric : null;
+  if (affected === null || !comparison.startsWith('<')) return false;
+  const { least, most, bounds } = effectOf(doubt, affected);
+  if (bounds && value === Infinity) return false;
+  return (least !== undefined && value * least > limit) || (most !== undefined && value * most < limit);
 }
 
 /** Returns true for the solved latency of requests of which none is answered before its timeout, or by an overloaded component. No limit on it holds. */
@@ -118,7 +96,7 @@ function timesOutAlways(expectation: Expectation, figures: Figures): boolean {
   const errors = metricOf({ ...expectation, metric: 'errors' }, figures);
   const late = metricOf({ ...expectation, metric: 'timed_out' }, figures);
   if (errors?.accuracy === 'simulated') return false;
-  const isOverloaded = metricOf(expectation, figures)?.method.endsWith(' overloaded') === true && (errors?.value ?? 0) > 0;
+  const isOverloaded = metricOf(expectation, figures)?.overloaded !== undefined && (errors?.value ?? 0) > 0;
   return isOverloaded || ((errors?.value ?? 0) > 1 - 1e-6 && (late?.value ?? 0) > 0);
 }
 
@@ -136,7 +114,7 @@ function doubtAbout(expectation: Expectation, value: number, found: MetricValue,
   const stuck = ratioOf('errors') - ratioOf('rejected') - ratioOf('refused');
   if (LATENCIES.test(metric) && (stuck > MOST || ratioOf('errors') > NEARLY_ALL))
     return 'most requests fail, so the latency of the others is unknown; simulate the design';
-  if (LATENCIES.test(metric) && found.method.includes(' overloaded') && ratioOf('timed_out') > 0)
+  if (LATENCIES.test(metric) && found.overloaded && ratioOf('timed_out') > 0)
     return 'requests wait at an overloaded component until they time out; simulate the design';
   // The availability is as uncertain as the ratio of the errors.
   const { accuracy, margin: own } = metric === 'availability' ? (errors ?? found) : found;

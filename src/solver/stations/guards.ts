@@ -1,12 +1,10 @@
 import { formatQuantity } from '../../model/index.js';
 import type { Estimate, Measurements, Network, PoolMeasure } from '../../network/index.js';
-import { estimate } from '../estimates.js';
+import { estimate, NOT_SOLVED } from '../estimates.js';
 import { FREE } from './pool-wait.js';
 import { programFacts } from '../program.js';
 import type { Traffic } from '../traffic.js';
 import { isIgnored, NOTHING_SHED } from './shedder.js';
-
-const NOT_SOLVED = 'not solved: simulate the design';
 
 /**
  * Breakers and retry budgets react to overload and failure, which the steady state without faults does not contain. Pools are solved
@@ -14,19 +12,17 @@ const NOT_SOLVED = 'not solved: simulate the design';
  */
 export function guardMeasures(network: Network, traffic?: Traffic): Pick<Measurements, 'breakers' | 'pools' | 'retryBudgets' | 'shedders'> {
   const { breakers, pools, retryBudgets, shedders } = network;
-  const none = estimate(null, 'exact', NOT_SOLVED);
   return {
-    ...(breakers ? { breakers: breakers.map(() => ({ open: none, refused: none, openings: none })) } : {}),
+    ...(breakers ? { breakers: breakers.map(() => ({ open: NOT_SOLVED, refused: NOT_SOLVED, openings: NOT_SOLVED })) } : {}),
     ...(pools ? { pools: pools.map((_, pool) => poolMeasure(pool, traffic)) } : {}),
-    ...(retryBudgets ? { retryBudgets: retryBudgets.map(() => ({ refused: none })) } : {}),
+    ...(retryBudgets ? { retryBudgets: retryBudgets.map(() => ({ refused: NOT_SOLVED })) } : {}),
     ...(shedders ? { shedders: shedders.map((_, shedder) => ({ refused: shedEstimate(shedder, traffic) })) } : {}),
   };
 }
 
 function poolMeasure(pool: number, traffic: Traffic | undefined): PoolMeasure {
-  const none = estimate(null, 'exact', NOT_SOLVED);
   const found = traffic?.pools.waits[pool];
-  if (!traffic || !found) return { inUse: none, waiting: none, wait: none, rejected: none };
+  if (!traffic || !found) return { inUse: NOT_SOLVED, waiting: NOT_SOLVED, wait: NOT_SOLVED, rejected: NOT_SOLVED };
   const inUse = traffic.pools.inUse[pool] ?? null;
   if (found === FREE) {
     const zero = estimate(0, 'close', 'the pool is almost never full (Erlang B)');
@@ -45,7 +41,7 @@ function poolMeasure(pool: number, traffic: Traffic | undefined): PoolMeasure {
 
 function shedEstimate(shedder: number, traffic: Traffic | undefined): Estimate {
   const shed = traffic?.admission.sheds[shedder];
-  if (!shed || isIgnored(shed)) return estimate(null, 'exact', NOT_SOLVED);
+  if (!shed || isIgnored(shed)) return NOT_SOLVED;
   return estimate(shed.refused, shed.accuracy, 'Erlang B');
 }
 

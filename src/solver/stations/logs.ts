@@ -1,7 +1,5 @@
 import type { Accuracy, Estimate, GroupMeasure, LogMeasure, Network } from '../../network/index.js';
-import { estimate } from '../estimates.js';
-
-const ONLY_SIMULATED = 'the solver does not compute this: simulate the design';
+import { estimate, NOT_SOLVED } from '../estimates.js';
 
 /**
  * Results about logs: the publishing rate, and the groups whose lag grows without limit. The lag of other groups depends on the order
@@ -13,7 +11,7 @@ export function logMeasures(
   shares: (log: number) => readonly number[] = () => [],
   accuracy: (log: number) => Accuracy = () => 'exact',
 ): readonly LogMeasure[] {
-  const none = estimate(null, 'exact', ONLY_SIMULATED);
+  const none = NOT_SOLVED;
   const faultless = (what: string): Estimate => estimate(0, 'exact', `no ${what} without faults`);
   return (network.logs ?? []).map((log, index) => ({
     published: estimate(published[index] ?? null, accuracy(index), published.length > 0 ? 'traffic equations' : 'not solved'),

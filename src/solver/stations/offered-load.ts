@@ -171,6 +171,10 @@ export interface Served {
   readonly tail: Accuracy;
   /** More precise errors than these classes, where the formula has them. */
   readonly errors?: WaitErrors | null;
+  /** True for a station without load or without a service time. */
+  readonly isIdle?: boolean;
+  /** True when a pool of its callers shortens the queue. */
+  readonly isLimitedByPool?: boolean;
   readonly method: string;
 }
 

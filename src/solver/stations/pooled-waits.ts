@@ -4,12 +4,6 @@ import { withFirstWait } from './batches.js';
 import { serviceVariation, type BatchWaits, type Offered, type Served, type Waits } from './offered-load.js';
 import { waitProbability } from './waiting.js';
 
-const BY_POOL = ', limited by a pool';
-
-export function isLimitedByPool({ method }: Served): boolean {
-  return method.endsWith(BY_POOL);
-}
-
 /** Replaces the wait at a station with one of this mean. */
 export function limitWait(served: Served, offered: Offered, meanWait: number): Served {
   if (0.98 * served.meanWait <= meanWait) return served;
@@ -24,7 +18,8 @@ export function limitWait(served: Served, offered: Offered, meanWait: number): S
     accuracy: meanWait < 0.8 * served.meanWait ? 'rough' : worse(served.accuracy, 'fair'),
     tail: 'rough',
     errors: null,
-    method: served.unserved > 0 ? `a full queue${BY_POOL}` : served.method + BY_POOL,
+    isLimitedByPool: true,
+    method: `${served.unserved > 0 ? 'a full queue' : served.method}, limited by a pool`,
   };
 }
 

@@ -25,7 +25,7 @@ import { NO_PACING, pacingOf, type Pacing } from './dispersion.js';
 
 const IDLE = { utilisation: 0, loss: 0, unserved: 0, wait: { type: 'none' }, meanWait: 0, queueLength: 0, imbalance: 1 } as const;
 
-const NO_LOAD: Served = { ...IDLE, pacing: NO_PACING, poissonOut: true, accuracy: 'exact', tail: 'exact', method: 'no load' };
+const NO_LOAD: Served = { ...IDLE, pacing: NO_PACING, poissonOut: true, accuracy: 'exact', tail: 'exact', isIdle: true, method: 'no load' };
 const NO_LOAD_SLOWED: Served = { ...NO_LOAD, accuracy: 'fair', tail: 'fair' };
 const NO_LOAD_UNRELIABLE: Served = { ...NO_LOAD, accuracy: 'rough', tail: 'rough' };
 
@@ -56,6 +56,7 @@ function solveQueueing(station: Station, offered: Offered): Served {
       poissonOut: offered.poisson,
       accuracy: 'exact',
       tail: 'exact',
+      isIdle: true,
       method: 'no service time',
     };
   }

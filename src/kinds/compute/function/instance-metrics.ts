@@ -18,8 +18,8 @@ export function instanceMetrics(view: View<'function'>, measured: Measured): Rea
   if (!pool || !inside) return undefined;
   const limit = maxInstances(view, measured.architecture);
   const isShared = sharesInstances(view, measured.architecture);
-  const { ignores } = inside.throughput;
-  const marked = (estimate: Estimate): Estimate => (ignores === undefined ? estimate : { ...estimate, ignores });
+  const { doubt } = inside.throughput;
+  const marked = (estimate: Estimate): Estimate => (doubt ? { ...estimate, doubt } : estimate);
   // The pool counts its instances itself. Little's law would count the requests in a `queue` too.
   const isCounted = !isShared && (pool.inUse.accuracy === 'simulated' || (view.queue ?? 0) > 0);
   const byTime = busyInstances(inside, view.timeout, limit);

@@ -1,6 +1,7 @@
 import { SECONDS_PER_MONTH, isKind, property, type Architecture, type Component } from '../../../model/index.js';
 import type { Estimate } from '../../../network/index.js';
 import type { Behaviour, View } from '../../../modelling/behaviour.js';
+import { incompleteCost } from '../../../cloud/bill.js';
 import { GIB, pricesFor } from '../../../cloud/prices.js';
 import { known, unknown } from '../../../modelling/metrics/estimate.js';
 import { componentAt } from '../../../modelling/view.js';
@@ -61,7 +62,7 @@ function costOf(view: View<'backup'>, architecture: Architecture, kept: number, 
   }
   const stored = [...shares].map(([sku, share]) => ({ sku, price: priceOf(sku), bytes: share * kept }));
   const missing = stored.find(({ price }) => price === undefined);
-  if (missing || !transfer) return unknown(`the price list has no ${missing?.sku ?? 'xfer.region'}; write \`cost\``);
+  if (missing || !transfer) return incompleteCost(0, `the price list has no ${missing?.sku ?? 'xfer.region'}; write \`cost\``);
   const sent = view.copy_to === undefined ? 0 : (one * SECONDS_PER_MONTH) / Math.max(1, view.every);
   const lines = [
     ...stored.map(({ price, bytes }) => ({ price, bytes, what: 'kept' })),

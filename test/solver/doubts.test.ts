@@ -1,0 +1,60 @@
+import { describe, expect, test } from 'vitest';
+import type { Comparison } from '../../src/model/index.js';
+import { metricValue } from '../../src/modelling/metrics/units.js';
+import { evaluate } from '../../src/modelling/scenarios/expectations.js';
+import type { DoubtCause } from '../../src/network/index.js';
+import { figure, solved } from '../kinds/design.js';
+
+const SOURCE = { file: 'a.arch', start: { line: 0, character: 0 }, end: { line: 0, character: 1 } };
+
+function verdict(cause: DoubtCause, metric: string, value: number, comparison: Comparison, limit: number) {
+  const found = metricValue({ value, ci: null, accuracy: 'exact', method: '', doubt: { cause, owner: 'api' } }, '1');
+  // The texts are replaced, because no verdict may depend on them.
+  const flows = { f: { [metric]: { ...found, ignores: 'other words' } } };
+  const expectation = { text: '', metric, subject: 'f', subjectKind: 'flow', comparison, limit, source: SOURCE } as const;
+  const { passed, needsSimulation } = evaluate(expectation, { flows, components: {}, whole: {} });
+  expect(needsSimulation === true).toBe(passed === null);
+  return passed;
+}
+
+describe('a doubt', () => {
+  test.each([
+    ['retry_storm', 'p99', 2.1, '<', 1, false],
+    ['retry_storm', 'p99', 1.9, '<', 1, null],
+    ['retry_storm', 'p99', 0.1, '<', 1, null],
+    ['retry_storm', 'p99', 3, '>', 1, null],
+    ['retry_storm', 'utilisation', 0.9, '<', 0.1, null],
+    ['open_breaker', 'utilisation', 0.4, '<', 0.5, true],
+    ['open_breaker', 'utilisation', 0.9, '<', 0.1, null],
+    ['open_breaker', 'errors', 0.3, '<', 0.1, false],
+    ['fallback_load', 'utilisation', 0.4, '<', 0.5, null],
+    ['critical_load', 'utilisation', 0.99, '<', 0.9, false],
+    ['critical_load', 'utilisation', 0.99, '<', 0.95, null],
+    ['codel', 'p99', 3, '<', 1, false],
+    ['codel', 'p99', Infinity, '<', 1, null],
+    ['load_shedding', 'p99', 3, '<', 1, null],
+  ] as const)('%s with %s of %d, expected %s %d, gives %s', (cause, metric, value, comparison, limit, passed) => {
+    expect(verdict(cause, metric, value, comparison, limit)).toBe(passed);
+  });
+
+  test('has its cause, its owner and its sentence in the results', async () => {
+    const results = await solved(`users u { rate: 200/s }
+      app_server api { replicas: 1  concurrency: 1  time: 10ms }
+      flow f { u -> api { timeout: 50ms  circuit_breaker: { errors: 10% } } }`);
+    expect(figure(results, 'flows.f.errors')).toMatchObject({
+      doubt: { cause: 'open_breaker', owner: 'api' },
+      ignores: 'that failures can open the circuit breaker for calls to api',
+    });
+  });
+});
+
+test('a latency names the overloaded component behind it, and a limit on it is not known', async () => {
+  const results = await solved(`users u { rate: 200/s }
+    app_server api { replicas: 4  time: 2ms }
+    app_server slow { replicas: 1  concurrency: 1  time: 30ms }
+    flow f { u -> api
+      25% { api -> slow { timeout: 100ms } } }
+    expect p99(f) < 2s`);
+  expect(figure(results, 'flows.f.p99').overloaded).toEqual(['slow']);
+  expect(results.expectations).toMatchObject([{ passed: null, needsSimulation: true }]);
+});
