@@ -10,9 +10,33 @@ import { describeDesigns, summarise } from './design-summary.js';
 import { hashOf, readStored, SETS } from './stored/designs.js';
 
 const PINNED = {
-  random: {},
-  examples: {},
-  tasks: {},
+  random: {
+    judged: 30_927,
+    outside: 19,
+    labels: { exact: 35_147, close: 6114, fair: 13_743, rough: 18_410 },
+    sumOfMargins: 5985,
+    verdicts: { holds: 1042, fails: 361, unknown: 82 },
+    falsePasses: 0,
+    falseFailures: 6,
+  },
+  examples: {
+    judged: 2325,
+    outside: 22,
+    labels: { exact: 3319, close: 811, fair: 498, rough: 215 },
+    sumOfMargins: 31,
+    verdicts: { holds: 71, fails: 0, unknown: 0 },
+    falsePasses: 0,
+    falseFailures: 0,
+  },
+  tasks: {
+    judged: 2141,
+    outside: 9,
+    labels: { exact: 2625, close: 521, fair: 430, rough: 113 },
+    sumOfMargins: 54,
+    verdicts: { holds: 162, fails: 0, unknown: 7 },
+    falsePasses: 0,
+    falseFailures: 0,
+  },
 };
 
 const services = createArchServices({ library: LIBRARY });
@@ -32,7 +56,9 @@ describe.each(['random', 'examples', 'tasks'] as const)('Stored simulations: %s'
   });
 
   test('belong to the texts of today (if not: `npx tsx test/simulation/stored/renew.ts`)', () => {
-    expect([...stored.values()].map(({ id, hash }) => `${id} ${hash}`)).toEqual([...SETS[set]].map(([id, text]) => `${id} ${hashOf(text)}`));
+    expect([...stored.values()].map(({ id, hash }) => `${id} ${hash}`)).toEqual(
+      [...SETS[set]].map(([id, text]) => `${id} ${hashOf(text)}`),
+    );
   });
 
   test('the labels, margins and verdicts of the solver are the pinned ones', () => {
@@ -42,13 +68,14 @@ describe.each(['random', 'examples', 'tasks'] as const)('Stored simulations: %s'
       .flatMap((each) => Object.values(each))
       .filter(({ value }) => value !== null);
     const labelled = (label: string) => metrics.filter(({ accuracy }) => accuracy === label).length;
-    const verdicts = (wanted: boolean | null) => solved.flatMap(({ expectations }) => expectations).filter(({ passed }) => passed === wanted).length;
+    const verdicts = (wanted: boolean | null) =>
+      solved.flatMap(({ expectations }) => expectations).filter(({ passed }) => passed === wanted).length;
     expect(
       {
         judged,
         outside: outside.length,
         labels: { exact: labelled('exact'), close: labelled('close'), fair: labelled('fair'), rough: labelled('rough') },
-        sumOfMargins: Math.round(metrics.reduce((sum, { margin = 0 }) => sum + margin, 0)),
+        sumOfMargins: Math.round(metrics.reduce((sum, { margin = 0 }) => sum + Math.min(1, margin), 0)),
         verdicts: { holds: verdicts(true), fails: verdicts(false), unknown: verdicts(null) },
         falsePasses: falsePasses.length,
         falseFailures: falseFailures.length,

@@ -40,7 +40,9 @@ describe('a doubt', () => {
   test('has its cause, its owner and its sentence in the results', async () => {
     const results = await solved(`users u { rate: 200/s }
       app_server api { replicas: 1  concurrency: 1  time: 10ms }
-      flow f { u -> api { timeout: 50ms  circuit_breaker: { errors: 10% } } }`);
+      load_balancer entry { circuit_breaker: { errors: 10% } }
+      flow f { u -> entry
+        entry -> api { timeout: 50ms } }`);
     expect(figure(results, 'flows.f.errors')).toMatchObject({
       doubt: { cause: 'open_breaker', owner: 'api' },
       ignores: 'that failures can open the circuit breaker for calls to api',
