@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { priceTable } from '../src/cloud/price-table.js';
-import { PRICES } from '../src/cloud/prices.js';
+import { priceTable } from '../src/clouds/aws/resources/price-table.js';
+import { PRICES } from '../src/clouds/aws/resources/prices.js';
 import { replaceFile } from '../src/files/write.js';
 import { PRICE_FILES, readPrices, updatedList } from './prices/update.js';
 
@@ -18,7 +18,7 @@ async function update(folder: string): Promise<void> {
   if (names.length === 0) throw new Error(`${folder} has none of the files that \`npm run prices\` lists`);
   const prices = names.flatMap((name) => readPrices(name, textOf(join(folder, name))));
   const list = updatedList(PRICES, prices);
-  await replaceFile('src/cloud/price-list.json', `${JSON.stringify(list, null, 2)}\n`);
+  await replaceFile('src/clouds/aws/resources/price-list.json', `${JSON.stringify(list, null, 2)}\n`);
   const read = new Set(prices.map(({ sku }) => sku));
   const all = [...priceTable(list).values()];
   for (const { sku, usd } of all) if (PRICES.get(sku)?.usd !== usd) console.log(`${sku}: ${PRICES.get(sku)?.usd ?? 'new'} → ${usd}`);

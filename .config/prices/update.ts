@@ -1,5 +1,6 @@
 import * as v from 'valibot';
-import { scaledPrice, type Price, type PriceGroup } from '../../src/cloud/price-table.js';
+import { scaledPrice, type PriceGroup } from '../../src/clouds/aws/resources/price-table.js';
+import type { Price } from '../../src/modelling/bill.js';
 import { METERS } from './meters.js';
 
 const PriceFile = v.object({

@@ -1,4 +1,4 @@
-import { unsupportedProperties } from '../planner/unsupported-properties.js';
+import { unsupportedProperties } from '../clouds/aws/planner/unsupported-properties.js';
 import { at, wholeRule, type Rule } from '../modelling/rule.js';
 import { isKind, memoiseByObject, type Component } from '../model/index.js';
 

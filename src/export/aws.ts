@@ -1,6 +1,6 @@
 import type { Architecture } from '../model/index.js';
-import type { Plan, PlanNote } from '../cloud/plan.js';
-import type { PreviousExport } from '../cloud/previous-export.js';
+import type { Plan, PlanNote } from '../clouds/aws/resources/plan.js';
+import type { PreviousExport } from '../clouds/aws/resources/previous-export.js';
 import { divide, divisionNotes, withDivision } from './cdk/division.js';
 import { cdkFiles, cdkNotes } from './cdk/index.js';
 import { sourceOrder } from './cdk/source-order.js';

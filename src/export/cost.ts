@@ -1,5 +1,5 @@
 import { memoiseByObject, type Architecture } from '../model/index.js';
-import { BASELINE } from '../planner/security-defaults.js';
+import { BASELINE } from '../clouds/aws/planner/security-defaults.js';
 import {
   databaseInstances,
   fileThroughput,
@@ -10,12 +10,21 @@ import {
   volumePerformance,
   volumeTiers,
   type FixedItem as Item,
-} from '../cloud/price-rules.js';
-import type { Price } from '../cloud/price-table.js';
-import { HOURS_PER_MONTH, pricesFor, type PriceOf } from '../cloud/prices.js';
+} from '../clouds/aws/resources/price-rules.js';
+import type { Price } from '../modelling/bill.js';
+import { HOURS_PER_MONTH, pricesFor, type PriceOf } from '../clouds/aws/resources/prices.js';
 import { solveArchitecture } from '../analysis/solve.js';
-import type { ManagedPlan } from '../cloud/managed-services.js';
-import type { BalancerPlan, CachePlan, DatabasePlan, DomainPlan, FirewallPlan, Plan, RegionPlan, ServicePlan } from '../cloud/plan.js';
+import type { ManagedPlan } from '../clouds/aws/resources/managed-services.js';
+import type {
+  BalancerPlan,
+  CachePlan,
+  DatabasePlan,
+  DomainPlan,
+  FirewallPlan,
+  Plan,
+  RegionPlan,
+  ServicePlan,
+} from '../clouds/aws/resources/plan.js';
 import { plain, table } from './markdown.js';
 
 interface FixedItem extends Item {

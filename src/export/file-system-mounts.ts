@@ -1,6 +1,6 @@
-import { kebab } from '../cloud/names.js';
-import type { FileSystemPlan, UsePlan } from '../cloud/managed-services.js';
-import type { RegionPlan } from '../cloud/plan.js';
+import { kebab } from '../clouds/aws/resources/names.js';
+import type { FileSystemPlan, UsePlan } from '../clouds/aws/resources/managed-services.js';
+import type { RegionPlan } from '../clouds/aws/resources/plan.js';
 
 /** The file systems that the containers of a caller mount. */
 export function mountsOf(region: RegionPlan, caller: { readonly uses: readonly UsePlan[] }): FileSystemPlan[] {

@@ -1,4 +1,4 @@
-import type { PreviousExport } from '../cloud/previous-export.js';
+import type { PreviousExport } from '../clouds/aws/resources/previous-export.js';
 import type { ExportFile, ExportFolder } from './files.js';
 import { completed, MANIFEST, newerManifest, pathsIn } from './manifest.js';
 import { isSafePath } from './paths.js';

@@ -1,6 +1,6 @@
 /** Exports of a design to other tools: files made from the AWS plan, or from the design itself. */
 import type { Architecture } from '../model/index.js';
-import type { PreviousExport } from '../cloud/previous-export.js';
+import type { PreviousExport } from '../clouds/aws/resources/previous-export.js';
 import { composeFiles } from './compose/index.js';
 import type { ExportFile } from './files.js';
 import { kubernetesFiles } from './kubernetes/index.js';
@@ -8,7 +8,7 @@ import { monitoringFiles } from './monitoring/index.js';
 import { collisions, isSafePath } from './paths.js';
 import { pathsIn } from './manifest.js';
 import { awsExport } from './aws.js';
-import type { PlanNote } from '../cloud/plan.js';
+import type { PlanNote } from '../clouds/aws/resources/plan.js';
 import type { Decisions } from './edits/assessment.js';
 import type { DataLoss } from './edits/losses.js';
 
@@ -19,7 +19,7 @@ export { MANIFEST } from './manifest.js';
 export { isMergeable, pathsToRead, reconcile, type Conflict } from './reconcile.js';
 export type { Decisions } from './edits/assessment.js';
 export { ExportRefused, type Holder } from './export-lock.js';
-export type { PreviousExport as Kept } from '../cloud/previous-export.js';
+export type { PreviousExport as Kept } from '../clouds/aws/resources/previous-export.js';
 
 export const EXPORT_TARGETS = ['terraform', 'cdk', 'compose', 'kubernetes', 'monitoring'] as const;
 export type ExportTarget = (typeof EXPORT_TARGETS)[number];

@@ -1,5 +1,5 @@
-import { hash } from '../cloud/names.js';
-import type { BalancerPlan, TargetPlan } from '../cloud/plan.js';
+import { hash } from '../clouds/aws/resources/names.js';
+import type { BalancerPlan, TargetPlan } from '../clouds/aws/resources/plan.js';
 
 /** The priorities in use. ELB has 1 to 50,000, and version 0.1 used those up to 1,000. */
 const PRIORITIES = { first: 1001, count: 49_000 };

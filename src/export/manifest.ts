@@ -1,4 +1,4 @@
-import { readPreviousExport, type PreviousExport } from '../cloud/previous-export.js';
+import { readPreviousExport, type PreviousExport } from '../clouds/aws/resources/previous-export.js';
 import { newerFormat } from '../model/index.js';
 import { isSafePath } from './paths.js';
 import { sha256 } from './sha256.js';

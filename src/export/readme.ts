@@ -1,4 +1,4 @@
-import type { Origin, Plan, RegionPlan } from '../cloud/plan.js';
+import type { Origin, Plan, RegionPlan } from '../clouds/aws/resources/plan.js';
 import { markdownSentence, plain, table } from './markdown.js';
 import { promotable } from './security-group-members.js';
 

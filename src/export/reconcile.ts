@@ -1,4 +1,4 @@
-import type { PreviousExport } from '../cloud/previous-export.js';
+import type { PreviousExport } from '../clouds/aws/resources/previous-export.js';
 import type { ExportFile } from './files.js';
 import { digest, isDamaged, MANIFEST, manifestText, pathsIn, writtenBy, type Written, type WrittenFile } from './manifest.js';
 import { hasMarkers, merge, type Overlap } from './merge.js';

@@ -8,8 +8,8 @@
  * - docs.aws.amazon.com/lambda/latest/dg/configuration-envvars.html
  * - Service Quotas, for ECS and API Gateway
  */
-import type { UsePlan } from '../cloud/managed-services.js';
-import { RULES_PER_GROUP, type Plan, type PlanNote, type RegionPlan } from '../cloud/plan.js';
+import type { UsePlan } from '../clouds/aws/resources/managed-services.js';
+import { RULES_PER_GROUP, type Plan, type PlanNote, type RegionPlan } from '../clouds/aws/resources/plan.js';
 import { groupBy } from '../modelling/group-by.js';
 import type { Tool } from './edits/stores.js';
 import { securityGroupMembers } from './security-group-members.js';

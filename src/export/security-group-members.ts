@@ -1,5 +1,5 @@
-import { isCluster, isInNetwork, type DocumentsPlan, type GraphPlan } from '../cloud/managed-services.js';
-import type { DatabasePlan, Origin, Plan, RegionPlan, ServicePlan } from '../cloud/plan.js';
+import { isCluster, isInNetwork, type DocumentsPlan, type GraphPlan } from '../clouds/aws/resources/managed-services.js';
+import type { DatabasePlan, Origin, Plan, RegionPlan, ServicePlan } from '../clouds/aws/resources/plan.js';
 
 /** The security groups of a region: one for each component that runs in its network, and the shared ones. */
 export function securityGroupMembers({

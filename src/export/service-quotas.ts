@@ -1,5 +1,5 @@
-import { UNRESERVED } from '../cloud/function-quota.js';
-import type { Plan, RegionPlan, ServicePlan } from '../cloud/plan.js';
+import { UNRESERVED } from '../clouds/aws/resources/function-quota.js';
+import type { Plan, RegionPlan, ServicePlan } from '../clouds/aws/resources/plan.js';
 import { table } from './markdown.js';
 import { quotasToRaise } from './resource-quotas.js';
 

@@ -1,4 +1,4 @@
-import type { BalancerPlan, RegionPlan } from '../cloud/plan.js';
+import type { BalancerPlan, RegionPlan } from '../clouds/aws/resources/plan.js';
 
 /** True if a load balancer sends users to the sign-in pages of a user pool. The pool then needs a domain. */
 export function hasSignInPages({ balancers }: RegionPlan, users: string): boolean {

@@ -1,5 +1,5 @@
-import { classMemory } from '../cloud/offerings.js';
-import type { AlarmPlan, CachePlan, DatabasePlan, Plan, RegionPlan } from '../cloud/plan.js';
+import { classMemory } from '../clouds/aws/resources/offerings.js';
+import type { AlarmPlan, CachePlan, DatabasePlan, Plan, RegionPlan } from '../clouds/aws/resources/plan.js';
 
 /** True if a small environment would differ from the design: fewer tasks, standbys or replicas, or smaller instances. */
 export function canBeSmall({ regions }: Plan): boolean {

@@ -1,5 +1,6 @@
-import type { Bill, Usage } from '../cloud/bill.js';
-import type { CloudKind } from '../cloud/cloud-kind.js';
+import type { Bill } from '../modelling/bill.js';
+import type { Usage } from '../clouds/aws/resources/bill-builder.js';
+import type { CloudKind } from '../clouds/aws/resources/cloud-kind.js';
 import type { Behaviour, View } from '../modelling/behaviour.js';
 import type { OWN_PROGRAM, SoftwareOf } from '../modelling/container.js';
 import type { KindName, PlacedProperties, Properties } from '../modelling/generated/kinds.js';

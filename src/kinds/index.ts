@@ -1,4 +1,4 @@
-import { taskLines } from '../cloud/machine-bill.js';
+import { taskLines } from '../clouds/aws/resources/machine-bill.js';
 import { server } from '../modelling/primitives/server.js';
 import { defineKind, inherited, none } from './define-kind.js';
 

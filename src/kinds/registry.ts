@@ -1,5 +1,6 @@
-import type { Bill, Usage } from '../cloud/bill.js';
-import type { CloudKind } from '../cloud/cloud-kind.js';
+import type { Bill } from '../modelling/bill.js';
+import type { Usage } from '../clouds/aws/resources/bill-builder.js';
+import type { CloudKind } from '../clouds/aws/resources/cloud-kind.js';
 import type { Architecture, Component } from '../model/index.js';
 import type { Behaviour } from '../modelling/behaviour.js';
 import { OWN_PROGRAM, type SoftwareOf } from '../modelling/container.js';

@@ -1,5 +1,5 @@
 /** Canonical forms: parts of two designs that mean the same have the same text, whatever their names, order and spelling. */
-import { isRegionCode } from '../cloud/offerings.js';
+import { isRegionCode } from '../clouds/aws/resources/offerings.js';
 import { isKind, memoiseByObject, table } from '../model/index.js';
 import type {
   Architecture,

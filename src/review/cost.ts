@@ -1,4 +1,4 @@
-import { HOURS_PER_MONTH } from '../cloud/prices.js';
+import { HOURS_PER_MONTH } from '../clouds/aws/resources/prices.js';
 import { groupBy } from '../modelling/group-by.js';
 import type { Charge, MetricValue, Results } from '../modelling/metrics/results.js';
 import { metricText } from '../report/metric-text.js';

@@ -1,8 +1,8 @@
-import type { ExportedStore } from '../cloud/exported-stores.js';
+import type { ExportedStore } from '../clouds/aws/resources/exported-stores.js';
 import { lossesBetween } from '../export/edits/losses.js';
 import { manualSteps } from '../export/edits/manual-steps.js';
 import { storesIn } from '../export/edits/stores.js';
-import { plan } from '../planner/plan.js';
+import { plan } from '../clouds/aws/planner/plan.js';
 import type { InfrastructureChange } from './comparison.js';
 import type { Sides } from './edits.js';
 

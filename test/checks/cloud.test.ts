@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { plan } from '../../src/planner/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
 import type { Finding } from '../../src/model/index.js';
 import { design, findings } from '../kinds/design.js';
 

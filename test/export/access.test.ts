@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { plan } from '../../src/planner/plan.js';
-import type { Party, RegionPlan } from '../../src/cloud/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
+import type { Party, RegionPlan } from '../../src/clouds/aws/resources/plan.js';
 import { example } from './design.js';
 import { notesOf, only, planned, shop } from './planned.js';
 

@@ -1,8 +1,8 @@
 /** Errors that neither the provider schema nor AWS reports: the resources exist but do not match the design. */
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture } from '../../src/export/index.js';
-import { plan } from '../../src/planner/plan.js';
-import type { ManagedPlan } from '../../src/cloud/managed-services.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
+import type { ManagedPlan } from '../../src/clouds/aws/resources/managed-services.js';
 import { design } from './design.js';
 
 const HOME = 'region home "eu-west-1" {} users u { rate: 10/s }';

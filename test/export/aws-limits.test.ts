@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture, reconcile } from '../../src/export/index.js';
-import { plan } from '../../src/planner/plan.js';
-import type { RegionPlan } from '../../src/cloud/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
+import type { RegionPlan } from '../../src/clouds/aws/resources/plan.js';
 import { design } from './design.js';
 
 /** The planned region of a design. */

@@ -1,4 +1,4 @@
-import type { CloudKind } from '../../src/cloud/cloud-kind.js';
+import type { CloudKind } from '../../src/clouds/aws/resources/cloud-kind.js';
 import { KINDS } from '../../src/kinds/registry.js';
 
 /** Every registered kind with AWS resources of its own. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { costOf } from '../../src/export/cost.js';
 import { exportArchitecture } from '../../src/export/index.js';
-import { plan } from '../../src/planner/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
 import { solveArchitecture } from '../../src/analysis/index.js';
 import { design, example } from './design.js';
 import { only } from './planned.js';

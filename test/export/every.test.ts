@@ -1,7 +1,7 @@
 import prettier from 'prettier';
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture } from '../../src/export/index.js';
-import { plan } from '../../src/planner/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
 import { CLOUD_KINDS } from './cloud-kinds.js';
 import { design, example } from './design.js';
 import { everything, propertiesOf, turns } from './every.js';

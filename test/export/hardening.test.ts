@@ -1,7 +1,7 @@
 /** Security and operational defaults that apply to every design. */
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture } from '../../src/export/index.js';
-import { plan } from '../../src/planner/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
 import { design } from './design.js';
 
 const DESIGN = `

@@ -1,7 +1,7 @@
 import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { plan } from '../../src/planner/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
 import { quote } from '../../src/export/cdk/print.js';
 import { exportArchitecture, EXPORT_TARGETS, isSafePath } from '../../src/export/index.js';
 import { yaml } from '../../src/export/text.js';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { plan } from '../../src/planner/plan.js';
-import type { ManagedPlan } from '../../src/cloud/managed-services.js';
-import type { Plan } from '../../src/cloud/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
+import type { ManagedPlan } from '../../src/clouds/aws/resources/managed-services.js';
+import type { Plan } from '../../src/clouds/aws/resources/plan.js';
 import { design } from './design.js';
 
 const planned = async (text: string): Promise<Plan> =>

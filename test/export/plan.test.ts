@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { CLOUD_KINDS } from './cloud-kinds.js';
-import { plan } from '../../src/planner/plan.js';
-import type { RegionPlan } from '../../src/cloud/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
+import type { RegionPlan } from '../../src/clouds/aws/resources/plan.js';
 import { folderOf } from '../kinds/folders.js';
 import { example } from './design.js';
 import { notesOf, only, planned, shop } from './planned.js';

@@ -1,5 +1,5 @@
-import { plan } from '../../src/planner/plan.js';
-import type { Plan, RegionPlan } from '../../src/cloud/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
+import type { Plan, RegionPlan } from '../../src/clouds/aws/resources/plan.js';
 import { design } from './design.js';
 
 export const planned = async (text: string): Promise<Plan> => plan(await design(text));

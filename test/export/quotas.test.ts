@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { Party, RegionPlan } from '../../src/cloud/plan.js';
+import type { Party, RegionPlan } from '../../src/clouds/aws/resources/plan.js';
 import { exportArchitecture } from '../../src/export/index.js';
 import { quotaNotes } from '../../src/export/resource-quotas.js';
 import { groupsOf } from '../../src/export/security-group-members.js';
-import { plan } from '../../src/planner/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
 import { design } from './design.js';
 
 const times = (count: number, line: (name: string) => string): string =>

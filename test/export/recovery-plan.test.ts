@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture, type Exported } from '../../src/export/index.js';
-import { plan } from '../../src/planner/plan.js';
-import { READ_REPLICAS, type Plan, type RegionPlan } from '../../src/cloud/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
+import { READ_REPLICAS, type Plan, type RegionPlan } from '../../src/clouds/aws/resources/plan.js';
 import { design } from './design.js';
 
 const BASE = `

@@ -1,5 +1,5 @@
 import { compile } from '../../src/analysis/compile.js';
-import { plan } from '../../src/planner/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
 import { experimentOf } from '../../src/analysis/scenarios/experiment.js';
 import { resultsOf } from '../../src/analysis/metrics/results-of.js';
 import type { Metrics, Results } from '../../src/modelling/metrics/results.js';

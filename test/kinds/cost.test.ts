@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { PRICES } from '../../src/cloud/prices.js';
+import { PRICES } from '../../src/clouds/aws/resources/prices.js';
 import { figure, solved, value } from './design.js';
 
 describe('monthly cost of 730 hours', () => {

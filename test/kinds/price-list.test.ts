@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readPrices, updatedList } from '../../.config/prices/update.js';
-import { priceTable } from '../../src/cloud/price-table.js';
-import { PRICES } from '../../src/cloud/prices.js';
+import { priceTable } from '../../src/clouds/aws/resources/price-table.js';
+import { PRICES } from '../../src/clouds/aws/resources/prices.js';
 import { oldPriceNotes } from '../../src/report/cost.js';
 import { solved } from './design.js';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fillTime } from '../../src/kinds/messaging/message_queue/brokers.js';
-import { plan } from '../../src/planner/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
 import { exportArchitecture } from '../../src/export/index.js';
 import { design, findings, simulated, solved, value } from './design.js';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { exportArchitecture } from '../../src/export/index.js';
-import { plan } from '../../src/planner/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
 import { design } from '../export/design.js';
 import { isCampaign } from '../support/campaign.js';
 import { checkTypes, synthesise, writeProject } from './cdk/check.js';

@@ -3,8 +3,8 @@ import { PAIRS, STANDBY } from './recovery-designs.js';
 import { design, example } from '../export/design.js';
 import { everything } from '../export/every.js';
 import { exportArchitecture, type ExportFile, type ExportTarget } from '../../src/export/index.js';
-import { plan } from '../../src/planner/plan.js';
-import type { Plan } from '../../src/cloud/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
+import type { Plan } from '../../src/clouds/aws/resources/plan.js';
 import type { Architecture } from '../../src/model/index.js';
 
 /** Two regions, with settings that the examples do not use. */

@@ -10,7 +10,7 @@ import { cdkFiles } from '../../src/export/cdk/index.js';
 import { isReader } from '../../src/export/cdk/managed.js';
 import type { Division } from '../../src/export/cdk/scope.js';
 import { exportArchitecture } from '../../src/export/index.js';
-import { plan } from '../../src/planner/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
 import type { Architecture } from '../../src/model/index.js';
 
 const { catalogue } = await example('shop.arch');

@@ -13,7 +13,7 @@ import { staticProblems } from './terraform/static-check.js';
 import { example } from '../export/design.js';
 import { isCampaign } from '../support/campaign.js';
 import { exportArchitecture } from '../../src/export/index.js';
-import { plan as planOf } from '../../src/planner/plan.js';
+import { plan as planOf } from '../../src/clouds/aws/planner/plan.js';
 import { checkTypes, synthesise, writeProject } from './cdk/check.js';
 
 const terraformIsHere = await hasTerraform();

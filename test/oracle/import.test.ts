@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { exportArchitecture } from '../../src/export/index.js';
 import { importDisk } from '../../src/files/import-disk.js';
 import { importSystem } from '../../src/import/index.js';
-import { plan } from '../../src/planner/plan.js';
+import { plan } from '../../src/clouds/aws/planner/plan.js';
 import { example } from '../export/design.js';
 import { EXAMPLES, unexplained } from '../import/round-trip.js';
 import { isCampaign } from '../support/campaign.js';

@@ -1,10 +1,11 @@
 import { isKind, property, table, type Architecture, type Component, type Scenario } from '../../model/index.js';
 import type { Estimate, Experiment, Measurements, Network, Transfer, Visits } from '../../network/index.js';
 import type { Measured, Outage } from '../../modelling/behaviour.js';
-import { chargesOf, totalOf, type Traffic } from '../../cloud/bill.js';
-import { isService } from '../../cloud/container-service.js';
+import { chargesOf, totalOf } from '../../modelling/bill.js';
+import type { Traffic } from '../../clouds/aws/resources/bill-builder.js';
+import { isService } from '../../clouds/aws/resources/container-service.js';
 import type { Charge } from '../../modelling/metrics/results.js';
-import { billOf } from '../../planner/bill.js';
+import { billOf } from '../../clouds/aws/planner/bill.js';
 import type { Compiled } from '../compile.js';
 import { crossZoneShare, regionOf } from '../../modelling/primitives/network-distance.js';
 import { ownerRole } from '../../modelling/primitives/network-builder.js';

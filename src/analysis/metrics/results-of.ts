@@ -8,7 +8,7 @@ import {
   type Measurements,
   type Visits,
 } from '../../network/index.js';
-import { incompleteCost } from '../../cloud/bill.js';
+import { incompleteCost } from '../../modelling/bill.js';
 import type { Charge } from '../../modelling/metrics/results.js';
 import { locationPart } from '../../modelling/primitives/by-location.js';
 import type { Compiled } from '../compile.js';

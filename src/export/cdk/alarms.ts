@@ -1,4 +1,4 @@
-import { DEAD_LETTER_TOPIC } from '../../cloud/dead-letter-topic.js';
+import { DEAD_LETTER_TOPIC } from '../../clouds/aws/resources/dead-letter-topic.js';
 import {
   BUDGET_SEVERITY,
   DEAD_LETTERS,
@@ -8,7 +8,7 @@ import {
   severitiesOf,
   type AlarmPlan,
   type RegionPlan,
-} from '../../cloud/plan.js';
+} from '../../clouds/aws/resources/plan.js';
 import { smallThreshold } from '../small-environment.js';
 import { balancerName } from './balancer.js';
 import { call, comment, constant, GAP, inline, create, object, path, perform, sum, type Given, type Statement } from './code.js';

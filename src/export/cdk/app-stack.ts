@@ -1,5 +1,5 @@
-import { kebab } from '../../cloud/names.js';
-import type { MachinePlan, RegionPlan, ServicePlan } from '../../cloud/plan.js';
+import { kebab } from '../../clouds/aws/resources/names.js';
+import type { MachinePlan, RegionPlan, ServicePlan } from '../../clouds/aws/resources/plan.js';
 import type { ExportFile } from '../files.js';
 import { alarmStatements } from './alarms.js';
 import { createBalancer, forwardStatements } from './balancer.js';

@@ -1,7 +1,7 @@
 import { listenerRules } from '../listener-rules.js';
-import { BASELINE } from '../../planner/security-defaults.js';
-import { kebab } from '../../cloud/names.js';
-import type { BalancerPlan, RegionPlan, TargetPlan } from '../../cloud/plan.js';
+import { BASELINE } from '../../clouds/aws/planner/security-defaults.js';
+import { kebab } from '../../clouds/aws/resources/names.js';
+import type { BalancerPlan, RegionPlan, TargetPlan } from '../../clouds/aws/resources/plan.js';
 import { domainCertificate } from './certificate.js';
 import { call, constant, inline, create, object, path, perform, type Code, type Given, type Statement } from './code.js';
 import { acknowledge, camel, pascal, tagged, type Scope } from './scope.js';

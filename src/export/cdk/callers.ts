@@ -1,6 +1,6 @@
-import { kebab } from '../../cloud/names.js';
-import type { ManagedPlan, UsePlan } from '../../cloud/managed-services.js';
-import type { DatabasePlan, Dependency, Origin, RegionPlan } from '../../cloud/plan.js';
+import { kebab } from '../../clouds/aws/resources/names.js';
+import type { ManagedPlan, UsePlan } from '../../clouds/aws/resources/managed-services.js';
+import type { DatabasePlan, Dependency, Origin, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { balancerName } from './balancer.js';
 import { call, choice, inline, method, path, sum, type Code, type Given } from './code.js';
 import { cdnsOf, functionsOf, gatewaysOf, isRunning, managedName, schedulesOf } from './managed.js';

@@ -1,5 +1,5 @@
-import type { CdnOriginPlan, CdnPlan } from '../../cloud/managed-services.js';
-import type { RegionPlan } from '../../cloud/plan.js';
+import type { CdnOriginPlan, CdnPlan } from '../../clouds/aws/resources/managed-services.js';
+import type { RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { constant, inline, create, object, path, sum, type Code, type Statement } from './code.js';
 import { cdnsOf, managedName } from './managed.js';
 import { replicaName } from './recovery.js';

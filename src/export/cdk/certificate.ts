@@ -1,4 +1,4 @@
-import type { Origin } from '../../cloud/plan.js';
+import type { Origin } from '../../clouds/aws/resources/plan.js';
 import { call, constant, create, object, path, type Statement } from './code.js';
 import { camel, pascal, tagged } from './scope.js';
 

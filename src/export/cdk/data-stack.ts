@@ -1,6 +1,6 @@
-import { BASELINE } from '../../planner/security-defaults.js';
-import type { CachePlan, DatabasePlan, Followed, Origin, RegionPlan } from '../../cloud/plan.js';
-import type { ManagedPlan } from '../../cloud/managed-services.js';
+import { BASELINE } from '../../clouds/aws/planner/security-defaults.js';
+import type { CachePlan, DatabasePlan, Followed, Origin, RegionPlan } from '../../clouds/aws/resources/plan.js';
+import type { ManagedPlan } from '../../clouds/aws/resources/managed-services.js';
 import { versionLine } from '../engine-version.js';
 import type { ExportFile } from '../files.js';
 import { smallClass, smallNode } from '../small-environment.js';

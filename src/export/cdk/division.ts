@@ -1,5 +1,5 @@
-import type { PreviousExport } from '../../cloud/previous-export.js';
-import type { AlarmPlan, DatabasePlan, Plan, PlanNote, RegionPlan } from '../../cloud/plan.js';
+import type { PreviousExport } from '../../clouds/aws/resources/previous-export.js';
+import type { AlarmPlan, DatabasePlan, Plan, PlanNote, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { securityGroupMembers } from '../security-group-members.js';
 import { functionsOf, isReader, storesOf } from './managed.js';
 import type { Division } from './scope.js';

@@ -1,4 +1,4 @@
-import type { DomainPlan, RecordPlan, RegionPlan } from '../../cloud/plan.js';
+import type { DomainPlan, RecordPlan, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { balancerName } from './balancer.js';
 import { call, constant, GAP, inline, create, object, path, perform, type Code, type Given, type Statement } from './code.js';
 import { gatewayDomainName } from './gateways.js';

@@ -1,11 +1,11 @@
-import type { Plan } from '../../cloud/plan.js';
+import type { Plan } from '../../clouds/aws/resources/plan.js';
 import type { ExportFile } from '../files.js';
 import { domainCertificate } from './certificate.js';
 import { assign, constant, fields, GAP, inline, create, object, path, unpack, type Code, type Statement } from './code.js';
 import { cdnsOf } from './managed.js';
 import { camel, sourceComment, pascal, printStack, tagged, type Scope } from './scope.js';
-import type { CdnPlan } from '../../cloud/managed-services.js';
-import { isOptInRegion } from '../../cloud/offerings.js';
+import type { CdnPlan } from '../../clouds/aws/resources/managed-services.js';
+import { isOptInRegion } from '../../clouds/aws/resources/offerings.js';
 
 /** True if a distribution has a domain of the design. */
 export function edgeNeedsNames(plan: Plan): boolean {

@@ -1,4 +1,4 @@
-import type { RegionPlan } from '../../cloud/plan.js';
+import type { RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { taskCount } from '../small-environment.js';
 import { call, choice, path, type Code, type Given } from './code.js';
 import { camel } from './scope.js';

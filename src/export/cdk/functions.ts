@@ -1,6 +1,6 @@
-import { DEAD_LETTER_TOPIC } from '../../cloud/dead-letter-topic.js';
-import { STREAM_RETRIES, type FunctionPlan, type ManagedPlan, type SchedulePlan } from '../../cloud/managed-services.js';
-import type { RegionPlan } from '../../cloud/plan.js';
+import { DEAD_LETTER_TOPIC } from '../../clouds/aws/resources/dead-letter-topic.js';
+import { STREAM_RETRIES, type FunctionPlan, type ManagedPlan, type SchedulePlan } from '../../clouds/aws/resources/managed-services.js';
+import type { RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { mountPath, mountsOf } from '../file-system-mounts.js';
 import { groupsOf } from '../security-group-members.js';
 import { environmentOf, grantsOf, loginsOf, managedPath, secretsOf } from './callers.js';

@@ -1,5 +1,5 @@
-import type { GatewayPlan } from '../../cloud/managed-services.js';
-import { domainsTo, type Origin, type RegionPlan } from '../../cloud/plan.js';
+import type { GatewayPlan } from '../../clouds/aws/resources/managed-services.js';
+import { domainsTo, type Origin, type RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { domainCertificate } from './certificate.js';
 import { constant, fields, inline, create, method, object, path, type Statement } from './code.js';
 import { gatewaysOf, managedName } from './managed.js';

@@ -1,4 +1,4 @@
-import type { Plan, PlanNote, RegionPlan } from '../../cloud/plan.js';
+import type { Plan, PlanNote, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { accountNeeds } from '../service-quotas.js';
 import type { ExportFile } from '../files.js';
 import { originsOf, promotable } from '../security-group-members.js';

@@ -1,5 +1,5 @@
-import { deadLetterTopics } from '../../cloud/dead-letter-topic.js';
-import { ENVIRONMENT_LENGTH, kebab, shorten } from '../../cloud/names.js';
+import { deadLetterTopics } from '../../clouds/aws/resources/dead-letter-topic.js';
+import { ENVIRONMENT_LENGTH, kebab, shorten } from '../../clouds/aws/resources/names.js';
 import type {
   BackupPlan,
   CdnPlan,
@@ -10,8 +10,8 @@ import type {
   ManagedPlan,
   QueuePlan,
   SchedulePlan,
-} from '../../cloud/managed-services.js';
-import type { Origin, RegionPlan } from '../../cloud/plan.js';
+} from '../../clouds/aws/resources/managed-services.js';
+import type { Origin, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { cdnReadersOf } from '../security-group-members.js';
 import { mountPath } from '../file-system-mounts.js';
 import { call, fields, inline, create, method, object, path, sum, type Code, type Given } from './code.js';

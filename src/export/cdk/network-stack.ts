@@ -1,11 +1,11 @@
-import type { AccessRule, Origin, RegionPlan } from '../../cloud/plan.js';
+import type { AccessRule, Origin, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import type { ExportFile } from '../files.js';
 import { securityGroupMembers } from '../security-group-members.js';
 import { assign, call, comment, constant, GAP, inline, create, object, path, perform, unpack, type Code, type Statement } from './code.js';
 import { networkParts, partName } from './stack-parts.js';
 import { WIDTH } from './print.js';
 import { acknowledge, camel, pascal, printStack, tagged, sourceLocation, type Scope } from './scope.js';
-import { describedAs } from '../../cloud/plan-parts.js';
+import { describedAs } from '../../clouds/aws/resources/plan-parts.js';
 
 /** The stacks with the network, its KMS keys and its security groups. They change least often. */
 export function networkStacks(scope: Scope, region: RegionPlan): ExportFile[] {

@@ -1,5 +1,5 @@
-import { kebab } from '../../cloud/names.js';
-import type { DatabasePlan, PeeringPlan, Plan, RegionPlan } from '../../cloud/plan.js';
+import { kebab } from '../../clouds/aws/resources/names.js';
+import type { DatabasePlan, PeeringPlan, Plan, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { quote } from './print.js';
 import { camel, pascal } from './scope.js';
 

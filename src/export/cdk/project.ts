@@ -1,6 +1,6 @@
-import { BASELINE } from '../../planner/security-defaults.js';
-import { ENVIRONMENT_LENGTH } from '../../cloud/names.js';
-import type { Origin, Plan } from '../../cloud/plan.js';
+import { BASELINE } from '../../clouds/aws/planner/security-defaults.js';
+import { ENVIRONMENT_LENGTH } from '../../clouds/aws/resources/names.js';
+import type { Origin, Plan } from '../../clouds/aws/resources/plan.js';
 import type { ExportFile } from '../files.js';
 import { needsHealthCommand } from '../security-group-members.js';
 import { isReserved } from '../reserved-domains.js';

@@ -1,6 +1,12 @@
-import { ENVIRONMENT_LENGTH, kebab, shorten } from '../../cloud/names.js';
-import { isCluster, type BucketPlan, type DocumentsPlan, type GraphPlan, type TablePlan } from '../../cloud/managed-services.js';
-import type { DatabasePlan, RegionPlan } from '../../cloud/plan.js';
+import { ENVIRONMENT_LENGTH, kebab, shorten } from '../../clouds/aws/resources/names.js';
+import {
+  isCluster,
+  type BucketPlan,
+  type DocumentsPlan,
+  type GraphPlan,
+  type TablePlan,
+} from '../../clouds/aws/resources/managed-services.js';
+import type { DatabasePlan, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import type { ExportFile } from '../files.js';
 import { assign, comment, constant, GAP, inline, create, path, sum, unpack, type Code, type Given } from './code.js';
 import { camel, sourceComment, pascal, printStack, tagged, sourceLocation, type PartName, type Scope } from './scope.js';

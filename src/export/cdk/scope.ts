@@ -1,5 +1,5 @@
-import { kebab } from '../../cloud/names.js';
-import type { DomainPlan, Origin, Plan, RegionPlan } from '../../cloud/plan.js';
+import { kebab } from '../../clouds/aws/resources/names.js';
+import type { DomainPlan, Origin, Plan, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import type { ExportFile } from '../files.js';
 import { call, comment, constant, create, method, object, path, perform, type Code, type Statement } from './code.js';
 import { commentText, printStatements, WIDTH } from './print.js';

@@ -1,5 +1,5 @@
-import { kebab } from '../../cloud/names.js';
-import type { BalancerPlan, Plan } from '../../cloud/plan.js';
+import { kebab } from '../../clouds/aws/resources/names.js';
+import type { BalancerPlan, Plan } from '../../clouds/aws/resources/plan.js';
 import { signInDomains } from '../sign-in.js';
 import { call, constant, create, object, path, sum, type Code, type Statement } from './code.js';
 import { camel, pascal } from './scope.js';

@@ -2,8 +2,8 @@
  * The event sources of a function have numbers in their construct IDs. A source keeps its number, because CloudFormation would create its new mapping
  * before it deletes the old one, which Lambda rejects as a duplicate. The manifest lists the sources as `FUNCTION=SOURCE`, the oldest first.
  */
-import type { FunctionPlan, SourcePlan } from '../../cloud/managed-services.js';
-import type { Plan } from '../../cloud/plan.js';
+import type { FunctionPlan, SourcePlan } from '../../clouds/aws/resources/managed-services.js';
+import type { Plan } from '../../clouds/aws/resources/plan.js';
 import { functionsOf } from './managed.js';
 
 function entryOf({ origin }: FunctionPlan, { key, topic }: SourcePlan): string {

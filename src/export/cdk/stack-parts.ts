@@ -1,4 +1,4 @@
-import type { RegionPlan } from '../../cloud/plan.js';
+import type { RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { securityGroupMembers } from '../security-group-members.js';
 import { storesOf } from './managed.js';
 import { pascal, type PartName, type Scope } from './scope.js';

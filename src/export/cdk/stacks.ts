@@ -1,6 +1,6 @@
-import { kebab } from '../../cloud/names.js';
-import { EDGE_REGION } from '../../cloud/managed-services.js';
-import { homeOf, type Plan, type RegionPlan } from '../../cloud/plan.js';
+import { kebab } from '../../clouds/aws/resources/names.js';
+import { EDGE_REGION } from '../../clouds/aws/resources/managed-services.js';
+import { homeOf, type Plan, type RegionPlan } from '../../clouds/aws/resources/plan.js';
 import type { ExportFile } from '../files.js';
 import { hasApp } from './app-stack.js';
 import { needsData } from './callers.js';

@@ -1,4 +1,4 @@
-import type { Plan, RegionPlan } from '../../cloud/plan.js';
+import type { Plan, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import type { ExportFile } from '../files.js';
 import { quote } from './print.js';
 import { domainsOf } from './project.js';

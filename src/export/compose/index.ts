@@ -1,6 +1,6 @@
 import { isKind, type Architecture, type Component } from '../../model/index.js';
-import { healthPath } from '../../cloud/health-path.js';
-import { Keys, kebab } from '../../cloud/names.js';
+import { healthPath } from '../../clouds/aws/resources/health-path.js';
+import { Keys, kebab } from '../../clouds/aws/resources/names.js';
 import { callGraph } from '../../modelling/call-graph.js';
 import { sharedBrokers } from '../../kinds/messaging/message_queue/brokers.js';
 import { noContainerReason } from '../../kinds/registry.js';

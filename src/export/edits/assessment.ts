@@ -1,8 +1,8 @@
 import type { Architecture } from '../../model/index.js';
-import type { ExportedStore } from '../../cloud/exported-stores.js';
-import type { Plan, PlanNote } from '../../cloud/plan.js';
-import type { PreviousExport } from '../../cloud/previous-export.js';
-import { plan } from '../../planner/plan.js';
+import type { ExportedStore } from '../../clouds/aws/resources/exported-stores.js';
+import type { Plan, PlanNote } from '../../clouds/aws/resources/plan.js';
+import type { PreviousExport } from '../../clouds/aws/resources/previous-export.js';
+import { plan } from '../../clouds/aws/planner/plan.js';
 import { ExportRefused } from '../export-lock.js';
 import { fixedSettings } from './fixed-settings.js';
 import { deployableStores, historyAfter, keysOf, withoutLastChange } from './history.js';

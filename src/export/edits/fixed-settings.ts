@@ -1,7 +1,7 @@
 /** Settings of resources without data that one deployment cannot change, or only with an outage. The manifest lists them as `KEY=SETTING_VALUE`. */
-import type { ManagedPlan } from '../../cloud/managed-services.js';
-import type { BalancerPlan, Origin, Plan, PlanNote } from '../../cloud/plan.js';
-import type { PreviousExport } from '../../cloud/previous-export.js';
+import type { ManagedPlan } from '../../clouds/aws/resources/managed-services.js';
+import type { BalancerPlan, Origin, Plan, PlanNote } from '../../clouds/aws/resources/plan.js';
+import type { PreviousExport } from '../../clouds/aws/resources/previous-export.js';
 import type { Tool } from './stores.js';
 
 /** The warning for a change, by the setting. */

@@ -1,4 +1,4 @@
-import { isSameStore, STORE_NAMES, type ExportedStore, type StoreType } from '../../cloud/exported-stores.js';
+import { isSameStore, STORE_NAMES, type ExportedStore, type StoreType } from '../../clouds/aws/resources/exported-stores.js';
 import type { Tool } from './stores.js';
 
 /** Data that the deployment of an export would destroy, or leave behind. */

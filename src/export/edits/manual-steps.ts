@@ -1,5 +1,5 @@
-import { isSameStore, type ExportedStore } from '../../cloud/exported-stores.js';
-import type { PlanNote } from '../../cloud/plan.js';
+import { isSameStore, type ExportedStore } from '../../clouds/aws/resources/exported-stores.js';
+import type { PlanNote } from '../../clouds/aws/resources/plan.js';
 
 /** Notes on edits that lose no data, but need more than one deployment. */
 export function manualSteps(previous: readonly ExportedStore[], current: readonly ExportedStore[]): PlanNote[] {

@@ -1,6 +1,6 @@
-import { isSameStore, type ExportedStore, type StoreSettings, type StoreType } from '../../cloud/exported-stores.js';
-import type { ManagedPlan } from '../../cloud/managed-services.js';
-import type { CachePlan, DatabasePlan, Origin, Plan } from '../../cloud/plan.js';
+import { isSameStore, type ExportedStore, type StoreSettings, type StoreType } from '../../clouds/aws/resources/exported-stores.js';
+import type { ManagedPlan } from '../../clouds/aws/resources/managed-services.js';
+import type { CachePlan, DatabasePlan, Origin, Plan } from '../../clouds/aws/resources/plan.js';
 
 export type Tool = 'terraform' | 'cdk';
 

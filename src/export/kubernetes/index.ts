@@ -1,7 +1,7 @@
 import { isKind, type Architecture, type Component } from '../../model/index.js';
-import { Keys, kebab, shorten, slug } from '../../cloud/names.js';
-import { fileName } from '../../cloud/origin.js';
-import { trafficOf, type Traffic } from '../../planner/traffic.js';
+import { Keys, kebab, shorten, slug } from '../../clouds/aws/resources/names.js';
+import { fileName } from '../../clouds/aws/resources/origin.js';
+import { trafficOf, type Traffic } from '../../clouds/aws/planner/traffic.js';
 import { isDomain } from '../../kinds/edge/dns/domain-name.js';
 import { familyOf } from '../../modelling/declarations.js';
 import { regionOf } from '../../modelling/primitives/network-distance.js';

@@ -1,7 +1,7 @@
 import { isKind, type Component } from '../../model/index.js';
-import { DEFAULT_TASK } from '../../cloud/offerings.js';
-import { healthPath } from '../../cloud/health-path.js';
-import { requestedTaskSize } from '../../cloud/container-service.js';
+import { DEFAULT_TASK } from '../../clouds/aws/resources/offerings.js';
+import { healthPath } from '../../clouds/aws/resources/health-path.js';
+import { requestedTaskSize } from '../../clouds/aws/resources/container-service.js';
 import { viewOf } from '../../modelling/view.js';
 import { APPLICATION_PORT, METRICS_PORT, MIB, type Software } from '../software.js';
 import { selector, variableName, variablesOf } from './objects.js';

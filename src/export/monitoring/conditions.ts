@@ -1,5 +1,5 @@
 import type { Architecture, Comparison } from '../../model/index.js';
-import { slug } from '../../cloud/names.js';
+import { slug } from '../../clouds/aws/resources/names.js';
 import { viewsOf } from '../../modelling/view.js';
 
 /** The condition of an alert rule, from an alert or an expectation of the design. */

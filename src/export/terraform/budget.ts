@@ -1,5 +1,5 @@
-import { BASELINE } from '../../planner/security-defaults.js';
-import type { BudgetPlan, RegionPlan } from '../../cloud/plan.js';
+import { BASELINE } from '../../clouds/aws/planner/security-defaults.js';
+import type { BudgetPlan, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { call, choice, binary, list, nested, object, ref, template, type Expression, type Item } from './hcl.js';
 import type { Scope } from './scope.js';
 

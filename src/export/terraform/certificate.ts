@@ -1,4 +1,4 @@
-import type { Origin, RegionPlan } from '../../cloud/plan.js';
+import type { Origin, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { domainName, zoneId } from './domain.js';
 import { access, forEach, list, nested, object, ref, type Body } from './hcl.js';
 import type { Scope } from './scope.js';

@@ -2,7 +2,7 @@
  * The migration of a cache to cluster mode. ElastiCache needs several updates for it, with a change of the clients between them
  * (docs.aws.amazon.com/AmazonElastiCache/latest/dg/modify-cluster-mode.html). A variable selects the step, so each environment has its own pace.
  */
-import type { CachePlan } from '../../cloud/plan.js';
+import type { CachePlan } from '../../clouds/aws/resources/plan.js';
 import { binary, call, choice, list, ref, type Given } from './hcl.js';
 import type { Input } from './input.js';
 

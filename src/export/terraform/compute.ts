@@ -1,6 +1,6 @@
-import { BASELINE } from '../../planner/security-defaults.js';
-import { kebab } from '../../cloud/names.js';
-import type { RegionPlan, ServicePlan } from '../../cloud/plan.js';
+import { BASELINE } from '../../clouds/aws/planner/security-defaults.js';
+import { kebab } from '../../clouds/aws/resources/names.js';
+import type { RegionPlan, ServicePlan } from '../../clouds/aws/resources/plan.js';
 import { call, comment, forEach, list, nested, object, ref, template, type Body, type Expression, type Item } from './hcl.js';
 import { needsHealthCommand } from '../security-group-members.js';
 import { mountPath, mountsOf } from '../file-system-mounts.js';

@@ -1,4 +1,4 @@
-import type { CachePlan, RegionPlan } from '../../cloud/plan.js';
+import type { CachePlan, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { smallNode } from '../small-environment.js';
 import { fromStep } from './cluster-migration.js';
 import { printDatabase, printMonitoringRole } from './database.js';
@@ -9,8 +9,8 @@ import { printSecret } from './secret.js';
 import { keyArn } from './security.js';
 import { PREVENT_DESTROY, type Scope } from './scope.js';
 import { unlessSmall, sized } from './small.js';
-import { describedAs } from '../../cloud/plan-parts.js';
-import { hasDataTiering } from '../../cloud/instance-classes.js';
+import { describedAs } from '../../clouds/aws/resources/plan-parts.js';
+import { hasDataTiering } from '../../clouds/aws/resources/instance-classes.js';
 
 const FILE = 'data.tf';
 

@@ -1,4 +1,4 @@
-import type { Origin, RegionPlan } from '../../cloud/plan.js';
+import type { Origin, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { call, forEach, list, ref, template, type Expression } from './hcl.js';
 import { keyArn } from './security.js';
 import type { Scope } from './scope.js';

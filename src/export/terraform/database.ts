@@ -1,5 +1,5 @@
-import { BASELINE } from '../../planner/security-defaults.js';
-import type { DatabasePlan, Followed, RegionPlan } from '../../cloud/plan.js';
+import { BASELINE } from '../../clouds/aws/planner/security-defaults.js';
+import type { DatabasePlan, Followed, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { versionLine } from '../engine-version.js';
 import { smallClass } from '../small-environment.js';
 import { logGroupDependency, printDatabaseLogs } from './database-logs.js';
@@ -12,7 +12,7 @@ import { keyArn } from './security.js';
 import type { Scope } from './scope.js';
 import { unlessSmall, replicaNumbers, sized } from './small.js';
 import { takesOver } from './take-over.js';
-import { describedAs } from '../../cloud/plan-parts.js';
+import { describedAs } from '../../clouds/aws/resources/plan-parts.js';
 import { baseName, primaryName, printShardMoves, replicaName } from './shards.js';
 
 const FILE = 'data.tf';

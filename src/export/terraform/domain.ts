@@ -1,4 +1,4 @@
-import type { DomainPlan, RecordPlan } from '../../cloud/plan.js';
+import type { DomainPlan, RecordPlan } from '../../clouds/aws/resources/plan.js';
 import { access, binary, call, choice, expression, nested, ref, template, type Expression, type Item } from './hcl.js';
 import type { Scope } from './scope.js';
 

@@ -1,6 +1,6 @@
-import { BASELINE } from '../../planner/security-defaults.js';
-import { kebab } from '../../cloud/names.js';
-import type { BalancerPlan, RegionPlan, TargetPlan } from '../../cloud/plan.js';
+import { BASELINE } from '../../clouds/aws/planner/security-defaults.js';
+import { kebab } from '../../clouds/aws/resources/names.js';
+import type { BalancerPlan, RegionPlan, TargetPlan } from '../../clouds/aws/resources/plan.js';
 import { listenerRules } from '../listener-rules.js';
 import { printCertificate } from './certificate.js';
 import { comment, list, nested, object, ref, template, type Body, type Expression, type Item } from './hcl.js';

@@ -1,5 +1,5 @@
-import { BASELINE } from '../../planner/security-defaults.js';
-import type { FirewallPlan, Origin, RegionPlan } from '../../cloud/plan.js';
+import { BASELINE } from '../../clouds/aws/planner/security-defaults.js';
+import type { FirewallPlan, Origin, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { comment, list, nested, ref, template, type Body, type Expression, type Item } from './hcl.js';
 import type { Scope } from './scope.js';
 

@@ -1,4 +1,4 @@
-import { BASELINE } from '../../planner/security-defaults.js';
+import { BASELINE } from '../../clouds/aws/planner/security-defaults.js';
 import { binary, choice, list, object, ref, type Expression } from './hcl.js';
 
 /** The name of the variable for the health check command of a service. */

@@ -1,4 +1,4 @@
-import type { Plan, RegionPlan } from '../../cloud/plan.js';
+import type { Plan, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { accountNeeds } from '../service-quotas.js';
 import type { ExportFile } from '../files.js';
 import { readme, SECURITY, takeOver } from '../readme.js';

@@ -1,6 +1,6 @@
-import { kebab } from '../../cloud/names.js';
-import type { UsePlan } from '../../cloud/managed-services.js';
-import type { CachePlan, DatabasePlan, Dependency, RegionPlan, ServicePlan } from '../../cloud/plan.js';
+import { kebab } from '../../clouds/aws/resources/names.js';
+import type { UsePlan } from '../../clouds/aws/resources/managed-services.js';
+import type { CachePlan, DatabasePlan, Dependency, RegionPlan, ServicePlan } from '../../clouds/aws/resources/plan.js';
 import { fromStep } from './cluster-migration.js';
 import { expression, call, choice, forEach, list, object, ref, template, type Expression } from './hcl.js';
 import { arnsOf, linksOf } from './managed-links.js';

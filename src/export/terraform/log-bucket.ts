@@ -1,4 +1,4 @@
-import type { RegionPlan } from '../../cloud/plan.js';
+import type { RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { binary, nested, ref, template, type Body, type Given } from './hcl.js';
 import { PREFIX_LENGTH, type FileName, type Scope } from './scope.js';
 

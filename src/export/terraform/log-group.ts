@@ -1,5 +1,5 @@
-import { kebab } from '../../cloud/names.js';
-import type { Origin, RegionPlan } from '../../cloud/plan.js';
+import { kebab } from '../../clouds/aws/resources/names.js';
+import type { Origin, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { ref, template } from './hcl.js';
 import { keyArn } from './security.js';
 import type { FileName, Scope } from './scope.js';

@@ -1,4 +1,4 @@
-import type { DatabasePlan, Dependency, Origin, RegionPlan } from '../../cloud/plan.js';
+import type { DatabasePlan, Dependency, Origin, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { forEach, list, ref, template, type Expression } from './hcl.js';
 import { isSharded } from './links.js';
 import { statement } from './policy.js';

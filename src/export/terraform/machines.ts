@@ -1,4 +1,4 @@
-import type { MachinePlan, RegionPlan, ServicePlan } from '../../cloud/plan.js';
+import type { MachinePlan, RegionPlan, ServicePlan } from '../../clouds/aws/resources/plan.js';
 import { list, nested, ref, template, type Expression } from './hcl.js';
 import { subnetIds } from './network.js';
 import { assumedBy } from './policy.js';

@@ -1,5 +1,5 @@
-import type { FunctionPlan, ManagedPlan } from '../../cloud/managed-services.js';
-import type { Followed, RegionPlan } from '../../cloud/plan.js';
+import type { FunctionPlan, ManagedPlan } from '../../clouds/aws/resources/managed-services.js';
+import type { Followed, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { mountPath } from '../file-system-mounts.js';
 import { ref, template, type Expression } from './hcl.js';
 

@@ -1,5 +1,5 @@
-import type { ManagedPlan } from '../../cloud/managed-services.js';
-import type { RegionPlan } from '../../cloud/plan.js';
+import type { ManagedPlan } from '../../clouds/aws/resources/managed-services.js';
+import type { RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { printSchedule, printUsers } from './managed/access.js';
 import { printBackup } from './managed/backup.js';
 import { printCdn } from './managed/cdn.js';

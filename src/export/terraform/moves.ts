@@ -1,4 +1,4 @@
-import type { PreviousExport } from '../../cloud/previous-export.js';
+import type { PreviousExport } from '../../clouds/aws/resources/previous-export.js';
 import { block, comment, ref, type Block, type Expression, type Item } from './hcl.js';
 import type { Declared } from './scope.js';
 

@@ -1,4 +1,4 @@
-import { MAX_ZONES, type RegionPlan } from '../../cloud/plan.js';
+import { MAX_ZONES, type RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { access, binary, call, forEach, list, ref, template, type Expression } from './hcl.js';
 import { assumedBy, policy, statement } from './policy.js';
 import { describeOrigin, type Scope } from './scope.js';

@@ -1,4 +1,4 @@
-import { kebab } from '../../cloud/names.js';
+import { kebab } from '../../clouds/aws/resources/names.js';
 import {
   BUDGET_SEVERITY,
   DEAD_LETTERS,
@@ -8,7 +8,7 @@ import {
   type AlarmPlan,
   type RegionPlan,
   type Severity,
-} from '../../cloud/plan.js';
+} from '../../clouds/aws/resources/plan.js';
 import { smallThreshold } from '../small-environment.js';
 import { budgetsMay, printBudget } from './budget.js';
 import { binary, call, choice, list, nested, object, ref, template, type Body, type Expression, type Item } from './hcl.js';

@@ -1,4 +1,4 @@
-import type { PeeringPlan, RegionPlan } from '../../cloud/plan.js';
+import type { PeeringPlan, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { object, ref } from './hcl.js';
 import { zonesOf } from './network.js';
 import type { Scope } from './scope.js';

@@ -1,4 +1,4 @@
-import { homeOf, type Plan } from '../../cloud/plan.js';
+import { homeOf, type Plan } from '../../clouds/aws/resources/plan.js';
 import { block, comment, nested, ref, type Item } from './hcl.js';
 
 /**

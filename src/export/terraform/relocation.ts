@@ -1,4 +1,4 @@
-import type { Plan } from '../../cloud/plan.js';
+import type { Plan } from '../../clouds/aws/resources/plan.js';
 
 /**
  * The components that have changed their region, and all their places for the next export, as `KEY@REGION`. The provider leaves an existing resource

@@ -1,6 +1,6 @@
-import { ENVIRONMENT_LENGTH, kebab } from '../../cloud/names.js';
-import { BASELINE } from '../../planner/security-defaults.js';
-import { homeOf, type Plan } from '../../cloud/plan.js';
+import { ENVIRONMENT_LENGTH, kebab } from '../../clouds/aws/resources/names.js';
+import { BASELINE } from '../../clouds/aws/planner/security-defaults.js';
+import { homeOf, type Plan } from '../../clouds/aws/resources/plan.js';
 import { needsHealthCommand, originsOf } from '../security-group-members.js';
 import { isReserved } from '../reserved-domains.js';
 import {
@@ -29,7 +29,7 @@ import { standsBy, takeOverVariable } from './take-over.js';
 import type { Input } from './input.js';
 import { migrationInputs } from './cluster-migration.js';
 import { signInInputs } from './sign-in.js';
-import { isCluster } from '../../cloud/managed-services.js';
+import { isCluster } from '../../clouds/aws/resources/managed-services.js';
 
 const GAP: Item = { is: 'gap' };
 

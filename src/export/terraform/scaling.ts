@@ -1,5 +1,5 @@
-import { kebab } from '../../cloud/names.js';
-import type { RegionPlan, ServicePlan } from '../../cloud/plan.js';
+import { kebab } from '../../clouds/aws/resources/names.js';
+import type { RegionPlan, ServicePlan } from '../../clouds/aws/resources/plan.js';
 import { nested, ref, template } from './hcl.js';
 import type { Scope } from './scope.js';
 import { tasks } from './small.js';

@@ -1,5 +1,5 @@
-import { ENVIRONMENT_LENGTH, kebab, shorten } from '../../cloud/names.js';
-import { homeOf, type Origin, type Plan, type RegionPlan } from '../../cloud/plan.js';
+import { ENVIRONMENT_LENGTH, kebab, shorten } from '../../clouds/aws/resources/names.js';
+import { homeOf, type Origin, type Plan, type RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { block, comment, nested, object, ref, template, type Block, type Body, type Expression, type Given, type Item } from './hcl.js';
 import { isRegional } from './relocation.js';
 

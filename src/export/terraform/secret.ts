@@ -1,5 +1,5 @@
-import { BASELINE } from '../../planner/security-defaults.js';
-import type { Origin, Plan, RegionPlan } from '../../cloud/plan.js';
+import { BASELINE } from '../../clouds/aws/planner/security-defaults.js';
+import type { Origin, Plan, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { access, call, nested, object, ref, template, type Body, type Expression } from './hcl.js';
 import { hasToken } from './links.js';
 import { keyArn } from './security.js';

@@ -1,11 +1,11 @@
-import { BASELINE } from '../../planner/security-defaults.js';
-import { homeOf, type AccessRule, type Origin, type Party, type RegionPlan } from '../../cloud/plan.js';
+import { BASELINE } from '../../clouds/aws/planner/security-defaults.js';
+import { homeOf, type AccessRule, type Origin, type Party, type RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { securityGroupMembers, cdnReadersOf, groupsOf } from '../security-group-members.js';
 import { budgetsMay } from './budget.js';
 import { list, nested, object, ref, template, type Expression } from './hcl.js';
 import { encryptedOnly, policy, statement } from './policy.js';
 import type { Scope } from './scope.js';
-import { describedAs } from '../../cloud/plan-parts.js';
+import { describedAs } from '../../clouds/aws/resources/plan-parts.js';
 
 const FILE = 'security.tf';
 

@@ -1,5 +1,5 @@
 /** Names and addresses of database instances. The first shard keeps its instances and their host names when the number of shards changes. */
-import type { DatabasePlan } from '../../cloud/plan.js';
+import type { DatabasePlan } from '../../clouds/aws/resources/plan.js';
 import { call, template, type Expression } from './hcl.js';
 import { isSharded } from './links.js';
 import type { Scope } from './scope.js';

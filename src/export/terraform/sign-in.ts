@@ -1,4 +1,4 @@
-import type { BalancerPlan, RegionPlan } from '../../cloud/plan.js';
+import type { BalancerPlan, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { needsSignInDomain, signInDomains } from '../sign-in.js';
 import { list, nested, ref, template, type Item } from './hcl.js';
 import type { Input } from './input.js';

@@ -1,4 +1,4 @@
-import type { RegionPlan } from '../../cloud/plan.js';
+import type { RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { taskCount } from '../small-environment.js';
 import { call, choice, list, not, ref, type Expression, type Given } from './hcl.js';
 import { takesOver } from './take-over.js';

@@ -1,4 +1,4 @@
-import type { RegionPlan } from '../../cloud/plan.js';
+import type { RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { promotable } from '../security-group-members.js';
 import { call, ref, type Expression } from './hcl.js';
 

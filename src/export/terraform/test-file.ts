@@ -1,4 +1,4 @@
-import { homeOf, type Plan, type RegionPlan } from '../../cloud/plan.js';
+import { homeOf, type Plan, type RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { binary, block, call, comment, nested, ref, type Expression, type Given, type Item } from './hcl.js';
 import { exampleFile } from './root.js';
 import type { Scope } from './scope.js';

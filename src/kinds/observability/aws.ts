@@ -1,4 +1,4 @@
-import { cloudKind } from '../../cloud/cloud-kind.js';
+import { cloudKind } from '../../clouds/aws/resources/cloud-kind.js';
 import { LOAD_PROPERTIES, LOGS_REPLACED, PLACED_PROPERTIES } from './replaced-on-aws.js';
 
 export const logShipperOnAws = cloudKind<'log_shipper'>({

@@ -1,5 +1,6 @@
-import { metricOrZero, type Bill, type Usage } from '../../cloud/bill.js';
-import { taskLines } from '../../cloud/machine-bill.js';
+import { metricOrZero, type Usage } from '../../clouds/aws/resources/bill-builder.js';
+import type { Bill } from '../../modelling/bill.js';
+import { taskLines } from '../../clouds/aws/resources/machine-bill.js';
 import { isKind } from '../../model/index.js';
 import type { View } from '../../modelling/behaviour.js';
 import { componentAt, viewOf } from '../../modelling/view.js';

@@ -1,4 +1,4 @@
-import { OPERATIONS_PROPERTIES } from '../../cloud/cloud-kind.js';
+import { OPERATIONS_PROPERTIES } from '../../clouds/aws/resources/cloud-kind.js';
 
 // Telemetry servers that managed services of AWS replace. Each property that the design sets gets a note.
 

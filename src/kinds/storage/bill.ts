@@ -5,10 +5,11 @@ import { copiesOf, compressedShare } from './sizes.js';
 import { tierShares, type Tier } from './tiers.js';
 import { isKind } from '../../model/index.js';
 import type { Estimate } from '../../network/index.js';
-import { monthly, metricOrZero, BillBuilder, type Bill, type Usage } from '../../cloud/bill.js';
-import { isWritten } from '../../cloud/cloud-kind.js';
-import { fileThroughput, volumePerformance } from '../../cloud/price-rules.js';
-import { GIB } from '../../cloud/prices.js';
+import { monthly, metricOrZero, BillBuilder, type Usage } from '../../clouds/aws/resources/bill-builder.js';
+import type { Bill } from '../../modelling/bill.js';
+import { isWritten } from '../../clouds/aws/resources/cloud-kind.js';
+import { fileThroughput, volumePerformance } from '../../clouds/aws/resources/price-rules.js';
+import { GIB } from '../../clouds/aws/resources/prices.js';
 
 type Storage = View<'storage'>;
 

@@ -1,5 +1,5 @@
 import { formatQuantity, isKind, property, SECONDS_PER_MONTH, type Fix } from '../../model/index.js';
-import { GIB, pricesFor } from '../../cloud/prices.js';
+import { GIB, pricesFor } from '../../clouds/aws/resources/prices.js';
 import { isStateful } from '../../modelling/declarations.js';
 import { datasetSize } from '../../modelling/metrics/storage-use.js';
 import { callsIn, callsOf } from '../../modelling/call-graph.js';

@@ -1,8 +1,8 @@
 import { isKind, type Architecture } from '../../model/index.js';
 import type { Estimate } from '../../network/index.js';
 import type { View } from '../../modelling/behaviour.js';
-import { VOLUME_SKUS } from '../../cloud/price-rules.js';
-import { GIB, pricesFor } from '../../cloud/prices.js';
+import { VOLUME_SKUS } from '../../clouds/aws/resources/price-rules.js';
+import { GIB, pricesFor } from '../../clouds/aws/resources/prices.js';
 import { known, unknown } from '../../modelling/metrics/estimate.js';
 import { datasetSize } from '../../modelling/metrics/storage-use.js';
 import { volumeType } from './block_storage/aws.js';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { STORE_NAMES } from '../../../src/cloud/exported-stores.js';
+import { STORE_NAMES } from '../../../src/clouds/aws/resources/exported-stores.js';
 import { storesIn } from '../../../src/export/edits/stores.js';
-import { plan } from '../../../src/planner/plan.js';
+import { plan } from '../../../src/clouds/aws/planner/plan.js';
 import { design } from '../design.js';
 import { AROUND, everything, valuesFor } from '../every.js';
 import { BEFORE, designWith, exportsOf, fingerprintOf, ROUNDS, TOOLS, type Exports, type Round } from './rounds.js';

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { plan } from '../../../src/planner/plan.js';
+import { plan } from '../../../src/clouds/aws/planner/plan.js';
 import { design } from '../../export/design.js';
 import { BEFORE, exportsOf, fingerprintOf, ROUNDS, TOOLS, type Exports, type Round } from '../../export/edits/rounds.js';
 import { ANSWERS, PAGE, pageOf, readAnswers, type Answer } from '../../export/edits/table.js';

@@ -1,7 +1,7 @@
 // `npx tsx test/oracle/edits/stateless.ts PROVIDER SCHEMAS [ROUND…]`: lists the resources without data that edits replace, as `npm run record:edits` does for
 // stores. It fails for a replacement that can stop a deployment, unless the export warns of it.
 import assert from 'node:assert/strict';
-import { plan } from '../../../src/planner/plan.js';
+import { plan } from '../../../src/clouds/aws/planner/plan.js';
 import { design } from '../../export/design.js';
 import { exportsOf, TOOLS, type Exports } from '../../export/edits/rounds.js';
 import { STATELESS, STATELESS_EDITS } from '../../export/edits/stateless.js';

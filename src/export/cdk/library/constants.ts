@@ -2,10 +2,10 @@
  * Values that the library shares with the Terraform export. `npm run generate` replaces each name in the library with its value, so the exported
  * project does not contain this file.
  */
-import { BASELINE } from '../../../planner/security-defaults.js';
+import { BASELINE } from '../../../clouds/aws/planner/security-defaults.js';
 import * as grafana from '../../grafana-permissions.js';
 
-export { MAX_ZONES } from '../../../cloud/plan.js';
+export { MAX_ZONES } from '../../../clouds/aws/resources/plan.js';
 
 export const KEY_DELETION_DAYS = BASELINE.recoveryDays;
 export const PASSWORD_LENGTH = BASELINE.passwordLength;

@@ -1,4 +1,4 @@
-import { kebab, shorten } from '../../../cloud/names.js';
+import { kebab, shorten } from '../../../clouds/aws/resources/names.js';
 import type { View } from '../../../modelling/behaviour.js';
 import {
   metadata,

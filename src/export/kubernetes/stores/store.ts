@@ -1,5 +1,5 @@
 import type { Component } from '../../../model/index.js';
-import { DEFAULT_TASK, taskSizeOfType, type TaskSize } from '../../../cloud/offerings.js';
+import { DEFAULT_TASK, taskSizeOfType, type TaskSize } from '../../../clouds/aws/resources/offerings.js';
 import { viewOf } from '../../../modelling/view.js';
 import type { KubernetesObject, Labels, Named, PodSize, Running } from '../objects.js';
 

@@ -1,5 +1,5 @@
-import type { SchedulePlan, UsersPlan } from '../../../cloud/managed-services.js';
-import type { RegionPlan } from '../../../cloud/plan.js';
+import type { SchedulePlan, UsersPlan } from '../../../clouds/aws/resources/managed-services.js';
+import type { RegionPlan } from '../../../clouds/aws/resources/plan.js';
 import { call, list, nested, object, ref, template, type Expression } from '../hcl.js';
 import { arnsOf } from '../managed-links.js';
 import { assumedBy, policy, statement } from '../policy.js';

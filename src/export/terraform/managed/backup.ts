@@ -1,5 +1,5 @@
-import type { BackupPlan } from '../../../cloud/managed-services.js';
-import type { RegionPlan } from '../../../cloud/plan.js';
+import type { BackupPlan } from '../../../clouds/aws/resources/managed-services.js';
+import type { RegionPlan } from '../../../clouds/aws/resources/plan.js';
 import { call, forEach, list, nested, ref, template, type Body, type Expression } from '../hcl.js';
 import { assumedBy, policy } from '../policy.js';
 import { ADMINISTRATION, keyArn } from '../security.js';

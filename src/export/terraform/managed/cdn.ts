@@ -1,6 +1,6 @@
-import { BASELINE } from '../../../planner/security-defaults.js';
-import { EDGE_REGION, type CdnOriginPlan, type CdnPlan } from '../../../cloud/managed-services.js';
-import type { RegionPlan } from '../../../cloud/plan.js';
+import { BASELINE } from '../../../clouds/aws/planner/security-defaults.js';
+import { EDGE_REGION, type CdnOriginPlan, type CdnPlan } from '../../../clouds/aws/resources/managed-services.js';
+import type { RegionPlan } from '../../../clouds/aws/resources/plan.js';
 import { printCertificate } from '../certificate.js';
 import { printAcl } from '../firewall.js';
 import { comment, list, nested, ref, template, type Body, type Expression, type Item } from '../hcl.js';
@@ -8,7 +8,7 @@ import { printLogBucket } from '../log-bucket.js';
 import { policy } from '../policy.js';
 import { ADMINISTRATION, encryptedTransportOnly, keyArn, logWriters } from '../security.js';
 import type { Scope } from '../scope.js';
-import { isOptInRegion } from '../../../cloud/offerings.js';
+import { isOptInRegion } from '../../../clouds/aws/resources/offerings.js';
 
 const FILE = 'edge.tf';
 

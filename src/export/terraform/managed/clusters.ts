@@ -1,5 +1,5 @@
-import type { DocumentsPlan, GraphPlan } from '../../../cloud/managed-services.js';
-import type { Origin, Parameter, RegionPlan } from '../../../cloud/plan.js';
+import type { DocumentsPlan, GraphPlan } from '../../../clouds/aws/resources/managed-services.js';
+import type { Origin, Parameter, RegionPlan } from '../../../clouds/aws/resources/plan.js';
 import { logGroupDependency, printDatabaseLogs } from '../database-logs.js';
 import { finalSnapshot, ignoreChanges } from '../final-snapshot.js';
 import { call, choice, list, nested, ref, template, type Body } from '../hcl.js';
@@ -8,7 +8,7 @@ import { passwordArguments, printSecret } from '../secret.js';
 import { keyArn } from '../security.js';
 import type { Scope } from '../scope.js';
 import { takesOver } from '../take-over.js';
-import { describedAs } from '../../../cloud/plan-parts.js';
+import { describedAs } from '../../../clouds/aws/resources/plan-parts.js';
 
 const FILE = 'data.tf';
 

@@ -1,5 +1,5 @@
-import { STREAM_RETRIES, type FunctionPlan, type SourcePlan } from '../../../cloud/managed-services.js';
-import type { RegionPlan } from '../../../cloud/plan.js';
+import { STREAM_RETRIES, type FunctionPlan, type SourcePlan } from '../../../clouds/aws/resources/managed-services.js';
+import type { RegionPlan } from '../../../clouds/aws/resources/plan.js';
 import { mountPath, mountsOf } from '../../file-system-mounts.js';
 import { call, comment, list, nested, object, ref, template, type Body, type Expression } from '../hcl.js';
 import { loginsOf } from '../logins.js';

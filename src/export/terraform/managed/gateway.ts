@@ -1,6 +1,6 @@
-import type { GatewayPlan, RoutePlan } from '../../../cloud/managed-services.js';
-import { domainsTo, type RegionPlan } from '../../../cloud/plan.js';
-import { BASELINE } from '../../../planner/security-defaults.js';
+import type { GatewayPlan, RoutePlan } from '../../../clouds/aws/resources/managed-services.js';
+import { domainsTo, type RegionPlan } from '../../../clouds/aws/resources/plan.js';
+import { BASELINE } from '../../../clouds/aws/planner/security-defaults.js';
 import { printCertificate } from '../certificate.js';
 import { domainName } from '../domain.js';
 import { call, list, nested, object, ref, template } from '../hcl.js';

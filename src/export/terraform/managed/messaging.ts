@@ -1,13 +1,13 @@
-import type { KafkaPlan, QueuePlan, StreamPlan, TopicPlan } from '../../../cloud/managed-services.js';
-import type { Origin, RegionPlan } from '../../../cloud/plan.js';
+import type { KafkaPlan, QueuePlan, StreamPlan, TopicPlan } from '../../../clouds/aws/resources/managed-services.js';
+import type { Origin, RegionPlan } from '../../../clouds/aws/resources/plan.js';
 import { call, list, nested, object, ref, template, type Body } from '../hcl.js';
 import { printLogGroup } from '../log-group.js';
 import { subnetIds } from '../network.js';
 import { encryptedOnly, policy } from '../policy.js';
 import { keyArn } from '../security.js';
 import { PREVENT_DESTROY, type Scope } from '../scope.js';
-import { deadLetterTopics } from '../../../cloud/dead-letter-topic.js';
-import { describedAs } from '../../../cloud/plan-parts.js';
+import { deadLetterTopics } from '../../../clouds/aws/resources/dead-letter-topic.js';
+import { describedAs } from '../../../clouds/aws/resources/plan-parts.js';
 
 const FILE = 'messaging.tf';
 

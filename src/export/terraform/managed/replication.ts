@@ -1,5 +1,5 @@
-import type { BucketPlan } from '../../../cloud/managed-services.js';
-import type { Followed, RegionPlan } from '../../../cloud/plan.js';
+import type { BucketPlan } from '../../../clouds/aws/resources/managed-services.js';
+import type { Followed, RegionPlan } from '../../../clouds/aws/resources/plan.js';
 import { list, nested, ref, template, type Expression } from '../hcl.js';
 import { assumedBy, policy, statement } from '../policy.js';
 import { keyArn } from '../security.js';

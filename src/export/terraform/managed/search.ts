@@ -1,6 +1,6 @@
-import type { SearchPlan, SparkPlan } from '../../../cloud/managed-services.js';
-import type { RegionPlan } from '../../../cloud/plan.js';
-import { BASELINE } from '../../../planner/security-defaults.js';
+import type { SearchPlan, SparkPlan } from '../../../clouds/aws/resources/managed-services.js';
+import type { RegionPlan } from '../../../clouds/aws/resources/plan.js';
+import { BASELINE } from '../../../clouds/aws/planner/security-defaults.js';
 import { list, nested, object, ref, template, type Body } from '../hcl.js';
 import { printLogGroup } from '../log-group.js';
 import { subnetIds } from '../network.js';

@@ -1,7 +1,7 @@
-import { BASELINE } from '../../../planner/security-defaults.js';
-import type { BucketPlan, FileSystemPlan, VolumePlan } from '../../../cloud/managed-services.js';
-import type { RegionPlan } from '../../../cloud/plan.js';
-import { kebab } from '../../../cloud/names.js';
+import { BASELINE } from '../../../clouds/aws/planner/security-defaults.js';
+import type { BucketPlan, FileSystemPlan, VolumePlan } from '../../../clouds/aws/resources/managed-services.js';
+import type { RegionPlan } from '../../../clouds/aws/resources/plan.js';
+import { kebab } from '../../../clouds/aws/resources/names.js';
 import { cdnReadersOf } from '../../security-group-members.js';
 import { forEach, list, nested, object, ref, template, type Body, type Expression } from '../hcl.js';
 import { zonesOf } from '../network.js';

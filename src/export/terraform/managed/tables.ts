@@ -1,5 +1,5 @@
-import type { KeyspacePlan, TablePlan } from '../../../cloud/managed-services.js';
-import type { RegionPlan } from '../../../cloud/plan.js';
+import type { KeyspacePlan, TablePlan } from '../../../clouds/aws/resources/managed-services.js';
+import type { RegionPlan } from '../../../clouds/aws/resources/plan.js';
 import { call, list, nested, ref, template } from '../hcl.js';
 import { subnetIds } from '../network.js';
 import { keyArn } from '../security.js';

@@ -1,5 +1,5 @@
-import type { DashboardsPlan, MetricsPlan } from '../../../cloud/managed-services.js';
-import type { RegionPlan } from '../../../cloud/plan.js';
+import type { DashboardsPlan, MetricsPlan } from '../../../clouds/aws/resources/managed-services.js';
+import type { RegionPlan } from '../../../clouds/aws/resources/plan.js';
 import { BOARD_READS, METRIC_READS } from '../../grafana-permissions.js';
 import { list, object, ref } from '../hcl.js';
 import { policy, statement } from '../policy.js';

@@ -1,5 +1,5 @@
-import { describeAnalytics, JOBS_DECIDE, planAnalytics, SERVERLESS_DECIDES } from '../../../cloud/analytics.js';
-import { cloudKind, OPERATIONS_PROPERTIES } from '../../../cloud/cloud-kind.js';
+import { describeAnalytics, JOBS_DECIDE, planAnalytics, SERVERLESS_DECIDES } from '../../../clouds/aws/resources/analytics.js';
+import { cloudKind, OPERATIONS_PROPERTIES } from '../../../clouds/aws/resources/cloud-kind.js';
 
 export const sparkClusterOnAws = cloudKind<'spark_cluster'>({
   kind: 'spark_cluster',

@@ -1,5 +1,5 @@
-import { cloudKind, OPERATIONS_PROPERTIES } from '../../../cloud/cloud-kind.js';
-import { describeService, planService } from '../../../cloud/container-service.js';
+import { cloudKind, OPERATIONS_PROPERTIES } from '../../../clouds/aws/resources/cloud-kind.js';
+import { describeService, planService } from '../../../clouds/aws/resources/container-service.js';
 
 /** The effect on AWS of the properties that application servers and workers have. */
 export const SERVER_PROPERTIES = {

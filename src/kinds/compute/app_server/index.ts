@@ -1,5 +1,5 @@
-import { serviceSizing } from '../../../cloud/service-sizing.js';
-import { serviceBill } from '../../../cloud/machine-bill.js';
+import { serviceSizing } from '../../../clouds/aws/resources/service-sizing.js';
+import { serviceBill } from '../../../clouds/aws/resources/machine-bill.js';
 import { OWN_PROGRAM } from '../../../modelling/container.js';
 import { appServerOnAws } from './aws.js';
 import { appServer } from './behaviour.js';

@@ -1,5 +1,5 @@
 import { isKind, type Architecture } from '../../../model/index.js';
-import { FUNCTION_QUOTA, UNRESERVED } from '../../../cloud/function-quota.js';
+import { FUNCTION_QUOTA, UNRESERVED } from '../../../clouds/aws/resources/function-quota.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { groupBy } from '../../../modelling/group-by.js';
 import { regionOf } from '../../../modelling/primitives/network-distance.js';

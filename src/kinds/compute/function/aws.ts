@@ -1,8 +1,14 @@
 import { isKind } from '../../../model/index.js';
 import type { View } from '../../../modelling/behaviour.js';
-import { cloudKind, OPERATIONS_PROPERTIES, isWritten, type PlannedResource, type PlanContext } from '../../../cloud/cloud-kind.js';
-import { dependenciesOf } from '../../../cloud/container-service.js';
-import type { FunctionPlan } from '../../../cloud/managed-services.js';
+import {
+  cloudKind,
+  OPERATIONS_PROPERTIES,
+  isWritten,
+  type PlannedResource,
+  type PlanContext,
+} from '../../../clouds/aws/resources/cloud-kind.js';
+import { dependenciesOf } from '../../../clouds/aws/resources/container-service.js';
+import type { FunctionPlan } from '../../../clouds/aws/resources/managed-services.js';
 
 export const functionOnAws = cloudKind<'function'>({
   kind: 'function',

@@ -6,7 +6,7 @@ import { ignoredShare } from '../../../modelling/topology.js';
 import { expectationsOf } from '../../../modelling/design-index.js';
 import { at, rule, see, setProperty, type Rule, type RuleContext } from '../../../modelling/rule.js';
 import { regionOf } from '../../../modelling/primitives/network-distance.js';
-import { UNRESERVED } from '../../../cloud/function-quota.js';
+import { UNRESERVED } from '../../../clouds/aws/resources/function-quota.js';
 import { accountOf, maxInstances } from './account-quota.js';
 import { INSTANCE, INSTANCES } from './instances.js';
 import { ownerRole } from '../../../modelling/primitives/network-builder.js';

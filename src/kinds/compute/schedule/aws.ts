@@ -1,5 +1,5 @@
 import type { View } from '../../../modelling/behaviour.js';
-import { cloudKind, type PlannedResource, type PlanContext } from '../../../cloud/cloud-kind.js';
+import { cloudKind, type PlannedResource, type PlanContext } from '../../../clouds/aws/resources/cloud-kind.js';
 
 export const scheduleOnAws = cloudKind<'schedule'>({
   kind: 'schedule',

@@ -1,5 +1,5 @@
-import { cloudKind } from '../../../cloud/cloud-kind.js';
-import { describeService, planService } from '../../../cloud/container-service.js';
+import { cloudKind } from '../../../clouds/aws/resources/cloud-kind.js';
+import { describeService, planService } from '../../../clouds/aws/resources/container-service.js';
 import { SERVER_PROPERTIES } from '../app_server/aws.js';
 
 export const workerOnAws = cloudKind<'worker'>({

@@ -1,4 +1,4 @@
-import { cacheNode } from '../../../cloud/offerings.js';
+import { cacheNode } from '../../../clouds/aws/resources/offerings.js';
 import {
   cloudKind,
   OPERATIONS_PROPERTIES,
@@ -6,12 +6,12 @@ import {
   isWritten,
   type PlannedResource,
   type PlanContext,
-} from '../../../cloud/cloud-kind.js';
+} from '../../../clouds/aws/resources/cloud-kind.js';
 import type { View } from '../../../modelling/behaviour.js';
-import type { CachePlan } from '../../../cloud/plan.js';
+import type { CachePlan } from '../../../clouds/aws/resources/plan.js';
 import { EVICTION_POLICIES } from './eviction.js';
-import { hasDataTiering, isCacheNode } from '../../../cloud/instance-classes.js';
-import { noteKept } from '../../../cloud/kept-settings.js';
+import { hasDataTiering, isCacheNode } from '../../../clouds/aws/resources/instance-classes.js';
+import { noteKept } from '../../../clouds/aws/resources/kept-settings.js';
 
 type Cache = View<'cache'>;
 

@@ -1,6 +1,7 @@
-import { BillBuilder, type Bill, type Usage } from '../../../cloud/bill.js';
-import { prefixed } from '../../../cloud/machine-bill.js';
-import { cacheNode } from '../../../cloud/offerings.js';
+import { BillBuilder, type Usage } from '../../../clouds/aws/resources/bill-builder.js';
+import type { Bill } from '../../../modelling/bill.js';
+import { prefixed } from '../../../clouds/aws/resources/machine-bill.js';
+import { cacheNode } from '../../../clouds/aws/resources/offerings.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { known } from '../../../modelling/metrics/estimate.js';
 

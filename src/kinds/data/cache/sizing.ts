@@ -1,5 +1,5 @@
-import { cacheNode } from '../../../cloud/offerings.js';
-import { GIB } from '../../../cloud/prices.js';
+import { cacheNode } from '../../../clouds/aws/resources/offerings.js';
+import { GIB } from '../../../clouds/aws/resources/prices.js';
 import { formatQuantity } from '../../../model/index.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { countRange, type Size, type SizeRange } from '../../../modelling/sizing.js';

@@ -1,5 +1,6 @@
-import { BillBuilder, type Bill, type Usage } from '../../../cloud/bill.js';
-import { machinesBill, MEMORY_OPTIMIZED, prefixed } from '../../../cloud/machine-bill.js';
+import { BillBuilder, type Usage } from '../../../clouds/aws/resources/bill-builder.js';
+import type { Bill } from '../../../modelling/bill.js';
+import { machinesBill, MEMORY_OPTIMIZED, prefixed } from '../../../clouds/aws/resources/machine-bill.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { known } from '../../../modelling/metrics/estimate.js';
 

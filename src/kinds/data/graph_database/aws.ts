@@ -1,7 +1,7 @@
 import type { View } from '../../../modelling/behaviour.js';
-import { backupsOf, classOf, replicaText, instancesOf } from '../../../cloud/database-cluster.js';
-import { cloudKind, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../cloud/cloud-kind.js';
-import type { GraphPlan } from '../../../cloud/managed-services.js';
+import { backupsOf, classOf, replicaText, instancesOf } from '../../../clouds/aws/resources/database-cluster.js';
+import { cloudKind, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../clouds/aws/resources/cloud-kind.js';
+import type { GraphPlan } from '../../../clouds/aws/resources/managed-services.js';
 
 export const graphDatabaseOnAws = cloudKind<'graph_database'>({
   kind: 'graph_database',

@@ -1,6 +1,7 @@
-import { metricOrZero, BillBuilder, type Bill, type Usage } from '../../../cloud/bill.js';
-import { GENERAL_PURPOSE, machinesBill } from '../../../cloud/machine-bill.js';
-import { HOURS_PER_MONTH } from '../../../cloud/prices.js';
+import { metricOrZero, BillBuilder, type Usage } from '../../../clouds/aws/resources/bill-builder.js';
+import type { Bill } from '../../../modelling/bill.js';
+import { GENERAL_PURPOSE, machinesBill } from '../../../clouds/aws/resources/machine-bill.js';
+import { HOURS_PER_MONTH } from '../../../clouds/aws/resources/prices.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { derive, known } from '../../../modelling/metrics/estimate.js';
 

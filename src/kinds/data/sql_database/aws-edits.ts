@@ -1,7 +1,7 @@
 /** Settings of a database that depend on its last export, because RDS cannot change them in place. */
-import type { PlanContext } from '../../../cloud/cloud-kind.js';
-import { noteKept } from '../../../cloud/kept-settings.js';
-import type { DatabasePlan } from '../../../cloud/plan.js';
+import type { PlanContext } from '../../../clouds/aws/resources/cloud-kind.js';
+import { noteKept } from '../../../clouds/aws/resources/kept-settings.js';
+import type { DatabasePlan } from '../../../clouds/aws/resources/plan.js';
 import type { View } from '../../../modelling/behaviour.js';
 
 type Database = View<'sql_database'>;

@@ -1,4 +1,4 @@
-import { ENGINES, type EngineFacts } from '../../../cloud/offerings.js';
+import { ENGINES, type EngineFacts } from '../../../clouds/aws/resources/offerings.js';
 import {
   cloudKind,
   OPERATIONS_PROPERTIES,
@@ -6,16 +6,16 @@ import {
   isWritten,
   type PlannedResource,
   type PlanContext,
-} from '../../../cloud/cloud-kind.js';
-import { shorten } from '../../../cloud/names.js';
+} from '../../../clouds/aws/resources/cloud-kind.js';
+import { shorten } from '../../../clouds/aws/resources/names.js';
 import type { View } from '../../../modelling/behaviour.js';
-import { canHaveRegionalReplica } from '../../../cloud/database-cluster.js';
+import { canHaveRegionalReplica } from '../../../clouds/aws/resources/database-cluster.js';
 import { isKind } from '../../../model/index.js';
-import type { DatabasePlan, Parameter } from '../../../cloud/plan.js';
+import type { DatabasePlan, Parameter } from '../../../clouds/aws/resources/plan.js';
 import { viewOf } from '../../../modelling/view.js';
-import { isDatabaseClass } from '../../../cloud/instance-classes.js';
+import { isDatabaseClass } from '../../../clouds/aws/resources/instance-classes.js';
 import { editionOf, grownStorage, layoutOf, wasPrimary, withoutDowngrade } from './aws-edits.js';
-import { noteKept } from '../../../cloud/kept-settings.js';
+import { noteKept } from '../../../clouds/aws/resources/kept-settings.js';
 
 type Database = View<'sql_database'>;
 

@@ -1,7 +1,8 @@
-import { BillBuilder, type Bill, type Usage } from '../../../cloud/bill.js';
-import { prefixed } from '../../../cloud/machine-bill.js';
-import { ENGINES } from '../../../cloud/offerings.js';
-import { databaseInstances } from '../../../cloud/price-rules.js';
+import { BillBuilder, type Usage } from '../../../clouds/aws/resources/bill-builder.js';
+import type { Bill } from '../../../modelling/bill.js';
+import { prefixed } from '../../../clouds/aws/resources/machine-bill.js';
+import { ENGINES } from '../../../clouds/aws/resources/offerings.js';
+import { databaseInstances } from '../../../clouds/aws/resources/price-rules.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { known } from '../../../modelling/metrics/estimate.js';
 import { regionOf } from '../../../modelling/primitives/network-distance.js';

@@ -1,5 +1,5 @@
-import { cloudKind, OPERATIONS_PROPERTIES } from '../../../cloud/cloud-kind.js';
-import { describeWorkspace, planWorkspace } from '../../../cloud/prometheus-workspace.js';
+import { cloudKind, OPERATIONS_PROPERTIES } from '../../../clouds/aws/resources/cloud-kind.js';
+import { describeWorkspace, planWorkspace } from '../../../clouds/aws/resources/prometheus-workspace.js';
 
 const WORKSPACE = 'is managed by Amazon Managed Service for Prometheus';
 

@@ -1,5 +1,6 @@
-import type { Bill, Usage } from '../../../cloud/bill.js';
-import { machinesBill, memoryOptimizedFor } from '../../../cloud/machine-bill.js';
+import type { Bill } from '../../../modelling/bill.js';
+import type { Usage } from '../../../clouds/aws/resources/bill-builder.js';
+import { machinesBill, memoryOptimizedFor } from '../../../clouds/aws/resources/machine-bill.js';
 import type { View } from '../../../modelling/behaviour.js';
 
 /** Virtual machines that run the nodes, with their disks. */

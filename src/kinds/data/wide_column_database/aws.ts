@@ -1,5 +1,11 @@
 import type { View } from '../../../modelling/behaviour.js';
-import { cloudKind, OPERATIONS_PROPERTIES, isWritten, type PlannedResource, type PlanContext } from '../../../cloud/cloud-kind.js';
+import {
+  cloudKind,
+  OPERATIONS_PROPERTIES,
+  isWritten,
+  type PlannedResource,
+  type PlanContext,
+} from '../../../clouds/aws/resources/cloud-kind.js';
 import { isKind, type Component } from '../../../model/index.js';
 
 export const wideColumnDatabaseOnAws = cloudKind<'wide_column_database'>({

@@ -1,7 +1,13 @@
 import type { View } from '../../../modelling/behaviour.js';
-import { cloudKind, OPERATIONS_PROPERTIES, isWritten, type PlannedResource, type PlanContext } from '../../../cloud/cloud-kind.js';
-import { kebab, slug } from '../../../cloud/names.js';
-import type { GatewayPlan, RoutePlan } from '../../../cloud/managed-services.js';
+import {
+  cloudKind,
+  OPERATIONS_PROPERTIES,
+  isWritten,
+  type PlannedResource,
+  type PlanContext,
+} from '../../../clouds/aws/resources/cloud-kind.js';
+import { kebab, slug } from '../../../clouds/aws/resources/names.js';
+import type { GatewayPlan, RoutePlan } from '../../../clouds/aws/resources/managed-services.js';
 
 type Gateway = View<'api_gateway'>;
 

@@ -1,8 +1,14 @@
 import type { View } from '../../../modelling/behaviour.js';
-import { firewallOf } from '../../../cloud/firewall.js';
-import { cloudKind, OPERATIONS_PROPERTIES, isWritten, type PlannedResource, type PlanContext } from '../../../cloud/cloud-kind.js';
-import { kebab, slug } from '../../../cloud/names.js';
-import type { CdnOriginPlan } from '../../../cloud/managed-services.js';
+import { firewallOf } from '../../../clouds/aws/resources/firewall.js';
+import {
+  cloudKind,
+  OPERATIONS_PROPERTIES,
+  isWritten,
+  type PlannedResource,
+  type PlanContext,
+} from '../../../clouds/aws/resources/cloud-kind.js';
+import { kebab, slug } from '../../../clouds/aws/resources/names.js';
+import type { CdnOriginPlan } from '../../../clouds/aws/resources/managed-services.js';
 
 type Cdn = View<'cdn'>;
 

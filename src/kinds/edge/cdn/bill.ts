@@ -1,5 +1,6 @@
-import { monthly, metricOrZero, BillBuilder, type Bill, type Usage } from '../../../cloud/bill.js';
-import { addFirewall } from '../../../cloud/firewall-bill.js';
+import { monthly, metricOrZero, BillBuilder, type Usage } from '../../../clouds/aws/resources/bill-builder.js';
+import type { Bill } from '../../../modelling/bill.js';
+import { addFirewall } from '../../../clouds/aws/resources/firewall-bill.js';
 import type { View } from '../../../modelling/behaviour.js';
 
 export function cdnBill(view: View<'cdn'>, usage: Usage): Bill {

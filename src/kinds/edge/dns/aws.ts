@@ -1,9 +1,15 @@
 import { isDomain } from './domain-name.js';
 import { isKind, type Component } from '../../../model/index.js';
 import type { View } from '../../../modelling/behaviour.js';
-import { healthPath } from '../../../cloud/health-path.js';
-import { cloudKind, OPERATIONS_PROPERTIES, isWritten, type PlannedResource, type PlanContext } from '../../../cloud/cloud-kind.js';
-import type { Continent, DomainPlan, RecordHealth, RecordPlan } from '../../../cloud/plan.js';
+import { healthPath } from '../../../clouds/aws/resources/health-path.js';
+import {
+  cloudKind,
+  OPERATIONS_PROPERTIES,
+  isWritten,
+  type PlannedResource,
+  type PlanContext,
+} from '../../../clouds/aws/resources/cloud-kind.js';
+import type { Continent, DomainPlan, RecordHealth, RecordPlan } from '../../../clouds/aws/resources/plan.js';
 import { entries } from '../../../modelling/view.js';
 
 type Dns = View<'dns'>;

@@ -1,4 +1,5 @@
-import { metricOrZero, BillBuilder, type Bill, type Usage } from '../../../cloud/bill.js';
+import { metricOrZero, BillBuilder, type Usage } from '../../../clouds/aws/resources/bill-builder.js';
+import type { Bill } from '../../../modelling/bill.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { callGraph } from '../../../modelling/call-graph.js';
 import { known } from '../../../modelling/metrics/estimate.js';

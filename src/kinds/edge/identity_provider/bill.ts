@@ -1,4 +1,5 @@
-import { BillBuilder, type Bill, type Usage } from '../../../cloud/bill.js';
+import { BillBuilder, type Usage } from '../../../clouds/aws/resources/bill-builder.js';
+import type { Bill } from '../../../modelling/bill.js';
 import { known } from '../../../modelling/metrics/estimate.js';
 import { viewsOf } from '../../../modelling/view.js';
 

@@ -1,6 +1,6 @@
 import { isKind } from '../../../model/index.js';
-import type { PlanContext } from '../../../cloud/cloud-kind.js';
-import type { BalancerPlan } from '../../../cloud/plan.js';
+import type { PlanContext } from '../../../clouds/aws/resources/cloud-kind.js';
+import type { BalancerPlan } from '../../../clouds/aws/resources/plan.js';
 import type { View } from '../../../modelling/behaviour.js';
 
 type Balancer = View<'load_balancer'>;

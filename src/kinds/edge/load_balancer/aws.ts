@@ -7,13 +7,13 @@ import {
   isWritten,
   type PlannedResource,
   type PlanContext,
-} from '../../../cloud/cloud-kind.js';
-import { CONTAINER_PORT } from '../../../cloud/offerings.js';
-import { firewallOf } from '../../../cloud/firewall.js';
-import { healthPath } from '../../../cloud/health-path.js';
-import { kebab, slug } from '../../../cloud/names.js';
-import { isService } from '../../../cloud/container-service.js';
-import type { BalancerPlan, TargetHealth, TargetPlan } from '../../../cloud/plan.js';
+} from '../../../clouds/aws/resources/cloud-kind.js';
+import { CONTAINER_PORT } from '../../../clouds/aws/resources/offerings.js';
+import { firewallOf } from '../../../clouds/aws/resources/firewall.js';
+import { healthPath } from '../../../clouds/aws/resources/health-path.js';
+import { kebab, slug } from '../../../clouds/aws/resources/names.js';
+import { isService } from '../../../clouds/aws/resources/container-service.js';
+import type { BalancerPlan, TargetHealth, TargetPlan } from '../../../clouds/aws/resources/plan.js';
 import { sharesOf } from './behaviour.js';
 import { signInOf } from './aws-sign-in.js';
 

@@ -1,4 +1,4 @@
-import { cloudKind } from '../../../cloud/cloud-kind.js';
+import { cloudKind } from '../../../clouds/aws/resources/cloud-kind.js';
 
 export const usersOnAws = cloudKind<'users'>({
   kind: 'users',

@@ -1,6 +1,6 @@
 import { isKind } from '../../../model/index.js';
 import type { View } from '../../../modelling/behaviour.js';
-import { cloudKind, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../cloud/cloud-kind.js';
+import { cloudKind, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../clouds/aws/resources/cloud-kind.js';
 
 /** A WAF is exported as a part of the load balancers and CDNs behind it. */
 export const wafOnAws = cloudKind<'waf'>({

@@ -1,5 +1,5 @@
-import { cloudKind, OPERATIONS_PROPERTIES } from '../../../cloud/cloud-kind.js';
-import { describeService, planService } from '../../../cloud/container-service.js';
+import { cloudKind, OPERATIONS_PROPERTIES } from '../../../clouds/aws/resources/cloud-kind.js';
+import { describeService, planService } from '../../../clouds/aws/resources/container-service.js';
 
 const APPLICATION = 'is up to the application in the container';
 

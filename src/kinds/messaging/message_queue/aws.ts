@@ -1,6 +1,6 @@
 import { isKind } from '../../../model/index.js';
 import type { View } from '../../../modelling/behaviour.js';
-import { brokerNode, DEFAULT_BROKER } from '../../../cloud/offerings.js';
+import { brokerNode, DEFAULT_BROKER } from '../../../clouds/aws/resources/offerings.js';
 import {
   cloudKind,
   OPERATIONS_PROPERTIES,
@@ -8,14 +8,14 @@ import {
   isWritten,
   type PlannedResource,
   type PlanContext,
-} from '../../../cloud/cloud-kind.js';
-import { kebab } from '../../../cloud/names.js';
-import { STREAM_RETRIES, type KafkaPlan, type TopicPlan } from '../../../cloud/managed-services.js';
+} from '../../../clouds/aws/resources/cloud-kind.js';
+import { kebab } from '../../../clouds/aws/resources/names.js';
+import { STREAM_RETRIES, type KafkaPlan, type TopicPlan } from '../../../clouds/aws/resources/managed-services.js';
 import { viewOf } from '../../../modelling/view.js';
 import { brokersFor } from './brokers.js';
-import { neverLess, noteKept } from '../../../cloud/kept-settings.js';
-import { DEAD_LETTER_TOPIC } from '../../../cloud/dead-letter-topic.js';
-import { accessOf } from '../../../cloud/permissions.js';
+import { neverLess, noteKept } from '../../../clouds/aws/resources/kept-settings.js';
+import { DEAD_LETTER_TOPIC } from '../../../clouds/aws/resources/dead-letter-topic.js';
+import { accessOf } from '../../../clouds/aws/resources/permissions.js';
 
 type Queue = View<'message_queue'>;
 

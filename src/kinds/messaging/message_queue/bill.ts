@@ -1,7 +1,8 @@
-import { metricOrZero, BillBuilder, type Bill, type Usage } from '../../../cloud/bill.js';
-import { machinesBill } from '../../../cloud/machine-bill.js';
-import { brokerNode, DEFAULT_BROKER } from '../../../cloud/offerings.js';
-import { streamShards } from '../../../cloud/price-rules.js';
+import { metricOrZero, BillBuilder, type Usage } from '../../../clouds/aws/resources/bill-builder.js';
+import type { Bill } from '../../../modelling/bill.js';
+import { machinesBill } from '../../../clouds/aws/resources/machine-bill.js';
+import { brokerNode, DEFAULT_BROKER } from '../../../clouds/aws/resources/offerings.js';
+import { streamShards } from '../../../clouds/aws/resources/price-rules.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { derive, known } from '../../../modelling/metrics/estimate.js';
 import { componentAt } from '../../../modelling/view.js';

@@ -1,6 +1,6 @@
-import { cloudKind } from '../../../cloud/cloud-kind.js';
+import { cloudKind } from '../../../clouds/aws/resources/cloud-kind.js';
 
-/** Alarms are planned after all resources that they observe (`src/planner/alarms.ts`). */
+/** Alarms are planned after all resources that they observe (`src/clouds/aws/planner/alarms.ts`). */
 export const alertOnAws = cloudKind<'alert'>({
   kind: 'alert',
   exported: ['when', 'for', 'severity', 'owner', 'tags'],

@@ -1,5 +1,5 @@
 import type { View } from '../../../modelling/behaviour.js';
-import { cloudKind, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../cloud/cloud-kind.js';
+import { cloudKind, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../clouds/aws/resources/cloud-kind.js';
 
 export const grafanaOnAws = cloudKind<'grafana'>({
   kind: 'grafana',

@@ -1,4 +1,4 @@
-import { cloudKind } from '../../../cloud/cloud-kind.js';
+import { cloudKind } from '../../../clouds/aws/resources/cloud-kind.js';
 import { LOAD_PROPERTIES, PLACED_PROPERTIES } from '../replaced-on-aws.js';
 
 export const otelCollectorOnAws = cloudKind<'otel_collector'>({

@@ -1,6 +1,6 @@
 import type { View } from '../../../modelling/behaviour.js';
-import { cloudKind, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../cloud/cloud-kind.js';
-import { describeWorkspace, planWorkspace } from '../../../cloud/prometheus-workspace.js';
+import { cloudKind, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../clouds/aws/resources/cloud-kind.js';
+import { describeWorkspace, planWorkspace } from '../../../clouds/aws/resources/prometheus-workspace.js';
 import { viewOf } from '../../../modelling/view.js';
 
 export const prometheusOnAws = cloudKind<'prometheus'>({

@@ -1,5 +1,6 @@
-import type { Bill, Usage } from '../../../cloud/bill.js';
-import { taskLines } from '../../../cloud/machine-bill.js';
+import type { Bill } from '../../../modelling/bill.js';
+import type { Usage } from '../../../clouds/aws/resources/bill-builder.js';
+import { taskLines } from '../../../clouds/aws/resources/machine-bill.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { known } from '../../../modelling/metrics/estimate.js';
 

@@ -1,4 +1,4 @@
-import { cloudKind } from '../../../cloud/cloud-kind.js';
+import { cloudKind } from '../../../clouds/aws/resources/cloud-kind.js';
 
 /** A link has no resource of its own. The planner connects the networks of regions that call each other. */
 export const networkLinkOnAws = cloudKind<'network_link'>({

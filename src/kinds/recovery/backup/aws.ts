@@ -1,6 +1,6 @@
 import type { View } from '../../../modelling/behaviour.js';
-import { planBackup } from '../../../cloud/backup.js';
-import { cloudKind, isWritten, type PlannedResource, type PlanContext } from '../../../cloud/cloud-kind.js';
+import { planBackup } from '../../../clouds/aws/resources/backup.js';
+import { cloudKind, isWritten, type PlannedResource, type PlanContext } from '../../../clouds/aws/resources/cloud-kind.js';
 
 export const backupOnAws = cloudKind<'backup'>({
   kind: 'backup',

@@ -1,8 +1,8 @@
 import { SECONDS_PER_MONTH, isKind, property, type Architecture, type Component } from '../../../model/index.js';
 import type { Estimate } from '../../../network/index.js';
 import type { Behaviour, View } from '../../../modelling/behaviour.js';
-import { incompleteCost } from '../../../cloud/bill.js';
-import { GIB, pricesFor } from '../../../cloud/prices.js';
+import { incompleteCost } from '../../../modelling/bill.js';
+import { GIB, pricesFor } from '../../../clouds/aws/resources/prices.js';
 import { known, unknown } from '../../../modelling/metrics/estimate.js';
 import { componentAt } from '../../../modelling/view.js';
 import { backupRpo, coveredBytes, backupSize } from '../backup-times.js';

@@ -1,7 +1,7 @@
 import { isKind } from '../../../model/index.js';
 import type { View } from '../../../modelling/behaviour.js';
-import { isCopyable, planBackup } from '../../../cloud/backup.js';
-import { cloudKind, type PlannedResource, type PlanContext } from '../../../cloud/cloud-kind.js';
+import { isCopyable, planBackup } from '../../../clouds/aws/resources/backup.js';
+import { cloudKind, type PlannedResource, type PlanContext } from '../../../clouds/aws/resources/cloud-kind.js';
 
 export const disasterRecoveryOnAws = cloudKind<'disaster_recovery'>({
   kind: 'disaster_recovery',
@@ -29,7 +29,7 @@ const KEEP = 35 * DAY;
 
 /**
  * Backups in the secondary region for all stores of the primary region. All strategies have them, because replicas also replicate mistakes. The other
- * resources in the secondary region are planned after all regions (`src/planner/recovery.ts`).
+ * resources in the secondary region are planned after all regions (`src/clouds/aws/planner/recovery.ts`).
  */
 function plan(view: View<'disaster_recovery'>, context: PlanContext): PlannedResource {
   const { component } = view;

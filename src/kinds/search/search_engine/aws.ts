@@ -1,6 +1,12 @@
 import type { View } from '../../../modelling/behaviour.js';
-import { cloudKind, OPERATIONS_PROPERTIES, isWritten, type PlannedResource, type PlanContext } from '../../../cloud/cloud-kind.js';
-import type { SearchPlan } from '../../../cloud/managed-services.js';
+import {
+  cloudKind,
+  OPERATIONS_PROPERTIES,
+  isWritten,
+  type PlannedResource,
+  type PlanContext,
+} from '../../../clouds/aws/resources/cloud-kind.js';
+import type { SearchPlan } from '../../../clouds/aws/resources/managed-services.js';
 
 export const searchEngineOnAws = cloudKind<'search_engine'>({
   kind: 'search_engine',

@@ -6,7 +6,7 @@ import { concurrencyOf } from '../../../modelling/primitives/machine-cores.js';
 import { addStation, MAIN, stationFault } from '../../../modelling/primitives/server.js';
 import { measuredAs, sequence } from '../../../modelling/primitives/steps.js';
 import { serviceTime } from '../../../modelling/primitives/service-time.js';
-import { GIB } from '../../../cloud/prices.js';
+import { GIB } from '../../../clouds/aws/resources/prices.js';
 import { viewAt } from '../../../modelling/view.js';
 import { healthTimes } from './health.js';
 

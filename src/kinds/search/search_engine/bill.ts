@@ -1,6 +1,7 @@
-import { metricOrZero, BillBuilder, type Bill, type Usage } from '../../../cloud/bill.js';
-import { memoryOptimizedFor } from '../../../cloud/machine-bill.js';
-import { searchMasters } from '../../../cloud/price-rules.js';
+import { metricOrZero, BillBuilder, type Usage } from '../../../clouds/aws/resources/bill-builder.js';
+import type { Bill } from '../../../modelling/bill.js';
+import { memoryOptimizedFor } from '../../../clouds/aws/resources/machine-bill.js';
+import { searchMasters } from '../../../clouds/aws/resources/price-rules.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { known } from '../../../modelling/metrics/estimate.js';
 import { dedicatedMasters } from './aws.js';

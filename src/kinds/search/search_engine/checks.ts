@@ -1,5 +1,5 @@
 import { formatQuantity } from '../../../model/index.js';
-import { GIB } from '../../../cloud/prices.js';
+import { GIB } from '../../../clouds/aws/resources/prices.js';
 import { sizeOf } from '../../../modelling/declarations.js';
 import { at, repair, rule, setProperty, type Rule } from '../../../modelling/rule.js';
 import { holdersOf } from '../../../modelling/view.js';

@@ -1,8 +1,14 @@
 import type { View } from '../../../modelling/behaviour.js';
-import { cloudKind, OPERATIONS_PROPERTIES, isWritten, type PlannedResource, type PlanContext } from '../../../cloud/cloud-kind.js';
-import { AWS_DECIDES, APPLICATION_DECIDES, noteStorage } from '../../../cloud/storage-notes.js';
-import type { SnapshotHours, VolumePlan } from '../../../cloud/managed-services.js';
-import { neverLess, noteKept } from '../../../cloud/kept-settings.js';
+import {
+  cloudKind,
+  OPERATIONS_PROPERTIES,
+  isWritten,
+  type PlannedResource,
+  type PlanContext,
+} from '../../../clouds/aws/resources/cloud-kind.js';
+import { AWS_DECIDES, APPLICATION_DECIDES, noteStorage } from '../../../clouds/aws/resources/storage-notes.js';
+import type { SnapshotHours, VolumePlan } from '../../../clouds/aws/resources/managed-services.js';
+import { neverLess, noteKept } from '../../../clouds/aws/resources/kept-settings.js';
 
 export const blockStorageOnAws = cloudKind<'block_storage'>({
   kind: 'block_storage',

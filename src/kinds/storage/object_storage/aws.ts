@@ -1,7 +1,7 @@
 import type { View } from '../../../modelling/behaviour.js';
-import { cloudKind, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../cloud/cloud-kind.js';
-import { DAY, AWS_DECIDES, APPLICATION_DECIDES, transitionsOf, noteStorage } from '../../../cloud/storage-notes.js';
-import type { BucketPlan } from '../../../cloud/managed-services.js';
+import { cloudKind, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../clouds/aws/resources/cloud-kind.js';
+import { DAY, AWS_DECIDES, APPLICATION_DECIDES, transitionsOf, noteStorage } from '../../../clouds/aws/resources/storage-notes.js';
+import type { BucketPlan } from '../../../clouds/aws/resources/managed-services.js';
 
 export const objectStorageOnAws = cloudKind<'object_storage'>({
   kind: 'object_storage',

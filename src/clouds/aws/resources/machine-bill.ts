@@ -1,0 +1,75 @@
+import type { Estimate } from '../../../network/index.js';
+import type { View } from '../../../modelling/behaviour.js';
+import { derive, known } from '../../../modelling/metrics/estimate.js';
+import { BillBuilder, metricOrZero, type Usage } from './bill-builder.js';
+import type { Bill } from '../../../modelling/bill.js';
+import { modelledCpus, requestedTaskSize } from './container-service.js';
+import { DEFAULT_TASK, machineOf } from './offerings.js';
+import { HOURS_PER_MONTH } from './prices.js';
+
+/** Default instance types for software that no service of AWS runs: 2 vCPUs with 8 or 16 GiB of memory. */
+export const GENERAL_PURPOSE = 'm7g.large';
+export const MEMORY_OPTIMIZED = 'r7g.large';
+
+/** Memory of a `large` instance of the family r7g, in bytes. */
+const LARGE_MEMORY = 16 * 2 ** 30;
+
+/** The smallest memory-optimised instance type with this much memory. The sizes of a family double: large, xlarge, 2xlarge, 4xlarge. */
+export function memoryOptimizedFor(bytes: number): string {
+  const times = 2 ** Math.ceil(Math.log2(Math.max(1, Math.ceil(bytes / LARGE_MEMORY))));
+  return times === 1 ? MEMORY_OPTIMIZED : `r7g.${times === 2 ? '' : times / 2}xlarge`;
+}
+
+/** Instances of the type that the design names. Without one, tasks on Fargate with its processors and memory. */
+export function serviceBill(view: View<'placed'>, usage: Usage): Bill {
+  const { instance } = view;
+  if (instance === undefined) return taskLines(view, usage, busyCpusOf(view, usage)).bill();
+  // An instance type without a price costs about as much as Fargate tasks of the same size.
+  if (!machineOf(instance) || !usage.priceOf(`ec2.${instance}`)) return taskLines(view, usage).bill();
+  return new BillBuilder(usage).machines(replicasOf(view, usage), `ec2.${instance}`, instance).bill();
+}
+
+/** Mean number of busy vCPUs of a replica. */
+function busyCpusOf(view: View<'placed'>, usage: Usage): number {
+  return Math.min(1, metricOrZero(usage, 'utilisation').value ?? 0) * Math.min(view.concurrency, modelledCpus(view.component));
+}
+
+/** Mean number of replicas, as autoscaling sets it. */
+function replicasOf(view: View<'placed'>, usage: Usage): Estimate {
+  const instances = usage.metrics('instances');
+  return instances && instances.value !== null ? instances : known(view.replicas, 'replicas');
+}
+
+/** The start of a bill: processors and memory of Fargate tasks. A replica with more `busyCpus` than the largest task counts as several tasks. */
+export function taskLines(view: View<'placed'>, usage: Usage, busyCpus = 0): BillBuilder {
+  const size = requestedTaskSize(view.component) ?? DEFAULT_TASK;
+  const count = replicasOf(view, usage);
+  const tasks = Math.max(1, Math.ceil((busyCpus * 1024) / size.cpu - 1e-9));
+  const hours = (each: number): ReturnType<typeof known> =>
+    derive(`${count.method} × size × ${HOURS_PER_MONTH} h`, [count], (number) => number * tasks * each * HOURS_PER_MONTH);
+  const [processors, gigabytes] = [size.cpu / 1024, size.memory / 1024];
+  return new BillBuilder(usage)
+    .line(`processors of Fargate tasks, ${processors} each`, 'fargate.vcpu', hours(processors), true)
+    .line(`memory of Fargate tasks, ${gigabytes} GiB each`, 'fargate.gb', hours(gigabytes), true);
+}
+
+/** Virtual machines with a disk of `disk` bytes each. With `copied`, snapshots of all disks are in object storage. */
+export function machinesBill(
+  count: number,
+  instance: string | undefined,
+  disk: number,
+  usage: Usage,
+  usual: string = GENERAL_PURPOSE,
+  copied = false,
+): Bill {
+  const type = instance ?? usual;
+  const bill = new BillBuilder(usage)
+    .machines(known(count, 'machines'), `ec2.${type}`, type)
+    .storage('disks', 'ebs.hot', known(count * disk, 'machines × storage'));
+  return (copied ? bill.storage('snapshots of all disks', 's3.hot', known(count * disk, 'machines × storage')) : bill).bill();
+}
+
+/** An instance type with the prefix of its service: `db.r6g.large`. */
+export function prefixed(prefix: string, instance: string): string {
+  return instance.startsWith(prefix) ? instance : `${prefix}${instance}`;
+}

@@ -1,0 +1,81 @@
+import { memoiseByObject } from '../model/index.js';
+import type { Estimate } from '../network/index.js';
+import { derive, unknown, worst } from './metrics/estimate.js';
+import type { Charge } from './metrics/results.js';
+
+/**
+ * An entry of a price list, with its source and date. Prices are estimates, not offers. The `prices` of a region override them by name.
+ */
+export interface Price {
+  /** The name of the price in its list. */
+  readonly sku: string;
+  readonly usd: number;
+  /** The unit: `hour`, `GB-month`. */
+  readonly per: string;
+  readonly source: string;
+  /** The date of the price, such as `2024-07-01`, or `as written` for a price of the design. */
+  readonly date: string;
+}
+
+/** One line of a component’s bill. Its monthly cost is quantity × price. */
+export interface BillLine {
+  readonly what: string;
+  /** The quantity per month, in units of the price. */
+  readonly quantity: Estimate;
+  readonly price: Price;
+  /** True for machines with a fixed hourly price, whatever their load. */
+  readonly hired: boolean;
+}
+
+/** The bill of a component. An item without a price is a text with the reason. */
+export type Bill = readonly (BillLine | string)[];
+
+function pricedLines(bill: Bill): BillLine[] {
+  return bill.filter((line) => typeof line !== 'string');
+}
+
+/** The total of a bill. It is an estimate, because prices differ by region and change. With a missing price, only a lower bound is known. */
+export function totalOf(bill: Bill): Estimate {
+  const lines = pricedLines(bill);
+  const sum = derive(
+    methodOf(lines),
+    lines.map(({ quantity }) => quantity),
+    (...quantities) => quantities.reduce((all, quantity, index) => all + quantity * (lines[index]?.price.usd ?? 0), 0),
+  );
+  const missing = bill.find((line) => typeof line === 'string');
+  if (missing !== undefined) return incompleteCost(sum.value ?? 0, missing);
+  return sum.value === null ? sum : { ...sum, accuracy: worst(['fair', sum.accuracy]) };
+}
+
+/** A cost of which only a part is known. */
+export function incompleteCost(atLeast: number, reason: string): Estimate {
+  const cost: Estimate = { ...unknown(reason), lacks: 'price' };
+  return atLeast > 0 ? { ...cost, accuracy: 'fair', atLeast } : cost;
+}
+
+function methodOf(bill: readonly BillLine[]): string {
+  if (bill.length === 0) return 'nothing of it is charged';
+  return bill.map(({ what, price }) => `${what} at ${priceText(price)}`).join(', ');
+}
+
+const priceText = memoiseByObject(({ usd, per, date }: Price) => `$${Number(usd.toPrecision(6))} per ${per} (${date})`);
+
+export function chargesOf(component: string, bill: Bill): Charge[] {
+  return pricedLines(bill).flatMap(({ what, quantity, price, hired }) => {
+    const number = quantity.value ?? 0;
+    if (number === 0) return [];
+    return [
+      {
+        component,
+        what,
+        quantity: number,
+        unit: price.per,
+        price: price.usd,
+        amount: number * price.usd,
+        hired,
+        source: price.source,
+        date: price.date,
+      },
+    ];
+  });
+}
