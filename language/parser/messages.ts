@@ -38,15 +38,25 @@ const RULES: ReadonlyMap<string, string> = new Map([
 /** The message for a closing brace without an opening one. */
 export const UNMATCHED_BRACE = 'Unmatched `}`';
 
+/** The message for a word at which no statement begins. */
+export function cannotStart(word: string): string {
+  return `\`${shorten(word)}\` cannot start a statement`;
+}
+
+/** The message for a body that the end of the file cuts off. */
+export function cutOffBody(previous: Token | undefined): string {
+  return expectedMessage('`}`', undefined, previous);
+}
+
 /** The messages of the parser. */
 export class ParserMessages extends AbstractParserErrorMessageProvider {
   override buildMismatchTokenMessage({ expected, actual, previous }: Mismatch): string {
-    if (expected.name === 'EOF') return actual.image === '}' ? UNMATCHED_BRACE : `\`${shorten(actual.image)}\` cannot start a statement`;
+    if (expected.name === 'EOF') return actual.image === '}' ? UNMATCHED_BRACE : cannotStart(actual.image);
     return expectedMessage(WORDS.get(expected.name) ?? `\`${expected.name}\``, actual, previous);
   }
 
   override buildNotAllInputParsedMessage({ firstRedundant }: Redundant): string {
-    return `\`${shorten(firstRedundant.image)}\` cannot start a statement`;
+    return cannotStart(firstRedundant.image);
   }
 
   override buildNoViableAltMessage({ ruleName, actual, previous }: NoAlternative): string {

@@ -4,7 +4,7 @@ import { guessName } from '../vocabulary/names.js';
 import type { Fix, Position, Span } from '../../src/model/index.js';
 import { isComponent, type Component, type Document } from '../generated/ast.js';
 import type { LexerError } from '../parser/lexer-error.js';
-import { UNMATCHED_BRACE } from '../parser/messages.js';
+import { cannotStart, cutOffBody, UNMATCHED_BRACE } from '../parser/messages.js';
 import type { Kinds } from '../references/kinds.js';
 import { visitNodes } from '../references/visit.js';
 import type { VisibleSymbols } from '../references/visible-symbols.js';
@@ -22,11 +22,8 @@ type Token = ParserError['token'];
 /** Maximum number of lines that are searched for typos. A text with more errors is not written by hand. */
 const MAX_EXPLAINED = 20;
 
-/** Words that can start a statement only inside a body. */
-const ONLY_IN_BODY = /^`(?:at|on|parallel|repeat|property|metric|operation|part)` cannot start a statement$/;
-
-/** The message of the parser for a body that the end of the file cuts off. */
-const UNCLOSED = /^Expected `\}`.*, but the file ends$/s;
+/** The messages for words that can start a statement only inside a body. */
+const ONLY_IN_BODY = new Set(['at', 'on', 'parallel', 'repeat', 'property', 'metric', 'operation', 'part'].map(cannotStart));
 
 const STATEMENTS = ['import', 'architecture', 'abstract', 'kind', 'type', 'flow', 'scenario', 'expect', 'view'];
 
@@ -55,7 +52,10 @@ export function checkSyntax(document: LangiumDocument<Document>, names: Declarat
     const found = hasPosition(error.token) ? spanOfToken(error.token, file).start : undefined;
     // The statements after a missing brace are read as part of its body, so their errors are consequences. An unclosed text hides braces.
     const isAfterBody = brace !== null && lexerErrors.length === 0 && (found?.line ?? Infinity) > brace.end.line;
-    if (brace && (isAfterBody || UNCLOSED.test(error.message))) {
+    if (
+      brace &&
+      (isAfterBody || error.message === cutOffBody('previousToken' in error ? (error.previousToken as typeof error.token) : undefined))
+    ) {
       problems.push({ code: 'syntax', message: 'This `{` is never closed', source: brace.source, fix: brace.fix });
       unclosed = brace;
       break;
@@ -77,7 +77,7 @@ export function checkSyntax(document: LangiumDocument<Document>, names: Declarat
     const row = rows[line]?.trimEnd() ?? '';
     // An earlier error ended the body that contains the line. So this error is a consequence.
     const isConsequence: boolean =
-      (hasTypo && message === UNMATCHED_BRACE) || (lines.size > 0 && (ONLY_IN_BODY.test(message) || /^[ \t]*at[ \t]+\d/.test(row)));
+      (hasTypo && message === UNMATCHED_BRACE) || (lines.size > 0 && (ONLY_IN_BODY.has(message) || /^[ \t]*at[ \t]+\d/.test(row)));
     const typo: ReturnType<typeof typoAt> =
       code === 'syntax' && !isConsequence && lines.size < MAX_EXPLAINED ? typoAt(document, { line, character }, names) : null;
     lines.add(typo || isConsequence ? line : source.start.line);

@@ -154,6 +154,8 @@ export interface Consequence {
   readonly isBreaking: boolean;
   /** The components, flows and scenarios that it is about. */
   readonly subjects: readonly string[];
+  /** The metric of an objective or of a changed value. */
+  readonly metric?: string;
   readonly text: string;
 }
 

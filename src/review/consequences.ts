@@ -89,7 +89,7 @@ function infrastructure({ infrastructure: changes, edits }: Comparison): Ranked[
 
 function objective(each: ObjectiveChange): Ranked[] {
   const of = (rank: Rank, topic: Topic, direction: Direction): Ranked[] => [
-    ranked(rank, topic, direction, [each.subject, each.scenario], objectiveText(each)),
+    { ...ranked(rank, topic, direction, [each.subject, each.scenario], objectiveText(each)), metric: each.metric },
   ];
   switch (each.change) {
     case 'fails':
@@ -153,5 +153,6 @@ function metric(change: MetricChange): Ranked[] {
   const { subject, subjectKind, direction, scenario } = change;
   if (direction === 'neutral') return [];
   const isLarge = subjectKind === 'flow' && sizeOf(change) > Math.log(LARGE_METRIC);
-  return [ranked(isLarge ? 'flow metric' : 'metric', 'metric', direction, [subject, scenario], metricSentence(change))];
+  const rank = isLarge ? 'flow metric' : 'metric';
+  return [{ ...ranked(rank, 'metric', direction, [subject, scenario], metricSentence(change)), metric: change.metric }];
 }

@@ -74,9 +74,9 @@ function mostSerious(consequences: readonly Consequence[]): Consequence[] {
 
 /** True for a metric that an objective has already, and for the only weakened safeguard of a component with a more serious consequence. */
 function isRepetition(consequence: Consequence, all: readonly Consequence[]): boolean {
-  const { topic, subjects, text } = consequence;
+  const { topic, subjects, metric } = consequence;
   const others = all.filter((each) => each !== consequence && each.subjects[0] === subjects[0]);
-  if (topic === 'metric') return others.some((each) => each.topic === 'objective' && each.text.startsWith(text.split('`', 2).join('`')));
+  if (topic === 'metric') return others.some((each) => each.topic === 'objective' && each.metric === metric);
   const earlier = others.filter((each) => all.indexOf(each) < all.indexOf(consequence));
   const isExplained = earlier.some((each) => each.topic === 'fault' || each.topic === 'finding');
   return topic === 'safeguard' && isExplained && !others.some((each) => each.topic === 'safeguard');
