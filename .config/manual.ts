@@ -379,7 +379,7 @@ async function cliPage(): Promise<string> {
 const ENVIRONMENT = `## Terminal and environment
 
 - **Results** go to standard output, messages to standard error. Results that cannot be written completely, as on a full disk, give exit code 64. A reader that closes its pipe early changes no exit code.
-- **Tables** fit the width of the terminal. Standard output that is no terminal gets one line per row.
+- **Tables** fit the width of the terminal. Standard output that is not a terminal gets one line per row.
 - **Colours** follow, in this order, \`--no-color\`, \`NO_COLOR\`, \`FORCE_COLOR\` (\`0\` disables them, \`1\` to \`3\` enable them) and whether standard output is a terminal.
 - **\`--watch\`** runs \`check\`, \`solve\` or \`diagram\` again when the file, an import, a CSV file or \`.archrc.json\` changes. Ctrl-C ends it with exit code 130.
 - **Compiled code** is cached in \`spandrel\` in your cache folder (\`$XDG_CACHE_HOME\` or \`~/.cache\`, \`~/Library/Caches\`, \`%LOCALAPPDATA%\`): at most 16 files of 1 to 4 MB. \`NODE_DISABLE_COMPILE_CACHE=1\` disables it.

@@ -65,7 +65,7 @@ export async function readBaseline(file: string, label: string): Promise<Baselin
   const newer = newerFormat(label, (Object(value) as { version?: unknown }).version, VERSION);
   if (newer !== null) throw new CommandError(newer);
   const read = v.safeParse(Shape, value);
-  if (!read.success) throw new CommandError(`${label} is no baseline: ${v.getDotPath(read.issues[0]) ?? 'it'} is not what it should be`);
+  if (!read.success) throw new CommandError(`${label} is not a baseline: ${v.getDotPath(read.issues[0]) ?? 'it'} is not what it should be`);
   return { entries: read.output.findings };
 }
 

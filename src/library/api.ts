@@ -69,7 +69,7 @@ export interface Metric {
   readonly method: string;
   /** A feature that the solver ignores and that can change the value by factors. Absent when there is none. */
   readonly ignores?: string;
-  /** Ratio by which a solved value may be too low, where the solver knows that better than its accuracy says. Absent otherwise. */
+  /** Ratio by which a solved value may be too low, when the solver has a closer estimate than the limit of `accuracy`. */
   readonly margin?: number;
   /** Limits of a solved value that hold whatever the solver ignores. Absent where they say no more than the value. */
   readonly bounds?: { readonly low?: number; readonly high?: number };

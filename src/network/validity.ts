@@ -39,14 +39,13 @@ const exists = (index: number, list: readonly unknown[]): boolean => isWhole(ind
 function problemOfSources(network: Network, experiment: Experiment): string | null {
   for (const [index, { owner, load, mix }] of network.sources.entries()) {
     const factor = experiment.load[index] ?? 1;
-    if (!isNotNegative(factor)) return `The load factor of ${owner} must be a number from 0.`;
+    if (!isNotNegative(factor)) return `The load factor of ${owner} must be 0 or more.`;
     if (load.type === 'open') {
-      if (!isNotNegative(load.rate)) return `The request rate of ${owner} must be a number from 0.`;
-      if (load.arrivals.type === 'bursty' && !isNotNegative(load.arrivals.scv))
-        return `The burstiness of ${owner} must be a number from 0.`;
+      if (!isNotNegative(load.rate)) return `The request rate of ${owner} must be 0 or more.`;
+      if (load.arrivals.type === 'bursty' && !isNotNegative(load.arrivals.scv)) return `The burstiness of ${owner} must be 0 or more.`;
       if (load.arrivals.type === 'trace' && load.arrivals.times.length === 0) return `The trace of ${owner} is empty.`;
     } else {
-      if (!isNotNegative(load.count)) return `The number of users of ${owner} must be a number from 0.`;
+      if (!isNotNegative(load.count)) return `The number of users of ${owner} must be 0 or more.`;
       const wrong = problemOfTime(load.think);
       if (wrong) return `The think time of ${owner} ${wrong}.`;
     }
@@ -65,16 +64,16 @@ function problemOfStations(network: Network): string | null {
   for (const station of network.stations) {
     const { owner, replicas, servers, capacity, queueing } = station;
     if (!isWhole(replicas) || !isPositive(servers)) return `${owner} needs a whole number of replicas, and more than 0 servers.`;
-    if (capacity !== null && !isNotNegative(capacity)) return `The queue size of ${owner} must be a number from 0.`;
+    if (capacity !== null && !isNotNegative(capacity)) return `The queue size of ${owner} must be 0 or more.`;
     if (queueing === 'per_replica' && replicas > LIMITS.replicasApart) {
       return `${owner} has ${replicas} replicas with a queue each. The limit is ${LIMITS.replicasApart}.`;
     }
     if (station.breakdowns && (!isPositive(station.breakdowns.mtbf) || !isNotNegative(station.breakdowns.mttr)))
-      return `The mean time between failures of ${owner} must be above 0, and the mean time to repair a number from 0.`;
+      return `The mean time between failures of ${owner} must be above 0, and the mean time to repair 0 or more.`;
     if (station.slowdown && (!isNotNegative(station.slowdown.contention) || !isNotNegative(station.slowdown.coherency)))
       return `The contention and coherency of ${owner} must be numbers from 0.`;
     if (station.codel && (!isNotNegative(station.codel.target) || !isPositive(station.codel.interval)))
-      return `The target delay of ${owner} must be a number from 0, and the interval above 0.`;
+      return `The target delay of ${owner} must be 0 or more, and the interval above 0.`;
     if (!(station.detection >= 0) || !isNotNegative(station.takeover))
       return `The detection and takeover times of ${owner} must be numbers from 0.`;
   }
@@ -88,9 +87,9 @@ function problemOfParts(network: Network): string | null {
   }
   for (const store of network.stores) {
     if (!isPositive(store.keys) || !isNotNegative(store.entries)) return `${store.owner} needs more than 0 keys, and a size from 0.`;
-    if (store.ttl !== null && !isNotNegative(store.ttl)) return `The TTL of ${store.owner} must be a number from 0.`;
+    if (store.ttl !== null && !isNotNegative(store.ttl)) return `The TTL of ${store.owner} must be 0 or more.`;
     if (store.popularity.type === 'zipf' && !isNotNegative(store.popularity.exponent))
-      return `The Zipf exponent of ${store.owner} must be a number from 0.`;
+      return `The Zipf exponent of ${store.owner} must be 0 or more.`;
   }
   for (const limiter of network.limiters) {
     if (!isNotNegative(limiter.rate) || !isNotNegative(limiter.burst) || !isPositive(limiter.clients))
@@ -106,7 +105,7 @@ function problemOfParts(network: Network): string | null {
     if (!isWhole(acknowledgements) || !(patience >= 0) || !((vote?.stepsDown ?? 0) >= 0))
       return `The acknowledgements of ${set.owner} must be a whole number, and its times numbers from 0.`;
     if (typeof remoteCopy === 'object' && !(remoteCopy.interval > 0 && isNotNegative(remoteCopy.duration)))
-      return `The snapshot interval of ${set.owner} must be above 0, and the snapshot duration a number from 0.`;
+      return `The snapshot interval of ${set.owner} must be above 0, and the snapshot duration 0 or more.`;
   }
   for (const log of network.logs ?? []) {
     const wrong = problemOfLog(log, network);
@@ -125,13 +124,13 @@ function problemOfGuards({ breakers = [], pools = [], retryBudgets = [], shedder
     if (replicas && !(exists(replicas.station, stations) && replicas.each >= 1))
       return `The pool of ${owner} needs a station that exists, and a size from 1 for each replica.`;
     if (!isWhole(size) || size < 1) return `The pool size of ${owner} must be a whole number from 1.`;
-    if (waiting !== null && !isNotNegative(waiting)) return `The queue size of the pool of ${owner} must be a number from 0.`;
+    if (waiting !== null && !isNotNegative(waiting)) return `The queue size of the pool of ${owner} must be 0 or more.`;
   }
   for (const { owner, ratio, perSecond } of retryBudgets)
-    if (!isNotNegative(ratio) || !isNotNegative(perSecond)) return `The retry budget of ${owner} must be a number from 0.`;
+    if (!isNotNegative(ratio) || !isNotNegative(perSecond)) return `The retry budget of ${owner} must be 0 or more.`;
   for (const { owner, station, above } of shedders) {
     if (!exists(station, stations)) return `${owner} sheds the load of a station that does not exist.`;
-    if (!isNotNegative(above)) return `The utilisation above which ${owner} sheds load must be a number from 0.`;
+    if (!isNotNegative(above)) return `The utilisation above which ${owner} sheds load must be 0 or more.`;
   }
   return null;
 }
@@ -183,7 +182,7 @@ function problemOfLog(log: Log, { stations }: Network): string | null {
 function problemOfTime(time: Distribution): string | null {
   switch (time.type) {
     case 'constant':
-      return isNotNegative(time.value) ? null : 'must be a number from 0';
+      return isNotNegative(time.value) ? null : 'must be 0 or more';
     case 'exponential':
       return isNotNegative(time.mean) ? null : 'needs a finite mean';
     case 'uniform':
@@ -282,7 +281,7 @@ class ProgramCheck {
       }
       case 'call':
         if (!exists(step.owner, network.owners)) return 'a call goes to a component that does not exist';
-        if (step.timeout !== null && !isNotNegative(step.timeout)) return 'a timeout must be a number from 0';
+        if (step.timeout !== null && !isNotNegative(step.timeout)) return 'a timeout must be 0 or more';
         return (
           (isWhole(step.retries) && isNotNegative(step.backoff) ? null : 'retries and backoff must be numbers from 0') ??
           guardProblem(step, network)
@@ -312,7 +311,7 @@ class ProgramCheck {
 }
 
 function guardProblem(call: Call, network: Network): string | null {
-  if (call.hedgeAfter !== undefined && !isNotNegative(call.hedgeAfter)) return 'the hedging delay of a call must be a number from 0';
+  if (call.hedgeAfter !== undefined && !isNotNegative(call.hedgeAfter)) return 'the hedging delay of a call must be 0 or more';
   if (call.from !== undefined && !exists(call.from, network.owners)) return 'a call comes from a component that does not exist';
   if (call.breaker !== undefined && !exists(call.breaker, network.breakers ?? [])) return 'a call uses a breaker that does not exist';
   if (call.pool !== undefined && !exists(call.pool, network.pools ?? [])) return 'a call uses a pool that does not exist';
@@ -349,7 +348,7 @@ function problemOfEffects(network: Network, experiment: Experiment): string | nu
           if (effect.effect === 'shrink' && !isProbability(effect.share))
             return 'The capacity that a disruption removes from a store must be from 0% to 100%.';
           if (effect.effect === 'flush' && !isProbability(effect.share ?? 1)) return 'The share of a flush must be from 0% to 100%.';
-          if (effect.effect === 'skew' && !isNotNegative(effect.seconds)) return 'A clock skew must be a number from 0.';
+          if (effect.effect === 'skew' && !isNotNegative(effect.seconds)) return 'A clock skew must be 0 or more.';
           break;
         case 'pause_replication':
           if (!exists(effect.set, network.replicaSets)) return 'A disruption hits a replica set that does not exist.';
@@ -362,11 +361,11 @@ function problemOfEffects(network: Network, experiment: Experiment): string | nu
             return 'A disruption hits calls of a component that does not exist.';
           if (effect.effect === 'lose' && !isProbability(effect.share)) return 'A packet loss must be from 0% to 100%.';
           if (effect.effect === 'errors' && !isProbability(effect.share)) return 'An error ratio must be from 0% to 100%.';
-          if (effect.effect === 'delay' && !isNotNegative(effect.seconds)) return 'A network delay must be a number from 0.';
+          if (effect.effect === 'delay' && !isNotNegative(effect.seconds)) return 'A network delay must be 0 or more.';
           break;
         case 'throttle':
           if (!exists(effect.owner, network.owners)) return 'A disruption hits calls of a component that does not exist.';
-          if (!isNotNegative(effect.rate)) return 'The rate of a throttle must be a number from 0.';
+          if (!isNotNegative(effect.rate)) return 'The rate of a throttle must be 0 or more.';
           break;
         case 'broker_down': {
           const log = network.logs?.[effect.log];
@@ -377,7 +376,7 @@ function problemOfEffects(network: Network, experiment: Experiment): string | nu
         }
         case 'surge':
           if (!exists(effect.source, network.sources)) return 'A load surge uses a source that does not exist.';
-          if (!isNotNegative(effect.factor)) return 'The factor of a load surge must be a number from 0.';
+          if (!isNotNegative(effect.factor)) return 'The factor of a load surge must be 0 or more.';
           break;
         case 'shift':
           if (effect.from.length !== effect.to.length || ![effect.from, effect.to].every(areProbabilities))

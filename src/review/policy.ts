@@ -44,7 +44,8 @@ export function readPolicy(list: string): readonly Condition[] | { readonly erro
   for (const text of list.split(',').map((each) => each.trim())) {
     const isOverLimit = text.startsWith('cost=') ? costLimit(text.slice('cost='.length)) : undefined;
     const test: Test | undefined = isOverLimit ? { topics: ['cost'], isMet: isOverLimit } : CONDITIONS.get(text);
-    if (!test) return { error: `${JSON.stringify(text)} is no condition; use ${[...CONDITIONS.keys()].join(', ')}, cost=10% or cost=500` };
+    if (!test)
+      return { error: `${JSON.stringify(text)} is not a condition; use ${[...CONDITIONS.keys()].join(', ')}, cost=10% or cost=500` };
     conditions.push({ text, ...test });
   }
   return conditions;

@@ -71,7 +71,7 @@ describe('both engines decline an invalid network with the same message', () => 
     expect(networkProblem(network(poisson(1), step), plain)).toContain('nested');
   });
 
-  test('a billion servers in one station take no extra time', () => {
+  test('10¹⁵ servers in one station are solved and simulated', () => {
     const huge = network(poisson(1000), serve(0, exponential(1)), { stations: [station({ replicas: 1e9, servers: 1e6 })] });
     expect(solve(huge, plain).stations[0]?.utilisation.value).toBeCloseTo(1e-12, 15);
     expect(simulate(huge, plain, { seed: 1, replications: 1, duration: 1 }).error).toBeUndefined();

@@ -58,7 +58,7 @@ describe('sweep', () => {
     ['--vary aa.replicas=1', 'there is no component aa'],
     ['--vary a.replica=1', 'a has no property replica; did you mean replicas?'],
     ['--vary u.rate=1..5', 'Expected a rate'],
-    ['--vary u.rate=1/s..5ms', 'is no range'],
+    ['--vary u.rate=1/s..5ms', 'is not a range'],
     ['--vary a.replicas=1 --vary a.replicas=2', 'names a.replicas twice'],
     ['--vary a.replicas=1 --metric p99(nowhere)', 'there is no flow or component nowhere'],
     ['--vary a.replicas=1 --metric constructor(a)', 'a has no metric constructor'],
@@ -112,8 +112,8 @@ describe('merge', () => {
     ['cut.json', 'cut.json is incomplete or damaged; run its shard again'],
     ['changed.json', 'changed.json is incomplete or damaged'],
     ['newer.json', 'newer.json was written by a newer version'],
-    ['q.arch', 'q.arch is no part'],
-    ['other', 'other is no file'],
+    ['q.arch', 'q.arch is not a part'],
+    ['other', 'other is not a file'],
     [`${ALL} --format junit`, 'a sweep has the formats'],
   ])('%s is refused', async (args, message) => {
     const { exit, out, err } = await spandrel(`merge ${args}`);

@@ -302,6 +302,6 @@ describe('a policy', () => {
   });
 
   it.each(['objectives', 'cost=', 'cost=5ms', ''])('rejects %j', (list) => {
-    expect(readPolicy(list)).toEqual({ error: expect.stringContaining('is no condition') });
+    expect(readPolicy(list)).toEqual({ error: expect.stringContaining('is not a condition') });
   });
 });

@@ -77,7 +77,7 @@ describe('spandrel diff with two files', () => {
     ['diff old.arch', 'diff needs two files'],
     ['diff old.arch missing.arch', 'missing.arch'],
     ['diff - -', 'only one of the two'],
-    ['diff old.arch new.arch --fail-on slow', '"slow" is no condition'],
+    ['diff old.arch new.arch --fail-on slow', '"slow" is not a condition'],
     ['diff old.arch new.arch --picture x.pdf', 'is not supported'],
     ['diff --base HEAD', '--base HEAD: '],
   ])('rejects `%s`', async (args, message) => {

@@ -85,7 +85,7 @@ describe('a simulation', () => {
     expect(short.ok).toBe(true);
   });
 
-  test('of millions of events is shared among threads, and has the same results as in one thread', async () => {
+  test('of millions of events has the same results as in the calling thread', async () => {
     client = await connect(server);
     await client.open(FILE, SHOP);
     const settings = { seed: 3, duration: 4, replications: 2 };

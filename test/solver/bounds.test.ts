@@ -22,7 +22,7 @@ describe('bounds of values that ignore a feature', () => {
     const results = await solved(`users u { rate: 120/s } app_server s { time: constant(10ms)  codel: { } }
       cache c { keys: 1000000  capacity: 1MiB  entry_size: 1KiB  popularity: uniform } app_server far { time: constant(1s)  concurrency: 999 }
       flow f { u -> s\ns -> c: read\n  on miss -> far }`);
-    expect(figure(results, 'flows.f.mean').bounds?.low).toBeCloseTo(0.01, 2);
+    expect(figure(results, 'flows.f.mean').bounds?.low).toBeCloseTo(0.01, 3);
   });
 
   test('the highest utilisation counts every retry', async () => {

@@ -48,7 +48,7 @@ describe('CoDel', () => {
   const server = (rate: number): string =>
     `users u { rate: ${rate}/s } app_server s { time: 10ms  codel: { } } flow f { u -> s } expect p99(f) < 2s`;
 
-  test.each([60, 85])('refusals and latency at %i%% of the capacity match the simulation', async (rate) => {
+  test.each([60, 85])('refusals and latency at %i percent of the capacity match the simulation', async (rate) => {
     await agrees(server(rate), 300, { 'flows.f.refused': 0.3, 'flows.f.mean': 0.1 });
     expect((await solved(server(rate))).expectations[0]?.passed).toBe(true);
   });

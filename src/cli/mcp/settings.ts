@@ -21,7 +21,8 @@ export function changesOf(settings: readonly Setting[], architecture: Architectu
       const earlier = changes.get(key);
       const preset = declarationOf(architecture, found)?.properties.find(({ name }) => name === property)?.default;
       const record = earlier?.change === 'set' ? earlier.value : (written ?? preset ?? '{}');
-      if (!PLAIN_RECORD.test(record)) throw new CommandError(`\`${property}\` of ${component} is no record of plain values; set all of it`);
+      if (!PLAIN_RECORD.test(record))
+        throw new CommandError(`\`${property}\` of ${component} is not a record of plain values; set all of it`);
       value = withField(record, field, value);
     }
     if (value === null && written === undefined) throw new CommandError(`${component} does not set \`${property}\``);

@@ -12,7 +12,7 @@ import { storesIn, withRemoved, type Tool } from './stores.js';
 
 /** Statements of the user about the deployment, as names of components. */
 export interface Decisions {
-  /** The earlier exports that cause a kept setting, a manual step or a new loss of these components were never deployed. */
+  /** Components whose last exports were never deployed. Those exports then cause no kept setting, manual step or loss of data. */
   readonly notDeployed?: readonly string[] | undefined;
   /** These components may lose their data. */
   readonly acceptLoss?: readonly string[] | undefined;

@@ -65,7 +65,7 @@ export interface MetricValue {
   readonly overloaded?: readonly string[];
   /** The cause of a null value that a simulation or a price would give. */
   readonly lacks?: 'simulation' | 'price';
-  /** Ratio by which a solved value may be too low, where the solver knows that better than its accuracy says. Absent otherwise. */
+  /** Ratio by which a solved value may be too low, when the solver has a closer estimate than the limit of `accuracy`. */
   readonly margin?: number;
   /** Limits of a solved value that hold whatever the solver ignores. Absent where they say no more than the value. */
   readonly bounds?: Bounds;

@@ -49,7 +49,7 @@ export function readPart(file: string, text: string, digest: Digest): Part | str
     if (text.trim() === '' || text.slice(0, 100).includes(FORMAT)) return damaged;
     stored = null;
   }
-  if (stored?.format !== FORMAT) return `${file} is no part; \`spandrel simulate --shard\` and \`spandrel sweep --shard\` write parts`;
+  if (stored?.format !== FORMAT) return `${file} is not a part; \`spandrel simulate --shard\` and \`spandrel sweep --shard\` write parts`;
   const newer = newerFormat(file, stored.version, PART_VERSION);
   if (newer !== null) return newer;
   const content = JSON.stringify(stored.part ?? null);

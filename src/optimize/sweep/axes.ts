@@ -85,7 +85,7 @@ function rangeOf(text: string, isWhole: boolean): string[] | string {
   const [, before = '', after = ''] = /^(\$?)[\d.]+([^\d.].*)?$/.exec(first) ?? [];
   const [unit, ...quantities] = [`${before}1${after}`, first, last, by ?? last].map(parseQuantity);
   if (!unit || 'error' in unit || quantities.some((each) => 'error' in each || each.dimension !== unit.dimension))
-    return `${text} is no range; its ends and its step are quantities of one kind, such as 1k/s..9k/s step 2k/s`;
+    return `${text} is not a range; its ends and its step are quantities of one kind, such as 1k/s..9k/s step 2k/s`;
   const [from = 0, to = 0, given = 0] = quantities.map((each) => ('value' in each ? each.value / unit.value : 0));
   if (to < from) return `the range ${text} ends before it starts`;
   if (by !== undefined && given <= 0) return `the step of ${text} is zero`;

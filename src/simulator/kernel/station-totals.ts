@@ -14,7 +14,7 @@ export const ARRIVED = 2;
 export const STARTED = 3;
 export const WAITED = 4;
 export const COLUMNS = 8;
-/** Computed from the service time of each queue. */
+/** The busy time of the busiest queue of the station, as a multiple of the mean. */
 export const IMBALANCE = 8;
 /** Not a total: the number of replicas that are out of service now. */
 export const STOPPED = 9;

@@ -103,8 +103,9 @@ function lossOf(
 }
 
 /**
- * Relative probabilities of the states in which all connections are in use: that without a waiting call, the sum of those that accept a call,
- * that of the full queue, and the sum of all times their waiting calls. `ratio` is the load divided by the capacity.
+ * Relative probabilities of the states in which all connections are in use. `first` is the state without a waiting call, and `full` the one
+ * with a full queue. `waiting` is the sum over the states that accept a call. `queued` is the sum over all states, weighted with their numbers
+ * of waiting calls. `ratio` is the load divided by the capacity.
  */
 function queueStates(ratio: number, places: number | null): Readonly<Record<'first' | 'waiting' | 'full' | 'queued', number>> {
   if (places === null) return { first: 1, waiting: 1 / (1 - ratio), full: 0, queued: ratio / (1 - ratio) ** 2 };

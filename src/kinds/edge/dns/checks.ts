@@ -196,7 +196,7 @@ export const dnsRules: readonly Rule[] = [
         const free = guess !== undefined && !places.includes(guess);
         found(
           at(dns, 'locations'),
-          `${dns.name} has a target for \`${place}\`, which is no location${guess === undefined ? '' : `; did you mean \`${guess}\`?`}`,
+          `${dns.name} has a target for \`${place}\`, which is not a location${guess === undefined ? '' : `; did you mean \`${guess}\`?`}`,
           ...(free && written ? [setProperty(dns.component, 'locations', renameField(written.text, place, guess))] : []),
         );
       }

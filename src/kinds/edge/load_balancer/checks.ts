@@ -88,7 +88,7 @@ export const loadBalancerRules: readonly Rule[] = [
       const limit = clientLimitFor(context.architecture);
       found(
         balancer.component,
-        `${balancer.name} is a public entry without a rate limit${first ? '' : ', and layer 4 counts no requests'}`,
+        `${balancer.name} is a public entry without a rate limit${first ? '' : ', and layer 4 cannot limit requests'}`,
         ...(first && able.length === 1 ? [setProperty(first, 'rate_limit', limit)] : []),
         ...(able.length > 1
           ? [

@@ -85,7 +85,7 @@ function planBucket(view: View<'object_storage'>, context: PlanContext): Planned
     );
   const retention = view.snapshots ? Math.ceil(view.snapshots.keep / DAY) : OLD_DAYS;
   if (view.snapshots)
-    context.note(component, `S3 has no snapshots. Old versions have their retention instead: ${Math.max(1, retention)} days.`);
+    context.note(component, `S3 has no snapshots. Old object versions are kept for ${Math.max(1, retention)} days instead.`);
   return {
     as: 'managed',
     plan: {
