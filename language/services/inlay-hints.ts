@@ -48,7 +48,7 @@ export class ArchInlayHints implements InlayHintProvider {
 }
 
 function asPartial({ label, tooltip }: Hint): Hint {
-  return { label: `${label} (partial)`, tooltip: `${PARTIAL_NOTE}\n\n${tooltip}` };
+  return { label: `partial: ${label}`, tooltip: `${PARTIAL_NOTE}\n\n${tooltip}` };
 }
 
 /**

@@ -31,7 +31,9 @@ export function hintOf(results: Results | null, id: string): string | null {
 export function expectationHint(results: Results | null, index: number): Hint | null {
   const expectation = results?.expectations[index];
   if (!expectation) return null;
-  const hint = { label: `${mark(expectation)} ${expectationLabel(expectation)}`, tooltip: tooltipOf(expectation, results) };
+  // An editor shows all hints in one colour, so a failure needs another form.
+  const label = expectation.passed === false ? `FAILS: ${outcomeText(expectation)}` : expectationLabel(expectation);
+  const hint = { label: `${mark(expectation)} ${label}`, tooltip: tooltipOf(expectation, results) };
   return expectation.needsSimulation ? { ...hint, needsSimulation: true } : hint;
 }
 

@@ -43,7 +43,7 @@ describe('hints beside a line', () => {
   test('show the value and the outcome of an expectation', async () => {
     const results = await solved(QUEUE);
     expect(expectationHint(results, 0)?.label).toBe('✓ 50ms, holds');
-    expect(expectationHint(results, 1)?.label).toBe('✗ 230ms, fails');
+    expect(expectationHint(results, 1)?.label).toBe('✗ FAILS: 230ms');
     expect(expectationHint(results, 1)?.tooltip).toMatch(/p99\\\(f\\\) &lt; 100ms: 230ms, fails, solved with queueing theory/);
     expect(expectationHint(results, 2)).toBeNull();
   });

@@ -72,6 +72,17 @@ describe('a language server process', () => {
     expect(await ask()).toEqual({ errors: 1, hash: null, objectives: [] });
   });
 
+  test('a fix that adds a component names the command that shows it, for a client that has the command', async () => {
+    client = await connect(server, null, { initializationOptions: { revealsStatements: true } });
+    await client.open(FILE, 'app_server s\nmessage_queue q\nworker w\ns -> q\nq -> w\n');
+    const finding = client.diagnostics(FILE).find(({ code }) => code === 'queue/no-dead-letter') ?? expect.unreachable();
+    const action = (await client.actions(FILE, finding)).find(({ title }) => title.includes('q_dead'));
+    expect(action?.command).toMatchObject({
+      command: protocol.REVEAL_COMMAND,
+      arguments: [{ uri: FILE, line: 'message_queue q_dead { in: q }' }],
+    });
+  });
+
   test('solves a large design in the background; until then, the old findings move with the text', async () => {
     client = await connect(server);
     const calls = Array.from({ length: 60 }, (_, index) => `app_server a${index} { replicas: 2 }\nu -> a${index}`).join('\n');

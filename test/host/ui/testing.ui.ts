@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { Workbench } from './workbench.js';
@@ -127,6 +127,21 @@ test('a test in continuous mode runs after every change', async () => {
   await code.clickText('expect p99');
   for (const key of ['End', 'Backspace', 'Backspace', 's']) await code.page.keyboard.press(key);
   await expect.poll(async () => (await verdicts())[1]).toBe('passed');
+});
+
+test('a second design counts its own runs, and the Testing view lists it with its folder until it is deleted', async () => {
+  const folder = path.join(code.folder, 'team');
+  mkdirSync(folder);
+  writeFileSync(path.join(folder, 'second.arch'), JUDGED);
+  await code.command('View: Close All Editor Groups');
+  await code.openBeside('team/second.arch');
+  const listed = code.page.locator('.test-explorer .monaco-list-row', { hasText: 'team/second.arch' });
+  await listed.waitFor();
+  await code.text.locator('.codelens-decoration a', { hasText: 'Run' }).first().click();
+  await (await code.pageWith('#results')).getByText(/Run 1 · /).waitFor();
+  rmSync(folder, { recursive: true });
+  await code.command('View: Close All Editor Groups');
+  await listed.waitFor({ state: 'detached' });
 });
 
 test('the walkthrough has a picture for each step', async () => {

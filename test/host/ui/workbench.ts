@@ -157,11 +157,14 @@ export class Workbench {
     const chosen = async (): Promise<boolean> => {
       await this.page.keyboard.press('Control+p');
       await this.page.locator('.quick-input-widget input').first().fill(path.join(this.folder, file), SOON);
-      await this.entry(file).first().click(SOON);
+      await this.entry(path.basename(file)).first().click(SOON);
       return true;
     };
     await expect.poll(() => chosen().catch(() => false), { interval: 500 }).toBe(true);
-    await this.page.locator('.tab', { hasText: file }).first().waitFor();
+    await this.page
+      .locator('.tab', { hasText: path.basename(file) })
+      .first()
+      .waitFor();
   }
 
   get text(): Locator {
