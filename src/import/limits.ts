@@ -7,7 +7,7 @@ export const LIMITS = {
   nesting: [200, 'levels of nesting in one value'],
   items: [100_000, 'items in one value'],
   characters: [4_000_000, 'characters in one value'],
-  resources: [50_000, 'resources and modules'],
+  resources: [100_000, 'resources and modules'],
   aliases: [1_000_000, 'values that aliases add to one file'],
   components: [10_000, 'components'],
   flows: [10_000, 'flows'],

@@ -2,10 +2,10 @@
 const SECRET_WORD = 'pass(?:word|wd|phrase)?|pwd|secret|token|key|auth(?:orization)?|credentials?|signature|sig|salt';
 const SECRET_KEY = new RegExp(`(?:${SECRET_WORD})$`, 'i');
 
-const VALUE = String.raw`(?:"(?:\\.|[^"\\])*"?|'[^']*'?|\{[^}]*\}|[^\s;][^;]*(?=;\w)|\S+)`;
+const VALUE = String.raw`(?:\\?"(?:\\.|[^"\\])*"?|'[^']*'?|\{[^}]*\}|[^\s;][^;]*(?=;\w)|\S+)`;
 /** The texts before a secret: in a connection string, in JSON, in a header or in a command line. */
 const KEYS = [
-  String.raw`(?:${SECRET_WORD})(?: *=|["']? *:(?= *["'])|["'] *:) *`,
+  String.raw`(?:${SECRET_WORD})(?: *=|["']? *:(?= *["'])|\\?["'] *:) *`,
   String.raw`(?<!-)passw(?:or)?d *: *`,
   String.raw`(?<!\S)--[\w-]*(?:${SECRET_WORD}) +`,
   String.raw`\b(?:bearer|basic) +(?=[^\s\d=]*[\d=]|\S{20})(?=\S{8})`,
@@ -17,13 +17,22 @@ const URL_START = /(?<![a-z\d+])[a-z\d+]+:\/\//gi;
 const AUTHORITY =
   /^(?:\[[\da-f:.]+\]|(?:\$\{[^\s}]*\}|[\w.%$*-])*)(?::(?:\d*|\$\w+|\$[{(][^\s})]*[})]))?(?:,[\w.-]+(?::\d+)?)*(?=[/?#]|[,;"')\]]*(?:\s|$)|;\w)/i;
 
+/** No address is longer, and no output shows more of a text. */
+const MAX_LENGTH = 4096;
+
+/** The beginning of a long text, in whole words: a part of a word could lack the sign of its secret. */
+export function shortened(written: string): string {
+  return written.length > MAX_LENGTH ? written.slice(0, Math.max(0, written.lastIndexOf(' ', MAX_LENGTH))) : written;
+}
+
 /** True when the name of a variable or an option says that its value is a secret. */
 export function isSecretKey(key: string): boolean {
   return SECRET_KEY.test(key);
 }
 
 /** A text without the users, passwords and query strings of its addresses, and without the values of secret keys. Hosts stay. */
-export function withoutCredentials(written: string): string {
+export function withoutCredentials(whole: string): string {
+  const written = shortened(whole);
   const starts = [...written.matchAll(URL_START)].map(({ 0: scheme, index }) => ({ scheme, index }));
   const urls = starts.map(({ scheme, index }, position) => {
     const rest = written.slice(index + scheme.length, starts[position + 1]?.index);

@@ -1,9 +1,6 @@
 import type { System } from '../system.js';
-import { withoutCredentials } from './credentials.js';
+import { shortened, withoutCredentials } from './credentials.js';
 import { withoutTokens } from './tokens.js';
-
-/** No output shows more of a text. */
-const MAX_LENGTH = 2000;
 
 const SQL =
   'SELECT\\s.*\\bFROM|(?:INSERT|REPLACE|MERGE|UPSERT)\\s+INTO|UPDATE\\s+\\S+\\s+SET|DELETE\\s+FROM|(?:CREATE|ALTER)\\s+(?:USER|ROLE|LOGIN|TABLE)';
@@ -21,8 +18,7 @@ const STATEMENTS = [
  * `isPath` is true for a word that is the path of a file, which may look like a token.
  */
 export function withoutSecrets(written: string, isPath: (word: string) => boolean = () => false): string {
-  // A word that is cut could lose the sign by which it is recognised.
-  const whole = written.length > MAX_LENGTH ? written.slice(0, Math.max(0, written.lastIndexOf(' ', MAX_LENGTH))) : written;
+  const whole = shortened(written);
   const start = Math.min(...STATEMENTS.map((pattern) => whole.search(pattern)).filter((index) => index >= 0));
   const plain = (start === Infinity ? whole : `${whole.slice(0, start)}query`).replace(/-----BEGIN .*/s, '***');
   return withoutCredentials(plain).replace(/\S+/g, (word) => {
