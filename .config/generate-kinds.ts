@@ -199,8 +199,7 @@ import { defineKind, inherited } from '${up}define-kind.js';
 export const ${name} = defineKind('${kind}', {
   behaviour: inherited,
   rules: [],
-  aws: inherited,
-  bill: inherited,
+  clouds: inherited,
   partition: inherited,
   container: inherited,
 });

@@ -8,7 +8,7 @@ import {
   type KindDeclaration,
   type Value,
 } from '../model/index.js';
-import { cloudKindOf, isDescriptive } from '../kinds/registry.js';
+import { isDescriptive, isExported } from '../kinds/registry.js';
 import { kindNamed } from '../modelling/metrics/units.js';
 import { Dependencies, Input, recordInput, recordInto } from '../modelling/incremental/computation.js';
 import { setView } from '../modelling/view.js';
@@ -156,8 +156,7 @@ export function unusedProperties({ components, dependencies }: TrackedArchitectu
 
 let searches = 0;
 
-/** True for a property that affects no metric by design: it configures the resources on AWS, or it describes the component. */
+/** True for a property that affects no metric by design: it configures the exported resources, or it describes the component. */
 function hasOtherUse(component: Component, name: string): boolean {
-  const exported: readonly string[] = cloudKindOf(component)?.exported ?? [];
-  return exported.includes(name) || isDescriptive(component, name);
+  return isExported(component, name) || isDescriptive(component, name);
 }

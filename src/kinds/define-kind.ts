@@ -26,19 +26,33 @@ export type Part<T> = T | Absent | typeof inherited;
 /** Calculates the monthly bill of a component from the price list. */
 export type BillOf<K extends KindName = KindName> = (view: View<K>, usage: Usage) => Bill;
 
+/** The monthly price of a kind on a cloud. Only kinds that run somewhere need one. */
+type Billed<K extends KindName> = Properties[K] extends PlacedProperties
+  ? { readonly bill: Part<BillOf<K>> }
+  : { readonly bill?: Part<BillOf<K>> };
+
+/** The exported resources (`plan`) and the price of a kind on each cloud. */
+interface Clouds<K extends KindName> {
+  readonly aws?: { readonly plan: Part<CloudKind & { readonly kind: K }> } & Billed<K>;
+}
+
+/** The `Clouds` of a registered kind. */
+export interface CloudParts {
+  readonly aws?: { readonly plan: Part<CloudKind>; readonly bill?: Part<BillOf> };
+}
+
 interface CommonParts<K extends KindName> {
   /** Handles requests in the solver and in the simulator. */
   readonly behaviour: Part<Behaviour<K>>;
   /** Design rules, in the order of `spandrel rules`. A base kind may have rules for the kinds that extend it. */
   readonly rules: readonly Rule[];
-  /** Resources on AWS. */
-  readonly aws: Part<CloudKind & { readonly kind: K }>;
+  /** On a cloud that is missing here, the kind has no export and no price. */
+  readonly clouds: Clouds<K> | typeof inherited;
   /** Properties that have no effect on metrics on purpose: rules check them, or people read them. */
   readonly descriptive?: readonly (keyof Properties[K])[];
 }
 
 interface PlacedParts<K extends KindName> {
-  readonly bill: Part<BillOf<K>>;
   /** The sizes that `spandrel optimize` may change. Default: those of the kind that it extends. */
   readonly sizing?: Part<SizingOf<K>>;
   /** Replication of data, for partition tests. */
@@ -47,7 +61,7 @@ interface PlacedParts<K extends KindName> {
   readonly container: Part<SoftwareOf<K> | typeof OWN_PROGRAM>;
 }
 
-/** All parts of a kind. Components that run somewhere also have a bill, replication and a container. */
+/** All parts of a kind. Components that run somewhere also have replication and a container. */
 export type KindParts<K extends KindName> = CommonParts<K> &
   (Properties[K] extends PlacedProperties ? PlacedParts<K> : Partial<PlacedParts<K>>);
 
@@ -56,9 +70,8 @@ export interface KindDefinition {
   readonly kind: KindName;
   readonly behaviour: Part<Behaviour>;
   readonly rules: readonly Rule[];
-  readonly aws: Part<CloudKind>;
+  readonly clouds: CloudParts | typeof inherited;
   readonly descriptive: readonly string[];
-  readonly bill: Part<BillOf>;
   readonly sizing: Part<SizingOf>;
   readonly partition: Part<Replication>;
   readonly container: Part<SoftwareOf | typeof OWN_PROGRAM>;
@@ -66,7 +79,7 @@ export interface KindDefinition {
 
 /** Registers a kind. The `index.ts` beside its `.arch` file exports the result as `cacheKind` for the kind `cache`. */
 export function defineKind<K extends KindName>(kind: K, parts: KindParts<NoInfer<K>>): KindDefinition {
-  const definition = { descriptive: [], bill: inherited, sizing: inherited, partition: inherited, container: inherited, ...parts, kind };
+  const definition = { descriptive: [], sizing: inherited, partition: inherited, container: inherited, ...parts, kind };
   // The registry finds a definition by the kind of the component, so each part gets views of its own kind.
   return definition as unknown as KindDefinition;
 }

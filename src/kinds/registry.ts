@@ -7,7 +7,7 @@ import { OWN_PROGRAM, type SoftwareOf } from '../modelling/container.js';
 import type { Replication } from '../modelling/replication.js';
 import type { SizeRange } from '../modelling/sizing.js';
 import { viewOf } from '../modelling/view.js';
-import { inherited, type Absent, type KindDefinition, type Part } from './define-kind.js';
+import { inherited, type Absent, type CloudParts, type KindDefinition, type Part } from './define-kind.js';
 import { KINDS } from './generated/definitions.js';
 
 // Finds the parts of a component's kind. Kinds do not import this file: it imports all of them.
@@ -32,6 +32,11 @@ function present<T extends object | string>(part: T | Absent | null): T | null {
   return part === null || (typeof part === 'object' && 'absent' in part) ? null : part;
 }
 
+/** A part of a component's kind on a cloud. A kind that leaves out the cloud inherits nothing for it. */
+function cloudPartOf<T extends object>(component: Lineage, choose: (clouds: CloudParts) => Part<T> | undefined): T | null {
+  return present(partOf<T | null>(component, ({ clouds }) => (clouds === inherited ? inherited : (choose(clouds) ?? null))));
+}
+
 /** The behaviour of a component; null for components that serve no requests, such as regions and datasets. */
 export function behaviourOf(component: Component): Behaviour | null {
   return present(partOf(component, ({ behaviour }) => behaviour));
@@ -39,12 +44,18 @@ export function behaviourOf(component: Component): Behaviour | null {
 
 /** The AWS resources of a component's kind; null when AWS has no counterpart. */
 export function cloudKindOf(component: Lineage): CloudKind | null {
-  return present(partOf(component, ({ aws }) => aws));
+  return cloudPartOf(component, ({ aws }) => aws?.plan);
 }
 
-/** The bill of a component, or the reason why it is unknown. */
+/** True when a property changes the exported resources on a cloud. */
+export function isExported(component: Lineage, property: string): boolean {
+  const exported: readonly string[] = cloudKindOf(component)?.exported ?? [];
+  return exported.includes(property);
+}
+
+/** The bill of a component on AWS, or the reason why it is unknown. */
 export function billOfKind(component: Component, usage: Usage): Bill {
-  const bill = present(partOf(component, (definition) => definition.bill));
+  const bill = cloudPartOf(component, ({ aws }) => aws?.bill);
   return bill ? bill(viewOf(component), usage) : [`the price list has nothing for a ${component.kind}; write \`cost\``];
 }
 

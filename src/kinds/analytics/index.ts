@@ -6,8 +6,7 @@ import { defineKind, inherited } from '../define-kind.js';
 export const analyticsClusterKind = defineKind('analytics_cluster', {
   behaviour: analyticsCluster,
   rules: analyticsClusterRules,
-  aws: inherited,
-  bill: clusterBill,
+  clouds: { aws: { plan: inherited, bill: clusterBill } },
   partition: inherited,
   container: inherited,
 });

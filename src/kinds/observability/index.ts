@@ -5,8 +5,7 @@ import { defineKind, inherited } from '../define-kind.js';
 export const logShipperKind = defineKind('log_shipper', {
   behaviour: logShipper,
   rules: [],
-  aws: logShipperOnAws,
-  bill: inherited,
+  clouds: { aws: { plan: logShipperOnAws, bill: inherited } },
   partition: inherited,
   container: inherited,
 });
@@ -14,8 +13,7 @@ export const logShipperKind = defineKind('log_shipper', {
 export const traceStoreKind = defineKind('trace_store', {
   behaviour: traceStore,
   rules: [],
-  aws: traceStoreOnAws,
-  bill: inherited,
+  clouds: { aws: { plan: traceStoreOnAws, bill: inherited } },
   partition: inherited,
   container: inherited,
 });

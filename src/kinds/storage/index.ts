@@ -8,8 +8,7 @@ export const storageKind = defineKind('storage', {
   behaviour: storage,
   rules: storageRules,
   descriptive: ['immutable'],
-  aws: inherited,
-  bill: storageBill,
+  clouds: { aws: { plan: inherited, bill: storageBill } },
   partition: storageReplication,
   container: inherited,
 });

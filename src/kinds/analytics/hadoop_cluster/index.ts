@@ -5,8 +5,7 @@ import { defineKind, inherited } from '../../define-kind.js';
 export const hadoopClusterKind = defineKind('hadoop_cluster', {
   behaviour: inherited,
   rules: [],
-  aws: hadoopClusterOnAws,
-  bill: inherited,
+  clouds: { aws: { plan: hadoopClusterOnAws, bill: inherited } },
   partition: hadoopReplication,
   container: inherited,
 });

@@ -6,5 +6,5 @@ import { defineKind } from '../../define-kind.js';
 export const jobKind = defineKind('job', {
   behaviour: job,
   rules: jobRules,
-  aws: jobOnAws,
+  clouds: { aws: { plan: jobOnAws } },
 });

@@ -4,8 +4,7 @@ import { defineKind, inherited } from '../../define-kind.js';
 export const sparkClusterKind = defineKind('spark_cluster', {
   behaviour: inherited,
   rules: [],
-  aws: sparkClusterOnAws,
-  bill: inherited,
+  clouds: { aws: { plan: sparkClusterOnAws, bill: inherited } },
   partition: inherited,
   container: inherited,
 });

@@ -10,8 +10,7 @@ export const functionKind = defineKind('function', {
   behaviour: serverless,
   rules: functionRules,
   descriptive: ['runtime'],
-  aws: functionOnAws,
-  bill: functionBill,
+  clouds: { aws: { plan: functionOnAws, bill: functionBill } },
   sizing: ({ provisioned }) => [
     countRange({
       name: 'provisioned',

@@ -7,7 +7,6 @@ import { defineKind, none } from '../../define-kind.js';
 export const scheduleKind = defineKind('schedule', {
   behaviour: schedule,
   rules: scheduleRules,
-  aws: scheduleOnAws,
-  bill: (_, usage) => scheduleBill(usage),
+  clouds: { aws: { plan: scheduleOnAws, bill: (_, usage) => scheduleBill(usage) } },
   container: none('is not exported: start its targets yourself.'),
 });

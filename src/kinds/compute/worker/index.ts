@@ -6,8 +6,7 @@ export const workerKind = defineKind('worker', {
   behaviour: worker,
   rules: [],
   descriptive: ['idempotent'],
-  aws: workerOnAws,
-  bill: inherited,
+  clouds: { aws: { plan: workerOnAws, bill: inherited } },
   partition: inherited,
   container: inherited,
 });

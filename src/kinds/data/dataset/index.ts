@@ -5,5 +5,5 @@ export const datasetKind = defineKind('dataset', {
   behaviour: none('describes data and serves no requests'),
   rules: [],
   descriptive: ['classification'],
-  aws: datasetOnAws,
+  clouds: { aws: { plan: datasetOnAws } },
 });

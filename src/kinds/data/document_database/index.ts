@@ -10,8 +10,7 @@ import { defineKind } from '../../define-kind.js';
 export const documentDatabaseKind = defineKind('document_database', {
   behaviour: documentDatabase,
   rules: documentDatabaseRules,
-  aws: documentDatabaseOnAws,
-  bill: documentBill,
+  clouds: { aws: { plan: documentDatabaseOnAws, bill: documentBill } },
   sizing: (view, architecture) => [
     // An even number of members elects a primary no better than the odd number below it.
     followerRange(view.replicas, 2),

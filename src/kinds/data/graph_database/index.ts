@@ -10,8 +10,7 @@ import { defineKind } from '../../define-kind.js';
 export const graphDatabaseKind = defineKind('graph_database', {
   behaviour: graphDatabase,
   rules: graphDatabaseRules,
-  aws: graphDatabaseOnAws,
-  bill: graphBill,
+  clouds: { aws: { plan: graphDatabaseOnAws, bill: graphBill } },
   sizing: (view) => [followerRange(view.replicas, view.engine === 'neo4j' ? 2 : 1), instanceRange(view, { usual: 8 })],
   partition: graphReplication,
   container: graphContainer,

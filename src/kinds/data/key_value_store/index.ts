@@ -10,8 +10,7 @@ import { defineKind } from '../../define-kind.js';
 export const keyValueStoreKind = defineKind('key_value_store', {
   behaviour: keyValueStore,
   rules: keyValueStoreRules,
-  aws: keyValueStoreOnAws,
-  bill: keyValueBill,
+  clouds: { aws: { plan: keyValueStoreOnAws, bill: keyValueBill } },
   sizing: (view) => [instanceRange(view, { usual: 4 })],
   partition: keyValueReplication,
   container: keyValueContainer,

@@ -11,8 +11,7 @@ export const sqlDatabaseKind = defineKind('sql_database', {
   behaviour: sqlDatabase,
   rules: sqlDatabaseRules,
   descriptive: ['acid', 'consistency', 'shard_key'],
-  aws: sqlDatabaseOnAws,
-  bill: sqlBill,
+  clouds: { aws: { plan: sqlDatabaseOnAws, bill: sqlBill } },
   sizing: (view, architecture) => [
     followerRange(view.replicas),
     dataRange(view, architecture, { name: 'shards', written: view.shards, least: 1, storage: view.storage, copies: view.key_skew }),

@@ -8,8 +8,7 @@ import { defineKind, none } from '../../define-kind.js';
 export const timeSeriesDatabaseKind = defineKind('time_series_database', {
   behaviour: timeSeriesDatabase,
   rules: timeSeriesDatabaseRules,
-  aws: timeSeriesDatabaseOnAws,
-  bill: timeSeriesBill,
+  clouds: { aws: { plan: timeSeriesDatabaseOnAws, bill: timeSeriesBill } },
   partition: none('stores each series on one node'),
   container: timeSeriesContainer,
 });

@@ -10,8 +10,7 @@ import { defineKind } from '../../define-kind.js';
 export const wideColumnDatabaseKind = defineKind('wide_column_database', {
   behaviour: wideColumnDatabase,
   rules: wideColumnDatabaseRules,
-  aws: wideColumnDatabaseOnAws,
-  bill: wideColumnBill,
+  clouds: { aws: { plan: wideColumnDatabaseOnAws, bill: wideColumnBill } },
   sizing: (view, architecture) => [
     dataRange(view, architecture, {
       name: 'replicas',

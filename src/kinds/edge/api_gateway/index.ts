@@ -8,8 +8,7 @@ export const apiGatewayKind = defineKind('api_gateway', {
   behaviour: apiGateway,
   rules: apiGatewayRules,
   descriptive: ['tls'],
-  aws: apiGatewayOnAws,
-  bill: (_, usage) => gatewayBill(usage),
+  clouds: { aws: { plan: apiGatewayOnAws, bill: (_, usage) => gatewayBill(usage) } },
   partition: none('stores no data'),
   container: none('is HAProxy, which src/export/compose/haproxy.ts configures'),
 });

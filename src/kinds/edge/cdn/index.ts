@@ -9,8 +9,7 @@ export const cdnKind = defineKind('cdn', {
   behaviour: cdn,
   rules: cdnRules,
   descriptive: ['tls'],
-  aws: cdnOnAws,
-  bill: cdnBill,
+  clouds: { aws: { plan: cdnOnAws, bill: cdnBill } },
   partition: cdnReplication,
   container: none('is not exported: on one machine, no request travels far.'),
 });

@@ -7,8 +7,7 @@ import { defineKind, none } from '../../define-kind.js';
 export const dnsKind = defineKind('dns', {
   behaviour: dns,
   rules: dnsRules,
-  aws: dnsOnAws,
-  bill: dnsBill,
+  clouds: { aws: { plan: dnsOnAws, bill: dnsBill } },
   partition: none('stores no data'),
   container: none('is not exported: services reach each other by name in the network of Compose, and you reach them by port.'),
 });

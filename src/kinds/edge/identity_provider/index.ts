@@ -9,8 +9,7 @@ export const identityProviderKind = defineKind('identity_provider', {
   behaviour: identityProvider,
   rules: identityProviderRules,
   descriptive: ['protocol', 'tls'],
-  aws: identityProviderOnAws,
-  bill: (_, usage) => identityBill(usage),
+  clouds: { aws: { plan: identityProviderOnAws, bill: (_, usage) => identityBill(usage) } },
   partition: none('stores no data'),
   container: identityContainer,
 });

@@ -7,8 +7,7 @@ import { defineKind, none } from '../../define-kind.js';
 export const loadBalancerKind = defineKind('load_balancer', {
   behaviour: loadBalancer,
   rules: loadBalancerRules,
-  aws: loadBalancerOnAws,
-  bill: balancerBill,
+  clouds: { aws: { plan: loadBalancerOnAws, bill: balancerBill } },
   partition: none('stores no data'),
   container: none('is HAProxy, which src/export/compose/haproxy.ts configures'),
 });

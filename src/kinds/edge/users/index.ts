@@ -6,5 +6,5 @@ import { defineKind } from '../../define-kind.js';
 export const usersKind = defineKind('users', {
   behaviour: users,
   rules: usersRules,
-  aws: usersOnAws,
+  clouds: { aws: { plan: usersOnAws } },
 });

@@ -7,8 +7,7 @@ import { defineKind, none } from '../../define-kind.js';
 export const wafKind = defineKind('waf', {
   behaviour: waf,
   rules: wafRules,
-  aws: wafOnAws,
-  bill: wafBill,
+  clouds: { aws: { plan: wafOnAws, bill: wafBill } },
   partition: none('stores no data'),
   container: none('is not exported: requests go directly to the components behind it.'),
 });

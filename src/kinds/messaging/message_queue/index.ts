@@ -11,8 +11,7 @@ export const messageQueueKind = defineKind('message_queue', {
   behaviour: messageQueue,
   rules: messageQueueRules,
   descriptive: ['ordered'],
-  aws: messageQueueOnAws,
-  bill: queueBill,
+  clouds: { aws: { plan: messageQueueOnAws, bill: queueBill } },
   sizing: ({ replicas, replication }) => [
     countRange({
       name: 'replicas',

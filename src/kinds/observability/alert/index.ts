@@ -7,5 +7,5 @@ export const alertKind = defineKind('alert', {
   behaviour: alert,
   rules: alertRules,
   descriptive: ['runbook'],
-  aws: alertOnAws,
+  clouds: { aws: { plan: alertOnAws } },
 });

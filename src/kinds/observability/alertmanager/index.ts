@@ -6,8 +6,7 @@ import { defineKind, inherited } from '../../define-kind.js';
 export const alertmanagerKind = defineKind('alertmanager', {
   behaviour: alertmanager,
   rules: alertmanagerRules,
-  aws: alertmanagerOnAws,
-  bill: inherited,
+  clouds: { aws: { plan: alertmanagerOnAws, bill: inherited } },
   partition: inherited,
   container: () => ({
     image: 'prom/alertmanager:v0.27.0',

@@ -3,8 +3,7 @@ import { defineKind, inherited } from '../../define-kind.js';
 export const fluentdKind = defineKind('fluentd', {
   behaviour: inherited,
   rules: [],
-  aws: inherited,
-  bill: inherited,
+  clouds: inherited,
   partition: inherited,
   container: inherited,
 });

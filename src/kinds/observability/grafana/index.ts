@@ -6,8 +6,7 @@ export const grafanaKind = defineKind('grafana', {
   behaviour: grafana,
   rules: [],
   descriptive: ['dashboards'],
-  aws: grafanaOnAws,
-  bill: inherited,
+  clouds: { aws: { plan: grafanaOnAws, bill: inherited } },
   partition: inherited,
   container: () => ({ image: 'grafana/grafana:11.4.0', port: 3000, metrics: 3000, data: '/var/lib/grafana' }),
 });

@@ -5,8 +5,7 @@ import { defineKind, inherited } from '../../define-kind.js';
 export const jaegerKind = defineKind('jaeger', {
   behaviour: inherited,
   rules: [],
-  aws: inherited,
-  bill: telemetryStoreBill,
+  clouds: { aws: { plan: inherited, bill: telemetryStoreBill } },
   partition: inherited,
   container: jaegerContainer,
 });

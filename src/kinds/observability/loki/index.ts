@@ -6,8 +6,7 @@ import { defineKind, inherited } from '../../define-kind.js';
 export const lokiKind = defineKind('loki', {
   behaviour: loki,
   rules: [],
-  aws: lokiOnAws,
-  bill: telemetryStoreBill,
+  clouds: { aws: { plan: lokiOnAws, bill: telemetryStoreBill } },
   partition: inherited,
   container: () => ({ image: 'grafana/loki:3.3.2', port: 3100, metrics: 3100, data: '/loki' }),
 });

@@ -5,8 +5,7 @@ import { defineKind, inherited } from '../../define-kind.js';
 export const otelCollectorKind = defineKind('otel_collector', {
   behaviour: otelCollector,
   rules: [],
-  aws: otelCollectorOnAws,
-  bill: inherited,
+  clouds: { aws: { plan: otelCollectorOnAws, bill: inherited } },
   partition: inherited,
   container: () => ({
     image: 'otel/opentelemetry-collector-contrib:0.116.1',

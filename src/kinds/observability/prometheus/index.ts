@@ -7,8 +7,7 @@ import { defineKind, inherited } from '../../define-kind.js';
 export const prometheusKind = defineKind('prometheus', {
   behaviour: prometheus,
   rules: prometheusRules,
-  aws: prometheusOnAws,
-  bill: prometheusBill,
+  clouds: { aws: { plan: prometheusOnAws, bill: prometheusBill } },
   partition: inherited,
   container: () => ({ image: 'prom/prometheus:v2.55.1', configuredAt: '/etc/prometheus', port: 9090, metrics: 9090, data: '/prometheus' }),
 });

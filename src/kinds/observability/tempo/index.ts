@@ -4,8 +4,7 @@ import { defineKind, inherited } from '../../define-kind.js';
 export const tempoKind = defineKind('tempo', {
   behaviour: inherited,
   rules: [],
-  aws: inherited,
-  bill: telemetryStoreBill,
+  clouds: { aws: { plan: inherited, bill: telemetryStoreBill } },
   partition: inherited,
   container: inherited,
 });

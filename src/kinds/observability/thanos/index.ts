@@ -6,8 +6,7 @@ import { defineKind, inherited } from '../../define-kind.js';
 export const thanosKind = defineKind('thanos', {
   behaviour: thanos,
   rules: [],
-  aws: thanosOnAws,
-  bill: telemetryStoreBill,
+  clouds: { aws: { plan: thanosOnAws, bill: telemetryStoreBill } },
   partition: inherited,
   container: inherited,
 });

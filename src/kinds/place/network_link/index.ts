@@ -6,5 +6,5 @@ import { defineKind } from '../../define-kind.js';
 export const networkLinkKind = defineKind('network_link', {
   behaviour: networkLink,
   rules: networkLinkRules,
-  aws: networkLinkOnAws,
+  clouds: { aws: { plan: networkLinkOnAws } },
 });

@@ -5,5 +5,5 @@ export const regionKind = defineKind('region', {
   behaviour: none('serves no requests'),
   rules: [],
   descriptive: ['provider'],
-  aws: regionOnAws,
+  clouds: { aws: { plan: regionOnAws } },
 });

@@ -7,5 +7,5 @@ export const backupKind = defineKind('backup', {
   behaviour: backup,
   rules: backupRules,
   descriptive: ['immutable', 'encryption', 'restore_test'],
-  aws: backupOnAws,
+  clouds: { aws: { plan: backupOnAws } },
 });

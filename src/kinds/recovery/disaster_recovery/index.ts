@@ -7,5 +7,5 @@ export const disasterRecoveryKind = defineKind('disaster_recovery', {
   behaviour: disasterRecovery,
   rules: disasterRecoveryRules,
   descriptive: ['promise', 'drill'],
-  aws: disasterRecoveryOnAws,
+  clouds: { aws: { plan: disasterRecoveryOnAws } },
 });

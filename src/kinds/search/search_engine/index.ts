@@ -11,8 +11,7 @@ export const searchEngineKind = defineKind('search_engine', {
   behaviour: searchEngine,
   rules: searchEngineRules,
   descriptive: ['analyzer', 'system_of_record'],
-  aws: searchEngineOnAws,
-  bill: searchBill,
+  clouds: { aws: { plan: searchEngineOnAws, bill: searchBill } },
   sizing: (view, architecture) => [
     dataRange(view, architecture, {
       name: 'nodes',

@@ -4,8 +4,7 @@ import { defineKind, inherited } from '../../define-kind.js';
 export const blockStorageKind = defineKind('block_storage', {
   behaviour: inherited,
   rules: [],
-  aws: blockStorageOnAws,
-  bill: inherited,
+  clouds: { aws: { plan: blockStorageOnAws, bill: inherited } },
   partition: inherited,
   container: inherited,
 });

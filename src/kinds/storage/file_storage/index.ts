@@ -4,8 +4,7 @@ import { defineKind, inherited } from '../../define-kind.js';
 export const fileStorageKind = defineKind('file_storage', {
   behaviour: inherited,
   rules: [],
-  aws: fileStorageOnAws,
-  bill: inherited,
+  clouds: { aws: { plan: fileStorageOnAws, bill: inherited } },
   partition: inherited,
   container: inherited,
 });

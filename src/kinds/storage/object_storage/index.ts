@@ -6,8 +6,7 @@ import { defineKind, inherited } from '../../define-kind.js';
 export const objectStorageKind = defineKind('object_storage', {
   behaviour: inherited,
   rules: [],
-  aws: objectStorageOnAws,
-  bill: inherited,
+  clouds: { aws: { plan: objectStorageOnAws, bill: inherited } },
   sizing: objectSizing,
   partition: inherited,
   container: objectContainer,
