@@ -16,6 +16,7 @@ import { known, total, unknown, weighted, type Estimates } from '../../modelling
 import { withFallback, recordEstimates, metricsOf, callEstimates } from './by-name.js';
 import { declarationOf } from '../../modelling/metrics/units.js';
 import type { Metrics, Results } from '../../modelling/metrics/results.js';
+import { engineOfComponent } from '../../kinds/engine-registry.js';
 
 /** The measurements of a run, with the values that the metrics of all components need. */
 export interface Run {
@@ -139,8 +140,7 @@ function isInEveryZone(component: Component): boolean {
   return (
     (property(component, 'managed') === true && property(component, 'zone') === undefined) ||
     engine === 'dynamodb' ||
-    engine === 'sqs' ||
-    engine === 'kinesis'
+    engineOfComponent(component)?.isRegionalApi === true
   );
 }
 
@@ -182,7 +182,8 @@ function passesNat(component: Component, caller: Component, callee: Component, a
   const isCaller = caller.id === component.id;
   if (!isService(component) && !(isCaller && isKind(component, 'function'))) return false;
   const engine = property(isCaller ? callee : caller, 'engine');
-  if (engine === 'sqs' || engine === 'kinesis') return true;
+  const endpoint = engineOfComponent(isCaller ? callee : caller)?.aws.endpoint;
+  if (endpoint === 'public') return true;
   if (!isCaller) return false;
   if (engine !== 'dynamodb' && !isKind(callee, 'object_storage'))
     return isKind(callee, 'identity_provider') || isKind(callee, 'api_gateway');

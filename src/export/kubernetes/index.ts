@@ -21,6 +21,7 @@ import { rabbitmq } from './stores/rabbitmq.js';
 import type { OperatedStore } from './stores/store.js';
 import type { Workload } from './workload.js';
 import { application, cache, type WorkloadContext } from './workloads.js';
+import { engineOfComponent } from '../../kinds/engine-registry.js';
 
 /** Kinds without a Kubernetes object, with the reason. */
 const OMITTED_KINDS: readonly (readonly [kind: string, why: string])[] = [
@@ -149,13 +150,14 @@ class Cluster {
   private addStore(component: Component): void {
     const { id } = component;
     const { engine } = component.properties;
+    const runner = engineOfComponent(component)?.kubernetes;
     const context = this.contextOf(component);
     const software = softwareOf(component, slug(context.named.name));
     if (!software) this.noteOmitted(component, null);
     else if (component.properties.managed === true) this.external.set(id, externalStore(component, software, context));
     else if (engine === 'postgres') this.stores.set(id, postgres(viewOf<'sql_database'>(component), context));
-    else if (engine === 'kafka') this.stores.set(id, kafka(viewOf<'message_queue'>(component), context, this.topicsOf(component)));
-    else if (engine === 'rabbitmq') this.stores.set(id, rabbitmq(viewOf<'message_queue'>(component), context));
+    else if (runner === 'Strimzi') this.stores.set(id, kafka(viewOf<'message_queue'>(component), context, this.topicsOf(component)));
+    else if (runner === 'RabbitMQ Cluster Operator') this.stores.set(id, rabbitmq(viewOf<'message_queue'>(component), context));
     else if (engine === 'redis') this.workloads.set(id, cache(component, software, context));
     else this.external.set(id, externalStore(component, software, context));
   }

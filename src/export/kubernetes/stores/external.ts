@@ -2,6 +2,7 @@ import { isKind, type Component } from '../../../model/index.js';
 import type { Software } from '../../software.js';
 import { variableName, type Named, type Variables } from '../objects.js';
 import type { Context } from './store.js';
+import { engineOfComponent } from '../../../kinds/engine-registry.js';
 
 /** A store outside the cluster. The user sets its address and its login. */
 export interface ExternalStore extends Named {
@@ -12,25 +13,19 @@ export interface ExternalStore extends Named {
 
 const HTTPS = 443;
 
-/** Ports of managed services that differ from the port of the software: Amazon Keyspaces, Neptune, hosted search engines, and queues with TLS. */
+/** Ports of managed services that differ from the port of the software: Amazon Keyspaces, Neptune, and hosted search engines. */
 const MANAGED_PORTS = [
   ['wide_column_database', 9142],
   ['graph_database', 8182],
   ['search_engine', HTTPS],
-  ['kafka', 9096],
-  ['kafka', 9098],
-  ['rabbitmq', 5671],
 ] as const;
 
 export function externalStore(component: Component, software: Software, { named, note }: Context): ExternalStore {
   const { engine } = component.properties;
+  const facts = engineOfComponent(component);
   // Callers of these use the identity of their service account, or tokens.
   const isApi =
-    engine === 'dynamodb' ||
-    engine === 'sqs' ||
-    engine === 'kinesis' ||
-    isKind(component, 'object_storage') ||
-    isKind(component, 'identity_provider');
+    engine === 'dynamodb' || facts?.isRegionalApi === true || isKind(component, 'object_storage') || isKind(component, 'identity_provider');
   const login = isApi || engine === 'memcached' ? [] : ['USER', 'PASSWORD'];
   const keys = ['ADDRESS', ...login, ...(software.account?.database === undefined ? [] : ['DATABASE'])].map((key) =>
     variableName(named.name, key),
@@ -40,7 +35,11 @@ export function externalStore(component: Component, software: Software, { named,
     ...named,
     ports: isApi
       ? [HTTPS]
-      : [software.port, ...MANAGED_PORTS.flatMap(([name, port]) => (engine === name || isKind(component, name) ? [port] : []))],
+      : [
+          software.port,
+          ...(facts?.managedPorts ?? []),
+          ...MANAGED_PORTS.flatMap(([name, port]) => (isKind(component, name) ? [port] : [])),
+        ],
     account: Object.fromEntries(keys.map((secret) => [secret, { secret }])),
   };
 }

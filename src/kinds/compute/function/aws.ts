@@ -9,6 +9,7 @@ import {
 } from '../../../clouds/aws/resources/cloud-kind.js';
 import { dependenciesOf } from '../../../clouds/aws/resources/container-service.js';
 import type { FunctionPlan } from '../../../clouds/aws/resources/managed-services.js';
+import { engineOfComponent } from '../../engine-registry.js';
 
 export const functionOnAws = cloudKind<'function'>({
   kind: 'function',
@@ -74,9 +75,11 @@ function planFunction(view: View<'function'>, context: PlanContext): PlannedReso
       break;
     }
   const called = context.callsFrom(view.id).flatMap(({ to }) => context.find(to) ?? []);
-  for (const { to, operations } of context.callsFrom(view.id))
-    if (operations.includes('consume') && context.find(to)?.properties.engine === 'kafka')
+  for (const { to, operations } of context.callsFrom(view.id)) {
+    const source = operations.includes('consume') ? context.find(to) : null;
+    if (source && engineOfComponent(source)?.aws.hasEventPoller)
       context.note(component, `A Lambda event poller reads the messages of \`${to}\`. AWS bills it by the hour.`);
+  }
   const [mounted, ...others] = called.filter((each) => isKind(each, 'file_storage'));
   for (const { id } of others)
     context.note(component, `Lambda mounts one file system per function: \`${mounted?.id ?? ''}\` is mounted, \`${id}\` is not.`);

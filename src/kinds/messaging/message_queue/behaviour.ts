@@ -22,6 +22,7 @@ import { sequence } from '../../../modelling/primitives/steps.js';
 import { componentAt, viewAt, viewOf } from '../../../modelling/view.js';
 import { fillTime, brokersFor, queuesOnBrokers } from './brokers.js';
 import { groupSize, isShared, partitioningOf, runsOnReplicas } from './members.js';
+import { engineOf } from './engines/index.js';
 
 type Queue = View<'message_queue'>;
 
@@ -50,9 +51,12 @@ export function messageReplicas({ replicas, replication }: Queue, brokers = repl
   return Math.min(Math.max(1, Math.round(brokers)), Math.max(1, Math.round(replication)));
 }
 
-/** Replicas that must have a message. RabbitMQ confirms it when a majority has it (RabbitMQ, "Quorum queues"). */
+/** Replicas that must have a message. */
 function minInSync(view: Queue, replication: number): number {
-  return Math.min(replication, Math.max(view.engine === 'rabbitmq' ? majorityOf(replication) : 1, Math.round(view.min_in_sync)));
+  return Math.min(
+    replication,
+    Math.max(engineOf(view).acknowledgement === 'majority' ? majorityOf(replication) : 1, Math.round(view.min_in_sync)),
+  );
 }
 
 /** The step that fails while random failures leave a partition with too few replicas. */

@@ -2,6 +2,7 @@ import { formatQuantity, type Change } from '../../../model/index.js';
 import { at, repair, rule, see, setProperty, type Rule, type RuleContext } from '../../../modelling/rule.js';
 import { clusterOf, brokersFor, queuesOnBrokers } from './brokers.js';
 import { messageReplicas, storedSize } from './behaviour.js';
+import { engineOf } from './engines/index.js';
 
 /** Documentation of the replication factor. */
 export const ADDING_TOPICS = {
@@ -106,7 +107,7 @@ export const brokerRules: readonly Rule[] = [
     },
     (queue, found, context) => {
       // A topic has the brokers of its cluster, where the data of all topics is counted.
-      if (queue.engine !== 'kafka' || brokersFor(queue, context.component).id !== queue.id) return;
+      if (!engineOf(queue).retainsOnDisk || brokersFor(queue, context.component).id !== queue.id) return;
       const topics = (queuesOnBrokers(context.architecture).get(queue.id) ?? []).map((topic) => {
         const rate = context.callsOf(topic.id).reduce((sum, { flow }) => sum + flowRate(flow.name, context), 0);
         return { rate, retention: topic.retention, growth: rate * storedSize(topic) * messageReplicas(topic, queue.replicas) };

@@ -3,6 +3,7 @@ import type { View } from '../../../modelling/behaviour.js';
 import { groupBy } from '../../../modelling/group-by.js';
 import { selector } from '../../../modelling/selector.js';
 import { componentAt, viewOf, viewsOf } from '../../../modelling/view.js';
+import { engineOf } from './engines/index.js';
 
 type Queue = View<'message_queue'>;
 type Find = (id: string) => Component | null;
@@ -12,8 +13,7 @@ export function clusterOf({ component }: Queue, find: Find): Queue | null {
   const container = component.container === null ? null : find(component.container);
   if (!container || !isKind(container, 'message_queue')) return null;
   const cluster = viewOf<'message_queue'>(container);
-  // Managed services such as SQS have no brokers for other queues.
-  return cluster.engine === 'kafka' || cluster.engine === 'rabbitmq' ? cluster : null;
+  return engineOf(cluster).hasTopics ? cluster : null;
 }
 
 /** The queue whose brokers store the messages: the cluster of which the queue is a topic, or the queue itself. A cluster has topics of its own engine only. */

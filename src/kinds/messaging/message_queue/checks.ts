@@ -8,6 +8,7 @@ import { brokersFor } from './brokers.js';
 import { groupLoads, groupsOf } from './consumers.js';
 import { lagFixes, lagText } from './lag.js';
 import { isShared } from './members.js';
+import { engineOf } from './engines/index.js';
 
 const ON = 'message_queue';
 
@@ -79,7 +80,7 @@ export const messageQueueRules: readonly Rule[] = [
     (queue, found, { architecture }) => {
       // A dead-letter queue has few messages, and people inspect them anyway.
       if (deadLetterQueues(architecture).has(queue.id)) return;
-      if (queue.acks !== 'all' || queue.min_in_sync !== 1 || queue.replication < 2 || queue.engine !== 'kafka') return;
+      if (queue.acks !== 'all' || queue.min_in_sync !== 1 || queue.replication < 2 || engineOf(queue).acknowledgement !== 'in-sync') return;
       found(
         at(queue, 'min_in_sync'),
         `${queue.name} acknowledges a message that only one of its ${queue.replication} replicas has, when the others lag behind`,
@@ -104,7 +105,7 @@ export const messageQueueRules: readonly Rule[] = [
       safe: false,
     },
     (queue, found) => {
-      if (queue.engine !== 'kafka' || queue.acks === 'all' || queue.min_in_sync < 2) return;
+      if (engineOf(queue).acknowledgement !== 'in-sync' || queue.acks === 'all' || queue.min_in_sync < 2) return;
       found(
         at(queue, 'min_in_sync'),
         `${queue.name} requires ${queue.min_in_sync} in-sync replicas, and acknowledges a message ${queue.acks === 0 ? 'before any replica has it' : 'when one replica has it'}`,
@@ -249,7 +250,7 @@ export const messageQueueRules: readonly Rule[] = [
             change: 'add',
             after: null,
             near: queue.id,
-            text: `message_queue ${name}${queue.engine === 'kafka' ? ` { in: ${brokersFor(queue, context.component).id} }` : ''}`,
+            text: `message_queue ${name}${engineOf(queue).hasDeadLetterTopic ? ` { in: ${brokersFor(queue, context.component).id} }` : ''}`,
           },
         ),
       );

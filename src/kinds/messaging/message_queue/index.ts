@@ -1,11 +1,10 @@
 import { countRange } from '../../../modelling/sizing.js';
 import { messageQueueOnAws } from './aws.js';
-import { messageQueue } from './behaviour.js';
+import { messageQueue, messageReplicas } from './behaviour.js';
 import { queueBill } from './bill.js';
 import { messageQueueRules } from './checks.js';
-import { queueContainer } from './container.js';
-import { queueReplication } from './replication.js';
 import { defineKind } from '../../define-kind.js';
+import { engineOf } from './engines/index.js';
 
 export const messageQueueKind = defineKind('message_queue', {
   behaviour: messageQueue,
@@ -21,6 +20,6 @@ export const messageQueueKind = defineKind('message_queue', {
       effect: () => 'partitions must be moved between the brokers',
     }),
   ],
-  partition: queueReplication,
-  container: queueContainer,
+  partition: { protocol: (view) => engineOf(view).protocol(view, messageReplicas(view)) },
+  container: (view, key) => engineOf(view).container(view, key),
 });

@@ -4,12 +4,13 @@ import type { View } from '../../../modelling/behaviour.js';
 import { concurrencyOf } from '../../../modelling/primitives/machine-cores.js';
 import { replicaRange } from '../../../modelling/primitives/server.js';
 import { entries, viewOf } from '../../../modelling/view.js';
+import { engineOf } from './engines/index.js';
 
 type Queue = View<'message_queue'>;
 
-/** SQS and RabbitMQ have no partitions that limit their consumers. */
-export function isShared({ engine }: Queue): boolean {
-  return engine === 'sqs' || engine === 'rabbitmq';
+/** True when no partitions limit the consumers of a queue. */
+export function isShared(view: Queue): boolean {
+  return engineOf(view).hasCompetingConsumers;
 }
 
 /** True when each replica of a component runs consumers. Functions, stores and managed services have a number that no machine changes. */

@@ -1,0 +1,44 @@
+import type { SoftwareOf } from '../modelling/container.js';
+import type { KindName, Properties } from '../modelling/generated/kinds.js';
+
+/** The kinds that declare the property `engine`. */
+export type KindWithEngine = { [K in KindName]: Properties[K] extends { readonly engine: string } ? K : never }[KindName];
+
+/** The facts of an engine that code outside its kind reads. */
+export interface EngineFacts {
+  /** True for a regional service without machines. Callers use its HTTPS API with their identity. */
+  readonly isRegionalApi?: boolean;
+  /** The operator that runs it on Kubernetes, or `pod` for a single pod. Without it, the store runs outside the cluster. */
+  readonly kubernetes?: 'CloudNativePG' | 'Strimzi' | 'RabbitMQ Cluster Operator' | 'pod';
+  /** Ports of managed services that differ from the port of its container. */
+  readonly managedPorts?: readonly number[];
+  readonly aws: EngineOnAws;
+}
+
+export interface EngineOnAws {
+  /** The reason why the engine is not exported. */
+  readonly unsupported?: string;
+  /** The endpoint of a service outside the network. Calls to a `public` one pass NAT gateways. A `gateway` is free within its region. */
+  readonly endpoint?: 'public' | 'gateway';
+  /** True when functions read from it through an event poller of Lambda. */
+  readonly hasEventPoller?: boolean;
+}
+
+/** The common part of the record of an engine. The `engine.ts` of a kind adds the facts in which its engines differ. */
+export interface Engine<K extends KindWithEngine> extends EngineFacts {
+  /** Software for Docker Compose and Kubernetes. */
+  readonly container: SoftwareOf<K>;
+}
+
+/**
+ * Takes one record for each engine that the `.arch` file of a kind declares, with the default first. Returns the function that finds the record
+ * of a view. A kind of a design may declare `engine` again with other values, which get the record of the default.
+ */
+export function defineEngines<K extends KindWithEngine, E extends Engine<K> = Engine<K>>(
+  records: Readonly<Record<Properties[K]['engine'], E>>,
+): (view: { readonly engine?: unknown }) => E {
+  const byName = new Map<unknown, E>(Object.entries(records));
+  const [usual] = byName.values();
+  if (!usual) throw new Error('A kind with the property `engine` needs the record of an engine');
+  return ({ engine }) => byName.get(engine) ?? usual;
+}

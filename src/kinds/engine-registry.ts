@@ -1,0 +1,22 @@
+import type { Component } from '../model/index.js';
+import type { EngineFacts, KindWithEngine } from './define-engine.js';
+import { engineOf as messageQueue } from './messaging/message_queue/engines/index.js';
+
+// Finds the engine of a component of any kind. Kinds may import this file, and records of engines may not.
+
+type Lookup = (properties: Component['properties']) => EngineFacts;
+
+const BY_KIND: ReadonlyMap<string, Lookup> = new Map(
+  Object.entries({
+    message_queue: messageQueue,
+  } satisfies Partial<Record<KindWithEngine, Lookup>>),
+);
+
+/** The record of a component's engine; null for a kind without engines. */
+export function engineOfComponent({ lineage, properties }: Component): EngineFacts | null {
+  for (const kind of lineage) {
+    const lookup = BY_KIND.get(kind);
+    if (lookup) return lookup(properties);
+  }
+  return null;
+}

@@ -1,0 +1,37 @@
+import type { PlanContext, PlannedResource } from '../../../clouds/aws/resources/cloud-kind.js';
+import type { ManagedPlan } from '../../../clouds/aws/resources/managed-services.js';
+import type { View } from '../../../modelling/behaviour.js';
+import type { Protocol } from '../../../modelling/replication-protocol.js';
+import { ledProtocol, MANAGED } from '../../../modelling/replication.js';
+import type { Engine, EngineOnAws } from '../../define-engine.js';
+import type { BillOf } from '../../define-kind.js';
+
+export type Queue = View<'message_queue'>;
+
+export interface QueueEngine extends Engine<'message_queue'> {
+  readonly name: string;
+  /** True when any idle consumer takes the oldest message. Otherwise each partition has one consumer, and groups rebalance. */
+  readonly hasCompetingConsumers: boolean;
+  /** True when other queues can be topics on its brokers. */
+  readonly hasTopics: boolean;
+  /** True when the disks of its brokers store each message for the whole retention time. */
+  readonly retainsOnDisk: boolean;
+  /** True when a new dead-letter queue is a topic on the same brokers. */
+  readonly hasDeadLetterTopic: boolean;
+  /** The replicas that have a message when it is acknowledged. `managed` is up to the service. */
+  readonly acknowledgement: 'in-sync' | 'majority' | 'managed';
+  /** The protocol under a network partition, with `members` replicas of each message. */
+  readonly protocol: (view: Queue, members: number) => Protocol;
+  readonly aws: EngineOnAws & {
+    /** True when the service moves failed messages to a dead-letter queue. */
+    readonly movesDeadLetters: boolean;
+    /** Plans a queue that is not a topic. `topics` are the other queues on its brokers. */
+    readonly plan?: (view: Queue, context: PlanContext, topics: readonly Queue[]) => ManagedPlan;
+    /** Plans a topic on the brokers of `host`. */
+    readonly planTopic?: (view: Queue, host: Queue, context: PlanContext) => PlannedResource;
+    readonly bill: BillOf<'message_queue'>;
+  };
+}
+
+/** The protocol of a queue inside a managed service. */
+export const MANAGED_QUEUE: Protocol = ledProtocol(3, { ...MANAGED, reads: 'confirmed leader', election: 'majority', readsNewest: false });

@@ -1,0 +1,74 @@
+import { BillBuilder, metricOrZero, type Usage } from '../../../../clouds/aws/resources/bill-builder.js';
+import { isWritten, type PlanContext } from '../../../../clouds/aws/resources/cloud-kind.js';
+import { STREAM_RETRIES, type ManagedPlan } from '../../../../clouds/aws/resources/managed-services.js';
+import { streamShards } from '../../../../clouds/aws/resources/price-rules.js';
+import type { Bill } from '../../../../modelling/bill.js';
+import { derive } from '../../../../modelling/metrics/estimate.js';
+import { chunks, invokesFunctions } from '../aws-usage.js';
+import { MANAGED_QUEUE, type Queue, type QueueEngine } from '../engine.js';
+import { kafka } from './kafka.js';
+
+export const kinesis: QueueEngine = {
+  name: 'Kinesis',
+  isRegionalApi: true,
+  hasCompetingConsumers: false,
+  hasTopics: false,
+  retainsOnDisk: false,
+  hasDeadLetterTopic: false,
+  acknowledgement: 'managed',
+  protocol: () => MANAGED_QUEUE,
+  container: (view, key) => ({ ...kafka.container(view, key), notes: ['Kafka replaces Kinesis here.'] }),
+  aws: { endpoint: 'public', movesDeadLetters: false, plan, bill },
+};
+
+const HOUR = 3600;
+const WEEK = 7 * 86_400;
+
+/** A Kinesis stream. Kinesis supports retention times of 1 to 365 days (docs.aws.amazon.com/streams/latest/dev/kinesis-extended-retention.html). */
+function plan(view: Queue, context: PlanContext): ManagedPlan {
+  const { component } = view;
+  const wanted = Math.ceil(view.retention / HOUR);
+  const hours = Math.min(8760, Math.max(24, wanted));
+  if (hours !== wanted) context.note(component, `Kinesis supports retention times of 24 h to a year: ${hours} h instead of ${wanted} h.`);
+  if (view.compression !== 'none')
+    context.note(component, '`compression` is a setting of the publisher, because Kinesis does not compress records.');
+  for (const name of ['replicas', 'zones', 'zone', 'replication', 'min_in_sync', 'storage', 'instance', 'delivery']) {
+    if (isWritten(component, name)) context.note(component, `\`${name}\` is up to Kinesis, which has three replicas in three zones.`);
+  }
+  for (const name of ['key', 'ordered']) {
+    if (isWritten(component, name)) context.note(component, `\`${name}\` is up to the publisher, which sets the key of each record.`);
+  }
+  if (invokesFunctions(view, context))
+    context.note(
+      component,
+      `Lambda skips a record after ${STREAM_RETRIES} retries, and sends its position to a dead-letter queue with an alarm.`,
+    );
+  return {
+    is: 'stream',
+    origin: context.originOf(component),
+    port: null,
+    shards: Math.min(500, Math.max(1, Math.round(view.partitions))),
+    retentionHours: hours,
+    deadLetters: invokesFunctions(view, context) || context.previous(component, 'stream').deadLetters === true,
+  };
+}
+
+/** Largest size of one record, in bytes (AWS, "Amazon Kinesis Data Streams pricing"). */
+const CHUNK = 25 * 1024;
+
+function bill(view: Queue, usage: Usage): Bill {
+  const messages = metricOrZero(usage, 'throughput');
+  return new BillBuilder(usage)
+    .fixed(streamShards(view.partitions, view.retention / 3600), true)
+    .storage(
+      'records older than a week',
+      'kinesis.storage',
+      derive(messages.method, [messages], (rate) => rate * view.message_size * Math.max(0, view.retention - WEEK)),
+    )
+    .events(
+      'records',
+      'kinesis.put',
+      derive(messages.method, [messages], (rate) => rate * chunks(view.message_size, CHUNK)),
+    )
+    .bill();
+}
