@@ -27,7 +27,7 @@ export interface LoadResult {
   readonly findings: readonly Finding[];
 }
 
-/** What is known of a file with errors. Only an editor uses it. */
+/** The usable rest of a file with errors. Only an editor reads it. */
 export interface Remains {
   /** Null for a file without errors, and for one without a valid part. */
   readonly validPart: Architecture | null;

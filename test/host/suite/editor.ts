@@ -24,7 +24,8 @@ export async function open(name: string): Promise<vscode.TextEditor> {
 /** Closes every editor without saving. */
 export async function closeAll(): Promise<void> {
   for (const document of vscode.workspace.textDocuments) {
-    if (!document.isDirty) continue;
+    // The settings are dirty for a moment while VS Code writes them.
+    if (!document.isDirty || document.uri.path.endsWith('/User/settings.json')) continue;
     await vscode.window.showTextDocument(document);
     await vscode.commands.executeCommand('workbench.action.files.revert');
   }
