@@ -1,12 +1,15 @@
-// Import rules: a folder may only import from layers below it, and never from its own layer.
+// Import rules: a folder or a file may only import from layers below it, and never from its own layer.
 const layers = [
   ['src/model'],
   ['src/network'],
   ['src/solver', 'src/simulator'],
+  ['src/clouds/aws/infrastructure'],
+  ['src/clouds/infrastructure'],
   ['src/modelling'],
   ['src/clouds/aws/resources'],
   ['src/kinds'],
   ['src/clouds/aws/planner'],
+  ['src/clouds/provider'],
   ['src/analysis'],
   ['src/checks', 'src/report', 'src/diagram', 'src/export', 'src/import'],
   ['language'],
@@ -15,7 +18,7 @@ const layers = [
   ['src/files', 'src/workers'],
   ['src/server', 'src/extension', 'src/webview', 'src/cli', 'src/library'],
 ];
-const at = (folders) => `^(${folders.join('|')})/`;
+const at = (folders) => `^(${folders.join('|')})(/|\\.ts$)`;
 
 const upward = layers.slice(0, -1).map((layer, level) => ({
   name: `layer-${level + 1}-imports-upwards`,
@@ -55,6 +58,14 @@ module.exports = {
       comment: 'Code that kinds of one family share belongs in the folder of the family. A kind may import the kind that it extends.',
       from: { path: '^src/kinds/([^/]+/[^/]+)/' },
       to: { path: '^src/kinds/[^/]+/[^/]+/', pathNot: ['^src/kinds/$1/', '^src/kinds/compute/app_server/'] },
+    },
+    {
+      name: 'neutral-code-imports-a-cloud',
+      severity: 'error',
+      comment:
+        'Use src/clouds/provider.ts, or src/clouds/infrastructure.ts below the kinds. `cloud-names.ts` checks the names in these folders.',
+      from: { path: '^src/(modelling|analysis|checks)/' },
+      to: { path: '^src/clouds/[^/]+/' },
     },
     {
       name: 'language-imports-only-the-model',

@@ -1,3 +1,4 @@
+import { PROVIDER } from '../clouds/provider.js';
 import { callsIn, type CallIn } from '../modelling/call-graph.js';
 import type { View } from '../modelling/behaviour.js';
 import { regionName, regionOf } from '../modelling/primitives/network-distance.js';
@@ -175,9 +176,9 @@ function isElsewhere(caller: string, here: Component | null, { architecture, com
   return here !== null && there !== null && there.id !== here.id;
 }
 
-/** True for regions of the European Union, by their AWS names. London and Zürich are outside, but have an adequacy decision. */
+/** True for regions of the European Union, and of countries with its adequacy decision. */
 function isEuropean(region: Component): boolean {
-  return regionName(region).startsWith('eu-');
+  return PROVIDER.region(regionName(region)).jurisdiction === 'eu';
 }
 
 /** A write of personal data from the European Union to a store outside of it. */

@@ -1,8 +1,7 @@
 import { formatQuantity, isKind, property, type Component, type FlowStep } from '../model/index.js';
 import { selector } from '../modelling/selector.js';
 import { datasetOf, familyOf, has, isStateful, sizeOf } from '../modelling/declarations.js';
-import { regionName, regionOf } from '../modelling/primitives/network-distance.js';
-import { regionRoundTrip } from '../modelling/geography.js';
+import { regionName, regionOf, regionRoundTrip } from '../modelling/primitives/network-distance.js';
 import { zonesOf } from '../modelling/topology.js';
 import { backupsOf, hasAvailabilityObjective, hasOtherReplicas } from '../modelling/design-index.js';
 import { at, removeProperty, repair, rule, see, setProperty, type Rule, type RuleContext } from '../modelling/rule.js';

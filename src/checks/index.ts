@@ -1,3 +1,4 @@
+import { PROVIDER } from '../clouds/provider.js';
 import { selector } from '../modelling/selector.js';
 import type { Results } from '../modelling/metrics/results.js';
 import type { RelatedPlace, Rule, RuleContext, Where } from '../modelling/rule.js';
@@ -6,7 +7,6 @@ import type { Architecture, Finding, Fix, Severity, Span } from '../model/index.
 import { boundaryRules } from './boundaries.js';
 import { callDepthRules } from './call-depth.js';
 import { chainRules } from './chains.js';
-import { cloudRules } from './cloud.js';
 import { nearestConfiguration, type Configuration, type ReadConfiguration } from './configuration.js';
 import { connectionRules } from './connections.js';
 import { contextOf } from './context.js';
@@ -47,7 +47,7 @@ export const RULES: readonly Rule[] = [
   failedExpectation,
   ...objectiveRules,
   ...scenarioRules,
-  ...cloudRules,
+  ...PROVIDER.rules,
   unusedSuppression,
 ];
 

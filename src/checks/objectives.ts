@@ -1,8 +1,8 @@
 import { selector } from '../modelling/selector.js';
-import { locationsOf, regionName, regionOf, userRoundTrip } from '../modelling/primitives/network-distance.js';
+import { locationsOf, regionName, regionOf, regionRoundTrip, userRoundTrip } from '../modelling/primitives/network-distance.js';
 import { durationOf } from '../modelling/scenarios/duration.js';
 import { faultText } from '../analysis/scenarios/experiment.js';
-import { CROSS_ZONE_RTT, regionRoundTrip, SAME_ZONE_RTT } from '../modelling/geography.js';
+import { CROSS_ZONE_RTT, SAME_ZONE_RTT } from '../network/geography.js';
 import { requiredComponents, ignoredShare, routesToOne, zonesOf } from '../modelling/topology.js';
 import { availabilityOf } from '../analysis/metrics/availability.js';
 import { see, wholeRule, type Rule, type RuleContext } from '../modelling/rule.js';

@@ -1,4 +1,4 @@
-import { REGIONS } from '../modelling/geography.js';
+import { PROVIDER } from '../clouds/provider.js';
 import { regionName, regionOf } from '../modelling/primitives/network-distance.js';
 import { datasetOf, familyOf } from '../modelling/declarations.js';
 import { selector } from '../modelling/selector.js';
@@ -128,11 +128,11 @@ export const structureRules: readonly Rule[] = [
       on: 'region',
       severity: 'info',
       title: 'The region has no known name',
-      doc: 'The title (or the name) of a region is its name at the provider: `region virginia "us-east-1"`. Without a known name, the model assumes no distance to other places.',
+      doc: `The title (or the name) of a region is its name at the provider: \`region virginia "${PROVIDER.defaultRegion}"\`. Without a known name, the model assumes no distance to other places.`,
       sources: [{ text: 'AWS, “AWS Regions”', url: 'https://docs.aws.amazon.com/global-infrastructure/latest/regions/aws-regions.html' }],
     },
     (region, found, { architecture }) => {
-      if (!distanceMatters(architecture) || REGIONS.has(regionName(region.component))) return;
+      if (!distanceMatters(architecture) || PROVIDER.region(regionName(region.component)).place !== null) return;
       found(region.component, `${region.name} has no title that names a region of ${region.provider}, so its distances are unknown`);
     },
   ),

@@ -1,6 +1,6 @@
-import { memoiseByObject } from '../model/index.js';
+import { memoiseByObject, type Architecture, type Component } from '../model/index.js';
 import type { Estimate } from '../network/index.js';
-import { derive, unknown, worst } from './metrics/estimate.js';
+import { derive, unknown, worst, type Estimates } from './metrics/estimate.js';
 import type { Charge } from './metrics/results.js';
 
 /**
@@ -29,6 +29,25 @@ export interface BillLine {
 
 /** The bill of a component. An item without a price is a text with the reason. */
 export type Bill = readonly (BillLine | string)[];
+
+/** The usage of a component, as far as its price depends on it. */
+export interface ComponentUsage {
+  readonly architecture: Architecture;
+  readonly component: Component;
+  readonly metrics: Estimates;
+  /** Requests to it and its responses, in bytes per second. */
+  readonly received: number;
+}
+
+/** The calls from one component to another. */
+export interface CallTraffic {
+  readonly caller: Component;
+  readonly callee: Component;
+  /** Requests and responses, in bytes per second. */
+  readonly bytes: number;
+  /** The ratio of the calls between machines in different zones. A function, because only some calls are charged by it. */
+  readonly crossZoneShare: () => number;
+}
 
 function pricedLines(bill: Bill): BillLine[] {
   return bill.filter((line) => typeof line !== 'string');

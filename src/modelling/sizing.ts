@@ -1,9 +1,10 @@
+import { INFRASTRUCTURE } from '../clouds/infrastructure.js';
 import { formatQuantity, type Architecture, type Value } from '../model/index.js';
 import type { View } from './behaviour.js';
 import { datasetOf } from './declarations.js';
 import type { KindName } from './generated/kinds.js';
 import { datasetSize } from './metrics/storage-use.js';
-import { concurrencyOf, coresOfInstance } from './primitives/machine-cores.js';
+import { concurrencyOf } from './primitives/machine-cores.js';
 
 /** The sizes of a component that the search for the cheapest design may change. */
 export type SizingOf<K extends KindName = KindName> = (view: View<K>, architecture: Architecture) => readonly (SizeRange | null)[];
@@ -119,19 +120,15 @@ export interface Instances {
   readonly leastCores?: number;
 }
 
-const INSTANCE_SIZES = ['large', 'xlarge', '2xlarge', '4xlarge', '8xlarge', '16xlarge'];
-
-/** The sizes in the family of the written `instance`. Null without one, and for burstable families, whose credits are not modelled. */
+/** The sizes in the family of the written `instance`. Null without one, and for a type without a family. */
 export function instanceRange(view: View<'placed'>, { usual, perCore = 1, leastCores }: Instances): SizeRange | null {
   const { instance: written, concurrency, component } = view;
-  const family = /^(?:[a-z]+\.)?[cmr]\d[a-z]*\./.exec(written ?? '')?.[0];
-  const cores = coresOfInstance(written ?? '');
-  if (written === undefined || family === undefined || cores === null) return null;
+  const offered = INFRASTRUCTURE.family(written ?? '');
+  const cores = INFRASTRUCTURE.cores(written ?? '');
+  if (written === undefined || offered === null || cores === null) return null;
   const served = (instance: string): number => concurrencyOf({ instance, concurrency, component }, usual, perCore);
-  // The sizes of C5 continue with 9xlarge.
-  const offered = INSTANCE_SIZES.slice(0, /(?:^|\.)c5[dn]?\./.test(family) ? 4 : undefined).map((size) => family + size);
   const sizes = [...new Set([written, ...offered])]
-    .map((instance) => ({ instance, own: coresOfInstance(instance) ?? cores }))
+    .map((instance) => ({ instance, own: INFRASTRUCTURE.cores(instance) ?? cores }))
     .filter(({ instance, own }) => own >= cores || (own >= (leastCores ?? cores / 2) && own * perCore >= served(instance)))
     .sort((a, b) => a.own - b.own)
     .map(({ instance, own }): Size => {
@@ -141,7 +138,9 @@ export function instanceRange(view: View<'placed'>, { usual, perCore = 1, leastC
       return { text, settings: [{ property: 'instance', value: instance, text }], effect: `${own} vCPUs instead of ${cores}${memory}` };
     });
   const isHalved =
-    leastCores === undefined && cores > 4 && sizes[0]?.text === JSON.stringify(offered.find((each) => coresOfInstance(each) === cores / 2));
+    leastCores === undefined &&
+    cores > 4 &&
+    sizes[0]?.text === JSON.stringify(offered.find((each) => INFRASTRUCTURE.cores(each) === cores / 2));
   const floor = isHalved
     ? 'one search removes at most half of the memory, because the metrics ignore it'
     : 'the family has no smaller type with enough processors and memory';

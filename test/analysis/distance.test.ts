@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { regionRoundTrip, roundTrip, REGIONS, LOCATIONS } from '../../src/modelling/geography.js';
+import { regionRoundTrip } from '../../src/modelling/primitives/network-distance.js';
+import { roundTrip, LOCATIONS } from '../../src/network/geography.js';
+import { REGIONS } from '../../src/clouds/aws/infrastructure/regions.js';
 import { runText } from '../../src/report/index.js';
 import { ms, simulated, solved, value } from '../kinds/design.js';
 

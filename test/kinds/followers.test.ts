@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { regionRoundTrip } from '../../src/modelling/geography.js';
+import { regionRoundTrip } from '../../src/modelling/primitives/network-distance.js';
 import { simulated, solved, value } from './design.js';
 
 /** 100 writes per second to 1,000 accounts in a source database, and 200 reads per second of its follower. */

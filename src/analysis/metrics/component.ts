@@ -1,13 +1,11 @@
-import { isKind, property, table, type Architecture, type Component, type Scenario } from '../../model/index.js';
+import { isKind, table, type Component, type Scenario } from '../../model/index.js';
 import type { Estimate, Experiment, Measurements, Network, Transfer, Visits } from '../../network/index.js';
 import type { Measured, Outage } from '../../modelling/behaviour.js';
-import { chargesOf, totalOf } from '../../modelling/bill.js';
-import type { Traffic } from '../../clouds/aws/resources/bill-builder.js';
-import { isService } from '../../clouds/aws/resources/container-service.js';
+import { chargesOf, totalOf, type Bill, type CallTraffic } from '../../modelling/bill.js';
 import type { Charge } from '../../modelling/metrics/results.js';
-import { billOf } from '../../clouds/aws/planner/bill.js';
+import { PROVIDER } from '../../clouds/provider.js';
 import type { Compiled } from '../compile.js';
-import { crossZoneShare, regionOf } from '../../modelling/primitives/network-distance.js';
+import { crossZoneShare } from '../../modelling/primitives/network-distance.js';
 import { ownerRole } from '../../modelling/primitives/network-builder.js';
 import { behaviourOf } from '../../kinds/registry.js';
 import { withStoredSpans } from '../../kinds/observability/stored-spans.js';
@@ -16,7 +14,6 @@ import { known, total, unknown, weighted, type Estimates } from '../../modelling
 import { withFallback, recordEstimates, metricsOf, callEstimates } from './by-name.js';
 import { declarationOf } from '../../modelling/metrics/units.js';
 import type { Metrics, Results } from '../../modelling/metrics/results.js';
-import { engineOfComponent } from '../../kinds/engine-registry.js';
 
 /** The measurements of a run, with the values that the metrics of all components need. */
 export interface Run {
@@ -62,8 +59,7 @@ export function componentMetrics(component: Component, run: Run): ComponentMetri
   const { architecture } = run.compiled;
   const figures = componentEstimates(component, run);
   const written = viewOf<'component'>(component).cost;
-  const bill =
-    written === undefined && isKind(component, 'placed') ? billOf(architecture, component, figures, trafficOf(component, run)) : null;
+  const bill = written === undefined && isKind(component, 'placed') ? billOf(component, figures, run) : null;
   const cost = written !== undefined ? known(written, 'as written') : bill !== null ? totalOf(bill) : (figures('cost') ?? null);
   const charges = bill !== null ? chargesOf(component.id, bill) : [];
   const estimates: Estimates = cost ? (name) => (name === 'cost' ? cost : figures(name)) : figures;
@@ -131,69 +127,25 @@ function componentEstimates(component: Component, run: Run): Estimates {
   return isKind(component, 'data_store') ? withStoredSpans(component, measured, all) : all;
 }
 
-/**
- * True for regional services, whose traffic within the region is free: managed services, and stores and queues without machines (Amazon
- * EC2, on-demand pricing, "Data transfer within the same AWS Region").
- */
-function isInEveryZone(component: Component): boolean {
-  const engine = property(component, 'engine');
-  return (
-    (property(component, 'managed') === true && property(component, 'zone') === undefined) ||
-    engine === 'dynamodb' ||
-    engineOfComponent(component)?.isRegionalApi === true
-  );
-}
-
-/** Billable traffic of a component in bytes: what its callers send, what it sends to its callees, and what it sends to users. */
-function trafficOf(component: Component, { compiled, transfers }: Run): Traffic {
+/** The monthly bill of a component and of its traffic. */
+function billOf(component: Component, metrics: Estimates, { compiled, transfers }: Run): Bill {
   const { architecture, network, builder } = compiled;
-  const here = regionOf(architecture, component);
-  const traffic = { received: 0, internet: 0, zones: 0, regions: 0, nat: 0 };
+  const calls: CallTraffic[] = [];
+  let received = 0;
   for (const { from, to, bytes } of transfers[component.id] ?? []) {
-    if (network.owners[to] === component.id) traffic.received += bytes;
-    if (!here) continue;
+    if (network.owners[to] === component.id) received += bytes;
     const caller = builder.component(network.owners[from] ?? '');
     const callee = builder.component(network.owners[to] ?? '');
     if (!caller || !callee || bytes === 0) continue;
-    if (callee.id === component.id && isOutside(caller, architecture)) traffic.internet += bytes;
-    if (passesNat(component, caller, callee, architecture)) traffic.nat += bytes;
-    if (caller.id !== component.id) continue;
-    const there = regionOf(architecture, callee);
-    if (!there) continue;
-    if (there.id !== here.id) traffic.regions += bytes;
-    // The price of an Application Load Balancer includes its traffic to other zones, and a WAF is part of the component that it protects.
-    // Between a cache and a machine in another zone, AWS charges only the side of the machine (Amazon ElastiCache, pricing).
-    else if (
-      !isKind(caller, 'load_balancer') &&
-      !isKind(caller, 'waf') &&
-      !isInEveryZone(isKind(caller, 'message_queue') ? caller : callee)
-    )
-      traffic.zones +=
-        (isKind(callee, 'cache') ? 0.5 : 1) * bytes * crossZoneShare(builder.servingZones(caller.id), builder.servingZones(callee.id));
+    calls.push({
+      caller,
+      callee,
+      bytes,
+      crossZoneShare: () => crossZoneShare(builder.servingZones(caller.id), builder.servingZones(callee.id)),
+    });
   }
-  return traffic;
-}
-
-/**
- * True when `component` pays NAT gateways for a call. Servers and functions run in private subnets, and reach the public endpoints of AWS through
- * them. S3 and DynamoDB have free gateway endpoints in the same region, and Lambda polls queues from outside the network.
- */
-function passesNat(component: Component, caller: Component, callee: Component, architecture: Architecture): boolean {
-  const isCaller = caller.id === component.id;
-  if (!isService(component) && !(isCaller && isKind(component, 'function'))) return false;
-  const engine = property(isCaller ? callee : caller, 'engine');
-  const endpoint = engineOfComponent(isCaller ? callee : caller)?.aws.endpoint;
-  if (endpoint === 'public') return true;
-  if (!isCaller) return false;
-  if (engine !== 'dynamodb' && !isKind(callee, 'object_storage'))
-    return isKind(callee, 'identity_provider') || isKind(callee, 'api_gateway');
-  const there = regionOf(architecture, callee);
-  return there !== null && there.id !== regionOf(architecture, caller)?.id;
-}
-
-/** True for users, and for a WAF without a region, which passes on the traffic of users. */
-function isOutside(caller: Component, architecture: Architecture): boolean {
-  return isKind(caller, 'source') || (isKind(caller, 'waf') && regionOf(architecture, caller) === null);
+  const usage = { architecture, component, metrics, received };
+  return [...PROVIDER.bill(usage), ...PROVIDER.trafficCharges(usage, calls)];
 }
 
 /** Metrics of all components with servers. */

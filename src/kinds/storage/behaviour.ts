@@ -3,7 +3,7 @@ import type { Distribution, Estimate, Step } from '../../network/index.js';
 import type { Behaviour, Measured, View } from '../../modelling/behaviour.js';
 import { derive, known, unknown } from '../../modelling/metrics/estimate.js';
 import { datasetSize } from '../../modelling/metrics/storage-use.js';
-import { CROSS_ZONE_RTT, SAME_ZONE_RTT } from '../../modelling/geography.js';
+import { CROSS_ZONE_RTT, SAME_ZONE_RTT } from '../../network/geography.js';
 import { addLimiter } from '../../modelling/primitives/rate-limit.js';
 import { addStation, serve, stationFault } from '../../modelling/primitives/server.js';
 import { delay, measuredAs, sequence } from '../../modelling/primitives/steps.js';

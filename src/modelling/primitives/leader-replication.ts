@@ -4,7 +4,7 @@ import { mean } from '../../network/moments.js';
 import type { Measured, NetworkBuilder, Visit } from '../behaviour.js';
 import { derive, known, unknown, weighted } from '../metrics/estimate.js';
 import { recordsOf } from '../metrics/records.js';
-import { CROSS_ZONE_RTT } from '../geography.js';
+import { CROSS_ZONE_RTT } from '../../network/geography.js';
 import { breakdowns, disruption, slow, stationFault } from './server.js';
 import { primaryRole, replicasRole } from './leader-roles.js';
 import { majorityOf, needsQuorum } from './random-quorum.js';

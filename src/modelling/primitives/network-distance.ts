@@ -1,15 +1,7 @@
 import { isKind, memoise, type Architecture, type Component } from '../../model/index.js';
 import type { Step } from '../../network/index.js';
-import {
-  CROSS_ZONE_RTT,
-  ESTIMATE_ERROR,
-  isEstimated,
-  LOCATIONS,
-  REGIONS,
-  regionRoundTrip,
-  roundTrip,
-  SAME_ZONE_RTT,
-} from '../geography.js';
+import { cityRoundTrip, CROSS_ZONE_RTT, ESTIMATE_ERROR, LOCATIONS, roundTrip, SAME_ZONE_RTT, type Place } from '../../network/geography.js';
+import { INFRASTRUCTURE } from '../../clouds/infrastructure.js';
 import { choose, delay } from './steps.js';
 import { componentAt, entries, viewOf } from '../view.js';
 
@@ -33,7 +25,28 @@ export function regionOf(architecture: Architecture, component: Component): Comp
 /** The name of a region at the cloud provider: its title, or else its own name. */
 export function regionName(region: Component): string {
   const title = region.title ?? '';
-  return REGIONS.has(title) ? title : REGIONS.has(region.name) ? region.name : title;
+  return placeOf(title) === null && placeOf(region.name) !== null ? region.name : title;
+}
+
+function placeOf(region: string): Place | null {
+  return INFRASTRUCTURE.region(region).place;
+}
+
+/** The round trip between two regions by name, as measured on their cloud or between their cities. Null without a measurement. */
+function measuredRoundTrip(from: string, to: string): number | null {
+  const [here, there] = [placeOf(from), placeOf(to)];
+  return INFRASTRUCTURE.measuredRoundTrip(from, to) ?? (here && there && cityRoundTrip(here, there));
+}
+
+/** True when the round trip between two regions is estimated from their distance. */
+function isEstimated(from: string, to: string): boolean {
+  return from !== to && placeOf(from) !== null && placeOf(to) !== null && measuredRoundTrip(from, to) === null;
+}
+
+/** Round trip between two regions by name, in seconds: measured, or else estimated from the distance. Null for an unknown name. */
+export function regionRoundTrip(from: string, to: string): number | null {
+  const [here, there] = [placeOf(from), placeOf(to)];
+  return measuredRoundTrip(from, to) ?? (here && there && roundTrip(here, there));
 }
 
 /** The locations of users, with weights. Empty when the design has none. */
@@ -101,7 +114,7 @@ function messagesPerTrip(from: Component, to: Component): number {
 /** Round trip between a user location and a region, in seconds. Null when one of them is unknown. */
 export function userRoundTrip(location: string, region: Component): number | null {
   const user = LOCATIONS.get(location);
-  const place = REGIONS.get(regionName(region));
+  const place = placeOf(regionName(region));
   return user && place ? roundTrip(user, place) : null;
 }
 

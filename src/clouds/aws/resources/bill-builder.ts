@@ -1,32 +1,13 @@
-import { SECONDS_PER_MONTH, type Architecture, type Component } from '../../../model/index.js';
+import { SECONDS_PER_MONTH } from '../../../model/index.js';
 import type { Estimate } from '../../../network/index.js';
-import { derive, known, type Estimates } from '../../../modelling/metrics/estimate.js';
-import type { Bill, BillLine } from '../../../modelling/bill.js';
+import { derive, known } from '../../../modelling/metrics/estimate.js';
+import type { Bill, BillLine, ComponentUsage } from '../../../modelling/bill.js';
 import { volumeTiers, type FixedItem } from './price-rules.js';
 import { GIB, HOURS_PER_MONTH, type PriceOf } from './prices.js';
 
-/** The usage of a component, as far as its price depends on it. */
-export interface Usage {
-  readonly architecture: Architecture;
-  readonly component: Component;
+/** The usage of a component, with the prices of its region. */
+export interface Usage extends ComponentUsage {
   readonly priceOf: PriceOf;
-  /** Its metrics. */
-  readonly metrics: Estimates;
-  readonly traffic: Traffic;
-}
-
-/** The traffic of a component in bytes per second: requests and responses, by the network boundary that they cross. */
-export interface Traffic {
-  /** Requests to it and its responses, from everywhere. */
-  readonly received: number;
-  /** Between it and users, in both directions. */
-  readonly internet: number;
-  /** Between it and its callees in other zones of its region. */
-  readonly zones: number;
-  /** Between it and its callees in other regions. */
-  readonly regions: number;
-  /** Between it and AWS services that it reaches through NAT gateways. */
-  readonly nat: number;
 }
 
 /** A metric of the component. An unknown metric counts as 0, so that the fixed part of the price is still known. */

@@ -1,3 +1,4 @@
+import { DEFAULT_REGION } from '../infrastructure/regions.js';
 import { isKind, type Architecture, type Component } from '../../../model/index.js';
 import type { PreviousComponent } from './previous-export.js';
 import type { NetworkPlan, PlanNote } from './plan.js';
@@ -16,9 +17,6 @@ export interface Site {
   /** The zones that components run in. It can be one zone, while the network has at least two. */
   readonly usedZones: readonly string[];
 }
-
-/** The region for designs without one. The price list is for this region too. */
-const DEFAULT_REGION = 'us-east-1';
 
 /** Minimum number of zones for load balancers and databases. */
 const MIN_ZONES = 2;

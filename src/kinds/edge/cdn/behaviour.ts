@@ -7,7 +7,7 @@ import { ownCall } from '../../../modelling/call-graph.js';
 import { datasetSize } from '../../../modelling/metrics/storage-use.js';
 import { derive, known, unknown } from '../../../modelling/metrics/estimate.js';
 import { popularityOf } from '../../../modelling/metrics/records.js';
-import { nearestRoundTrip } from '../../../modelling/geography.js';
+import { nearestRoundTrip } from '../../../network/geography.js';
 import { BillBuilder, monthly } from '../../../clouds/aws/resources/bill-builder.js';
 import { totalOf } from '../../../modelling/bill.js';
 import { pricesFor } from '../../../clouds/aws/resources/prices.js';

@@ -1,5 +1,5 @@
 import { formatQuantity, isKind, nearest, property, type Component } from '../../../model/index.js';
-import { LOCATIONS } from '../../../modelling/geography.js';
+import { LOCATIONS } from '../../../network/geography.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { regionOf } from '../../../modelling/primitives/network-distance.js';
 import { at, repair, rule, setProperty, type Rule, type RuleContext } from '../../../modelling/rule.js';

@@ -5,7 +5,7 @@ import { groupBy } from '../../../modelling/group-by.js';
 import { selector } from '../../../modelling/selector.js';
 import { callsIn } from '../../../modelling/call-graph.js';
 import { measuredAs } from '../../../modelling/primitives/steps.js';
-import { LOCATIONS } from '../../../modelling/geography.js';
+import { LOCATIONS } from '../../../network/geography.js';
 import { answers } from './answers.js';
 import { deadTimes, type Period } from './health.js';
 

@@ -21,7 +21,7 @@ export function balancerBill(view: View<'load_balancer'>, usage: Usage): Bill {
   const connections = CONNECTIONS_PER_UNIT[family === 'alb' ? 'http' : endsTls ? 'tls' : 'tcp'];
   const calls = metricOrZero(usage, 'throughput');
   const byConnections = (calls.value ?? 0) / REQUESTS_PER_CONNECTION / connections;
-  const byBytes = (usage.traffic.received * 3600) / BYTES_PER_UNIT;
+  const byBytes = (usage.received * 3600) / BYTES_PER_UNIT;
   const bill = new BillBuilder(usage)
     .line('the balancer', `${family}.hour`, known(HOURS_PER_MONTH, 'a month'))
     .line(

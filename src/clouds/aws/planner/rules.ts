@@ -1,12 +1,12 @@
-import { unsupportedProperties } from '../clouds/aws/planner/unsupported-properties.js';
-import { at, wholeRule, type Rule } from '../modelling/rule.js';
-import { isKind, memoiseByObject, type Component } from '../model/index.js';
+import { unsupportedProperties } from './unsupported-properties.js';
+import { at, wholeRule, type Rule } from '../../../modelling/rule.js';
+import { isKind, memoiseByObject, type Component } from '../../../model/index.js';
 
 /** All components but the edited one stay the same between two keystrokes. */
 const unsupportedOf = memoiseByObject((component: Component) => unsupportedProperties(component));
 
-/** Rules about properties that the cloud of a design does not support. */
-export const cloudRules: readonly Rule[] = [
+/** Rules about properties that AWS does not support. */
+export const awsRules: readonly Rule[] = [
   wholeRule(
     'cloud/not-on-aws',
     {

@@ -1,0 +1,99 @@
+import { engineOfComponent } from '../../../kinds/engine-registry.js';
+import { isKind, property, type Architecture, type Component } from '../../../model/index.js';
+import type { Bill, CallTraffic, ComponentUsage } from '../../../modelling/bill.js';
+import { known } from '../../../modelling/metrics/estimate.js';
+import { regionOf } from '../../../modelling/primitives/network-distance.js';
+import type { Estimate } from '../../../network/index.js';
+import { BillBuilder, monthly } from '../resources/bill-builder.js';
+import { isService } from '../resources/container-service.js';
+import { pricesFor } from '../resources/prices.js';
+
+/** The traffic of a component in bytes per second: requests and responses, by the network boundary that they cross. */
+interface Traffic {
+  /** Between it and users, in both directions. */
+  readonly internet: number;
+  /** Between it and its callees in other zones of its region. */
+  readonly zones: number;
+  /** Between it and its callees in other regions. */
+  readonly regions: number;
+  /** Between it and AWS services that it reaches through NAT gateways. */
+  readonly nat: number;
+}
+
+/** Monthly traffic with the internet at the first price, in gigabytes. */
+const FIRST_TIER = 10 * 1024;
+
+/** The bill of outgoing traffic. Traffic between zones is charged on both sides, traffic between regions once. */
+export function awsTrafficCharges({ architecture, component }: ComponentUsage, calls: readonly CallTraffic[]): Bill {
+  const { internet, zones, regions, nat } = trafficOf(architecture, component, calls);
+  const bill = new BillBuilder({ priceOf: pricesFor(architecture, component) });
+  const sent = (bytes: number): Estimate => monthly(known(bytes, 'what flows send in a month'));
+  const gigabytes = sent(internet).value ?? 0;
+  if (internet > 0)
+    bill.line('traffic with users, the first 10 TB', 'xfer.internet', known(Math.min(gigabytes, FIRST_TIER), 'what flows send in a month'));
+  if (gigabytes > FIRST_TIER)
+    bill.line('traffic with users beyond 10 TB', 'xfer.internet.more', known(gigabytes - FIRST_TIER, 'what flows send in a month'));
+  if (zones > 0) bill.line('traffic to other zones, out and in', 'xfer.az', sent(2 * zones));
+  if (regions > 0) bill.line('traffic to other regions', 'xfer.region', sent(regions));
+  if (nat > 0) bill.line('traffic through NAT gateways', 'nat.gb', sent(nat));
+  return bill.bill();
+}
+
+/** Billable traffic of a component: what it sends to its callees, and what it sends to users. Without a region, it crosses no known boundary. */
+function trafficOf(architecture: Architecture, component: Component, calls: readonly CallTraffic[]): Traffic {
+  const here = regionOf(architecture, component);
+  const traffic = { internet: 0, zones: 0, regions: 0, nat: 0 };
+  if (!here) return traffic;
+  for (const { caller, callee, bytes, crossZoneShare } of calls) {
+    if (callee.id === component.id && isOutside(caller, architecture)) traffic.internet += bytes;
+    if (passesNat(component, caller, callee, architecture)) traffic.nat += bytes;
+    if (caller.id !== component.id) continue;
+    const there = regionOf(architecture, callee);
+    if (!there) continue;
+    if (there.id !== here.id) traffic.regions += bytes;
+    // The price of an Application Load Balancer includes its traffic to other zones, and a WAF is part of the component that it protects.
+    // Between a cache and a machine in another zone, AWS charges only the side of the machine (Amazon ElastiCache, pricing).
+    else if (
+      !isKind(caller, 'load_balancer') &&
+      !isKind(caller, 'waf') &&
+      !isInEveryZone(isKind(caller, 'message_queue') ? caller : callee)
+    )
+      traffic.zones += (isKind(callee, 'cache') ? 0.5 : 1) * bytes * crossZoneShare();
+  }
+  return traffic;
+}
+
+/**
+ * True for regional services, whose traffic within the region is free: managed services, and stores and queues without machines (Amazon
+ * EC2, on-demand pricing, "Data transfer within the same AWS Region").
+ */
+function isInEveryZone(component: Component): boolean {
+  const engine = property(component, 'engine');
+  return (
+    (property(component, 'managed') === true && property(component, 'zone') === undefined) ||
+    engine === 'dynamodb' ||
+    engineOfComponent(component)?.isRegionalApi === true
+  );
+}
+
+/**
+ * True when `component` pays NAT gateways for a call. Servers and functions run in private subnets, and reach the public endpoints of AWS through
+ * them. S3 and DynamoDB have free gateway endpoints in the same region, and Lambda polls queues from outside the network.
+ */
+function passesNat(component: Component, caller: Component, callee: Component, architecture: Architecture): boolean {
+  const isCaller = caller.id === component.id;
+  if (!isService(component) && !(isCaller && isKind(component, 'function'))) return false;
+  const engine = property(isCaller ? callee : caller, 'engine');
+  const endpoint = engineOfComponent(isCaller ? callee : caller)?.aws.endpoint;
+  if (endpoint === 'public') return true;
+  if (!isCaller) return false;
+  if (engine !== 'dynamodb' && !isKind(callee, 'object_storage'))
+    return isKind(callee, 'identity_provider') || isKind(callee, 'api_gateway');
+  const there = regionOf(architecture, callee);
+  return there !== null && there.id !== regionOf(architecture, caller)?.id;
+}
+
+/** True for users, and for a WAF without a region, which passes on the traffic of users. */
+function isOutside(caller: Component, architecture: Architecture): boolean {
+  return isKind(caller, 'source') || (isKind(caller, 'waf') && regionOf(architecture, caller) === null);
+}

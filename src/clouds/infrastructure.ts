@@ -1,0 +1,26 @@
+import type { Region } from '../network/geography.js';
+import { coresOfInstance, familyOfInstance } from './aws/infrastructure/instance-types.js';
+import { awsRegion, awsRoundTrip, DEFAULT_REGION } from './aws/infrastructure/regions.js';
+
+/** The regions and machine types of a cloud. This part of a `Provider` needs no kinds, so kinds can use it. */
+export interface Infrastructure {
+  /** The name of the region in which a design without regions runs. */
+  readonly defaultRegion: string;
+  /** The region with a name of the cloud. */
+  region(name: string): Region;
+  /** The round trip between two regions that is measured on this cloud, in seconds. Null without a measurement. */
+  measuredRoundTrip(from: string, to: string): number | null;
+  /** The virtual CPUs of a machine type. Null for an unknown type. */
+  cores(type: string): number | null;
+  /** The sizes that may replace a machine type, from the smallest. Null when the metrics cannot compare them. */
+  family(type: string): readonly string[] | null;
+}
+
+/** The infrastructure of every design: a region allows only `provider: aws`. */
+export const INFRASTRUCTURE: Infrastructure = {
+  defaultRegion: DEFAULT_REGION,
+  region: awsRegion,
+  measuredRoundTrip: awsRoundTrip,
+  cores: coresOfInstance,
+  family: familyOfInstance,
+};
