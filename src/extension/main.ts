@@ -14,7 +14,7 @@ import { newArchitecture } from './new-architecture.js';
 import { ObjectiveStatus } from './objective-status.js';
 import { Proposals } from './proposals.js';
 import { RESULTS_VIEW, ResultsPanel } from './results-panel.js';
-import { Reports } from './reports.js';
+import { REPORT_FORMAT, Reports } from './reports.js';
 import { revealStatement } from './reveal.js';
 import { createServer } from './server.js';
 import { Simulations } from './simulation.js';
@@ -28,7 +28,7 @@ export function activate(context: vscode.ExtensionContext): void {
   const results = new ResultsPanel(context.extensionUri, server, output);
   const simulations = new Simulations(server, results, panels);
   const { version } = context.extension.packageJSON as { readonly version: string };
-  const reports = new Reports({ extension: context.extensionUri, version, server, output });
+  const reports = new Reports({ extension: context.extensionUri, version: `${version}/${REPORT_FORMAT}`, server, output });
   const proposals = new Proposals();
   context.subscriptions.push(output, server, panels, simulations, reports, proposals, registerLibrary(server));
   context.subscriptions.push(vscode.window.registerWebviewPanelSerializer(DIAGRAM_VIEW, panels));

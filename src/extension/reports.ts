@@ -7,6 +7,9 @@ import { tabsOf } from './tabs.js';
 
 const TITLES: Readonly<Record<About, string>> = { scorecard: 'Scorecard', recovery: 'Recovery' };
 
+/** Rises when the shape of `ReportContent` changes, so that a panel stored by an earlier build is measured again. */
+export const REPORT_FORMAT = 2;
+
 const StoredSource = v.object({ source: v.object({ uri: v.string() }) });
 /** A measurement of the previous session. Its content came from this version of the extension, and only goes back to its panel. */
 const storedMeasurement = (version: string) =>

@@ -85,7 +85,7 @@ describe('a comparison with unknown values', () => {
     const plan = await compared(unsized);
     expect(plan).toMatchObject({ grade: 'unrated', cheapest: null });
     expect(plan?.strategies[1]).toMatchObject({
-      sentence: 'Not rated: give the size of the data that is restored: a dataset in `holds` of files.',
+      sentence: 'Not rated: give the size of the data of files, with a dataset in `holds`.',
       steps: [{ seconds: 300 }, { seconds: 120 }, { step: 'restoring data', seconds: null }],
     });
     const strict = await compared(unsized.replace('decide: 5m', 'decide: 5m  promise: { rto: 6m }'));

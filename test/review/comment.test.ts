@@ -51,11 +51,7 @@ describe('a call that fails', () => {
 
   it.each<[Omit<Fault, 'on'>, string, number[]]>([
     [{ status: 500 }, 'unavailable: API answered POST with status 500, after 5 attempts', [2, 4, 8, 16]],
-    [
-      { status: 429 },
-      'rate limit: API answered POST with a rate limit, status 429, and the next attempt would have to wait 240 s',
-      [60, 120],
-    ],
+    [{ status: 429 }, 'rate limit: API answered POST with a rate limit, status 429, and the next attempt would have to wait 4m', [60, 120]],
     [
       { status: 403, headers: { 'x-ratelimit-remaining': '9', 'x-ratelimit-reset': inSeconds(5) } },
       'permission: API answered POST with status 403',

@@ -4,6 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as v from 'valibot';
+import { formatQuantity } from '../../model/index.js';
 import type { Clock } from '../host.js';
 
 export interface Api {
@@ -55,7 +56,8 @@ export async function withRetries<T>(
       const asked = pause && ('for' in pause ? pause.for : pause.until - clock.now());
       const wait = Math.max(asked ?? 0, (asked === null ? first : 1000) * 2 ** (attempts - 1));
       const seconds = Math.ceil(wait / 1000);
-      if (waited + wait > MOST_WAIT) throw new ApiFailure(`${message}, and the next attempt would have to wait ${seconds} s`, reason);
+      if (waited + wait > MOST_WAIT)
+        throw new ApiFailure(`${message}, and the next attempt would have to wait ${formatQuantity(seconds, 'duration')}`, reason);
       onWait(error, seconds);
       await clock.sleep(wait);
       waited += wait;
@@ -105,7 +107,7 @@ async function send(api: Api, method: string, url: URL, json?: object): Promise<
   } catch (error) {
     // The message of the error can contain the token.
     const code = v.is(NetworkError, error) ? ` (${error.cause.code})` : '';
-    const what = signal.aborted ? `did not answer within ${TIMEOUT / 1000} s` : `cannot be reached${code}`;
+    const what = signal.aborted ? `did not answer within ${formatQuantity(TIMEOUT / 1000, 'duration')}` : `cannot be reached${code}`;
     throw new ApiFailure(`${url.origin} ${what}`, 'unavailable');
   }
 }

@@ -2,6 +2,7 @@ import { appendFile } from 'node:fs/promises';
 import { errorText } from '../../files/error-text.js';
 import { GitError } from '../../files/git.js';
 import { Revision } from '../../files/revision.js';
+import { formatQuantity } from '../../model/index.js';
 import { reviewText, worstFirst } from '../../review/index.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { githubWarning } from '../output/github.js';
@@ -94,7 +95,7 @@ async function publish(
     return;
   }
   const onWait = ({ message }: ApiFailure, seconds: number): void => {
-    terminal.note(withoutCommands(`Comment: ${message}; the next attempt is in ${seconds} s.`));
+    terminal.note(withoutCommands(`Comment: ${message}; the next attempt is in ${formatQuantity(seconds, 'duration')}.`));
   };
   try {
     terminal.note(`Comment: ${await keepComment(thread, comment, onWait, host.clock)}.`);

@@ -78,7 +78,7 @@ export function restoreGap(plan: Plan, architecture: Architecture, strategy: Str
   const unsized = copiesOf(plan, architecture, strategy).flatMap(({ store, copy }) =>
     copy.is === 'snapshots' && sizeOf(architecture, store) === 0 ? store.id : [],
   );
-  return unsized.length > 0 ? `give the size of the data that is restored: a dataset in \`holds\` of ${unsized.join(', ')}` : null;
+  return unsized.length > 0 ? `give the size of the data of ${unsized.join(', ')}, with a dataset in \`holds\`` : null;
 }
 
 /** The time of a recovery whose known steps take `seconds`. It is only a lower bound when the time to restore data is unknown. */
