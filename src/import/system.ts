@@ -77,7 +77,7 @@ export interface System {
   readonly observed?: boolean;
 }
 
-/** What an import found in a file. `text` is neither a supported format nor data of another tool, such as the message of a failed command. */
+/** The content that an import found in a file. `text` is neither a supported format nor data of another tool, such as the message of a failed command. */
 export type Content = 'used' | 'empty' | 'text' | 'other' | 'unreadable';
 
 /** The content of each file that an import opened, by its path. An update uses it to notice a source that was lost. */

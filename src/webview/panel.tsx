@@ -56,7 +56,7 @@ const showsShortcuts = signal(false);
 const RESIZE_DELAY = 250;
 const errors = signal<readonly ErrorLine[]>([]);
 const objectives = signal<readonly Objective[]>([]);
-/** What the errors of the text mean for the diagram; null without errors. */
+/** The effect of errors in the text on the diagram; null without errors. */
 const errorEffect = computed(() => {
   if (session.stale.value) return 'This is the last valid diagram.';
   return errors.value.length > 0 ? 'This is the valid part.' : null;

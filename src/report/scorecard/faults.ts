@@ -5,7 +5,7 @@ import { countText, verdictOf, type Verdict } from '../verdict.js';
 import { heldBack, measured, scored, type FaultTrial, type HeldBack, type ScoreLine } from './card.js';
 import { leftOutText, recoveryText, survives, totalLoss } from './wording.js';
 
-/** What is wrong with a design before any fault. */
+/** The failures of a design before any fault. */
 interface Baseline {
   /** The objectives of flows that fail. */
   readonly leftOut: readonly string[];

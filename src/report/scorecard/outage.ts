@@ -1,4 +1,4 @@
-/** Whether the flows of a trial are served, from its timeline. */
+/** The outages of the flows of a trial, from its timeline. */
 import type { Architecture } from '../../model/index.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { BEFORE, courseFrom, meanOf } from './trials.js';

@@ -65,7 +65,7 @@ export function recoveryText({ recovery, servedAfter }: FaultTrial): string | nu
   return rto.unbounded ? `\`${plan}\` cannot recover the data` : `\`${plan}\` takes ${withInterval(rto)} with its manual steps`;
 }
 
-/** What a fault breaks and loses, and what its run does not show. */
+/** The broken objectives and lost writes of a fault, and the unknown results of its run. */
 export function faultRemarks(trial: FaultTrial): string[] {
   const named = (outcome: false | null): string =>
     trial.objectives.flatMap(({ text, holds }) => (holds === outcome ? `\`${text}\`` : [])).join(', ');
