@@ -1,6 +1,7 @@
 import type { Component } from '../model/index.js';
 import type { EngineFacts, KindWithEngine } from './define-engine.js';
 import { engineOf as messageQueue } from './messaging/message_queue/engines/index.js';
+import { engineOf as sqlDatabase } from './data/sql_database/engines/index.js';
 
 // Finds the engine of a component of any kind. Kinds may import this file, and records of engines may not.
 
@@ -9,6 +10,7 @@ type Lookup = (properties: Component['properties']) => EngineFacts;
 const BY_KIND: ReadonlyMap<string, Lookup> = new Map(
   Object.entries({
     message_queue: messageQueue,
+    sql_database: sqlDatabase,
   } satisfies Partial<Record<KindWithEngine, Lookup>>),
 );
 

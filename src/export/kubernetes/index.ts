@@ -155,7 +155,7 @@ class Cluster {
     const software = softwareOf(component, slug(context.named.name));
     if (!software) this.noteOmitted(component, null);
     else if (component.properties.managed === true) this.external.set(id, externalStore(component, software, context));
-    else if (engine === 'postgres') this.stores.set(id, postgres(viewOf<'sql_database'>(component), context));
+    else if (runner === 'CloudNativePG') this.stores.set(id, postgres(viewOf<'sql_database'>(component), context));
     else if (runner === 'Strimzi') this.stores.set(id, kafka(viewOf<'message_queue'>(component), context, this.topicsOf(component)));
     else if (runner === 'RabbitMQ Cluster Operator') this.stores.set(id, rabbitmq(viewOf<'message_queue'>(component), context));
     else if (engine === 'redis') this.workloads.set(id, cache(component, software, context));

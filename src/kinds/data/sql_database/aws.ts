@@ -1,4 +1,3 @@
-import { ENGINES, type EngineFacts } from '../../../clouds/aws/resources/offerings.js';
 import {
   cloudKind,
   OPERATIONS_PROPERTIES,
@@ -14,8 +13,10 @@ import { isKind } from '../../../model/index.js';
 import type { DatabasePlan, Parameter } from '../../../clouds/aws/resources/plan.js';
 import { viewOf } from '../../../modelling/view.js';
 import { isDatabaseClass } from '../../../clouds/aws/resources/instance-classes.js';
-import { editionOf, grownStorage, layoutOf, wasPrimary, withoutDowngrade } from './aws-edits.js';
+import { editionOf, grownStorage, layoutOf, wasPrimary, withoutDowngrade, previousOf } from './aws-edits.js';
 import { noteKept } from '../../../clouds/aws/resources/kept-settings.js';
+import type { RdsEngine } from './engine.js';
+import { engineOf } from './engines/index.js';
 
 type Database = View<'sql_database'>;
 
@@ -78,13 +79,10 @@ const INSTANCE_QUOTA = 40;
 
 const GIB = 2 ** 30;
 
-/** Instance classes without Performance Insights for MySQL (docs.aws.amazon.com/AmazonRDS/latest/UserGuide/USER_PerfInsights.Overview.Engines.html). */
-const WITHOUT_INSIGHTS = /^db\.t\d[a-z]?\.(?:micro|small)$/;
-
 function planDatabase(view: Database, context: PlanContext): PlannedResource {
   const { component } = view;
   const origin = context.originOf(component);
-  const facts = ENGINES[view.engine];
+  const facts = engineOf(view).aws;
   const source = sourceOf(view, context);
   if (view.follows !== undefined && wasPrimary(view, context)) {
     noteKept(component, 'its own data instead of following another database, because RDS cannot turn a primary into a replica', context);
@@ -94,8 +92,8 @@ function planDatabase(view: Database, context: PlanContext): PlannedResource {
   }
   const wantedReaders = source ? 0 : readersOf(view, context);
   const engine = editionOf(view, wantedReaders, context);
-  const readers = engine === 'sqlserver-se' ? 0 : wantedReaders;
-  if (engine === 'sqlserver-ee')
+  const readers = facts.enterprise && engine !== facts.enterprise ? 0 : wantedReaders;
+  if (engine === facts.enterprise)
     context.note(
       component,
       'Read replicas of SQL Server need its Enterprise Edition, which costs several times as much as the Standard Edition.',
@@ -135,8 +133,8 @@ function planDatabase(view: Database, context: PlanContext): PlannedResource {
     backupDays: view.backup ? BACKUP_DAYS.on : BACKUP_DAYS.off,
     parameters: parametersOf(view),
     logs: facts.logs,
-    iamAuthentication: facts.engine !== 'sqlserver-se',
-    insights: !(facts.engine === 'mysql' && WITHOUT_INSIGHTS.test(instanceClass)),
+    iamAuthentication: facts.hasIamAuthentication,
+    insights: !facts.withoutInsights?.test(instanceClass),
     follows: source && { region: context.placeOf(source.component).key, key: context.originOf(source.component).key },
     replicatesTo: followersOf(view, context),
     forwards: false,
@@ -146,9 +144,9 @@ function planDatabase(view: Database, context: PlanContext): PlannedResource {
 }
 
 /** The name of the initial database. A promoted follower keeps that of its source, because another name would replace it. */
-function databaseNameOf({ component, engine }: Database, context: PlanContext): string | null {
-  if (engine === 'sqlserver') return null;
-  return context.previous(component, engine).databaseName ?? `${shorten(context.originOf(component).key, 50)}_db`;
+function databaseNameOf(view: Database, context: PlanContext): string | null {
+  if (!engineOf(view).aws.hasInitialDatabase) return null;
+  return previousOf(view, context).databaseName ?? `${shorten(context.originOf(view.component).key, 50)}_db`;
 }
 
 /** The database in `follows`, if RDS can replicate it: it has the same engine and is in another region. */
@@ -157,7 +155,7 @@ function replicableSource(view: Database, context: PlanContext): Database | null
   if (!named || !isKind(named, 'sql_database') || wasPrimary(view, context)) return null;
   const source = viewOf<'sql_database'>(named);
   const far = context.placeOf(named).key !== context.placeOf(view.component).key;
-  return far && source.engine === view.engine && canHaveRegionalReplica(ENGINES[view.engine]) ? source : null;
+  return far && source.engine === view.engine && canHaveRegionalReplica(engineOf(view).aws) ? source : null;
 }
 
 /** The source of a database; null for databases that follow each other in a circle. */
@@ -205,7 +203,7 @@ function readersOf(view: Database, context: PlanContext): number {
       component,
       `RDS supports at most ${MAX_REPLICAS} read replicas per instance: ${MAX_REPLICAS} instead of ${view.replicas}.`,
     );
-  if (view.engine === 'sqlserver' && view.read_from === 'primary') {
+  if (engineOf(view).aws.enterprise && view.read_from === 'primary') {
     context.note(
       component,
       'Its `replicas` are one standby in another zone. No flow reads from them, and read replicas of SQL Server need the Enterprise Edition.',
@@ -237,15 +235,15 @@ function noteFixedSettings(view: Database, context: PlanContext): void {
 }
 
 /** The engine version, if it has the form of an RDS version: numbers and dots, and a suffix such as `.v1` for SQL Server. */
-function versionOf(view: Database, facts: EngineFacts, engine: string, context: PlanContext): Pick<DatabasePlan, 'version' | 'family'> {
+function versionOf(view: Database, facts: RdsEngine, engine: string, context: PlanContext): Pick<DatabasePlan, 'version' | 'family'> {
   const written = view.version ?? facts.version;
-  const usable = /^\d{1,2}(?:\.\d{1,5}){0,3}(?:\.v\d)?$/.test(written) && (view.engine !== 'mysql' || written.includes('.'));
+  const usable = /^\d{1,2}(?:\.\d{1,5}){0,3}(?:\.v\d)?$/.test(written) && written.split('.').length >= facts.versionParts.least;
   if (!usable) context.note(view.component, `Its \`version\` is not a version of RDS, so ${facts.version} is used.`);
   const version = withoutDowngrade(view, usable ? written : facts.version, context);
-  return { version, family: facts.family(version, engine) };
+  return { version, family: facts.family(version.split('.'), engine) };
 }
 
-function instanceClassOf(view: Database, facts: EngineFacts, engine: string, context: PlanContext): string {
+function instanceClassOf(view: Database, facts: RdsEngine, engine: string, context: PlanContext): string {
   if (view.instance === undefined) return facts.instanceClass;
   const named = view.instance.replace(/^db\./, '');
   if (isDatabaseClass(named, engine)) return `db.${named}`;
@@ -254,11 +252,11 @@ function instanceClassOf(view: Database, facts: EngineFacts, engine: string, con
 }
 
 /**
- * Storage of an instance. gp3 volumes have 20 GiB to 64 TiB, and to 16 TiB for SQL Server
+ * Storage of an instance. gp3 volumes have at least 20 GiB
  * (docs.aws.amazon.com/AmazonRDS/latest/UserGuide/CHAP_Storage.html). With a growing dataset, RDS may double the volume automatically.
  */
 function storageOf(view: Database, context: PlanContext): Pick<DatabasePlan, 'storage' | 'maxStorage'> {
-  const maximum = view.engine === 'sqlserver' ? 16_384 : 65_536;
+  const maximum = engineOf(view).aws.maxStorage;
   const wanted = Math.ceil(view.storage / GIB);
   const supported = Math.min(maximum, Math.max(20, wanted));
   const storage = grownStorage(view, supported, maximum, context);
@@ -271,26 +269,13 @@ function storageOf(view: Database, context: PlanContext): Pick<DatabasePlan, 'st
   return { storage, maxStorage: grows && limit >= storage * 1.1 ? limit : null };
 }
 
-const CONNECTIONS = { postgres: 'max_connections', mysql: 'max_connections', sqlserver: 'user connections' } as const;
-
 /** Engine parameters: encrypted connections only, slow query logs, and the connection limit of the design (docs.aws.amazon.com/AmazonRDS/latest/UserGuide/USER_WorkingWithParamGroups.html). */
 function parametersOf(view: Database): Parameter[] {
-  const encrypted: Parameter =
-    view.engine === 'mysql'
-      ? { name: 'require_secure_transport', value: 'ON', apply: 'immediate' }
-      : { name: 'rds.force_ssl', value: '1', apply: view.engine === 'sqlserver' ? 'pending-reboot' : 'immediate' };
-  const parameters = [encrypted];
-  // Without these, the log of slow queries in CloudWatch stays empty (docs.aws.amazon.com/AmazonRDS/latest/UserGuide/USER_LogAccess.MySQL.LogFileSize.html).
-  if (view.engine === 'mysql')
-    parameters.push({ name: 'log_output', value: 'FILE', apply: 'immediate' }, { name: 'slow_query_log', value: '1', apply: 'immediate' });
-  if (view.connections !== undefined) {
-    parameters.push({
-      name: CONNECTIONS[view.engine],
-      value: String(view.connections),
-      apply: view.engine === 'mysql' ? 'immediate' : 'pending-reboot',
-    });
-  }
-  return parameters;
+  const {
+    parameters,
+    connections: { name, apply },
+  } = engineOf(view).aws;
+  return [...parameters, ...(view.connections === undefined ? [] : [{ name, value: String(view.connections), apply }])];
 }
 
 const NAMES = {

@@ -26,8 +26,9 @@ import { readerFailover } from '../../../modelling/primitives/reader-failover.js
 import { choose, sequence } from '../../../modelling/primitives/steps.js';
 import { distributionOf } from '../../../modelling/primitives/service-time.js';
 import { abortsOf, withAborts } from './isolation.js';
-import { connectFollower, PATIENCE, replicatedSteps } from './followers.js';
+import { connectFollower, replicatedSteps } from './followers.js';
 import { promotion, untilPromoted } from './promotion.js';
+import { engineOf } from './engines/index.js';
 
 type Database = View<'sql_database'>;
 
@@ -147,7 +148,7 @@ export function sqlLeader(view: Database): Leader {
     lag: distributionOf(view.lag),
     failover: view.failover,
     vote: hasPeers(view) && view.replication === 'sync' ? { stepsDown: view.failover.detect, confirmsReads: false } : null,
-    patience: hasPeers(view) ? view.failover.detect : PATIENCE[view.engine],
+    patience: hasPeers(view) ? view.failover.detect : engineOf(view).patience,
     readFrom: view.read_from,
     backup: view.backup,
     time: (operation) => (operation === 'write' && !view.acid ? withoutFlush(indexedTime(view, operation)) : indexedTime(view, operation)),

@@ -1,12 +1,12 @@
 import { BillBuilder, type Usage } from '../../../clouds/aws/resources/bill-builder.js';
 import type { Bill } from '../../../modelling/bill.js';
 import { prefixed } from '../../../clouds/aws/resources/machine-bill.js';
-import { ENGINES } from '../../../clouds/aws/resources/offerings.js';
 import { databaseInstances } from '../../../clouds/aws/resources/price-rules.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { known } from '../../../modelling/metrics/estimate.js';
 import { regionOf } from '../../../modelling/primitives/network-distance.js';
 import { viewOf } from '../../../modelling/view.js';
+import { engineOf } from './engines/index.js';
 
 /**
  * Instances of RDS with their storage. With replicas, each primary also has a standby in another zone, because RDS does not promote read replicas
@@ -14,12 +14,12 @@ import { viewOf } from '../../../modelling/view.js';
  * replicas only when flows read from them, because they need its Enterprise Edition.
  */
 export function sqlBill(view: View<'sql_database'>, usage: Usage): Bill {
-  const facts = ENGINES[view.engine];
+  const facts = engineOf(view).aws;
   const instanceClass = view.instance === undefined ? facts.instanceClass : prefixed('db.', view.instance);
   const region = regionOf(usage.architecture, view.component);
   const multiAz = view.replicas > 0 && view.zones !== 1 && (!region || viewOf<'region'>(region).zones > 1);
   const replicas = readReplicas(view, multiAz);
-  const engine = view.engine === 'sqlserver' && replicas > 0 ? 'sqlserver-ee' : facts.engine;
+  const engine = replicas > 0 ? (facts.enterprise ?? facts.engine) : facts.engine;
   const shards = Math.max(1, view.shards);
   return new BillBuilder(usage)
     .fixed(databaseInstances({ engine, instanceClass, multiAz, replicas }, shards), true)
@@ -29,6 +29,6 @@ export function sqlBill(view: View<'sql_database'>, usage: Usage): Bill {
 
 function readReplicas(view: View<'sql_database'>, multiAz: boolean): number {
   if (view.read_from !== 'primary') return view.replicas;
-  if (view.engine === 'sqlserver') return 0;
+  if (engineOf(view).aws.enterprise) return 0;
   return multiAz && view.replication !== 'async' ? view.replicas - 1 : view.replicas;
 }

@@ -9,21 +9,16 @@ import { primaryRole } from '../../../modelling/primitives/leader-roles.js';
 import { sequence, spawn } from '../../../modelling/primitives/steps.js';
 import { regionOf, withDistanceError } from '../../../modelling/primitives/network-distance.js';
 import { linkTransfers } from '../../../modelling/primitives/network-links.js';
+import { engineOf } from './engines/index.js';
 
 type Database = View<'sql_database'>;
-
-/**
- * Seconds after which commits stop waiting for a synchronous replica that does not answer. PostgreSQL waits until it is back (manual, "Planning
- * for High Availability"). MySQL goes on without it after `rpl_semi_sync_source_timeout`, and SQL Server after its session timeout, both 10 s by
- * default.
- */
-export const PATIENCE: Readonly<Record<Database['engine'], number>> = { postgres: Infinity, mysql: 10, sqlserver: 10 };
 
 /** Adds the replication of a follower to the network: a change is visible after the one-way network delay and the replication lag. */
 export function connectFollower(database: Database, net: NetworkBuilder): void {
   const leader = primaryOf(database, net.architecture);
   const [primary, own] = [net.lookup(leader?.id ?? '', primaryRole(0)), net.lookup(database.id, primaryRole(0))];
   if (!leader || primary === null || own === null) return;
+  const { patience } = engineOf(leader);
   const records = recordsOf(net.architecture, database.holds ?? leader.holds);
   const set = net.replicaSet({
     owner: database.id,
@@ -32,7 +27,7 @@ export function connectFollower(database: Database, net: NetworkBuilder): void {
     // A synchronous follower confirms a commit when it is on its disk, and shows it after its lag like any other.
     replication: 'async',
     acknowledgements: database.replication === 'async' ? 0 : 1,
-    ...(PATIENCE[leader.engine] < Infinity ? { patience: PATIENCE[leader.engine] } : {}),
+    ...(patience < Infinity ? { patience } : {}),
     lag: replicationDelay(database, leader, net.architecture),
     failover: { detect: 0, promote: 0 },
     shardShares: [1],
