@@ -8,6 +8,8 @@ export type KindWithEngine = { [K in KindName]: Properties[K] extends { readonly
 export interface EngineFacts {
   /** True for a regional service without machines. Callers use its HTTPS API with their identity. */
   readonly isRegionalApi?: boolean;
+  /** True when callers of its managed services need no user and password. */
+  readonly hasNoLogin?: boolean;
   /** The operator that runs it on Kubernetes, or `pod` for a single pod. Without it, the store runs outside the cluster. */
   readonly kubernetes?: 'CloudNativePG' | 'Strimzi' | 'RabbitMQ Cluster Operator' | 'pod';
   /** Ports of managed services that differ from the port of its container. */

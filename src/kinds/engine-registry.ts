@@ -2,6 +2,7 @@ import type { Component } from '../model/index.js';
 import type { EngineFacts, KindWithEngine } from './define-engine.js';
 import { engineOf as messageQueue } from './messaging/message_queue/engines/index.js';
 import { engineOf as sqlDatabase } from './data/sql_database/engines/index.js';
+import { engineOf as cache } from './data/cache/engines/index.js';
 
 // Finds the engine of a component of any kind. Kinds may import this file, and records of engines may not.
 
@@ -11,6 +12,7 @@ const BY_KIND: ReadonlyMap<string, Lookup> = new Map(
   Object.entries({
     message_queue: messageQueue,
     sql_database: sqlDatabase,
+    cache,
   } satisfies Partial<Record<KindWithEngine, Lookup>>),
 );
 

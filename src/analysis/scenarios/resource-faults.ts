@@ -5,6 +5,7 @@ import { COPY } from '../../modelling/primitives/leader-replication.js';
 import { disruption } from '../../modelling/primitives/server.js';
 import { behaviourOf } from '../../kinds/registry.js';
 import { viewOf } from '../../modelling/view.js';
+import { engineOf } from '../../kinds/data/cache/engines/index.js';
 
 /**
  * Pauses a component without losing anything: a hanging process, a disk that does not respond (`disk`), or followers that get no writes
@@ -46,9 +47,9 @@ function replication(event: FaultEvent, sets: readonly ReplicaSet[], set: number
 export function skew(component: Component): string | null {
   const elapsedTime = 'uses elapsed time, not the time of day';
   if (isKind(component, 'cache')) {
-    const { engine, ttl } = viewOf<'cache'>(component);
-    if (ttl === undefined) return 'its values have no time to live';
-    return engine === 'memcached' ? `memcached ${elapsedTime}` : null;
+    const cache = viewOf<'cache'>(component);
+    if (cache.ttl === undefined) return 'its values have no time to live';
+    return engineOf(cache).expiresByClock ? null : `${cache.engine} ${elapsedTime}`;
   }
   if (!isKind(component, 'key_value_store')) return null;
   const { engine } = viewOf<'key_value_store'>(component);

@@ -149,7 +149,6 @@ class Cluster {
   /** Adds a store through its operator, or as an external one. Only a cache may be a single pod. */
   private addStore(component: Component): void {
     const { id } = component;
-    const { engine } = component.properties;
     const runner = engineOfComponent(component)?.kubernetes;
     const context = this.contextOf(component);
     const software = softwareOf(component, slug(context.named.name));
@@ -158,7 +157,7 @@ class Cluster {
     else if (runner === 'CloudNativePG') this.stores.set(id, postgres(viewOf<'sql_database'>(component), context));
     else if (runner === 'Strimzi') this.stores.set(id, kafka(viewOf<'message_queue'>(component), context, this.topicsOf(component)));
     else if (runner === 'RabbitMQ Cluster Operator') this.stores.set(id, rabbitmq(viewOf<'message_queue'>(component), context));
-    else if (engine === 'redis') this.workloads.set(id, cache(component, software, context));
+    else if (runner === 'pod') this.workloads.set(id, cache(component, software, context));
     else this.external.set(id, externalStore(component, software, context));
   }
 

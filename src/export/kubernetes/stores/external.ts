@@ -26,7 +26,7 @@ export function externalStore(component: Component, software: Software, { named,
   // Callers of these use the identity of their service account, or tokens.
   const isApi =
     engine === 'dynamodb' || facts?.isRegionalApi === true || isKind(component, 'object_storage') || isKind(component, 'identity_provider');
-  const login = isApi || engine === 'memcached' ? [] : ['USER', 'PASSWORD'];
+  const login = isApi || facts?.hasNoLogin ? [] : ['USER', 'PASSWORD'];
   const keys = ['ADDRESS', ...login, ...(software.account?.database === undefined ? [] : ['DATABASE'])].map((key) =>
     variableName(named.name, key),
   );

@@ -9,19 +9,19 @@ import { contentOf, hasStandby, refreshTime, storeOf } from './content.js';
 import { lostEntries } from './lost-entries.js';
 import { withinGrace } from '../../../modelling/primitives/cache-staleness.js';
 import { freshnessMetrics, effectiveHitRatio, LOAD, lostWrites, WITHOUT_LOOKUPS, WRITING } from './metrics.js';
+import { engineOf } from './engines/index.js';
 
 type Cache = View<'cache'>;
 
 export const cache: Behaviour<'cache'> = {
   build: (view, net) => {
     const shards = Math.max(1, Math.round(view.shards));
-    // One node serves the keys of each shard. The other nodes of the shard are standbys. In Redis Cluster, no other shard serves the keys of a
-    // lost one, so its requests fail. Clients of Memcached send them to the other nodes.
+    // One node serves the keys of each shard. The other nodes of the shard are standbys.
     addStation(view, net, {
       replicas: shards,
       zones: net.zones(view.component, shards),
       queueing: 'per_replica',
-      detection: view.engine === 'redis' ? Infinity : 0,
+      detection: engineOf(view).spreadsLostKeys ? 0 : Infinity,
       takeover: hasStandby(view) ? view.takeover : 0,
     });
     net.register(view.id, 'store', net.store(storeOf(view, net.architecture)));
@@ -44,8 +44,7 @@ export const cache: Behaviour<'cache'> = {
       return flush && [disruption({ ...event, duration: null }, [flush])];
     }
     if (event.fault === 'skew') {
-      // Redis stores the absolute expiration time of each value, so a wrong clock changes it (Redis, EXPIRE, "Expires and persistence").
-      const lives = view.engine === 'redis' && view.ttl !== undefined && event.target.part === null;
+      const lives = engineOf(view).expiresByClock && view.ttl !== undefined && event.target.part === null;
       return lives ? [disruption(event, [{ effect: 'skew', store, seconds: Math.max(0, event.amount ?? 0) }])] : null;
     }
     if (event.fault !== 'fail') return stationFault(view.id, event, net);

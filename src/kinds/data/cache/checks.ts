@@ -7,6 +7,7 @@ import { viewsOf } from '../../../modelling/view.js';
 import { isFilling, isLookup } from './calls.js';
 import { contentOf, entriesOf } from './content.js';
 import { missFixes } from './miss-fixes.js';
+import { engineOf } from './engines/index.js';
 
 const ON = 'cache';
 const GIB = 2 ** 30;
@@ -49,10 +50,10 @@ export const cacheRules: readonly Rule[] = [
       safe: false,
     },
     (cache, found) => {
-      if (cache.engine !== 'memcached' || !cache.persistence) return;
+      if (engineOf(cache).persists || !cache.persistence) return;
       found(
         at(cache, 'persistence'),
-        `${cache.name} is Memcached, which has no persistence`,
+        `${cache.name} is ${engineOf(cache).name}, which has no persistence`,
         setProperty(cache.component, 'engine', 'redis'),
         removeProperty(cache.component, 'persistence'),
       );
@@ -75,10 +76,10 @@ export const cacheRules: readonly Rule[] = [
       safe: false,
     },
     (cache, found) => {
-      if (cache.engine !== 'memcached' || cache.replicas < 2) return;
+      if (engineOf(cache).replicates || cache.replicas < 2) return;
       found(
         at(cache, 'replicas'),
-        `${cache.name} is Memcached, which cannot replicate: ${cache.replicas} replicas count as one`,
+        `${cache.name} is ${engineOf(cache).name}, which cannot replicate: ${cache.replicas} replicas count as one`,
         setProperty(cache.component, 'engine', 'redis'),
         removeProperty(cache.component, 'replicas'),
       );
@@ -102,8 +103,9 @@ export const cacheRules: readonly Rule[] = [
     },
     (cache, found) => {
       if (cache.write !== 'back' || cache.persistence || cache.replicas > 1) return;
-      const fix =
-        cache.engine === 'redis' ? setProperty(cache.component, 'replicas', '2') : setProperty(cache.component, 'write', 'through');
+      const fix = engineOf(cache).replicates
+        ? setProperty(cache.component, 'replicas', '2')
+        : setProperty(cache.component, 'write', 'through');
       found(at(cache, 'write'), `${cache.name} acknowledges writes before the store has them, and has the only copy`, fix);
     },
   ),

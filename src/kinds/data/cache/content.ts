@@ -3,6 +3,7 @@ import type { Popularity, Store } from '../../../network/index.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { popularityOf } from '../../../modelling/metrics/records.js';
 import { viewAt } from '../../../modelling/view.js';
+import { engineOf } from './engines/index.js';
 
 type Cache = View<'cache'>;
 
@@ -31,7 +32,7 @@ export function refreshTime({ stampede, ttl }: Cache): number {
 }
 
 export function hasStandby(view: Cache): boolean {
-  return view.engine === 'redis' && view.replicas > 1;
+  return engineOf(view).replicates && view.replicas > 1;
 }
 
 /** Cached objects: those of the dataset, or those that the properties of the cache describe. */

@@ -2,10 +2,10 @@ import { cacheOnAws } from './aws.js';
 import { cache } from './behaviour.js';
 import { cacheBill } from './bill.js';
 import { cacheRules } from './checks.js';
-import { cacheContainer } from './container.js';
 import { cacheReplication } from './replication.js';
 import { cacheSizing } from './sizing.js';
 import { defineKind } from '../../define-kind.js';
+import { engineOf } from './engines/index.js';
 
 export const cacheKind = defineKind('cache', {
   behaviour: cache,
@@ -14,5 +14,5 @@ export const cacheKind = defineKind('cache', {
   clouds: { aws: { plan: cacheOnAws, bill: cacheBill } },
   sizing: cacheSizing,
   partition: cacheReplication,
-  container: cacheContainer,
+  container: (view, key) => engineOf(view).container(view, key),
 });

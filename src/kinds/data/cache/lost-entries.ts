@@ -1,6 +1,7 @@
 import type { Disruption } from '../../../network/index.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { hasStandby } from './content.js';
+import { engineOf } from './engines/index.js';
 
 interface Loss {
   readonly at: number;
@@ -20,7 +21,7 @@ export function lostEntries(
   station: number,
   shards: number,
 ): Disruption[] {
-  if (view.engine === 'redis' && view.persistence) return [];
+  if (engineOf(view).persists && view.persistence) return [];
   const all = [...Array(shards).keys()];
   const losses = disruptions.flatMap(({ at, duration, effects }): Loss[] =>
     effects.flatMap((effect) => {
@@ -29,7 +30,7 @@ export function lostEntries(
       return nodes.length > 0 ? [{ at, end: at + (duration ?? Infinity), nodes }] : [];
     }),
   );
-  const isSpread = view.engine === 'memcached';
+  const isSpread = engineOf(view).spreadsLostKeys;
   const flushes = losses.flatMap(({ at, end, nodes }) => {
     const times = isSpread || nodes.length === shards ? [at, end] : [end];
     const effects = nodes.map((index) => ({ effect: 'flush', store, node: { index, of: shards } }) as const);

@@ -3,10 +3,11 @@ import { GIB } from '../../../clouds/aws/resources/prices.js';
 import { formatQuantity } from '../../../model/index.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { countRange, type Size, type SizeRange } from '../../../modelling/sizing.js';
+import { engineOf } from './engines/index.js';
 
 /** The standbys, the shards and the capacity of a cache. With a written `instance`, shards and capacity stay, because they must fit its memory. */
 export function cacheSizing(view: View<'cache'>): readonly (SizeRange | null)[] {
-  const { replicas, shards, engine, instance } = view;
+  const { replicas, shards, instance } = view;
   const standbys = countRange({
     name: 'replicas',
     written: replicas,
@@ -17,7 +18,7 @@ export function cacheSizing(view: View<'cache'>): readonly (SizeRange | null)[] 
   });
   if (instance !== undefined) return [standbys];
   // Without a standby, the loss of the only shard would empty the whole cache.
-  const least = engine === 'redis' && replicas > 1 ? 1 : 2;
+  const least = engineOf(view).replicates && replicas > 1 ? 1 : 2;
   const split = countRange({
     name: 'shards',
     written: shards,

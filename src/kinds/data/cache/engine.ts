@@ -1,0 +1,25 @@
+import type { PlanContext } from '../../../clouds/aws/resources/cloud-kind.js';
+import type { CachePlan } from '../../../clouds/aws/resources/plan.js';
+import type { View } from '../../../modelling/behaviour.js';
+import type { Engine, EngineOnAws } from '../../define-engine.js';
+
+export type Cache = View<'cache'>;
+
+export interface CacheEngine extends Engine<'cache'> {
+  readonly name: string;
+  /** True when a shard can have standbys. */
+  readonly replicates: boolean;
+  /** True when it can write its values to disk. */
+  readonly persists: boolean;
+  /** True when the other nodes store the keys of an unavailable one. Otherwise the requests for those keys fail. */
+  readonly spreadsLostKeys: boolean;
+  /** True when values expire at a time of day, so that a wrong clock changes their lifetime. */
+  readonly expiresByClock: boolean;
+  readonly aws: EngineOnAws & {
+    /** The engine of ElastiCache. */
+    readonly engine: CachePlan['engine'];
+    /** The note for an eviction policy that ElastiCache does not have for this engine; null for the others. */
+    readonly unsupportedEviction: (eviction: Cache['eviction']) => string | null;
+    readonly plan: (view: Cache, context: PlanContext) => CachePlan;
+  };
+}
