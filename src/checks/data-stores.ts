@@ -7,6 +7,7 @@ import { backupsOf, hasAvailabilityObjective, hasOtherReplicas } from '../modell
 import { at, removeProperty, repair, rule, see, setProperty, type Rule, type RuleContext } from '../modelling/rule.js';
 import { componentAt, entries, holdersOf } from '../modelling/view.js';
 import { kindWithTrait } from '../modelling/traits.js';
+import { engineOfComponent } from '../kinds/engine-registry.js';
 
 const DAY = 86_400;
 /** Time until a disk is full, below which the rule reports it. Our estimate. */
@@ -15,7 +16,7 @@ const SOON = 90 * DAY;
 /** Kinds that agree by majority, and the property that counts their members. */
 function members(component: Component): number | null {
   if (isKind(component, 'document_database')) return Number(property(component, 'replicas')) + 1;
-  if (isKind(component, 'key_value_store') && property(component, 'engine') !== 'dynamodb') return Number(property(component, 'replicas'));
+  if (isKind(component, 'key_value_store') && !engineOfComponent(component)?.isRegionalApi) return Number(property(component, 'replicas'));
   return null;
 }
 
@@ -251,7 +252,7 @@ export const dataStoreRules: readonly Rule[] = [
       const left = results?.components[store.id]?.metrics.days_to_full?.value;
       if (!dataset || isKind(component, 'sql_database') || typeof left !== 'number' || left >= SOON) return;
       // Storage that the provider extends has no full disk.
-      if (property(component, 'engine') === 'dynamodb' || property(component, 'engine') === 'keyspaces') return;
+      if (engineOfComponent(component)?.hasElasticStorage || property(component, 'engine') === 'keyspaces') return;
       const room = formatQuantity(Number(property(component, 'storage')), 'size');
       const growth = formatQuantity((dataset.growth ?? 0) * DAY, 'size');
       found(

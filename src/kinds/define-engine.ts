@@ -10,6 +10,8 @@ export interface EngineFacts {
   readonly isRegionalApi?: boolean;
   /** True when callers of its managed services need no user and password. */
   readonly hasNoLogin?: boolean;
+  /** True when the provider extends its storage, so that no disk fills up. */
+  readonly hasElasticStorage?: boolean;
   /** The operator that runs it on Kubernetes, or `pod` for a single pod. Without it, the store runs outside the cluster. */
   readonly kubernetes?: 'CloudNativePG' | 'Strimzi' | 'RabbitMQ Cluster Operator' | 'pod';
   /** Ports of managed services that differ from the port of its container. */
@@ -22,6 +24,8 @@ export interface EngineOnAws {
   readonly unsupported?: string;
   /** The endpoint of a service outside the network. Calls to a `public` one pass NAT gateways. A `gateway` is free within its region. */
   readonly endpoint?: 'public' | 'gateway';
+  /** The price list entry for its backups. Without it, they are snapshots of disks. */
+  readonly backupPrice?: string;
   /** True when functions read from it through an event poller of Lambda. */
   readonly hasEventPoller?: boolean;
 }

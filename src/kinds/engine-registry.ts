@@ -3,6 +3,7 @@ import type { EngineFacts, KindWithEngine } from './define-engine.js';
 import { engineOf as messageQueue } from './messaging/message_queue/engines/index.js';
 import { engineOf as sqlDatabase } from './data/sql_database/engines/index.js';
 import { engineOf as cache } from './data/cache/engines/index.js';
+import { engineOf as keyValueStore } from './data/key_value_store/engines/index.js';
 
 // Finds the engine of a component of any kind. Kinds may import this file, and records of engines may not.
 
@@ -13,6 +14,7 @@ const BY_KIND: ReadonlyMap<string, Lookup> = new Map(
     message_queue: messageQueue,
     sql_database: sqlDatabase,
     cache,
+    key_value_store: keyValueStore,
   } satisfies Partial<Record<KindWithEngine, Lookup>>),
 );
 

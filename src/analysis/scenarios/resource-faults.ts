@@ -6,6 +6,7 @@ import { disruption } from '../../modelling/primitives/server.js';
 import { behaviourOf } from '../../kinds/registry.js';
 import { viewOf } from '../../modelling/view.js';
 import { engineOf } from '../../kinds/data/cache/engines/index.js';
+import { engineOfComponent } from '../../kinds/engine-registry.js';
 
 /**
  * Pauses a component without losing anything: a hanging process, a disk that does not respond (`disk`), or followers that get no writes
@@ -53,7 +54,7 @@ export function skew(component: Component): string | null {
   }
   if (!isKind(component, 'key_value_store')) return null;
   const { engine } = viewOf<'key_value_store'>(component);
-  return engine === 'dynamodb' ? null : `for its leases and elections, ${engine} ${elapsedTime}`;
+  return engineOfComponent(component)?.isRegionalApi ? null : `for its leases and elections, ${engine} ${elapsedTime}`;
 }
 
 /** Maximum CPU share of another process. With 100%, nothing would be served, which is a pause. */

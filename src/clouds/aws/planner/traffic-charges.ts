@@ -68,10 +68,8 @@ function trafficOf(architecture: Architecture, component: Component, calls: read
  * EC2, on-demand pricing, "Data transfer within the same AWS Region").
  */
 function isInEveryZone(component: Component): boolean {
-  const engine = property(component, 'engine');
   return (
     (property(component, 'managed') === true && property(component, 'zone') === undefined) ||
-    engine === 'dynamodb' ||
     engineOfComponent(component)?.isRegionalApi === true
   );
 }
@@ -83,11 +81,10 @@ function isInEveryZone(component: Component): boolean {
 function passesNat(component: Component, caller: Component, callee: Component, architecture: Architecture): boolean {
   const isCaller = caller.id === component.id;
   if (!isService(component) && !(isCaller && isKind(component, 'function'))) return false;
-  const engine = property(isCaller ? callee : caller, 'engine');
   const endpoint = engineOfComponent(isCaller ? callee : caller)?.aws.endpoint;
   if (endpoint === 'public') return true;
   if (!isCaller) return false;
-  if (engine !== 'dynamodb' && !isKind(callee, 'object_storage'))
+  if (endpoint !== 'gateway' && !isKind(callee, 'object_storage'))
     return isKind(callee, 'identity_provider') || isKind(callee, 'api_gateway');
   const there = regionOf(architecture, callee);
   return there !== null && there.id !== regionOf(architecture, caller)?.id;

@@ -21,11 +21,9 @@ const MANAGED_PORTS = [
 ] as const;
 
 export function externalStore(component: Component, software: Software, { named, note }: Context): ExternalStore {
-  const { engine } = component.properties;
   const facts = engineOfComponent(component);
   // Callers of these use the identity of their service account, or tokens.
-  const isApi =
-    engine === 'dynamodb' || facts?.isRegionalApi === true || isKind(component, 'object_storage') || isKind(component, 'identity_provider');
+  const isApi = facts?.isRegionalApi === true || isKind(component, 'object_storage') || isKind(component, 'identity_provider');
   const login = isApi || facts?.hasNoLogin ? [] : ['USER', 'PASSWORD'];
   const keys = ['ADDRESS', ...login, ...(software.account?.database === undefined ? [] : ['DATABASE'])].map((key) =>
     variableName(named.name, key),

@@ -16,43 +16,42 @@ import { readerFailover } from '../../../modelling/primitives/reader-failover.js
 import { addStation, serve, stationFault } from '../../../modelling/primitives/server.js';
 import { measuredAs, sequence } from '../../../modelling/primitives/steps.js';
 import { distributionOf, serviceTime } from '../../../modelling/primitives/service-time.js';
+import type { PartitionLimits } from './engine.js';
+import { engineOf } from './engines/index.js';
 
 type Store = View<'key_value_store'>;
-
-/** Maximum reads and writes per second of one partition (AWS, "Best practices for designing and using partition keys"). */
-export const PARTITION = { read: 3000, write: 1000 };
 
 const NO_LEADER = 'DynamoDB does not show the leaders of its partitions';
 
 /** A Raft group, or DynamoDB partitions with provisioned capacity. */
 export const keyValueStore: Behaviour<'key_value_store'> = {
   build: (view, net) => {
-    if (view.engine !== 'dynamodb') {
+    const { partition } = engineOf(view);
+    if (!partition) {
       buildLeader(keyValueLeader(view), net);
       return;
     }
     addStation(view, net);
     for (const operation of ['read', 'write'] as const) {
-      const rate = capacityOf(view, operation);
+      const rate = capacityOf(view, operation, partition);
       // Unused capacity of the last five minutes can be used at once (DynamoDB's burst capacity).
       net.register(view.id, operation, net.limiter({ owner: view.id, rate, burst: 300 * rate, clients: 1 }));
     }
   },
 
   visit: (view, visit, net) => {
-    const work = view.engine === 'dynamodb' ? limitedByCapacity(view, visit, net) : visitLeader(keyValueLeader(view), visit, net);
+    const work = engineOf(view).partition ? limitedByCapacity(view, visit, net) : visitLeader(keyValueLeader(view), visit, net);
     const counted = isWrite(visit) ? measuredAs(net.owner(view.id, 'write'), work) : work;
     return visit.answered(sequence(counted, visit.then()));
   },
 
   fault: (view, event, net) =>
-    view.engine === 'dynamodb' ? stationFault(view.id, event, net) : leaderFault(keyValueLeader(view), event, net),
+    engineOf(view).partition ? stationFault(view.id, event, net) : leaderFault(keyValueLeader(view), event, net),
 
-  derivedDisruptions: (view, disruptions, net) =>
-    view.engine === 'dynamodb' ? [] : readerFailover(keyValueLeader(view), disruptions, net),
+  derivedDisruptions: (view, disruptions, net) => (engineOf(view).partition ? [] : readerFailover(keyValueLeader(view), disruptions, net)),
 
   measure: (view, measured) => ({
-    ...(view.engine === 'dynamodb' ? dynamoMetrics(measured) : raftMetrics(view, measured)),
+    ...(engineOf(view).partition ? dynamoMetrics(measured) : raftMetrics(view, measured)),
     // For the bill.
     writes: measured.calls('write')?.throughput ?? known(0, 'no flow writes to it'),
     commit_latency: measured.calls('write')?.latency.mean ?? unknown('no flow writes to it'),
@@ -117,10 +116,10 @@ function limitedByCapacity(view: Store, visit: Visit, net: NetworkBuilder): Step
 }
 
 /** Usable provisioned capacity per second. The hottest partition limits it. */
-export function capacityOf(view: Store, operation: 'read' | 'write'): number {
+export function capacityOf(view: Store, operation: 'read' | 'write', partition: PartitionLimits): number {
   const partitions = Math.max(1, Math.round(view.partitions));
   const wanted = (operation === 'read' ? view.read_capacity : view.write_capacity) ?? Infinity;
-  return Math.min(wanted, partitions * PARTITION[operation]) / Math.min(partitions, Math.max(1, view.key_skew));
+  return Math.min(wanted, partitions * partition[operation]) / Math.min(partitions, Math.max(1, view.key_skew));
 }
 
 function dynamoMetrics(measured: Measured): Readonly<Record<string, Estimate>> {

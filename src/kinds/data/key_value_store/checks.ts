@@ -1,8 +1,10 @@
 import { formatQuantity, type Change, type Fix } from '../../../model/index.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { at, repair, rule, setProperty, type Rule } from '../../../modelling/rule.js';
-import { capacityOf, PARTITION } from './behaviour.js';
+import { capacityOf } from './behaviour.js';
 import { TARGET_UTILISATION } from '../../../modelling/target-utilisation.js';
+import type { PartitionLimits } from './engine.js';
+import { engineOf } from './engines/index.js';
 
 const ON = 'key_value_store';
 const GIB = 2 ** 30;
@@ -26,16 +28,17 @@ export const keyValueStoreRules: readonly Rule[] = [
       safe: false,
     },
     (store, found, context) => {
-      if (store.engine !== 'dynamodb') return;
+      const { partition } = engineOf(store);
+      if (!partition) return;
       for (const operation of ['read', 'write'] as const) {
         const limiter = context.compiled.builder.lookup(store.id, operation);
         const asked = limiter === null ? 0 : (context.offered().limiters[limiter] ?? 0);
-        const capacity = capacityOf(store, operation);
+        const capacity = capacityOf(store, operation, partition);
         if (asked <= capacity) continue;
         found(
           at(store, `${operation}_capacity`),
           `${store.name} gets ${formatQuantity(asked, 'rate')} ${operation}s and can serve ${formatQuantity(capacity, 'rate')}: ${formatQuantity(1 - capacity / asked, 'percent')} of them are rejected`,
-          provision(store, operation, asked / TARGET_UTILISATION),
+          provision(store, operation, asked / TARGET_UTILISATION, partition),
         );
       }
     },
@@ -52,7 +55,7 @@ export const keyValueStoreRules: readonly Rule[] = [
       safe: false,
     },
     (store, found) => {
-      if (store.engine === 'dynamodb' || store.storage <= 8 * GIB) return;
+      if (engineOf(store).partition || store.storage <= 8 * GIB) return;
       found(
         at(store, 'storage'),
         `${store.name} has ${formatQuantity(store.storage, 'size')} of storage, and ${store.engine} is designed for 8GiB at most`,
@@ -63,9 +66,9 @@ export const keyValueStoreRules: readonly Rule[] = [
 ];
 
 /** Raises the provisioned capacity to the need of the hottest partition, and adds partitions when they limit it. */
-function provision(store: View<'key_value_store'>, operation: 'read' | 'write', wanted: number): Fix {
+function provision(store: View<'key_value_store'>, operation: 'read' | 'write', wanted: number, partition: PartitionLimits): Fix {
   const skew = Math.max(1, store.key_skew);
-  const partitions = Math.max(store.partitions, Math.ceil((wanted * skew) / PARTITION[operation]));
+  const partitions = Math.max(store.partitions, Math.ceil((wanted * skew) / partition[operation]));
   const bought = Math.ceil(wanted * Math.min(partitions, skew));
   const changes: Change[] = [];
   if (store[`${operation}_capacity`] !== undefined)

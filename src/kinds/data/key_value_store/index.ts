@@ -3,9 +3,9 @@ import { keyValueStoreOnAws } from './aws.js';
 import { keyValueStore } from './behaviour.js';
 import { keyValueBill } from './bill.js';
 import { keyValueStoreRules } from './checks.js';
-import { keyValueContainer } from './container.js';
 import { keyValueReplication } from './replication.js';
 import { defineKind } from '../../define-kind.js';
+import { engineOf } from './engines/index.js';
 
 export const keyValueStoreKind = defineKind('key_value_store', {
   behaviour: keyValueStore,
@@ -13,5 +13,5 @@ export const keyValueStoreKind = defineKind('key_value_store', {
   clouds: { aws: { plan: keyValueStoreOnAws, bill: keyValueBill } },
   sizing: (view) => [instanceRange(view, { usual: 4 })],
   partition: keyValueReplication,
-  container: keyValueContainer,
+  container: (view, key) => engineOf(view).container(view, key),
 });

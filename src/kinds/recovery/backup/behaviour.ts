@@ -6,6 +6,7 @@ import { GIB, pricesFor } from '../../../clouds/aws/resources/prices.js';
 import { known, unknown } from '../../../modelling/metrics/estimate.js';
 import { componentAt } from '../../../modelling/view.js';
 import { backupRpo, coveredBytes, backupSize } from '../backup-times.js';
+import { engineOfComponent } from '../../engine-registry.js';
 
 /** A backup serves no requests. Its metrics are calculated from sizes and bandwidths. */
 export const backup: Behaviour<'backup'> = {
@@ -44,10 +45,8 @@ export const backup: Behaviour<'backup'> = {
 function skuOf(store: Component): string {
   const engine = property(store, 'engine');
   if (isKind(store, 'sql_database')) return 'rds.backup';
-  return engine === 'documentdb' || engine === 'dynamodb' ? BACKUPS[engine] : 'ebs.snapshot';
+  return engine === 'documentdb' ? 'docdb.backup' : (engineOfComponent(store)?.aws.backupPrice ?? 'ebs.snapshot');
 }
-
-const BACKUPS = { documentdb: 'docdb.backup', dynamodb: 'dynamodb.backup' } as const;
 
 /** The monthly cost of the stored backups, with the price of each store, and of the transfer to the other region. */
 function costOf(view: View<'backup'>, architecture: Architecture, kept: number, one: number): Estimate {

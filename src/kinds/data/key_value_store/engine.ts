@@ -1,0 +1,21 @@
+import type { PlanContext, PlannedResource } from '../../../clouds/aws/resources/cloud-kind.js';
+import type { View } from '../../../modelling/behaviour.js';
+import type { Engine, EngineOnAws } from '../../define-engine.js';
+import type { BillOf } from '../../define-kind.js';
+
+/** Maximum reads and writes per second of one partition. */
+export type PartitionLimits = Readonly<Record<'read' | 'write', number>>;
+
+export interface KeyValueEngine extends Engine<'key_value_store'> {
+  /** The limits of a service with partitions and provisioned capacity. Null for a group of members that agree by majority. */
+  readonly partition: PartitionLimits | null;
+  readonly aws: EngineOnAws & {
+    /** Plans its managed service. Without one, the engine is not exported. */
+    readonly plan?: (view: View<'key_value_store'>, context: PlanContext) => PlannedResource;
+    /** The bill of its managed service. Without one, its members are virtual machines. */
+    readonly bill?: BillOf<'key_value_store'>;
+  };
+}
+
+/** The note of the container of a group. */
+export const ONE_MEMBER = 'It has one member here, so there is no leader election.';

@@ -1,0 +1,13 @@
+import { ONE_MEMBER, type KeyValueEngine } from '../engine.js';
+
+export const consul: KeyValueEngine = {
+  partition: null,
+  container: () => ({
+    image: 'hashicorp/consul:1.20',
+    command: ['agent', '-server', '-bootstrap-expect=1', '-bind=127.0.0.1', '-client=0.0.0.0'],
+    port: 8500,
+    data: '/consul/data',
+    notes: [ONE_MEMBER],
+  }),
+  aws: {},
+};

@@ -1,0 +1,78 @@
+import { BillBuilder, metricOrZero, type Usage } from '../../../../clouds/aws/resources/bill-builder.js';
+import { isWritten, type PlanContext, type PlannedResource } from '../../../../clouds/aws/resources/cloud-kind.js';
+import { HOURS_PER_MONTH } from '../../../../clouds/aws/resources/prices.js';
+import type { View } from '../../../../modelling/behaviour.js';
+import type { Bill } from '../../../../modelling/bill.js';
+import { derive, known } from '../../../../modelling/metrics/estimate.js';
+import type { KeyValueEngine } from '../engine.js';
+
+export const dynamodb: KeyValueEngine = {
+  isRegionalApi: true,
+  hasElasticStorage: true,
+  // AWS, "Best practices for designing and using partition keys".
+  partition: { read: 3000, write: 1000 },
+  container: () => ({
+    image: 'amazon/dynamodb-local:2.5.4',
+    command: ['-jar', 'DynamoDBLocal.jar', '-sharedDb', '-dbPath', '/data'],
+    needsRoot: true,
+    port: 8000,
+    data: '/data',
+  }),
+  aws: { endpoint: 'gateway', backupPrice: 'dynamodb.backup', plan: planTable, bill: tableBill },
+};
+
+/** Quota of read units, and of write units, for a table in a new account (docs.aws.amazon.com/amazondynamodb/latest/developerguide/ServiceQuotas.html). */
+const UNIT_QUOTA = 40_000;
+
+function planTable(view: View<'key_value_store'>, context: PlanContext): PlannedResource {
+  const { component } = view;
+  if (view.public && isWritten(component, 'public'))
+    context.note(component, 'DynamoDB is a public AWS endpoint, and only callers with IAM permissions can use it.');
+  if (!view.backup && isWritten(component, 'backup'))
+    context.note(
+      component,
+      'Point-in-time recovery covers the last 35 days although `backup` is `off`, because nothing else can restore lost data.',
+    );
+  const { read_capacity: read, write_capacity: write } = view;
+  const provisioned = read !== undefined || write !== undefined;
+  if (provisioned && (read === undefined || write === undefined))
+    context.note(component, 'DynamoDB provisions read and write capacity together. The missing one is 5 units.');
+  const units = (wanted: number | undefined): number => Math.min(UNIT_QUOTA, Math.max(1, Math.ceil(wanted ?? 5)));
+  if (Math.max(read ?? 0, write ?? 0) > UNIT_QUOTA)
+    context.note(
+      component,
+      `The quota of a DynamoDB table is ${UNIT_QUOTA} read units and ${UNIT_QUOTA} write units, unless AWS raises it.`,
+    );
+  return {
+    as: 'managed',
+    plan: {
+      is: 'table',
+      origin: context.originOf(component),
+      port: null,
+      capacity: provisioned ? { read: units(read), write: units(write) } : null,
+      follows: null,
+      replicatesTo: [],
+    },
+  };
+}
+
+/** The provisioned capacity, or a price per request. */
+function tableBill(view: View<'key_value_store'>, usage: Usage): Bill {
+  const bill = new BillBuilder(usage);
+  const writes = metricOrZero(usage, 'writes');
+  const all = metricOrZero(usage, 'throughput');
+  const { read_capacity: reading, write_capacity: writing } = view;
+  if (reading === undefined)
+    bill.events(
+      'reads of up to 4 KiB',
+      'dynamodb.read',
+      derive('calls - writes', [all, writes], (each, some) => Math.max(0, each - some)),
+    );
+  else bill.line('read capacity', 'dynamodb.rcu', known(reading * HOURS_PER_MONTH, 'provisioned units × 730 h'));
+  if (writing === undefined) bill.events('writes of up to 1 KiB', 'dynamodb.write', writes);
+  else bill.line('write capacity', 'dynamodb.wcu', known(writing * HOURS_PER_MONTH, 'provisioned units × 730 h'));
+  const stored = usage.metrics('storage_used');
+  bill.storage('storage', 'dynamodb.storage', stored && stored.value !== null ? stored : known(view.storage, 'storage'));
+  if (view.backup) bill.storage('backups', 'dynamodb.backup', stored && stored.value !== null ? stored : known(view.storage, 'storage'));
+  return bill.bill();
+}
