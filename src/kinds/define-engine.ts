@@ -22,6 +22,8 @@ export interface EngineFacts {
 export interface EngineOnAws {
   /** The reason why the engine is not exported. */
   readonly unsupported?: string;
+  /** The note of an engine for which AWS runs another product. */
+  readonly substitute?: string;
   /** The endpoint of a service outside the network. Calls to a `public` one pass NAT gateways. A `gateway` is free within its region. */
   readonly endpoint?: 'public' | 'gateway';
   /** The price list entry for its backups. Without it, they are snapshots of disks. */

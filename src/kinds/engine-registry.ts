@@ -4,6 +4,7 @@ import { engineOf as messageQueue } from './messaging/message_queue/engines/inde
 import { engineOf as sqlDatabase } from './data/sql_database/engines/index.js';
 import { engineOf as cache } from './data/cache/engines/index.js';
 import { engineOf as keyValueStore } from './data/key_value_store/engines/index.js';
+import { engineOf as searchEngine } from './search/search_engine/engines/index.js';
 
 // Finds the engine of a component of any kind. Kinds may import this file, and records of engines may not.
 
@@ -15,6 +16,7 @@ const BY_KIND: ReadonlyMap<string, Lookup> = new Map(
     sql_database: sqlDatabase,
     cache,
     key_value_store: keyValueStore,
+    search_engine: searchEngine,
   } satisfies Partial<Record<KindWithEngine, Lookup>>),
 );
 

@@ -7,6 +7,8 @@ import {
   type PlanContext,
 } from '../../../clouds/aws/resources/cloud-kind.js';
 import type { SearchPlan } from '../../../clouds/aws/resources/managed-services.js';
+import { dedicatedMasters } from './aws-masters.js';
+import { engineOf } from './engines/index.js';
 
 export const searchEngineOnAws = cloudKind<'search_engine'>({
   kind: 'search_engine',
@@ -40,8 +42,7 @@ export const searchEngineOnAws = cloudKind<'search_engine'>({
     scaling: 'is not exported: the number and size of the nodes are fixed',
   },
   unsupportedValues: {
-    engine: ({ engine }) =>
-      engine === 'solr' ? 'Solr is not exported, because AWS has no managed Solr. Use `engine: opensearch`, or run it yourself.' : null,
+    engine: (view) => engineOf(view).aws.unsupported ?? null,
   },
   plan: planSearch,
   describe: (built) => {
@@ -62,16 +63,11 @@ const NODES: readonly (readonly [heap: number, instance: string])[] = [
 const STORAGE = { least: 10, most: 1536 };
 const MAX_NODES = 80;
 
-/** Dedicated master nodes: three or five, in clusters of at least three nodes. */
-export function dedicatedMasters(nodes: number, view: View<'search_engine'>): number {
-  return nodes < 3 ? 0 : view.master_eligible >= 5 ? 5 : 3;
-}
-
 function planSearch(view: View<'search_engine'>, context: PlanContext): PlannedResource {
   const { component } = view;
-  if (view.engine === 'solr') return null;
-  if (view.engine === 'elasticsearch')
-    context.note(component, 'Elasticsearch is exported as OpenSearch, its fork. AWS has no managed Elasticsearch after version 7.10.');
+  const { unsupported, substitute } = engineOf(view).aws;
+  if (unsupported) return null;
+  if (substitute) context.note(component, substitute);
   if (view.public && isWritten(component, 'public'))
     context.note(component, 'A search engine is not reachable from the internet. It is in the isolated subnets.');
   context.note(component, 'Callers need a role in OpenSearch in addition to their IAM permissions. Map their IAM roles there.');

@@ -3,9 +3,9 @@ import { searchEngineOnAws } from './aws.js';
 import { searchEngine } from './behaviour.js';
 import { searchBill } from './bill.js';
 import { searchEngineRules } from './checks.js';
-import { searchContainer } from './container.js';
 import { searchReplication } from './replication.js';
 import { defineKind } from '../../define-kind.js';
+import { engineOf } from './engines/index.js';
 
 export const searchEngineKind = defineKind('search_engine', {
   behaviour: searchEngine,
@@ -22,5 +22,5 @@ export const searchEngineKind = defineKind('search_engine', {
     }),
   ],
   partition: searchReplication,
-  container: searchContainer,
+  container: (view, key) => engineOf(view).container(view, key),
 });

@@ -1,0 +1,11 @@
+import type { Usage } from '../../../clouds/aws/resources/bill-builder.js';
+import type { View } from '../../../modelling/behaviour.js';
+import type { Bill } from '../../../modelling/bill.js';
+import type { Engine, EngineOnAws } from '../../define-engine.js';
+
+export interface SearchEngine extends Engine<'search_engine'> {
+  readonly aws: EngineOnAws & {
+    /** The bill of its managed service, with nodes like the machine type `instance`. Without one, its nodes are virtual machines. */
+    readonly bill?: (view: View<'search_engine'>, usage: Usage, instance: string) => Bill;
+  };
+}
