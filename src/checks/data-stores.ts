@@ -251,8 +251,7 @@ export const dataStoreRules: readonly Rule[] = [
       const dataset = datasetOf(architecture, component);
       const left = results?.components[store.id]?.metrics.days_to_full?.value;
       if (!dataset || isKind(component, 'sql_database') || typeof left !== 'number' || left >= SOON) return;
-      // Storage that the provider extends has no full disk.
-      if (engineOfComponent(component)?.hasElasticStorage || property(component, 'engine') === 'keyspaces') return;
+      if (engineOfComponent(component)?.hasElasticStorage) return;
       const room = formatQuantity(Number(property(component, 'storage')), 'size');
       const growth = formatQuantity((dataset.growth ?? 0) * DAY, 'size');
       found(

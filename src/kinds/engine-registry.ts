@@ -5,6 +5,7 @@ import { engineOf as sqlDatabase } from './data/sql_database/engines/index.js';
 import { engineOf as cache } from './data/cache/engines/index.js';
 import { engineOf as keyValueStore } from './data/key_value_store/engines/index.js';
 import { engineOf as searchEngine } from './search/search_engine/engines/index.js';
+import { engineOf as wideColumnDatabase } from './data/wide_column_database/engines/index.js';
 
 // Finds the engine of a component of any kind. Kinds may import this file, and records of engines may not.
 
@@ -17,6 +18,7 @@ const BY_KIND: ReadonlyMap<string, Lookup> = new Map(
     cache,
     key_value_store: keyValueStore,
     search_engine: searchEngine,
+    wide_column_database: wideColumnDatabase,
   } satisfies Partial<Record<KindWithEngine, Lookup>>),
 );
 

@@ -7,6 +7,7 @@ import {
   type PlanContext,
 } from '../../../clouds/aws/resources/cloud-kind.js';
 import { isKind, type Component } from '../../../model/index.js';
+import { engineOf } from './engines/index.js';
 
 export const wideColumnDatabaseOnAws = cloudKind<'wide_column_database'>({
   kind: 'wide_column_database',
@@ -34,11 +35,8 @@ export const wideColumnDatabaseOnAws = cloudKind<'wide_column_database'>({
 
 function planKeyspace(view: View<'wide_column_database'>, context: PlanContext): PlannedResource {
   const { component } = view;
-  if (view.engine !== 'keyspaces')
-    context.note(
-      component,
-      `\`${view.engine}\` is exported as Amazon Keyspaces, which supports Cassandra’s protocol and most of its statements.`,
-    );
+  const { substitute } = engineOf(view).aws;
+  if (substitute) context.note(component, substitute);
   if (view.public && isWritten(component, 'public'))
     context.note(component, 'Keyspaces is reachable only from the network, with IAM permissions.');
   context.note(

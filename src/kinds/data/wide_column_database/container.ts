@@ -1,8 +1,7 @@
 import type { SoftwareOf } from '../../../modelling/container.js';
+import { engineOf } from './engines/index.js';
 
-export const wideColumnContainer: SoftwareOf<'wide_column_database'> = ({ engine }) => ({
-  ...(engine === 'scylladb' ? { image: 'scylladb/scylla:6.2' } : { image: 'cassandra:5.0' }),
-  port: 9042,
-  data: engine === 'scylladb' ? '/var/lib/scylla' : '/var/lib/cassandra',
+export const wideColumnContainer: SoftwareOf<'wide_column_database'> = (view, key) => ({
+  ...engineOf(view).container(view, key),
   notes: ['It has one node here, so all consistency levels are equivalent.'],
 });
