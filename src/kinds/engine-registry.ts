@@ -6,6 +6,7 @@ import { engineOf as cache } from './data/cache/engines/index.js';
 import { engineOf as keyValueStore } from './data/key_value_store/engines/index.js';
 import { engineOf as searchEngine } from './search/search_engine/engines/index.js';
 import { engineOf as wideColumnDatabase } from './data/wide_column_database/engines/index.js';
+import { engineOf as timeSeriesDatabase } from './data/time_series_database/engines/index.js';
 
 // Finds the engine of a component of any kind. Kinds may import this file, and records of engines may not.
 
@@ -19,6 +20,7 @@ const BY_KIND: ReadonlyMap<string, Lookup> = new Map(
     key_value_store: keyValueStore,
     search_engine: searchEngine,
     wide_column_database: wideColumnDatabase,
+    time_series_database: timeSeriesDatabase,
   } satisfies Partial<Record<KindWithEngine, Lookup>>),
 );
 

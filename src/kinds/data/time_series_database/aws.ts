@@ -1,5 +1,6 @@
 import { cloudKind, OPERATIONS_PROPERTIES } from '../../../clouds/aws/resources/cloud-kind.js';
 import { describeWorkspace, planWorkspace } from '../../../clouds/aws/resources/prometheus-workspace.js';
+import { engineOf } from './engines/index.js';
 
 const WORKSPACE = 'is managed by Amazon Managed Service for Prometheus';
 
@@ -30,17 +31,12 @@ export const timeSeriesDatabaseOnAws = cloudKind<'time_series_database'>({
     backup: 'is not exported: Amazon Managed Service for Prometheus has no snapshots',
   },
   unsupportedValues: {
-    engine: ({ engine }) =>
-      engine === 'victoriametrics'
-        ? null
-        : `The engine \`${engine}\` is not exported to AWS. \`engine: victoriametrics\` is, as Amazon Managed Service for Prometheus.`,
+    engine: (view) => engineOf(view).aws.unsupported ?? null,
   },
   plan: (view, context) => {
-    if (view.engine !== 'victoriametrics') return null;
-    context.note(
-      view.component,
-      'VictoriaMetrics is exported as Amazon Managed Service for Prometheus, which supports PromQL but not MetricsQL. Its URL for queries ends in `query` instead of `remote_write`.',
-    );
+    const { unsupported, substitute } = engineOf(view).aws;
+    if (unsupported) return null;
+    if (substitute) context.note(view.component, substitute);
     return planWorkspace(view.component, view.retention, context);
   },
   describe: describeWorkspace,
