@@ -7,6 +7,7 @@ import { engineOf as keyValueStore } from './data/key_value_store/engines/index.
 import { engineOf as searchEngine } from './search/search_engine/engines/index.js';
 import { engineOf as wideColumnDatabase } from './data/wide_column_database/engines/index.js';
 import { engineOf as timeSeriesDatabase } from './data/time_series_database/engines/index.js';
+import { engineOf as graphDatabase } from './data/graph_database/engines/index.js';
 
 // Finds the engine of a component of any kind. Kinds may import this file, and records of engines may not.
 
@@ -21,6 +22,7 @@ const BY_KIND: ReadonlyMap<string, Lookup> = new Map(
     search_engine: searchEngine,
     wide_column_database: wideColumnDatabase,
     time_series_database: timeSeriesDatabase,
+    graph_database: graphDatabase,
   } satisfies Partial<Record<KindWithEngine, Lookup>>),
 );
 

@@ -2,6 +2,7 @@ import type { View } from '../../../modelling/behaviour.js';
 import { backupsOf, classOf, replicaText, instancesOf } from '../../../clouds/aws/resources/database-cluster.js';
 import { cloudKind, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../clouds/aws/resources/cloud-kind.js';
 import type { GraphPlan } from '../../../clouds/aws/resources/managed-services.js';
+import { engineOf } from './engines/index.js';
 
 export const graphDatabaseOnAws = cloudKind<'graph_database'>({
   kind: 'graph_database',
@@ -39,11 +40,8 @@ export const graphDatabaseOnAws = cloudKind<'graph_database'>({
 
 function planGraph(view: View<'graph_database'>, context: PlanContext): PlannedResource {
   const { component } = view;
-  if (view.engine === 'neo4j')
-    context.note(
-      component,
-      'Neo4j is exported as Neptune, which supports openCypher and Bolt, but not all of Cypher and no Neo4j procedures.',
-    );
+  const { substitute } = engineOf(view).aws;
+  if (substitute) context.note(component, substitute);
   const plan: GraphPlan = {
     is: 'graph',
     origin: context.originOf(component),

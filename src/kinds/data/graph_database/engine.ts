@@ -1,0 +1,13 @@
+import type { Usage } from '../../../clouds/aws/resources/bill-builder.js';
+import type { View } from '../../../modelling/behaviour.js';
+import type { Bill } from '../../../modelling/bill.js';
+import type { Engine, EngineOnAws } from '../../define-engine.js';
+
+export interface GraphEngine extends Engine<'graph_database'> {
+  /** The step in which `spandrel optimize` changes the number of followers. */
+  readonly followerStep: number;
+  readonly aws: EngineOnAws & {
+    /** The bill of its managed service with `count` instances. Without one, they are virtual machines. */
+    readonly bill?: (view: View<'graph_database'>, usage: Usage, count: number) => Bill;
+  };
+}
