@@ -8,6 +8,7 @@ import { engineOf as searchEngine } from './search/search_engine/engines/index.j
 import { engineOf as wideColumnDatabase } from './data/wide_column_database/engines/index.js';
 import { engineOf as timeSeriesDatabase } from './data/time_series_database/engines/index.js';
 import { engineOf as graphDatabase } from './data/graph_database/engines/index.js';
+import { engineOf as documentDatabase } from './data/document_database/engines/index.js';
 
 // Finds the engine of a component of any kind. Kinds may import this file, and records of engines may not.
 
@@ -23,7 +24,8 @@ const BY_KIND: ReadonlyMap<string, Lookup> = new Map(
     wide_column_database: wideColumnDatabase,
     time_series_database: timeSeriesDatabase,
     graph_database: graphDatabase,
-  } satisfies Partial<Record<KindWithEngine, Lookup>>),
+    document_database: documentDatabase,
+  } satisfies Record<KindWithEngine, Lookup>),
 );
 
 /** The record of a component's engine; null for a kind without engines. */

@@ -2,6 +2,7 @@ import type { View } from '../../../modelling/behaviour.js';
 import { backupsOf, classOf, replicaText, instancesOf } from '../../../clouds/aws/resources/database-cluster.js';
 import { cloudKind, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../clouds/aws/resources/cloud-kind.js';
 import type { DocumentsPlan } from '../../../clouds/aws/resources/managed-services.js';
+import { engineOf } from './engines/index.js';
 
 export const documentDatabaseOnAws = cloudKind<'document_database'>({
   kind: 'document_database',
@@ -31,7 +32,8 @@ export const documentDatabaseOnAws = cloudKind<'document_database'>({
 
 function planDocuments(view: View<'document_database'>, context: PlanContext): PlannedResource {
   const { component } = view;
-  if (view.engine === 'mongodb') context.note(component, 'MongoDB is exported as DocumentDB, which supports most commands of MongoDB 5.0.');
+  const { substitute } = engineOf(view).aws;
+  if (substitute) context.note(component, substitute);
   if (view.shards > 1) context.note(component, `Storage of a DocumentDB cluster grows without shards: 1 shard instead of ${view.shards}.`);
   const plan: DocumentsPlan = {
     is: 'documents',

@@ -3,9 +3,9 @@ import { documentDatabaseOnAws } from './aws.js';
 import { documentDatabase } from './behaviour.js';
 import { documentBill } from './bill.js';
 import { documentDatabaseRules } from './checks.js';
-import { documentContainer } from './container.js';
 import { documentReplication } from './replication.js';
 import { defineKind } from '../../define-kind.js';
+import { engineOf } from './engines/index.js';
 
 export const documentDatabaseKind = defineKind('document_database', {
   behaviour: documentDatabase,
@@ -18,5 +18,5 @@ export const documentDatabaseKind = defineKind('document_database', {
     instanceRange(view, { usual: 8 }),
   ],
   partition: documentReplication,
-  container: documentContainer,
+  container: (view, key) => engineOf(view).container(view, key),
 });

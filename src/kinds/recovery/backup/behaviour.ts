@@ -1,4 +1,4 @@
-import { SECONDS_PER_MONTH, isKind, property, type Architecture, type Component } from '../../../model/index.js';
+import { SECONDS_PER_MONTH, isKind, type Architecture, type Component } from '../../../model/index.js';
 import type { Estimate } from '../../../network/index.js';
 import type { Behaviour, View } from '../../../modelling/behaviour.js';
 import { incompleteCost } from '../../../modelling/bill.js';
@@ -43,9 +43,8 @@ export const backup: Behaviour<'backup'> = {
 
 /** The price list entry for backups of a store. Managed services have prices of their own, and disks are stored as snapshots. */
 function skuOf(store: Component): string {
-  const engine = property(store, 'engine');
   if (isKind(store, 'sql_database')) return 'rds.backup';
-  return engine === 'documentdb' ? 'docdb.backup' : (engineOfComponent(store)?.aws.backupPrice ?? 'ebs.snapshot');
+  return engineOfComponent(store)?.aws.backupPrice ?? 'ebs.snapshot';
 }
 
 /** The monthly cost of the stored backups, with the price of each store, and of the transfer to the other region. */
