@@ -9,6 +9,7 @@ import type { Document, KindDeclaration, Type, TypeOption, Value } from '../lang
 import { ArchGeneratedModule, ArchGeneratedSharedModule } from '../language/generated/module.js';
 import { ArchLexer } from '../language/parser/lexer.js';
 import { declaredTraits } from '../language/references/traits.js';
+import { parseEntries } from '../language/vocabulary/vocabulary.js';
 import { serializeTree } from '../language/workspace/serialized-tree.js';
 import './generate-icons.js';
 
@@ -154,6 +155,10 @@ out += `\nexport const METRICS = {\n${[...declared.values()]
   .join('\n')}\n} as const satisfies Record<KindName, readonly string[]>;\n`;
 const traits = [...declared].map(([name, kind]) => `  ['${name}', ${JSON.stringify(declaredTraits(kind))}],\n`);
 out += `\nexport const TRAITS: ReadonlyMap<string, readonly Trait[]> = new Map<string, readonly Trait[]>([\n${traits.join('')}]);\n`;
+const software = library
+  .flatMap(({ words = '' }) => parseEntries(words))
+  .flatMap(({ isSoftware, word, kind, value }) => (isSoftware ? [`  ${JSON.stringify({ name: word, kind, engine: value })},\n`] : []));
+out += `\n/** The products that the importer recognises: the \`software\` lines of the \`.words\` files. */\nexport const SOFTWARE: readonly { readonly name: string; readonly kind: KindName; readonly engine?: string }[] = [\n${software.join('')}];\n`;
 
 const generated = path.join(root, 'src/modelling/generated');
 mkdirSync(generated, { recursive: true });

@@ -59,19 +59,28 @@ function indexOf(library: readonly LibraryFile[]): Map<string, Entry[]> {
   return index;
 }
 
-export function parseEntries(text: string): (Entry & { readonly key: string })[] {
+/** An entry with its word. */
+interface WrittenEntry extends Entry {
+  readonly word: string;
+  readonly key: string;
+  /** True for a product that the importer also recognises. Its line starts with `software`. */
+  readonly isSoftware: boolean;
+}
+
+export function parseEntries(text: string): WrittenEntry[] {
   let kind = ANY_KIND;
   return text.split(/\r?\n/).flatMap((line) => {
     if (line.startsWith('[')) kind = line.slice(1, -1);
     if (line === '' || line.startsWith('[')) return [];
-    const [head = '', words] = line.split(' <- ');
+    const isSoftware = line.startsWith('software ');
+    const [head = '', words] = line.replace(/^software /, 'product ').split(' <- ');
     const type = ENTRY_TYPES.find((each) => head === each || head.startsWith(`${each} `));
     if (type === undefined || words === undefined) throw new Error(`This line of the vocabulary of ${kind} has no meaning: ${line}`);
     const rest = head.slice(type.length + 1);
     const [target = '', value] = type.endsWith('note') ? [rest] : rest.split(' = ');
     return words.split(' ').map((each) => {
       const [word = '', unit] = each.split('=');
-      return { key: keyOf(wordsOf(word)), type, kind, target, value, unit };
+      return { word, key: keyOf(wordsOf(word)), isSoftware, type, kind, target, value, unit };
     });
   });
 }

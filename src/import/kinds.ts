@@ -1,51 +1,34 @@
+import { SOFTWARE, type KindName } from '../modelling/generated/kinds.js';
 import { newComponent, numberOf, set, type Component } from './system.js';
 import { snakeCase } from './words.js';
 
-/** Well-known software by its name in an image, in `db.system` or in a technology: pattern, kind, engine. */
-const SOFTWARE: readonly (readonly [string, string, string?])[] = [
-  ['timescaledb', 'time_series_database', 'timescaledb'],
-  ['influxdb', 'time_series_database', 'influxdb'],
-  ['victoria_?metrics', 'time_series_database', 'victoriametrics'],
-  ['postgres|postgre_?sql|postgis|pgvector|spilo|cockroach(?:db)?', 'sql_database', 'postgres'],
-  ['mongo(?:db)?', 'document_database', 'mongodb'],
-  ['my_?sql|maria_?db|percona|inno_?db', 'sql_database', 'mysql'],
-  ['mssql|sql_?server|azure_sql_edge', 'sql_database', 'sqlserver'],
-  ['oracle|db2|clickhouse', 'sql_database'],
-  ['couchdb|couchbase|cosmosdb', 'document_database'],
-  ['redis|valkey|keydb|dragonfly', 'cache', 'redis'],
-  ['memcached', 'cache', 'memcached'],
-  ['cassandra', 'wide_column_database', 'cassandra'],
-  ['scylla(?:db)?', 'wide_column_database', 'scylladb'],
-  ['neo4j', 'graph_database', 'neo4j'],
-  ['dynamo_?db', 'key_value_store', 'dynamodb'],
-  ['etcd', 'key_value_store', 'etcd'],
-  ['consul', 'key_value_store', 'consul'],
-  ['zookeeper', 'key_value_store', 'zookeeper'],
-  ['elastic_?search', 'search_engine', 'elasticsearch'],
-  ['open_?search', 'search_engine', 'opensearch'],
-  ['solr', 'search_engine', 'solr'],
-  ['meilisearch|typesense|qdrant|weaviate|milvus', 'search_engine'],
-  ['kafka|redpanda', 'message_queue', 'kafka'],
-  ['rabbit_?mq', 'message_queue', 'rabbitmq'],
-  ['sqs|elasticmq', 'message_queue', 'sqs'],
-  ['kinesis', 'message_queue', 'kinesis'],
-  ['nats|active_?mq|pulsar|mosquitto', 'message_queue'],
-  ['minio|s3|seaweedfs|azurite|versitygw', 'object_storage'],
-  ['keycloak|dex|authelia|zitadel', 'identity_provider'],
-  ['haproxy|traefik|envoy|ingressgateway|ingress_nginx|nginx_proxy', 'load_balancer'],
-  ['kong|tyk|krakend|apisix', 'api_gateway'],
-  ['nginx|openresty|httpd|caddy|varnish', 'web_server'],
-  ['otelcol|(?:otel|opentelemetry)_collector', 'otel_collector'],
-  ['alertmanager', 'alertmanager'],
-  ['prometheus', 'prometheus'],
-  ['jaeger(?:tracing)?|zipkin', 'jaeger'],
-  ['loki', 'loki'],
-  ['tempo', 'tempo'],
-  ['thanos', 'thanos'],
-  ['grafana', 'grafana'],
-  ['fluent_?bit', 'fluent_bit'],
-  ['fluentd', 'fluentd'],
-  ['locust|k6|jmeter|gatling', 'users'],
+/** For a name with several products, the earliest of these kinds counts: `percona-mongodb` is a document database, and `ingress-nginx` a load balancer. */
+const PRECEDENCE: readonly KindName[] = [
+  'time_series_database',
+  'document_database',
+  'sql_database',
+  'cache',
+  'wide_column_database',
+  'graph_database',
+  'key_value_store',
+  'search_engine',
+  'message_queue',
+  'object_storage',
+  'identity_provider',
+  'load_balancer',
+  'api_gateway',
+  'web_server',
+  'otel_collector',
+  'alertmanager',
+  'prometheus',
+  'jaeger',
+  'loki',
+  'tempo',
+  'thanos',
+  'grafana',
+  'fluent_bit',
+  'fluentd',
+  'users',
 ];
 
 const PORTS = new Map([
@@ -70,7 +53,13 @@ const ROLES: readonly (readonly [string, string])[] = [
 ];
 
 const word = (pattern: string): RegExp => new RegExp(`(?:^|_)(?:${pattern})(?:_|$)`);
-const software = SOFTWARE.map(([pattern, kind, engine]) => ({ pattern: word(pattern), kind, engine }));
+const rank = (kind: KindName): number => (PRECEDENCE.includes(kind) ? PRECEDENCE.indexOf(kind) : PRECEDENCE.length);
+/** Well-known software by its name in an image, in `db.system` or in a technology. The `software` lines of the `.words` files list it. */
+const software = SOFTWARE.toSorted((a, b) => rank(a.kind) - rank(b.kind)).map(({ name, kind, engine }) => ({
+  pattern: word(name.replaceAll('_', '_?')),
+  kind,
+  engine,
+}));
 const roles = ROLES.map(([pattern, kind]) => ({ pattern: word(pattern), kind }));
 /** Programs that have the name of a product which they only use, such as `kafka-ui`. */
 const CLIENT = word(

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { addressesIn } from '../../src/import/addresses.js';
 import { interpolate } from '../../src/import/containers/variables.js';
 import { newSchedule } from '../../src/import/schedules.js';
+import { softwareOf } from '../../src/import/kinds.js';
 import { imported, importFiles } from './imported.js';
 
 test.each([
@@ -20,6 +21,22 @@ test.each([
   ['BROKERS', 'a, b', ['a', 'b']],
 ])('the hosts of %s=%s', (key, value, hosts) => {
   expect(addressesIn({ key, value }).map(({ host }) => host)).toEqual(hosts);
+});
+
+test.each([
+  ['varnish', 'web_server', undefined],
+  ['activemq-classic', 'message_queue', 'rabbitmq'],
+  ['pulsar', 'message_queue', 'kafka'],
+  ['MariaDB', 'sql_database', 'mysql'],
+  ['mariadb', 'sql_database', 'mysql'],
+  ['percona-server-mongodb', 'document_database', 'mongodb'],
+  ['ingress-nginx', 'load_balancer', undefined],
+  ['grafana-tempo', 'tempo', undefined],
+  // The language knows these as products. As parts of a name they are too common.
+  ['search-es', undefined, undefined],
+  ['resize-lambda', undefined, undefined],
+])('the name %s is software of the kind %s with the engine %s', (name, kind, engine) => {
+  expect([softwareOf(name)?.kind, softwareOf(name)?.engine]).toEqual([kind, engine]);
 });
 
 test.each([
