@@ -126,7 +126,7 @@ export interface CapacityChange {
   readonly after: number | null;
   /** The objective that fails at the new limit. Null when a component is saturated first. */
   readonly objective: string | null;
-  /** The busiest component at the new limit. */
+  /** The busiest component at the new limit, of those that the objective depends on. */
   readonly bottleneck: string | null;
 }
 

@@ -3,6 +3,7 @@ import { simulateArchitecture, solveArchitecture } from '../../src/analysis/inde
 import { RULES } from '../../src/checks/index.js';
 import { scorecardHtml, scorecardMarkdown, scorecardOf, scorecardText, type Scorecard } from '../../src/report/index.js';
 import type { Aspect, Scored } from '../../src/report/scorecard/card.js';
+import { breakingLoad } from '../../src/report/scorecard/scalability.js';
 import { singleFaults } from '../../src/report/scorecard/trials.js';
 import { CONCERNS } from '../../src/report/scorecard/security.js';
 import { design } from '../kinds/design.js';
@@ -90,6 +91,19 @@ describe('the scorecard of an M/M/1 queue', async () => {
     expect(answers).toBeLessThan(2.6);
     expect(line(queue, 'security').heldBackBy.map(({ component }) => component)).toContain('s');
   });
+});
+
+test.each([
+  ['another flow', 'flow f { u -> s }  flow g { u -> busy }', 'p99(f) < 50ms'],
+  ['asynchronous work', 'flow f { share: 50%  u -> s ~> busy }  flow g { u -> idle }', 'p99(f) < 50ms'],
+  ['a callee, for a utilisation', 'flow f { u -> s -> busy }  flow g { u -> idle }', 'utilisation(s) < 12%'],
+  ['a caller, for a latency', 'flow f { u -> busy -> s }  flow g { u -> idle }', 'p99(s) < 50ms'],
+])('the bottleneck of an objective is not the busier component of %s', async (_, flows, objective) => {
+  const architecture = await design(`users u { rate: 20/s }  app_server idle { time: 1ms }
+    app_server s { time: exponential(9ms) }  app_server busy { time: 30ms }
+    ${flows}
+    expect ${objective}`);
+  expect(breakingLoad(architecture, solveArchitecture(architecture))).toMatchObject({ objective, bottleneck: { component: 's' } });
 });
 
 describe('faults', () => {

@@ -5,6 +5,7 @@ import { componentAt } from '../../modelling/view.js';
 import { metricText, outcomeText } from '../metric-text.js';
 import { verdictOf, type Verdict } from '../verdict.js';
 import { computed, heldBack, scored, type Growth, type ScoreLine } from './card.js';
+import { involvedIn } from './involved.js';
 import { unknownText, type Objective } from './objectives.js';
 import { withoutText } from './wording.js';
 
@@ -28,7 +29,7 @@ interface Breaking {
   readonly load: number | null;
   /** The objective that fails first. Null when a component is saturated first. */
   readonly objective: string | null;
-  /** The component with the highest utilisation at that load. */
+  /** The component with the highest utilisation at that load, of those that the objective depends on. */
   readonly bottleneck: { readonly component: string; readonly utilisation: number } | null;
 }
 
@@ -150,15 +151,20 @@ export function breakingLoad(architecture: Architecture, plain: Results, expecte
     else high = middle;
   }
   const at = solvedAt(high);
-  const busy = busiest(at);
-  return { load: low, objective: broken(at) ?? null, bottleneck: busy && { component: busy.component, utilisation: busy.utilisation } };
+  const objective = broken(at) ?? null;
+  const expectation = architecture.expectations.find(({ text }) => text === objective);
+  const busy = busiest(at, expectation ? involvedIn(architecture, expectation) : null);
+  return { load: low, objective, bottleneck: busy && { component: busy.component, utilisation: busy.utilisation } };
 }
 
 /** The component with the highest utilisation. A database counts with its busiest part. */
-function busiest(results: Results): { readonly component: string; readonly utilisation: number; readonly full: boolean } | null {
+function busiest(
+  results: Results,
+  among: ReadonlySet<string> | null = null,
+): { readonly component: string; readonly utilisation: number; readonly full: boolean } | null {
   let most: { component: string; utilisation: number; full: boolean } | null = null;
   for (const [component, { metrics }] of Object.entries(results.components)) {
-    const utilisation = busyness(metrics);
+    const utilisation = among?.has(component) === false ? null : busyness(metrics);
     if (utilisation === null || (most && utilisation <= most.utilisation)) continue;
     most = { component, utilisation, full: utilisation >= 1 };
   }
