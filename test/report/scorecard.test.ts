@@ -106,6 +106,17 @@ test.each([
   expect(breakingLoad(architecture, solveArchitecture(architecture))).toMatchObject({ objective, bottleneck: { component: 's' } });
 });
 
+test('consumers that fall behind are an overload, although the one without a partition is idle', async () => {
+  // The only partition has one consumer, which serves 5 of 10 messages per second.
+  const lagging = await card(`users u { rate: 10/s }  message_queue q  worker w { time: 200ms  replicas: 2 }
+    flow f { u ~> q: publish  q ~> w }`);
+  expect(line(lagging, 'scalability').verdict).toMatchObject({ grade: 'bad', headline: 'overloaded' });
+  expect(line(lagging, 'scalability').verdict.sentence).toMatch(/^`w` falls behind `q` at /);
+  for (const { load } of lagging.growth?.steps ?? [{ load: null }]) expect(load).toBeCloseTo(0.5, 1);
+  expect(line(lagging, 'concurrency').verdict).toMatchObject({ grade: 'bad', sentence: 'The lag of `q` grows without limit.' });
+  expect(line(lagging, 'fault tolerance').verdict.grade).not.toBe('good');
+});
+
 describe('faults', () => {
   test('a second machine takes over, and M/M/1 still meets the objective', async () => {
     const pair = await card(QUEUE.replace('exponential(10ms)', 'exponential(10ms)  replicas: 2'));

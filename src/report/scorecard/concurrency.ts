@@ -2,6 +2,7 @@ import type { MetricValue, Metrics, Results } from '../../modelling/metrics/resu
 import type { Architecture } from '../../model/index.js';
 import { metricText } from '../metric-text.js';
 import { verdictOf, type Verdict } from '../verdict.js';
+import { backlogOf } from './backlog.js';
 import { computed, heldBack, measured, scored, type HeldBack, type ScoreLine } from './card.js';
 
 /** Minimum queue length that is reported. */
@@ -15,7 +16,7 @@ export function concurrency(architecture: Architecture, solved: Results, run: Re
   const heldBackBy = queues(architecture, run);
   return {
     aspect: 'concurrency',
-    verdict: rate(solved, run, heldBackBy[0]?.component),
+    verdict: rate(architecture, solved, run, heldBackBy[0]?.component),
     figures: [
       scored('requests in flight', inFlight(run, 'counted over time by the simulator, sum over the flows')),
       scored("in flight by Little's law", inFlight(solved, "rate × mean time, as solved (Little's law)")),
@@ -26,10 +27,12 @@ export function concurrency(architecture: Architecture, solved: Results, run: Re
 }
 
 /** `longest` is the component with the longest queue. */
-function rate(solved: Results, run: Results, longest: string | undefined): Verdict {
+function rate(architecture: Architecture, solved: Results, run: Results, longest: string | undefined): Verdict {
   if (Object.values(solved.flows).some((metrics) => metrics.in_flight?.unbounded ?? metrics.mean?.unbounded)) {
     return verdictOf('bad', 'growing queue', `${longest === undefined ? 'A queue' : `The queue of \`${longest}\``} grows without limit.`);
   }
+  const backlog = backlogOf(architecture, solved);
+  if (backlog) return verdictOf('bad', 'growing queue', `The lag of \`${backlog.queue}\` grows without limit.`);
   const count = inFlight(run, '').value;
   if (!count) return verdictOf('unrated', 'no requests', 'No flow was measured.');
   const headline = `${metricText(count, '1', 'fair')} in flight`;

@@ -4,6 +4,7 @@ import { property, type Architecture, type Component, type Fields } from '../../
 import { componentAt } from '../../modelling/view.js';
 import { metricText, outcomeText } from '../metric-text.js';
 import { verdictOf, type Verdict } from '../verdict.js';
+import { backlogOf } from './backlog.js';
 import { computed, heldBack, scored, type Growth, type ScoreLine } from './card.js';
 import { involvedIn } from './involved.js';
 import { unknownText, type Objective } from './objectives.js';
@@ -30,7 +31,14 @@ interface Breaking {
   /** The objective that fails first. Null when a component is saturated first. */
   readonly objective: string | null;
   /** The component with the highest utilisation at that load, of those that the objective depends on. */
-  readonly bottleneck: { readonly component: string; readonly utilisation: number } | null;
+  readonly bottleneck: Bottleneck | null;
+}
+
+interface Bottleneck {
+  readonly component: string;
+  readonly utilisation: number;
+  /** The queue whose messages the component cannot keep up with, although some of its servers are idle. */
+  readonly behind?: string;
 }
 
 interface Scalability {
@@ -66,7 +74,7 @@ export function scalability(architecture: Architecture, solved: Results, objecti
         : []),
       scored('throughput at the stated load', goodput(solved)),
     ],
-    heldBackBy: bottleneck ? heldBack(architecture, bottleneck.component, remedy(growth, bottleneck.utilisation)) : [],
+    heldBackBy: bottleneck ? heldBack(architecture, bottleneck.component, remedy(growth, bottleneck)) : [],
   };
   return { line, growth, isOverloaded };
 }
@@ -79,8 +87,9 @@ function rate({ load, objective, bottleneck }: Breaking, solved: Results, object
   if (!goodput(solved).value && !busiest(solved)?.utilisation) return verdictOf('unrated', 'no load', 'No flow has requests.');
   const times = `${metricText(load, '1', 'fair')}×`;
   const name = bottleneck ? `\`${bottleneck.component}\`` : 'A component';
+  const saturates = bottleneck?.behind === undefined ? `${name} is saturated` : `${name} falls behind \`${bottleneck.behind}\``;
   if (load !== null && load < 1) {
-    return verdictOf('bad', 'overloaded', `${name} is saturated at ${metricText(load, 'ratio', 'fair')} of the stated load.`);
+    return verdictOf('bad', 'overloaded', `${saturates} at ${metricText(load, 'ratio', 'fair')} of the stated load.`);
   }
   const others = `Without this objective, ${load === null ? 'no load limit was found' : `the load limit is ${times} the stated load`}.`;
   const failing = objectives.filter(({ result }) => result.passed === false);
@@ -94,7 +103,7 @@ function rate({ load, objective, bottleneck }: Breaking, solved: Results, object
   if (load === null) return verdictOf('good', 'no limit found', `No objective starts to fail up to ${MOST} times the stated load.`);
   const busy = bottleneck ? `, when ${name} is ${percentText(bottleneck.utilisation)} busy` : '';
   const sentence =
-    objective === null ? `${name} is saturated at ${times} the stated load.` : `\`${objective}\` fails at ${times} the stated load${busy}.`;
+    objective === null ? `${saturates} at ${times} the stated load.` : `\`${objective}\` fails at ${times} the stated load${busy}.`;
   return verdictOf(load < HEADROOM ? 'warning' : 'good', `${times} the load`, sentence);
 }
 
@@ -128,7 +137,7 @@ export function breakingLoad(architecture: Architecture, plain: Results, expecte
   const broken = (results: Results): string | null | undefined => {
     const lost = objectivesOf(results).find((each) => kept.has(each.text) && !isMet(each));
     if (lost) return lost.text;
-    return busiest(results)?.full === true ? null : undefined;
+    return saturated(architecture, results) ? null : undefined;
   };
   // For an overloaded design, the search looks for the part of its load that it can carry.
   let [low, high] = broken(plain) === undefined ? [1, 1] : [LEAST, 1];
@@ -153,20 +162,27 @@ export function breakingLoad(architecture: Architecture, plain: Results, expecte
   const at = solvedAt(high);
   const objective = broken(at) ?? null;
   const expectation = architecture.expectations.find(({ text }) => text === objective);
-  const busy = busiest(at, expectation ? involvedIn(architecture, expectation) : null);
-  return { load: low, objective, bottleneck: busy && { component: busy.component, utilisation: busy.utilisation } };
+  const bottleneck = expectation ? busiest(at, involvedIn(architecture, expectation)) : saturated(architecture, at);
+  return { load: low, objective, bottleneck };
+}
+
+/** The component that cannot serve its load. Null when all can. */
+function saturated(architecture: Architecture, results: Results): Bottleneck | null {
+  const most = busiest(results);
+  if (most && most.utilisation >= 1) return most;
+  const backlog = backlogOf(architecture, results);
+  if (!backlog) return null;
+  const consumer = busiest(results, new Set(backlog.consumers));
+  return consumer ? { ...consumer, behind: backlog.queue } : busiest(results, new Set([backlog.queue]));
 }
 
 /** The component with the highest utilisation. A database counts with its busiest part. */
-function busiest(
-  results: Results,
-  among: ReadonlySet<string> | null = null,
-): { readonly component: string; readonly utilisation: number; readonly full: boolean } | null {
-  let most: { component: string; utilisation: number; full: boolean } | null = null;
+function busiest(results: Results, among: ReadonlySet<string> | null = null): Bottleneck | null {
+  let most: Bottleneck | null = null;
   for (const [component, { metrics }] of Object.entries(results.components)) {
     const utilisation = among?.has(component) === false ? null : busyness(metrics);
     if (utilisation === null || (most && utilisation <= most.utilisation)) continue;
-    most = { component, utilisation, full: utilisation >= 1 };
+    most = { component, utilisation };
   }
   return most;
 }
@@ -212,8 +228,8 @@ function isFields(value: unknown): value is Record<string, unknown> {
 }
 
 /** The effect of more replicas in words. A component that gains nothing from twice as many is limited by another one. */
-function remedy(growth: Growth | null, utilisation: number): string {
-  const busy = `${percentText(utilisation)} busy at the load limit`;
+function remedy(growth: Growth | null, { utilisation, behind }: Bottleneck): string {
+  const busy = `${percentText(utilisation)} busy at the load limit${behind === undefined ? '' : `, where the lag of \`${behind}\` starts to grow`}`;
   const [one, two] = growth?.steps ?? [];
   if (!one || !two || one.load === null) return busy;
   if (two.load === null) return `${busy}; with ${two.replicas} replicas nothing fails`;
