@@ -9,6 +9,7 @@ import type {
   CallHierarchyPrepareParams,
   Range,
 } from 'vscode-languageserver';
+import { groupBy } from '../../src/model/index.js';
 import { isComponent, isFlow, type Component, type Connection, type Flow, type Path } from '../generated/ast.js';
 import { isLibrary } from '../workspace/library.js';
 import type { ArchDocument } from '../workspace/imports.js';
@@ -121,16 +122,6 @@ function componentOf(path: Path | undefined): Component | undefined {
   const target = path?.target?.ref;
   // `orders.primary` is a part. The callee is the component that it belongs to.
   return isComponent(target) ? target : path?.receiver && componentOf(path.receiver);
-}
-
-function groupBy<K>(calls: readonly Call[], by: (call: Call) => K): Map<K, Call[]> {
-  const groups = new Map<K, Call[]>();
-  for (const call of calls) {
-    const group = groups.get(by(call));
-    if (group) group.push(call);
-    else groups.set(by(call), [call]);
-  }
-  return groups;
 }
 
 function detailOf(calls: readonly Call[]): string {

@@ -1,4 +1,4 @@
-import { table, type Value as Plain, nearest } from '../../src/model/index.js';
+import { counted, nearest, table, type Value as Plain } from '../../src/model/index.js';
 import type { Call, FieldType, NamedType, Value } from '../generated/ast.js';
 import { replacementFix } from '../validation/report.js';
 import { didYouMean, describeShape } from './describe.js';
@@ -44,7 +44,7 @@ function evaluateArguments(value: Call, target: NamedType, context: EvaluationCo
       const names = target.parameters.flatMap((each) => each.name ?? []);
       const guess = nearest(written ?? '', names);
       if (written === undefined)
-        context.report?.error('unknown-argument', `\`${name}\` takes ${plural(names.length, 'argument')}: ${signature(target)}`, argument);
+        context.report?.error('unknown-argument', `\`${name}\` takes ${counted(names.length, 'argument')}: ${signature(target)}`, argument);
       else {
         const where = { node: argument, property: 'parameter' };
         context.report?.error(
@@ -85,8 +85,4 @@ function evaluateArguments(value: Call, target: NamedType, context: EvaluationCo
 /** `lognormal(median: duration, p99: duration)`. */
 export function signature(call: NamedType): string {
   return `\`${(call.$cstNode?.text ?? '').replace(/\s+/g, ' ')}\``;
-}
-
-function plural(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }

@@ -1,6 +1,5 @@
-import { groupBy } from '../modelling/group-by.js';
 import { repair, wholeRule, type Rule } from '../modelling/rule.js';
-import { nearest, type Architecture, type Finding, type Fix, type Span, type Suppression } from '../model/index.js';
+import { groupBy, nearest, type Architecture, type Finding, type Fix, type Span, type Suppression } from '../model/index.js';
 
 /** Declares the rule for the catalogue. `suppress` reports its findings after all other rules. */
 export const unusedSuppression: Rule = wholeRule(

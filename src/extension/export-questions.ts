@@ -1,15 +1,12 @@
 /** The dialogs of an export, before it writes. */
 import * as vscode from 'vscode';
+import { counted } from '../model/index.js';
 import type { Comparison } from '../export/folder.js';
 import type { Decisions, Exported } from '../export/index.js';
 import { isMergeable, type Conflict } from '../export/reconcile.js';
 
 export function lossText({ component, message, protection, migration }: Exported['losses'][number]): string {
   return `Data loss in ${component}: ${message} ${protection} ${migration}`;
-}
-
-export function count(number: number, noun: string): string {
-  return `${number} ${noun}${number === 1 ? '' : 's'}`;
 }
 
 /** Shows losses and warnings. Returns `continue`, a decision that needs another export, or undefined when the user cancels. */
@@ -97,8 +94,8 @@ function questionFor(folder: string, { write, merged, conflicts, current }: Comp
   return {
     text:
       conflicts.length > 0
-        ? `Your edits conflict with the export in ${count(conflicts.length, 'file')} of ${folder}.`
-        : `Write ${count(write.length, 'file')} to ${folder}?`,
+        ? `Your edits conflict with the export in ${counted(conflicts.length, 'file')} of ${folder}.`
+        : `Write ${counted(write.length, 'file')} to ${folder}?`,
     detail: [
       list('Both have changed the same lines', withCause('overlap')),
       list('Edited after an export that did not store its text, so each difference is a conflict', withCause('no base')),

@@ -1,11 +1,12 @@
 import * as v from 'valibot';
 import * as vscode from 'vscode';
+import { counted } from '../model/index.js';
 import { exportInto, type Comparison, type Options } from '../export/folder.js';
 import { LOCK_HOLDER } from '../files/lock-holder.js';
 import { EXPORT } from '../server/protocol.js';
 import { fileName } from './documents.js';
 import { exportFolder } from './export-folder.js';
-import { askAboutDeployment, askAboutFiles, count, lossText } from './export-questions.js';
+import { askAboutDeployment, askAboutFiles, lossText } from './export-questions.js';
 import type { Proposals } from './proposals.js';
 import type { Server } from './server.js';
 import type { Decisions, Exported } from '../export/index.js';
@@ -184,7 +185,7 @@ async function browse(start: vscode.Uri | undefined, target: Target): Promise<vs
 }
 
 function summary(folder: vscode.Uri, { write, merged, marked, unchanged, stale }: Comparison): string {
-  const parts = [`${count(write.length, 'file')} written to ${nameOf(folder)}`];
+  const parts = [`${counted(write.length, 'file')} written to ${nameOf(folder)}`];
   if (merged.length > 0) parts.push(`${merged.length} merged with your edits`);
   if (marked.length > 0) parts.push(`${marked.length} with conflicts`);
   if (unchanged.length > 0) parts.push(`${unchanged.length} unchanged`);

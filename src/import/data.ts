@@ -70,12 +70,6 @@ export function ensure<K, V>(map: Map<K, V>, key: K, create: () => NoInfer<V>): 
   return map.get(key) as V;
 }
 
-export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>();
-  for (const item of items) ensure(groups, keyOf(item), () => []).push(item);
-  return groups;
-}
-
 export function unique<T>(items: Iterable<T>): T[] {
   return [...new Set(items)];
 }

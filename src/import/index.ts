@@ -1,3 +1,4 @@
+import { counted } from '../model/index.js';
 import { readCloudFormation } from './aws/cloudformation.js';
 import { awsSystem } from './aws/system.js';
 import { readCompose } from './containers/compose.js';
@@ -19,7 +20,7 @@ import { readServiceGraph } from './telemetry/service-graph.js';
 import { readTraces } from './telemetry/traces.js';
 import { readHcl } from './terraform/modules.js';
 import { readTerraformJson } from './terraform/plan.js';
-import { counted, listed, oneLine } from './words.js';
+import { listed, oneLine } from './words.js';
 
 export interface Imported {
   readonly text: string;

@@ -27,10 +27,6 @@ export function listed(names: Iterable<string>, most = 6): string {
   return all.slice(0, most).join(', ') + (all.length > most ? ` and ${all.length - most} more` : '');
 }
 
-export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
-}
-
 /** A number with three significant digits and no exponent. */
 export function rounded(value: number): string {
   return Number(value.toPrecision(3))

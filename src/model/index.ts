@@ -1,9 +1,11 @@
 export * from './deep-equal.js';
 export * from './architecture.js';
 export * from './catalogue.js';
+export * from './counted.js';
 export * from './edit.js';
 export * from './finding.js';
 export * from './format-version.js';
+export * from './group-by.js';
 export * from './memoise.js';
 export * from './nearest.js';
 export { parseQuantity, SECONDS_PER_MONTH, UNITS, type Dimension, type Quantity, type QuantityError } from './quantity.js';

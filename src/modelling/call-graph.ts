@@ -1,5 +1,4 @@
-import { haveSameElements, memoiseByObject, type Architecture, type CallStep, type Flow, type FlowStep } from '../model/index.js';
-import { groupBy } from './group-by.js';
+import { groupBy, haveSameElements, memoiseByObject, type Architecture, type CallStep, type Flow, type FlowStep } from '../model/index.js';
 import { selector } from './selector.js';
 
 /**

@@ -1,6 +1,14 @@
-import { isKind, type Architecture, type Component, type Expectation, type FaultEvent, type Flow, type Scenario } from '../model/index.js';
+import {
+  groupBy,
+  isKind,
+  type Architecture,
+  type Component,
+  type Expectation,
+  type FaultEvent,
+  type Flow,
+  type Scenario,
+} from '../model/index.js';
 import type { View } from './behaviour.js';
-import { groupBy } from './group-by.js';
 import { selector } from './selector.js';
 import { regionOf } from './primitives/network-distance.js';
 import { viewsOf } from './view.js';

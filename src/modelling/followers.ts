@@ -1,7 +1,6 @@
-import type { Architecture } from '../model/index.js';
+import { groupBy, type Architecture } from '../model/index.js';
 import type { Distribution } from '../network/index.js';
 import type { View } from './behaviour.js';
-import { groupBy } from './group-by.js';
 import { regionName, regionOf, regionRoundTrip } from './primitives/network-distance.js';
 import { distributionOf } from './primitives/service-time.js';
 import { selector } from './selector.js';

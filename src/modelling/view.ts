@@ -1,6 +1,5 @@
-import { isKind, type Architecture, type Component, type Fields } from '../model/index.js';
+import { groupBy, isKind, type Architecture, type Component, type Fields } from '../model/index.js';
 import type { View } from './behaviour.js';
-import { groupBy } from './group-by.js';
 import { selector } from './selector.js';
 import type { KindName } from './generated/kinds.js';
 

@@ -2,12 +2,12 @@ import type { Strategy } from '../kinds/recovery/data-copies.js';
 import { manualSteps, restoreGap, RESTORING } from '../kinds/recovery/planned-recovery.js';
 import { standbyComponents } from '../kinds/recovery/standby-cost.js';
 import { STRATEGIES } from '../kinds/recovery/strategies.js';
-import type { Architecture } from '../model/index.js';
+import { counted, type Architecture } from '../model/index.js';
 import type { MetricValue, StrategyFigures } from '../modelling/metrics/results.js';
 import type { View } from '../modelling/behaviour.js';
 import { viewsOf } from '../modelling/view.js';
 import { metricText, withInterval } from './metric-text.js';
-import { countText, type Grade } from './verdict.js';
+import { type Grade } from './verdict.js';
 
 /** The strategies of a recovery plan, compared with its objectives. */
 export interface PlanComparison {
@@ -98,7 +98,7 @@ function stepsOf(plan: View<'disaster_recovery'>, architecture: Architecture, st
 
 function standbyText(plan: View<'disaster_recovery'>, architecture: Architecture, strategy: Strategy): string {
   const own = standbyComponents(plan, architecture, strategy).length;
-  if (own > 0) return `The second region runs ${countText(own, 'component')} of the design.`;
+  if (own > 0) return `The second region runs ${counted(own, 'component')} of the design.`;
   switch (strategy) {
     case 'backup_restore':
       return 'The second region has only backups.';

@@ -15,8 +15,3 @@ export const GRADE_LABELS: Readonly<Record<Grade, string>> = { good: 'Good', war
 export function verdictOf(grade: Grade, headline: string, sentence: string): Verdict {
   return { grade, headline, sentence };
 }
-
-/** `1 fault`, `2 faults`. */
-export function countText(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
-}

@@ -1,5 +1,5 @@
+import { groupBy } from '../model/index.js';
 import { HOURS_PER_MONTH } from '../clouds/aws/resources/prices.js';
-import { groupBy } from '../modelling/group-by.js';
 import type { Charge, MetricValue, Results } from '../modelling/metrics/results.js';
 import { metricText } from '../report/metric-text.js';
 import type { CostChange } from './comparison.js';

@@ -1,5 +1,6 @@
 import {
   formatQuantity,
+  groupBy,
   quantityLiteral,
   type Architecture,
   type Component,
@@ -8,7 +9,6 @@ import {
   type Flow,
 } from '../model/index.js';
 import type { Scenario, Span, Target, Value } from '../model/index.js';
-import { groupBy } from '../modelling/group-by.js';
 import { callText, flatCalls, plainConnections, shareOf, type CallSettings, type FlatCall } from './calls.js';
 import { canonical, eventText, experimentText, isRecord, SAME_NAMES, settingsOf, type Names } from './canonical.js';
 import type { Edit, Mark, Place, PropertyChange } from './comparison.js';

@@ -1,6 +1,5 @@
 import { isFailedExpectation } from '../checks/index.js';
-import { withoutNumbers, type Finding } from '../model/index.js';
-import { groupBy } from '../modelling/group-by.js';
+import { groupBy, withoutNumbers, type Finding } from '../model/index.js';
 import type { Comparison, FindingChange } from './comparison.js';
 import type { Design, Label } from './design.js';
 import { placeOf } from './edits.js';

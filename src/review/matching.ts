@@ -1,5 +1,4 @@
-import type { Architecture, Component, Flow, Scenario } from '../model/index.js';
-import { groupBy } from '../modelling/group-by.js';
+import { groupBy, type Architecture, type Component, type Flow, type Scenario } from '../model/index.js';
 import { callText, flatCalls, shareOf } from './calls.js';
 import { canonical, conditionText, experimentText, referencesOf, SAME_NAMES, settingsOf, standardKind, type Names } from './canonical.js';
 import type { Rename } from './comparison.js';

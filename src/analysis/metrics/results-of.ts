@@ -1,4 +1,4 @@
-import { isKind, table, memoiseByObject, type Architecture, type Component, type Scenario } from '../../model/index.js';
+import { groupBy, isKind, memoiseByObject, table, type Architecture, type Component, type Scenario } from '../../model/index.js';
 import {
   sourceRates,
   visits,
@@ -19,7 +19,6 @@ import { compareStrategies } from '../../kinds/recovery/strategies.js';
 import { evaluate } from '../../modelling/scenarios/expectations.js';
 import { faultsOf, BASELINE } from '../scenarios/experiment.js';
 import { timelineOf } from '../scenarios/timeline.js';
-import { groupBy } from '../../modelling/group-by.js';
 import { componentAt } from '../../modelling/view.js';
 import { componentMetrics, measuredOf, transfersIn, type ComponentMetrics, type Run } from './component.js';
 import { derive, unknown, worst, type Estimates } from '../../modelling/metrics/estimate.js';

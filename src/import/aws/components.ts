@@ -1,4 +1,5 @@
-import { at, groupBy, only, text, unique } from '../data.js';
+import { groupBy } from '../../model/index.js';
+import { at, only, text, unique } from '../data.js';
 import { containerComponent } from '../containers/workloads.js';
 import { classified, isProgram, isStore } from '../kinds.js';
 import { newSchedule } from '../schedules.js';

@@ -1,4 +1,5 @@
-import { at, groupBy, list, text, texts, unique } from '../data.js';
+import { groupBy } from '../../model/index.js';
+import { at, list, text, texts, unique } from '../data.js';
 import type { Component } from '../system.js';
 import { withDefinitions } from './programs.js';
 import { reference } from './references.js';

@@ -1,4 +1,5 @@
-import { at, deep, ensure, entries, fromJson, groupBy, isFields, list, number, only, stringsIn, text, texts, unique } from '../data.js';
+import { groupBy } from '../../model/index.js';
+import { at, deep, ensure, entries, fromJson, isFields, list, number, only, stringsIn, text, texts, unique } from '../data.js';
 import { Budget, checkLimit } from '../limits.js';
 import type { Notes } from '../system.js';
 import { isUnknown, marksIn, reference, unsetMessages, withoutMarks } from './references.js';

@@ -1,6 +1,7 @@
+import { groupBy } from '../../model/index.js';
 import { activeSettings, addressesIn, outsideHost } from '../addresses.js';
 import { ExternalStores } from '../containers/external-stores.js';
-import { ensure, groupBy, only, texts, unique } from '../data.js';
+import { ensure, only, texts, unique } from '../data.js';
 import { isProgram, isQueue, isRouter, isStore } from '../kinds.js';
 import { set, type Call, type Component, type Notes, type System } from '../system.js';
 import { listed } from '../words.js';

@@ -1,4 +1,5 @@
-import { at, entries, groupBy, isFields, list, mapFields, text, texts } from '../data.js';
+import { groupBy } from '../../model/index.js';
+import { at, entries, isFields, list, mapFields, text, texts } from '../data.js';
 import type { Document } from '../input/disk.js';
 
 /** An object of the Kubernetes API. */

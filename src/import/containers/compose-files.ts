@@ -1,4 +1,5 @@
-import { at, ensure, entries, groupBy, isFields, list, mapFields, text, texts, type Fields } from '../data.js';
+import { groupBy } from '../../model/index.js';
+import { at, ensure, entries, isFields, list, mapFields, text, texts, type Fields } from '../data.js';
 import { foreignContent } from '../input/contents.js';
 import { baseName, folderOf, join, lineAt, optionalText, readText, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';

@@ -1,5 +1,6 @@
+import { groupBy } from '../../model/index.js';
 import { commandSettings, fileSettings, type Setting } from '../addresses.js';
-import { at, deep, entries, groupBy, isFields, list, number, text, texts } from '../data.js';
+import { at, deep, entries, isFields, list, number, text, texts } from '../data.js';
 import { join, optionalText, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
 import { isQueue, isStore, isTelemetry, setMachines } from '../kinds.js';

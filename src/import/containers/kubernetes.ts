@@ -1,4 +1,5 @@
-import { at, deep, ensure, entries, groupBy, list, number, only, text, texts, unique } from '../data.js';
+import { groupBy } from '../../model/index.js';
+import { at, deep, ensure, entries, list, number, only, text, texts, unique } from '../data.js';
 import { folderOf, lineAt, optionalText, type Disk, type Document } from '../input/disk.js';
 import { isProgram, isQueue, isRouter, isStore, isTelemetry, setScaling } from '../kinds.js';
 import { withoutCredentials } from '../secrets/credentials.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../data.js';
+import { groupBy } from '../../model/index.js';
 import { isProgram, isStore, machinesOf, setMachines } from '../kinds.js';
 import { newComponent, set, type Call, type Component, type Notes, type System } from '../system.js';
 import { snakeCase } from '../words.js';

@@ -1,5 +1,6 @@
+import { groupBy } from '../../model/index.js';
 import { activeSettings, addressesIn, outsideHost, type Address, type Setting } from '../addresses.js';
-import { ensure, groupBy, only, unique } from '../data.js';
+import { ensure, only, unique } from '../data.js';
 import { classified, isProgram, isQueue, isSource, isStore, isTelemetry, softwareAtPort, softwareOf, type Software } from '../kinds.js';
 import { withoutCredentials } from '../secrets/credentials.js';
 import { set, type Call, type Component, type Notes } from '../system.js';

@@ -1,4 +1,5 @@
-import { groupBy, sum, unique } from '../data.js';
+import { groupBy } from '../../model/index.js';
+import { sum, unique } from '../data.js';
 import { isProgram, isQueue, isRouter, isSource, isTelemetry } from '../kinds.js';
 import { set, type Call, type Component, type Notes, type System } from '../system.js';
 import { listed } from '../words.js';

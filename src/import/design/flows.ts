@@ -1,4 +1,5 @@
-import { ensure, groupBy, sum } from '../data.js';
+import { groupBy } from '../../model/index.js';
+import { ensure, sum } from '../data.js';
 import { isProgram, isQueue, isRouter, isSource, isStore } from '../kinds.js';
 import { checkLimit } from '../limits.js';
 import { callsIn, newComponent, repeated, type Call, type CallStep, type Component, type Notes, type Route, type Step } from '../system.js';

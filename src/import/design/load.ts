@@ -1,4 +1,5 @@
-import { groupBy, sum } from '../data.js';
+import { groupBy } from '../../model/index.js';
+import { sum } from '../data.js';
 import { isProgram, isQueue } from '../kinds.js';
 import { callsIn, numberOf, set, type Call, type Component, type Notes } from '../system.js';
 import { duration, rounded } from '../words.js';

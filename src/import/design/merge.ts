@@ -1,4 +1,5 @@
-import { groupBy, only } from '../data.js';
+import { groupBy } from '../../model/index.js';
+import { only } from '../data.js';
 import { isProgram, isQueue, isRouter, isSource, isStore, softwareOf } from '../kinds.js';
 import type { Call, CallStep, Component, Notes, Property, Route, Step, System } from '../system.js';
 import { listed } from '../words.js';

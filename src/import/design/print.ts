@@ -1,7 +1,8 @@
-import { ensure, groupBy, sum, unique } from '../data.js';
+import { counted, groupBy } from '../../model/index.js';
+import { ensure, sum, unique } from '../data.js';
 import { isProgram, isQueue, isRouter, isSource, isTelemetry } from '../kinds.js';
 import { callsIn, type CallStep, type Component, type Property, type Step } from '../system.js';
-import { counted, duration, oneLine, quoted, rounded, snakeCase } from '../words.js';
+import { duration, oneLine, quoted, rounded, snakeCase } from '../words.js';
 import { OTHER_CLIENTS, type Flow } from './flows.js';
 import { sharesOf } from './load.js';
 

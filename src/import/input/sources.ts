@@ -1,8 +1,9 @@
+import { counted } from '../../model/index.js';
 import { at, deep, ensure, entries, isFields, list, text } from '../data.js';
 import { LimitError } from '../limits.js';
 import { ImportError, type Notes } from '../system.js';
 import { spansOf } from '../telemetry/spans.js';
-import { counted, listed } from '../words.js';
+import { listed } from '../words.js';
 import { foreignContent } from './contents.js';
 import { baseName, folderOf, join, readText, type Disk, type Document } from './disk.js';
 import { parseJson } from './json.js';

@@ -1,4 +1,5 @@
-import { at, deep, ensure, entries, groupBy, list, number, sum, text } from '../data.js';
+import { groupBy } from '../../model/index.js';
+import { at, deep, ensure, entries, list, number, sum, text } from '../data.js';
 import type { Document } from '../input/disk.js';
 import { classified, isSource, softwareOf } from '../kinds.js';
 import { newComponent, set, type Call, type Component, type Notes, type System } from '../system.js';

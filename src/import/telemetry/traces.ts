@@ -1,4 +1,5 @@
-import { ensure, groupBy, sum } from '../data.js';
+import { counted, groupBy } from '../../model/index.js';
+import { ensure, sum } from '../data.js';
 import type { Document } from '../input/disk.js';
 import { classified, isQueue, isSource, isStore, setMachines, softwareOf } from '../kinds.js';
 import { withoutSecrets } from '../secrets/index.js';
@@ -14,7 +15,7 @@ import {
   type Step,
   type System,
 } from '../system.js';
-import { counted, listed } from '../words.js';
+import { listed } from '../words.js';
 import { joinLinked } from './links.js';
 import { spansOf, type Peer } from './spans.js';
 import { fittedTime, percentile } from './times.js';

@@ -1,5 +1,6 @@
+import { groupBy } from '../../model/index.js';
 import { isUnknown, unknownFrom } from '../aws/references.js';
-import { at, entries, groupBy, list, sum, text, type Fields } from '../data.js';
+import { at, entries, list, sum, text, type Fields } from '../data.js';
 import type { Budget } from '../limits.js';
 import { apply } from './functions.js';
 import type { Body, Expression, Loop } from './hcl-syntax.js';

@@ -1,6 +1,7 @@
+import { groupBy } from '../../model/index.js';
 import { isUnknown, reference, unknownFrom, unsetVariable } from '../aws/references.js';
 import { newResource, type Resource } from '../aws/resources.js';
-import { ensure, entries, fromJson, groupBy, list, number, text, type Fields } from '../data.js';
+import { ensure, entries, fromJson, list, number, text, type Fields } from '../data.js';
 import { folderOf, join, optionalText, readText, type Disk } from '../input/disk.js';
 import { parseJson } from '../input/json.js';
 import type { Source } from '../input/sources.js';

@@ -1,6 +1,7 @@
+import { groupBy } from '../../model/index.js';
 import { reference } from '../aws/references.js';
 import { newResource, type Resource } from '../aws/resources.js';
-import { at, entries, groupBy, isFields, list, mapFields, text, texts } from '../data.js';
+import { at, entries, isFields, list, mapFields, text, texts } from '../data.js';
 import type { Document } from '../input/disk.js';
 import { Budget } from '../limits.js';
 import { ImportError, type Notes } from '../system.js';

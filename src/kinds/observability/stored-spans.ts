@@ -1,8 +1,7 @@
-import { property, type Component } from '../../model/index.js';
+import { groupBy, property, type Component } from '../../model/index.js';
 import { mean, type Estimate } from '../../network/index.js';
 import type { Measured } from '../../modelling/behaviour.js';
 import { derive, total, type Estimates } from '../../modelling/metrics/estimate.js';
-import { groupBy } from '../../modelling/group-by.js';
 import { selector } from '../../modelling/selector.js';
 import { serviceTime } from '../../modelling/primitives/service-time.js';
 import { componentAt, viewOf, viewsOf } from '../../modelling/view.js';

@@ -1,9 +1,8 @@
-import type { Flow } from '../../model/index.js';
+import { groupBy, type Flow } from '../../model/index.js';
 import type { Estimate, Source } from '../../network/index.js';
 import type { Measured, NetworkBuilder } from '../behaviour.js';
 import { unknown, weighted, errorRatio } from '../metrics/estimate.js';
 import { METRICS } from '../generated/kinds.js';
-import { groupBy } from '../group-by.js';
 import { selector } from '../selector.js';
 
 /** The role of the source of a component that sends requests. */

@@ -1,3 +1,4 @@
+import { counted } from '../../model/index.js';
 import { capacityText, stationName, worstStations } from '../../checks/load.js';
 import { groupLoads } from '../../kinds/messaging/message_queue/consumers.js';
 import { isShared } from '../../kinds/messaging/message_queue/members.js';
@@ -22,12 +23,11 @@ export function bottlenecksOf(context: RuleContext): Bottleneck[] {
     const name = stationName({ ...loaded, component: { ...component, name: component.id } });
     worst.set(component.id, { id: component.id, name, rate, load, capacity: capacityText(loaded) });
   }
-  const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
   for (const queue of viewsOf(context.architecture, 'message_queue')) {
     for (const { component, members, partitioning, demand, load } of groupLoads(queue, context)) {
       const { id } = component;
       if (load <= (worst.get(id)?.load ?? 0)) continue;
-      const capacity = `${count(members, 'consumer')} ${isShared(queue) ? '' : `on ${count(partitioning.partitions, 'partition')} `}of ${queue.id}`;
+      const capacity = `${counted(members, 'consumer')} ${isShared(queue) ? '' : `on ${counted(partitioning.partitions, 'partition')} `}of ${queue.id}`;
       worst.set(id, { id, name: id, rate: demand.rate, load, capacity });
     }
   }

@@ -1,6 +1,5 @@
 import { solveArchitecture } from '../../analysis/solve.js';
-import type { Change } from '../../model/index.js';
-import { groupBy } from '../../modelling/group-by.js';
+import { groupBy, type Change } from '../../model/index.js';
 import type { MetricValue, Results } from '../../modelling/metrics/results.js';
 import type { Answer, Edit } from '../answer.js';
 import { valueText } from './conditions.js';

@@ -1,7 +1,6 @@
 import { sizeRangesOf } from '../../kinds/registry.js';
-import { copyTable, property, type Architecture, type Change, type Component, type Fields } from '../../model/index.js';
+import { copyTable, groupBy, property, type Architecture, type Change, type Component, type Fields } from '../../model/index.js';
 import { has } from '../../modelling/declarations.js';
-import { groupBy } from '../../modelling/group-by.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { declarationOf } from '../../modelling/metrics/units.js';
 import type { Setting, Size, SizeRange } from '../../modelling/sizing.js';

@@ -3,9 +3,9 @@ import { requiredComponents } from '../../modelling/topology.js';
 import { availabilityOf } from '../../analysis/metrics/availability.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { componentAt } from '../../modelling/view.js';
-import { SECONDS_PER_MONTH, type Architecture, type Flow } from '../../model/index.js';
+import { counted, SECONDS_PER_MONTH, type Architecture, type Flow } from '../../model/index.js';
 import { metricText } from '../metric-text.js';
-import { countText, verdictOf, type Verdict } from '../verdict.js';
+import { verdictOf, type Verdict } from '../verdict.js';
 import { computed, heldBack, scored, type HeldBack, type ScoreLine } from './card.js';
 import { firstWith, unknownText, type Objective } from './objectives.js';
 
@@ -72,7 +72,7 @@ function rate(
   const downtime = metricText((1 - uptime) * SECONDS_PER_YEAR, 's', 'fair');
   const cause =
     parts.length > 1 ? `, and \`${weakestPart?.component ?? ''}\` has the largest part` : ` because of \`${weakestPart?.component ?? ''}\``;
-  const omitted = silent.length > 0 ? `; this omits ${countText(silent.length, 'component')} without \`mtbf\`` : '';
+  const omitted = silent.length > 0 ? `; this omits ${counted(silent.length, 'component')} without \`mtbf\`` : '';
   // Omitted components can only lower the uptime.
   const grade = uptime < UPTIME.least ? 'bad' : uptime < UPTIME.good ? 'warning' : silent.length > 0 ? 'unrated' : 'good';
   const open = firstWith(objectives, METRICS, null);
@@ -100,8 +100,8 @@ function structuresOf(architecture: Architecture): Structure[] {
 }
 
 function structureText({ parts, silent }: Structure): string {
-  const left = silent.length > 0 ? `; without ${countText(silent.length, 'component')} with no failure rate` : '';
-  return `product over ${countText(parts.length, 'component')} in series, each with k of n machines (mtbf, mttr)${left}`;
+  const left = silent.length > 0 ? `; without ${counted(silent.length, 'component')} with no failure rate` : '';
+  return `product over ${counted(parts.length, 'component')} in series, each with k of n machines (mtbf, mttr)${left}`;
 }
 
 function nines(share: number | null): number | null {
@@ -121,6 +121,6 @@ function weakest(architecture: Architecture, { parts }: Structure): HeldBack[] {
 function unspoken(architecture: Architecture, silent: readonly string[]): HeldBack[] {
   const [first] = silent;
   if (first === undefined) return [];
-  const others = silent.length > 1 ? `, like ${countText(silent.length - 1, 'other component')}` : '';
+  const others = silent.length > 1 ? `, like ${counted(silent.length - 1, 'other component')}` : '';
   return heldBack(architecture, first, `has no failure rate (\`mtbf\`, \`mttr\`)${others}`);
 }

@@ -1,7 +1,7 @@
 import { componentAt } from '../../modelling/view.js';
-import { isKind, type Architecture } from '../../model/index.js';
+import { counted, isKind, type Architecture } from '../../model/index.js';
 import { metricText } from '../metric-text.js';
-import { countText, verdictOf, type Verdict } from '../verdict.js';
+import { verdictOf, type Verdict } from '../verdict.js';
 import { heldBack, measured, scored, type FaultTrial, type HeldBack, type ScoreLine } from './card.js';
 import { leftOutText, recoveryText, survives, totalLoss } from './wording.js';
 
@@ -34,7 +34,7 @@ export function faultTolerance(architecture: Architecture, trials: readonly Faul
         measured(
           times.length > 0 ? Math.max(...times) : null,
           's',
-          (never > 0 ? `without ${countText(never, 'fault')} after which they are not` : 'worst of the faults') +
+          (never > 0 ? `without ${counted(never, 'fault')} after which they are not` : 'worst of the faults') +
             (trials.some(recoveryText) ? '; without manual steps' : ''),
         ),
       ),
@@ -64,8 +64,7 @@ function rate(architecture: Architecture, trials: readonly FaultTrial[]): Verdic
   const [first, ...others] = [...fatal.filter((trial) => !isRegion(trial)), ...fatal.filter(isRegion)];
   const [open, ...moreOpen] = trials.filter((trial) => survives(trial) === null);
   const unknown =
-    open &&
-    `The outcome of \`${open.fault}\`${moreOpen.length > 0 ? ` and ${countText(moreOpen.length, 'other fault')}` : ''} is not known.`;
+    open && `The outcome of \`${open.fault}\`${moreOpen.length > 0 ? ` and ${counted(moreOpen.length, 'other fault')}` : ''} is not known.`;
   if (!first) return unknown === undefined ? rateSurvivor(trials, headline) : verdictOf('unrated', headline, unknown);
   if (isRegion(first)) {
     const sentence =
@@ -76,7 +75,7 @@ function rate(architecture: Architecture, trials: readonly FaultTrial[]): Verdic
   }
   const part = first.fault.slice(`fail ${first.component}`.length);
   const lost = part === '' ? '' : `${part.startsWith('.zone') ? 'a zone' : 'one machine'} of `;
-  const more = others.length === 0 ? '' : `, as ${others.length === 1 ? 'does' : 'do'} ${countText(others.length, 'other fault')}`;
+  const more = others.length === 0 ? '' : `, as ${others.length === 1 ? 'does' : 'do'} ${counted(others.length, 'other fault')}`;
   return verdictOf('bad', headline, `The loss of ${lost}\`${first.component}\` breaks an objective${more}.`);
 }
 
@@ -92,7 +91,7 @@ function rateSurvivor(trials: readonly FaultTrial[], headline: string): Verdict 
   const sentences = [
     `No single fault breaks an objective${outage}.`,
     ...(planned ? [`After \`${planned.fault}\`, ${recoveryText(planned) ?? ''}.`] : []),
-    ...(losing > 0 ? [`${countText(losing, 'fault')} ${losing === 1 ? 'loses' : 'lose'} acknowledged writes.`] : []),
+    ...(losing > 0 ? [`${counted(losing, 'fault')} ${losing === 1 ? 'loses' : 'lose'} acknowledged writes.`] : []),
   ];
   return verdictOf(trials.some((trial) => totalLoss(trial) === Infinity) ? 'warning' : 'good', headline, sentences.join(' '));
 }

@@ -1,7 +1,16 @@
-import { isKind, property, type Architecture, type Component, type FaultEvent, type Finding, type Flow } from '../../model/index.js';
+import {
+  counted,
+  isKind,
+  property,
+  type Architecture,
+  type Component,
+  type FaultEvent,
+  type Finding,
+  type Flow,
+} from '../../model/index.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { metricText } from '../metric-text.js';
-import { countText, verdictOf, type Verdict } from '../verdict.js';
+import { verdictOf, type Verdict } from '../verdict.js';
 import { computed, heldBack, measured, scored, type HeldBack, type ScoreLine, type Scored } from './card.js';
 import { BEFORE, courseFrom, eventAt, meanOf, problemOf, rateOf } from './trials.js';
 
@@ -102,7 +111,7 @@ function rate(
   if (findings.length > 0) {
     const grade = findings.some(({ severity }) => severity === 'error') ? 'bad' : 'warning';
     const names = new Intl.ListFormat('en-GB').format(open.map(({ concern }) => concern));
-    return verdictOf(grade, countText(findings.length, 'finding'), `The checks found gaps in ${names}.`);
+    return verdictOf(grade, counted(findings.length, 'finding'), `The checks found gaps in ${names}.`);
   }
   if (worst && worst.share < MIN_KEPT) {
     const share = metricText(worst.share, 'ratio', 'fair');

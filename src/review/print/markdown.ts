@@ -1,10 +1,10 @@
+import { counted } from '../../model/index.js';
 import { escaped, markdownTable } from '../../report/markdown.js';
 import type { Section } from '../../report/sections.js';
 import { plain, textOf } from '../../report/text.js';
 import { isRelevant, type Review } from '../review.js';
 import { notesOf, sectionsOf } from '../sections.js';
 import { summaryOf, worstFirst, type Summary } from '../summary.js';
-import { counted } from '../wording.js';
 
 /** A review with the picture of its change, in the notation of the output. */
 export interface Illustrated {

@@ -1,7 +1,6 @@
-import { isKind, type Architecture } from '../../../model/index.js';
+import { groupBy, isKind, type Architecture } from '../../../model/index.js';
 import { FUNCTION_QUOTA, UNRESERVED } from '../../../clouds/aws/resources/function-quota.js';
 import type { View } from '../../../modelling/behaviour.js';
-import { groupBy } from '../../../modelling/group-by.js';
 import { regionOf } from '../../../modelling/primitives/network-distance.js';
 import { selector } from '../../../modelling/selector.js';
 import { viewOf, viewsOf } from '../../../modelling/view.js';

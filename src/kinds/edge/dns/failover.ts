@@ -1,7 +1,6 @@
-import type { CallStep } from '../../../model/index.js';
+import { groupBy, type CallStep } from '../../../model/index.js';
 import type { Disruption, Step } from '../../../network/index.js';
 import type { NetworkBuilder, View } from '../../../modelling/behaviour.js';
-import { groupBy } from '../../../modelling/group-by.js';
 import { selector } from '../../../modelling/selector.js';
 import { callsIn } from '../../../modelling/call-graph.js';
 import { measuredAs } from '../../../modelling/primitives/steps.js';

@@ -1,6 +1,5 @@
-import { isKind, type Component } from '../../../model/index.js';
+import { groupBy, isKind, type Component } from '../../../model/index.js';
 import type { View } from '../../../modelling/behaviour.js';
-import { groupBy } from '../../../modelling/group-by.js';
 import { selector } from '../../../modelling/selector.js';
 import { componentAt, viewOf, viewsOf } from '../../../modelling/view.js';
 import { engineOf } from './engines/index.js';

@@ -1,8 +1,9 @@
 import type { JSX } from 'preact';
+import { counted } from '../../../model/index.js';
 import { metricText } from '../../../report/metric-text.js';
 import type { FaultTrial, Growth, HeldBack, Scorecard, ScoreLine } from '../../../report/scorecard/card.js';
 import { countOfWrites, faultRemarks, gradeOf, lossOf, servedText, withoutText } from '../../../report/scorecard/wording.js';
-import { countText, type Grade } from '../../../report/verdict.js';
+import { type Grade } from '../../../report/verdict.js';
 import { Button } from '../button.js';
 import { Name } from '../names.js';
 import { isStandalone, send, state } from './host.js';
@@ -37,7 +38,7 @@ export function ScorecardView({ card }: { readonly card: Scorecard }): JSX.Eleme
       </ul>
       {card.notes.length === 0 ? null : (
         <details>
-          <summary>{countText(card.notes.length, 'note')}</summary>
+          <summary>{counted(card.notes.length, 'note')}</summary>
           <ul>
             {card.notes.map((note) => (
               <li key={note}>
@@ -127,7 +128,7 @@ function GrowthChart({ growth }: { readonly growth: Growth }): JSX.Element {
       <ul class="growth">
         {steps.map(({ replicas, load, objective, bottleneck }) => (
           <li key={replicas}>
-            <span>{countText(replicas, 'replica')}</span>
+            <span>{counted(replicas, 'replica')}</span>
             <svg class="bar" height="10" aria-hidden="true">
               <rect class="now" width={`${((100 * (load ?? highest)) / highest).toFixed(2)}%`} height="10" rx="2" />
             </svg>

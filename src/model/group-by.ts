@@ -1,5 +1,5 @@
 /** Groups elements by a key. The order of the elements stays. */
-export function groupBy<K, T>(elements: Iterable<T>, keyOf: (element: T) => K): ReadonlyMap<K, readonly T[]> {
+export function groupBy<K, T>(elements: Iterable<T>, keyOf: (element: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>();
   for (const each of elements) {
     const group = groups.get(keyOf(each));
