@@ -120,6 +120,16 @@ describe('Git decides what is tracked', () => {
     expect((await spandrel('diff --base HEAD')).out).toMatch(/^✗ main\.arch \(was shop\.arch\): the change destroys the data of db/);
   });
 
+  it('a design that is imported for the first time is also compared on its own', async () => {
+    const { spandrel, write, commit } = repository({ 'lib/api.arch': `${part(3)}sql_database db\n` });
+    write('lib/api.arch', part(3));
+    write('main.arch', MAIN);
+    expect(result(await spandrel(DIFF))).toEqual([2, 'added main.arch', 'compared lib/api.arch']);
+    commit();
+    write('lib/api.arch', part(4));
+    expect(result(await spandrel(DIFF))).toEqual([0, 'compared main.arch']);
+  });
+
   it('a design is deleted when its folder becomes a link', async () => {
     const { cwd, spandrel, commit } = repository({ 'a/shop.arch': SHOP });
     renameSync(path.join(cwd, 'a'), path.join(cwd, '.hidden'));

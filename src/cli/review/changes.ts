@@ -91,24 +91,23 @@ export async function changesIn(revision: Revision, names: readonly string[], ho
     host,
   );
   const imported = new Set(loaded.flatMap(({ reads }) => reads.map(([, uri]) => uri)));
+  const formerlyImported = new Set<string>();
   const foldersOf = (file: string): string[] => [path.dirname(file), host.cwd];
   const loadOld = async (file: string): Promise<OldVersion | null> =>
     loadCommitted(revision, file, { folders: foldersOf(file), workingTree: diskFor(file, host) }, async (text, files) => {
       const { disk, reads } = recording(files);
       const result = await load(file, text, disk);
-      for (const [, uri] of reads) imported.add(uri);
+      for (const [, uri] of reads) formerlyImported.add(uri);
       return result;
     });
 
   const changes: FileChange[] = [];
-  const parts = partsOf(loaded);
-  for (const each of loaded) {
+  const compare = async (each: Loaded): Promise<void> => {
     const { input, disk, result } = each;
-    if (parts.has(each) && !names.includes(input.label)) continue;
     const old = await revision.read(input.path);
     const former = old === null ? await formerOf(each, revision, deleted) : null;
     if (former !== null) deleted.delete(former);
-    if (isSameAnswer(old, input.text) && (await readsTheSame(each, revisionDisk(revision, foldersOf(input.path), disk)))) continue;
+    if (isSameAnswer(old, input.text) && (await readsTheSame(each, revisionDisk(revision, foldersOf(input.path), disk)))) return;
     const before = await loadOld(former ?? input.path);
     const { severities } = await configurationFor(input, host, disk);
     changes.push({
@@ -118,11 +117,19 @@ export async function changesIn(revision: Revision, names: readonly string[], ho
       after: versionOf(result, severities),
       label,
     });
-  }
+  };
+  const parts = partsOf(loaded);
+  const isPart = (each: Loaded): boolean => parts.has(each) && !names.includes(each.input.label);
+  for (const each of loaded) if (!isPart(each)) await compare(each);
   const gone: (readonly [uri: string, OldVersion | null])[] = [];
   for (const file of deleted) if (isNamed(file)) gone.push([uriOfPath(file), await loadOld(file)]);
+  // A file that the change imports for the first time was a design of its own. No importer shows what it has lost.
+  for (const each of loaded.filter(isPart)) {
+    const { path: file } = each.input;
+    if (!formerlyImported.has(uriOfPath(file)) && (await revision.read(file)) !== null) await compare(each);
+  }
   for (const [uri, result] of gone) {
-    if (!result || (imported.has(uri) && !hasRequirements(result))) continue;
+    if (!result || ((imported.has(uri) || formerlyImported.has(uri)) && !hasRequirements(result))) continue;
     changes.push({ file: label(uri), renamedFrom: null, before: versionOf(result), after: null, label });
   }
   return changes;
