@@ -1,9 +1,10 @@
+import { lstatSync } from 'node:fs';
 import path from 'node:path';
 import { importSystem, NothingFound, summaryOf, type Imported } from '../import/index.js';
 import { noContents } from '../import/input/contents.js';
 import type { Disk } from '../import/input/disk.js';
 import { ImportError } from '../import/system.js';
-import { lostSource, usedFiles, type LostSource } from '../import/update/lost-sources.js';
+import { isIn, lostSource, usedFiles, type LostSource } from '../import/update/lost-sources.js';
 import { readRecord, recordText, type ImportRecord } from '../import/update/record.js';
 import { updateDesign, type Updated } from '../import/update/update.js';
 import { importDisk, STDIN } from './import-disk.js';
@@ -58,7 +59,7 @@ export function proposeImport({ folder, paths, stdin, design, existing }: Import
       const cause = sources.length === 0 ? `${recordPath} does not exist` : `${design} was imported from standard input`;
       return { error: `${cause}; name the sources: ${updateCommand(design, [])}`, needsSources: true };
     }
-    const { imported, files, referenced } = importAgain(sources, disk, plain, design, record);
+    const { imported, files, referenced } = importAgain(sources, folder, disk, plain, design, record);
     const updated =
       existing === undefined
         ? { text: imported.text, conflicts: [] }
@@ -88,6 +89,7 @@ const PROBLEMS: Readonly<Record<LostSource['content'], string>> = {
 /** Imports the sources. With a record, refuses those whose components would vanish from the design by accident. */
 function importAgain(
   sources: readonly string[],
+  folder: string,
   disk: Disk,
   plain: (path: string) => string,
   design: string,
@@ -115,9 +117,21 @@ function importAgain(
     // The message of the parser has the line.
     const broken = result.unreadable.find((file) => !record.unreadable.includes(plain(file.path)));
     if (broken) throw refusal(broken.message, broken.path, false);
+    // The list of a folder leaves out a link without a target, as if it had been deleted.
+    const isListed = (file: string): boolean => sources.some((source) => isIn(plain(source))(file));
+    const link = record.files?.find((file) => isListed(file) && disk.kind(file) === null && isLink(path.resolve(folder, file)));
+    if (link !== undefined) throw refusal(`${link} is a link to a file that does not exist`, link, false);
     const lost = lostSource(record, sources.map(plain), { files, referenced }, result instanceof NothingFound ? '' : result.text);
     if (lost) throw refusal(`${lost.path} ${PROBLEMS[lost.content]}`, lost.path, lost.named);
   }
   if (result instanceof NothingFound) throw result;
   return { imported: result, files: usedFiles(files), referenced: usedFiles(referenced).filter((file) => files.get(file) !== 'used') };
+}
+
+function isLink(file: string): boolean {
+  try {
+    return lstatSync(file).isSymbolicLink();
+  } catch {
+    return false;
+  }
 }

@@ -97,6 +97,20 @@ describe('an update', () => {
     expect(refusal()).toContain(`${sources[0]!} is empty`);
   });
 
+  test('refuses the answer of the Kubernetes API to a failed request', async () => {
+    const { write, refusal } = await project(FILES, 'k8s');
+    write('k8s/db.yaml', '{ "kind": "Status", "apiVersion": "v1", "status": "Failure", "code": 403 }');
+    expect(refusal()).toMatch(/^k8s\/db\.yaml is in no supported format/);
+  });
+
+  test('refuses a link that lost its target', async () => {
+    const { cwd, remove, refusal } = await project(FILES, 'k8s');
+    remove('k8s/db.yaml');
+    symlinkSync('../build/db.yaml', path.join(cwd, 'k8s/db.yaml'));
+    expect(refusal()).toMatch(/^k8s\/db\.yaml is a link to a file that does not exist/);
+    expect(refusal(['k8s/api.yaml'])).toBeUndefined();
+  });
+
   test('refuses an included file with an error message, and accepts an env file with only a comment', async () => {
     const { write, refusal } = await project(SYSTEMS.compose!, 'compose.yaml');
     write('.env', '# Not needed.\n');

@@ -137,7 +137,8 @@ function checkVersion(value: unknown, path: string): void {
 function formatOf(value: unknown, overlay: boolean): Format | null {
   const has = (...keys: string[]): boolean => keys.some((key) => at(value, key) !== undefined);
   const [item] = list(at(value, 'data') ?? value);
-  if (has('apiVersion') && has('kind')) return 'Kubernetes';
+  // A `Status` is the answer of the API server to a request that failed.
+  if (has('apiVersion') && has('kind')) return text(value, 'kind') === 'Status' ? null : 'Kubernetes';
   if (has('terraform_version', 'format_version') && has('planned_values', 'values', 'resources', 'modules')) return 'Terraform JSON';
   if (entries(value, 'Resources').some(([, resource]) => text(resource, 'Type').includes('::'))) return 'CloudFormation';
   if (has('resourceSpans', 'batches') || at(item, 'spans') || at(at(value, 'result') ?? at(value, 'trace'), 'resourceSpans'))

@@ -42,7 +42,7 @@ export function lostSource(record: ImportRecord, sources: readonly string[], con
 }
 
 /** Paths are relative and have no `./`. The working folder and those above it contain each path that does not start further up. */
-function isIn(source: string): (file: string) => boolean {
+export function isIn(source: string): (file: string) => boolean {
   if (/^[./]+$/.test(source)) return (file) => !file.startsWith(source === '.' ? '../' : `${source}/../`);
   return (file) => file === source || file.startsWith(`${source}/`);
 }
