@@ -48,6 +48,12 @@ const shapes = (own: string): string[] => [
   '{"user": "app", "api_key": "marlin spike"}',
   `${own} --password marlinspike`,
   'Authorization: Bearer marlinspike0',
+  'Authorization: Token marlinspike',
+  'Cookie: theme=dark; session=marlinspike',
+  'X-Api-Key: marlinspike',
+  "GRANT ALL ON shop TO app IDENTIFIED BY 'marlinspike'",
+  'select id from users where name like marlinspike',
+  'db.users.find({name: marlinspike})',
   ...TOKENS.flatMap((token) => [token, `/hooks/${token}/send`, `https://example.com/${token}`]),
 ];
 
@@ -131,6 +137,27 @@ describe('secrets', () => {
     ]);
   });
 
+  test.each([
+    ['mysqldump -u root -phunter2 shop', 'mysqldump'],
+    ['curl -u admin:hunter2 https://example.com', 'curl'],
+    ['Jobs.Reset {"code":"hunter2"}', 'Jobs.Reset'],
+    ['login(user=a, pin=hunter2)', 'login'],
+    ['SendMail(hunter2@example.com)', 'SendMail'],
+    ['GET /back&code=hunter2', 'GET /back'],
+    ['GET /back%3Fcode%3Dhunter2', 'GET /back'],
+    ['SET session:1 hunter2', 'SET'],
+    ['PRAGMA rekey hunter2', 'query', 'sqlite'],
+    ["Job: renew a user's plan - daily", "Job: renew a user's plan - daily"],
+    ['Orders.create(int, String)', 'Orders.create(int, String)'],
+    ['GET /users/:id/files/(.*)', 'GET /users/:id/files/(.*)'],
+  ])('the span `%s` gives the flow `%s`', (operationName, title, database = '') => {
+    const tags = Object.entries({ 'span.kind': 'server', 'db.system': database }).map(([key, value]) => ({ key, value }));
+    const span = { traceID: 1, spanID: 1, operationName, process: { serviceName: 'api' }, duration: 1000, tags };
+    const output = outputOf({ 'a.json': { data: [{ spans: [span] }] } });
+    expect(output).toContain(` \\"${title}\\" {`);
+    expect(output).not.toContain('hunter2');
+  });
+
   test('nearly all random tokens are recognised', () => {
     const letters = 'abcdefghijklmnopqrstuvwxyz';
     for (const alphabet of [`${letters}0123456789`, `${letters}${letters.toUpperCase()}0123456789-_`]) {
@@ -146,6 +173,7 @@ describe('secrets', () => {
     '/benutzerkontoeinstellungen/oauth2/getHTTPResponseURL/index.html',
     'SELECT shop.users',
     'Select items from the catalogue',
+    'Set password of users who are identified by their name',
     'Uses Basic authentication or a Bearer token',
     'Ingress/aws-eu1-k8s-lb-v2-prod',
     'module.shop.aws_db_instance.this["orders-20240101123456789000000001"]',

@@ -10,6 +10,8 @@ const KEYS = [
   String.raw`(?<!\S)--[\w-]*(?:${SECRET_WORD}) +`,
   String.raw`\b(?:bearer|basic) +(?=[^\s\d=]*[\d=]|\S{20})(?=\S{8})`,
 ];
+/** The value of such a header has spaces, and lasts to the end of the text. */
+const HEADER = /(?<![a-z\d])((?:(?:proxy-)?authorization|(?:set-)?cookie|x-[\w-]{0,40}(?:key|token|secret)): ).*/is;
 const KEYED = new RegExp(`(${KEYS.join('|')})${VALUE}`, 'gi');
 
 const URL_START = /(?<![a-z\d+])[a-z\d+]+:\/\//gi;
@@ -44,6 +46,7 @@ export function withoutCredentials(whole: string): string {
   return (written.slice(0, starts[0]?.index) + urls.join(''))
     .replace(/(?<![\w.%+-])[\w.%+-]*:(?!\/\/)(?:(?!:\/\/|;\w+=)\S)*@(?!sha\d+:)/g, '')
     .replace(/(?<!\$\{\w+:?)\?(?![\s"')\]]|$)(?:(?![,;][a-z\d+]+:\/\/)\S)*|(?<=\/[^\s#]*)#\S*=\S*/gi, '')
+    .replace(HEADER, '$1***')
     .replace(KEYED, '$1***');
 }
 

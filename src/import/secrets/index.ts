@@ -8,6 +8,8 @@ const SQL =
 const STATEMENTS = [
   new RegExp(`(?<![A-Z])(?:${SQL})\\b`, 's'),
   new RegExp(`(?<![a-z])(?:${SQL})[\\s(].*(?:=|(?<=[\\s(,])['"]|\\bvalues\\b)`, 'is'),
+  /(?<![a-z])select\s.*\bfrom\s+\S+\s+where\b|\bset\s+password\b.*=|\bidentified\s+(?:with\s+\w+\s+)?by\s+['"]/is,
+  /(?<![\w.])[\w.]+\.(?:find|insert|update|replace|delete|aggregate)\w*\(\s*[[{]/,
   /\b(?:select|call|exec(?:ute)?)\s+(?:[\w.]+\(\s*)?['"]/i,
   /(?<![a-z])(?:query|mutation|subscription)\b[^{/]*\{\s*\w+\s*[({]/,
 ];

@@ -59,6 +59,7 @@ export function compactSpan(written: unknown): Span {
   const method = first('http.request.method', 'http.method');
   const path =
     first('http.route') || (name.startsWith(`${method} /`) ? '' : pathOf(first('url.path', 'http.target', 'url.full', 'http.url')));
+  const isRequest = kind === 'server' && first('http.route', 'rpc.system') + method + path !== '';
   const peer = peerOf(kind, name, first);
   const own = idsOf(written);
   return {
@@ -72,7 +73,7 @@ export function compactSpan(written: unknown): Span {
     follows: text(reference, 'refType') === 'FOLLOWS_FROM',
     kind,
     // The name of a database span can be a statement with its values.
-    route: kind !== 'server' && first(...DATABASE, ...STATEMENT) !== '' ? 'query' : path === '' ? name : `${method} ${path}`.trim(),
+    route: !isRequest && first(...DATABASE, ...STATEMENT) !== '' ? 'query' : path === '' ? name : `${method} ${path}`.trim(),
     start,
     end: Math.max(start, end),
     peer,

@@ -80,13 +80,24 @@ export function readTraces(documents: readonly Document[], notes: Notes): System
   };
 }
 
-/** A route without its query, and without segments that identify a record or a person. Requests with the same title are one flow. */
+/**
+ * The start of the values in the name of a span, which can be a whole command line or call: an option, a quoted text, an assignment, a
+ * percent-encoded query or URL, or an e-mail address outside of a path.
+ */
+const VALUES = /\s--?[a-z]|[\s(][\s([{]*["']|[\s(,&][\w.-]+=|%3F|%3A%2F|(?:^|[\s(,])[\w.+-]+@[\w-]+\.[a-z]/i;
+
+/** Clients of Redis can name a span after its command, with the arguments. */
+const REDIS_VALUES = /^(AUTH|H?M?SET(?:EX|NX)?) .*/s;
+
+/** A route without its query and its values, and without segments that identify a record or a person. Requests with the same title are one flow. */
 function routeTitle(route: string): string {
-  return withoutSecrets(route)
-    .replace(/[?#;].*/s, '')
-    .replace(/\/[^/]+/g, (segment) =>
-      /^\/\d+$|@|%40/.test(segment) || /^\/(?=.*\d)[\w=-]{8,}$/.test(segment) || segment.length > 60 ? '/{id}' : segment,
-    );
+  const clean = withoutSecrets(route)
+    .replace(REDIS_VALUES, '$1')
+    .replace(/[?#;].*/s, '');
+  const end = clean.search(VALUES);
+  return (end < 0 ? clean : clean.slice(0, end).trimEnd() || '{id}').replace(/\/[^/]+/g, (segment) =>
+    /^\/\d+$|@|%40/.test(segment) || /^\/(?=.*\d)[\w=-]{8,}$/.test(segment) || segment.length > 60 ? '/{id}' : segment,
+  );
 }
 
 /** Joins the visits of many traces to mean call trees, and collects the times of each component. */
