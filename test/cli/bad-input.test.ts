@@ -35,9 +35,9 @@ describe('unreasonable designs get a clear answer', () => {
     expect(said).toMatch(/f +0\/s( +unbounded)+ +100%/);
   });
 
-  test('a billion users of one server wait for 10^9 / 100 s, about 120 days', async () => {
+  test('a billion users of one server wait for 10^9 / 100 s, which is 116 days', async () => {
     const { said } = await solved(one('1/s', 'constant(10ms)').replace('rate: 1/s', 'count: 1000000000'));
-    expect(said).toMatch(/f +100\/s +120d/);
+    expect(said).toMatch(/f +100\/s +116d/);
   });
 
   test('a request rate of 0', async () => {
