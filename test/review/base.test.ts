@@ -106,6 +106,18 @@ describe('Git decides what is tracked', () => {
     expect(result(await spandrel(DIFF))).toEqual([2, 'compared out/a/shop.arch', 'deleted gen.arch']);
   });
 
+  it('a tracked design is compared in a folder whose name starts with a dot', async () => {
+    const { spandrel, write } = repository({
+      '.github/shop.arch': SHOP,
+      '.github/same.arch': SHOP,
+      '.old/gone.arch': WITH_STORE.replace(/^import.*/, part(3)),
+    });
+    write('.github/shop.arch', SMALLER_SHOP);
+    write('.github/untracked.arch', '{');
+    write('.old/gone.arch', null);
+    expect(result(await spandrel(DIFF))).toEqual([2, 'compared .github/shop.arch', 'deleted .old/gone.arch']);
+  });
+
   it('a named design that became unreadable is not left out', async () => {
     const { spandrel, write } = repository({ 'shop.arch': SHOP });
     write('shop.arch', '\0');
@@ -132,8 +144,8 @@ describe('Git decides what is tracked', () => {
 
   it('a design is deleted when its folder becomes a link', async () => {
     const { cwd, spandrel, commit } = repository({ 'a/shop.arch': SHOP });
-    renameSync(path.join(cwd, 'a'), path.join(cwd, '.hidden'));
-    symlinkSync('.hidden', path.join(cwd, 'a'));
+    renameSync(path.join(cwd, 'a'), path.join(cwd, 'node_modules'));
+    symlinkSync('node_modules', path.join(cwd, 'a'));
     commit();
     expect(result(await spandrel(DIFF.replace('HEAD', 'HEAD~1')))).toEqual([2, 'deleted a/shop.arch']);
   });

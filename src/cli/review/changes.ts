@@ -145,9 +145,13 @@ async function formerOf({ input, reads }: Loaded, revision: Revision, deleted: R
 /** Loads the named designs of the working tree, with those that a sparse checkout leaves out. `former` are the designs of the commit. */
 async function loadPresent(revision: Revision, names: readonly string[], former: readonly string[], host: Host): Promise<Loaded[]> {
   const sparse = await sparseCheckout(revision);
-  const hadFiles = (name: string): boolean => [...former, ...sparse.designs].some((file) => selects(name, file, host));
+  const hidden = await hiddenDesigns(revision);
+  const hadFiles = (name: string): boolean => [...former, ...sparse.designs, ...hidden].some((file) => selects(name, file, host));
   const inputs: Input[] = [];
   for (const file of await presentFiles(names, hadFiles, host)) inputs.push(await readInput(file, host));
+  for (const file of hidden)
+    if (names.some((name) => selects(name, file, host)) && !inputs.some((input) => input.path === file))
+      inputs.push(await readInput(path.relative(host.cwd, file), host));
   for (const file of sparse.designs) {
     const text = names.some((name) => selects(name, file, host)) ? await sparse.read(file) : null;
     const form = { encoding: 'utf-8', mark: false, lineEnd: '\n' } as const;
@@ -161,6 +165,15 @@ async function loadPresent(revision: Revision, names: readonly string[], former:
     loaded.push({ input, disk, reads, result: await load(input.path, input.text, recorded) });
   }
   return loaded;
+}
+
+/** The tracked designs in folders whose names start with a dot. A search of the disk leaves these folders out. */
+async function hiddenDesigns(revision: Revision): Promise<string[]> {
+  const files: string[] = [];
+  for (const name of (await revision.tracked()).keys())
+    if (/\.arch$/i.test(name) && /(?:^|\/)\.[^/]*\//.test(name) && (await isOnDisk(revision.pathOf(name))))
+      files.push(revision.pathOf(name));
+  return files;
 }
 
 /** The file or the folder that contains everything that a file argument stands for. */
@@ -187,12 +200,10 @@ export async function presentFiles(names: readonly string[], hadFiles: (name: st
 function selects(name: string, file: string, { cwd }: Host): boolean {
   const relative = path.relative(cwd, file).replaceAll(path.sep, '/');
   const named = path.resolve(cwd, name);
-  // As for existing files, a folder does not stand for hidden folders and packages.
-  const isHidden = path
-    .relative(named, path.dirname(file))
-    .split(path.sep)
-    .some((part) => /^(?:\.|node_modules$)/.test(part));
-  return named === file || (isWithin(file, [named]) && !isHidden) || picomatch.isMatch(relative, name.replace(/^(?:\.\/)+/, '') || '.');
+  // As for existing files, a folder does not stand for packages.
+  const isPackage = path.relative(named, path.dirname(file)).split(path.sep).includes('node_modules');
+  const pattern = name.replace(/^(?:\.\/)+/, '') || '.';
+  return named === file || (isWithin(file, [named]) && !isPackage) || picomatch.isMatch(relative, pattern, { dot: true });
 }
 
 /** The files that are only imported. Expectations and scenarios are not imported, so a file with any is a design of its own. */
