@@ -262,8 +262,9 @@ export class Workbench {
     const box = this.page.locator('.quick-input-widget', { hasText: title });
     await box.waitFor();
     const input = box.locator('input').first();
-    // The dialog first fills in a default path, which would overwrite earlier input.
-    await this.entry(/^\.\.$/).waitFor();
+    // The dialog first fills in a default path, which would overwrite earlier input. The text of a whole row does not identify
+    // it: VS Code reuses the rows of earlier lists, and they keep a hidden heading such as "other commands".
+    await box.getByText('..', { exact: true }).waitFor();
     await input.fill(file);
     // The dialog first reads the folder, and ignores input until then.
     if (existsSync(file)) await this.entry(path.basename(file)).first().waitFor();
