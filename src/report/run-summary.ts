@@ -123,9 +123,11 @@ function bottleneck(results: Results): Remark[] {
     const text = `${id} ran out of servers at ${formatQuantity(peak.at, 'duration')}, though it is ${shown} busy on average.`;
     return [{ tone: 'bad', text, component: id }];
   }
-  // The mean of a run with faults says nothing about the capacity.
+  const lagging = results.faults.length === 0 ? growingLag(results) : [];
+  if (lagging.length > 0) return lagging;
+  // The mean says nothing about the capacity when a fault or a limit keeps requests away.
   const room =
-    mean > 0 && results.faults.length === 0
+    mean > 0 && results.faults.length === 0 && Object.values(results.flows).every(({ errors }) => (errors?.value ?? 0) < NOTABLE_LOSS)
       ? ` The design reaches its capacity at about ${formatQuantity(1 / mean, 'factor', 2)} this load.`
       : '';
   if (mean >= BUSY) {
@@ -151,4 +153,13 @@ function undecided({ expectations }: Results): Remark[] {
       text: `${text} is not known${reason === null ? '' : `: ${reason}`}.`,
       component: null,
     }));
+}
+
+/** The queues whose consumers fall behind. Their utilisation can be low, because a consumer without a partition is idle. */
+function growingLag(results: Results): Remark[] {
+  return Object.entries(results.components).flatMap(([id, { metrics }]): Remark[] => {
+    const slope = metrics.lag_slope?.value ?? 0;
+    if (slope <= NOTABLE_LOSS * (metrics.throughput?.value ?? 0)) return [];
+    return [{ tone: 'bad', text: `${id} is the bottleneck: its lag grows by ${metricText(slope, '1/s')}.`, component: id }];
+  });
 }

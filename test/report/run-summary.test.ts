@@ -44,6 +44,14 @@ describe('the summary of a run', () => {
     expect(summaryOf({ ...CALM, expectations: open }).map(({ tone }) => tone)).not.toContain('good');
   });
 
+  test('promises spare capacity only when no lag grows and no requests fail', () => {
+    expect(texts(CALM)).toEqual(['api has the highest utilisation, 50%. The design reaches its capacity at about 2x this load.']);
+    const queue = { kind: 'message_queue', metrics: { throughput: figure(40, '1/s'), lag_slope: figure(35, '1/s') } };
+    expect(texts({ ...CALM, components: { ...CALM.components, queue } })).toEqual(['queue is the bottleneck: its lag grows by 35/s.']);
+    const limited = { ...CALM, flows: { checkout: { errors: figure(0.5, 'ratio') } } };
+    expect(texts(limited).at(-1)).toBe('api has the highest utilisation, 50%.');
+  });
+
   test('states the effect of a fault, its time, and the cause', () => {
     const errors = [0.01, 0.01, 0.3, 0.4, 0.3, 0.01];
     const results: Results = {
