@@ -117,6 +117,41 @@ test('consumers that fall behind are an overload, although the one without a par
   expect(line(lagging, 'fault tolerance').verdict.grade).not.toBe('good');
 });
 
+describe('requests that fail before a component is always busy', () => {
+  const limitOf = async (text: string): Promise<ReturnType<typeof breakingLoad>> => {
+    const architecture = await design(text);
+    return breakingLoad(architecture, solveArchitecture(architecture));
+  };
+  const LIMITED = 'users u { rate: 200/s }  load_balancer b { rate_limit: 100/s }  app_server s { time: 1ms }  flow f { u -> b -> s }';
+
+  test('a full queue is an overload, and no uptime makes up for it', async () => {
+    const full = await card(`users u { rate: 200/s }  web_server front { time: 0.1ms  concurrency: 100  mtbf: 1000d  mttr: 1m }
+      app_server s { time: 10ms  queue: 5  mtbf: 1000d  mttr: 1m }  flow f { u -> front -> s }`);
+    expect(line(full, 'scalability').verdict).toMatchObject({ grade: 'bad', headline: 'overloaded' });
+    expect(line(full, 'scalability').heldBackBy[0]?.component).toBe('s');
+    // M/M/1/6 rejects 1 % at a utilisation of about 0.53.
+    expect(scored(full, 'scalability', /^load/).value).toBeCloseTo(0.53 / 2, 1);
+    expect(line(full, 'availability').verdict.grade).toBe('bad');
+  });
+
+  test('a rate limit limits the load', async () => {
+    const { load, bottleneck } = await limitOf(LIMITED);
+    expect(bottleneck?.component).toBe('b');
+    expect(load).toBeCloseTo(0.5, 1);
+  });
+
+  test('an objective on errors replaces the default limit', async () => {
+    const { load, objective } = await limitOf(`${LIMITED}  expect availability(f) >= 25%`);
+    expect(objective).toBe('availability(f) >= 25%');
+    expect(load).toBeCloseTo(2, 1);
+  });
+
+  test('errors that do not depend on the load are no limit', async () => {
+    const { load } = await limitOf(LIMITED.replace('rate_limit: 100/s', 'authorization: scopes  unauthorized: 5%'));
+    expect(load).toBeGreaterThan(4.9);
+  });
+});
+
 describe('faults', () => {
   test('a second machine takes over, and M/M/1 still meets the objective', async () => {
     const pair = await card(QUEUE.replace('exponential(10ms)', 'exponential(10ms)  replicas: 2'));

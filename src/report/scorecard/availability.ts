@@ -7,10 +7,10 @@ import { counted, SECONDS_PER_MONTH, type Architecture, type Flow } from '../../
 import { metricText } from '../metric-text.js';
 import { verdictOf, type Verdict } from '../verdict.js';
 import { computed, heldBack, scored, type HeldBack, type ScoreLine } from './card.js';
+import { ERROR_METRICS, flowsWithoutLimit, TOLERATED } from './failed-requests.js';
 import { firstWith, unknownText, type Objective } from './objectives.js';
 
 const SHOWN = 3;
-const METRICS = /^(?:availability|errors)$/;
 /** Uptime of a good design, and the uptime below which it fails: three and two nines (our estimate). */
 const UPTIME = { good: 0.999, least: 0.99 } as const;
 const SECONDS_PER_YEAR = 12 * SECONDS_PER_MONTH;
@@ -35,7 +35,7 @@ export function availability(architecture: Architecture, run: Results, objective
   const least = measuredFlows.sort((a, b) => a.value - b.value)[0];
   return {
     aspect: 'availability',
-    verdict: rate(objectives, worst && { ...worst, silent }, least),
+    verdict: rateFailures(architecture, run, objectives) ?? rate(objectives, worst && { ...worst, silent }, least),
     figures: [
       least
         ? scored(`successful requests of ${least.flow}`, least.share)
@@ -55,6 +55,19 @@ export function availability(architecture: Architecture, run: Results, objective
   };
 }
 
+/** The verdict when a flow loses requests without a fault, and no objective says so. Requests that a policy refuses do not count. */
+function rateFailures(architecture: Architecture, run: Results, objectives: readonly Objective[]): Verdict | undefined {
+  if (firstWith(objectives, ERROR_METRICS, false)) return undefined;
+  const holding = objectives.flatMap(({ result }) => (result.passed ? result : []));
+  for (const { name } of flowsWithoutLimit(architecture, holding)) {
+    const { availability: share, refused } = run.flows[name] ?? {};
+    if (share?.value == null || 1 - share.value - (refused?.value ?? 0) <= TOLERATED) continue;
+    const sentence = `\`${name}\` loses ${metricText(1 - share.value, 'ratio')} of its requests even without a fault.`;
+    return verdictOf('bad', `${metricText(share.value, 'ratio')} succeed`, sentence);
+  }
+  return undefined;
+}
+
 /** `worst` is the flow with the lowest uptime, and `least` the one with the lowest share of successful requests. */
 function rate(
   objectives: readonly Objective[],
@@ -62,7 +75,7 @@ function rate(
   least: { readonly flow: string; readonly value: number } | undefined,
 ): Verdict {
   const succeeded = least ? `${metricText(least.value, 'ratio')} succeed` : 'no requests';
-  const failing = firstWith(objectives, METRICS, false);
+  const failing = firstWith(objectives, ERROR_METRICS, false);
   if (failing) return verdictOf('bad', succeeded, `\`${failing.text}\` fails even without a fault.`);
   if (worst?.availability == null) {
     return verdictOf('unrated', succeeded, 'The uptime is not known: set `mtbf` and `mttr` on the components of the flows.');
@@ -75,7 +88,7 @@ function rate(
   const omitted = silent.length > 0 ? `; this omits ${counted(silent.length, 'component')} without \`mtbf\`` : '';
   // Omitted components can only lower the uptime.
   const grade = uptime < UPTIME.least ? 'bad' : uptime < UPTIME.good ? 'warning' : silent.length > 0 ? 'unrated' : 'good';
-  const open = firstWith(objectives, METRICS, null);
+  const open = firstWith(objectives, ERROR_METRICS, null);
   if (grade === 'good' && open) return verdictOf('unrated', succeeded, unknownText(open));
   return verdictOf(grade, `${metricText(uptime, 'ratio')} uptime`, `\`${flow}\` is down for ${downtime} a year${cause}${omitted}.`);
 }

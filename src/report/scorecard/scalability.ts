@@ -6,6 +6,7 @@ import { metricText, outcomeText } from '../metric-text.js';
 import { verdictOf, type Verdict } from '../verdict.js';
 import { backlogOf } from './backlog.js';
 import { computed, heldBack, scored, type Growth, type ScoreLine } from './card.js';
+import { flowsWithoutLimit, losingComponents, TOLERATED } from './failed-requests.js';
 import { involvedIn } from './involved.js';
 import { unknownText, type Objective } from './objectives.js';
 import { withoutText } from './wording.js';
@@ -39,6 +40,8 @@ interface Bottleneck {
   readonly utilisation: number;
   /** The queue whose messages the component cannot keep up with, although some of its servers are idle. */
   readonly behind?: string;
+  /** True when the component fails requests before all of its servers are busy. */
+  readonly losesRequests?: true;
 }
 
 interface Scalability {
@@ -87,7 +90,7 @@ function rate({ load, objective, bottleneck }: Breaking, solved: Results, object
   if (!goodput(solved).value && !busiest(solved)?.utilisation) return verdictOf('unrated', 'no load', 'No flow has requests.');
   const times = `${metricText(load, '1', 'fair')}×`;
   const name = bottleneck ? `\`${bottleneck.component}\`` : 'A component';
-  const saturates = bottleneck?.behind === undefined ? `${name} is saturated` : `${name} falls behind \`${bottleneck.behind}\``;
+  const saturates = `${name} ${symptomOf(bottleneck) ?? 'is saturated'}`;
   if (load !== null && load < 1) {
     return verdictOf('bad', 'overloaded', `${saturates} at ${metricText(load, 'ratio', 'fair')} of the stated load.`);
   }
@@ -105,6 +108,12 @@ function rate({ load, objective, bottleneck }: Breaking, solved: Results, object
   const sentence =
     objective === null ? `${saturates} at ${times} the stated load.` : `\`${objective}\` fails at ${times} the stated load${busy}.`;
   return verdictOf(load < HEADROOM ? 'warning' : 'good', `${times} the load`, sentence);
+}
+
+/** The sign of an overload, when it is not the utilisation. */
+function symptomOf(bottleneck: Bottleneck | null): string | null {
+  if (bottleneck?.behind !== undefined) return `falls behind \`${bottleneck.behind}\``;
+  return bottleneck?.losesRequests ? `fails ${percentText(TOLERATED)} of a flow's requests` : null;
 }
 
 function percentText(ratio: number): string {
@@ -132,12 +141,23 @@ export function breakingLoad(architecture: Architecture, plain: Results, expecte
     if (!results) known.set(load, (results = solveAtLoad(architecture, load)));
     return results;
   };
-  const kept = new Set(objectivesOf(plain).flatMap((each) => (isMet(each) ? [each.text] : [])));
+  const met = objectivesOf(plain).filter(isMet);
+  const kept = new Set(met.map(({ text }) => text));
+  const flows = flowsWithoutLimit(architecture, met);
+  const overloaded = (results: Results): Bottleneck | null => {
+    const full = saturated(architecture, results);
+    if (full) return full;
+    const losing = losingComponents(architecture, flows, results, () => solvedAt(LEAST));
+    const [first] = losing;
+    return first === undefined
+      ? null
+      : { ...(busiest(results, new Set(losing)) ?? { component: first, utilisation: 0 }), losesRequests: true };
+  };
   const holdsAt = (load: number): boolean => broken(solvedAt(load)) === undefined;
   const broken = (results: Results): string | null | undefined => {
     const lost = objectivesOf(results).find((each) => kept.has(each.text) && !isMet(each));
     if (lost) return lost.text;
-    return saturated(architecture, results) ? null : undefined;
+    return overloaded(results) ? null : undefined;
   };
   // For an overloaded design, the search looks for the part of its load that it can carry.
   let [low, high] = broken(plain) === undefined ? [1, 1] : [LEAST, 1];
@@ -162,7 +182,7 @@ export function breakingLoad(architecture: Architecture, plain: Results, expecte
   const at = solvedAt(high);
   const objective = broken(at) ?? null;
   const expectation = architecture.expectations.find(({ text }) => text === objective);
-  const bottleneck = expectation ? busiest(at, involvedIn(architecture, expectation)) : saturated(architecture, at);
+  const bottleneck = expectation ? busiest(at, involvedIn(architecture, expectation)) : overloaded(at);
   return { load: low, objective, bottleneck };
 }
 
@@ -228,8 +248,9 @@ function isFields(value: unknown): value is Record<string, unknown> {
 }
 
 /** The effect of more replicas in words. A component that gains nothing from twice as many is limited by another one. */
-function remedy(growth: Growth | null, { utilisation, behind }: Bottleneck): string {
-  const busy = `${percentText(utilisation)} busy at the load limit${behind === undefined ? '' : `, where the lag of \`${behind}\` starts to grow`}`;
+function remedy(growth: Growth | null, bottleneck: Bottleneck): string {
+  const symptom = symptomOf(bottleneck);
+  const busy = `${percentText(bottleneck.utilisation)} busy at the load limit${symptom === null ? '' : `, where it ${symptom}`}`;
   const [one, two] = growth?.steps ?? [];
   if (!one || !two || one.load === null) return busy;
   if (two.load === null) return `${busy}; with ${two.replicas} replicas nothing fails`;

@@ -128,7 +128,7 @@ function gapOf(architecture: Architecture, attack: Results, worst: Kept | undefi
 }
 
 /** The requests of the attackers themselves do not count. */
-function legitimateFlows({ flows, components }: Architecture): readonly Flow[] {
+export function legitimateFlows({ flows, components }: Architecture): readonly Flow[] {
   return flows.filter(({ origin }) => !components.some((each) => each.id === origin && isMalicious(each)));
 }
 
