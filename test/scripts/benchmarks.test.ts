@@ -30,17 +30,19 @@ test('every benchmark has a smallest size', () => {
   expect(without, 'Use `sized` of test/bench/size.mjs, or add a script that is not a benchmark to PARTS').toEqual([]);
 });
 
-describe.runIf(isCampaign)('at its smallest size', () => {
-  beforeAll(build);
+// `npm test` counts a skipped test as failed, so these exist only in a campaign.
+if (isCampaign)
+  describe('at its smallest size', () => {
+    beforeAll(build);
 
-  test.each([...benchmarks, 'simulator.mjs --threads'])('%s runs', async (command) => {
-    const [file = '', ...args] = command.split(' ');
-    // The first lines of a script tell whether it needs tsx.
-    const needsTsx = file.endsWith('.ts') || readFileSync(path.join(FOLDER, file), 'utf8').includes(`npx tsx test/bench/${file}`);
-    const node = [...(needsTsx ? ['--import', 'tsx'] : []), path.join(FOLDER, file), ...args, '--smallest'];
-    const { code, output } = await run(process.execPath, node, { timeout: 300_000 });
-    expect(code, output).toBe(0);
-    expect(output.trim()).not.toBe('');
-    expect(output).not.toMatch(/\b(?:NaN|undefined|Infinity)\b/);
+    test.each([...benchmarks, 'simulator.mjs --threads'])('%s runs', async (command) => {
+      const [file = '', ...args] = command.split(' ');
+      // The first lines of a script tell whether it needs tsx.
+      const needsTsx = file.endsWith('.ts') || readFileSync(path.join(FOLDER, file), 'utf8').includes(`npx tsx test/bench/${file}`);
+      const node = [...(needsTsx ? ['--import', 'tsx'] : []), path.join(FOLDER, file), ...args, '--smallest'];
+      const { code, output } = await run(process.execPath, node, { timeout: 300_000 });
+      expect(code, output).toBe(0);
+      expect(output.trim()).not.toBe('');
+      expect(output).not.toMatch(/\b(?:NaN|undefined|Infinity)\b/);
+    });
   });
-});
