@@ -68,7 +68,8 @@ export class Workbench {
     const server = await startServer({
       userDataDir: path.join(temporary, 'user-data'),
       extensionsDir: inject('extensionsDir'),
-      args: builtInExtensions(path.join(temporary, 'built-in')),
+      // The last message of a closing page can get lost. Its extension host then waits for a reconnection, by default for three hours.
+      args: ['--reconnection-grace-time', '20', ...builtInExtensions(path.join(temporary, 'built-in'))],
       settings: TEST_SETTINGS,
     });
     const browser = await launchTestBrowser();
