@@ -78,8 +78,9 @@ const browser = { ...common, platform: 'browser', target: 'es2022', format: 'iif
 
 const library = { ...browser, format: 'esm', splitting: true, outExtension: { '.js': '.mjs' } };
 
-/** The language server, the MCP server and the threads, by their name in dist/. */
+/** The extension, the language server, the MCP server and the threads, by their name in dist/. */
 const PROGRAMS = {
+  extension: 'src/extension/main.ts',
   server: 'src/server/main.ts',
   mcp: 'src/cli/mcp/main.ts',
   'import-thread': 'src/extension/import-thread.ts',
@@ -103,7 +104,6 @@ const TO_COMMON_JS = {
 
 /** The bundles with their entry points, outputs and options. */
 const BUNDLES = [
-  { in: 'src/extension/main.ts', out: 'dist/extension.cjs', options: { ...cjs, external: ['vscode'] } },
   { in: 'src/cli/main.ts', out: 'dist/cli.js', options: script, build: buildPrograms },
   { in: 'src/library/index.ts', out: 'dist/library/index.mjs', options: library, build: buildLibrary },
   { in: 'src/webview/panel.tsx', out: 'dist/webview/panel.js', options: browser },
@@ -144,7 +144,7 @@ async function toCommonJs(esbuild, text) {
 }
 
 /**
- * Builds the servers, the threads and the command line. Their code is in dist/modules, so that a package contains it once, and each verb
+ * Builds the extension, the servers, the threads and the command line. Their code is in dist/modules, so that a package contains it once, and each verb
  * loads only what it needs. The names there contain a hash of the content, because src/cli/modules.ts caches V8's compiled code by name.
  */
 async function buildPrograms(esbuild, { in: entry, out, options }) {
@@ -157,7 +157,7 @@ async function buildPrograms(esbuild, { in: entry, out, options }) {
     outExtension: { '.js': '.cjs' },
     chunkNames: 'modules/[name]-[hash]',
     // The PNG rasteriser is a platform-specific binary, loaded only when it is needed.
-    external: ['@resvg/resvg-js'],
+    external: ['@resvg/resvg-js', 'vscode'],
     plugins: [withoutCoverage, lazyBuiltins, protocolNames],
     write: false,
   });
