@@ -25,3 +25,12 @@ export function machinesPerShard(component: Component): number {
   if (hasTrait(component, 'counts_followers')) return replicas + 1;
   return NEVER_EMPTY.some((kind) => isKind(component, kind)) ? Math.max(1, replicas) : replicas;
 }
+
+/** Number of the machines that are standbys or followers of a serving one. */
+export function standbysOf(component: Component, machines: number): number {
+  const hasOneActive =
+    hasTrait(component, 'counts_followers') ||
+    isKind(component, 'cache') ||
+    (isKind(component, 'load_balancer') && redundancyOf(viewOf<'load_balancer'>(component)) === 'active_passive');
+  return hasOneActive && machines > 0 ? machines - machines / machinesPerShard(component) : 0;
+}

@@ -18,6 +18,7 @@ export { SOURCE_VERSION, sourceOf, withSource, type Source } from './notation/so
 export { nodeBeside } from './navigate.js';
 export type { Elk, LevelCache } from './layout/level.js';
 export { cardTextSize, detailAt, hasSameBareCard, readableSize, type Detail } from './drawing/draw-zoomed-out.js';
+export { machinesText } from './drawing/machines-text.js';
 export { coveredPlaces } from './drawing/draw-map.js';
 export {
   originOf,

@@ -44,7 +44,9 @@ const ResultsShape = v.object({
   seed: v.nullable(number),
   flows: named(MetricsShape),
   locations: v.optional(named(named(MetricsShape))),
-  components: named(v.object({ kind: Text, metrics: MetricsShape, ownTime: v.exactOptional(v.nullable(number)) })),
+  components: named(
+    v.object({ kind: Text, metrics: MetricsShape, ownTime: v.exactOptional(v.nullable(number)), scaledReplicas: v.exactOptional(number) }),
+  ),
   systems: v.exactOptional(
     named(v.object({ system: v.nullable(Text), owner: v.nullable(v.string()), components: v.array(Text), metrics: MetricsShape })),
   ),

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { kindWords, type Box, type RunPlayback, type DiagramEdge, type DiagramNode } from '../diagram/index.js';
+import { kindWords, machinesText, type Box, type RunPlayback, type DiagramEdge, type DiagramNode } from '../diagram/index.js';
 import { metricText, idleText } from '../report/metric-text.js';
 import { AboutText } from './about.js';
 
@@ -52,7 +52,7 @@ function Component({ node, playback }: { readonly node: DiagramNode; readonly pl
   return (
     <>
       <strong>{node.title ?? node.name}</strong>
-      <span class="what">{`${node.title === null ? '' : `${node.name} · `}${kindWords(node.kind)}${node.machines !== null && node.machines > 1 ? ` ×${node.machines}` : ''}`}</span>
+      <span class="what">{`${node.title === null ? '' : `${node.name} · `}${kindWords(node.kind)}${machinesText(node)}`}</span>
       <AboutText about={node.about && { ...node.about, links: [] }} />
       <MetricRows
         rows={[

@@ -23,6 +23,8 @@ const Node = v.object({
   container: v.boolean(),
   system: v.exactOptional(v.object({ id: Text, owner: v.nullable(Text) })),
   machines: v.nullable(v.number()),
+  standbys: v.exactOptional(v.number()),
+  scaling: v.exactOptional(v.object({ min: v.number(), max: v.number() })),
   badges: v.array(v.object({ text: Text, title: Text, level: Level })),
   heat: v.nullable(v.number()),
   measured: v.object({
@@ -31,6 +33,7 @@ const Node = v.object({
     ownTime: v.exactOptional(NullableNumber),
     errors: NullableNumber,
     cost: NullableNumber,
+    replicas: v.exactOptional(v.number()),
   }),
   problem: v.nullable(v.picklist(['error', 'objective', 'warning'])),
   tags: v.exactOptional(v.array(Text)),

@@ -92,14 +92,14 @@ describe('the level of detail', () => {
     await zoomOut(page, 4);
     await page.locator('[data-detail=afar]').waitFor();
     expect([await seen('.metric'), await seen('.detail'), await seen('.afar'), await seen('.icon')]).toEqual([false, false, true, false]);
-    expect(await card.locator('.afar text').allTextContents()).toEqual(['Storefront gateway', 'service']);
+    expect(await card.locator('.afar text').allTextContents()).toEqual(['Storefront', 'gateway service']);
     expect(await seen('.heat rect')).toBe(true);
     expect(await page.locator('.labels').isVisible()).toBe(false);
 
     await zoomToMap(page);
     expect([await seen('.afar'), await seen('.detail')]).toEqual([false, false]);
     expect(await page.locator('.map-name').first().isVisible()).toBe(true);
-    expect(await page.locator('.map-name').allTextContents()).toEqual(['us-west-2', 'Storefront…', 'db']);
+    expect(await page.locator('.map-name').allTextContents()).toEqual(['us-west-2', 'db']);
   });
 
   test('on the map of a small diagram every name is visible and fits on its component', async () => {

@@ -51,9 +51,10 @@ describe('hostile labels', () => {
     await draw(page, graph);
     const titles = await page
       .locator('.node')
-      .evaluateAll((nodes) => nodes.map((each) => each.querySelector('text.title')?.textContent ?? ''));
-    for (const [index, label] of HOSTILE.map(drawable).entries()) {
-      const title = sure(titles[index]);
+      .evaluateAll((nodes) => nodes.map((each) => [...each.querySelectorAll('text.title')].map((line) => line.textContent).join('')));
+    for (const [index, label] of HOSTILE.map((each) => drawable(each).replaceAll(' ', '')).entries()) {
+      // A line break takes the place of a space.
+      const title = sure(titles[index]).replaceAll(' ', '');
       const cut = title.endsWith('…') ? title.slice(0, -1) : title;
       expect(cut).not.toBe('');
       expect(title === label || (cut !== title && label.startsWith(cut)), `${title} is drawn for ${label}`).toBe(true);

@@ -37,6 +37,7 @@ import { withSeparatePeaks } from '../separate-peaks.js';
 import { RECOVERY_TIME, withRecoveries } from './recoveries.js';
 import { simulatedMetrics, withLoad, type MetricsAt } from './simulated.js';
 import { kindNamed } from '../../modelling/metrics/units.js';
+import { SCALER } from '../../modelling/primitives/server.js';
 import { ownTimes } from './own-time.js';
 import type { ComponentFigures, Fault, Metrics, Results } from '../../modelling/metrics/results.js';
 import { withIgnoredValues } from './ignored-values.js';
@@ -114,7 +115,13 @@ function metricsIn(compiled: Compiled, measurements: Measurements, context: RunC
   // The results list the components in the order of the design.
   for (const component of architecture.components) {
     const ownTime = ownTimeOf(component.id);
-    components[component.id] = { kind: component.kind, metrics: measured.get(component) ?? {}, ...(ownTime !== undefined && { ownTime }) };
+    const scaledReplicas = run.measurements.scalers?.[run.compiled.roles.get(component.id)?.get(SCALER) ?? -1]?.instances.value ?? null;
+    components[component.id] = {
+      kind: component.kind,
+      metrics: measured.get(component) ?? {},
+      ...(ownTime !== undefined && { ownTime }),
+      ...(scaledReplicas !== null && { scaledReplicas }),
+    };
   }
   const flows = table<Metrics>();
   architecture.flows.forEach((flow, index) => {

@@ -3,13 +3,13 @@ import { heatLabel } from './badges.js';
 import { borderOf, drawZoomedOutCard, drawZoomedOutHeader, keepsIcon } from './draw-zoomed-out.js';
 import type { Box, Point } from '../layout/geometry.js';
 import { isStack, levelOf, stateOf, type Badge, type DiagramNode, type Level, type Problem } from '../graph/graph.js';
-import { badgeText, badgeWidth, CARD, detailOf, FONT, headingOf, PLACE, placeSize } from '../layout/sizes.js';
+import { badgeText, badgeWidth, CARD, detailOf, FONT, headerHeight, headingLines, headingOf, PLACE, placeSize } from '../layout/sizes.js';
 import { element, round, textElement, type SvgElement } from './svg.js';
 import { drawable, fitted, widthOf } from './text.js';
 import { accentOf, colourOf, type Theme } from './theme.js';
 
-/** Baseline of the metrics on a card. */
-const METRICS_Y = CARD.header + CARD.metrics - 7;
+/** Distance from the baseline of the metrics to the bottom of a card. */
+const METRICS_INSET = CARD.heat + 7;
 /** Width for the sign beside the value of the heat bar. */
 const SIGN_WIDTH = 12;
 
@@ -24,7 +24,8 @@ export function drawCard(node: DiagramNode, number: number, box: Box, theme: The
   const frame = { x: 0, y: 0, width, height, rx: CARD.radius };
   const changeColour = node.change === undefined || node.change === 0 ? null : node.change > 0 ? theme.bad : theme.good;
   const isDown = node.contents === undefined && node.machinesDown !== undefined && node.machinesDown >= (node.machines ?? 1);
-  const [badge] = height > CARD.header ? node.badges : [];
+  const header = headerHeight(node);
+  const [badge] = height > header ? node.badges : [];
   const textX = CARD.padding + CARD.tile + CARD.gap;
   const heatText = fitted(heatLabel(node), width / 2, FONT.detail);
   const heatWidth = node.heat === null ? 0 : widthOf(heatText, FONT.detail) + (levelOf(node.heat) === 'good' ? 0 : SIGN_WIDTH) + 4;
@@ -57,9 +58,11 @@ export function drawCard(node: DiagramNode, number: number, box: Box, theme: The
       ? null
       : element('rect', { ...frame, class: 'turn', fill: tint, 'fill-opacity': round(0.2 * strength), 'pointer-events': 'none' }),
     afarSize !== null && keepsIcon(afarSize) ? { ...icon, attributes: { class: 'icon kept' } } : icon,
-    heading(headingOf(node), textX, 22, theme),
-    textElement('text', { class: 'detail', x: textX, y: 38, 'font-size': FONT.detail, fill: theme.muted }, detailOf(node)),
-    badge && badge.text !== '–' ? drawBadge(badge, { x: CARD.padding, y: METRICS_Y }, width - 2 * CARD.padding - heatWidth, theme) : null,
+    ...headingLines(node).map((line, index) => heading(line, textX, 22 + index * CARD.titleLine, theme)),
+    textElement('text', { class: 'detail', x: textX, y: header - 10, 'font-size': FONT.detail, fill: theme.muted }, detailOf(node)),
+    badge && badge.text !== '–'
+      ? drawBadge(badge, { x: CARD.padding, y: height - METRICS_INSET }, width - 2 * CARD.padding - heatWidth, theme)
+      : null,
     node.heat === null ? null : drawHeat(node.heat, heatText, box, colours),
     afarSize === null ? null : drawZoomedOutCard(node, box, theme, afarSize),
     node.problem === null ? null : drawMark(node.problem, width - 4, 3, theme),
@@ -149,8 +152,8 @@ function drawHeat(heat: number, text: string, { width, height }: Box, theme: The
   return element('g', { class: `heat ${level}` }, [
     element('rect', { ...bar, width: length, fill: theme.track }),
     heat <= 0 ? null : element('rect', { ...bar, width: Math.max(3, length * heat), fill: colour }),
-    level === 'good' ? null : drawSign(level, right - widthOf(text, FONT.detail) - SIGN_WIDTH / 2, METRICS_Y - 4, theme),
-    textElement('text', { x: right, y: METRICS_Y, 'text-anchor': 'end', 'font-size': FONT.detail, fill: colour }, text),
+    level === 'good' ? null : drawSign(level, right - widthOf(text, FONT.detail) - SIGN_WIDTH / 2, height - METRICS_INSET - 4, theme),
+    textElement('text', { x: right, y: height - METRICS_INSET, 'text-anchor': 'end', 'font-size': FONT.detail, fill: colour }, text),
   ]);
 }
 

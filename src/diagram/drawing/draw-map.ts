@@ -3,10 +3,10 @@ import { levelOf, stateOf, type DiagramNode } from '../graph/graph.js';
 import { OccupiedCells } from '../layout/occupied-cells.js';
 import { heatLabel } from './badges.js';
 import { drawIcon } from './draw-card.js';
-import { twoLines } from './draw-zoomed-out.js';
+import { drawNameLine, isReadable, nameLines } from './name-lines.js';
 import { element, textElement, type SvgElement } from './svg.js';
 import { fitted, widthOf } from './text.js';
-import { PLACE } from '../layout/sizes.js';
+import { headingOf, PLACE } from '../layout/sizes.js';
 import { accentOf, colourOf, type Theme } from './theme.js';
 
 // Overview map: replaces the cards when a diagram is zoomed out too far to read them. Small places become one card each, and names are
@@ -18,8 +18,6 @@ const NAME = { share: 8, minimum: 24, maximum: 120 } as const;
 const DETAIL_SHARE = 0.62;
 /** Places with a larger share of the diagram's area are not covered. */
 const MAX_COVERED_SHARE = 0.25;
-/** Names on the map that would be cut to fewer characters are omitted. */
-const MIN_CHARACTERS = 4;
 
 /** Contents of a covered place: the number of components, their highest heat, and whether machines are down. */
 interface PlaceSummary {
@@ -80,10 +78,10 @@ function drawSummary(node: DiagramNode, box: Box, { count, heat }: PlaceSummary,
   const words = count === 1 ? '1 component' : `${count} components`;
   return [
     drawIcon(node, size * 0.6, top, tile, theme),
-    textElement(
-      'text',
+    drawNameLine(
+      headingOf(node),
       { x: textX, y: top + size * 0.86, 'font-size': size, 'font-weight': 600, fill: theme.text },
-      fitted(node.title ?? node.name, available, size, 'bold'),
+      { width: available, lines: 1, size, weight: 'bold' },
     ),
     textElement('text', { x: textX, y: top + size * 1.74, 'font-size': detail, fill: theme.muted }, fitted(words, available, detail)),
     ...(heat === null ? [] : drawBar(heat, { x: size * 0.6, y: top + tile + size * 0.75, width: box.width - size * 1.2 }, size, theme)),
@@ -105,15 +103,14 @@ function drawName(node: DiagramNode, box: Box, { heat }: PlaceSummary, theme: Th
   ];
 }
 
-/** Draws a name in the middle of a box, on one or two lines. A name without room is omitted. */
+/** Draws a name in the middle of a box, on as many lines as fit. A name without room is omitted. */
 function centredName(node: DiagramNode, { x, y, width, height }: Box, size: number, theme: Theme): SvgElement[] {
-  const name = node.title ?? node.name;
-  const lines = height >= 2.2 * size ? twoLines(name, width, size) : [fitted(name, width, size)];
-  const text = lines.join('');
-  if (height < size || (text.endsWith('…') && text.length <= MIN_CHARACTERS)) return [];
+  const room = { width, lines: Math.floor(height / (1.1 * size)), size };
+  const lines = nameLines(headingOf(node), room);
+  if (height < size || !isReadable(lines, room)) return [];
   const top = y + (height - size * 1.1 * lines.length) / 2;
   const at = { class: 'map-name', x: x + width / 2, 'text-anchor': 'middle', 'font-size': size, 'font-weight': 500, fill: theme.text };
-  return lines.map((line, index) => textElement('text', { ...at, y: top + size * (0.9 + index * 1.1) }, line));
+  return lines.map((line, index) => drawNameLine(line, { ...at, y: top + size * (0.9 + index * 1.1) }, room));
 }
 
 /** Draws a heat bar in the scale of the map. */
@@ -151,15 +148,17 @@ export function drawMapNames({ graph, geometry }: LaidOut, covered: CoveredPlace
       if (name.length > 0) cards.push(element('g', { 'data-name': index }, [drawChip(node, box, theme), ...name]));
       return;
     }
-    const name = fitted(node.title ?? node.name, box.width, size, 'bold');
+    const name = headingOf(node);
+    const room = { width: box.width - 14, lines: 1, size, weight: 'bold' } as const;
+    if (!isReadable([name], room)) return;
     // A name that is higher than the header extends above the place.
     const y = box.y + Math.min(3, PLACE.header + 8 - size * 1.1);
-    const label = { x: box.x + 14, y, width: widthOf(name, size, 'bold'), height: size * 1.1 };
+    const label = { x: box.x + 14, y, width: Math.min(room.width, widthOf(name, size, 'bold')), height: size * 1.1 };
     if (!occupied.isFree(label)) return;
     occupied.add(label, null);
     const halo = { stroke: theme.canvas, 'stroke-width': size / 5, 'stroke-linejoin': 'round', 'paint-order': 'stroke' };
     const at = { class: 'map-name', x: label.x, y: label.y + size * 0.86, 'font-size': size, 'font-weight': 600, fill: theme.text };
-    places.push(element('g', { 'data-name': index }, [textElement('text', { ...at, ...halo }, name)]));
+    places.push(element('g', { 'data-name': index }, [drawNameLine(name, { ...at, ...halo }, room)]));
   });
   return [...places, ...cards];
 }

@@ -1,9 +1,10 @@
 import type { Box } from '../layout/geometry.js';
 import { stateOf, type DiagramNode, type Level } from '../graph/graph.js';
-import { badgeText, CARD, FONT, MIN_TEXT, PLACE } from '../layout/sizes.js';
+import { badgeText, CARD, FONT, headerHeight, headingOf, MIN_TEXT, PLACE } from '../layout/sizes.js';
 import { heatLabel } from './badges.js';
+import { drawNameLine, nameLines, NARROWEST } from './name-lines.js';
 import { element, textElement, type SvgElement } from './svg.js';
-import { drawable, fitted, widthOf } from './text.js';
+import { drawable, widthOf } from './text.js';
 import { accentOf, colourOf, type Theme } from './theme.js';
 
 /** Level of detail: the full card (`near`), its name in large letters (`afar`), or the place that contains it (`map`). */
@@ -40,18 +41,17 @@ export function drawZoomedOutCard(node: DiagramNode, box: Box, theme: Theme, siz
   const hasIcon = size <= SIZES[0];
   const x = hasIcon ? CARD.padding + CARD.tile + 6 : CARD.padding + 1;
   const lineHeight = size * LINE_HEIGHT;
-  const height = hasIcon ? CARD.header : box.height - (node.heat === null ? 0 : CARD.heat);
-  const available = box.width - x - 3;
-  const name = node.title ?? node.name;
-  const maxLines = Math.floor((height + 6) / lineHeight);
-  const lines = maxLines > 1 ? twoLines(name, available, size) : [fitted(name, available, size)];
-  const hasMetrics = box.height > CARD.header && (hasIcon || (lines.length + 1) * lineHeight <= height - 4);
+  const header = headerHeight(node);
+  const height = hasIcon ? header : box.height - (node.heat === null ? 0 : CARD.heat);
+  const room = { width: box.width - x - 3, lines: Math.floor((height + 6) / lineHeight), size };
+  const lines = nameLines(headingOf(node), room);
+  const hasMetrics = box.height > header && (hasIcon || (lines.length + 1) * lineHeight <= height - 4);
   const top = (height - (lines.length + (hasMetrics && !hasIcon ? 1 : 0)) * lineHeight) / 2 + size * 0.88;
-  const metricsY = hasIcon ? CARD.header + CARD.metrics - 6 : top + lines.length * lineHeight;
+  const metricsY = hasIcon ? header + CARD.metrics - 6 : top + lines.length * lineHeight;
   const accent = accentOf(theme, node.family);
   return element('g', { class: 'afar', 'aria-hidden': 'true', 'font-size': size }, [
     hasIcon ? null : element('rect', { x: 0, y: CARD.radius, width: 5, height: box.height - 2 * CARD.radius, rx: 2.5, fill: accent }),
-    ...lines.map((line, index) => textElement('text', { x, y: top + index * lineHeight, 'font-weight': 500, fill: theme.text }, line)),
+    ...lines.map((line, index) => drawNameLine(line, { x, y: top + index * lineHeight, 'font-weight': 500, fill: theme.text }, room)),
     ...(hasMetrics ? drawMetrics(node, box, metricsY, size, theme) : []),
   ]);
 }
@@ -93,11 +93,17 @@ function shortTexts({ badges: [badge], contents }: DiagramNode): string[] {
 
 /** Draws the zoomed-out variant of a place's header. */
 export function drawZoomedOutHeader(node: DiagramNode, box: Box, theme: Theme, size: number): SvgElement {
-  const name = fitted(node.title ?? node.name, box.width - 2 * PLACE.padding, size, 'bold');
-  const width = widthOf(name, size, 'bold') + 12;
+  const name = headingOf(node);
+  const whole = widthOf(name, size, 'bold');
+  const room = {
+    width: Math.max(whole * NARROWEST, Math.min(whole, box.width - 2 * PLACE.padding)),
+    lines: 1,
+    size,
+    weight: 'bold',
+  } as const;
   return element('g', { class: 'afar', 'aria-hidden': 'true', 'font-size': size }, [
-    element('rect', { x: 8, y: 4, width, height: PLACE.header - 6, rx: 8, fill: theme.place }),
-    textElement('text', { x: 14, y: PLACE.header / 2 + 1 + size * 0.36, 'font-weight': 600, fill: theme.text }, name),
+    element('rect', { x: 8, y: 4, width: room.width + 12, height: PLACE.header - 6, rx: 8, fill: theme.place }),
+    drawNameLine(name, { x: 14, y: PLACE.header / 2 + 1 + size * 0.36, 'font-weight': 600, fill: theme.text }, room),
   ]);
 }
 
@@ -135,28 +141,4 @@ export function borderOf(level: Level, theme: Theme): string {
 /** True when two states of a component have the same bare card and the same text alternative. */
 export function hasSameBareCard(one: DiagramNode, other: DiagramNode): boolean {
   return one.id === other.id && one.family === other.family && one.description === other.description && stateOf(one) === stateOf(other);
-}
-
-/** Positions between words: after a separator, before a capital, and before the usual last word of a name without separators. */
-const WORD_BREAK = /(?<=[ _.-])|(?<=\p{Ll})(?=\p{Lu}|(?:service|server|worker|database|exporter|collector|generator)$)/u;
-
-/** Breaks a name into one or two lines, between words where both lines fit then. */
-export function twoLines(name: string, available: number, size: number): readonly string[] {
-  const line = fitted(name, 2 * available, size);
-  const fits = (text: string): boolean => widthOf(text, size) <= available;
-  if (fits(line)) return [line];
-  const words = line.split(WORD_BREAK);
-  const breaks = words.slice(1).map((_, index) => [
-    words
-      .slice(0, index + 1)
-      .join('')
-      .trimEnd(),
-    words.slice(index + 1).join(''),
-  ]);
-  const whole = breaks.findLast((lines) => lines.every(fits));
-  if (whole) return whole;
-  const head = fitted(line, available, size).replace(/…$/, '');
-  const rest = line.slice(head.length);
-  // A few letters on a line of their own are harder to read than an ellipsis.
-  return rest.length < 5 ? [`${head}…`] : [`${head}-`, fitted(rest, available, size)];
 }

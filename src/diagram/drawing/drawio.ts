@@ -1,3 +1,4 @@
+import { machinesText } from './machines-text.js';
 import type { Box, LaidOut, Route } from '../layout/geometry.js';
 import { kindWords, type DiagramEdge, type DiagramNode, type EdgeMode } from '../graph/graph.js';
 import { badgeText, detailOf, rateText } from '../layout/sizes.js';
@@ -42,7 +43,7 @@ export function toDrawio({ graph, geometry }: LaidOut, theme: Theme): string {
 
 function vertex(node: DiagramNode, id: string, parent: string, box: Box, theme: Theme): SvgElement {
   const accent = accentOf(theme, node.family);
-  const machines = node.machines !== null && node.machines > 1 ? ` ×${node.machines}` : '';
+  const machines = machinesText(node);
   const figures = node.contents === undefined ? node.badges.map(badgeText) : [detailOf(node)];
   const about = aboutOf(node);
   const technology = about.technology === '' ? '' : ` · ${about.technology}`;

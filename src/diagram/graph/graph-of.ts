@@ -1,7 +1,6 @@
 import { aboutOf } from './providers.js';
 import { ICONS } from '../../modelling/generated/icons.js';
 import type { Results } from '../../modelling/metrics/results.js';
-import { machinesOf } from '../../analysis/machines.js';
 import {
   isKind,
   withVariant,
@@ -13,11 +12,13 @@ import {
   type View,
 } from '../../model/index.js';
 import { badgesOf, heatOf, describeUtilisation } from '../drawing/badges.js';
+import { describeMachines } from '../drawing/machines-text.js';
 import { connectionsOf, referencesOf } from './connections.js';
 import { kindWords, type DiagramEdge, type DiagramGraph, type DiagramNode, type Problem } from './graph.js';
 import { measuredOf } from './heat.js';
 import { objectivesOf, type Objective } from './objectives.js';
 import { emptySystems, placesOf, selectedBy } from '../selection.js';
+import { machinesFor } from './replicas.js';
 import { withSystems } from './systems.js';
 import { arrowKey, trafficOf } from './traffic.js';
 
@@ -73,6 +74,7 @@ export function graphOf(architecture: Architecture, { results, findings, view: n
         failing.filter((each) => each.component === component.id),
       );
       const place = parentOf(component);
+      const replicas = results?.components[component.id]?.scaledReplicas;
       const node = {
         id: component.id,
         kind: component.kind,
@@ -83,10 +85,10 @@ export function graphOf(architecture: Architecture, { results, findings, view: n
         ...aboutOf(component, architecture),
         parent: place,
         container: containers.has(component.id) || isKind(component, 'region'),
-        machines: machinesOf(architecture, component),
+        ...machinesFor(component, architecture, replicas !== undefined),
         badges: badgesOf(metrics),
         heat: heatOf(metrics),
-        measured: measuredOf(metrics, results?.components[component.id]?.ownTime),
+        measured: { ...measuredOf(metrics, results?.components[component.id]?.ownTime), ...(replicas !== undefined && { replicas }) },
         ...tagsOf(component),
         problem: problem?.kind ?? null,
       };
@@ -187,7 +189,7 @@ function describe(
     node.title ?? node.name,
     kindWords(node.kind),
     ...(node.about?.technology === undefined ? [] : [node.about.technology]),
-    ...(node.machines !== null && node.machines > 1 ? [`${node.machines} machines`] : []),
+    ...describeMachines(node),
     ...(place === null ? [] : [`in ${place}`]),
     ...(node.heat === null ? [] : [describeUtilisation(node.heat)]),
     ...node.badges.map((badge) => `${badge.title} ${badge.text}`),

@@ -42,6 +42,10 @@ export interface DiagramNode {
   readonly contents?: number;
   /** Number of machines, tasks or nodes; null when the kind has no replicas. */
   readonly machines: number | null;
+  /** Number of the machines that are standbys or followers; absent without any. */
+  readonly standbys?: number;
+  /** Limits of autoscaling; absent without it. */
+  readonly scaling?: { readonly min: number; readonly max: number };
   /** During playback: the number of stopped machines, as a mean of the replications; absent when all are up. */
   readonly machinesDown?: number;
   /** The card shows the first badge; the text alternative has all. */
@@ -83,6 +87,8 @@ export interface Measured {
   readonly errors: number | null;
   /** US dollars per month. */
   readonly cost: number | null;
+  /** Mean number of replicas that autoscaling runs for these values; absent without autoscaling. */
+  readonly replicas?: number;
 }
 
 /** A metric on a card, for example `28ms` with the title "p99". */
@@ -153,8 +159,8 @@ export function stateOf({ heat, machinesDown }: Pick<DiagramNode, 'heat' | 'mach
 }
 
 /** True when a card is drawn as a stack: several machines, or a collapsed place. */
-export function isStack({ container, machines, contents }: DiagramNode): boolean {
-  return !container && ((machines !== null && machines > 1) || contents !== undefined);
+export function isStack({ container, machines, scaling, contents }: DiagramNode): boolean {
+  return !container && ((scaling?.max ?? machines ?? 0) > 1 || contents !== undefined);
 }
 
 /** True when the card of a node has a row for metrics. */

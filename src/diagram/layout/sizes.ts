@@ -1,5 +1,7 @@
 import { formatQuantity } from '../../model/index.js';
 import { metricText } from '../drawing/badges.js';
+import { machinesText, widestMachinesText } from '../drawing/machines-text.js';
+import { nameLines } from '../drawing/name-lines.js';
 import { hasMetrics, kindWords, type Badge, type DiagramEdge, type DiagramNode } from '../graph/graph.js';
 import { drawable, fitted, widthOf } from '../drawing/text.js';
 
@@ -11,8 +13,9 @@ export const CARD = {
   gap: 8,
   narrowest: 144,
   widestText: 176,
-  /** Room for a title of about 36 letters. */
-  widestTitle: 320,
+  /** Room for about 27 letters of a title. A longer title has several lines. */
+  widestTitle: 264,
+  titleLine: 17,
   header: 48,
   metrics: 16,
   heat: 6,
@@ -28,6 +31,9 @@ export const MIN_TEXT = 9;
 /** Smallest zoom at which a panel shows all details. */
 export const FULL_DETAIL_ZOOM = MIN_TEXT / FONT.detail;
 
+/** A card has room for its whole name in the largest letters of a zoomed-out card, condensed to this share of their width. */
+const AFAR = { size: 32, line: 35, condensed: 0.55 } as const;
+
 /** Text widths are rounded up to a multiple of this, so that typing a name does not change the layout at every key. */
 const GRID = 8;
 /** Every rate gets the width of this text, so that new results never change the layout. */
@@ -38,24 +44,44 @@ export interface Size {
   readonly height: number;
 }
 
+/** Lines of a card's title that hold the longest text that is drawn. */
+const MAX_TITLE_LINES = 24;
+
+/** The whole title, on one line. */
 export function headingOf(node: DiagramNode): string {
-  return fitted(node.title ?? node.name, CARD.widestTitle, FONT.title, 'bold') || node.kind;
+  return fitted(node.title ?? node.name, Infinity, FONT.title) || node.kind;
 }
 
-/** Line below the heading: "api · app server ×20". The name is left out when the title repeats it. The kind gives way to the name, and both to the technology. */
+/** The lines of a card's title. */
+export function headingLines(node: DiagramNode): readonly string[] {
+  const [heading, room] = [headingOf(node), { width: CARD.widestTitle, size: FONT.title, weight: 'bold' } as const];
+  const needed = Math.ceil(widthOf(heading, room.size, room.weight) / (room.width - room.size));
+  return nameLines(heading, { ...room, lines: Math.min(MAX_TITLE_LINES, needed + 1) });
+}
+
+/** Height of a card above its metrics. */
+export function headerHeight(node: DiagramNode): number {
+  return CARD.header + (headingLines(node).length - 1) * CARD.titleLine;
+}
+
+/** Line below the heading: "api · app server ×20". */
 export function detailOf(node: DiagramNode): string {
-  const machines = node.machines !== null && node.machines > 1 ? ` ×${node.machines}` : '';
+  return detailWords(node) + machinesText(node);
+}
+
+/** The name is left out when the title repeats it. The kind gives way to the name, and both to the technology. A name is never shortened. */
+function detailWords(node: DiagramNode): string {
+  if (node.contents !== undefined) return `${node.contents} ${node.contents === 1 ? 'component' : 'components'}`;
   const letters = (text: string): string => text.toLowerCase().replace(/[\s_-]/g, '');
-  const words = node.title === null || letters(node.title) === letters(node.name) ? [] : [node.name];
-  const count = node.contents === undefined ? null : `${node.contents} ${node.contents === 1 ? 'component' : 'components'}`;
-  const complete = count ?? [...words, kindWords(node.kind), ...(node.system?.owner ? [node.system.owner] : [])].join(' · ');
-  const available = CARD.widestText - widthOf(machines, FONT.detail);
-  const technology = count === null ? node.about?.technology : undefined;
-  if (technology !== undefined) {
-    const texts = [complete, ...words].map((text) => `${text} · ${technology}`);
-    return `${fitted(texts.find((text) => widthOf(text, FONT.detail) <= available) ?? technology, available, FONT.detail)}${machines}`;
-  }
-  return `${fitted(widthOf(complete, FONT.detail) > available ? (words[0] ?? complete) : complete, available, FONT.detail)}${machines}`;
+  const names = node.title === null || letters(node.title) === letters(node.name) ? [] : [node.name];
+  const kind = kindWords(node.kind);
+  const complete = [...names, kind, ...(node.system?.owner ? [node.system.owner] : [])].join(' · ');
+  const machines = widthOf(widestMachinesText(node), FONT.detail);
+  const technology = node.about?.technology;
+  const texts = technology === undefined ? [complete, ...names] : [complete, ...names].map((text) => `${text} · ${technology}`);
+  const available = Math.max(CARD.widestText, Math.min(CARD.widestTitle, widthOf(headingOf(node), FONT.title, 'bold'))) - machines;
+  const text = texts.find((each) => widthOf(each, FONT.detail) <= available) ?? technology ?? kind;
+  return fitted(text, 2 * CARD.widestTitle, FONT.detail);
 }
 
 /** Text of a badge: "p99 28ms". */
@@ -70,11 +96,11 @@ export function badgeWidth({ badges: [badge] }: DiagramNode): number {
 
 /** Size of a card. It depends on the presence of metrics, not on their values. */
 export function cardSize(node: DiagramNode): Size {
-  const text = Math.max(widthOf(headingOf(node), FONT.title, 'bold'), widthOf(detailOf(node), FONT.detail));
-  return {
-    width: roundUpToGrid(Math.max(CARD.narrowest, 2 * CARD.padding + CARD.tile + CARD.gap + text)),
-    height: CARD.header + (hasMetrics(node) ? CARD.metrics + CARD.heat : 0),
-  };
+  const detail = widthOf(detailWords(node) + widestMachinesText(node), FONT.detail);
+  const text = Math.max(detail, ...headingLines(node).map((line) => widthOf(line, FONT.title, 'bold')));
+  const height = headerHeight(node) + (hasMetrics(node) ? CARD.metrics + CARD.heat : 0);
+  const afar = (widthOf(headingOf(node), AFAR.size) * AFAR.condensed) / Math.floor(height / AFAR.line) + 2 * CARD.padding;
+  return { width: roundUpToGrid(Math.max(CARD.narrowest, afar, 2 * CARD.padding + CARD.tile + CARD.gap + text)), height };
 }
 
 /** Minimum size of a place: its header fits, and an empty place is visible. A narrower header omits its detail. */

@@ -1,3 +1,4 @@
+import { machinesText } from '../drawing/machines-text.js';
 import { kindWords, type DiagramEdge, type DiagramGraph, type DiagramNode } from '../graph/graph.js';
 import { drawable } from '../drawing/text.js';
 
@@ -33,7 +34,7 @@ export function treeOf({ title, nodes, edges }: DiagramGraph): Tree {
   const named = new Map<string, Named & { readonly parts: Named[] }>();
   const roots: Named[] = [];
   nodes.forEach((node, index) => {
-    const machines = node.machines !== null && node.machines > 1 ? ` ×${node.machines}` : '';
+    const machines = machinesText(node);
     const own = {
       id: `n${index}`,
       node,

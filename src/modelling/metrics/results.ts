@@ -65,6 +65,8 @@ export interface ComponentFigures {
   readonly metrics: Metrics;
   /** Mean seconds that a request waits and is served here, without the network and calls. Null when unbounded. Absent without requests. */
   readonly ownTime?: number | null;
+  /** Mean number of replicas that autoscaling runs. Absent without autoscaling. */
+  readonly scaledReplicas?: number;
 }
 
 export interface SystemFigures {

@@ -1,0 +1,71 @@
+import { textElement, type SvgElement } from './svg.js';
+import { fitted, widthOf, type Weight } from './text.js';
+
+/** Positions between words: after a separator, before a capital, and before the usual last word of a name without separators. */
+const WORD_BREAK = /(?<=[ _./-])|(?<=\p{Ll})(?=\p{Lu}|(?:service|server|worker|database|exporter|collector|generator)$)/u;
+
+/** Share of its width down to which a line is condensed before a word is split. */
+const BEFORE_SPLITTING = 0.75;
+/** Share of its width below which a condensed line is not readable. */
+export const NARROWEST = 0.5;
+
+/** Room for a name. */
+export interface Room {
+  readonly width: number;
+  readonly lines: number;
+  readonly size: number;
+  readonly weight?: Weight;
+}
+
+/**
+ * Breaks a whole name into the fewest lines, of similar length. It prefers breaks between words, then slightly condensed lines, then split
+ * words. The lines of a name without room are wider than `width`.
+ */
+export function nameLines(name: string, { width, lines, size, weight = 'regular' }: Room): readonly string[] {
+  const text = fitted(name, Infinity, size);
+  const measure = (line: string): number => widthOf(line, size, weight);
+  if (lines <= 1 || measure(text) <= width) return [text];
+  const words = text.split(WORD_BREAK);
+  let byWords: readonly string[] = [text];
+  for (let count = 2; count <= lines; count++) {
+    byWords = balanced(words, count, measure);
+    if (byWords.every((line) => measure(line) <= width)) return byWords;
+  }
+  if (byWords.every((line) => measure(line) * BEFORE_SPLITTING <= width)) return byWords;
+  const count = Math.min(lines, Math.ceil(measure(text) / Math.max(size, width - size)));
+  return balanced(text.match(/.\p{M}*/gu) ?? [], count, measure);
+}
+
+/** Joins pieces into at most `count` lines, so that the widest line is as narrow as possible. */
+function balanced(pieces: readonly string[], count: number, measure: (text: string) => number): string[] {
+  const widths = pieces.map(measure);
+  const filled = (limit: number): string[] => {
+    const lines: string[] = [];
+    let used = Infinity;
+    pieces.forEach((piece, index) => {
+      const width = widths[index] ?? 0;
+      const fits = used + width <= limit;
+      lines.push((fits ? (lines.pop() ?? '') : '') + piece);
+      used = fits ? used + width : width;
+    });
+    return lines;
+  };
+  let [low, high] = [0, widths.reduce((sum, each) => sum + each, 1)];
+  while (high - low > 1) {
+    const middle = (low + high) / 2;
+    if (filled(middle).length <= count) high = middle;
+    else low = middle;
+  }
+  return filled(high).map((line) => line.trim());
+}
+
+/** True when the lines are readable in their room. */
+export function isReadable(lines: readonly string[], { width, size, weight }: Room): boolean {
+  return lines.every((line) => widthOf(line, size, weight) * NARROWEST <= width);
+}
+
+/** Draws one line of a name. A line that is wider than its room is condensed. */
+export function drawNameLine(line: string, attributes: SvgElement['attributes'], { width, size, weight }: Room): SvgElement {
+  const condensed = widthOf(line, size, weight) > width ? { textLength: width, lengthAdjust: 'spacingAndGlyphs' } : {};
+  return textElement('text', { ...attributes, ...condensed }, line);
+}
