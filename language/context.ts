@@ -74,6 +74,8 @@ export interface Insight {
   onFixesOffered?(architecture: Architecture, text: string, results: readonly (() => string)[]): void;
   /** The command of the client that shows an added statement. Its argument is `{ uri, line }`. Null when the client has none. */
   revealCommand?(): string | null;
+  /** The command of the client that shows waterfalls. Its argument is `{ uri, flow, scenario }`. Null when the client has none. */
+  latencyCommand?(): string | null;
   /** The metric table of a component or flow, as Markdown. With a metric, the table contains only that one. */
   metrics(architecture: Architecture, subject: string, metric: string | null): string | null;
 }

@@ -1,17 +1,18 @@
-import { GrammarUtils, type CstNode, type LangiumDocument } from 'langium';
+import { AstUtils, GrammarUtils, type CstNode, type LangiumDocument } from 'langium';
 import type { CodeLensProvider } from 'langium/lsp';
 import type { CodeLens } from 'vscode-languageserver';
 import { isExpectation, isScenario } from '../generated/ast.js';
 import { isLibrary } from '../workspace/library.js';
 import type { ArchDocument } from '../workspace/imports.js';
 import type { ArchLanguageServices } from './all-services.js';
+import { expectedFlow } from './latency-link.js';
 
 /** The command of the client that runs a simulation. Its argument is `{ uri, scenario }`. */
 export const RUN_COMMAND = 'arch.runSimulation';
 
 /**
- * Code lenses that run a simulation and show the result of the last one. They are above each scenario, and above the first expectation of a
- * group.
+ * Code lenses that run a simulation, show the result of the last one, and explain the latency. They are above each scenario, and above the
+ * first expectation of a group.
  */
 export class ArchCodeLenses implements CodeLensProvider {
   constructor(private readonly services: ArchLanguageServices) {}
@@ -23,15 +24,16 @@ export class ArchCodeLenses implements CodeLensProvider {
     for (const [index, element] of elements.entries()) {
       if (isScenario(element) && element.name !== undefined) {
         const name = GrammarUtils.findNodeForProperty(element.$cstNode, 'name');
-        if (name) lenses.push(...this.lenses(document as ArchDocument, name, element.name));
+        const flow = expectedFlow(AstUtils.streamAllContents(element).filter(isExpectation).toArray());
+        if (name) lenses.push(...this.lenses(document as ArchDocument, name, element.name, flow));
       } else if (isExpectation(element) && !isExpectation(elements[index - 1]) && element.$cstNode) {
-        lenses.push(...this.lenses(document as ArchDocument, element.$cstNode, null));
+        lenses.push(...this.lenses(document as ArchDocument, element.$cstNode, null, null));
       }
     }
     return lenses;
   }
 
-  private lenses(document: ArchDocument, { range }: CstNode, scenario: string | null): CodeLens[] {
+  private lenses(document: ArchDocument, { range }: CstNode, scenario: string | null, flow: string | null): CodeLens[] {
     const { arch } = this.services;
     const uri = document.uri.toString();
     const command = (title: string, tooltip: string): CodeLens => ({
@@ -46,6 +48,10 @@ export class ArchCodeLenses implements CodeLensProvider {
       '$(play) Run',
       scenario === null ? 'Simulate the steady state, without faults' : `Simulate the scenario ${scenario}`,
     );
-    return last ? [run, command(last.label, last.tooltip)] : [run];
+    const lenses = last ? [run, command(last.label, last.tooltip)] : [run];
+    const explain = arch.context.insight?.latencyCommand?.() ?? null;
+    if (explain === null) return lenses;
+    const tooltip = 'Show the parts of the latency, and waterfalls of single requests';
+    return [...lenses, { range, command: { title: 'Explain Latency', tooltip, command: explain, arguments: [{ uri, flow, scenario }] } }];
   }
 }

@@ -25,6 +25,7 @@ import { block, code, doc, sections } from './markdown.js';
 import { BASE_UNITS, calculationHover, constantHover } from './constant-hover.js';
 import { subjectOf } from './subjects.js';
 import { KEYWORDS } from './keywords.js';
+import { latencyLink } from './latency-link.js';
 import { textHover } from './known-texts.js';
 import { hintOfExpectation } from './expectation-hints.js';
 
@@ -50,7 +51,11 @@ export class ArchHover implements HoverProvider {
 
   private leaf(leaf: LeafCstNode, document: ArchDocument): string | null {
     const [declaration] = this.services.references.References.findDeclarations(leaf);
-    if (declaration) return this.declaration(declaration, leaf, document);
+    const text = declaration ? this.declaration(declaration, leaf, document) : this.keyword(leaf, document);
+    return text === null ? null : sections(text, latencyLink(leaf.astNode, declaration, document, this.services));
+  }
+
+  private keyword(leaf: LeafCstNode, document: ArchDocument): string | null {
     const keyword = KEYWORDS.get(leaf.text);
     if (leaf.tokenType.name !== leaf.text || keyword === undefined) return null;
     return isExpectation(leaf.astNode) ? sections(keyword, this.verdict(leaf.astNode, document)) : keyword;

@@ -33,3 +33,10 @@ export function doc(text: string): string {
 export function sections(...parts: readonly (string | null)[]): string {
   return parts.filter((part) => part !== null && part !== '').join('\n\n---\n\n');
 }
+
+/** A link that runs a command of the client. */
+export function commandLink(label: string, command: string, argument: object): string {
+  // VS Code decodes the address twice, and a parenthesis would end the link.
+  const query = encodeURIComponent(JSON.stringify([argument]).replaceAll('%', '\\u0025'));
+  return `[${label}](command:${command}?${query.replaceAll('(', '%28').replaceAll(')', '%29')})`;
+}

@@ -276,6 +276,9 @@ export class DiagramPanel {
       case 'simulate':
         await vscode.commands.executeCommand('arch.runSimulation', this.uri);
         return;
+      case 'explain':
+        await vscode.commands.executeCommand('arch.explainLatency', { ...request, uri: this.uri.toString() });
+        return;
       case 'endComparison':
         if (this.#comparison.differences) this.services.endRunComparison('user');
         else this.compareWith(null);

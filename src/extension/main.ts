@@ -77,6 +77,7 @@ export function activate(context: vscode.ExtensionContext): void {
   documentCommand('arch.runSimulation', (document, argument) => simulations.run(document, argument));
   documentCommand('arch.chooseEnvironment', (document, argument) => environments.choose(document, argument));
   documentCommand('arch.showScorecard', (document) => reports.show(document, 'scorecard'));
+  documentCommand('arch.explainLatency', (document, argument) => reports.explain(document, argument));
   documentCommand('arch.compareRecovery', (document) => reports.show(document, 'recovery'));
   const compare = async (
     resource: unknown,

@@ -24,6 +24,7 @@ const Message = v.variant('type', [
   v.strictObject({ type: v.literal('view'), view: v.nullable(Id) }),
   v.strictObject({ type: v.literal('edges'), edges: v.picklist(ROUTINGS) }),
   v.strictObject({ type: v.literal('simulate') }),
+  v.strictObject({ type: v.literal('explain'), flow: v.nullable(Id), scenario: v.exactOptional(v.nullable(Id)) }),
   v.strictObject({ type: v.literal('edit'), change: Change }),
   v.strictObject({ type: v.literal('rename'), component: Id }),
   v.strictObject({ type: v.picklist(['undo', 'redo', 'palette', 'endComparison']) }),

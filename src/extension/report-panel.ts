@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import * as v from 'valibot';
 import * as vscode from 'vscode';
-import { REPORT, type ReportParams } from '../server/protocol.js';
-import type { FromReport, ReportContent, ReportSource, ReportState } from '../server/report-protocol.js';
+import { DESIGN_HASH, REPORT, type ReportParams } from '../server/protocol.js';
+import type { FromReport, LatencyChoice, ReportContent, ReportSource, ReportState } from '../server/report-protocol.js';
 import { editDesign } from './design-edits.js';
 import { watchDesign } from './design-watch.js';
 import { fileName } from './documents.js';
@@ -17,6 +17,7 @@ export type About = ReportParams['about'];
 const Message: v.GenericSchema<unknown, FromReport> = v.variant('type', [
   v.strictObject({ type: v.picklist(['ready', 'again', 'stop', 'share', 'copy']) }),
   v.strictObject({ type: v.literal('strategy'), plan: Name, strategy: v.pipe(Name, v.regex(/^\w+$/)) }),
+  v.strictObject({ type: v.literal('choose'), flow: v.nullable(Name), scenario: v.nullable(Name) }),
   RevealMessage,
   LineMessage,
 ]);
@@ -29,7 +30,7 @@ export interface ReportServices {
   readonly output: vscode.LogOutputChannel;
 }
 
-/** The scorecard or the recovery comparison of one file. */
+/** The scorecard, the recovery comparison or the latency of one file. */
 export class ReportPanel {
   #state: ReportState;
   #running: vscode.CancellationTokenSource | null = null;
@@ -75,6 +76,25 @@ export class ReportPanel {
     return { uri: this.uri.toString(), version: this.services.version, measured };
   }
 
+  choose(choice: LatencyChoice): void {
+    this.#update({ choice });
+  }
+
+  /** Measures the latency, unless the panel has it for the chosen scenario and the current design. */
+  async refresh(): Promise<string | undefined> {
+    const hash = await this.services.server.request(DESIGN_HASH, { uri: this.uri.toString() });
+    const { content, choice, source } = this.#state;
+    const isShown = content?.about === 'latency' && content.explanation.scenario === choice?.scenario && source?.measured?.hash === hash;
+    if (!isShown || content.explanation.seed !== this.#seed()) return this.measure();
+    this.#running?.cancel();
+    this.#update({ error: null });
+    return source.measured.markdown;
+  }
+
+  #seed(): number {
+    return vscode.workspace.getConfiguration('arch.simulation', { uri: this.uri, languageId: 'arch' }).get('seed', 1);
+  }
+
   /** Measures the current text. A measurement that still runs is cancelled. */
   async measure(): Promise<string | undefined> {
     this.#running?.cancel();
@@ -85,11 +105,10 @@ export class ReportPanel {
     });
     this.#update({ ratio: 0, error: null });
     try {
-      const document = await vscode.workspace.openTextDocument(this.uri);
-      const seed = vscode.workspace.getConfiguration('arch.simulation', document).get('seed', 1);
+      await vscode.workspace.openTextDocument(this.uri);
       const result = await this.services.server.request(
         REPORT,
-        { uri: this.uri.toString(), about: this.about, seed, run },
+        { uri: this.uri.toString(), about: this.about, scenario: this.#state.choice?.scenario ?? null, seed: this.#seed(), run },
         cancellation.token,
       );
       if (cancellation.token.isCancellationRequested) return undefined;
@@ -123,6 +142,12 @@ export class ReportPanel {
       case 'again':
         await this.measure();
         return;
+      case 'choose': {
+        const isOtherRun = request.scenario !== this.#state.choice?.scenario;
+        this.choose({ flow: request.flow, scenario: request.scenario });
+        if (isOtherRun) await this.refresh();
+        return;
+      }
       case 'stop':
         this.#running?.cancel();
         return;
@@ -160,10 +185,19 @@ export class ReportPanel {
   }
 
   async #share(): Promise<void> {
-    const { about, origin, content } = this.#state;
+    const { about, origin, content, choice } = this.#state;
     if (!content) return;
     const target = await pickTarget(`${content.name}-${about}`, 'html', { 'Web page': ['html'] }, 'Share Report');
-    const data: ReportState = { type: 'report', about, origin, content, ratio: null, error: null, isOutdated: false };
+    const data: ReportState = {
+      type: 'report',
+      about,
+      origin,
+      content,
+      ratio: null,
+      error: null,
+      isOutdated: false,
+      ...(choice && { choice }),
+    };
     if (target) await saveSharedPage(this.services.extension, target, { title: this.panel.title, panel: 'report', data });
   }
 

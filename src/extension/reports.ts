@@ -5,12 +5,15 @@ import { fileName, panelColumn } from './documents.js';
 import { ReportPanel, type About, type ReportServices } from './report-panel.js';
 import { tabsOf } from './tabs.js';
 
-const TITLES: Readonly<Record<About, string>> = { scorecard: 'Scorecard', recovery: 'Recovery' };
+const TITLES: Readonly<Record<About, string>> = { scorecard: 'Scorecard', recovery: 'Recovery', latency: 'Latency' };
 
 /** Rises when the shape of `ReportContent` changes, so that a panel stored by an earlier build is measured again. */
 export const REPORT_FORMAT = 2;
 
-const StoredSource = v.object({ source: v.object({ uri: v.string() }) });
+/** The argument of the command that explains the latency. Without a scenario, it is the steady state. */
+const Choice = v.object({ flow: v.nullish(v.string(), null), scenario: v.nullish(v.string(), null) });
+
+const StoredSource = v.object({ source: v.object({ uri: v.string() }), choice: v.optional(Choice) });
 /** A measurement of the previous session. Its content came from this version of the extension, and only goes back to its panel. */
 const storedMeasurement = (version: string) =>
   v.object({
@@ -19,13 +22,13 @@ const storedMeasurement = (version: string) =>
     source: v.object({ version: v.literal(version), measured: v.object({ hash: v.string(), markdown: v.string() }) }),
   });
 
-/** The panels of the scorecard and of the recovery comparison. A file has at most one of each. They are restored with the window. */
+/** The panels of the scorecard, the recovery comparison and the latency. A file has at most one of each. They are restored with the window. */
 export class Reports implements vscode.Disposable {
   readonly #panels = new Map<string, ReportPanel>();
   readonly #serializers: readonly vscode.Disposable[];
 
   constructor(private readonly services: ReportServices) {
-    this.#serializers = (['scorecard', 'recovery'] as const).map((about) =>
+    this.#serializers = (['scorecard', 'recovery', 'latency'] as const).map((about) =>
       vscode.window.registerWebviewPanelSerializer(viewOf(about), {
         deserializeWebviewPanel: (panel, state) => {
           this.#restore(panel, about, state);
@@ -41,9 +44,21 @@ export class Reports implements vscode.Disposable {
 
   /** Opens a report beside the source and measures it. Returns it as Markdown; undefined when it was cancelled or failed. */
   show({ uri }: vscode.TextDocument, about: About): Promise<string | undefined> {
+    return this.#open(uri, about).measure();
+  }
+
+  /** The same as `show`, for the latency of the flow and the scenario in the argument. */
+  explain({ uri }: vscode.TextDocument, argument: unknown): Promise<string | undefined> {
+    const read = v.safeParse(Choice, argument);
+    const report = this.#open(uri, 'latency');
+    report.choose(read.success ? read.output : { flow: null, scenario: null });
+    return report.refresh();
+  }
+
+  #open(uri: vscode.Uri, about: About): ReportPanel {
     const open = this.#panels.get(keyOf(about, uri));
     open?.panel.reveal(undefined, true);
-    return (open ?? this.#create(uri, about)).measure();
+    return open ?? this.#create(uri, about);
   }
 
   #create(uri: vscode.Uri, about: About): ReportPanel {
@@ -70,6 +85,7 @@ export class Reports implements vscode.Disposable {
       return;
     }
     const report = this.#add(panel, uri, about);
+    if (stored.success && stored.output.choice) report.choose(stored.output.choice);
     const read = v.safeParse(storedMeasurement(this.services.version), state);
     if (read.success) report.show(read.output.content, read.output.origin, read.output.source.measured);
     else void report.measure();

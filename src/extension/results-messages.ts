@@ -13,6 +13,7 @@ const Message = v.variant('type', [
   v.strictObject({ type: v.picklist(['ready']) }),
   v.strictObject({ type: v.picklist(['again', 'stop', 'save', 'share', 'copy', 'simulate', 'diagram']) }),
   v.strictObject({ type: v.literal('compare'), id: v.nullable(Name) }),
+  v.strictObject({ type: v.literal('explain'), flow: v.nullable(Name) }),
   RevealMessage,
   LineMessage,
 ]);

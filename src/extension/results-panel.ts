@@ -3,7 +3,7 @@ import { readRunFile, readStoredRun, RUN_VERSION, runLabel, runReport } from '..
 import { decodeText } from '../files/encoding.js';
 import { withVariant } from '../model/index.js';
 import type { Results } from '../modelling/metrics/results.js';
-import type { StoredRun, ToResults } from '../server/protocol.js';
+import { LATENCY_COMMAND, type StoredRun, type ToResults } from '../server/protocol.js';
 import { watchDesign } from './design-watch.js';
 import { fileName } from './documents.js';
 import { resultsPage } from './page.js';
@@ -171,6 +171,10 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
         return;
       case 'diagram':
         if (shown) await this.#showDiagram(shown);
+        return;
+      case 'explain':
+        if (shown)
+          await vscode.commands.executeCommand(LATENCY_COMMAND, { uri: shown.uri, flow: request.flow, scenario: shown.results.scenario });
         return;
       case 'stop':
         this.#runner?.stop();

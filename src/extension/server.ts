@@ -4,6 +4,7 @@ import { VERDICTS_CHANGED, type ObjectivesResult, type VISIBILITY, type Visibili
 import type { ChooseEnvironmentParams, EnvironmentsResult } from '../server/environment-protocol.js';
 import {
   CHANGED,
+  LATENCY_COMMAND,
   METRICS_COMMAND,
   PROGRESS,
   REMOVED,
@@ -125,11 +126,12 @@ export function createServer(module: string, output: vscode.LogOutputChannel, en
         outputChannel: output,
         initializationOptions: (): ClientOptions => ({
           listsMetrics: true,
+          explainsLatency: true,
           revealsStatements: true,
           reportsVisibility: true,
           environment: environment(),
         }),
-        markdown: { isTrusted: { enabledCommands: [METRICS_COMMAND] } },
+        markdown: { isTrusted: { enabledCommands: [METRICS_COMMAND, LATENCY_COMMAND] } },
         synchronize: { fileEvents: vscode.workspace.createFileSystemWatcher(WATCHED_FILES) },
         middleware: {
           provideInlayHints: (document, range, token, next) => (inlayHintsAreOn(document) ? next(document, range, token) : []),

@@ -1,12 +1,12 @@
 import type { Insight } from '../../language/context.js';
+import { commandLink } from '../../language/services/markdown.js';
 import { isFailedExpectation, RULES, SOLVED_RULES } from '../checks/index.js';
 import { describeName, knownNames } from '../clouds/known-names.js';
 import { foreignPropertiesOf } from '../kinds/ignored-values.js';
-import type { Architecture } from '../model/index.js';
 import { expectationHint, hintOf, mainMetricTable, metricLine, metricTable, runHint } from '../report/index.js';
 import type { AnalysisCache } from './analysis-cache.js';
 import type { Verdicts } from './confirmation/index.js';
-import { METRICS_COMMAND, REVEAL_COMMAND, type ClientOptions } from './protocol.js';
+import { LATENCY_COMMAND, METRICS_COMMAND, REVEAL_COMMAND, type ClientOptions } from './protocol.js';
 
 /**
  * The analysis results that the language services show: hints beside names and expectations, hovers, and diagnostics. Hovers are
@@ -17,7 +17,7 @@ export function createInsight(analyses: AnalysisCache, verdicts: () => Verdicts,
     const results = analyses.get(architecture)?.results ?? null;
     if (client().listsMetrics !== true) return metricTable(architecture, results, subject, metric);
     const table = metric === null ? mainMetricTable(results, subject) : metricLine(results, subject, metric);
-    return table === null ? null : `${table}\n\n${allMetricsLink(architecture, subject)}`;
+    return table === null ? null : `${table}\n\n${commandLink('All metrics', METRICS_COMMAND, { uri: architecture.file, subject })}`;
   };
   return {
     rules: RULES,
@@ -47,12 +47,7 @@ export function createInsight(analyses: AnalysisCache, verdicts: () => Verdicts,
       verdicts().fixes.offered(architecture, text, results);
     },
     revealCommand: () => (client().revealsStatements === true ? REVEAL_COMMAND : null),
+    latencyCommand: () => (client().explainsLatency === true ? LATENCY_COMMAND : null),
     metrics,
   };
-}
-
-function allMetricsLink({ file }: Architecture, subject: string): string {
-  // VS Code decodes the address twice, and a parenthesis would end the link.
-  const argument = encodeURIComponent(JSON.stringify([{ uri: file, subject }]).replaceAll('%', '\\u0025'));
-  return `[All metrics](command:${METRICS_COMMAND}?${argument.replaceAll('(', '%28').replaceAll(')', '%29')})`;
 }

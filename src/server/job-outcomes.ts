@@ -24,7 +24,11 @@ export function simulateResult(outcome: Outcome<Results>, architecture: Architec
 /** The answer to a request for a report. */
 export function reportResult(outcome: Outcome<MeasuredReport>, architecture: Architecture): ReportResult {
   if (outcome.type === 'cancelled') return { ok: false, error: 'The report was cancelled.' };
-  if (outcome.type === 'done') return { ok: true, ...outcome.result, hash: designHash(architecture) };
+  if (outcome.type === 'done') {
+    const { content } = outcome.result;
+    const error = content.about === 'latency' ? content.explanation.error : undefined;
+    return error === undefined ? { ok: true, ...outcome.result, hash: designHash(architecture) } : { ok: false, error };
+  }
   const problem = { start: 'The report could not be started', thread: 'The report stopped', job: 'The report failed' }[outcome.cause];
   return { ok: false, error: `${problem}: ${outcome.error}` };
 }

@@ -136,6 +136,8 @@ export interface Details {
 /** All metrics of a component or flow. A client with `METRICS_COMMAND` sends `{ listsMetrics: true }` as its initialisation options. */
 export const METRICS = 'arch/metrics';
 export const METRICS_COMMAND = 'arch.listMetrics';
+/** Opens the waterfalls. Its argument is `{ uri, flow, scenario }`. A client that has it sends `{ explainsLatency: true }`. */
+export const LATENCY_COMMAND = 'arch.explainLatency';
 export interface MetricsParams extends DocumentParams {
   readonly subject: string;
 }
@@ -146,6 +148,7 @@ export const REVEAL_COMMAND = 'arch.revealStatement';
 
 /** The initialisation options of a client. Each flag names a command that the client has, or a notification that it sends. */
 export interface ClientOptions {
+  readonly explainsLatency?: boolean;
   readonly listsMetrics?: boolean;
   readonly revealsStatements?: boolean;
   readonly reportsVisibility?: boolean;
@@ -194,10 +197,12 @@ export type SimulateResult =
   | { readonly ok: true; readonly results: TitledResults; readonly design: DesignSnapshot }
   | { readonly ok: false; readonly error: string };
 
-/** Measures the scorecard or the recovery strategies. Its progress covers all simulations of the report. Cancelled in the same way. */
+/** Measures the scorecard, the recovery or the latency. Its progress covers all simulations of the report. Cancelled in the same way. */
 export const REPORT = 'arch/report';
 export interface ReportParams extends DocumentParams {
-  readonly about: 'scorecard' | 'recovery';
+  readonly about: 'scorecard' | 'recovery' | 'latency';
+  /** The scenario of a latency report. */
+  readonly scenario?: string | null;
   readonly seed: number;
   /** Id of the run in progress notifications. */
   readonly run: string;
@@ -334,6 +339,8 @@ export type FromPanel =
   | { readonly type: 'edges'; readonly edges: Routing }
   /** Let the user choose a scenario to simulate. */
   | { readonly type: 'simulate' }
+  /** Open the waterfalls of a flow. Null lets the report choose the flow. */
+  | { readonly type: 'explain'; readonly flow: string | null; readonly scenario?: string | null }
   /** Change the text. The user chooses the flow of a new arrow. */
   | { readonly type: 'edit'; readonly change: DesignEdit }
   /** Let the user enter another name, and change it everywhere. */
@@ -388,6 +395,8 @@ export type FromResults =
   | { readonly type: 'ready' }
   | { readonly type: 'again' | 'stop' | 'save' | 'share' | 'copy' | 'simulate' | 'diagram' }
   | { readonly type: 'compare'; readonly id: string | null }
+  /** Open the waterfalls of a flow in the scenario of the run. */
+  | { readonly type: 'explain'; readonly flow: string | null }
   /** Move the cursor to a component, or to a line of a file (the first line is 1). */
   | { readonly type: 'reveal'; readonly component: string }
   | { readonly type: 'line'; readonly file: string; readonly line: number };

@@ -1,4 +1,6 @@
 import type { Results } from '../modelling/metrics/results.js';
+import { explainLatency } from '../analysis/explain/index.js';
+import { withLines } from '../analysis/explain/lines.js';
 import { simulateArchitecture } from '../analysis/index.js';
 import { removePrototypes, type Architecture, type Finding } from '../model/index.js';
 import {
@@ -12,6 +14,7 @@ import {
 } from '../report/index.js';
 import type { SimulationPool } from '../workers/simulation.js';
 import type { WorkerPool } from '../workers/worker-pool.js';
+import { firstFlow, latencyMarkdown } from './latency-report.js';
 import type { ReportParams } from './protocol.js';
 import type { MeasuredReport } from './report-protocol.js';
 
@@ -21,6 +24,7 @@ export interface ReportJob {
   readonly architecture: Architecture;
   readonly solved: Results;
   readonly findings: readonly Finding[];
+  readonly scenario: string | null;
   readonly seed: number;
 }
 
@@ -32,13 +36,20 @@ const AT_ONCE = 2;
 
 /** Measures a report in the caller's thread, and in one of `helpers` when `threads` allows a second one. */
 export async function measureReport(
-  { about, architecture: received, solved, findings, seed }: ReportJob,
+  { about, architecture: received, solved, findings, scenario, seed }: ReportJob,
   onProgress: (ratio: number) => void,
   helpers: SimulationPool,
   threads: number,
 ): Promise<MeasuredReport> {
   const architecture = removePrototypes(received);
   const design = { name: architecture.name, title: architecture.title, titles: titlesOf(architecture) };
+  if (about === 'latency') {
+    const measured = explainLatency(architecture, { scenario, seed }, onProgress);
+    return {
+      report: latencyMarkdown(measured, architecture, fileName),
+      content: { about, ...design, explanation: withLines(measured, architecture, String), firstFlow: firstFlow(measured, solved) },
+    };
+  }
   if (about === 'recovery') {
     const strategies = await measureStrategies(architecture, solved, [], (run) => simulateHere(run, seed, onProgress));
     return {

@@ -1,4 +1,5 @@
-/** The content of the scorecard and of the recovery comparison, and the messages of their panel. This file has only types. */
+/** The content of the scorecard, the recovery comparison and the latency report, and the messages of their panel. This file has only types. */
+import type { PublicExplanation } from '../analysis/explain/lines.js';
 import type { PlanComparison, Scorecard, Titles } from '../report/index.js';
 
 export type ReportContent = {
@@ -6,7 +7,20 @@ export type ReportContent = {
   readonly name: string;
   readonly title: string | null;
   readonly titles: Titles;
-} & ({ readonly about: 'scorecard'; readonly card: Scorecard } | { readonly about: 'recovery'; readonly plans: readonly PlanComparison[] });
+} & (
+  | { readonly about: 'scorecard'; readonly card: Scorecard }
+  | { readonly about: 'recovery'; readonly plans: readonly PlanComparison[] }
+  /** The files of the explanation are URIs. `firstFlow` is shown until the user chooses one. */
+  | { readonly about: 'latency'; readonly explanation: PublicExplanation; readonly firstFlow: string | null }
+);
+
+export type LatencyContent = Extract<ReportContent, { about: 'latency' }>;
+
+export interface LatencyChoice {
+  readonly flow: string | null;
+  /** Null for the steady state. */
+  readonly scenario: string | null;
+}
 
 export interface MeasuredReport {
   /** The report as Markdown. */
@@ -27,6 +41,8 @@ export interface ReportState {
   readonly error: string | null;
   /** True when the design has changed since the measurement. */
   readonly isOutdated: boolean;
+  /** Only in a latency report. */
+  readonly choice?: LatencyChoice;
   /** Data that only the extension reads. A shared page has none. */
   readonly source?: ReportSource;
 }
@@ -45,5 +61,6 @@ export type FromReport =
   | { readonly type: 'ready' | 'again' | 'stop' | 'share' | 'copy' }
   | { readonly type: 'reveal'; readonly component: string }
   | { readonly type: 'line'; readonly file: string; readonly line: number }
+  | ({ readonly type: 'choose' } & LatencyChoice)
   /** Write a strategy into a recovery plan. */
   | { readonly type: 'strategy'; readonly plan: string; readonly strategy: string };

@@ -314,7 +314,7 @@ function addReport(
 ): void {
   connection.onRequest<protocol.ReportResult, unknown>(
     protocol.REPORT,
-    async ({ uri, about, seed, run }: protocol.ReportParams, token: CancellationToken): Promise<protocol.ReportResult> => {
+    async ({ uri, about, scenario = null, seed, run }: protocol.ReportParams, token: CancellationToken): Promise<protocol.ReportResult> => {
       await language.waitUntilBuilt(uri, token);
       const current = currentDesign(uri, language, designs);
       if (!current.ok) return current;
@@ -323,7 +323,7 @@ function addReport(
       if (!analysis?.results) return { ok: false, error: 'The design could not be solved.' };
       const { apply } = await severitySettings.policyFor(uri);
       const outcome = await reports.run(
-        { about, architecture, solved: analysis.results, findings: apply(analysis.findings), seed },
+        { about, architecture, solved: analysis.results, findings: apply(analysis.findings), scenario, seed },
         (ratio) => {
           const progress: protocol.ProgressParams = { run, ratio };
           void connection.sendNotification(protocol.PROGRESS, progress);

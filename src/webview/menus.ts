@@ -64,6 +64,7 @@ export interface Actions {
   readonly trafficSpeed: Signal<number | null> | null;
   readonly setEdges: (edges: Routing) => void;
   readonly simulate: () => void;
+  readonly explain: () => void;
   readonly copy: () => void;
   readonly save: (format: Format | 'png') => void;
 }
@@ -75,7 +76,7 @@ const DIRECTIONS: readonly (readonly [label: string, direction: Direction | null
 ];
 
 /** The menu of the toolbar. */
-export function moreMenu({ session, press, showsDetails, trafficSpeed, setEdges, simulate, copy, save }: Actions): MenuSections {
+export function moreMenu({ session, press, showsDetails, trafficSpeed, setEdges, simulate, explain, copy, save }: Actions): MenuSections {
   const { outline } = session;
   const isCurved = session.edges.value === 'splines';
   const hasPlaces = session.part.value?.expanded.nodes.some(({ container }) => container) === true;
@@ -93,6 +94,7 @@ export function moreMenu({ session, press, showsDetails, trafficSpeed, setEdges,
       keyItem(['Add Component…', 'a'], press),
       { ...keyItem(['Details', 'i'], press), isChecked: showsDetails },
       action('Run Simulation…', simulate),
+      action('Explain Latency', explain),
     ],
     [
       ...(hasPlaces ? [keyItem([isCollapsed ? 'Expand All' : 'Collapse All', 'C'], press)] : []),

@@ -275,6 +275,7 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
         host.send({ type: 'edges', edges });
       },
       simulate: host.send.bind(host, { type: 'simulate' }),
+      explain: host.send.bind(host, { type: 'explain', flow: search.flow.value }),
       copy,
       save,
     });

@@ -14,7 +14,9 @@ const commands = contributes.commands.map((each) => each.command);
 
 describe('the manifest', () => {
   test('the extension is activated only for Arch files, its commands and its panels', () => {
-    expect(manifest.activationEvents).toEqual(['diagram', 'results', 'scorecard', 'recovery'].map((view) => `onWebviewPanel:arch.${view}`));
+    expect(manifest.activationEvents).toEqual(
+      ['diagram', 'results', 'scorecard', 'latency', 'recovery'].map((view) => `onWebviewPanel:arch.${view}`),
+    );
   });
 
   test('declared and registered commands are the same', () => {
@@ -26,7 +28,7 @@ describe('the manifest', () => {
     for (const { category, title } of contributes.commands) {
       expect(category).toBe('Spandrel');
       expect(title).toMatch(
-        /^(?:Show|Run|Rerun|Stop|Open|Export to|Compare|New|Import|Restart|Toggle|Choose|Find the) (?:[A-Z][\w ]*…?|with…)$/,
+        /^(?:Show|Explain|Run|Rerun|Stop|Open|Export to|Compare|New|Import|Restart|Toggle|Choose|Find the) (?:[A-Z][\w ]*…?|with…)$/,
       );
     }
   });

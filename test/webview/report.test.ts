@@ -1,8 +1,10 @@
-// Runs the panel of the scorecard and the recovery comparison with its real bundle and content security policy.
+// Runs the panel of the scorecard, the recovery comparison and the latency with its real bundle and content security policy.
 import { readFileSync } from 'node:fs';
 import { build } from 'esbuild';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { explainLatency } from '../../src/analysis/explain/index.js';
+import { withLines } from '../../src/analysis/explain/lines.js';
 import { solveArchitecture } from '../../src/analysis/index.js';
 import { reportPage } from '../../src/extension/page.js';
 import { comparePlans, titlesOf } from '../../src/report/index.js';
@@ -23,11 +25,19 @@ app_server api "${TITLE}" { time: exponential(10ms)  mtbf: 99h  mttr: 1h }
 sql_database db "Orders"
 flow order "Place an order" { u -> api -> db: write }
 expect p99(order) < 200ms`;
+const SLOW = `users u { rate: 20/s }
+app_server api { time: constant(10ms)  concurrency: 50 }
+app_server pay { time: exponential(90ms)  concurrency: 50 }
+flow look { u -> api }
+flow order "${TITLE}" { u -> api
+  api -> pay { timeout: 200ms  retries: 1 } }
+scenario rush { duration: 20s }`;
 
 let page: Page;
 let bundles: { readonly script: string; readonly style: string };
 let scorecard: ReportContent;
 let recovery: ReportContent;
+let latency: ReportContent;
 
 beforeAll(async () => {
   const { outputFiles } = await build({
@@ -66,6 +76,9 @@ beforeAll(async () => {
   const ledger = await design(readFileSync('examples/recovery.arch', 'utf8'));
   const plans = comparePlans(ledger, solveArchitecture(ledger).strategies ?? []);
   recovery = { about: 'recovery', name: 'ledger', title: null, titles: titlesOf(ledger), plans };
+  const slow = await design(SLOW);
+  const explanation = withLines(explainLatency(slow, { duration: 60, replications: 1 }), slow, () => 'file:///work/slow.arch');
+  latency = { about: 'latency', name: 'slow', title: null, titles: titlesOf(slow), explanation, firstFlow: 'order' };
 });
 afterAll(() => page.close());
 
@@ -151,8 +164,36 @@ test('a shared report has the rows and details of the panel, and no actions, lin
   await shared.close();
 });
 
-test('both reports fit into 320 pixels and have no axe violations in any theme', async () => {
-  for (const content of [scorecard, recovery]) {
+test('the latency report has the parts and three requests of a flow, and each bar leads to its line', async () => {
+  await show(latency);
+  expect(await page.locator('.story').textContent()).toMatch(/the mean: work of pay, .*the slowest 1%: timeouts of api -> pay, 200ms of/);
+  const slow = page.getByRole('toolbar', { name: 'A slow request' }).getByRole('button');
+  expect(await slow.locator('.label').allInnerTexts()).toEqual(['u', 'api', 'pay timeout', 'pay, try 2']);
+  const [whole, first, second] = await Promise.all([0, 2, 3].map((index) => slow.nth(index).locator('.use').first().boundingBox()));
+  expect(second?.x).toBeGreaterThanOrEqual((first?.x ?? NaN) + (first?.width ?? NaN) - 0.1);
+  expect(first?.width).toBeGreaterThan((whole?.width ?? NaN) / 3);
+  await slow.nth(1).click();
+  expect(await lastMessage()).toEqual({ type: 'line', file: 'file:///work/slow.arch', line: 5 });
+  for (const key of ['End', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
+  expect(await lastMessage()).toMatchObject({ line: 6 });
+  expect(await page.locator(':focus .own').textContent()).toMatch(/^starts at .*work of pay: /);
+  await page.keyboard.press('Tab');
+  expect(await page.getByRole('toolbar', { name: 'A failed request' }).locator(':focus').count()).toBe(1);
+  expect(await page.locator('img').count()).toBe(0);
+});
+
+test('the latency report shows another flow at once, and asks for the run of another scenario', async () => {
+  await show(latency, { choice: { flow: 'left_out', scenario: null } });
+  expect(await page.getByLabel('Flow').inputValue()).toBe('order');
+  await page.getByLabel('Flow').selectOption('look');
+  await page.locator('.story', { hasText: 'the mean: work of api' }).waitFor();
+  await page.getByLabel('Scenario').selectOption('rush');
+  expect(await lastMessage()).toEqual({ type: 'choose', flow: 'look', scenario: 'rush' });
+  expect(sharedPage({ title: TITLE, panel: 'report', data: stateOf(latency), ...bundles })).not.toContain('/work/');
+});
+
+test('all reports fit into 320 pixels and have no axe violations in any theme', async () => {
+  for (const content of [scorecard, recovery, latency]) {
     await show(content);
     await openAll();
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);

@@ -20,11 +20,16 @@ const DEFAULT_EVENTS = 1_700_000;
  * Simulates a design in the caller's thread, and splits the latency of each flow along the critical path of every request. With the same
  * seed, replications and duration, these are the requests of `simulateArchitecture`.
  */
-export function explainLatency(architecture: Architecture, settings: ExplanationSettings = {}): Explanation {
+export function explainLatency(
+  architecture: Architecture,
+  settings: ExplanationSettings = {},
+  onProgress?: (ratio: number) => void,
+): Explanation {
   const steps = explainInSteps(architecture, settings);
   for (;;) {
     const step = steps.next();
     if (step.done) return step.value;
+    onProgress?.(step.value);
   }
 }
 

@@ -1,5 +1,5 @@
-import { counted, formatQuantity } from '../../model/index.js';
-import type { FlowExplanation, TimeKind, TimeUse, TraceName } from './explanation.js';
+import { counted, formatQuantity, withVariant, type Variant } from '../../model/index.js';
+import type { Explanation, FlowExplanation, TimeKind, TimeUse, TraceName } from './explanation.js';
 
 // The words that the text, the picture and the traces of an explanation share.
 
@@ -66,6 +66,11 @@ export function shareLabel(ratio: number): string {
 /** The start of the title of an explanation whose run was aborted. Empty for any other. */
 export function abortLabel({ abortedAt }: { readonly abortedAt?: number }): string {
   return abortedAt === undefined ? '' : `Aborted by an overload after ${timeLabel(abortedAt)}. `;
+}
+
+export function explanationTitle(explanation: Explanation<unknown> & Variant): string {
+  const { architecture, scenario, seed } = explanation;
+  return `${abortLabel(explanation)}Latency of ${withVariant(architecture, explanation)}${scenario === null ? '' : `, scenario ${scenario}`}, simulated with seed ${seed}`;
 }
 
 /** The requests of a flow and their percentiles. */

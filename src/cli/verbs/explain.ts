@@ -1,8 +1,7 @@
 import path from 'node:path';
 import { TRACE_NAMES, type TraceName } from '../../analysis/explain/explanation.js';
-import { abortLabel } from '../../analysis/explain/labels.js';
+import { explanationTitle } from '../../analysis/explain/labels.js';
 import type { PublicExplanation } from '../../analysis/explain/lines.js';
-import { withVariant } from '../../model/index.js';
 import { legendLine, splitLines, waterfallLines } from '../../report/explanation/text.js';
 import { explained } from '../explanations.js';
 import { CommandError, EXIT, type Host } from '../host.js';
@@ -45,19 +44,14 @@ export async function explain(
   return EXIT.fine;
 }
 
-function titleOf(explanation: PublicExplanation): string {
-  const { architecture, scenario, seed } = explanation;
-  return `${abortLabel(explanation)}Latency of ${withVariant(architecture, explanation)}${scenario === null ? '' : `, scenario ${scenario}`}, simulated with seed ${seed}`;
-}
-
 async function svgOf(explanation: PublicExplanation, traces: readonly TraceName[], { theme }: ExplainOptions): Promise<string> {
   const { explanationSvg } = await import('../../diagram/drawing/draw-waterfall.js');
-  return explanationSvg(titleOf(explanation), explanation.flows, traces, theme);
+  return explanationSvg(explanationTitle(explanation), explanation.flows, traces, theme);
 }
 
 function print(explanation: PublicExplanation, traces: readonly TraceName[], { details }: ExplainOptions, terminal: Terminal): void {
   const format = { width: terminal.width, style: terminal.style, details: details === true };
-  terminal.line(terminal.style.heading(titleOf(explanation)));
+  terminal.line(terminal.style.heading(explanationTitle(explanation)));
   if (explanation.flows.length === 0) terminal.line('The design has no flow. Add users and a call, such as `visitors -> web`.');
   for (const flow of explanation.flows) {
     terminal.lines(['', ...splitLines(flow, format)]);

@@ -20,6 +20,7 @@ import type { FromResults, ToResults } from '../../server/protocol.js';
 import { AboutText } from '../about.js';
 import './results.css';
 import { Button, Outdated, Progress } from './button.js';
+import { failedFlow } from './failed-objectives.js';
 import { ChartKey, Costs, Timelines, Percentiles } from './charts.js';
 import { MetricsTable, type Row } from './metrics-table.js';
 import { connectResults } from './host.js';
@@ -184,6 +185,7 @@ function Heading({ run, base, others }: Omit<ShownRun, 'type'>): JSX.Element {
             <>
               <MessageButton message={{ type: 'again' }}>Run Again</MessageButton>
               <MessageButton message={{ type: 'diagram' }}>Show on Diagram</MessageButton>
+              <MessageButton message={{ type: 'explain', flow: failedFlow(run.results) }}>Explain Latency</MessageButton>
             </>
           )}
           <MessageButton message={{ type: 'save' }}>Save…</MessageButton>

@@ -39,6 +39,13 @@ describe('simulation commands', function () {
     );
   });
 
+  it('explain the latency beside the source', async () => {
+    await open('first.arch');
+    const report = await vscode.commands.executeCommand<string | undefined>('arch.explainLatency');
+    assert.ok(report?.includes('A slow request'));
+    await until('the panel', labels, (found) => found.includes('Latency first.arch'));
+  });
+
   it('compare the recovery strategies', async () => {
     await open('recovery.arch');
     const report = await vscode.commands.executeCommand<string | undefined>('arch.compareRecovery');

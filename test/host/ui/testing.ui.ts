@@ -60,8 +60,8 @@ test('an expectation that fails in the solver is marked at its line and in the s
 });
 
 test('the test icon at a line runs only this expectation, and Run Simulation sets the icons of its scenario', async () => {
-  // The two code lenses move the lines down when they appear, so that a click would hit the icon above.
-  await expect.poll(() => code.text.locator('.codelens-decoration a').count()).toBe(2);
+  // The code lenses move the lines down when they appear, so that a click would hit the icon above.
+  await expect.poll(() => code.text.locator('.codelens-decoration a', { hasText: 'Run' }).count()).toBe(2);
   // The icons are redrawn while tests are discovered, so a lost click is repeated.
   const pressed = async (): Promise<string | undefined> => {
     const [verdict] = await verdicts();

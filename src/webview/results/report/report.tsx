@@ -1,8 +1,10 @@
 import { render, type JSX } from 'preact';
+import { withVariant } from '../../../model/index.js';
 import { SCORECARD_METHOD } from '../../../report/scorecard/wording.js';
 import type { FromReport, ReportState } from '../../../server/report-protocol.js';
 import { Button, Outdated, Progress } from '../button.js';
 import { isStandalone, send, state } from './host.js';
+import { LatencyChoices, LatencyView } from './latency.js';
 import { RecoveryView } from './recovery.js';
 import './report.css';
 import { GradeCounts, ScorecardView } from './scorecard.js';
@@ -13,6 +15,10 @@ const TEXTS = {
     title: 'Recovery strategies',
     method: 'Simulated loss of the primary region, plus the time of manual steps. The line on a bar marks the objective.',
   },
+  latency: {
+    title: 'Latency',
+    method: 'Simulated requests. The parts follow the critical path of each answered request, and a pale bar is not on that path.',
+  },
 } as const;
 
 const sender = (message: FromReport) => (): void => {
@@ -21,12 +27,12 @@ const sender = (message: FromReport) => (): void => {
 
 /** False before the first measurement, and for a design without a recovery plan. */
 function hasRows(content: ReportState['content']): boolean {
-  return content !== null && (content.about === 'scorecard' || content.plans.length > 0);
+  return content !== null && (content.about !== 'recovery' || content.plans.length > 0);
 }
 
 function Page(): JSX.Element | null {
   if (!state.value) return null;
-  const { about, content, ratio, error, isOutdated } = state.value;
+  const { about, content, ratio, error, isOutdated, choice } = state.value;
   return (
     <main aria-busy={ratio !== null}>
       <Heading {...state.value} />
@@ -41,12 +47,13 @@ function Page(): JSX.Element | null {
       ) : null}
       {content?.about === 'scorecard' ? <ScorecardView card={content.card} /> : null}
       {content?.about === 'recovery' ? <RecoveryView plans={content.plans} /> : null}
+      {content?.about === 'latency' ? <LatencyView content={content} choice={choice} /> : null}
       {hasRows(content) ? <p class="note">{TEXTS[about].method}</p> : null}
     </main>
   );
 }
 
-function Heading({ about, origin, content, ratio }: ReportState): JSX.Element {
+function Heading({ about, origin, content, ratio, choice }: ReportState): JSX.Element {
   return (
     <header>
       <h1>
@@ -55,7 +62,7 @@ function Heading({ about, origin, content, ratio }: ReportState): JSX.Element {
       </h1>
       <p class="occasion">
         {content?.title ? `${content.title} · ` : null}
-        {origin}
+        {content?.about === 'latency' ? withVariant(origin, content.explanation) : origin}
       </p>
       {isStandalone ? null : (
         <div class="actions">
@@ -76,6 +83,7 @@ function Heading({ about, origin, content, ratio }: ReportState): JSX.Element {
           ) : null}
         </div>
       )}
+      {content?.about === 'latency' ? <LatencyChoices content={content} choice={choice} /> : null}
     </header>
   );
 }
