@@ -101,6 +101,7 @@ export interface DiagramOptions {
   readonly view?: string;
   readonly heat?: string;
   readonly edges: Routing;
+  readonly supporting?: boolean;
   readonly output: string;
   readonly source: boolean;
 }

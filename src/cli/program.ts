@@ -220,6 +220,7 @@ function addWriters(program: Command, runVerb: RunVerb): void {
       '-o, --output <picture>',
       'file to write: .svg, .png, .html (for printing), .drawio, .mmd (Mermaid), .d2 or .dsl (Structurizr); - writes SVG to standard output; a picture holds at most 5,000 components',
     )
+    .option('--supporting', 'draw alerts, backups, datasets and telemetry as cards instead of marks')
     .option('--no-source', 'do not embed the architecture text in an .svg')
     .option(...WATCH)
     .action((file: string, options: CommonOptions & DiagramOptions) =>

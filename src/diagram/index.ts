@@ -4,6 +4,7 @@ export { activeFaults, atPoint, playbackOf, worstPoint, type RunPlayback } from 
 export { placesToCollapse, innermostPlaces, pathTo, contentsOf } from './graph/focus.js';
 export { graphOf, type GraphOptions } from './graph/graph-of.js';
 export { isGroup, withGroups, type Grouping } from './graph/groups.js';
+export { withMarks } from './graph/supporting.js';
 export { withHeat } from './graph/heat.js';
 export { objectivesOf, type Objective } from './graph/objectives.js';
 export { HEATS, kindWords, ROUTINGS, type Heat, type Routing } from './graph/graph.js';
@@ -13,7 +14,7 @@ export type { Box, Geometry, LaidOut, Notice, Orientation, Point, Route } from '
 export { FULL_DETAIL_ZOOM } from './layout/sizes.js';
 export { inRows, layout, MAX_NODES, structureOf, tooLarge } from './layout/layout.js';
 export { withSplines } from './layout/splines.js';
-export { FORMATS, isFormat, isLaidOut, isNotation, NOTATIONS, type Format, type Notation } from './notation/formats.js';
+export { FORMATS, isFormat, isLaidOut, isNotation, isPicture, NOTATIONS, type Format, type Notation } from './notation/formats.js';
 export { SOURCE_VERSION, sourceOf, withSource, type Source } from './notation/source.js';
 export { nodeBeside } from './navigate.js';
 export type { Elk, LevelCache } from './layout/level.js';

@@ -51,6 +51,12 @@ export function selectedBy(
   return shown;
 }
 
+/** Ids of the components that `include` names, directly, by kind or by system. `*` names none. */
+export function namedBy(architecture: Architecture, view: View | null): ReadonlySet<string> {
+  const ids = idsIn(view?.properties.include ?? []);
+  return architecture.components.every(({ id }) => ids.has(id)) ? new Set() : withMembers(ids, architecture);
+}
+
 /** The systems without components that a view shows. */
 export function emptySystems({ systems = [] }: Architecture, view: View | null): readonly System[] {
   const [included, excluded] = [idsIn(view?.properties.include ?? []), idsIn(view?.properties.exclude ?? [])];

@@ -227,6 +227,8 @@ export interface DrawOptions {
   readonly theme?: 'light' | 'dark';
   /** The name of a view of the design. */
   readonly view?: string;
+  /** Draws alerts, backups, datasets and telemetry as cards. Default: marks in `svg` and `html`. */
+  readonly supporting?: boolean;
 }
 
 // Each function throws a TypeError for an argument of a wrong type or a misspelt option, and a RangeError for a value outside its range.

@@ -36,6 +36,11 @@ export const text: Check<string> = (value, name) => {
   return value;
 };
 
+export const flag: Check<boolean> = (value, name) => {
+  if (typeof value !== 'boolean') throw wrongType(name, 'true or false', value);
+  return value;
+};
+
 export function oneOf<Word extends string>(words: readonly Word[]): Check<Word> {
   return (value, name) => {
     const expected = `one of ${codeList(words)}`;

@@ -5,12 +5,12 @@ import { simulateArchitecture } from '../analysis/simulate.js';
 import { solveArchitecture } from '../analysis/solve.js';
 import { verdictsOf } from '../analysis/verdict/index.js';
 import { bySeverity, checkArchitecture } from '../checks/index.js';
-import { DARK, FORMATS, graphOf, withHeat, isLaidOut, layout, LIGHT, tooLarge, type Format } from '../diagram/index.js';
+import { DARK, FORMATS, graphOf, isLaidOut, isPicture, layout, LIGHT, tooLarge, withMarks, type Format } from '../diagram/index.js';
 import type { Architecture, Finding, Variant } from '../model/index.js';
 import { LIBRARY } from '../modelling/generated/library.js';
 import type { Results } from '../modelling/metrics/results.js';
 import type * as api from './api.js';
-import { didYouMean, codeList, number, oneOf, optionsOf, settings, text, texts, wrongType, type Check } from './arguments.js';
+import { didYouMean, codeList, flag, number, oneOf, optionsOf, settings, text, texts, wrongType, type Check } from './arguments.js';
 import { diskOf, FOLDER, nameOf, uriOf } from './files.js';
 
 const LOAD_OPTIONS = { name: text, files: texts, environment: text, set: settings } satisfies Record<keyof api.LoadOptions, unknown>;
@@ -37,6 +37,7 @@ const DRAW_OPTIONS = {
   format: oneOf(Object.keys(FORMATS) as Format[]),
   theme: oneOf(['light', 'dark']),
   view: text,
+  supporting: flag,
 } satisfies Record<keyof api.DrawOptions, unknown>;
 
 /** The architecture of each design, null when its text has errors, and the findings in its text. */
@@ -112,11 +113,12 @@ function resultsOf(results: Results): api.Results {
 
 export const draw: typeof api.draw = async (design, ...rest) => {
   const architecture = architectureOf(design, 'draw');
-  const { format = 'svg', theme = 'light', view = null } = optionsOf('draw', DRAW_OPTIONS, rest).options;
+  const { format = 'svg', theme = 'light', view = null, supporting = false } = optionsOf('draw', DRAW_OPTIONS, rest).options;
   const views = architecture.views.map(({ name }) => name);
   if (view !== null && !views.includes(view)) throw new RangeError(`${design.name} has no view ${view}${didYouMean(view, views)}`);
   const results = solveArchitecture(architecture);
-  const graph = withHeat(graphOf(architecture, { results, findings: checkArchitecture(architecture, results), view }), 'utilisation');
+  const whole = graphOf(architecture, { results, findings: checkArchitecture(architecture, results), view });
+  const graph = isPicture(format) && !supporting ? withMarks(whole) : whole;
   const refusal = isLaidOut(format) ? tooLarge(graph) : null;
   if (refusal !== null) throw new RangeError(refusal);
   // The layout engine is larger than everything else together.

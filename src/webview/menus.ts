@@ -99,6 +99,9 @@ export function moreMenu({ session, press, showsDetails, trafficSpeed, setEdges,
     [
       ...(hasPlaces ? [keyItem([isCollapsed ? 'Expand All' : 'Collapse All', 'C'], press)] : []),
       { ...keyItem(['Group Components', 'g'], press), isChecked: outline.grouping.value !== null },
+      ...(outline.hasSupporting
+        ? [action('Supporting Components', outline.toggleSupporting.bind(outline), { isChecked: outline.supporting.value })]
+        : []),
       { label: 'Direction…', run: () => [directions] },
       action('Curved Lines', setEdges.bind(null, isCurved ? 'orthogonal' : 'splines'), { isChecked: isCurved }),
       ...(trafficSpeed ? [requests(trafficSpeed)] : []),

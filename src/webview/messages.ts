@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { SUPPORTS } from '../diagram/graph/graph.js';
 import { ROUTINGS } from '../diagram/index.js';
 import { AboutSchema } from '../report/about.js';
 import type { ToPanel } from '../server/protocol.js';
@@ -22,6 +23,8 @@ const Node = v.object({
   parent: v.nullable(Text),
   container: v.boolean(),
   system: v.exactOptional(v.object({ id: Text, owner: v.nullable(Text) })),
+  role: v.exactOptional(v.picklist(['primary', 'standby'])),
+  supports: v.exactOptional(v.object({ as: v.picklist(SUPPORTS), of: v.array(Text) })),
   machines: v.nullable(v.number()),
   standbys: v.exactOptional(v.number()),
   scaling: v.exactOptional(v.object({ min: v.number(), max: v.number() })),
@@ -159,6 +162,8 @@ const State = v.object({
   inside: v.exactOptional(v.nullable(Text)),
   collapsed: v.exactOptional(v.array(Text)),
   grouped: v.exactOptional(v.boolean()),
+  /** True when supporting components have cards. */
+  supporting: v.exactOptional(v.boolean()),
   direction: v.exactOptional(v.nullable(v.picklist(['right', 'down', 'left', 'up']))),
   shown: v.exactOptional(v.nullable(Text)),
 });

@@ -7,13 +7,14 @@ import {
   pathTo,
   placesToCollapse,
   withGroups,
+  withMarks,
   type DiagramGraph,
   type DiagramNode,
   type Grouping,
 } from '../diagram/index.js';
 import type { State } from './messages.js';
 
-export type SavedOutline = Pick<State, 'inside' | 'collapsed' | 'grouped'>;
+export type SavedOutline = Pick<State, 'inside' | 'collapsed' | 'grouped' | 'supporting'>;
 
 /** The part of a graph that the panel shows. */
 export interface Part {
@@ -31,6 +32,8 @@ export class Outline {
   readonly collapsed = signal<ReadonlySet<string>>(new Set());
   /** Criterion of the groups; null without groups. */
   readonly grouping = signal<Grouping | null>(null);
+  /** True when alerts, backups, datasets and telemetry have cards instead of marks. */
+  readonly supporting = signal(false);
   #isGrouped = false;
   #source: DiagramGraph | null = null;
   /** The graph with its groups. */
@@ -41,12 +44,18 @@ export class Outline {
   constructor(private readonly changed: () => void) {}
 
   get saved(): SavedOutline {
-    return { inside: this.inside.value.at(-1)?.id ?? null, collapsed: [...this.collapsed.value], grouped: this.#isGrouped };
+    return {
+      inside: this.inside.value.at(-1)?.id ?? null,
+      collapsed: [...this.collapsed.value],
+      grouped: this.#isGrouped,
+      ...(this.supporting.value && { supporting: true }),
+    };
   }
 
   /** Starts with another document or view. A crowded one is grouped, and a large one has collapsed places. */
   open(source: DiagramGraph, saved: SavedOutline | null): void {
-    this.#isGrouped = saved?.collapsed ? saved.grouped === true : withGroups(source).by !== null;
+    this.supporting.value = saved?.supporting === true;
+    this.#isGrouped = saved?.collapsed ? saved.grouped === true : withGroups(withMarks(source)).by !== null;
     const graph = this.#setSource(source);
     batch(() => {
       this.collapsed.value = saved?.collapsed ? new Set(saved.collapsed) : placesToCollapse(graph);
@@ -89,6 +98,17 @@ export class Outline {
     this.#setCollapsed([...[...this.collapsed.value].filter((id) => !isGroup(id)), ...[...this.#nodes.keys()].filter(isGroup)]);
   }
 
+  /** True when the design has components that can be marks. */
+  get hasSupporting(): boolean {
+    return this.#source?.nodes.some(({ supports }) => supports) === true;
+  }
+
+  toggleSupporting(): void {
+    this.supporting.value = !this.supporting.value;
+    if (this.#source) this.update(this.#source);
+    this.changed();
+  }
+
   /** Shows only the contents of a place, or everything for null. A group is collapsed again when the user leaves it. */
   enter(place: string | null): void {
     if (!this.#graph) return;
@@ -98,6 +118,7 @@ export class Outline {
 
   /** Expands the places that hide a component. With `isolates`, the outermost of them is shown on its own. */
   expandTo(id: string, isolates: boolean): void {
+    if (this.#graph?.hidden?.some((node) => node.id === id)) this.toggleSupporting();
     if (isolates && this.shownAs(id) !== id) this.enter(this.shownAs(id));
     if (this.shownAs(id) === id) return;
     const places = this.#placesOf(id);
@@ -106,6 +127,8 @@ export class Outline {
 
   /** The node that stands for a component: the outermost collapsed place around it, or the component itself. */
   shownAs(id: string): string {
+    const host = this.#graph?.hidden?.find((node) => node.id === id)?.supports?.of.find((each) => this.#nodes.has(each));
+    if (host !== undefined) return this.shownAs(host);
     return this.#placesOf(id).findLast((place) => this.collapsed.value.has(place)) ?? id;
   }
 
@@ -128,7 +151,8 @@ export class Outline {
   }
 
   #setSource(source: DiagramGraph): DiagramGraph {
-    const { graph, by } = this.#isGrouped ? withGroups(source, true) : { graph: source, by: null };
+    const marked = this.supporting.value ? source : withMarks(source);
+    const { graph, by } = this.#isGrouped ? withGroups(marked, true) : { graph: marked, by: null };
     this.#source = source;
     this.#graph = graph;
     this.#nodes = new Map(graph.nodes.map((node) => [node.id, node]));

@@ -84,9 +84,9 @@ export class Search {
   }
 }
 
-function findNodes({ nodes }: DiagramGraph, query: string, kindFilter: string | null, tagFilter: string | null): string[] {
+function findNodes({ nodes, hidden = [] }: DiagramGraph, query: string, kindFilter: string | null, tagFilter: string | null): string[] {
   const searched = query.trim().toLowerCase();
-  return nodes
+  return [...nodes, ...hidden]
     .filter(({ id }) => !isGroup(id))
     .filter(({ kind, tags = [] }) => (kindFilter === null || kind === kindFilter) && (tagFilter === null || tags.includes(tagFilter)))
     .filter(({ id, name, title, kind, about }) =>

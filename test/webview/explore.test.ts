@@ -1,12 +1,10 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
-import { collapse, placesToCollapse, graphOf, withGroups } from '../../src/diagram/index.js';
+import { collapse, placesToCollapse, withGroups } from '../../src/diagram/index.js';
 import { nodeOf, randomGraph, sure } from '../diagram/random.js';
-import { SHOP, SHOP_RESULTS } from '../diagram/shop.js';
 import { choose, filter } from '../support/diagram-controls.js';
-import { EXPANDED, heard, node, panelTests, tell, URI } from './panel.js';
+import { EXPANDED, heard, MARKED_SHOP, node, panelTests, SHOP_GRAPH, tell, URI } from './panel.js';
 
-const SHOP_GRAPH = graphOf(SHOP, { results: SHOP_RESULTS, findings: [], view: null });
 const { open, draw } = panelTests();
 
 describe('navigation', () => {
@@ -180,6 +178,19 @@ describe('navigation', () => {
     await node(page, 'Shoppers').focus();
     await page.keyboard.press('Shift+C');
     await expect.poll(nodes).toBeLessThan(SHOP_GRAPH.nodes.length);
+  });
+
+  test('a dataset is a mark until the menu or the search asks for its card', async () => {
+    const page = await open();
+    await draw(page, MARKED_SHOP);
+    const counts = (): Promise<number[]> => Promise.all([node(page, 'Product pages').count(), page.locator('.supports').count()]);
+    expect(await counts()).toEqual([0, 2]);
+    await page.keyboard.press('/');
+    await page.keyboard.type('Product pages');
+    await page.keyboard.press('Enter');
+    await expect.poll(counts).toEqual([1, 0]);
+    await choose(page, 'Supporting Components');
+    await expect.poll(counts).toEqual([0, 2]);
   });
 
   test('the menu item for curved lines changes the diagram and the setting', async () => {

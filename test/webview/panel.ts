@@ -9,7 +9,7 @@ import type { Locator, Page } from 'playwright-core';
 import { diagramPage } from '../../src/extension/page.js';
 import type { FromPanel, ToPanel } from '../../src/server/protocol.js';
 import { afterEach, expect } from 'vitest';
-import { graphOf, type DiagramGraph } from '../../src/diagram/index.js';
+import { graphOf, withMarks, type DiagramGraph } from '../../src/diagram/index.js';
 import { at, SHOP, SHOP_RESULTS } from '../diagram/shop.js';
 import { newPage } from '../support/browser.js';
 import { build, DIST } from '../support/built.js';
@@ -151,12 +151,14 @@ export const URI = 'file:///shop.arch';
 /** Stored state in which a large design has no groups and no collapsed places. */
 export const EXPANDED = { version: 1, uri: URI, view: null, collapsed: [] };
 
-/** The shop with its metrics and one finding. */
-export const SHOP_GRAPH = graphOf(SHOP, {
+export const MARKED_SHOP = graphOf(SHOP, {
   results: SHOP_RESULTS,
   findings: [{ code: 'cache/no-ttl', severity: 'warning', message: 'A cached value never expires', source: at(25), fixes: [] }],
   view: null,
 });
+
+/** The shop with its metrics and one finding. Its datasets have cards, as in a view that names them. */
+export const SHOP_GRAPH: DiagramGraph = { ...MARKED_SHOP, nodes: MARKED_SHOP.nodes.map(({ supports: _, ...each }) => each) };
 
 interface PanelTests {
   readonly open: (options?: PanelOptions) => Promise<Page>;
@@ -203,7 +205,7 @@ export function panelTests(): PanelTests {
     draw: async (page, graph, { stale = false, uri = URI } = {}) => {
       await tell(page, { type: 'diagram', graph, stale, uri, hash: String(Math.random()), views: [], view: null });
       await page.locator('.heading', { hasText: graph.title }).waitFor({ state: 'attached' });
-      await page.waitForFunction((nodes) => document.querySelectorAll('[data-node]').length === nodes, graph.nodes.length);
+      await page.waitForFunction((nodes) => document.querySelectorAll('[data-node]').length === nodes, withMarks(graph).nodes.length);
     },
   };
 }

@@ -3,10 +3,12 @@ import { elkInProcess } from '../../diagram/layout/elk-in-process.js';
 import {
   graphOf,
   withHeat,
+  withMarks,
   FORMATS,
   HEATS,
   isFormat,
   isLaidOut,
+  isPicture,
   layout,
   LIGHT,
   withSplines,
@@ -38,7 +40,8 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
     if (refusal !== null) throw new CommandError(`${output} was not written: ${refusal}`);
   });
   const heat = HEATS.find((each) => each === options.heat) ?? 'utilisation';
-  const graph = withHeat(graphOf(architecture, { results, findings, view }), heat);
+  const whole = graphOf(architecture, { results, findings, view });
+  const graph = withHeat(isPicture(textFormat) && !options.supporting ? withMarks(whole) : whole, heat);
   const laidOut = await layout(graph, elkInProcess());
   const drawn = options.edges === 'splines' ? { ...laidOut, geometry: withSplines(laidOut) } : laidOut;
   const picture = FORMATS[textFormat].write(drawn, LIGHT);
@@ -50,13 +53,14 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
   }
   const data = format === 'png' ? await png(text) : text;
   await save(path.resolve(host.cwd, output), output, data);
-  const { nodes, edges } = drawn.graph;
+  const { nodes, edges } = whole;
+  const marks = graph.hidden ? ` (${graph.hidden.length} as marks; --supporting draws their cards)` : '';
   const notice = isLaidOut(textFormat) ? (drawn.notice?.text ?? null) : null;
   if (options.format === 'json')
     terminal.raw(jsonText({ file: output, ...variantOf(architecture), nodes: nodes.length, edges: edges.length, notice }));
   else {
     if (notice !== null) terminal.note(notice);
-    terminal.note(`✓ ${output}: ${nodes.filter(({ system }) => !system).length} components, ${edges.length} connections`);
+    terminal.note(`✓ ${output}: ${nodes.filter(({ system }) => !system).length} components${marks}, ${edges.length} connections`);
   }
   return EXIT.fine;
 }

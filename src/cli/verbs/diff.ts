@@ -68,11 +68,11 @@ async function print(all: readonly Reviewed[], { format, base = '' }: DiffOption
 }
 
 async function svgOf(graph: DiagramGraph): Promise<string> {
-  const [{ FORMATS, layout, LIGHT }, { elkInProcess }] = await Promise.all([
+  const [{ FORMATS, layout, LIGHT, withMarks }, { elkInProcess }] = await Promise.all([
     import('../../diagram/index.js'),
     import('../../diagram/layout/elk-in-process.js'),
   ]);
-  return FORMATS.svg.write(await layout(graph, elkInProcess()), LIGHT);
+  return FORMATS.svg.write(await layout(withMarks(graph), elkInProcess()), LIGHT);
 }
 
 async function savePicture(graph: DiagramGraph | null, file: string, host: Host, terminal: Terminal): Promise<void> {

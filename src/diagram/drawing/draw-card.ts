@@ -1,9 +1,9 @@
 import { ICONS } from '../../modelling/generated/icons.js';
 import { heatLabel } from './badges.js';
-import { borderOf, drawZoomedOutCard, drawZoomedOutHeader, keepsIcon } from './draw-zoomed-out.js';
+import { borderOf, drawZoomedOutCard, keepsIcon } from './draw-zoomed-out.js';
 import type { Box, Point } from '../layout/geometry.js';
 import { isStack, levelOf, stateOf, type Badge, type DiagramNode, type Level, type Problem } from '../graph/graph.js';
-import { badgeText, badgeWidth, CARD, detailOf, FONT, headerHeight, headingLines, headingOf, PLACE, placeSize } from '../layout/sizes.js';
+import { badgeText, CARD, detailOf, FONT, headerHeight, headingLines } from '../layout/sizes.js';
 import { element, round, textElement, type SvgElement } from './svg.js';
 import { drawable, fitted, widthOf } from './text.js';
 import { accentOf, colourOf, type Theme } from './theme.js';
@@ -69,52 +69,12 @@ export function drawCard(node: DiagramNode, number: number, box: Box, theme: The
   ]);
 }
 
-/** Draws the background of a place, below the edges. */
-export function drawGround(node: DiagramNode, number: number, box: Box, theme: Theme): SvgElement {
-  return element('rect', {
-    class: 'ground',
-    'data-ground': number,
-    x: box.x,
-    y: box.y,
-    width: box.width,
-    height: box.height,
-    rx: PLACE.radius,
-    fill: theme.place,
-    stroke: theme.placeBorder,
-    'stroke-width': 1.25,
-    ...(node.system && { stroke: theme.edge, 'stroke-dasharray': '7 4' }),
-  });
-}
-
-/** Draws the header of a place, above the edges: an edge that enters from above passes behind the header. */
-export function drawPlace(node: DiagramNode, number: number, box: Box, theme: Theme, afarSize: number | null): SvgElement {
-  const title = headingOf(node);
-  const detail = box.width + 1 >= placeSize(node).width ? detailOf(node) : '';
-  const [badge] = node.badges;
-  const textX = CARD.padding + PLACE.tile + CARD.gap;
-  const detailX = textX + widthOf(title, FONT.title, 'bold') + CARD.gap;
-  const badgeX = detailX + widthOf(detail, FONT.detail) + CARD.gap;
-  const end = badge ? badgeX + badgeWidth(node) : badgeX - CARD.gap;
-  const baseline = 25;
-  return element('g', { class: 'node place', 'data-node': number, transform: `translate(${box.x} ${box.y})` }, [
-    tooltip(node),
-    element('rect', { class: 'frame', x: 0, y: 0, width: box.width, height: box.height, rx: PLACE.radius, fill: 'none', stroke: 'none' }),
-    element('rect', { class: 'header', x: 6, y: 6, width: end - 2, height: PLACE.header - 10, rx: 8, fill: theme.place }),
-    drawIcon(node, CARD.padding, 8, PLACE.tile, theme),
-    heading(title, textX, baseline, theme),
-    textElement('text', { class: 'detail', x: detailX, y: baseline, 'font-size': FONT.detail, fill: theme.muted }, detail),
-    badge && badge.text !== '–' ? drawBadge(badge, { x: badgeX, y: baseline }, badgeWidth(node), theme) : null,
-    afarSize === null ? null : drawZoomedOutHeader(node, box, theme, afarSize),
-    node.problem === null ? null : drawMark(node.problem, box.width - 4, 3, theme),
-  ]);
-}
-
-function tooltip(node: DiagramNode): SvgElement {
+export function tooltip(node: DiagramNode): SvgElement {
   const lines = [node.description, ...(node.about?.description === undefined ? [] : [node.about.description])];
   return textElement('title', {}, lines.map(drawable).join('\n'));
 }
 
-function heading(text: string, x: number, y: number, theme: Theme): SvgElement {
+export function heading(text: string, x: number, y: number, theme: Theme): SvgElement {
   return textElement('text', { class: 'title', x, y, 'font-size': FONT.title, 'font-weight': 600, fill: theme.text }, text);
 }
 
@@ -136,7 +96,7 @@ export function drawIcon(node: DiagramNode, x: number, y: number, size: number, 
 }
 
 /** Draws a metric as text. Its title is left out when both do not fit. */
-function drawBadge(badge: Badge, at: Point, available: number, theme: Theme): SvgElement {
+export function drawBadge(badge: Badge, at: Point, available: number, theme: Theme): SvgElement {
   const complete = badgeText(badge);
   const text = widthOf(complete, FONT.detail) <= available ? complete : fitted(badge.text, available, FONT.detail);
   return textElement('text', { class: `metric ${badge.level}`, ...at, 'font-size': FONT.detail, fill: colourOf(theme, badge.level) }, text);

@@ -1,8 +1,8 @@
 import type { Box } from '../layout/geometry.js';
 import { stateOf, type DiagramNode, type Level } from '../graph/graph.js';
-import { badgeText, CARD, FONT, headerHeight, headingOf, MIN_TEXT, PLACE } from '../layout/sizes.js';
+import { badgeText, CARD, FONT, headerHeight, headingOf, MIN_TEXT } from '../layout/sizes.js';
 import { heatLabel } from './badges.js';
-import { drawNameLine, nameLines, NARROWEST } from './name-lines.js';
+import { drawNameLine, nameLines } from './name-lines.js';
 import { element, textElement, type SvgElement } from './svg.js';
 import { drawable, widthOf } from './text.js';
 import { accentOf, colourOf, type Theme } from './theme.js';
@@ -89,22 +89,6 @@ function shortTexts({ badges: [badge], contents }: DiagramNode): string[] {
   if (!badge) return contents === undefined ? [] : [`${contents} components`, `${contents} parts`];
   if (badge.level !== 'plain') return [badge.title, badge.title.replace(/ .*/, ''), ''].map((title) => badgeText({ ...badge, title }));
   return badge.text === '–' ? [] : [badge.title === 'p99' ? drawable(badge.text) : badgeText(badge)];
-}
-
-/** Draws the zoomed-out variant of a place's header. */
-export function drawZoomedOutHeader(node: DiagramNode, box: Box, theme: Theme, size: number): SvgElement {
-  const name = headingOf(node);
-  const whole = widthOf(name, size, 'bold');
-  const room = {
-    width: Math.max(whole * NARROWEST, Math.min(whole, box.width - 2 * PLACE.padding)),
-    lines: 1,
-    size,
-    weight: 'bold',
-  } as const;
-  return element('g', { class: 'afar', 'aria-hidden': 'true', 'font-size': size }, [
-    element('rect', { x: 8, y: 4, width: room.width + 12, height: PLACE.header - 6, rx: 8, fill: theme.place }),
-    drawNameLine(name, { x: 14, y: PLACE.header / 2 + 1 + size * 0.36, 'font-weight': 600, fill: theme.text }, room),
-  ]);
 }
 
 /**

@@ -1,9 +1,20 @@
 import { drawMark, drawSign } from './draw-card.js';
 import { drawChangeSign } from './draw-change.js';
 import { drawArrow, drawLine } from './draw-edge.js';
+import { drawSupport } from './draw-marks.js';
 import type { Size } from '../layout/sizes.js';
 import { FONT } from '../layout/sizes.js';
-import { BUSY, levelOf, OVERLOADED, type DiagramGraph, type EdgeMode, type Heat, type Level, type Problem } from '../graph/graph.js';
+import {
+  BUSY,
+  levelOf,
+  OVERLOADED,
+  SUPPORTS,
+  type DiagramGraph,
+  type EdgeMode,
+  type Heat,
+  type Level,
+  type Problem,
+} from '../graph/graph.js';
 import { element, layer, textElement, type SvgElement } from './svg.js';
 import { widthOf } from './text.js';
 import { colourOf, type Theme } from './theme.js';
@@ -79,6 +90,9 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
   const edits = (['added', 'removed', 'changed'] as const)
     .filter((change) => [...graph.nodes, ...graph.edges].some((each) => each.mark?.change === change))
     .map((change): Entry => ({ words: change, width: 18, sample: (x, y) => [drawChangeSign(change, { x: x + 9, y }, theme)] }));
+  const marks = SUPPORTS.filter((each) =>
+    graph.nodes.some((node) => !node.container && node.supportedBy?.some(({ as }) => as === each)),
+  ).map((each): Entry => ({ words: each, width: 12, sample: (x, y) => [drawSupport(each, x, y - 6, theme.muted)] }));
   return [
     ...edits,
     ...(modes.has('sync') ? [line('sync', 'call')] : []),
@@ -86,6 +100,7 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
     ...(modes.has('replication') ? [line('replication', 'replication')] : []),
     ...(modes.has('backup') ? [line('backup', 'backup')] : []),
     ...(modes.has('reference') ? [line('reference', 'refers to')] : []),
+    ...marks,
     ...(levels.has('good') ? [bar('good', metric)] : []),
     ...(levels.has('busy') ? [bar('busy', busy)] : []),
     ...(levels.has('bad') ? [bar('bad', overloaded)] : []),

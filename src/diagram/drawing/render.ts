@@ -1,5 +1,7 @@
 import { isDeepEqual } from '../../model/deep-equal.js';
-import { drawCard, drawGround, drawPlace } from './draw-card.js';
+import { drawCard } from './draw-card.js';
+import { drawBusiest, withCardMarks } from './draw-marks.js';
+import { drawGround, drawPlace } from './draw-place.js';
 import { drawChangeBands, drawChanges } from './draw-change.js';
 import { drawBareCard } from './draw-zoomed-out.js';
 import { beforeStack, drawEdge, drawEdgeLabel, repeatedRates } from './draw-edge.js';
@@ -29,7 +31,12 @@ export function render(laidOut: LaidOut, theme: Theme): SvgElement {
   const edges = graph.edges.map((_, index) => pieces.edge(index));
   const nodes = graph.nodes.map((_, index) => pieces.node(index));
   const labels = graph.edges.map((_, index) => pieces.label(index));
-  return document(laidOut, theme, [layer('edges', edges), layer('nodes', nodes), layer('labels', labels)]);
+  return document(laidOut, theme, [
+    layer('edges', edges),
+    layer('nodes', nodes),
+    layer('labels', labels),
+    drawBusiest(laidOut, theme, null),
+  ]);
 }
 
 /**
@@ -40,7 +47,8 @@ export function render(laidOut: LaidOut, theme: Theme): SvgElement {
  */
 export function renderGround(laidOut: LaidOut, map: MapLayers, theme: Theme, headingSize: number): SvgElement {
   const { edges, nodes, labels } = EMPTY_LAYERS;
-  return document(laidOut, theme, [edges, map.covers, nodes, labels, map.names], Math.max(FONT.heading, headingSize));
+  const busiest = drawBusiest(laidOut, theme, headingSize);
+  return document(laidOut, theme, [edges, map.covers, nodes, labels, busiest, map.names], Math.max(FONT.heading, headingSize));
 }
 
 /** Map layers of a zoomed-out panel, below and above the components. */
@@ -78,8 +86,9 @@ export function elementDrawers({ graph, geometry }: LaidOut, theme: Theme, afarS
   const nodeAt = (index: number, bare: boolean): SvgElement | null => {
     const [node, box] = [graph.nodes[index], geometry.nodes[index]];
     if (!node || !box) return null;
-    if (node.container) return drawPlace(node, index, box, theme, afarSize);
-    return bare ? drawBareCard(node, index, box, theme) : drawCard(node, index, box, theme, afarSize);
+    if (node.container) return drawPlace(node, index, box, geometry.edges, theme, afarSize);
+    if (bare) return drawBareCard(node, index, box, theme);
+    return withCardMarks(drawCard(node, index, box, theme, afarSize), node, box, theme, afarSize);
   };
   return {
     edge: (index) => {

@@ -74,6 +74,9 @@ export function accentOf(theme: Theme, family: string): string {
     case 'data':
     case 'messaging':
       return theme.families[family];
+    case 'search':
+    case 'storage':
+      return theme.families.data;
     default:
       return theme.families.other;
   }

@@ -19,6 +19,8 @@ import { measuredOf } from './heat.js';
 import { objectivesOf, type Objective } from './objectives.js';
 import { emptySystems, placesOf, selectedBy } from '../selection.js';
 import { machinesFor } from './replicas.js';
+import { withRegionRoles } from './region-roles.js';
+import { withSupports } from './supporting.js';
 import { withSystems } from './systems.js';
 import { arrowKey, trafficOf } from './traffic.js';
 
@@ -99,7 +101,7 @@ export function graphOf(architecture: Architecture, { results, findings, view: n
     });
   const flowTitles = architecture.flows.flatMap(({ name: flow, title }) => (title === null ? [] : [[flow, title] as const]));
   const flowAbout = architecture.flows.flatMap(({ name: flow, about }) => (about ? [[flow, about] as const] : []));
-  return {
+  const graph = {
     title: titleFor(architecture, view),
     direction: directionOf(view),
     nodes: withSystems(placesFirst(nodes), { architecture, results, failing, empty: emptySystems(architecture, view) }),
@@ -107,6 +109,7 @@ export function graphOf(architecture: Architecture, { results, findings, view: n
     ...(flowTitles.length > 0 && { flowTitles }),
     ...(flowAbout.length > 0 && { flowAbout }),
   };
+  return withSupports(withRegionRoles(graph, architecture), architecture, view);
 }
 
 function titleFor(architecture: Architecture, view: View | null): string {

@@ -14,6 +14,8 @@ export interface DiagramGraph {
   readonly flowAbout?: readonly (readonly [name: string, about: About])[];
   /** Metric of the heat bars; utilisation when absent. */
   readonly heat?: Heat;
+  /** The supporting components that are marks instead of cards; absent when all have a card. */
+  readonly hidden?: readonly DiagramNode[];
 }
 
 /** Edge routing: right angles or curves. */
@@ -38,6 +40,12 @@ export interface DiagramNode {
   readonly container: boolean;
   /** Set for the boundary of a system. A system in several regions has one in each. */
   readonly system?: { readonly id: string; readonly owner: string | null };
+  /** Set for a standby region and for its primary. */
+  readonly role?: 'primary' | 'standby';
+  /** Set for a supporting component, with the ids of the components that get its mark. */
+  readonly supports?: { readonly as: Support; readonly of: readonly string[] };
+  /** The marks on the card. `text` is `backup hourly`, for example. */
+  readonly supportedBy?: readonly { readonly as: Support; readonly text: string; readonly hasWarning: boolean }[];
   /** Number of components in a collapsed place; absent for other nodes. */
   readonly contents?: number;
   /** Number of machines, tasks or nodes; null when the kind has no replicas. */
@@ -67,6 +75,10 @@ export interface DiagramNode {
   /** Text alternative of the node, for the tooltip and for assistive technology. */
   readonly description: string;
 }
+
+/** Types of supporting components. A `plan` is one for disaster recovery. */
+export const SUPPORTS = ['dataset', 'backup', 'alert', 'telemetry', 'plan'] as const;
+export type Support = (typeof SUPPORTS)[number];
 
 /** The severity of a finding, or an objective that fails. The worst one comes first. */
 export const PROBLEMS = ['error', 'objective', 'warning'] as const;
@@ -161,6 +173,11 @@ export function stateOf({ heat, machinesDown }: Pick<DiagramNode, 'heat' | 'mach
 /** True when a card is drawn as a stack: several machines, or a collapsed place. */
 export function isStack({ container, machines, scaling, contents }: DiagramNode): boolean {
   return !container && ((scaling?.max ?? machines ?? 0) > 1 || contents !== undefined);
+}
+
+/** True for a database, a cache, a search engine or storage. */
+export function isStore({ family, icon }: DiagramNode): boolean {
+  return (family === 'data' && icon !== 'dataset') || family === 'search' || family === 'storage';
 }
 
 /** True when the card of a node has a row for metrics. */

@@ -106,9 +106,10 @@ export function cardSize(node: DiagramNode): Size {
 /** Minimum size of a place: its header fits, and an empty place is visible. A narrower header omits its detail. */
 export function placeSize(node: DiagramNode, hasDetail = true): Size {
   const text = widthOf(headingOf(node), FONT.title, 'bold') + (hasDetail ? widthOf(detailOf(node), FONT.detail) : 0);
+  const role = node.role === undefined ? 0 : widthOf(node.role, FONT.detail, 'bold') + FONT.detail + CARD.gap;
   const badge = node.badges.length > 0 ? badgeWidth(node) + CARD.gap : 0;
   return {
-    width: roundUpToGrid(Math.max(PLACE.narrowest, 2 * CARD.padding + PLACE.tile + 2 * CARD.gap + text + badge + PLACE.mark)),
+    width: roundUpToGrid(Math.max(PLACE.narrowest, 2 * CARD.padding + PLACE.tile + 2 * CARD.gap + text + role + badge + PLACE.mark)),
     height: PLACE.lowest,
   };
 }

@@ -40,3 +40,8 @@ export function isFormat(text: string): text is Format {
 export function isLaidOut(format: Format): boolean {
   return !Object.values(NOTATIONS).some(({ extension }) => extension === format);
 }
+
+/** True for formats that are looked at, not edited. They show supporting components as marks. */
+export function isPicture(format: Format): boolean {
+  return format === 'svg' || format === 'html';
+}

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { solveArchitecture } from '../../../src/analysis/index.js';
-import { drawCard, drawPlace } from '../../../src/diagram/drawing/draw-card.js';
+import { drawCard } from '../../../src/diagram/drawing/draw-card.js';
+import { drawPlace } from '../../../src/diagram/drawing/draw-place.js';
 import { drawMapNames } from '../../../src/diagram/drawing/draw-map.js';
 import { widthOf } from '../../../src/diagram/drawing/text.js';
 import { NOT_MEASURED } from '../../../src/diagram/graph/run-playback.js';
@@ -50,7 +51,7 @@ describe.each(NAMES)('the name %s', (name) => {
 
   test('is whole on a place, and whole or absent on the map', () => {
     const place = nodeOf(name, { container: true, heat: null, badges: [] });
-    const header = flat(drawPlace(place, 0, { x: 0, y: 0, ...placeSize(place) }, LIGHT, 32));
+    const header = flat(drawPlace(place, 0, { x: 0, y: 0, ...placeSize(place) }, [], LIGHT, 32));
     expect(header.filter(({ attributes }) => attributes['font-weight'] === 600).map(({ text }) => text)).toEqual([name, name]);
     const laidOut = inRows({ title: '', direction: 'right', nodes: [nodeOf(name)], edges: [] });
     const names = drawMapNames(laidOut, new Map(), LIGHT, 39).flatMap(flat);

@@ -1,0 +1,101 @@
+import type { DiagramNode } from '../graph/graph.js';
+import type { Box, Route } from '../layout/geometry.js';
+import { headerGaps, titleWidth, type Gap } from '../layout/headers.js';
+import { badgeWidth, CARD, detailOf, FONT, headingOf, PLACE } from '../layout/sizes.js';
+import { drawBadge, drawIcon, drawMark, heading, tooltip } from './draw-card.js';
+import { drawNameLine, NARROWEST } from './name-lines.js';
+import { element, textElement, type SvgElement } from './svg.js';
+import { widthOf } from './text.js';
+import type { Theme } from './theme.js';
+
+const BASELINE = 25;
+/** A zoomed-out title is condensed to this share of its width to stay between two edges. */
+const CONDENSED = 0.7;
+
+/** Draws the background of a place, below the edges. */
+export function drawGround(node: DiagramNode, number: number, box: Box, theme: Theme): SvgElement {
+  return element('rect', {
+    class: 'ground',
+    'data-ground': number,
+    x: box.x,
+    y: box.y,
+    width: box.width,
+    height: box.height,
+    rx: PLACE.radius,
+    fill: theme.place,
+    stroke: theme.placeBorder,
+    'stroke-width': 1.25,
+    ...(node.system && { stroke: theme.edge, 'stroke-dasharray': '7 4' }),
+    ...(node.role === 'primary' && { stroke: theme.families.edge, 'stroke-width': 1.75 }),
+  });
+}
+
+/** Draws the header of a place between the edges that enter from above. It omits its detail and its metric when they do not fit there. */
+export function drawPlace(
+  node: DiagramNode,
+  number: number,
+  box: Box,
+  routes: readonly Route[],
+  theme: Theme,
+  afarSize: number | null,
+): SvgElement {
+  const gaps = headerGaps(box, routes);
+  const [title, detail, [badge]] = [headingOf(node), detailOf(node), node.badges];
+  const [titleEnd, detailWidth] = [titleWidth(node), CARD.gap + widthOf(detail, FONT.detail)];
+  const metricWidth = badge ? CARD.gap + badgeWidth(node) : 0;
+  const { x, width } = gapFor(gaps, titleEnd + metricWidth + detailWidth, titleEnd + metricWidth, titleEnd);
+  const hasMetric = badge !== undefined && titleEnd + metricWidth <= width;
+  const hasDetail = titleEnd + metricWidth + detailWidth <= width;
+  const detailEnd = titleEnd + (hasDetail ? detailWidth : 0);
+  const textX = x + CARD.padding + PLACE.tile + CARD.gap;
+  const muted = { class: 'detail', y: BASELINE, 'font-size': FONT.detail, fill: theme.muted };
+  return element('g', { class: 'node place', 'data-node': number, transform: `translate(${box.x} ${box.y})` }, [
+    tooltip(node),
+    element('rect', { class: 'frame', x: 0, y: 0, width: box.width, height: box.height, rx: PLACE.radius, fill: 'none', stroke: 'none' }),
+    drawHitArea('header', x + 6, detailEnd + (hasMetric ? metricWidth : 0) - 2),
+    drawIcon(node, x + CARD.padding, 8, PLACE.tile, theme),
+    heading(title, textX, BASELINE, theme),
+    drawRole(node, textX + widthOf(title, FONT.title, 'bold') + CARD.gap, FONT.detail, theme),
+    hasDetail ? textElement('text', { ...muted, x: x + titleEnd + CARD.gap }, detail) : null,
+    hasMetric && badge.text !== '–' ? drawBadge(badge, { x: x + detailEnd + CARD.gap, y: BASELINE }, badgeWidth(node), theme) : null,
+    afarSize === null ? null : drawZoomedOutHeader(node, box, gaps, theme, afarSize),
+    node.problem === null ? null : drawMark(node.problem, box.width - 4, 3, theme),
+  ]);
+}
+
+/** The first gap for the first of the widths that fits anywhere, or else the start of the row. */
+function gapFor(gaps: readonly Gap[], ...widths: readonly number[]): Gap {
+  return widths.flatMap((needed) => gaps.find(({ width }) => width >= needed) ?? [])[0] ?? { x: 0, width: 0 };
+}
+
+/** The header has no background, so an edge stays whole even where it runs through the text. */
+function drawHitArea(name: string, x: number, width: number): SvgElement {
+  return element('rect', { class: name, x, y: 6, width, height: PLACE.header - 10, fill: 'none', 'pointer-events': 'all' });
+}
+
+function drawRole({ role }: DiagramNode, x: number, size: number, theme: Theme): SvgElement | null {
+  if (role === undefined) return null;
+  const [width, height] = [widthOf(role, size, 'bold') + size, Math.min(size * 1.5, PLACE.header - 6)];
+  const middle = PLACE.header / 2 + 1;
+  const text = { x: x + width / 2, y: middle + size * 0.33, 'text-anchor': 'middle', 'font-size': size, 'font-weight': 600 };
+  const fill = role === 'primary' ? theme.families.edge : theme.muted;
+  return element('g', { class: 'detail role' }, [
+    element('rect', { x, y: middle - height / 2, width, height, rx: height / 2, fill }),
+    textElement('text', { ...text, fill: theme.card }, role),
+  ]);
+}
+
+function drawZoomedOutHeader(node: DiagramNode, box: Box, gaps: readonly Gap[], theme: Theme, size: number): SvgElement {
+  const roleWidth = node.role === undefined ? 0 : widthOf(node.role, size, 'bold') + size + CARD.gap;
+  const name = headingOf(node);
+  const whole = widthOf(name, size, 'bold');
+  const gap = gapFor(gaps, ...[whole, whole * CONDENSED].map((width) => 14 + width + roleWidth));
+  const x = gap.x + 14;
+  const nameWidth = Math.max(whole * NARROWEST, Math.min(whole, (gap.width || box.width - PLACE.padding) - 14 - roleWidth));
+  const room = { width: nameWidth, lines: 1, size, weight: 'bold' } as const;
+  return element('g', { class: 'afar', 'aria-hidden': 'true', 'font-size': size }, [
+    drawHitArea('area', x - 6, nameWidth + roleWidth + 12),
+    drawNameLine(name, { x, y: PLACE.header / 2 + 1 + size * 0.36, 'font-weight': 600, fill: theme.text }, room),
+    drawRole(node, x + nameWidth + CARD.gap, size, theme),
+  ]);
+}
