@@ -18,10 +18,42 @@ export function toTimeDistribution(lattice: Lattice, distribution: Distribution)
   const print = new Fingerprint().number(lattice.low).number(lattice.high).time(distribution).finish();
   return known.of(print, () => {
     if (distribution.type === 'uniform') return slices(lattice, distribution);
+    const narrow = narrowTime(distribution);
+    if (narrow) {
+      // The lattice is logarithmic beyond the shift, so a late start gives a narrow time more of its steps.
+      const start = narrow.at(-START);
+      const rest = fromCumulative(lattice, (x) => normalBelow(narrow.deviations(start + x)));
+      return singlePart(rest, mean(distribution), widthOf(distribution), start);
+    }
     const dist = singlePart(remainder(lattice, distribution), mean(distribution), widthOf(distribution), minimum(distribution));
     // Between its short and its long times this distribution bends more sharply than the lattice can follow.
     return distribution.type === 'hyperexponential' ? { ...dist, beyond: tailOf(distribution) } : dist;
   });
+}
+
+/** A time with a smaller coefficient of variation falls within a few steps of the lattice. */
+const NARROW = 0.35;
+/** Standard deviations below the median at which a narrow time begins. One time in 30,000 is shorter. */
+const START = 4;
+
+/** A narrow time as an increasing function of a standard normal variable, and its inverse. */
+interface NarrowTime {
+  readonly at: (deviations: number) => number;
+  readonly deviations: (time: number) => number;
+}
+
+/** Null for other times. The cube root of an Erlang time with many stages is normal (Wilson & Hilferty 1931). */
+function narrowTime(distribution: Distribution): NarrowTime | null {
+  if (distribution.type === 'lognormal' && distribution.sigma < NARROW) {
+    const { mu, sigma } = distribution;
+    return { at: (z) => Math.exp(mu + z * sigma), deviations: (time) => (Math.log(time) - mu) / Math.max(EQUAL, sigma) };
+  }
+  if (distribution.type !== 'erlang' || distribution.stages * NARROW ** 2 < 1) return null;
+  const variance = 1 / (9 * distribution.stages);
+  return {
+    at: (z) => distribution.mean * (1 - variance + z * Math.sqrt(variance)) ** 3,
+    deviations: (time) => (Math.cbrt(time / distribution.mean) - 1 + variance) / Math.sqrt(variance),
+  };
 }
 
 /** Number of slices of a uniform distribution. */
@@ -77,7 +109,7 @@ function remainder(lattice: Lattice, distribution: Exclude<Distribution, { type:
       return fromCumulative(lattice, (x) => (x >= width ? 1 : x / width));
     }
     case 'lognormal':
-      return fromCumulative(lattice, (x) => normalBelow((Math.log(x) - distribution.mu) / Math.max(EQUAL, distribution.sigma)));
+      return fromCumulative(lattice, (x) => normalBelow((Math.log(x) - distribution.mu) / distribution.sigma));
     case 'pareto': {
       const { min, shape } = distribution;
       return fromCumulative(lattice, (x) => -Math.expm1(-shape * Math.log1p(x / min)));
