@@ -5,6 +5,7 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { NAMES } from './designs.js';
+import { toProve } from './proven.js';
 import { checkFormat, checkTerraform } from './terraform/check.js';
 import { policyFindings } from './terraform/policy.js';
 import { hasTerraform } from './terraform/run.js';
@@ -37,7 +38,7 @@ if (terraformIsHere) {
   });
 }
 
-test.concurrent.each(names)('%s', async (name) => {
+test.concurrent.each(toProve('examples', files, names.slice(0, 1)))('%s', async (name) => {
   const module = files.get(name)!;
   expect(module.length).toBeGreaterThan(0);
   expect(await staticProblems(module, awsSchema())).toEqual([]);

@@ -2,8 +2,9 @@ import fc from 'fast-check';
 import { beforeAll, describe, expect, test, type RunnerTask as Task } from 'vitest';
 import { checkTypes, synthesise, writeProject, type Synthesis } from './cdk/check.js';
 import { cloudFormationFacts } from './cdk/facts.js';
-import { designs, NAMES, type Design } from './designs.js';
+import { designs, type Design } from './designs.js';
 import type { Facts } from './facts.js';
+import { toProve } from './proven.js';
 import { checkFormat, checkTerraform, type TerraformResult } from './terraform/check.js';
 import { terraformFacts } from './terraform/facts.js';
 import { policyFindings } from './terraform/policy.js';
@@ -36,6 +37,10 @@ const SIGNS = fc.string({ unit: fc.constantFrom('$', '%', '{', '}', '"', '\\', '
 const DESIGN_OF_SUITE: ReadonlyMap<string, string> = new Map([
   ['The resources of the shop', 'shop'],
   ['Texts that look like code', 'hostile'],
+]);
+
+const NAMES = toProve('exports', new Map((await designs()).map(({ name, terraform, cdk }) => [name, [...terraform, ...cdk]])), [
+  ...DESIGN_OF_SUITE.values(),
 ]);
 
 const proofs = new Map<string, Proof>();
