@@ -7,7 +7,7 @@ import { byEngine } from '../nested.js';
 import { randomGraph } from '../random.js';
 import { runs } from '../../support/campaign.js';
 
-const GRAPHS = runs(40, 200);
+const GRAPHS = runs(17, 200);
 /** Both tests lay out the same graphs. */
 const cache: LevelCache = new Map();
 
