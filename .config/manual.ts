@@ -60,6 +60,7 @@ function index(kinds: readonly KindDeclaration[], families: readonly string[]): 
     '- [Diagrams](diagrams.md): reading, editing and saving them',
     '- [Metrics](metrics.md): where they come from and how accurate they are',
     '- [Latency](latency.md): where the time of a flow goes, with waterfalls and traces',
+    '- [Suggested edits](suggestions.md): the edits that help a failing expectation most',
     '- [Verdicts](verdicts.md): when the solver decides an expectation, and when a simulation does',
     '- [The story of a fault](stories.md): the events of a simulated scenario, and why a flow does not recover',
     '- [Cost](cost.md): what the bill contains, and where its prices come from',

@@ -1,4 +1,4 @@
-import type { Architecture, Component, Finding } from '../src/model/index.js';
+import type { Architecture, Component, Finding, Fix, Range } from '../src/model/index.js';
 
 /** A file of the standard library. */
 export interface LibraryFile {
@@ -70,6 +70,11 @@ export interface Insight {
    * simulation, or when an edit has changed the run since. Absent in hosts that do not simulate.
    */
   lastRun?(architecture: Architecture, scenario: string | null): Hint | null;
+  /**
+   * The fixes for the failing expectation at a range. A fix without changes is advice. They take seconds to find, so a search starts only
+   * when the user has invoked the request.
+   */
+  expectationFixes?(architecture: Architecture, text: string, range: Range, isInvoked: boolean): readonly Fix[] | Promise<readonly Fix[]>;
   /** Called with the code actions for the text of a design. Each function returns the text after one of them. */
   onFixesOffered?(architecture: Architecture, text: string, results: readonly (() => string)[]): void;
   /** The command of the client that shows an added statement. Its argument is `{ uri, line }`. Null when the client has none. */

@@ -1,7 +1,8 @@
-import type { LangiumDocument } from 'langium';
+import type { LangiumDocument, MaybePromise } from 'langium';
 import type { CodeActionProvider } from 'langium/lsp';
 import {
   CodeActionKind,
+  CodeActionTriggerKind,
   type CodeAction,
   type Diagnostic,
   type Range,
@@ -32,7 +33,7 @@ import { unchangedPartOf } from './last-valid.js';
 export class ArchCodeActions implements CodeActionProvider {
   constructor(private readonly services: ArchLanguageServices) {}
 
-  getCodeActions(document: LangiumDocument, { range, context }: CodeActionParams): CodeAction[] {
+  getCodeActions(document: LangiumDocument, { range, context }: CodeActionParams): MaybePromise<CodeAction[]> {
     if (isLibrary(document.uri)) return [];
     const { textDocument } = document;
     const request: ActionRequest = {
@@ -48,9 +49,37 @@ export class ArchCodeActions implements CodeActionProvider {
       const isWanted = context.only ? context.only.some((only) => within(kind, only)) : !within(kind, CodeActionKind.Source);
       if (isWanted) actions.push(...provide(request, context.diagnostics));
     }
-    announce(request, actions);
-    return actions;
+    const withFirst = (first: readonly CodeAction[]): CodeAction[] => {
+      announce(request, [...first, ...actions]);
+      return [...first, ...actions];
+    };
+    const wantsFixes = context.only?.some((only) => within(CodeActionKind.QuickFix, only)) ?? true;
+    const tried = wantsFixes ? expectationFixes(request, context) : [];
+    return Array.isArray(tried) ? withFirst(tried) : tried.then(withFirst);
   }
+}
+
+/** The edits that help the failing expectation at the cursor. */
+function expectationFixes(
+  { services, document, range }: ActionRequest,
+  context: CodeActionParams['context'],
+): CodeAction[] | Promise<CodeAction[]> {
+  const { insight } = services.arch.context;
+  const { architecture } = services.arch.architectures.of(document);
+  const diagnostic = document.diagnostics?.find((each) => insight?.isVerdict(String(each.code)) === true && touches(each.range, range));
+  if (!architecture || !diagnostic) return [];
+  const text = document.textDocument.getText();
+  const common = { kind: CodeActionKind.QuickFix, diagnostics: [clientCopy(diagnostic, context.diagnostics)] };
+  const actionsOf = (fixes: readonly Fix[]): CodeAction[] =>
+    // The text can change during the search.
+    (document.textDocument.getText() === text ? fixes : []).flatMap((fix): CodeAction[] => {
+      if (fix.changes.length === 0) return [{ title: fix.title, ...common }];
+      const planned = planEdit(fix.changes, architecture, services.shared.workspace.LangiumDocuments);
+      return planned ? [{ title: fix.title + effectsText(planned), ...common, edit: planned.edit }] : [];
+    });
+  const fixes =
+    insight?.expectationFixes?.(architecture, text, diagnostic.range, context.triggerKind === CodeActionTriggerKind.Invoked) ?? [];
+  return fixes instanceof Promise ? fixes.then(actionsOf) : actionsOf(fixes);
 }
 
 /** Tells the host which texts the actions would leave, so that it recognises the one that the user applies. */

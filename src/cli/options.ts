@@ -81,6 +81,7 @@ export interface SimulateOptions {
 
 export interface ExplainOptions {
   readonly format: string;
+  readonly edits: boolean;
   readonly details?: boolean;
   readonly scenario?: string;
   readonly duration?: number;

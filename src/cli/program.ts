@@ -192,7 +192,7 @@ function addRuns(program: Command, runVerb: RunVerb): void {
 
 function addExplain(program: Command, runVerb: RunVerb): void {
   const explain = common(program.command('explain'), ['text', 'json', 'svg'])
-    .description('split the latency into network, waiting, own work and retries, and show waterfalls of requests')
+    .description('split the latency into network, waiting, own work and retries, show waterfalls, and try edits')
     .argument('<file>', 'architecture file')
     .argument('[flow]', 'flow to explain; default: all flows')
     .option('--scenario <name>', 'simulate this scenario')
@@ -202,6 +202,7 @@ function addExplain(program: Command, runVerb: RunVerb): void {
     .option('-o, --output <picture>', 'write an .svg or a .png in place of the text')
     .addOption(new Option('--theme <theme>', 'colours of the picture').choices(['light', 'dark']).default('light'))
     .option('--details', 'print every part, every trace and every call')
+    .option('--no-edits', 'do not try edits for failing expectations')
     .option(...WATCH)
     .action((file: string, flow: string | undefined, options: CommonOptions & ExplainOptions) =>
       runVerb(options, async (terminal, host) => (await import('./verbs/explain.js')).explain(file, flow, options, host, terminal)),

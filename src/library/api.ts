@@ -197,6 +197,55 @@ export interface Line {
   readonly line: number;
 }
 
+/** The edits that help a failing expectation most, as in `suggestions` of `spandrel explain --format json`. */
+export interface Suggestion extends Verdict, Line {
+  /** The expectation as written. */
+  readonly text: string;
+  readonly limit: number;
+  readonly unit: Metric['unit'];
+  readonly why?: string;
+  /** At most three alternatives, the best first. */
+  readonly edits: readonly SuggestedEdit[];
+  /** Other remedies. Null when an edit makes the expectation hold without harm and without a condition. */
+  readonly advice: string | null;
+  /** True when the budget ended before all edits were tried. */
+  readonly isAtLimit: boolean;
+}
+
+export interface Verdict extends Pick<Metric, 'value' | 'unbounded'> {
+  readonly accuracy?: Metric['accuracy'];
+  /** The 95 % confidence interval of a simulated value. */
+  readonly ci?: readonly [low: number, high: number];
+  readonly passed: boolean | null;
+}
+
+/** An edit, with the verdict that the expectation has after it. */
+export interface SuggestedEdit extends Verdict {
+  readonly title: string;
+  /** The title with the gain, the price and all remarks. */
+  readonly summary: string;
+  /** The change of the cost in US dollars per month. Null when an edited component has no price. */
+  readonly price: number | null;
+  /** The other expectations that fail after it, or are no longer known. */
+  readonly breaks: readonly (Verdict & { readonly text: string; readonly scenario: string | null })[];
+  /** The scenarios that were too large to simulate with it. */
+  readonly notChecked: readonly string[];
+  readonly sideEffects: readonly string[];
+  /** Facts outside of the model that must be true for it. */
+  readonly conditions: readonly string[];
+  /** The edits of the design's text. All ranges refer to the text before them. */
+  readonly replacements: readonly { readonly range: Finding['range']; readonly newText: string }[];
+}
+
+export interface SuggestOptions {
+  /** The name of a scenario. Default: the expectations outside of scenarios. */
+  readonly scenario?: string;
+  /** Default: 1. */
+  readonly seed?: number;
+  /** Events of the simulations for one expectation. Default: 24 million. */
+  readonly events?: number;
+}
+
 export interface SimulateOptions {
   /** The name of a scenario. Default: the design without faults. An unknown name gives results with `error`. */
   readonly scenario?: string;
@@ -250,6 +299,12 @@ export declare function simulate(design: Design, options?: SimulateOptions): Res
 
 /** Splits the latency of each flow along the critical path, and returns traces. It simulates in the calling thread, by default for less time than `simulate`. */
 export declare function explain(design: Design, options?: SimulateOptions): Explanation;
+
+/** Tries edits for each failing expectation, and returns the three that help most. It simulates in the calling thread. */
+export declare function suggest(
+  design: Design,
+  options?: SuggestOptions,
+): Promise<{ readonly suggestions: readonly Suggestion[]; readonly notes: readonly string[] }>;
 
 /** Draws the design with its solved metrics. */
 export declare function draw(design: Design, options?: DrawOptions): Promise<string>;

@@ -1,4 +1,4 @@
-import { createArchServices, loadArchitecture, type ArchServices, type LoadResult } from '../../language/index.js';
+import { createArchServices, loadArchitecture, type ArchServices, type Disk, type LoadResult, type Source } from '../../language/index.js';
 import { explainLatency } from '../analysis/explain/index.js';
 import { withLines } from '../analysis/explain/lines.js';
 import { simulateArchitecture } from '../analysis/simulate.js';
@@ -9,6 +9,9 @@ import { DARK, FORMATS, graphOf, isLaidOut, isPicture, layout, LIGHT, tooLarge, 
 import type { Architecture, Finding, Variant } from '../model/index.js';
 import { LIBRARY } from '../modelling/generated/library.js';
 import type { Results } from '../modelling/metrics/results.js';
+import { withDesignText } from '../optimize/design-text.js';
+import { suggestEdits } from '../optimize/suggestions/index.js';
+import { publicSuggestion } from '../optimize/suggestions/public.js';
 import type * as api from './api.js';
 import { didYouMean, codeList, flag, number, oneOf, optionsOf, settings, text, texts, wrongType, type Check } from './arguments.js';
 import { diskOf, FOLDER, nameOf, uriOf } from './files.js';
@@ -33,6 +36,12 @@ const VERDICT_OPTIONS = {
   events: number('a number above 0', (value) => value > 0),
 } satisfies Record<keyof api.VerdictOptions, unknown>;
 
+const SUGGEST_OPTIONS = {
+  scenario: text,
+  seed: SIMULATE_OPTIONS.seed,
+  events: VERDICT_OPTIONS.events,
+} satisfies Record<keyof api.SuggestOptions, unknown>;
+
 const DRAW_OPTIONS = {
   format: oneOf(Object.keys(FORMATS) as Format[]),
   theme: oneOf(['light', 'dark']),
@@ -40,15 +49,21 @@ const DRAW_OPTIONS = {
   supporting: flag,
 } satisfies Record<keyof api.DrawOptions, unknown>;
 
-/** The architecture of each design, null when its text has errors, and the findings in its text. */
-const loaded = new WeakMap<api.Design, { readonly architecture: Architecture | null; readonly findings: readonly Finding[] }>();
+/** A design with its text and its files. The architecture is null when the text has errors. */
+interface Loaded extends LoadResult {
+  readonly source: Source;
+  readonly disk: Disk;
+}
+
+const loaded = new WeakMap<api.Design, Loaded>();
 
 let services: ArchServices | null = null;
 
 export const load: typeof api.load = async (source, ...rest) => {
   text(source, 'The text of `load`');
   const { name = 'design.arch', files = new Map<string, string>(), ...variant } = optionsOf('load', LOAD_OPTIONS, rest).options;
-  const { architecture, findings } = await loadWithFiles(source, name, files, variant);
+  const result = await loadWithFiles(source, name, files, variant);
+  const { architecture, findings } = result;
   const design: api.Design = {
     name: architecture?.name ?? name,
     components: architecture?.components.map(({ id, name: short, kind }) => ({ id, name: short, kind })) ?? [],
@@ -58,15 +73,17 @@ export const load: typeof api.load = async (source, ...rest) => {
     constants: architecture?.constants?.map((constant) => constant.name) ?? [],
     errors: architecture ? [] : bySeverity(findings).map(findingOf),
   };
-  loaded.set(design, { architecture, findings });
+  loaded.set(design, result);
   return design;
 };
 
 /** The paths of `files` are relative to the design. Programs also write them like its name, as `sub/b.arch` beside `sub/a.arch`. */
-async function loadWithFiles(source: string, name: string, files: ReadonlyMap<string, string>, variant: Variant): Promise<LoadResult> {
+async function loadWithFiles(source: string, name: string, files: ReadonlyMap<string, string>, variant: Variant): Promise<Loaded> {
   const uri = uriOf(name);
-  const loadFrom = (base: string): Promise<LoadResult> =>
-    loadArchitecture((services ??= createArchServices({ library: LIBRARY })), { uri, text: source, variant }, diskOf(files, base));
+  const loadFrom = async (base: string): Promise<Loaded> => {
+    const own = { source: { uri, text: source, variant }, disk: diskOf(files, base) };
+    return { ...(await loadArchitecture((services ??= createArchServices({ library: LIBRARY })), own.source, own.disk)), ...own };
+  };
   if (files.has(name) || uriOf('.', uri) === FOLDER) return loadFrom(FOLDER);
   const missing = ({ findings }: LoadResult): number =>
     findings.filter(({ code }) => ['missing-import', 'missing-file'].includes(code)).length;
@@ -102,6 +119,22 @@ export const explain: typeof api.explain = (design, ...rest) => {
   return withIgnored(withLines(explainLatency(architecture, options), architecture, nameOf), ignored, SIMULATE_OPTIONS);
 };
 
+export const suggest: typeof api.suggest = async (design, ...rest) => {
+  const scenarios = architectureOf(design, 'suggest').scenarios.map(({ name }) => name);
+  const { options, ignored } = optionsOf('suggest', SUGGEST_OPTIONS, rest);
+  const { scenario } = options;
+  if (scenario !== undefined && !scenarios.includes(scenario))
+    throw new RangeError(`${design.name} has no scenario ${scenario}${didYouMean(scenario, scenarios)}`);
+  const { source, disk } = loadedFrom(design, 'suggest');
+  const { suggestions, notes } = await withDesignText(
+    source,
+    disk,
+    (own) => suggestEdits(own, options),
+    () => ({ suggestions: [], notes: [] }),
+  );
+  return withIgnored({ suggestions: suggestions.map((each) => publicSuggestion(each, nameOf)), notes }, ignored, SUGGEST_OPTIONS);
+};
+
 function withIgnored<T extends { readonly notes: readonly string[] }>(results: T, ignored: readonly string[], known: object): T {
   const notes = ignored.map((key) => `The unknown option \`${key}\` was ignored. The options are ${codeList(Object.keys(known))}.`);
   return { ...results, notes: [...notes, ...results.notes] };
@@ -126,10 +159,7 @@ export const draw: typeof api.draw = async (design, ...rest) => {
   return FORMATS[format].write(await layout(graph, elkInProcess()), theme === 'dark' ? DARK : LIGHT);
 };
 
-function loadedFrom(
-  design: api.Design,
-  owner: string,
-): { readonly architecture: Architecture | null; readonly findings: readonly Finding[] } {
+function loadedFrom(design: api.Design, owner: string): Loaded {
   const known = loaded.get(design);
   if (!known) throw wrongType(`The design of \`${owner}\``, 'a result of `load` itself', design);
   return known;

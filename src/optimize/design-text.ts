@@ -30,6 +30,8 @@ export interface Replacement {
 /** A design with its text, from which other designs are made. Only this file is edited, never one that it imports. */
 export interface DesignText {
   readonly architecture: Architecture;
+  /** True when all changes have a place in this file. */
+  canEdit(changes: readonly Change[]): boolean;
   /** True when changes would take a calculation or a constant out of the text. */
   losesExpression(changes: readonly Change[]): boolean;
   replacements(changes: readonly Change[]): readonly Replacement[];
@@ -65,6 +67,10 @@ export function withDesignText<T>(
     const edited = (changes: readonly Change[]): string => applyEdits(source.text, replacements(changes));
     return use({
       architecture,
+      canEdit: (changes) => {
+        const edits = editsOf(changes, { mayLoseExpressions: true });
+        return edits !== null && [...edits.keys()].every((file) => file === architecture.file);
+      },
       losesExpression: (changes) => editsOf(changes) === null,
       replacements,
       edited,

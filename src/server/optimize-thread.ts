@@ -9,19 +9,21 @@ import { threadCount } from '../workers/thread-count.js';
 import { WorkerPool } from '../workers/worker-pool.js';
 
 import { runOptimizeJob, type OptimizeJob, type OptimizeProgress } from './optimize-job.js';
+import { runSuggestionJob, type SuggestionJob } from './suggestion-job.js';
 
-// The thread that searches for the cheapest design. Its helper threads run this file as well, and end with it.
+// The thread that searches for the cheapest design, or for the edits that help an expectation. Its helper threads run this file as well, and end with it.
 const helpers = new WorkerPool<ShareJob, never, SimulationPart>(() => nodeThread(fileURLToPath(import.meta.url), { background: true }), {
   limit: Infinity,
   idle: Infinity,
 });
 
-serveJobs((job: OptimizeJob | ShareJob, onProgress: (progress: OptimizeProgress) => void) => {
+serveJobs((job: OptimizeJob | SuggestionJob | ShareJob, onProgress: (progress: OptimizeProgress) => void) => {
   if ('share' in job) return runSimulationJob(job, () => undefined, helpers, 1);
   const disk = diskWithin(
     job.folders.flatMap((folder) => pathOfUri(folder) ?? []),
     { error: 'is outside the open folders' },
   );
+  if ('failing' in job) return runSuggestionJob(job, disk);
   return runOptimizeJob(
     job,
     disk,

@@ -28,6 +28,8 @@ import { addOptimize } from './optimize-requests.js';
 import * as protocol from './protocol.js';
 import { reportResult, simulateResult } from './job-outcomes.js';
 import type { ReportPool } from './report-job.js';
+import type { SuggestionPool } from './suggestion-job.js';
+import { connectSuggestions } from './suggestions.js';
 import type { SimulationPool } from '../workers/simulation.js';
 import { contentHash, declarationAt, declaredId, type Architecture, type Expectation, type Span } from '../model/index.js';
 
@@ -41,6 +43,7 @@ export interface ServerHost {
   readonly reports: ReportPool;
   readonly comparisons: ComparisonHost;
   readonly searches: OptimizePool;
+  readonly suggestions: SuggestionPool;
   /** The manual page of a design rule, as Markdown. Null without a manual. */
   readonly rulePage?: (code: string) => Promise<string | null>;
   /** Creates the cache of analyses, which writes errors to `log`. */
@@ -50,7 +53,7 @@ export interface ServerHost {
 /** Serves the language server protocol and the requests of `protocol.ts` on a connection, until the client ends it. */
 export function startServer(
   connection: Connection,
-  { files, simulations, confirmations, reports, comparisons, searches, rulePage, analysisCache }: ServerHost,
+  { files, simulations, confirmations, reports, comparisons, searches, suggestions, rulePage, analysisCache }: ServerHost,
 ): void {
   const analyses = analysisCache((message) => {
     connection.console.error(message);
@@ -62,7 +65,14 @@ export function startServer(
   });
   const client = (): protocol.ClientOptions => Object(language.clientOptions()) as protocol.ClientOptions;
   const services = createLanguageServices(
-    { library: LIBRARY, insight: { ...createInsight(analyses, () => confirmation, client), severityPolicy: severitySettings.policyFor } },
+    {
+      library: LIBRARY,
+      insight: {
+        ...createInsight(analyses, () => confirmation, client),
+        severityPolicy: severitySettings.policyFor,
+        expectationFixes: (...request) => expectationFixes(...request),
+      },
+    },
     { connection, files: files(() => language.readableFolders()) },
   );
   const language: LanguageHost = hostLanguage(services);
@@ -71,6 +81,7 @@ export function startServer(
     void connection.sendNotification(protocol.CHANGED, params);
   });
   const confirmation: Confirmation = connectConfirmation(connection, { language, designs, analyses, client, createPool: confirmations });
+  const expectationFixes: ReturnType<typeof connectSuggestions> = connectSuggestions(connection, language, confirmation, suggestions);
   language.onDeleted((uri) => void connection.sendNotification(protocol.REMOVED, { uri }));
   // The findings about a large design are published when it has been solved, after those about its text.
   language.onBuilt(({ uri, architecture }) => {
@@ -111,6 +122,7 @@ export function startServer(
     stopComparisons();
     confirmation.dispose();
     searches.dispose();
+    suggestions.dispose();
     simulations.dispose();
     reports.dispose();
     analyses.dispose();

@@ -32,6 +32,18 @@ describe('spandrel explain', () => {
     expect(out).toBe(output);
   });
 
+  test('prints the edits of the manual, and gives them as JSON', async () => {
+    const page = readFileSync(path.join(ROOT, 'docs/suggestions.md'), 'utf8').replaceAll('\r\n', '\n');
+    const [design = '', command = '', output = '?'] = [...page.matchAll(/^```\w+\n([\s\S]*?)^```$/gm)].map(([, block]) => block);
+    const own = workspace({ 'staff.arch': design });
+    const words = `${command.trim().replace('spandrel ', '')} ${SHORT}`;
+    expect((await own.spandrel(words)).out.slice(-output.length)).toBe(output);
+    expect((await own.spandrel(`${words} --format json`)).json).toMatchObject({
+      suggestions: [{ file: 'staff.arch', line: 5, passed: false, edits: [{ passed: true, breaks: [], replacements: [{}] }, {}, {}] }],
+    });
+    expect((await own.spandrel(`${words} --format json --no-edits`)).json).not.toHaveProperty('suggestions');
+  });
+
   test.each([
     ['', 0.02],
     [' --environment staging', 0.04],

@@ -13,6 +13,7 @@ import {
   type PublishDiagnosticsParams,
 } from 'vscode-languageserver/node';
 import { simulateArchitecture } from '../../src/analysis/index.js';
+import type { Fix } from '../../src/model/index.js';
 import type { Results } from '../../src/modelling/metrics/results.js';
 import { createAnalysisCache } from '../../src/server/analysis-cache.js';
 import { OBJECTIVES, VERDICTS_CHANGED, type ObjectivesResult } from '../../src/server/confirmation-protocol.js';
@@ -20,6 +21,7 @@ import { confirmationRunner, type ConfirmationJob, type ConfirmationProgress } f
 import { nodeFiles } from '../../src/server/node-files.js';
 import { nodeHistory } from '../../src/server/node-history.js';
 import { startServer } from '../../src/server/server.js';
+import { runSuggestionJob, type SuggestionJob } from '../../src/server/suggestion-job.js';
 import type { SimulationJob } from '../../src/workers/simulation.js';
 import type { Thread } from '../../src/workers/thread.js';
 import { WorkerPool, type Reply } from '../../src/workers/worker-pool.js';
@@ -87,6 +89,22 @@ export async function serverInProcess(initialize: object) {
     };
   };
 
+  const searches: SuggestionJob[] = [];
+  const suggestionThread = (): Thread<SuggestionJob, Reply<never, readonly Fix[]>> => {
+    let reply: (message: Reply<never, readonly Fix[]>) => void = noThread;
+    return {
+      post: (job) => {
+        searches.push(job);
+        void runSuggestionJob(job, { read: () => undefined, list: () => [] }).then((result) => {
+          reply({ result });
+        });
+      },
+      onReply: (listener) => (reply = listener),
+      onLost: () => undefined,
+      kill: () => undefined,
+    };
+  };
+
   const [up, down] = [new PassThrough(), new PassThrough()];
   startServer(createConnection(new StreamMessageReader(up), new StreamMessageWriter(down)), {
     files: nodeFiles,
@@ -95,6 +113,7 @@ export async function serverInProcess(initialize: object) {
     simulations: new WorkerPool(simulationThread, SIZE),
     reports: new WorkerPool(noThread, SIZE),
     searches: new WorkerPool(noThread, SIZE),
+    suggestions: new WorkerPool(suggestionThread, SIZE),
     comparisons: { history: nodeHistory, createPool: noThread },
   });
 
@@ -127,6 +146,7 @@ export async function serverInProcess(initialize: object) {
   return {
     connection,
     jobs,
+    searches,
     threads,
     announced,
     objectives,

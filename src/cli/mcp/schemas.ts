@@ -204,6 +204,10 @@ export const OUTPUTS = {
       ),
       'The largest share first.',
     ),
+    suggestions: about(
+      v.array(v.object({ expect: v.string(), title: v.string(), edits: v.optional(v.array(edit)) })),
+      'Alternative edits for failing expectations, the best first.',
+    ),
     traces: about(v.array(v.object({ name: v.string(), spans: texts })), 'Single requests. Each call has its longest own activity.'),
     notes: texts,
     omitted,

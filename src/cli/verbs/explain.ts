@@ -2,6 +2,7 @@ import path from 'node:path';
 import { TRACE_NAMES, type TraceName } from '../../analysis/explain/explanation.js';
 import { explanationTitle } from '../../analysis/explain/labels.js';
 import type { PublicExplanation } from '../../analysis/explain/lines.js';
+import { publicSuggestion } from '../../optimize/suggestions/public.js';
 import { legendLine, splitLines, waterfallLines } from '../../report/explanation/text.js';
 import { explained } from '../explanations.js';
 import { CommandError, EXIT, type Host } from '../host.js';
@@ -11,8 +12,9 @@ import type { ExplainOptions } from '../options.js';
 import { jsonText } from '../output/json.js';
 import type { Terminal } from '../output/terminal.js';
 import { save } from '../save.js';
+import { printSuggestion, suggested } from '../suggestions.js';
 
-/** `spandrel explain FILE [FLOW]`: prints the split of the latency, and waterfalls of single requests. */
+/** `spandrel explain FILE [FLOW]`: prints the split of the latency, waterfalls of single requests, and edits for failing expectations. */
 export async function explain(
   file: string,
   flow: string | undefined,
@@ -34,12 +36,17 @@ export async function explain(
     const picture = await svgOf(explanation, traces, options);
     await save(path.resolve(host.cwd, output), output, extension === '.png' ? await (await import('./diagram.js')).png(picture) : picture);
   }
-  if (options.format === 'json') terminal.raw(jsonText(explanation));
-  else {
+  const triesEdits = options.edits && (options.format === 'json' || (options.format === 'text' && output === undefined));
+  const { suggestions = [], notes = [] } = triesEdits ? await suggested(design.input, { scenario, seed, flow }, host, terminal) : {};
+  if (options.format === 'json') {
+    const failing = triesEdits && { suggestions: suggestions.map((each) => publicSuggestion(each, design.label)) };
+    terminal.raw(jsonText({ ...explanation, ...failing, notes: [...explanation.notes, ...notes] }));
+  } else {
     if (output !== undefined) terminal.note(`✓ ${output}`);
     else if (options.format === 'svg') terminal.raw(await svgOf(explanation, traces, options));
     else print(explanation, traces, options, terminal);
-    for (const note of explanation.notes) terminal.note(note);
+    for (const each of suggestions) printSuggestion(each, design.label, terminal);
+    for (const note of [...explanation.notes, ...notes]) terminal.note(note);
   }
   return EXIT.fine;
 }

@@ -1,14 +1,19 @@
+import { applyEdits } from '../../../../language/index.js';
 import { TIME_KINDS, TRACE_NAMES, type FlowExplanation, type LatencySplit } from '../../../analysis/explain/explanation.js';
 import { explainInSteps } from '../../../analysis/explain/index.js';
 import { abortLabel, KIND_LABELS, requestsLabel, shareLabel, timeLabel, useLabel } from '../../../analysis/explain/labels.js';
 import { withLines, type Line } from '../../../analysis/explain/lines.js';
 import { splitRows, waterfallRows } from '../../../analysis/explain/rows.js';
+import { withDesignText } from '../../../optimize/design-text.js';
+import { suggestEdits, type SuggestionOptions } from '../../../optimize/suggestions/index.js';
+import { adviceText, summaryOf } from '../../../optimize/suggestions/text.js';
 import { CommandError } from '../../host.js';
 import { requireFlow, requireScenario } from '../../names.js';
 import { fitted, rows } from '../answer/budget.js';
+import { lineEdits } from '../answer/edits.js';
 import { solveDraft, withStatements } from '../design.js';
 import type { Input, Output } from '../schemas.js';
-import type { Workspace } from '../workspace.js';
+import type { Draft, Workspace } from '../workspace.js';
 import { secondsOf } from './simulate.js';
 
 /** Ratio of the latency below which parts are summed, and number of spans of a trace. */
@@ -33,6 +38,7 @@ export async function explain(
   if (step.value.error !== undefined) throw new CommandError(`The design could not be simulated: ${step.value.error}`);
   const explanation = withLines(step.value, architecture, (uri) => (uri === draft.uri ? '' : workspace.label(uri)));
   const flows = explanation.flows.filter((each) => (flow ?? each.flow) === each.flow);
+  const tried = await suggestionRows(draft, workspace, { scenario, seed, flow });
   return fitted(
     {
       summary: `${abortLabel(explanation)}Simulated with seed ${seed}. The times are those on the critical path of the answered requests.`,
@@ -46,10 +52,37 @@ export async function explain(
           .sort((a, b) => b.share - a.share)
           .map(({ row }) => row),
       ),
+      suggestions: rows(4, tried.rows),
       traces: rows(2, flows.length === 1 ? flows.flatMap(traceRows) : []),
-      notes: rows(1, explanation.notes),
+      notes: rows(1, [...explanation.notes, ...tried.notes]),
     },
     input.max_tokens,
+  );
+}
+
+function suggestionRows(
+  { uri, texts, variant }: Draft,
+  { disk }: Workspace,
+  options: SuggestionOptions,
+): Promise<{ readonly rows: Output<'explain'>['suggestions']; readonly notes: readonly string[] }> {
+  const text = texts.get(uri) ?? '';
+  return withDesignText(
+    { uri, text, variant },
+    { read: (file) => texts.get(file) ?? disk.read(file), list: disk.list },
+    async (design) => {
+      const { suggestions, notes } = await suggestEdits(design, options);
+      const all = suggestions.flatMap((suggestion) => {
+        const [expect, advice] = [suggestion.expectation.text, adviceText(suggestion)];
+        const edits = suggestion.edits.map((each) => ({
+          expect,
+          title: summaryOf(each),
+          edits: lineEdits(text, applyEdits(text, each.replacements)),
+        }));
+        return [...edits, ...(advice === null ? [] : [{ expect, title: advice }])];
+      });
+      return { rows: all, notes };
+    },
+    () => ({ rows: [], notes: [] }),
   );
 }
 

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { CodeActionTriggerKind, type CodeAction } from 'vscode-languageserver';
+import { applyEdits } from '../../language/index.js';
+import { serverInProcess } from './in-process.js';
+
+const URI = 'file:///design/main.arch';
+const TEXT =
+  'let n = 1\nusers u { rate: 46/s }\napp_server api { replicas: n  time: 20ms }\nflow f { u -> api }\nexpect utilisation(api) < 40%\n';
+
+test('a failing expectation has quick fixes on demand, and the first one makes it hold', async () => {
+  const server = await serverInProcess({});
+  await server.configure({ background: false });
+  await server.write(URI, TEXT);
+  const fixes = (line: number, triggerKind: CodeActionTriggerKind): Promise<CodeAction[]> =>
+    server.connection.sendRequest('textDocument/codeAction', {
+      textDocument: { uri: URI },
+      range: { start: { line, character: 9 }, end: { line, character: 9 } },
+      context: { diagnostics: [], only: ['quickfix'], triggerKind },
+    });
+  expect(await server.hover(URI, 4, 9)).toMatch(/flow f causes 100% of the work of api/);
+  expect(await fixes(4, CodeActionTriggerKind.Automatic)).toEqual([]);
+  await fixes(3, CodeActionTriggerKind.Invoked);
+  expect(server.searches).toEqual([]);
+
+  const offered = await fixes(4, CodeActionTriggerKind.Invoked);
+  expect(offered[0]?.title).toMatch(/^Set `replicas: 3` on api: holds at 30.7%, \+\$\d+\/mo \(changes the constant `n`\)$/);
+  expect(await fixes(4, CodeActionTriggerKind.Automatic)).toEqual(offered);
+  expect(server.searches).toHaveLength(1);
+
+  const edited = applyEdits(TEXT, offered[0]?.edit?.changes?.[URI] ?? []);
+  expect(edited).toBe(TEXT.replace('n = 1', 'n = 3'));
+  await server.write(URI, edited);
+  expect(server.failures(URI)).toEqual({});
+});
