@@ -13,8 +13,17 @@ const Message: v.GenericSchema<FromCheapest> = v.variant('type', [
   v.strictObject({ type: v.literal('open'), design: v.pipe(v.number(), v.integer(), v.minValue(0)) }),
 ]);
 
-/** Shows the answer of a search in a panel of its own, so that answers for several settings can be compared. */
-export function showCheapest({ uri }: vscode.TextDocument, optimization: Optimization, extension: vscode.Uri): void {
+/** The open panel of each design, by its URI. The function shows another answer in it. */
+const panels = new Map<string, (optimization: Optimization) => void>();
+
+/** Shows the answer of a search. It replaces an earlier answer for the same design. */
+export function showCheapest({ uri }: vscode.TextDocument, first: Optimization, extension: vscode.Uri): void {
+  const open = panels.get(uri.toString());
+  if (open) {
+    open(first);
+    return;
+  }
+  let optimization = first;
   const files = vscode.Uri.joinPath(extension, 'dist', 'webview');
   const column =
     vscode.window.visibleTextEditors.find(({ document }) => document.uri.toString() === uri.toString())?.viewColumn ??
@@ -26,10 +35,22 @@ export function showCheapest({ uri }: vscode.TextDocument, optimization: Optimiz
   const icon = (theme: string): vscode.Uri => vscode.Uri.joinPath(extension, 'media', `arch-${theme}.svg`);
   panel.iconPath = { light: icon('light'), dark: icon('dark') };
   const { webview } = panel;
+  const send = async (): Promise<void> => {
+    const { answer, titles, flow } = optimization;
+    await webview.postMessage({ type: 'answer', answer, titles, flow } satisfies ToCheapest);
+  };
+  panels.set(uri.toString(), (next) => {
+    optimization = next;
+    panel.title = `Cheapest ${next.answer.architecture}`;
+    // A hidden page loads again, and then asks for the answer.
+    panel.reveal();
+    void send();
+  });
+  panel.onDidDispose(() => panels.delete(uri.toString()));
   const handle = async (message: FromCheapest): Promise<void> => {
     if (message.type === 'open') await openDesign(uri, optimization, message.design, column);
     else if (message.type === 'preview') await previewEdits(uri, optimization, column);
-    else await webview.postMessage({ type: 'answer', answer: optimization.answer } satisfies ToCheapest);
+    else await send();
   };
   webview.onDidReceiveMessage((message: unknown) => {
     const read = v.safeParse(Message, message);

@@ -2,6 +2,7 @@ import type { Disk } from '../../language/index.js';
 import type { Variant } from '../model/index.js';
 import type { Results } from '../modelling/metrics/results.js';
 import { withDesignText } from '../optimize/design-text.js';
+import { limitingFlow } from '../optimize/limiting-flow.js';
 import { optimize, type OptimizeSettings } from '../optimize/optimize.js';
 import type { SimulationJob, SimulationProgress } from '../workers/simulation.js';
 import type { WorkerPool } from '../workers/worker-pool.js';
@@ -43,7 +44,13 @@ export function runOptimizeJob(
     { uri, text, variant },
     { ...disk, read },
     async (design) => {
-      const { answer, editChanges, designChanges, overrides } = await optimize(design, settings, {
+      const {
+        answer,
+        changes: proposed,
+        editChanges,
+        designChanges,
+        overrides,
+      } = await optimize(design, settings, {
         onSearch: (ratio) => {
           onProgress({ step: 'searching', ratio });
         },
@@ -56,9 +63,16 @@ export function runOptimizeJob(
         },
       });
       const replacements = (all: typeof editChanges) => all.map((changes) => design.replacements(changes));
+      const { architecture: written } = design;
+      const proposal = (await design.load(proposed)).architecture ?? written;
       return {
         ok: true,
         answer,
+        titles: [
+          ...written.components.flatMap(({ id, title }) => (title === null ? [] : [[id, title] as const])),
+          ...written.flows.flatMap(({ name, title }) => (title === null ? [] : [[name, title] as const])),
+        ],
+        flow: limitingFlow(written, proposal),
         text,
         readsFiles,
         edits: replacements(editChanges),

@@ -421,6 +421,10 @@ export interface OptimizeParams extends DocumentParams {
 export type OptimizeResult = ({ readonly ok: true } & Optimization) | { readonly ok: false; readonly error: string };
 export interface Optimization {
   readonly answer: Answer;
+  /** The titles of the components and flows that have one, by their ids. */
+  readonly titles: readonly (readonly [id: string, title: string])[];
+  /** The flow that fails or limits the savings. Null when no expectation names one. */
+  readonly flow: string | null;
   /** The text that the search started from, and its replacements for each edit and for each design of the answer. */
   readonly text: string;
   readonly edits: readonly (readonly Replacement[])[];
@@ -432,8 +436,7 @@ export interface Optimization {
 }
 
 /** Messages to and from the panel that shows the cheapest design. */
-export interface ToCheapest {
+export interface ToCheapest extends Pick<Optimization, 'answer' | 'titles' | 'flow'> {
   readonly type: 'answer';
-  readonly answer: Answer;
 }
 export type FromCheapest = { readonly type: 'ready' | 'preview' } | { readonly type: 'open'; readonly design: number };

@@ -1,7 +1,6 @@
 import { signal } from '@preact/signals';
 import { render, type JSX } from 'preact';
 import { withVariant } from '../../model/index.js';
-import type { Answer } from '../../optimize/answer.js';
 import { effortText, headline } from '../../optimize/answer-text.js';
 import type { FromCheapest, ToCheapest } from '../../server/protocol.js';
 import './cheapest.css';
@@ -14,22 +13,24 @@ const root = document.getElementById('cheapest');
 if (!root) throw new Error('the page has no element #cheapest');
 
 const vscode = acquireVsCodeApi();
-const shown = signal<Answer | null>(null);
+const shown = signal<(ToCheapest & { readonly count: number }) | null>(null);
 
-window.addEventListener('message', ({ data }: MessageEvent<Partial<ToCheapest> | null>) => {
-  if (data?.type === 'answer' && data.answer) shown.value = data.answer;
+window.addEventListener('message', ({ data }: MessageEvent<ToCheapest | { readonly type?: undefined } | null>) => {
+  if (data?.type === 'answer') shown.value = { ...data, count: (shown.value?.count ?? 0) + 1 };
 });
 vscode.postMessage({ type: 'ready' });
 
 function Page(): JSX.Element | null {
-  const answer = shown.value;
-  if (!answer) return null;
+  if (!shown.value) return null;
+  const { answer, flow, count } = shown.value;
+  const titles = new Map(shown.value.titles);
+  const titleOf = (id: string): string => titles.get(id) ?? id;
   const { architecture, verdict, edits, obstacles } = answer;
   return (
-    <main>
+    // The choices in the charts belong to one answer.
+    <main key={count}>
       <h1>{withVariant(architecture, answer)}: the cheapest design</h1>
       <p class={verdict === 'impossible' || verdict === 'unknown' ? 'headline bad' : 'headline'}>{headline(answer)}</p>
-      <p class="occasion">{effortText(answer)}</p>
       {edits.length === 0 ? null : (
         <div class="actions">
           <button
@@ -52,15 +53,18 @@ function Page(): JSX.Element | null {
           ))}
         </ul>
       )}
+      <Edits edits={edits} titleOf={titleOf} />
       <Designs
         answer={answer}
+        first={flow}
+        titleOf={titleOf}
         onOpen={(design) => {
           vscode.postMessage({ type: 'open', design });
         }}
       />
-      <Edits edits={edits} />
       <Expectations expectations={answer.expectations} />
-      <Kept kept={answer.kept} />
+      <Kept kept={answer.kept} titleOf={titleOf} />
+      <p class="occasion">{effortText(answer)}</p>
     </main>
   );
 }

@@ -3,14 +3,23 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Answer, ChartedDesign } from '../../optimize/answer.js';
 import { Mark, ROLES, Scatter } from './scatter.js';
+import { sizeTitle, type Titled } from './tables.js';
 
 /** Sizes of a design that its description lists. */
 const LISTED = 6;
 
+interface DesignsProps extends Titled {
+  readonly answer: Answer;
+  /** The flow that the charts show first. */
+  readonly first: string | null;
+  readonly onOpen: (design: number) => void;
+}
+
 /** The charts of cost against p99 and against availability, for a flow and a load that the user chooses. */
-export function Designs({ answer, onOpen }: { readonly answer: Answer; readonly onOpen: (design: number) => void }): JSX.Element | null {
-  const { designs, flows, headroom } = answer;
-  const [flow, setFlow] = useState(0);
+export function Designs({ answer, first, titleOf, onOpen }: DesignsProps): JSX.Element | null {
+  const { designs, headroom } = answer;
+  const flows = answer.flows.map(titleOf);
+  const [flow, setFlow] = useState(Math.max(0, answer.flows.indexOf(first ?? '')));
   const [isHigher, setHigher] = useState(false);
   const [active, setActive] = useState<number | null>(null);
   if (designs.length < 2 || flows.length === 0) return null;
@@ -26,8 +35,10 @@ export function Designs({ answer, onOpen }: { readonly answer: Answer; readonly 
             setFlow(event.currentTarget.selectedIndex);
           }}
         >
-          {flows.map((name) => (
-            <option key={name}>{name}</option>
+          {flows.map((title, index) => (
+            <option key={index} selected={index === flow}>
+              {title}
+            </option>
           ))}
         </select>
         <select
@@ -65,7 +76,7 @@ export function Designs({ answer, onOpen }: { readonly answer: Answer; readonly 
         ))}
       </ul>
       <p class="described" aria-live="polite">
-        {described ? descriptionOf(described) : 'Each point opens as a design. The values are those of the solver.'}
+        {described ? descriptionOf(described, titleOf) : 'Each point opens as a design. The values are those of the solver.'}
       </p>
       {/* Points of similar designs can cover each other. */}
       <details>
@@ -80,7 +91,7 @@ export function Designs({ answer, onOpen }: { readonly answer: Answer; readonly 
                   onOpen(index);
                 }}
               >
-                {descriptionOf(design)}
+                {descriptionOf(design, titleOf)}
               </button>
             </li>
           ))}
@@ -90,8 +101,8 @@ export function Designs({ answer, onOpen }: { readonly answer: Answer; readonly 
   );
 }
 
-function descriptionOf({ cost, sizes, failure }: ChartedDesign): string {
-  const listed = sizes.slice(0, LISTED).map(({ variable, value }) => `${variable} ${value}`);
+function descriptionOf({ cost, sizes, failure }: ChartedDesign, titleOf: Titled['titleOf']): string {
+  const listed = sizes.slice(0, LISTED).map(({ variable, value }) => `${sizeTitle(variable, titleOf)} ${value}`);
   const more = sizes.length > LISTED ? ` and ${sizes.length - LISTED} more` : '';
   return `${formatQuantity(cost, 'price')}: ${listed.length === 0 ? 'as written' : listed.join(', ') + more}.${failure === null ? '' : ` Fails: ${failure}.`}`;
 }

@@ -17,7 +17,20 @@ function Head({ names }: { readonly names: readonly string[] }): JSX.Element {
   );
 }
 
-export function Edits({ edits }: Pick<Answer, 'edits'>): JSX.Element | null {
+export interface Titled {
+  /** The title of a component or a flow, or else its id. */
+  readonly titleOf: (id: string) => string;
+}
+
+/** `Shop API: replicas` for `api.replicas`. A size of a component without a title stays as it is. */
+export function sizeTitle(variable: string, titleOf: Titled['titleOf']): string {
+  // The id of a part and the name of a field both contain dots.
+  const dots = [...variable.matchAll(/\./g)].map(({ index }) => index);
+  const end = dots.findLast((index) => titleOf(variable.slice(0, index)) !== variable.slice(0, index));
+  return end === undefined ? variable : `${titleOf(variable.slice(0, end))}: ${variable.slice(end + 1)}`;
+}
+
+export function Edits({ edits, titleOf }: Pick<Answer, 'edits'> & Titled): JSX.Element | null {
   if (edits.length === 0) return null;
   return (
     <table class="words">
@@ -27,7 +40,7 @@ export function Edits({ edits }: Pick<Answer, 'edits'>): JSX.Element | null {
         {edits.map(({ component, sizes, savings, effects }) => (
           <tr key={component}>
             <th scope="row">
-              {component}
+              {titleOf(component)}
               <div class={savings < 0 ? 'savings bad' : 'savings good'}>{savingsText(savings)}</div>
             </th>
             <td>
@@ -73,7 +86,7 @@ export function Expectations({ expectations }: Pick<Answer, 'expectations'>): JS
   );
 }
 
-export function Kept({ kept }: Pick<Answer, 'kept'>): JSX.Element | null {
+export function Kept({ kept, titleOf }: Pick<Answer, 'kept'> & Titled): JSX.Element | null {
   if (kept.length === 0) return null;
   return (
     <table class="words">
@@ -82,7 +95,7 @@ export function Kept({ kept }: Pick<Answer, 'kept'>): JSX.Element | null {
       <tbody>
         {kept.map(({ variable, value, reason }) => (
           <tr key={variable}>
-            <th scope="row">{variable}</th>
+            <th scope="row">{sizeTitle(variable, titleOf)}</th>
             <td class="number">{value}</td>
             <td>{reason}</td>
           </tr>

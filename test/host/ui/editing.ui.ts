@@ -193,7 +193,7 @@ test('the cheapest design leaves deselected sizes, opens its points as designs, 
   writeFileSync(path.join(code.folder, 'guests.arch'), 'users guests { rate: 21/s }\n');
   const lavish = `import "guests.arch"
 web_server front { replicas: 7  concurrency: 4 }
-app_server desk { replicas: 12  time: 100ms }
+app_server desk "Help desk" { replicas: 12  time: 100ms }
 guests -> front -> desk
 expect p99(default) < 2s
 `;
@@ -205,12 +205,13 @@ expect p99(default) < 2s
   await code.entry('1.5 times the load').click();
   const panel = await code.pageWith('#cheapest');
   await panel.getByText(/^The cheapest design found costs/).waitFor();
+  await panel.getByRole('rowheader', { name: /^Help desk/ }).waitFor();
   await panel
     .getByRole('group', { name: /^p99 of default/ })
     .getByRole('button', { name: /proposal$/ })
     .click();
   await code.answer('Save the Design Beside Its Imports', path.join(code.folder, 'lean.arch'));
-  await says(/desk \{ replicas: 4 /);
+  await says(/desk "Help desk" \{ replicas: 4 /);
 
   await panel.getByRole('button', { name: 'Preview Edits…' }).click();
   await code.page
