@@ -59,10 +59,50 @@ export interface Results {
   /** Metrics of the whole design, such as `cost`. */
   readonly whole: Metrics;
   readonly expectations: readonly Expectation[];
+  /** The faults of the scenario, in its order. Times are seconds, and a null `duration` lasts to the end. */
+  readonly faults: readonly { readonly text: string; readonly component: string; readonly at: number; readonly duration: number | null }[];
+  /** The events after the faults. Absent in a run without a fault that has an effect. */
+  readonly stories?: readonly Story[];
   /** Parts of the design that the results do not cover. */
   readonly notes: readonly string[];
   /** The reason why there are no results, such as a design beyond a limit. All values are null then. */
   readonly error?: string;
+}
+
+/** A fault, with the faults that begin before the flows have recovered from it. */
+export interface Story {
+  /** Indices of `faults` of the results. */
+  readonly faults: readonly number[];
+  /** In the order of time. */
+  readonly events: readonly StoryEvent[];
+}
+
+/** The fields after `replications` depend on the type. */
+export interface StoryEvent {
+  /** Such as `fault_began`, `failover_done` or `flow_recovered`. */
+  readonly type: string;
+  /** Seconds after the start of the run. */
+  readonly at: number;
+  /** The earliest and the latest time of the replications. Absent when they agree. */
+  readonly range?: readonly [earliest: number, latest: number];
+  /** Number of replications with this event. Absent when all have it. */
+  readonly replications?: number;
+  readonly fault?: number;
+  readonly component?: string;
+  readonly target?: string;
+  readonly flow?: string;
+  readonly alert?: string;
+  readonly seconds?: number;
+  readonly ttl?: number;
+  readonly replicas?: number;
+  readonly from?: number;
+  readonly to?: number;
+  readonly size?: number;
+  readonly ratio?: number;
+  readonly hitRatio?: number;
+  readonly usual?: number;
+  /** The reasons why a flow has not recovered. */
+  readonly causes?: readonly { readonly type: string; readonly component?: string; readonly fault?: number }[];
 }
 
 export interface System {

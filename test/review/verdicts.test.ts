@@ -26,6 +26,10 @@ describe('the command', () => {
     expect(await diff('calm.arch spike.arch --no-simulate')).toMatchObject({ exit: 2, out: expect.stringContaining('is undecided') });
   });
 
+  it('names the cause of a broken objective in the comment of a pull request', async () => {
+    expect((await diff('calm.arch busy.arch --format markdown')).out).toMatch(/now fails.*on average, waiting in the queue of s takes/);
+  });
+
   it.each([
     ['', 'solver'],
     ['--confirm', 'simulator'],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CodeActionTriggerKind, type CodeAction } from 'vscode-languageserver';
+import { CodeActionTriggerKind, type CodeAction, type InlayHint } from 'vscode-languageserver';
 import { applyEdits } from '../../language/index.js';
 import { serverInProcess } from './in-process.js';
 
@@ -7,7 +7,7 @@ const URI = 'file:///design/main.arch';
 const TEXT =
   'let n = 1\nusers u { rate: 46/s }\napp_server api { replicas: n  time: 20ms }\nflow f { u -> api }\nexpect utilisation(api) < 40%\n';
 
-test('a failing expectation has quick fixes on demand, and the first one makes it hold', async () => {
+test('a failing expectation has its cause in hovers and quick fixes on demand, and the first one makes it hold', async () => {
   const server = await serverInProcess({});
   await server.configure({ background: false });
   await server.write(URI, TEXT);
@@ -17,6 +17,9 @@ test('a failing expectation has quick fixes on demand, and the first one makes i
       range: { start: { line, character: 9 }, end: { line, character: 9 } },
       context: { diagnostics: [], only: ['quickfix'], triggerKind },
     });
+  const whole = { start: { line: 4, character: 0 }, end: { line: 5, character: 0 } };
+  const [hint] = await server.connection.sendRequest<InlayHint[]>('textDocument/inlayHint', { textDocument: { uri: URI }, range: whole });
+  expect(JSON.stringify(hint?.tooltip)).toMatch(/Cause: flow f causes 100% of the work of api/);
   expect(await server.hover(URI, 4, 9)).toMatch(/flow f causes 100% of the work of api/);
   expect(await fixes(4, CodeActionTriggerKind.Automatic)).toEqual([]);
   await fixes(3, CodeActionTriggerKind.Invoked);

@@ -13,6 +13,7 @@ import { errorCause } from './errors.js';
 import { lagCause, missCause, utilisationCause } from './load.js';
 import { requestsOf, type Observation } from './observation.js';
 import { bottleneckOf, isOverloaded, queuesWithoutLimit } from './resources.js';
+import { recoveryPointCause, replicationLagCause, storageCause } from './stored-data.js';
 
 const LATENCY = /^(?:mean|p\d+)$/;
 const FAILURES = /^(?:errors|rejected|timed_out|unavailable|refused)$/;
@@ -53,6 +54,7 @@ export function causeOf(expectation: Expectation, results: Results, seen: Observ
     return costCause(results, subject === null ? undefined : (systemAt(seen.compiled.architecture, subject)?.members ?? [subject]));
   if (subject === null) return metric === 'efficiency' && isTooLow ? idleCause(results) : undefined;
   if (isUtilisation(metric) || metric === 'queue_length') return utilisationCause(subject, metric, results, seen);
+  if (metric === (isTooLow ? 'days_to_full' : 'storage_used')) return storageCause(subject, results, seen);
   if (isTooLow) {
     if (metric.endsWith('hit_ratio')) return missCause(subject, seen);
     const isLoss =
@@ -62,6 +64,8 @@ export function causeOf(expectation: Expectation, results: Results, seen: Observ
     const resource = metric === 'throughput' ? bottleneckOf(requestsOf(expectation, seen), seen) : undefined;
     return resource && { type: 'overload', resource };
   }
+  if (metric === 'replication_lag') return replicationLagCause(subject, results, seen);
+  if (metric === 'rpo') return recoveryPointCause(subject, results, seen);
   if (LAG.test(metric)) return lagCause(subject, seen);
   if (metric === 'limited' || metric === 'throttled') return errorCause({ ...expectation, metric: 'refused' }, seen, ratioOf);
   if (FAILURES.test(metric) || metric === 'recovery_time') return errorCause(expectation, seen, ratioOf);
@@ -89,7 +93,7 @@ function isExplainedByErrors({ metric, limit }: Expectation, ratioOf: (metric: s
 }
 
 export function withCause(result: ExpectationResult, cause: VerdictCause | undefined): ExpectationResult {
-  return cause ? { ...result, cause, why: causeText(cause) } : result;
+  return cause ? { ...result, cause, why: causeText(cause, result.unit === 's' ? result.value : null) } : result;
 }
 
 /** For a failure that is taken back. */

@@ -13,13 +13,23 @@ type Table<Union extends Record<Key, string>, Key extends string, More extends u
   readonly [Name in Union[Key]]: (value: Union & Record<Key, Name>, ...more: More) => string;
 };
 
-const SENTENCES: Table<VerdictCause, 'type'> = {
+const bytes = (size: number): string => formatQuantity(size, 'size', 3);
+const DAY = 86_400;
+
+/** Share by which the traced requests may differ from the value of a verdict before their times are left out. */
+const AGREES = 0.2;
+
+const SENTENCES: Table<VerdictCause, 'type', [value: number | null]> = {
   overload: ({ resource, most }) =>
     `${nameOf(resource)} is overloaded: ${loadText(resource)}${most ? `, and flow ${most.flow} causes ${percent(most.share)} of its work${routeText(most.route)}` : ''}`,
-  latency: ({ percentile, total, delays }) => {
-    const parts = delays.map(
-      (delay, index) => `${DELAYS[delay.in](delay)} ${time(delay.seconds)}${index === 0 ? ` of ${time(total)}` : ''}${contextText(delay)}`,
-    );
+  latency: ({ percentile, total, delays }, value) => {
+    // The times come from another run than the verdict, so their total is never shown.
+    const isTimed = value === null || Math.abs(total - value) <= AGREES * value;
+    const parts = delays.map((delay, index) => {
+      const share = `${Math.round((100 * delay.seconds) / total)}%${index === 0 ? ' of the time' : ''}`;
+      const fits = isTimed && delay.seconds <= (1 + 1e-3) * (value ?? Infinity);
+      return `${DELAYS[delay.in](delay)} ${fits ? `${time(delay.seconds)}, ` : ''}${share}${contextText(delay)}`;
+    });
     return `${percentile === null ? 'on average' : `in requests near ${percentile}`}, ${parts.join(', and ')}`;
   },
   errors: ({ component, share, failure }) =>
@@ -48,6 +58,41 @@ const SENTENCES: Table<VerdictCause, 'type'> = {
     ),
   idle: ({ items }) =>
     `idle machines cost ${listed(items.map(({ component, amount, share }) => `${price(amount)} at ${component} (${percent(share)} idle)`))}`,
+  replication_lag: (cause) => {
+    const changes = `the changes of ${cause.component}`;
+    const fault = cause.fault === undefined ? '' : `, with the fault "${cause.fault}"`;
+    if (cause.in === 'replication') return `${changes} take ${time(cause.seconds)} to reach a replica, by its lag and its distance${fault}`;
+    if (cause.in === 'link') return `${changes} wait at a network link${fault}`;
+    return `${changes} wait in the queue of the machines that apply them: ${loadText(cause.resource)}${fault}`;
+  },
+  recovery_point: (cause) => {
+    const { component } = cause;
+    switch (cause.copy) {
+      case 'none':
+        return `${component} has no replica and no backup`;
+      case 'none_in_region':
+        return `${component} has no replica and no backup in the secondary region`;
+      case 'restore':
+        return `${component} has no replica, and its backup can be ${time(cause.seconds)} old`;
+      case 'unflushed':
+        return `${component} acknowledges commits up to ${time(cause.seconds)} before they are on the disk`;
+      case 'replica':
+        return `${component} replicates asynchronously, and its replica is ${Number.isFinite(cause.seconds) ? time(cause.seconds) : 'ever further'} behind`;
+      case 'backup': {
+        const late = cause.seconds > cause.every ? `, and is complete ${time(cause.seconds - cause.every)} later` : '';
+        return `${cause.store === undefined ? 'a backup' : `a backup of ${cause.store}`} starts every ${time(cause.every)}${late}`;
+      }
+    }
+  },
+  storage: (cause) => {
+    const { component, room, growth } = cause;
+    const daily = growth ? `${bytes(growth * DAY)} a day` : null;
+    const data =
+      cause.by === 'dataset'
+        ? `the dataset ${cause.dataset} of ${bytes(cause.size)}${daily === null ? '' : `, which grows by ${daily}`}`
+        : `${daily ?? 'its data'} for ${time(cause.retention)}`;
+    return `${component} stores ${data}${room === null ? '' : `, with ${bytes(room)} on each machine`}`;
+  },
   misses: (cause) =>
     cause.by === 'size'
       ? `${cause.component} has room for ${number(cause.entries)} of ${number(cause.keys)} keys`
@@ -147,6 +192,7 @@ function routeText({ chance, miss, fallback, repeated, parallel }: Route = {}): 
   ].join('');
 }
 
-export function causeText(cause: VerdictCause): string {
-  return (SENTENCES[cause.type] as (own: VerdictCause) => string)(cause);
+/** `value` is that of the verdict, when it is a time. */
+export function causeText(cause: VerdictCause, value: number | null = null): string {
+  return (SENTENCES[cause.type] as (own: VerdictCause, value: number | null) => string)(cause, value);
 }

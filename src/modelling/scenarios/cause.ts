@@ -129,5 +129,21 @@ export type VerdictCause =
       /** The largest items in US dollars per month. For `idle`, the part that pays for idle machines. */
       readonly items: readonly { readonly component: string; readonly what: string; readonly amount: number; readonly share: number }[];
     }
+  | ({ readonly type: 'replication_lag'; readonly component: string; readonly fault?: string } & (
+      | { readonly in: 'replication'; readonly seconds: number }
+      | { readonly in: 'queue'; readonly resource: Resource }
+      | { readonly in: 'link' }
+    ))
+  /** `seconds` is the age of the newest copy of the component's data. */
+  | ({ readonly type: 'recovery_point'; readonly component: string } & (
+      | { readonly copy: 'none' | 'none_in_region' }
+      | { readonly copy: 'replica' | 'restore' | 'unflushed'; readonly seconds: number }
+      | { readonly copy: 'backup'; readonly seconds: number; readonly every: number; readonly store?: string }
+    ))
+  /** `room` is the bytes of one machine, and `growth` bytes per second. */
+  | ({ readonly type: 'storage'; readonly component: string; readonly room: number | null; readonly growth: number | null } & (
+      | { readonly by: 'dataset'; readonly dataset: string; readonly size: number }
+      | { readonly by: 'retention'; readonly retention: number }
+    ))
   | { readonly type: 'misses'; readonly component: string; readonly by: 'size'; readonly entries: number; readonly keys: number }
   | { readonly type: 'misses'; readonly component: string; readonly by: 'ttl'; readonly ttl: number; readonly keys: number };

@@ -17,6 +17,12 @@ export function adviceFor(cause: VerdictCause | undefined): string {
       return `Use less of ${cause.items[0]?.component ?? 'the largest item'}. \`spandrel optimize\` searches all sizes together.`;
     case 'misses':
       return `The reads of ${cause.component} repeat too rarely. Cache fewer and more popular keys, or load them in advance.`;
+    case 'replication_lag':
+      return `Write less to ${cause.component}, or give its replicas more capacity, more bandwidth or a nearer region.`;
+    case 'recovery_point':
+      return `Give ${cause.component} a synchronous replica, or more frequent backups.`;
+    case 'storage':
+      return `Store less in ${cause.component}: delete or archive old data, or split it into shards.`;
     case undefined:
       return GENERAL;
   }

@@ -49,7 +49,15 @@ const LIMITS: readonly Limit[] = [
   { name: 'shards', hasDefault: true, condition: (id) => `the data of ${id} can be split by a key` },
   { name: 'hot_rows', condition: (id) => `the hot rows of ${id} can be split` },
   { name: 'ttl', dimension: 'duration', only: isCache, condition: () => 'readers accept values of that age' },
-  { name: 'storage', dimension: 'size', hasDefault: true, only: forMetric(/full|storage|disk/) },
+  { name: 'storage', dimension: 'size', hasDefault: true, only: forMetric(/full/) },
+  {
+    name: 'retention',
+    dimension: 'duration',
+    isLowered: true,
+    hasDefault: true,
+    only: forMetric(/full|storage/),
+    condition: () => 'older data may be deleted',
+  },
   { name: 'every', dimension: 'duration', isLowered: true, hasDefault: true, only: (each) => isKind(each, 'backup') },
   { name: 'ttl', dimension: 'duration', isLowered: true, only: (each, problem) => isKind(each, 'dns') && inScenario(each, problem) },
   { name: 'health_check.interval', dimension: 'duration', isLowered: true, only: inScenario, condition: detectsSooner },
@@ -76,8 +84,22 @@ export function sizeLevers(problem: Problem): Lever[] {
     // The capacities of a cache's node types start far above that of a small cache.
     const isSmall = ({ key }: Lever): boolean => key.endsWith('.capacity') && Number(property(component, 'capacity')) < 2 ** 28;
     const kept = sized.filter((each) => !isSmall(each));
-    return [...kept, ...limits.filter(({ key }) => !kept.some((each) => each.key === key))].map((each) => withPartitions(each, problem));
+    return [...kept, ...limits.filter(({ key }) => !kept.some((each) => each.key === key)), ...replicationLevers(component, problem)].map(
+      (each) => withPartitions(each, problem),
+    );
   });
+}
+
+/** A commit that waits for a replica is not lost with the primary. */
+function replicationLevers(component: Component, { expectation: { metric } }: Problem): Lever[] {
+  if (!['rpo', 'lost_writes', 'stale_reads'].includes(metric) || property(component, 'replication') !== 'async') return [];
+  const option = {
+    title: titleOf(component, ['replication: sync']),
+    changes: changesOf([{ component, property: 'replication', text: 'sync' }]),
+  };
+  return [
+    { component: component.id, key: `${component.id}.replication`, type: 'choices', options: component.parent === null ? [option] : [] },
+  ];
 }
 
 /** The suspects, then the busy components and the caches on the way, the busiest first. */

@@ -5,10 +5,46 @@ import { LoadSearch } from '../../../src/report/scorecard/load-limit.js';
 import { design, findings, solved } from '../../kinds/design.js';
 
 const OVERLOADED = 'users u { rate: 120/s }\napp_server api { replicas: 2  time: 20ms }\nflow f { u -> api }';
+const WRITES = 'users u { rate: 5/s }\nflow f { u -> db: write }\n';
 const API = 'users u { rate: 50/s }\napp_server api { replicas: 2  time: 2ms }';
 
 test.each<[string, string, string]>([
   ['an overload', `${OVERLOADED}\nexpect p99(f) < 1s`, 'api is overloaded: it gets 120/s and can serve 100/s (2 servers, 20ms a request)'],
+  [
+    'a stated replication lag',
+    `${WRITES}sql_database db { replicas: 1  lag: 2s }\nexpect replication_lag(db) < 1s`,
+    'the changes of db take 2s to reach a replica',
+  ],
+  [
+    'replicas that are busy with reads',
+    `users u { rate: 98/s }\nsql_database db { replicas: 1  read_from: replicas  concurrency: 1  time: { read: 10ms, write: 1ms } }
+     flow r { share: 95%  u -> db: read }\nflow w { u -> db: write }\nexpect replication_lag(db) < 20ms`,
+    'the changes of db wait in the queue of the machines that apply them',
+  ],
+  ['a store without a copy', `${WRITES}sql_database db { backup: off }\nexpect rpo(db) < 1m`, 'db has no replica and no backup'],
+  ['a restore', `${WRITES}sql_database db { backup: on }\nexpect rpo(db) < 1m`, 'db has no replica, and its backup can be 5m old'],
+  [
+    'an asynchronous replica',
+    `${WRITES}sql_database db { replicas: 1  lag: 2s }\nexpect rpo(db) < 1s`,
+    'db replicates asynchronously, and its replica is 2s behind',
+  ],
+  ['a rare backup', `${WRITES}sql_database db\nbackup b { of: [db]  every: 12h }\nexpect rpo(b) < 1h`, 'a backup starts every 12h'],
+  [
+    'a plan without a copy',
+    `region a "us-east-1"\nregion b "us-west-2"\n${WRITES}sql_database db { in: a }
+     disaster_recovery plan { primary: a  secondary: b }\nexpect rpo(plan) < 1h`,
+    'db has no replica and no backup in the secondary region',
+  ],
+  [
+    'a growing dataset',
+    `${WRITES}dataset d { size: 90GiB  growth: 1GiB/d }\nsql_database db { holds: d }\nexpect days_to_full(db) > 90d`,
+    'db stores the dataset d of 90GiB, which grows by 1GiB a day, with 100GiB on each machine',
+  ],
+  [
+    'a long retention',
+    `${WRITES}time_series_database db { retention: 100d }\nexpect storage_used(db) < 1MiB`,
+    'a day for 100d, with 100GiB on each machine',
+  ],
   [
     'requests in an endless queue',
     `${OVERLOADED}\nexpect errors(api) < 1%`,

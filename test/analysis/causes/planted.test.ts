@@ -4,6 +4,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { withLatencyCauses } from '../../../src/analysis/causes/latency.js';
 import { solveArchitecture, verdictsOf } from '../../../src/analysis/index.js';
+import { causeText } from '../../../src/modelling/scenarios/cause-text.js';
 import { design } from '../../kinds/design.js';
 
 const FOLDER = path.join(import.meta.dirname, 'planted');
@@ -12,7 +13,7 @@ const FEW = { events: 20_000 };
 const SENTENCES: Readonly<Record<string, RegExp>> = {
   'cache-misses-at-pages': /^on average, the own work of db .* after a cache miss at pages \(92%/,
   'connection-pool-at-app': /p99, waiting for the connection pool of app for db .*size 2/,
-  'distance-at-db': /p95, network round trips from api to db take 9\d\dms .* in 4 calls/,
+  'distance-at-db': /p95, network round trips from api to db take 9\d\dms, .* in 4 calls/,
   'distance-at-entry': /p50, network round trips from players to entry/,
   'expensive-item-at-model': /^model costs \$21,003\/mo for requests \(96%\)$/,
   'fan-out-at-shard': /p95, the own work of shard .* slowest of 40 parallel calls/,
@@ -21,7 +22,7 @@ const SENTENCES: Readonly<Record<string, RegExp>> = {
   'hot-row-at-stock': /p99, waiting for the lock of a hot row of stock/,
   'outages-at-sms': /^3% .* outages of sms/,
   'own-work-at-resize': /p95, the own work of resize/,
-  'rare-slow-branch-at-fraud': /p99, the own work of fraud takes 900ms .* branch that 3% of the requests take/,
+  'rare-slow-branch-at-fraud': /p99, the own work of fraud takes 900ms, .* branch that 3% of the requests take/,
   'rate-limit-at-gate': /^25% .* rate limit of gate: it gets 40\/s and allows 30\/s/,
   'repeated-calls-at-items': /^on average, the own work of items .* in 30 calls one after another/,
   'retries-at-geo': /p99, retries of the call to geo/,
@@ -52,7 +53,16 @@ test('a percentile is explained by the requests near it, and the mean by all', a
 test('the latency of a component has only the calls below it', async () => {
   const text = `users u { rate: 5/s }\napp_server front { replicas: 20  time: 1s }\napp_server back { time: constant(20ms) }
     flow f { u -> front -> back }\nexpect p50(back) < 5ms`;
-  expect(await whyOf(text)).toMatch(/the own work of back takes 20ms of 20ms$/);
+  expect(await whyOf(text)).toMatch(/the own work of back takes 20ms, 100% of the time$/);
+});
+
+test('the sentence has no time that contradicts the value of its verdict', () => {
+  const cause = { type: 'latency', percentile: 'p99', total: 1, delays: [{ component: 'db', in: 'service', seconds: 0.95 }] } as const;
+  expect([1.1, 0.9, 2].map((value) => causeText(cause, value).replace(/.* takes /, ''))).toEqual([
+    '950ms, 95% of the time',
+    '95% of the time',
+    '95% of the time',
+  ]);
 });
 
 test('a queue names the other flow that fills it', async () => {
@@ -64,7 +74,7 @@ test('a queue names the other flow that fills it', async () => {
 test('a period of a scenario is explained by its own requests', async () => {
   const text = `users u { rate: 5/s }\napp_server a { replicas: 9  time: constant(10ms) }\napp_server b { replicas: 9  time: constant(50ms) }
     flow f { u -> a -> b }\nscenario s { at 10s: slow a by 30x for 10s\n expect p50(f) < 20ms after 12s until 19s }`;
-  expect(await whyOf(text, 's')).toMatch(/the own work of a takes 300ms of 350ms, with the fault "slow a"/);
+  expect(await whyOf(text, 's')).toMatch(/the own work of a takes 300ms, 86% of the time, with the fault "slow a"/);
 });
 
 test('results without a failing latency and a cancelled run get no cause', async () => {

@@ -162,6 +162,11 @@ describe('what_if and compare', () => {
   });
 });
 
+test('a failing expectation has the sentence of its cause', async () => {
+  const { expectations } = await mcp.call('check', { text: QUEUE.replace('mean(default) < 40ms', 'utilisation(a) < 50%') });
+  expect(expectations).toMatchObject([{ verdict: 'fails', why: 'flow default causes 100% of the work of a (80/s × 10ms), on 1 server' }]);
+});
+
 test('explain names the largest part of the latency with its line', async () => {
   const { flows, parts, traces, suggestions } = await mcp.call('explain', { file: 'queue.arch', duration: '20s' });
   expect(suggestions[0]).toMatchObject({

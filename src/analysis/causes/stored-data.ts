@@ -1,0 +1,77 @@
+// The causes of a replication lag, a recovery point and a use of storage.
+import { ageOf } from '../../kinds/recovery/data-copies.js';
+import { copiesOf } from '../../kinds/recovery/planned-recovery.js';
+import { property } from '../../model/index.js';
+import { datasetOf } from '../../modelling/declarations.js';
+import type { Results } from '../../modelling/metrics/results.js';
+import { datasetSize } from '../../modelling/metrics/storage-use.js';
+import { COPY } from '../../modelling/primitives/leader-replication.js';
+import type { VerdictCause } from '../../modelling/scenarios/cause.js';
+import { componentAt, viewAt, viewsOf } from '../../modelling/view.js';
+import { faultAt, largest, type Observation } from './observation.js';
+import { isOverloaded, stationResource } from './resources.js';
+
+/** The largest part of a lag: the replication itself, the queue of the machines that apply the changes, or a network link. */
+export function replicationLagCause(component: string, results: Results, seen: Observation): VerdictCause | undefined {
+  const { compiled, measurements } = seen;
+  const { builder, network } = compiled;
+  const metric = results.components[component]?.metrics.replication_lag;
+  const copy = builder.lookup(component, COPY);
+  const own = measurements.replicaSets[copy ?? builder.lookup(component, 'set') ?? -1]?.lag.value;
+  if (!metric || typeof own !== 'number') return undefined;
+  const all = builder.stations(component);
+  const replicas = copy === null ? all.filter((index) => network.stations[index]?.role === 'replicas') : [];
+  const station = largest(replicas.length > 0 ? replicas : all, (index) => measurements.stations[index]?.utilisation.value ?? 0) ?? -1;
+  const resource = stationResource(seen, station);
+  const fault = faultAt(seen, [component]);
+  const cause = { type: 'replication_lag', component, ...(fault !== undefined && { fault }) } as const;
+  const total = metric.value ?? Infinity;
+  if (own >= total / 2) return { ...cause, in: 'replication', seconds: own };
+  const wait = measurements.stations[station]?.wait.value ?? 0;
+  if (resource && (isOverloaded(resource) || wait >= (total - own) / 2)) return { ...cause, in: 'queue', resource };
+  return viewsOf(compiled.architecture, 'network_link').length > 0 ? { ...cause, in: 'link' } : undefined;
+}
+
+/** The copy of the data whose age is the recovery point of a store, a backup or a recovery plan. */
+export function recoveryPointCause(id: string, results: Results, { compiled: { architecture } }: Observation): VerdictCause | undefined {
+  const { value = null, unbounded } = results.components[id]?.metrics.rpo ?? {};
+  const cause = { type: 'recovery_point', component: id } as const;
+  const [backup, plan] = [viewAt(architecture, id, 'backup'), viewAt(architecture, id, 'disaster_recovery')];
+  if (backup) return { ...cause, copy: 'backup', every: backup.every, seconds: value ?? backup.every };
+  if (plan) {
+    const oldest = largest(copiesOf(plan, architecture, plan.strategy), ({ copy }) => ageOf(copy) ?? 0);
+    if (!oldest) return undefined;
+    const { store, copy } = oldest;
+    const ofStore = { ...cause, component: store.id };
+    if (copy.is === 'snapshots')
+      return { ...ofStore, copy: 'backup', store: store.id, every: copy.snapshots.interval, seconds: ageOf(copy) ?? 0 };
+    if (copy.is === 'replica') return { ...ofStore, copy: 'replica', seconds: value ?? Infinity };
+    return copy.is === 'nothing' ? { ...ofStore, copy: 'none_in_region' } : undefined;
+  }
+  const store = componentAt(architecture, id);
+  if (!store || (value === null && !unbounded)) return undefined;
+  if (value === null) return { ...cause, copy: 'none' };
+  if (property(store, 'replicas') === 0) return { ...cause, copy: 'restore', seconds: value };
+  const lag = results.components[id]?.metrics.replication_lag?.value ?? Infinity;
+  // No lag explains a loss beyond itself.
+  return { ...cause, copy: property(store, 'acid') === false && value > lag ? 'unflushed' : 'replica', seconds: value };
+}
+
+/** The dataset of a store, or the time for which it stores what it gets. */
+export function storageCause(id: string, results: Results, { compiled: { architecture } }: Observation): VerdictCause | undefined {
+  const component = componentAt(architecture, id);
+  if (!component) return undefined;
+  const numberOf = (name: string): number | null => {
+    const value = property(component, name);
+    return typeof value === 'number' ? value : null;
+  };
+  const cause = { type: 'storage', component: id, room: numberOf('storage') } as const;
+  const retention = numberOf('retention') ?? numberOf('keep');
+  if (retention !== null) {
+    const used = results.components[id]?.metrics.storage_used?.value ?? null;
+    return { ...cause, by: 'retention', retention, growth: used === null ? null : used / retention };
+  }
+  const dataset = datasetOf(architecture, component);
+  const size = datasetSize(architecture, dataset?.id);
+  return dataset && size !== null ? { ...cause, by: 'dataset', dataset: dataset.id, size, growth: dataset.growth ?? null } : undefined;
+}
