@@ -6,6 +6,7 @@ import type { FromReport, LatencyChoice, ReportContent, ReportSource, ReportStat
 import { editDesign } from './design-edits.js';
 import { watchDesign } from './design-watch.js';
 import { fileName } from './documents.js';
+import { LineTracker } from './line-tracker.js';
 import { reportPage } from './page.js';
 import { originOf, pickTarget, setUpPanel, showComponent, showLine } from './panel-support.js';
 import { LineMessage, Name, RevealMessage } from './results-messages.js';
@@ -35,6 +36,8 @@ export class ReportPanel {
   #state: ReportState;
   #running: vscode.CancellationTokenSource | null = null;
   #watch: vscode.Disposable | undefined;
+  /** The edits since the start of the shown measurement. */
+  #lines = new LineTracker();
   #isClosed = false;
 
   constructor(
@@ -49,6 +52,7 @@ export class ReportPanel {
       this.#isClosed = true;
       this.#running?.cancel();
       this.#watch?.dispose();
+      this.#lines.dispose();
     });
     panel.webview.onDidReceiveMessage((message: unknown) => {
       this.#handleMessage(message).catch((error: unknown) => {
@@ -100,6 +104,7 @@ export class ReportPanel {
     this.#running?.cancel();
     const cancellation = (this.#running = new vscode.CancellationTokenSource());
     const run = randomUUID();
+    let lines = new LineTracker();
     const listener = this.services.server.onProgress((event) => {
       if (event.run === run && this.#running === cancellation) this.#update({ ratio: event.ratio });
     });
@@ -116,6 +121,7 @@ export class ReportPanel {
         this.#update({ error: result.error });
         return undefined;
       }
+      [this.#lines, lines] = [lines, this.#lines];
       this.show(result.content, originOf(this.uri), { hash: result.hash, markdown: result.report });
       return result.report;
     } catch (error) {
@@ -124,6 +130,7 @@ export class ReportPanel {
       return undefined;
     } finally {
       listener.dispose();
+      lines.dispose();
       cancellation.dispose();
       if (this.#running === cancellation) {
         this.#running = null;
@@ -155,7 +162,7 @@ export class ReportPanel {
         await showComponent(this.services.server, this.uri.toString(), request.component);
         return;
       case 'line':
-        await showLine(request.file, request.line);
+        await showLine(request.file, this.#lines.current(request.file, request.line));
         return;
       case 'strategy':
         await this.#useStrategy(request.plan, request.strategy);
