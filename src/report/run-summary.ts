@@ -1,6 +1,6 @@
 import type { Fault, Results } from '../modelling/metrics/results.js';
 import { whyText } from '../modelling/scenarios/expectation-text.js';
-import { formatQuantity, type Period } from '../model/index.js';
+import { formatQuantity, groupBy, type Period } from '../model/index.js';
 import { metricText, expectationSentence, overallOutcome } from './metric-text.js';
 import { causeOfOutage, recoveryText } from './outages.js';
 
@@ -22,6 +22,9 @@ const SATURATED = 0.98;
 const NOTABLE_LOSS = 0.005;
 /** Standard deviations by which the error ratio of one point must rise. Chance does that far less often than once in a run. */
 const BEYOND_NOISE = 5;
+/** Seconds for which a peak of utilisation lasts, and its least distance from the mean. */
+const SUSTAINED = 10;
+const NOTABLE_PEAK = 0.05;
 const REMARKS = 12;
 
 /**
@@ -33,7 +36,7 @@ export function summaryOf(results: Results): readonly Remark[] {
     ...remark,
     subject: { group: 'components', id: remark.component ?? '' },
   }));
-  return [...failed(results), ...undecided(results), ...losses(results), ...busiest].slice(0, REMARKS);
+  return [...failed(results), ...undecided(results), ...merged(losses(results)), ...busiest].slice(0, REMARKS);
 }
 
 function failed({ expectations }: Results): Remark[] {
@@ -84,6 +87,17 @@ function losses(results: Results): Remark[] {
         component: cause?.component ?? null,
       },
     ];
+  });
+}
+
+/** Joins the remarks that say the same about several flows. */
+function merged(remarks: readonly Remark[]): Remark[] {
+  const predicate = ({ text, subject }: Remark): string => text.slice(subject?.id.length);
+  return [...groupBy(remarks, (each) => `${each.tone}${predicate(each)}`).values()].flatMap((same): readonly Remark[] => {
+    const [first] = same;
+    if (!first || same.length === 1) return same;
+    const flows = same.map(({ subject }) => subject?.id).join(', ');
+    return [{ tone: first.tone, text: `Each of the flows ${flows}${predicate(first)}`, component: first.component }];
   });
 }
 
@@ -148,12 +162,21 @@ function bottleneck(results: Results): Remark[] {
   if (mean >= BUSY) {
     return [{ tone: 'bad', text: `${id} is the bottleneck, ${shown} busy: waiting times grow quickly from here.${room}`, component: id }];
   }
+  // The peaks of a steady state are noise.
+  const high = results.scenario === null ? null : peakOf(results, id, SUSTAINED);
+  if (high && high.value >= mean + NOTABLE_PEAK) {
+    const text = `${id} has the highest utilisation, ${Math.round(high.value * 100)}% at ${formatQuantity(high.at, 'duration')} and ${shown} on average.`;
+    return [{ tone: high.value >= BUSY ? 'bad' : 'neutral', text, component: id }];
+  }
   return [{ tone: 'neutral', text: `${id} has the highest utilisation, ${shown}.${room}`, component: id }];
 }
 
-function peakOf({ timeline }: Results, id: string): { readonly value: number; readonly at: number } | null {
-  const course = timeline?.series[`components.${id}.utilisation`];
-  if (!timeline || !course) return null;
+/** The highest mean utilisation over some seconds, or over one point, and its start. */
+function peakOf({ timeline }: Results, id: string, seconds = 0): { readonly value: number; readonly at: number } | null {
+  const points = timeline?.series[`components.${id}.utilisation`];
+  if (!timeline || !points) return null;
+  const length = Math.max(1, Math.round(seconds / timeline.step));
+  const course = length === 1 ? points : points.slice(length - 1).map((_, point) => meanOf(points.slice(point, point + length)));
   let best = -1;
   for (const [point, value] of course.entries()) if (value !== null && value > (course[best] ?? -1)) best = point;
   const value = course[best];

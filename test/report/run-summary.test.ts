@@ -82,6 +82,22 @@ describe('the summary of a run', () => {
     expect(texts(lasting)[0]).toMatch(/it did not recover before the end of the run\.$/);
   });
 
+  test('names the sustained peak of utilisation in a scenario, and not that of one second', () => {
+    const course = Array.from({ length: 60 }, (_, second) => (second === 5 ? 0.9 : second >= 40 ? 0.625 : 0.4));
+    const timeline = { step: 1, series: { 'components.api.utilisation': course } };
+    expect(texts({ ...CALM, scenario: 'lost', timeline })).toEqual(['api has the highest utilisation, 63% at 40s and 50% on average.']);
+    expect(texts({ ...CALM, scenario: null, timeline })[0]).toMatch(/^api has the highest utilisation, 50%\./);
+  });
+
+  test('has one sentence for flows with the same loss', () => {
+    const series = { 'flows.a.errors': [0, 1, 0], 'flows.b.errors': [0, 1, 0], 'flows.c.errors': [0, 0.5, 0] };
+    const faults = [{ text: 'fail db', component: 'db', at: 10, duration: 10 }];
+    expect(texts({ ...CALM, flows: { a: {}, b: {}, c: {} }, faults, timeline: { step: 10, series } }).slice(0, 2)).toEqual([
+      'Each of the flows a, b lost up to 100% of its requests from 10s on, after `fail db`; it recovered at 20s.',
+      'c lost up to 50% of its requests from 10s on, after `fail db`; it recovered at 20s.',
+    ]);
+  });
+
   test('blames no fault for errors that also occur without it', () => {
     const series = { 'flows.checkout.errors': [0.01, 0.01, 0.011, 0.01] };
     const faults = [{ text: 'flush c', component: 'c', at: 20, duration: null }];

@@ -212,6 +212,19 @@ describe('the results panel', () => {
     expect(await chart.locator('.series').count()).toBe(0);
   });
 
+  test('starts with the chart of the failed expectation, and explains the latency of its flow', async () => {
+    const page = await open();
+    const firstChart = async (metric: string): Promise<string | null> => {
+      const expectations = run.results.expectations.map((each, index) => ({ ...each, metric, passed: index === 0 }));
+      await tell(page, { type: 'run', run: { ...run, title: metric, results: { ...run.results, expectations } }, base: null, others: [] });
+      return page.getByRole('figure').first().textContent();
+    };
+    await expect.poll(() => firstChart('p95')).toMatch(/^Latency, 99th/);
+    await expect.poll(() => firstChart('availability')).toMatch(/^Failed requests/);
+    await page.getByRole('button', { name: 'Explain Latency' }).click();
+    expect((await heard(page)).at(-1)).toEqual({ type: 'explain', flow: 'order' });
+  });
+
   test('compares two runs', async () => {
     const page = await open();
     await show(page);

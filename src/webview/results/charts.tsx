@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import type { Metrics, Results, Unit } from '../../modelling/metrics/results.js';
 import type { TitledResults } from '../../report/titles.js';
 import { Bars, type Bar } from './bars.js';
+import { failedCharts } from './failed-objectives.js';
 import { LineChart, type Series } from './line-chart.js';
 import { Name } from './names.js';
 
@@ -34,17 +35,20 @@ const TIMELINE_CHARTS: readonly TimelineChart[] = [
   { group: 'components', metric: 'instances', title: 'Instances', unit: '1' },
 ];
 
-/** Timelines of a run with shaded faults. Empty for a run without a timeline. */
+/** Timelines of a run with shaded faults. Those of failed expectations are first, and those at 0 last. Empty for a run without a timeline. */
 export function Timelines({ results, base }: RunProps): JSX.Element | null {
   const { timeline, faults } = results;
   if (!timeline) return null;
   const baseFaults = (base?.faults ?? []).filter(
     (other) => !faults.some(({ text, at, duration }) => text === other.text && at === other.at && duration === other.duration),
   );
+  const failed = failedCharts(results);
   const charts = TIMELINE_CHARTS.flatMap((kind) => {
     const series = seriesOf(kind, results, base);
-    return series.length > 0 ? [{ kind, series }] : [];
-  });
+    const isFlat = series.every(({ values, base: before }) => [...values, ...(before ?? [])].every((value) => (value ?? 0) === 0));
+    const place = failed.indexOf(kind.metric);
+    return series.length > 0 ? [{ kind, series, rank: isFlat ? failed.length + 1 : place < 0 ? failed.length : place }] : [];
+  }).sort((a, b) => a.rank - b.rank);
   return (
     <>
       {charts.map(({ kind, series }) => (
