@@ -31,6 +31,8 @@ import { withBoundaries } from './systems/boundaries.js';
 export interface Compiled extends CompiledDesign {
   /** The results of the previous design that can be reused. Null when nothing is reused. */
   readonly incremental: IncrementalDesign | null;
+  /** The arrow of each group of sites, such as `web -> db`. Only in a run for playback. */
+  readonly arrows?: readonly string[];
   /** Assigns all property reads from now on to this design. Other designs may share its components. */
   startTracking(): void;
   /** Notes about the limits of the model. Metrics that are computed later may add more. */

@@ -7,6 +7,7 @@ import { simulate, simulateShare, simulateShared, type Helper, type Part, type S
 import { compile, type Compiled } from './compile.js';
 import { resultsOf } from './metrics/results-of.js';
 import { experimentOf, BASELINE } from './scenarios/experiment.js';
+import { withArrows } from './scenarios/traffic-timeline.js';
 
 export interface SimulationSettings {
   /** The name of a scenario. Null simulates the design without one. */
@@ -19,6 +20,8 @@ export interface SimulationSettings {
   readonly duration?: number | null;
   /** Warm-up in seconds, which the metrics exclude. `auto` when absent. */
   readonly warmup?: number | 'auto';
+  /** Adds the calls of each arrow and the latency of each component to the timeline. No other result changes. */
+  readonly playback?: boolean;
   /** A clock in milliseconds, which measures the duration of the run. */
   readonly now?: () => number;
 }
@@ -91,9 +94,10 @@ export type { Part as SimulationPart, Share as SimulationShare } from '../simula
 export function prepareRun(
   architecture: Architecture,
   settings: SimulationSettings,
-  sites?: CallStep[],
+  sites: CallStep[] | undefined = settings.playback === true ? [] : undefined,
 ): { compiled: Compiled; scenario: Scenario | null; experiment: Experiment; notes: readonly string[]; options: SimulationOptions } | null {
-  const compiled = compile(architecture, null, sites);
+  const plain = compile(architecture, null, sites);
+  const compiled = sites && settings.playback === true ? withArrows(plain, sites) : plain;
   const scenario = architecture.scenarios.find(({ name }) => name === settings.scenario) ?? null;
   if (settings.scenario !== null && scenario === null) return null;
   const { experiment, notes } = experimentOf(scenario, compiled);

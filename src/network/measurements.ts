@@ -245,6 +245,16 @@ export interface Timeline {
   readonly instances?: readonly (readonly number[])[];
   /** Consumer lag in messages, by log and group. Absent when the network has no logs. */
   readonly lags?: readonly (readonly (readonly number[])[])[];
+  /** Only for a network with `siteGroups`. */
+  readonly traffic?: TrafficCourse;
+}
+
+/** Counts by step. */
+export interface TrafficCourse {
+  /** By owner: the calls that were answered or timed out, and the seconds that their callers waited. */
+  readonly owners: readonly { readonly waits: readonly number[]; readonly seconds: readonly number[] }[];
+  /** By group of sites: the tries that began, and those that failed. */
+  readonly calls: readonly { readonly tries: readonly number[]; readonly failures: readonly number[] }[];
 }
 
 export interface RunFacts {

@@ -34,6 +34,8 @@ export interface Network {
   readonly owners: readonly string[];
   /** Groups of owners whose incoming calls are also measured together. They change nothing else. */
   readonly boundaries?: readonly Boundary[];
+  /** The group of each `site` of a call. With it, a simulation records the traffic of each group over time. */
+  readonly siteGroups?: readonly number[];
 }
 
 /** The indices of the owners inside a boundary. */
@@ -334,7 +336,7 @@ export interface Call {
   readonly backoff: number;
   /** Runs when all tries failed, and turns the failure into a success. Null fails the caller. */
   readonly onFailure: Step | null;
-  /** The index of the call in the text. Only a network that is compiled for an explanation has it. */
+  /** The index of the call in the text. Only a network that is compiled for an explanation or for playback has it. */
   readonly site?: number;
   /** The calling owner, for effects on the network between the two. */
   readonly from?: number;

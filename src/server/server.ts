@@ -302,7 +302,7 @@ function addSimulation(
       if (!current.ok) return current;
       const { scenario, seed, replications, duration, run } = params;
       const outcome = await simulations.run(
-        { architecture: current.architecture, settings: { scenario, seed, replications, duration }, timed: true },
+        { architecture: current.architecture, settings: { scenario, seed, replications, duration, playback: true }, timed: true },
         ({ ratio, flows }) => {
           const progress: protocol.ProgressParams = { run, ratio, flows };
           void connection.sendNotification(protocol.PROGRESS, progress);

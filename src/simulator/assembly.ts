@@ -36,6 +36,7 @@ interface Exports {
   eventCount(): number;
   live(): number;
   outcome(row: number, column: number): number;
+  tries(call: number, column: number): number;
   station(index: number, column: number): number;
   router(index: number, column: number): number;
   store(index: number, column: number): number;
@@ -212,6 +213,10 @@ class CompiledKernel implements Engine {
 
   outcome(row: number, column: number): number {
     return this.exports.outcome(row, column);
+  }
+
+  tries(call: number, column: number): number {
+    return this.exports.tries(call, column);
   }
 
   station(index: number, column: number): number {

@@ -33,6 +33,8 @@ export interface Engine {
   restart(): void;
   /** Value of a flow or, after all flows, of an owner. */
   outcome(row: number, column: number): number;
+  /** Value of a call step since the start. */
+  tries(call: number, column: number): number;
   station(index: number, column: number): number;
   router(index: number, column: number): number;
   store(index: number, column: number): number;

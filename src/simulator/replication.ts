@@ -5,6 +5,8 @@ import { SERVING } from './kernel/scaler.js';
 import { BUSY_AREA, STOPPED, WAITING_AREA } from './kernel/station-totals.js';
 import { ANSWERED, AREA, FAILED, INSIDE } from './kernel/tally.js';
 import { FaultRecorder } from './statistics/fault-recorder.js';
+import { TrafficRecorder } from './statistics/traffic-recorder.js';
+import type { TrafficCourse } from '../network/index.js';
 import type { Model } from './program/model.js';
 import type { Contents } from './program/prefill.js';
 
@@ -27,6 +29,7 @@ export interface ReplicationTimeline {
   readonly lags: number[][][];
   /** Mean number of requests in flight, by step. */
   readonly inFlight: number[];
+  readonly traffic?: TrafficCourse;
 }
 
 /** Index of the pilot run. Its timeline has only the requests in flight, and a few percentiles for the progress. */
@@ -40,6 +43,7 @@ export class Replication {
   readonly course: ReplicationTimeline;
   /** Null in a run without faults, and in a pass that measures a part of a run. */
   readonly faults: FaultRecorder | null;
+  private readonly traffic: TrafficRecorder | null;
   readonly end: number;
   private readonly answered: Float64Array;
   private readonly failed: Float64Array;
@@ -64,7 +68,7 @@ export class Replication {
     contents: readonly Contents[],
     engines: EngineFactory,
   ) {
-    const { flows, stations } = model.network;
+    const { flows, stations, siteGroups } = model.network;
     this.end = warmup + duration;
     this.cut = warmup === 0;
     this.answered = new Float64Array(flows.length);
@@ -73,6 +77,7 @@ export class Replication {
     this.busyArea = new Float64Array(stations.length);
     this.waitingArea = new Float64Array(stations.length);
     this.before = new Float64Array(model.thresholds.length);
+    this.traffic = siteGroups && index !== PILOT ? new TrafficRecorder(model, siteGroups) : null;
     this.course = {
       throughput: flows.map(() => []),
       p99: flows.map(() => []),
@@ -84,6 +89,7 @@ export class Replication {
       instances: (model.network.scalers ?? []).map(() => []),
       lags: (model.network.logs ?? []).map((log) => log.groups.map(() => [])),
       inFlight: [],
+      ...(this.traffic && { traffic: this.traffic.course }),
     };
     this.faults = this.course.service && warmup === 0 && index !== PILOT ? new FaultRecorder(model.network) : null;
     this.kernel = engines({ model, seed, replication: index, warmup, horizon: this.end, contents });
@@ -144,6 +150,7 @@ export class Replication {
       this.busyArea[station]! -= busyArea;
       this.waitingArea[station]! -= waitingArea;
     }
+    this.traffic?.beforeRestart(kernel);
     kernel.restart();
   }
 
@@ -157,6 +164,7 @@ export class Replication {
       this.recordFlows(kernel);
       this.recordComponents(kernel);
       this.faults?.record(kernel);
+      this.traffic?.record(kernel);
     } else if (this.steps % PILOT_STEPS === 1) {
       for (const [flow, p99] of this.course.p99.entries()) p99.push(kernel.recentQuantile(flow, 0.99));
     }

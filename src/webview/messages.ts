@@ -75,7 +75,17 @@ const Course = v.object({
   step: v.pipe(v.number(), v.gtValue(0)),
   points: v.number(),
   faults: v.array(v.object({ text: Text, component: Text, at: v.number(), duration: v.nullable(v.number()) })),
-  components: v.array(v.object({ id: Text, utilisation: Points, queue: Points, down: v.exactOptional(Points) })),
+  components: v.array(
+    v.object({
+      id: Text,
+      utilisation: Points,
+      queue: Points,
+      down: v.exactOptional(Points),
+      latency: v.exactOptional(Points),
+      usual: v.exactOptional(v.number()),
+    }),
+  ),
+  calls: v.exactOptional(v.array(v.object({ id: Text, rate: Points, errors: v.exactOptional(Points) }))),
   flows: v.optional(
     v.array(v.object({ name: Text, errors: Points, p99: v.exactOptional(Points), throughput: v.exactOptional(Points) })),
     [],

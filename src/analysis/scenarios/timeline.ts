@@ -4,6 +4,7 @@ import type { Compiled } from '../compile.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { stationsByRole, type Servers } from '../metrics/roles.js';
 import { machinesDown } from './machines-down.js';
+import { trafficSeries } from './traffic-timeline.js';
 
 /** The metrics of a run over time, by flow and component: `flows.checkout.p99`, `components.api.utilisation`. */
 export function timelineOf(compiled: Compiled, timeline: Timeline | null, disruptions: readonly Disruption[]): Results['timeline'] {
@@ -35,6 +36,7 @@ export function timelineOf(compiled: Compiled, timeline: Timeline | null, disrup
     const [first, ...others] = timeline.lags?.[log] ?? [];
     if (first) series[`components.${owner}.lag`] = first.map((lag, point) => Math.max(lag, ...others.map((each) => each[point] ?? 0)));
   });
+  if (timeline.traffic) for (const [name, values] of trafficSeries(compiled, timeline.traffic, timeline.step)) series[name] = values;
   return { step: timeline.step, series };
 }
 

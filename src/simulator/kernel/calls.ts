@@ -1,7 +1,7 @@
 import { TIMED_OUT } from './causes.js';
 import type { Image } from './image.js';
-import { newList } from './native.js';
-import type { List } from './native.js';
+import { counted, newList } from './native.js';
+import type { Count, List } from './native.js';
 import type { Row, Tally } from './tally.js';
 
 /** Flags for the handling of a call that is given up. See `Call` of the network. */
@@ -10,6 +10,10 @@ export const RELAYS = 2;
 export const KEEPS_POOL = 4;
 /** Flag of a call that takes an instance of a function. */
 export const HAS_INSTANCE = 8;
+
+/** Columns of a call, which count from the start of the run. */
+export const TRIES = 0;
+export const FAILED_TRIES = 1;
 
 /** A call step. See `Calls` of the compiler. */
 export class Call {
@@ -47,6 +51,9 @@ export class Call {
   /** The router that retries it or counts its failures, or −1, and the failures that this router retries. See `Tries`. */
   readonly router: i32;
   readonly retriedOn: i32;
+  tries: Count = 0;
+  /** Includes the tries that a guard refused. */
+  failedTries: Count = 0;
 
   constructor(image: Image, tally: Tally) {
     this.owner = image.int();
@@ -73,6 +80,10 @@ export class Call {
     this.boundaries = image.int();
     this.entered = newList<Row>(this.boundaries);
     for (let index = 0; index < this.boundaries; index++) this.entered[index] = tally.ofOwner(image.int());
+  }
+
+  get(column: i32): number {
+    return counted(column === TRIES ? this.tries : this.failedTries);
   }
 
   /** Counts the start of a try at the boundaries that it enters. */

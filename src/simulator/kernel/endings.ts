@@ -139,6 +139,7 @@ export class Endings extends Parts {
     const at = caller * t.STRIDE;
     const ints = this.tasks.ints;
     const tries = ints[at + t.TRIES]!;
+    calls.at(call).failedTries++;
     if (calls.at(call).router >= 0 && this.balancing.tries.isPending(caller)) {
       // A retry of the router is none of the call.
       ints[at + t.TRIES] = tries - 1;

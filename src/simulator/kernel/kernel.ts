@@ -415,6 +415,7 @@ export class Kernel extends Endings {
   private call(caller: i32, index: i32, call: Call): i32 {
     this.tasks.ints[caller * t.STRIDE + t.TRIES]!++;
     const task = this.tasks.take(t.HANDLING, call.body, caller, index);
+    call.tries++;
     call.row.arrive(this.clock[NOW]!);
     if (call.boundaries > 0) call.arriveInside(this.clock[NOW]!);
     if (call.hasTimeout) this.deadlines.begin(task, index);

@@ -195,6 +195,10 @@ export class Parts {
     return this.tally.at(row).get(column, this.now);
   }
 
+  tries(call: i32, column: i32): number {
+    return this.calls.at(call).get(column);
+  }
+
   station(index: i32, column: i32): number {
     if (column === REPLAY_WAIT) return this.replay.meanWait(index);
     return column === STOPPED ? this.faults.stopped(index) : this.stations.totals.get(index, column);

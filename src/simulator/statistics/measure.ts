@@ -232,6 +232,18 @@ function timelineOf(samples: readonly Sample[], step: number): Timeline | null {
       queueLength: averaged((sample) => sample.course.queueLength[station]),
       ...(first.course.stopped[station]?.length ? { stopped: averaged((sample) => sample.course.stopped[station]) } : {}),
     })),
+    ...(first.course.traffic && {
+      traffic: {
+        owners: first.course.traffic.owners.map((_, owner) => ({
+          waits: averaged((sample) => sample.course.traffic?.owners[owner]?.waits),
+          seconds: averaged((sample) => sample.course.traffic?.owners[owner]?.seconds),
+        })),
+        calls: first.course.traffic.calls.map((_, group) => ({
+          tries: averaged((sample) => sample.course.traffic?.calls[group]?.tries),
+          failures: averaged((sample) => sample.course.traffic?.calls[group]?.failures),
+        })),
+      },
+    }),
     ...(first.course.instances.length > 0
       ? { instances: first.course.instances.map((_, scaler) => averaged((sample) => sample.course.instances[scaler])) }
       : {}),

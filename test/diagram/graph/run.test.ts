@@ -52,8 +52,8 @@ describe('a second of a run', () => {
     expect([6, 22].map((second) => badgeAt(second, 'db'))).toEqual(['2 of 3 up', '0 of 3 up']);
   });
 
-  test('shows the errors at the users, or that there are none', () => {
-    expect([2, 22].map((second) => badgeAt(second, 'people'))).toEqual(['no errors', '100%']);
+  test('shows the errors at the users, or else their p99', () => {
+    expect([2, 22].map((second) => badgeAt(second, 'people'))).toEqual([expect.stringMatching(/^[\d.]+ms$/), '100%']);
   });
 
   test('shows the stopped machines of a collapsed place, and its failing edges', () => {
@@ -62,10 +62,10 @@ describe('a second of a run', () => {
     expect(closed(atPoint(graph, outage, pointOf(22))).edges.map(({ flowErrors }) => flowErrors)).toEqual([1]);
   });
 
-  test('has no latency or cost of the steady state for the hover card', () => {
+  test('has no latency or cost of the steady state for the hover card of a component', () => {
     const { nodes } = atPoint(graph, outage, pointOf(6));
     expect(graph.nodes.some(({ measured }) => measured.latency !== null)).toBe(true);
-    expect(nodes.filter(({ measured }) => measured.latency !== null || measured.cost !== null)).toEqual([]);
+    expect(nodes.filter(({ id, measured }) => (id !== 'people' && measured.latency !== null) || measured.cost !== null)).toEqual([]);
   });
 });
 

@@ -112,6 +112,10 @@ export function outcome(row: i32, column: i32): f64 {
   return kernel.outcome(row, column);
 }
 
+export function tries(call: i32, column: i32): f64 {
+  return kernel.tries(call, column);
+}
+
 export function station(index: i32, column: i32): f64 {
   return kernel.station(index, column);
 }

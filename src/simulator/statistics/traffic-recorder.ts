@@ -1,0 +1,58 @@
+import type { Engine } from '../engine.js';
+import { FAILED_TRIES, TRIES } from '../kernel/calls.js';
+import { ANSWERED, FAILED, LATENCY, TIMEOUT_SECONDS } from '../kernel/tally.js';
+import type { Model } from '../program/model.js';
+import { CAUSES, type TrafficCourse } from '../../network/index.js';
+
+const TIMEOUTS = FAILED + CAUSES.indexOf('timeout');
+
+interface Counter {
+  readonly read: (kernel: Engine) => number;
+  readonly series: number[];
+  total: number;
+}
+
+/** Records the calls of each group of sites and the latency of each owner at the end of each step. It only reads the kernel. */
+export class TrafficRecorder {
+  readonly course: TrafficCourse;
+  private readonly counters: Counter[] = [];
+  /** The counters that the kernel resets after the warm-up. */
+  private readonly restarted: readonly Counter[];
+
+  constructor({ network, code }: Model, groups: readonly number[]) {
+    const owners = network.owners.map((_, owner) => {
+      const row = network.flows.length + owner;
+      return {
+        waits: this.count((kernel) => kernel.outcome(row, ANSWERED) + kernel.outcome(row, TIMEOUTS)),
+        seconds: this.count((kernel) => kernel.outcome(row, LATENCY) + kernel.outcome(row, TIMEOUT_SECONDS)),
+      };
+    });
+    this.restarted = [...this.counters];
+    const members = Array.from({ length: groups.reduce((most, group) => Math.max(most, group + 1), 0) }, (): number[] => []);
+    code.calls.steps.forEach(({ site }, call) => members[groups[site ?? -1] ?? -1]?.push(call));
+    const calls = members.map((own) => {
+      const of = (column: number): number[] => this.count((kernel) => own.reduce((sum, call) => sum + kernel.tries(call, column), 0));
+      return { tries: of(TRIES), failures: of(FAILED_TRIES) };
+    });
+    this.course = { owners, calls };
+  }
+
+  record(kernel: Engine): void {
+    for (const counter of this.counters) {
+      const total = counter.read(kernel);
+      counter.series.push(total - counter.total);
+      counter.total = total;
+    }
+  }
+
+  /** Preserves the counts of the current step. The kernel restarts afterwards. */
+  beforeRestart(kernel: Engine): void {
+    for (const counter of this.restarted) counter.total -= counter.read(kernel);
+  }
+
+  private count(read: Counter['read']): number[] {
+    const series: number[] = [];
+    this.counters.push({ read, series, total: 0 });
+    return series;
+  }
+}
