@@ -113,7 +113,7 @@ export function createServer(module: string, output: vscode.LogOutputChannel, en
 
   /** Loads the client library on first use, because it is most of the extension's code. */
   async function launch(): Promise<LanguageClient> {
-    const { CloseAction, ErrorAction, LanguageClient, State, TransportKind } = await import('vscode-languageclient/node');
+    const { CloseAction, ErrorAction, LanguageClient, State, TransportKind } = await import('./language-client.js');
     const newClient = new LanguageClient(
       'arch',
       'Spandrel',
