@@ -1,6 +1,6 @@
 import { lstatSync } from 'node:fs';
 import path from 'node:path';
-import { importSystem, NothingFound, summaryOf, type Imported } from '../import/index.js';
+import { commandWords, importSystem, NothingFound, summaryOf, type Imported, type ImportOptions } from '../import/index.js';
 import { noContents } from '../import/input/contents.js';
 import type { Disk } from '../import/input/disk.js';
 import { ImportError } from '../import/system.js';
@@ -38,7 +38,7 @@ export interface ImportRefusal {
 /** The command that updates a design from some sources. */
 export function updateCommand(design: string, sources: readonly string[]): string {
   const words = [design, ...(sources.length > 0 ? sources : ['SOURCE...'])].map((word) => (word === STDIN ? '-' : word));
-  return `spandrel import --update ${words.map((word) => (/\s/.test(word) ? `"${word}"` : word)).join(' ')}`;
+  return `spandrel import --update ${commandWords(words)}`;
 }
 
 /** Imports or updates a design, and writes nothing. */
@@ -59,12 +59,29 @@ export function proposeImport({ folder, paths, stdin, design, existing }: Import
       const cause = sources.length === 0 ? `${recordPath} does not exist` : `${design} was imported from standard input`;
       return { error: `${cause}; name the sources: ${updateCommand(design, [])}`, needsSources: true };
     }
-    const { imported, files, referenced } = importAgain(sources, folder, disk, plain, design, record);
+    // A design of the first release has all deployments of its sources, and keeps them until others are named.
+    const hasAll = record !== undefined && record.deployments === undefined && sources.map(plain).join() === record.sources.join();
+    const options = {
+      // The name of a design is a part of the names in its exports, so an update keeps it.
+      title:
+        record === undefined
+          ? titleOf(sources.map((source) => path.resolve(folder, source, disk.kind(source) === 'folder' ? '.' : '..')))
+          : recordedTitle(record),
+      deployments: hasAll ? ('all' as const) : record?.deployments,
+    };
+    const { imported, files, referenced } = importAgain(sources, folder, disk, plain, design, record, options);
     const updated =
       existing === undefined
         ? { text: imported.text, conflicts: [] }
         : updateDesign(record?.design ?? '', existing.replaceAll('\r\n', '\n'), imported.text);
-    const stored = { sources, files, referenced, unreadable: imported.unreadable.map((file) => file.path), design: imported.text };
+    const stored = {
+      sources,
+      files,
+      referenced,
+      unreadable: imported.unreadable.map((file) => file.path),
+      deployments: hasAll ? undefined : imported.deployments,
+      design: imported.text,
+    };
     const conflicts = updated.conflicts.length > 0 ? ['', 'Not applied', ...updated.conflicts.map((line) => `  ${line}`)] : [];
     return {
       ...updated,
@@ -76,6 +93,21 @@ export function proposeImport({ folder, paths, stdin, design, existing }: Import
     if (error instanceof ImportError) return { error: error.message };
     throw error;
   }
+}
+
+/** Folders whose name says nothing about the system. */
+const GENERAL_FOLDER =
+  /^(?:\..*|k8s|kube(?:rnetes)?(?:-manifests)?|manifests?|deploy(?:ments?)?|docker|compose|infra(?:structure)?|terraform|tf|iac|ops|kustomize|overlays|bases?|envs?|environments|cdk\.out|src|prod(?:uction)?|staging|dev(?:elopment)?)$/i;
+
+/** The name of the nearest folder that contains all sources, and that is named after the system. */
+function titleOf(folders: readonly string[]): string | undefined {
+  const [first = [], ...others] = folders.map((each) => each.split(path.sep));
+  const end = first.findIndex((name, index) => others.some((other) => other[index] !== name));
+  return first.slice(1, end < 0 ? undefined : end).findLast((name) => name !== '' && !GENERAL_FOLDER.test(name));
+}
+
+function recordedTitle(record: ImportRecord): string | undefined {
+  return /^architecture \w+ "(.*)"$/m.exec(record.design)?.[1]?.replace(/\\(.)/g, '$1');
 }
 
 const PROBLEMS: Readonly<Record<LostSource['content'], string>> = {
@@ -94,6 +126,7 @@ function importAgain(
   plain: (path: string) => string,
   design: string,
   record: ImportRecord | undefined,
+  options: ImportOptions,
 ): { imported: Imported; files: string[]; referenced: string[] } {
   const refusal = (problem: string, lost: string, named: boolean): ImportError => {
     const others = sources.filter((source) => plain(source) !== lost);
@@ -106,7 +139,7 @@ function importAgain(
   const contents = noContents();
   let result: Imported | NothingFound;
   try {
-    result = importSystem(sources, disk, contents);
+    result = importSystem(sources, disk, contents, options);
   } catch (error) {
     if (!(error instanceof NothingFound)) throw error;
     result = error;

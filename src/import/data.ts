@@ -82,3 +82,11 @@ export function only<T>(items: readonly T[] | undefined): T | undefined {
 export function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0);
 }
+
+/** Sorts by the first key that differs. False comes before true. */
+export function sorted<T>(items: readonly T[], keysOf: (item: T) => (number | boolean)[]): T[] {
+  return items
+    .map((item) => ({ item, keys: keysOf(item).map(Number) }))
+    .sort((a, b) => a.keys.map((key, index) => key - (b.keys[index] ?? 0)).find(Boolean) ?? 0)
+    .map(({ item }) => item);
+}

@@ -29,6 +29,8 @@ export interface Component {
   provider?: string | undefined;
   /** Distinguishes components with the same name: a namespace or a module. */
   scope?: string | undefined;
+  /** The namespace or the project that it belongs to. */
+  system?: string | undefined;
   /** True when it accepts requests from outside. */
   exposed?: boolean | undefined;
   /** Measured mean service time, in seconds. */
@@ -102,6 +104,8 @@ export interface Contents {
 /** The summary of an import. Readers add to it. */
 export interface Notes {
   readonly read: Set<string>;
+  /** Descriptions of the system that were seen and not read, each with its next step. */
+  readonly notRead: Set<string>;
   readonly leftOut: Set<string>;
   /** The notes of `leftOut` that tell a next step. The first one explains an import without components. */
   readonly remedies: { readonly text: string; readonly hasLine: boolean }[];
@@ -109,6 +113,26 @@ export interface Notes {
   /** Files in folders that cannot be read. They are also in `leftOut`. */
   readonly unreadable: { readonly path: string; readonly message: string }[];
   readonly contents: Contents;
+  /** The Compose files that another one includes or extends. */
+  readonly included: Set<string>;
+}
+
+export function newNotes(contents: Contents = { files: new Map(), referenced: new Map() }): Notes {
+  return {
+    read: new Set(),
+    notRead: new Set(),
+    leftOut: new Set(),
+    remedies: [],
+    questions: new Set(),
+    unreadable: [],
+    contents,
+    included: new Set(),
+  };
+}
+
+/** Notes a description of the system that is not read. The summary and the error of an empty import name these first. */
+export function notRead(notes: Notes, problem: string, nextStep: string): void {
+  notes.notRead.add(`${problem}; ${nextStep}`);
 }
 
 /** Notes something that is left out, with the step that would import it. `line` is its place as `file:line`. */

@@ -68,12 +68,15 @@ resource "aws_ecs_service" "this" {
   });
 
   test('a managed database and its local container are one component', async () => {
-    const { calls, notes } = await imported({
-      'main.tf':
-        'resource "aws_db_instance" "orders" { engine = "mysql" }\nresource "aws_instance" "api" { user_data = aws_db_instance.orders.address }',
-      'compose.yaml':
-        'services:\n  api: { image: api, environment: [A_HOST=db, B_HOST=other] }\n  db: { image: mysql }\n  other: { image: postgres }',
-    });
+    const { calls, notes } = await imported(
+      {
+        'main.tf':
+          'resource "aws_db_instance" "orders" { engine = "mysql" }\nresource "aws_instance" "api" { user_data = aws_db_instance.orders.address }',
+        'compose.yaml':
+          'services:\n  api: { image: api, environment: [A_HOST=db, B_HOST=other] }\n  db: { image: mysql }\n  other: { image: postgres }',
+      },
+      ['main.tf', 'compose.yaml'],
+    );
     expect(calls).toEqual(['api -> orders', 'api -> other']);
     expect(notes).toContain('Is db the same as orders?');
   });

@@ -329,12 +329,6 @@ describe('Kubernetes', () => {
     expect(calls).toEqual(['front -> a', 'front -> b']);
   });
 
-  test('an overlay of Kustomize names the command that renders it', () => {
-    expect(() => importFiles({ 'prod/kustomization.yaml': 'resources: [../base]' })).toThrow(
-      'prod/kustomization.yaml:1: Kustomize is not run; import the output of `kubectl kustomize prod`',
-    );
-  });
-
   test('names are resolved in their namespace, and only narrow policies show calls', async () => {
     const policy = (app: string, podSelector: object) =>
       object('NetworkPolicy', app, { spec: { podSelector: { matchLabels: { app } }, ingress: [{ from: [{ podSelector }] }] } });

@@ -1,6 +1,7 @@
 import { groupBy } from '../../model/index.js';
-import { at, entries, isFields, list, mapFields, text, texts } from '../data.js';
+import { at, entries, list, text, texts } from '../data.js';
 import type { Document } from '../input/disk.js';
+import { patched } from './patches.js';
 
 /** An object of the Kubernetes API. */
 export interface Manifest {
@@ -60,11 +61,4 @@ export function selects(selector: unknown, labels: unknown): boolean {
       return holds !== operator.includes('Not');
     })
   );
-}
-
-/** A strategic merge patch: items of lists are matched by `name`. */
-function patched(base: unknown, patch: unknown): unknown {
-  if (isFields(base) && isFields(patch)) return { ...base, ...mapFields(patch, (inner, key) => patched(at(base, key), inner)) };
-  if (!Array.isArray(base) || !Array.isArray(patch) || !patch.every((item) => text(item, 'name') !== '')) return patch;
-  return [...groupBy([...list(base), ...list(patch)], (item) => text(item, 'name')).values()].map((items) => items.reduce(patched));
 }

@@ -1,5 +1,5 @@
 import { groupBy, shortList } from '../../model/index.js';
-import { at, ensure, entries, isFields, list, mapFields, text, texts, type Fields } from '../data.js';
+import { at, ensure, entries, isFields, list, mapFields, text, texts, unique, type Fields } from '../data.js';
 import { foreignContent } from '../input/contents.js';
 import { baseName, folderOf, join, lineAt, optionalText, readText, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
@@ -10,23 +10,24 @@ import { withoutSecrets } from '../secrets/index.js';
 import { ImportError, leaveOut, leaveOutFile, type Notes } from '../system.js';
 import { interpolate, parseEnv, type Variables } from './variables.js';
 
-const DEFAULT_FILE = /^(?:docker-)?compose\.ya?ml$/;
-const OVERRIDE_FILE = /^(?:docker-)?compose\.override\.ya?ml$/;
+export const DEFAULT_FILE = /^(?:docker-)?compose\.ya?ml$/;
+export const OVERRIDE_FILE = /^(?:docker-)?compose\.override\.ya?ml$/;
 const MAX_EXTENDS = 20;
 
 /** The services of a Compose project after overlays, `include`, `extends` and interpolation. */
 export interface Project {
   readonly services: Fields;
   readonly profiles: readonly string[];
+  readonly name: string;
 }
 
-/** Named files are one project, in their order. Each folder is a project of the files that `docker compose` reads there. */
+/** Named files are one project, in their order. So are the files that were chosen in a folder, or else those that `docker compose` reads there. */
 export function loadProjects(sources: readonly Source[], disk: Disk, notes: Notes): Project[] {
   const loader = new Loader(disk, notes);
   const unused: string[] = [];
   const projects = [...groupBy(sources, ({ path, named }) => (named ? null : folderOf(path)))].flatMap(([folder, group]) => {
-    const all = group.map(({ path }) => path);
-    const main = folder === null ? undefined : all.find((path) => DEFAULT_FILE.test(baseName(path)));
+    const all = unique(group.map(({ path }) => path));
+    const main = folder === null || group[0]?.project !== undefined ? undefined : all.find((path) => DEFAULT_FILE.test(baseName(path)));
     const paths = main === undefined ? all : [main, ...all.filter((path) => OVERRIDE_FILE.test(baseName(path)))];
     unused.push(...all.filter((path) => !paths.includes(path)));
     try {
@@ -46,14 +47,12 @@ export function loadProjects(sources: readonly Source[], disk: Disk, notes: Note
       return [];
     }
   });
-  const overlays = unused.filter((path) => !loader.referenced.has(path));
+  const overlays = unused.filter((path) => !notes.included.has(path));
   if (overlays.length > 0) notes.leftOut.add(`${shortList(overlays)}: to apply overlays, name the Compose files in their order`);
-  return projects.filter(({ paths }) => !paths.every((path) => loader.referenced.has(path))).map(({ project }) => project);
+  return projects.filter(({ paths }) => !paths.every((path) => notes.included.has(path))).map(({ project }) => project);
 }
 
 class Loader {
-  /** Files that another file includes or extends. */
-  readonly referenced = new Set<string>();
   private readonly budget = new Budget();
   private readonly parsed = new Map<string, { content: string; value: unknown }>();
 
@@ -68,8 +67,10 @@ class Loader {
     const own = envFiles.length > 0 ? envFiles : [join(folder, '.env')];
     const variables = new Map([...this.variables(own, own.map((file) => this.optional(file) ?? '').join('\n'), outer), ...outer]);
     let services: unknown = {};
+    let projectName = baseName(folder);
     for (const path of paths) {
       const file = this.file(path, variables);
+      projectName = text(file, 'name') || projectName;
       for (const include of list(file, 'include')) {
         const included = texts(at(include, 'path') ?? include).map((each) => this.reference(path, each));
         if (included.some((each) => each === path || chain.includes(each)))
@@ -83,7 +84,11 @@ class Loader {
         mapFields(at(file, 'services'), (_, name) => this.service(file, name, path, folder, variables, 0)),
       );
     }
-    return { services: isFields(services) ? services : {}, profiles: variables.get('COMPOSE_PROFILES')?.split(',') ?? [] };
+    return {
+      services: isFields(services) ? services : {},
+      profiles: variables.get('COMPOSE_PROFILES')?.split(',') ?? [],
+      name: projectName,
+    };
   }
 
   /** Opening a file takes as long as many steps. */
@@ -198,7 +203,7 @@ class Loader {
         written,
         `${baseName(withoutSecrets(written))} does not exist; add it, or import the output of \`docker compose config\``,
       );
-    if (path !== from) this.referenced.add(path);
+    if (path !== from) this.notes.included.add(path);
     return path;
   }
 

@@ -1,6 +1,6 @@
 import { groupBy, shortList } from '../../model/index.js';
 import { commandSettings, fileSettings, type Setting } from '../addresses.js';
-import { at, deep, entries, isFields, list, number, text, texts } from '../data.js';
+import { at, deep, entries, isFields, list, number, text, texts, unique } from '../data.js';
 import { join, optionalText, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
 import { isQueue, isStore, isTelemetry, setMachines } from '../kinds.js';
@@ -18,27 +18,36 @@ interface Service extends Workload {
 const CONFIGURATION = /(?:\.(?:conf|cfg|ya?ml|json|toml|properties|ini|template)|Caddyfile)$/;
 const PROXY_CONFIGURATION = /(?:\.conf|\.conf\.template|haproxy\.cfg|Caddyfile)$/;
 
+/** Projects that were chosen together are one system, in which each can call the others. Any others are merged by name. */
 export function readCompose(sources: readonly Source[], disk: Disk, notes: Notes): System[] {
-  return loadProjects(sources, disk, notes).map((project) => {
-    const services = entries(project.services).flatMap(([name, written]) => {
-      const reason = reasonToSkip(name, written, project);
-      if (reason !== null) notes.leftOut.add(`${name}: ${reason}`);
-      return reason === null ? [serviceOf(name, written, disk)] : [];
-    });
+  const all = loadProjects(sources, disk, notes);
+  return (sources.every(({ project }) => project !== undefined) ? [all] : all.map((each) => [each])).map((projects) => {
+    const services = projects.flatMap((project) =>
+      entries(project.services).flatMap(([name, written]) => {
+        const reason = reasonToSkip(name, written, project);
+        if (reason !== null) notes.leftOut.add(`${name}: ${reason}`);
+        return reason === null ? [{ ...serviceOf(name, written, disk), project }] : [];
+      }),
+    );
+    if (projects.length > 1)
+      for (const { component, project } of services) component.system = component.scope = project.name === '.' ? 'main' : project.name;
     const byHost = groupBy(
-      services.flatMap(({ hosts, component }) => hosts.map((host) => ({ host, component }))),
+      services.flatMap((service) => service.hosts.map((host) => ({ host, service }))),
       ({ host }) => host.toLowerCase(),
     );
-    const resolve = (host: string): Component[] =>
-      byHost.get(host.toLowerCase().replace(/^tasks\./, ''))?.map(({ component }) => component) ?? [];
+    const resolve = (host: string, { project }: { project: Project }): Component[] => {
+      const found = byHost.get(host.toLowerCase().replace(/^tasks\./, ''))?.map(({ service }) => service) ?? [];
+      const own = found.filter((each) => each.project === project);
+      return unique((own.length > 0 ? own : found).map(({ component }) => component));
+    };
     const external = new ExternalStores();
     const calls = [...addressedCalls(services, resolve, external, notes), ...routedCalls(services)];
     const unproven: string[] = [];
-    for (const { component: from, written } of services) {
-      for (const to of texts(written, 'links').flatMap((link) => resolve(link.replace(/:.*/, '')))) {
+    for (const { component: from, written, project } of services) {
+      for (const to of texts(written, 'links').flatMap((link) => resolve(link.replace(/:.*/, ''), { project }))) {
         if (!isStore(from) && !isQueue(from)) calls.push({ from, to, note: 'links', undirected: isQueue(to) });
       }
-      for (const to of Object.keys(pairs(at(written, 'depends_on'))).flatMap(resolve)) {
+      for (const to of Object.keys(pairs(at(written, 'depends_on'))).flatMap((name) => resolve(name, { project }))) {
         const isKnown = calls.some((call) => (call.from === from && call.to === to) || (call.from === to && call.to === from));
         if (!isKnown && !isTelemetry(to) && !isTelemetry(from)) unproven.push(`${from.name} -> ${to.name}`);
       }

@@ -1,9 +1,9 @@
 import { groupBy, shortList } from '../../model/index.js';
 import { at, deep, ensure, entries, list, number, only, text, texts, unique } from '../data.js';
 import { folderOf, lineAt, optionalText, type Disk, type Document } from '../input/disk.js';
-import { isProgram, isQueue, isRouter, isStore, isTelemetry, setScaling } from '../kinds.js';
+import { isExternal, isProgram, isQueue, isRouter, isStore, isTelemetry, setScaling } from '../kinds.js';
 import { withoutCredentials } from '../secrets/credentials.js';
-import { assumed, leaveOut, newComponent, numberOf, set, type Call, type Component, type Notes, type System } from '../system.js';
+import { assumed, leaveOut, newComponent, notRead, numberOf, set, type Call, type Component, type Notes, type System } from '../system.js';
 import { Cluster, sameNamespace, selects, type Manifest } from './cluster.js';
 import { podsOf, type Pods } from './pods.js';
 import { addressedCalls } from './workloads.js';
@@ -49,6 +49,7 @@ export function readKubernetes(documents: readonly Document[], disk: Disk, notes
       );
   }
   noteUnread(cluster, pods, disk, notes);
+  for (const component of components) if (!isExternal(component)) component.system = component.scope;
   return settleStores(system, notes);
 }
 
@@ -204,13 +205,25 @@ function noteUnread(cluster: Cluster, pods: readonly Pods[], disk: Disk, notes: 
     const content = optionalText(disk, path) ?? '';
     const line = lineAt(content, Math.max(0, content.indexOf(`kind: ${kind}\n`), content.indexOf(`"kind": "${kind}"`)));
     const names = objects.map(({ name }) => name);
-    leaveOut(
-      notes,
-      `the custom resource ${kind} (${shortList(names, 3)}) is unknown`,
-      'if it runs a component, add that to the design',
-      `${path}:${line}`,
-    );
+    if (
+      kind === 'HelmRelease' ||
+      kind === 'HelmChart' ||
+      (kind === 'Application' && objects.some(({ spec }) => deep(spec, 'chart').length > 0))
+    )
+      notRead(
+        notes,
+        `${path}:${line}: the chart of ${kind} ${shortList(names, 3)} is not read`,
+        'import the output of `helm get manifest` for each release',
+      );
+    else
+      leaveOut(
+        notes,
+        `the custom resource ${kind} (${shortList(names, 3)}) is unknown`,
+        'if it runs a component, add that to the design',
+        `${path}:${line}`,
+      );
   }
+  // Only the update of a design from all deployments leaves kustomizations as they are.
   for (const { path, value } of cluster.all('Kustomization')) {
     const changes = entries(value).some(([key]) => /^(?:patches|replicas|configMapGenerator|helmCharts|replacements)/.test(key));
     if (!changes && ![...texts(value, 'resources'), ...texts(value, 'bases')].some((each) => /^\.\.|:\/\//.test(each))) continue;

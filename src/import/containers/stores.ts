@@ -54,7 +54,7 @@ function withJobQueues({ components, calls }: System): System {
     const queue = newComponent(replaced.has(redis) ? redis.name : `${redis.name}-jobs`, 'message_queue', `jobs in ${redis.name}`);
     set(queue, 'engine', 'rabbitmq', assumed('the closest to a list in Redis'));
     setMachines(queue, machinesSetFor(redis));
-    queues.set(redis, Object.assign(queue, { region: redis.region, scope: redis.scope }));
+    queues.set(redis, Object.assign(queue, { region: redis.region, scope: redis.scope, system: redis.system }));
   }
   return {
     components: [...components.filter((each) => !replaced.has(each)), ...queues.values()],

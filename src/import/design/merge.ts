@@ -133,6 +133,7 @@ function absorb(known: Component, other: Component, notes: Notes): void {
   }
   known.aliases.push(other.name, ...other.aliases);
   known.region ??= other.region;
+  known.system ??= other.system;
   known.provider ??= other.provider;
   known.meanTime ??= other.meanTime;
   known.exposed = known.exposed === true || other.exposed;

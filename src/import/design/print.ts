@@ -1,8 +1,10 @@
-import { counted, groupBy, oneLine } from '../../model/index.js';
+import { counted, groupBy, oneLine, shortList } from '../../model/index.js';
 import { ensure, sum, unique } from '../data.js';
 import { isExternal, isProgram, isQueue, isRouter, isSource, isTelemetry } from '../kinds.js';
+import { withoutSecrets } from '../secrets/index.js';
 import { callsIn, type CallStep, type Component, type Property, type Step } from '../system.js';
 import { duration, quoted, rounded, snakeCase } from '../words.js';
+import { unusedIn, type Environment } from './environments.js';
 import { OTHER_CLIENTS, type Flow } from './flows.js';
 import { sharesOf } from './load.js';
 
@@ -11,22 +13,35 @@ const WIDTH = 140;
 /** Names that would be read as something else in a value or at the start of a line. */
 const RESERVED = ['on', 'off', 'default', 'parallel', 'repeat'];
 
+/** The facts about a design beside its components and flows. */
+export interface Heading {
+  readonly title: string | undefined;
+  /** The environment that the base design describes. */
+  readonly stage: string | undefined;
+  readonly environments: readonly Environment[];
+}
+
 /** Prints a design in canonical form. Also returns the name that each component has in it. */
 export function printDesign(
   components: readonly Component[],
   flows: readonly Flow[],
+  { title, stage, environments }: Heading,
 ): { text: string; nameOf: (component: Component) => string } {
   const printer = new Printer(components);
   const sections = [
     ['// Imported by `spandrel import`. Comments give the evidence for each line; review those that say "assumed".'],
+    title === undefined ? [] : [`architecture ${snakeCase(title).slice(0, 60).replace(/^\d/, '_$&') || 'design'} ${quoted(title)}`],
     unique(components.flatMap(({ region }) => region ?? [])).map((region) => {
       const provider = components.find((each) => each.region === region)?.provider;
       return `region ${printer.name(region, region)} ${quoted(region)}${provider === undefined ? '' : ` { provider: ${provider} }`}`;
     }),
+    [...printer.systems].map(([name, owner]) => `system ${printer.name(owner, name, `${name}_system`)} ${quoted(name)}`),
     ...[...groupBy(components, sectionOf)]
       .sort(([a], [b]) => a - b)
       .map(([, own]) => own.flatMap((component) => printer.component(component))),
     ...printer.flows(flows),
+    stage !== undefined && environments.length > 0 ? [`// The base design is ${stage}.`] : [],
+    ...environments.map((environment) => printer.environment(environment, flows)),
   ];
   return {
     text: `${sections
@@ -56,10 +71,14 @@ function indented(lines: readonly string[]): string[] {
 }
 
 class Printer {
+  /** The owner of the name of each system. A single system would only be a box around the design. */
+  readonly systems: ReadonlyMap<string, object>;
   private readonly names = new Map<unknown, string>();
   private readonly taken = new Set(RESERVED);
 
   constructor(components: readonly Component[]) {
+    const systems = unique(components.flatMap(({ system }) => system ?? [])).filter(Boolean);
+    this.systems = new Map(systems.length > 1 ? systems.map((name) => [name, {}]) : []);
     const homonyms = groupBy(components, ({ name }) => snakeCase(name));
     // Where components of different kinds share a name, the program keeps it.
     for (const component of [
@@ -90,6 +109,8 @@ class Printer {
     const { kind, name, region, origin, guessed } = component;
     const head = `${kind} ${this.name(component)}${/^[\w-]*$/.test(name) ? '' : ` ${quoted(name)}`}`;
     const properties = [...component.properties].map(([key, { value, note }]) => ({ line: `${key}: ${this.value(value)}`, note }));
+    const system = this.systems.get(component.system ?? '');
+    if (system && !isSource(component)) properties.unshift({ line: `system: ${this.name(system)}`, note: undefined });
     if (region !== undefined && !isSource(component) && !isExternal(component))
       properties.unshift({ line: `in: ${this.name(region)}`, note: undefined });
     const remark = [origin.replace(/^(?:module\.[^.]+\.)+(?=module\.)/, ''), guessed && kind !== 'app_server' ? 'kind assumed' : '']
@@ -100,6 +121,22 @@ class Printer {
     if (note === undefined && inline.length <= 115) return [commented(inline, remark)];
     if (properties.length === 1 && inline.length <= WIDTH && /^(?:traces|service graph)?$/.test(remark)) return [commented(inline, note)];
     return [commented(`${head} {`, remark), ...indented(properties.map((each) => commented(each.line, each.note))), '}'];
+  }
+
+  environment(environment: Environment, flows: readonly Flow[]): string[] {
+    const { name, paths, overrides, missing, added } = environment;
+    const lines = [
+      ...[...overrides].flatMap(([component, values]) => {
+        const own = [...values].map(([key, value]) => (value === undefined ? `without ${key}` : `${key}: ${value}`));
+        const inline = `${this.name(component)} { ${own.join('  ')} }`;
+        return inline.length <= 115 ? [inline] : [`${this.name(component)} {`, ...indented(own), '}'];
+      }),
+      ...[...missing, ...unusedIn(environment, flows)].map((each) => `without ${this.name(each)}`),
+    ];
+    const note = withoutSecrets(`${shortList(paths, 2)}${added.length > 0 ? `; not in the design: ${shortList(added, 4)}` : ''}`);
+    return lines.length === 0
+      ? [commented(`environment ${name} {}`, note)]
+      : [commented(`environment ${name} {`, note), ...indented(lines), '}'];
   }
 
   private value(value: Property['value']): string {

@@ -1,11 +1,12 @@
 import { counted, shortList } from '../../model/index.js';
-import { at, deep, ensure, entries, isFields, list, text } from '../data.js';
+import { at, deep, entries, isFields, list, text } from '../data.js';
 import { LimitError } from '../limits.js';
 import { ImportError, leaveOut, leaveOutFile, type Notes } from '../system.js';
 import { spansOf } from '../telemetry/spans.js';
 import { foreignContent } from './contents.js';
 import { baseName, folderOf, join, readText, type Disk, type Document } from './disk.js';
 import { parseJson } from './json.js';
+import { HELM_CHART, noteUnread, unreadFormat, type Unread } from './unread.js';
 import { parseYaml } from './yaml.js';
 
 export type Format =
@@ -13,29 +14,36 @@ export type Format =
   | 'Kubernetes'
   | 'Terraform JSON'
   | 'Terraform'
+  | 'Terraform variables'
   | 'CloudFormation'
   | 'Structurizr'
   | 'Traces'
   | 'Service graph';
 
 export interface Source extends Document {
+  readonly format: Format;
   /** True for a file that the user named, false for one in a folder. */
   readonly named: boolean;
+  /** The folder of the Compose project for which it was chosen. */
+  readonly project?: string;
 }
 
 const SKIPPED_FOLDER = /^(?:\.|node_modules$|vendor$|asset\.)/;
 /** Tests have deployment files of their own, which are no part of the system. */
 const TEST_FOLDER = /(?:^|[-_])(?:tests?|testdata|fixtures|e2e)_*$/;
-const CANDIDATE = /\.(?:ya?ml|json|jsonl|ndjson|tf|tofu|tfstate|template|txt|prom)$|^metrics$/i;
+const CANDIDATE = /\.(?:ya?ml|json|jsonl|ndjson|tf|tofu|tfvars|tfstate|template|txt|prom)$|^metrics$/i;
 /** Words of which each supported format has one. Other files of a folder are not parsed. */
 const MARKER =
   /^(?:services|include):|"services"|apiVersion|AWS::|terraform_version|planned_values|resourceSpans|"spans"|callCount|service_graph|istio_requests|softwareSystems|"resultType"/m;
 const HCL = /^(?:(?:resource|module|variable|provider|data) +"[^"\n]+".*|(?:terraform|locals) *)\{/m;
+const VARIABLES = /\.tfvars(?:\.json)?$/;
 const PROMETHEUS = /^(?:# (?:HELP|TYPE) \w+ |\w+\{\w+=")/m;
 
-/** Reads files and folders, and groups their documents by format. An invalid file is an error if it was named, and is left out otherwise. */
-export function findSources(paths: readonly string[], disk: Disk, notes: Notes): Map<Format, Source[]> {
-  const sources = new Map<Format, Source[]>();
+/** Reads files and folders, and returns their documents. An invalid file is an error if it was named, and is left out otherwise. */
+export function findSources(paths: readonly string[], disk: Disk, notes: Notes): Source[] {
+  const sources: Source[] = [];
+  const unread = new Map<string, Unread>();
+  const roots = paths.map((each) => join('.', each));
   const seen = new Set<string>();
   const problems = notes.unreadable;
   const tests: string[] = [];
@@ -44,22 +52,39 @@ export function findSources(paths: readonly string[], disk: Disk, notes: Notes):
     if (seen.has(path)) return;
     seen.add(path);
     const { files } = notes.contents;
-    files.set(path, 'unreadable');
-    const [head = ''] = disk.chunks(path);
+    let start: string | undefined;
+    const headOf = (): string => {
+      files.set(path, 'unreadable');
+      if (start === undefined) [start = ''] = disk.chunks(path);
+      return start;
+    };
+    const foreign = unreadFormat(path, headOf);
+    if (foreign) unread.set(path, foreign);
+    if (foreign || !(named || CANDIDATE.test(baseName(path)))) {
+      if (CANDIDATE.test(baseName(path)) || named) files.set(path, 'other');
+      else files.delete(path);
+      if (!foreign) others++;
+      return;
+    }
+    const head = headOf();
     const documents = documentsOf(path, head, named, disk);
     if (documents.length === 0) files.set(path, foreignContent(path, head));
     else files.set(path, /\S/.test(head) && !documents.every(isEmpty) ? 'used' : 'empty');
-    for (const [format, value] of documents) ensure(sources, format, () => []).push({ path, value, named });
+    for (const [format, value] of documents) sources.push({ format, path, value, named });
     if (documents.length > 0) return;
     if (named) notes.leftOut.add(`${path}: empty, or in no supported format`);
     else others++;
   };
   const walk = (folder: string): void => {
-    for (const { name, isFolder } of disk.list(folder)) {
+    const items = disk.list(folder);
+    const isChart = items.some(({ name }) => HELM_CHART.file.test(name));
+    for (const { name, isFolder } of items) {
+      // A part of the templates is valid YAML, and would give a part of the system.
+      if (isChart && isFolder && /^(?:templates|charts|crds)$/.test(name)) continue;
       try {
         if (isFolder && TEST_FOLDER.test(name)) tests.push(join(folder, name));
         else if (isFolder && !SKIPPED_FOLDER.test(name)) walk(join(folder, name));
-        else if (!isFolder && CANDIDATE.test(name) && !/^\.|\.import\.json$/.test(name)) add(join(folder, name), false);
+        else if (!isFolder && !/^\.|\.import\.json$/.test(name)) add(join(folder, name), false);
         else if (!isFolder) others++;
       } catch (error) {
         if (!(error instanceof ImportError) || error instanceof LimitError) throw error;
@@ -67,25 +92,24 @@ export function findSources(paths: readonly string[], disk: Disk, notes: Notes):
       }
     }
   };
-  for (const path of paths.map((each) => join('.', each))) {
+  // A file of variables can be named together with its folder.
+  for (const path of [...roots.filter((each) => VARIABLES.test(each)), ...roots]) {
     if (disk.kind(path) === 'folder') walk(path);
     else add(path, true);
   }
+  for (const [path, { format }] of unread)
+    if (format === 'AWS CDK' && disk.kind(join(folderOf(path), 'cdk.out')) !== null) unread.delete(path);
+  noteUnread(unread, notes);
   for (const problem of problems.slice(0, 5)) leaveOutFile(notes, problem.message);
   if (problems.length > 5) notes.leftOut.add(`${counted(problems.length - 5, 'more file')} that cannot be read`);
   if (tests.length > 0) leaveOut(notes, `folders of tests: ${shortList(tests, 3)}`, 'to import one, name it');
   if (others > 0) notes.leftOut.add(`${counted(others, 'file')} in other formats`);
-  for (const [format, found] of sources)
-    notes.read.add(
-      `${format}: ${shortList(
-        found.map(({ path }) => path),
-        4,
-      )}`,
-    );
   return sources;
 }
 
 function documentsOf(path: string, head: string, named: boolean, disk: Disk): [Format, unknown][] {
+  // The value has the names of the variables.
+  if (VARIABLES.test(path)) return [['Terraform variables', head.match(/^(?: {0,2}"\w+"|\w+)/gm)?.sort() ?? []]];
   if (/\.(?:tf|tofu|tf\.json)$/.test(path) || (named && HCL.test(head))) return [['Terraform', null]];
   // Kustomize needs no `kind` in its files.
   if (/^kustomization\.ya?ml$/.test(baseName(path)))
@@ -96,8 +120,6 @@ function documentsOf(path: string, head: string, named: boolean, disk: Disk): [F
   if (!named && !MARKER.test(head)) return [];
   if (named && /^workspace\b.*\{/m.test(head))
     throw new ImportError(`${path}:1: this is Structurizr DSL; export the workspace as JSON and import that`);
-  if (named && baseName(path) === 'Chart.yaml')
-    throw new ImportError(`${path}:1: this is a Helm chart; run \`helm template ${folderOf(path)}\` first and import its output`);
   const isJson = /^\s*(?:\{\s*["}]|\[\s*[{[\]])/.test(head) || /\.json$/i.test(path);
   if (!isJson && PROMETHEUS.test(head)) return [['Service graph', readText(disk, path)]];
   return (isJson ? parseJson(disk, path) : parseYaml(readText(disk, path), path)).flatMap((value): [Format, unknown][] => {

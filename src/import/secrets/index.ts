@@ -33,8 +33,14 @@ export function withoutSecrets(written: string, isPath: (word: string) => boolea
 export function withCleanNames(system: System): System {
   const clean = (written: string | undefined): string | undefined => written && withoutSecrets(written);
   for (const component of system.components) {
-    const { name, origin, scope, region, properties } = component;
-    Object.assign(component, { name: clean(name), origin: clean(origin), scope: clean(scope), region: clean(region) });
+    const { name, origin, scope, system, region, properties } = component;
+    Object.assign(component, {
+      name: clean(name),
+      origin: clean(origin),
+      scope: clean(scope),
+      system: clean(system),
+      region: clean(region),
+    });
     for (const [key, each] of properties) if (each.note !== undefined) properties.set(key, { ...each, note: withoutSecrets(each.note) });
   }
   return {

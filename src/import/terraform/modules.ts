@@ -52,8 +52,8 @@ interface Configuration {
   readonly pending: (() => Resource | undefined)[];
 }
 
-/** Evaluates Terraform files. Each folder that no other uses as a module is a configuration. */
-export function readHcl(sources: readonly Source[], disk: Disk, notes: Notes): Resource[][] {
+/** The folders of some files, and the blocks of any folder. */
+function modulesOf(sources: readonly Source[], disk: Disk): { roots: string[]; blocksOf: (folder: string) => HclBlock[] } {
   const folders = groupBy(
     sources.map(({ path }) => path),
     folderOf,
@@ -66,9 +66,6 @@ export function readHcl(sources: readonly Source[], disk: Disk, notes: Notes): R
         path.endsWith('.json') ? jsonBlocks(parseJson(disk, path)[0], path) : parseHcl(readText(disk, path), path),
       );
     });
-  const budget = new Budget();
-  const texts = new Map<string, string | undefined>();
-  const textOf = (path: string): string | undefined => ensure(texts, path, () => optionalText(disk, path));
   const used = new Set(
     [...folders.keys()].flatMap((folder) =>
       blocksOf(folder)
@@ -76,24 +73,36 @@ export function readHcl(sources: readonly Source[], disk: Disk, notes: Notes): R
         .map(({ attributes }) => join(folder, dotted(attributes.get('source')))),
     ),
   );
-  return [...folders.keys()]
-    .filter((folder) => !used.has(folder))
-    .map((root) => {
-      const installed = list(fromJson(textOf(join(root, '.terraform/modules/modules.json')) ?? ''), 'Modules');
-      const configuration: Configuration = { notes, budget, root, installed, textOf, blocksOf, members: new Map(), pending: [] };
-      const values = variableValues(root, disk);
-      const module: Module = new Module(
-        configuration,
-        [root],
-        '',
-        (name) => evaluate(values.get(name), module.scope),
-        () => undefined,
-      );
-      module.expand();
-      const resources: Resource[] = [];
-      for (const next of configuration.pending) resources.push(...[next() ?? []].flat());
-      return resources;
-    });
+  return { roots: [...folders.keys()].filter((folder) => !used.has(folder)), blocksOf };
+}
+
+/** The folders that no other one uses as a module. */
+export function rootsOf(sources: readonly Source[], disk: Disk): string[] {
+  return modulesOf(sources, disk).roots;
+}
+
+/** Evaluates each root module. `variables` has the files that `-var-file` would name. */
+export function readHcl(sources: readonly Source[], variables: readonly string[], disk: Disk, notes: Notes): Resource[][] {
+  const { roots, blocksOf } = modulesOf(sources, disk);
+  const budget = new Budget();
+  const texts = new Map<string, string | undefined>();
+  const textOf = (path: string): string | undefined => ensure(texts, path, () => optionalText(disk, path));
+  return roots.map((root) => {
+    const installed = list(fromJson(textOf(join(root, '.terraform/modules/modules.json')) ?? ''), 'Modules');
+    const configuration: Configuration = { notes, budget, root, installed, textOf, blocksOf, members: new Map(), pending: [] };
+    const values = variableValues(root, variables, disk);
+    const module: Module = new Module(
+      configuration,
+      [root],
+      '',
+      (name) => evaluate(values.get(name), module.scope),
+      () => undefined,
+    );
+    module.expand();
+    const resources: Resource[] = [];
+    for (const next of configuration.pending) resources.push(...[next() ?? []].flat());
+    return resources;
+  });
 }
 
 function filesIn(disk: Disk, folder: string, pattern: RegExp): string[] {
@@ -105,9 +114,9 @@ function filesIn(disk: Disk, folder: string, pattern: RegExp): string[] {
     : [];
 }
 
-function variableValues(root: string, disk: Disk): Map<string, Expression> {
+function variableValues(root: string, named: readonly string[], disk: Disk): Map<string, Expression> {
   const files = [/^terraform\.tfvars(?:\.json)?$/, /\.auto\.tfvars(?:\.json)?$/].flatMap((pattern) => filesIn(disk, root, pattern));
-  const blocks = files.flatMap((path) =>
+  const blocks = [...files, ...named].flatMap((path) =>
     path.endsWith('.json') ? jsonBlocks({ locals: parseJson(disk, path)[0] }, path) : parseHcl(`locals { ${readText(disk, path)}\n}`, path),
   );
   return new Map(blocks.flatMap(({ attributes }) => [...attributes]));

@@ -1,6 +1,6 @@
 // Reads the resources of the Terraform providers `azurerm` and `google`.
 import { INFRASTRUCTURES } from '../../clouds/infrastructure.js';
-import { groupBy } from '../../model/index.js';
+import { groupBy, shortList } from '../../model/index.js';
 import { isUnknown } from '../aws/references.js';
 import { Resources, textOf, valuesOf, type Resource } from '../aws/resources.js';
 import { awsSystem } from '../aws/system.js';
@@ -8,7 +8,7 @@ import { setLimits } from '../containers/workloads.js';
 import { deep, only, text, unique } from '../data.js';
 import { isProgram, isQueue, isRouter, setMachines, setScaling, softwareOf } from '../kinds.js';
 import { withoutSecrets } from '../secrets/index.js';
-import { assumed, newComponent, set, type Call, type Component, type Notes, type System } from '../system.js';
+import { assumed, newComponent, notRead, set, type Call, type Component, type Notes, type System } from '../system.js';
 import { quoted } from '../words.js';
 
 /** The types of resources that are components, by kind and engine. */
@@ -40,6 +40,13 @@ const CALLING = 'env appsettings environmentvariables connectionstring secret cl
 
 /** The components and calls of the resources of one Terraform deployment, on all clouds. */
 export function terraformSystem(all: readonly Resource[], notes: Notes): System {
+  const releases = all.filter(({ type }) => type === 'helm_release').map(({ name }) => name);
+  if (releases.length > 0)
+    notRead(
+      notes,
+      `the chart of helm_release ${shortList(releases, 3)} is not read`,
+      'import the output of `helm get manifest` for each release too',
+    );
   const foreign = all.filter(({ type }) => OTHER_CLOUD.test(type));
   if (!foreign.some(({ type }) => KINDS.has(type))) return awsSystem(all.map(withoutForeignRegion), notes);
   const rest = all.filter(({ type }) => !OTHER_CLOUD.test(type) || !(KINDS.has(type) || SUPPORTING.test(type)));

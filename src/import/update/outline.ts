@@ -51,6 +51,7 @@ export function outlineOf(text: string): Map<string, Item> {
       if (word === 'environment') {
         // It has no declarations, unless the design has a kind with that name.
         if (open !== undefined) scan(open, end - 1);
+        declarations.push({ ...common, key: `environment ${name}`, word, open, properties: [] });
         return [];
       }
       declarations.push({

@@ -13,6 +13,8 @@ export interface ImportRecord {
   /** The files with content that the sources refer to, such as `.env`. */
   readonly referenced: readonly string[];
   readonly unreadable: readonly string[];
+  /** The paths that identify the imported deployments. Older records lack this list, and their designs have all deployments. */
+  readonly deployments: readonly string[] | undefined;
   /** The unedited result. */
   readonly design: string;
 }
@@ -30,17 +32,22 @@ export function readRecord(file: string, disk: Disk, moved: (path: string) => st
     files: at(record, 'files') === undefined ? undefined : paths('files'),
     referenced: paths('referenced'),
     unreadable: paths('unreadable'),
+    deployments: at(record, 'deployments') === undefined ? undefined : paths('deployments'),
     design: texts(record, 'design').join('\n'),
   };
 }
 
-export function recordText({ sources, files, referenced, unreadable, design }: ImportRecord, moved: (path: string) => string): string {
+export function recordText(
+  { sources, files, referenced, unreadable, deployments, design }: ImportRecord,
+  moved: (path: string) => string,
+): string {
   const stored = {
     version: VERSION,
     sources: sources.map(moved),
     files: files?.map(moved),
     referenced: referenced.map(moved),
     unreadable: unreadable.map(moved),
+    deployments: deployments?.map(moved),
     design: design.split('\n'),
   };
   return `${JSON.stringify(stored, null, 2)}\n`;

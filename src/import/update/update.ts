@@ -55,7 +55,7 @@ export function updateDesign(previous: string, design: string, current: string):
  */
 function renamesOf(base: Version, own: Version): Map<string, string> {
   const missing = (from: Version, other: Version): Item[] =>
-    [...from.items.values()].filter(({ key, word }) => word !== 'expect' && !other.items.has(key));
+    [...from.items.values()].filter(({ key, word }) => word !== 'expect' && word !== 'environment' && !other.items.has(key));
   const [deleted, added] = [missing(base, own), missing(own, base)];
   const changed = new Set([...deleted, ...added].map(({ key }) => key));
   const [before, after] = [usesOf(base, changed), usesOf(own, changed)];
@@ -125,7 +125,11 @@ class Update {
       return;
     }
     const at = anchor?.lineEnd ?? this.own.text.trimEnd().length;
-    this.replace(at, at, `${theirs.word === 'flow' || !anchor || anchor.word === 'flow' ? '\n' : ''}\n${text}`);
+    this.replace(
+      at,
+      at,
+      `${theirs.word === 'flow' || theirs.word === 'environment' || !anchor || anchor.word === 'flow' ? '\n' : ''}\n${text}`,
+    );
   }
 
   private isUsable(key: string, text: string): boolean {
@@ -138,7 +142,7 @@ class Update {
     const { base, own, next } = this;
     if (old && base.of(old) === own.of(mine)) {
       if (this.isUsable(mine.key, next.of(theirs))) this.replace(mine.start, mine.lineEnd, next.of(theirs));
-    } else if (mine.word === 'flow' || theirs.word === 'flow') {
+    } else if (mine.word === 'flow' || theirs.word === 'flow' || theirs.word === 'environment') {
       if (old?.code !== theirs.code && mine.code !== theirs.code) this.changeFlow(old, mine, theirs);
     } else if (old ? old.word !== theirs.word && mine.word !== theirs.word : mine.word !== theirs.word) {
       this.conflicts.push(`${mine.key}: the sources have the kind ${theirs.word}; the design keeps ${mine.word}`);
@@ -156,7 +160,7 @@ class Update {
           .filter((line) => !others.map(codeOf).includes(codeOf(line)))
           .map((line) => `${verb} \`${masked(line).trim()}\``);
       this.conflicts.push(
-        `${mine.key}: the flow was edited; the sources ${[...onlyIn(after, before, 'add'), ...onlyIn(before, after, 'remove')].join(', ') || 'change its order'}`,
+        `${mine.key}: the ${theirs.word === 'environment' ? 'block' : 'flow'} was edited; the sources ${[...onlyIn(after, before, 'add'), ...onlyIn(before, after, 'remove')].join(', ') || 'change its order'}`,
       );
     } else if (this.isUsable(mine.key, merged)) this.replace(mine.start, mine.lineEnd, merged);
   }
@@ -171,7 +175,7 @@ class Update {
       const [was, is, wanted] = [old, mine, theirs].map((item) => item?.properties.find((each) => each.key === key));
       if (was?.code === wanted?.code || is?.code === wanted?.code) continue;
       if (was && is && wanted && this.changeConstant(was, is, wanted)) continue;
-      if (was?.code !== is?.code || (key === 'in' && isNested)) {
+      if (was?.code !== is?.code || ((key === 'in' || key === 'system') && isNested)) {
         const isAssumed = wanted && (next.commentOf(wanted) || next.commentOf(theirs)).includes('// assumed');
         if (!isAssumed)
           this.conflicts.push(

@@ -1,0 +1,131 @@
+import { groupBy } from '../../model/index.js';
+import { at, ensure, entries, sorted, text } from '../data.js';
+import { baseName, folderOf } from '../input/disk.js';
+import { isProgram, isStore } from '../kinds.js';
+import type { Component } from '../system.js';
+import { ancestorsOf, isBelow, isWorkload, type ReadPart } from './parts.js';
+import { isAside, stemOf } from './stages.js';
+
+/** A part with the facts that tell its alternatives from its additions. */
+export interface Candidate {
+  readonly part: ReadPart;
+  readonly isAside: boolean;
+  /** The first folder of its path below the root. */
+  readonly top: string;
+  readonly names: readonly string[];
+  /** The objects of Kubernetes that two parts cannot both define, each with its namespace. */
+  readonly objects: readonly (readonly [string, string])[];
+  /** The networks of Compose that other projects can join. */
+  readonly networks: readonly string[];
+}
+
+/** Folders with the parts that all environments beside them have. */
+const SHARED = /^(?:base|common|shared|global|infra|infrastructure|platform)$/;
+
+export function candidateOf(part: ReadPart, root: string): Candidate {
+  const { platform, sources, components, folder } = part;
+  const inner = root === '.' ? folder : folder.slice(root.length + 1);
+  const hasPrograms = components.some(isProgram);
+  const keyOf = (value: unknown): string | undefined => {
+    const [kind, name] = [text(value, 'kind'), text(value, 'metadata', 'name')];
+    if (isWorkload(value)) return name;
+    return !hasPrograms && /^(?:ConfigMap|Secret|Service|Ingress)$/.test(kind) ? `${kind} ${name}` : undefined;
+  };
+  return {
+    part,
+    isAside: isAside(inner) || (platform === 'cloud' && inner.split('/').includes('modules')),
+    top: inner.replace(/^\.$|\/.*/, ''),
+    names: components.map(({ name, region }) => `${platform} ${stemOf(name)} ${region ?? ''}`),
+    objects: sources.flatMap(({ value }) => {
+      const key = keyOf(value);
+      return key === undefined ? [] : [[key, text(value, 'metadata', 'namespace')] as const];
+    }),
+    networks: sources.flatMap(({ value }) =>
+      entries(value, 'networks').flatMap(([key, network]) =>
+        at(network, 'external') || at(network, 'name') ? text(network, 'name') || text(network, 'external', 'name') || key : [],
+      ),
+    ),
+  };
+}
+
+/** A part with the others that add to it. A folder with a part that repeats one of them is an alternative as a whole. */
+export function assembled(first: Candidate, all: readonly Candidate[]): Candidate[] {
+  const { platform, stage, folder } = first.part;
+  const near = ancestorsOf(folder);
+  // An example is one folder in a folder of examples.
+  const example = near.findLast((each) => isAside(folderOf(each)));
+  const others = all.filter(
+    ({ part, isAside: aside, names }) =>
+      part !== first.part &&
+      part.isOptional !== true &&
+      (names.length > 0 || part.platform === 'kubernetes') &&
+      (part.stage === undefined || part.stage === stage) &&
+      (first.isAside ? example !== undefined && isBelow(part.folder, example) : !aside),
+  );
+  const related = sorted(
+    others.filter((other) => other.part.platform === platform && (platform !== 'kubernetes' || isRelated(first, other))),
+    ({ part }) => [part.stage !== stage, near.findIndex((each) => isBelow(part.folder, each))],
+  );
+  const assembly = new Assembly();
+  assembly.add(first);
+  const branchOf = (other: Candidate): unknown =>
+    platform === 'kubernetes' ? (ancestorsOf(other.part.folder).findLast((each) => !near.includes(each)) ?? other) : other;
+  for (const branch of groupBy(related, branchOf).values()) {
+    if (branch.some((each) => assembly.repeats(each))) continue;
+    for (const each of branch) if (!assembly.repeats(each)) assembly.add(each);
+  }
+  const inCluster = platform === 'kubernetes' ? assembly.members.flatMap(({ part }) => part.components) : [];
+  for (const other of inCluster.length > 0 ? others : [])
+    if (other.part.platform === 'cloud' && serves(other.part.components, inCluster) && !assembly.repeats(other)) assembly.add(other);
+  return assembly.members;
+}
+
+/** True when the places of two parts of Kubernetes suggest that both are applied. An overlay is complete unless it has siblings. */
+function isRelated({ part: a, top }: Candidate, { part: b, top: otherTop }: Candidate): boolean {
+  const [isPlain, otherIsPlain] = [a.report === undefined, b.report === undefined];
+  const isShared = ancestorsOf(b.folder).some((each) => SHARED.test(baseName(each)) && isBelow(a.folder, folderOf(each)));
+  if (isShared || (otherIsPlain && isBelow(a.folder, b.folder) && (isPlain || a.stage !== b.stage))) return true;
+  if (a.stage !== b.stage) return false;
+  if (baseName(a.folder) === baseName(b.folder)) return true;
+  if (isPlain && otherIsPlain) return top === otherTop || top === '' || a.stage !== undefined;
+  return folderOf(a.folder) === folderOf(b.folder);
+}
+
+/** Resources of a cloud belong to a cluster that has no stores of its own, or that names one of them. They do not run its programs again. */
+function serves(cloud: readonly Component[], cluster: readonly Component[]): boolean {
+  const programs = new Set(cluster.filter(isProgram).map(({ name }) => stemOf(name)));
+  if (cloud.some((each) => isProgram(each) && programs.has(stemOf(each.name)))) return false;
+  const isOutside = ({ origin }: Component): boolean => origin.startsWith('runs at');
+  const stores = cluster.filter((each) => isStore(each) && (isOutside(each) || each.kind !== 'cache'));
+  return stores.length === 0 || stores.some((store) => isOutside(store) && cloud.some(({ kind }) => kind === store.kind));
+}
+
+class Assembly {
+  readonly members: Candidate[] = [];
+  private readonly names = new Set<string>();
+  private readonly folders = new Set<string>();
+  private readonly networks = new Set<string>();
+  private readonly namespaces = new Map<string, Set<string>>();
+
+  add(candidate: Candidate): void {
+    const { part, names, networks, objects } = candidate;
+    this.members.push(candidate);
+    if (part.platform !== 'kubernetes') this.folders.add(part.folder);
+    for (const name of names) this.names.add(name);
+    for (const network of networks) this.networks.add(network);
+    for (const [key, namespace] of objects) ensure(this.namespaces, key, () => new Set()).add(namespace);
+  }
+
+  repeats({ part, names, objects, networks }: Candidate): boolean {
+    // The names in a template are local to its stack.
+    if (part.sources.every(({ format }) => format === 'CloudFormation')) return false;
+    const shared = names.filter((name) => this.names.has(name)).length;
+    if (shared * 2 > names.length || (part.platform !== 'kubernetes' && this.folders.has(part.folder))) return true;
+    if (part.platform === 'compose' && !networks.some((network) => this.networks.has(network)))
+      return shared > 0 || [...this.folders].some((each) => isBelow(part.folder, each) || isBelow(each, part.folder));
+    return objects.some(([key, namespace]) => {
+      const known = this.namespaces.get(key);
+      return known !== undefined && (namespace === '' || known.has('') || known.has(namespace));
+    });
+  }
+}

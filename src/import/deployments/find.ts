@@ -1,0 +1,75 @@
+import { sorted, unique } from '../data.js';
+import { isProgram } from '../kinds.js';
+import { assembled, candidateOf, type Candidate } from './assemble.js';
+import { ancestorsOf, type Part, type ReadPart } from './parts.js';
+import { PRODUCTION } from './stages.js';
+
+/** Parts that run together. The first one is the reason for it. */
+export interface Deployment {
+  readonly parts: readonly ReadPart[];
+  readonly stage: string | undefined;
+  readonly isAside: boolean;
+  /** The arguments of the command that imports it. */
+  readonly paths: readonly string[];
+}
+
+const PLATFORMS: readonly Part['platform'][] = ['cloud', 'kubernetes', 'compose'];
+/** A deployment with fewer programs than this share of the largest one is a fragment. Production lacks the tools of developers. */
+const MIN_SHARE = { production: 1 / 3, other: 0.6 };
+
+/** The deployments of the parts below `root`, with the main one first. */
+export function deploymentsOf(parts: readonly ReadPart[], root: string): Deployment[] {
+  const candidates = sorted(
+    parts.map((part) => candidateOf(part, root)),
+    ({ part, isAside: aside, names }) => [
+      aside,
+      part.platform === 'cloud',
+      part.stage !== PRODUCTION,
+      part.stage !== undefined,
+      part.isOptional === true,
+      depthOf(part),
+      -names.length,
+    ],
+  );
+  const placed = new Set<Candidate>();
+  const found: Deployment[] = [];
+  for (const first of candidates) {
+    if (placed.has(first) || first.names.length === 0) continue;
+    const members = assembled(first, first.part.platform === 'compose' ? candidates.filter((each) => !placed.has(each)) : candidates);
+    for (const member of members) placed.add(member);
+    const own = members.map(({ part }) => part);
+    found.push({ parts: own, stage: first.part.stage, isAside: first.isAside, paths: pathsOf(own, parts, root) });
+  }
+  const sizeOf = ({ parts: own }: Deployment): number => own.flatMap(({ components }) => components).filter(isProgram).length;
+  const isMain = (each: Deployment): boolean => !each.isAside && each.parts[0]?.isOptional !== true;
+  const largest = Math.max(0, ...found.filter(isMain).map(sizeOf));
+  return sorted(found, (each) => [
+    each.isAside,
+    sizeOf(each) < largest * MIN_SHARE[each.stage === PRODUCTION ? 'production' : 'other'],
+    sizeOf(each) === 0,
+    each.stage !== undefined && each.stage !== PRODUCTION,
+    !isMain(each),
+    // A deployment that is spread over the repository is less certain than one in a folder.
+    each.paths.length > 4,
+    Math.min(...each.parts.filter(({ components }) => components.some(isProgram)).map(({ platform }) => PLATFORMS.indexOf(platform)), 3),
+    each.stage !== PRODUCTION,
+    each.stage !== 'staging',
+    each.isAside ? 0 : depthOf(each.parts[0]),
+    -each.parts.flatMap(({ components }) => components).length,
+  ]);
+}
+
+function depthOf(part: Part | undefined): number {
+  return part === undefined || part.folder === '.' ? 0 : part.folder.split('/').length;
+}
+
+/** The paths of some parts. A folder below the root stands for them, if it has no other part. */
+function pathsOf(own: readonly Part[], all: readonly Part[], root: string): string[] {
+  const members = new Set(own);
+  const mixed = new Set([...ancestorsOf(root), ...all.flatMap((part) => (members.has(part) ? [] : ancestorsOf(part.folder)))]);
+  const counts = new Map<string, number>();
+  for (const folder of own.flatMap((part) => ancestorsOf(part.folder))) counts.set(folder, (counts.get(folder) ?? 0) + 1);
+  return unique(
+    own.flatMap((part) => ancestorsOf(part.folder).findLast((each) => !mixed.has(each) && (counts.get(each) ?? 0) > 1) ?? part.paths),
+  );
+}
