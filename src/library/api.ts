@@ -246,7 +246,7 @@ export interface Suggestion extends Verdict, Line {
   readonly why?: string;
   /** At most three alternatives, the best first. */
   readonly edits: readonly SuggestedEdit[];
-  /** Other remedies. Null when an edit makes the expectation hold without harm and without a condition. */
+  /** Other remedies. Null when an edit is enough. */
   readonly advice: string | null;
   /** True when the budget ended before all edits were tried. */
   readonly isAtLimit: boolean;

@@ -41,13 +41,14 @@ test(
     for (let round = 0; round < runs(1, 15); round++)
       for (const make of Object.values(FAILING).slice(0, runs(3, Infinity))) {
         const text = make(between);
-        const { edits } = await suggestionOf(text);
+        // With one seed, similar designs would share the error of their runs.
+        const { edits } = await suggestionOf(text, { seed: 1 + count });
         expect.soft(edits[0]?.after.passed, text).toBe(true);
         const cost = (await solved(text)).whole.cost?.value;
         for (const edit of edits.slice(0, runs(1, 3))) {
           const edited = applyEdits(text, edit.replacements);
           const [expectation = expect.fail()] = (await design(edited)).expectations;
-          const results = await simulated(edited, { seed: 1000 + count++, replications: 8, ...(!isCampaign && { duration: 800 }) });
+          const results = await simulated(edited, { seed: 100_000 + count++, replications: 8, ...(!isCampaign && { duration: 800 }) });
           const metric = metricOf(expectation, results);
           const [low, high] = metric?.ci ?? [metric?.value ?? NaN, metric?.value ?? NaN];
           // A quarter of the width on each side makes the interval of 95% one of about 99%.

@@ -14,7 +14,7 @@ export function adviceFor(cause: VerdictCause | undefined): string {
       return `Shorten the work of ${cause.resource.component} for each message, process messages in batches, or spread the keys more evenly.`;
     case 'cost':
     case 'idle':
-      return `Use less of ${cause.items[0]?.component ?? 'the largest item'}. \`spandrel optimize\` searches all sizes together.`;
+      return `Reduce the traffic or the size of ${cause.items[0]?.component ?? 'the largest item'}. \`spandrel optimize\` searches all sizes together.`;
     case 'misses':
       return `The reads of ${cause.component} repeat too rarely. Cache fewer and more popular keys, or load them in advance.`;
     case 'replication_lag':

@@ -10,7 +10,7 @@ import { callLevers } from './call-levers.js';
 import { newErrorsOf, priceOf, sideEffectsOf } from './consequences.js';
 import { flowsOf, suspectsOf, type Lever, type Problem } from './lever.js';
 import { placeLevers } from './place-levers.js';
-import { candidatesOf, intrusionOf, NOTABLE, type Candidate } from './search.js';
+import { candidatesOf, intrusionOf, type Candidate } from './search.js';
 import { sizeLevers } from './size-levers.js';
 import type { SuggestedEdit, Suggestion } from './suggestion.js';
 import { eventsFor, expectationsIn, isMeasured, SUGGESTION_EVENTS, Trials, type TrialSettings } from './trials.js';
@@ -89,7 +89,7 @@ export async function suggestionFor(
     if (edit) judged.push({ edit, rank: rankOf(edit, intrusionOf(candidate.trial), trials.ratioIn(architecture, edit.after)) });
   }
   const edits = judged.sort(byRank).map(({ edit }) => edit);
-  const advice = edits.some(isComplete) ? null : adviceFor(failing.cause);
+  const advice = edits.some(failing.cause ? isComplete : isClean) ? null : adviceFor(failing.cause);
   return { scenario, expectation: failing, edits: edits.slice(0, SHOWN), advice, isAtLimit: trials.isAtLimit };
 }
 
@@ -190,5 +190,5 @@ function isGain({ passed, value, ci }: ExpectationResult, { design, trials, fail
   if (passed === true) return true;
   const ratioAt = (each: number | null): number => trials.ratioIn(design.architecture, { value: each });
   const before = Math.min(...[failing.value, ...(failing.ci ?? [])].map(ratioAt));
-  return value !== null && [value, ...(ci ?? [])].every((each) => ratioAt(each) <= (1 - NOTABLE) * before);
+  return value !== null && [value, ...(ci ?? [])].every((each) => ratioAt(each) <= (1 - trials.notable) * before);
 }

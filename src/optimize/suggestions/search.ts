@@ -9,8 +9,6 @@ export interface Candidate {
   readonly stronger: readonly Option[];
 }
 
-/** Least share by which an edit must improve the value. */
-export const NOTABLE = 0.05;
 /** Ratio to the limit that an edit aims at, so that its verdict is certain. */
 const MARGIN = 0.9;
 /** Share of a lever's whole gain at which a stronger option is not worth its price. */
@@ -67,7 +65,7 @@ async function bestOf({ type, options }: Lever, base: Trial, trials: Trials): Pr
     return option ? trials.tried([...base.options, option]) : null;
   };
   const helps = (trial: Trial | null): trial is Trial =>
-    trial !== null && (trial.ratio <= (1 - NOTABLE) * base.ratio || (trial.ratio < 1 && base.ratio >= 1));
+    trial !== null && (trial.ratio <= (1 - trials.notable) * base.ratio || (trial.ratio < 1 && base.ratio >= 1));
   if (type === 'choices') {
     let best: Trial | null = null;
     for (const index of options.keys()) {

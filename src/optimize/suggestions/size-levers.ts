@@ -25,7 +25,7 @@ const forMetric =
   (pattern: RegExp) =>
   (_: Component, { expectation }: Problem): boolean =>
     pattern.test(expectation.metric);
-const detectsSooner = (): string => 'a short pause may count as a failure';
+const detectsSooner = (): string => 'false alarms after a short pause are acceptable';
 
 const LIMITS: readonly Limit[] = [
   { name: 'replicas', hasDefault: true, only: (component) => property(component, 'scaling') === undefined },

@@ -60,6 +60,8 @@ export class Trials {
   /** True when the solver does not see the failure, so that its values say nothing about an edit. */
   private readonly isBlind: boolean;
   readonly written: Trial;
+  /** Least share by which an edit must improve the value. A cost is the sum of many small items, and has no noise. */
+  readonly notable: number;
 
   constructor(
     private readonly design: DesignText,
@@ -71,6 +73,7 @@ export class Trials {
     const { architecture } = design;
     const own = settings.scenario === null ? solved.expectations[index] : undefined;
     this.isBlind = !own || !isMeasured(own) || this.ratioIn(architecture, own) < 1;
+    this.notable = failing.unit === 'USD/mo' ? 0.01 : 0.05;
     this.mostLoads = Math.max(FEWEST_TRIALS, Math.min(MOST_TRIALS, CHARACTERS / design.edited([]).length));
     this.written = this.trialOf([], architecture, solved, this.isBlind || !own ? failing : own);
   }
