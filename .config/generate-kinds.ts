@@ -12,6 +12,7 @@ import { declaredTraits } from '../language/references/traits.js';
 import { parseEntries } from '../language/vocabulary/vocabulary.js';
 import { serializeTree } from '../language/workspace/serialized-tree.js';
 import './generate-icons.js';
+import './generate-logos.mjs';
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
 const kinds = path.join(root, 'src/kinds');

@@ -1,6 +1,7 @@
 // Collects the licences of bundled packages. The list comes from esbuild's metafiles, so it is always complete.
 import fs from 'node:fs';
 import path from 'node:path';
+import { logoNotice } from './logos.mjs';
 import { root, Stop } from './say.mjs';
 
 /** Licences that allow bundling with an Apache-2.0 program when their text is included. EPL-2.0 also requires a link to the source code. */
@@ -32,5 +33,5 @@ export function writeNotices(metafiles) {
   });
   const line = `\n${'-'.repeat(100)}\n\n`;
   const head = 'Spandrel contains the following packages, each under its own licence.\n';
-  fs.writeFileSync(path.join(root, 'dist', 'THIRD_PARTY_NOTICES.txt'), [head, ...entries].join(line));
+  fs.writeFileSync(path.join(root, 'dist', 'THIRD_PARTY_NOTICES.txt'), [head, ...entries, logoNotice()].join(line));
 }

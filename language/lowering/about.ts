@@ -1,8 +1,8 @@
 import { ABOUT_PROPERTIES, oneLine, table, type About, type Fields, type Link, type Value } from '../../src/model/index.js';
 import type { Hop } from '../generated/ast.js';
 
-/** Moves `description`, `technology` and `links` from the properties to `about`, except those that the design declares itself. */
-export function withAbout(all: Fields, isOwn: (name: string) => boolean = () => false): { properties: Fields; about?: About } {
+/** Moves `description`, `technology` and `links` from the properties to `about`, and `icon` to a field, except those that the design declares itself. */
+export function withAbout(all: Fields, isOwn: (name: string) => boolean = () => false): { properties: Fields; about?: About; icon?: string } {
   const names = ABOUT_PROPERTIES.filter((name) => all[name] !== undefined && !isOwn(name));
   if (names.length === 0) return { properties: all };
   const properties = table<Value>();
@@ -14,7 +14,8 @@ export function withAbout(all: Fields, isOwn: (name: string) => boolean = () => 
     ...(technology !== '' && { technology }),
     ...(links.length > 0 && { links }),
   };
-  return Object.keys(about).length > 0 ? { properties, about } : { properties };
+  const { icon } = moved;
+  return { properties, ...(Object.keys(about).length > 0 && { about }), ...(typeof icon === 'string' && icon !== '' && { icon }) };
 }
 
 /** The label of a call. Absent when it has none, or an empty one. */

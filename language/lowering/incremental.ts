@@ -1,4 +1,4 @@
-import { isDeepEqual, memoiseByObject, type Value } from '../../src/model/index.js';
+import { IMAGE_FILE, isDeepEqual, memoiseByObject, type Value } from '../../src/model/index.js';
 import { AstUtils, type AstNode } from 'langium';
 import type { Component, Constant, Flow, KindDeclaration, Text } from '../generated/ast.js';
 import type { KindTable } from '../references/kinds.js';
@@ -77,8 +77,8 @@ export class StatementCache {
     const names: ResolvedName[] = [];
     const otherDependencies: AstNode[] = [];
     const visit = (node: AstNode): void => {
-      // A file of measured values can change without the text.
-      if (node.$type === 'Text' && DATA_FILE.test((node as Text).text ?? '')) otherDependencies.push(node);
+      // A file of measured values or an image can change without the text.
+      if (node.$type === 'Text' && [DATA_FILE, IMAGE_FILE].some((file) => file.test((node as Text).text ?? ''))) otherDependencies.push(node);
       visitReferences(node, ({ reference }) => {
         const target = 'ref' in reference ? reference.ref : undefined;
         const kind = target?.$type === 'Component' ? (target as Component).kind?.ref : undefined;

@@ -14,6 +14,7 @@ import { suppressionsIn } from './environment-suppressions.js';
 import { lowerExpectation } from './expectations.js';
 import { checkEntries, checkEntry, defaultFlow, isSource, lowerFlow } from './flows.js';
 import { withHosting } from './hosting.js';
+import { withLayouts } from './layouts.js';
 import { withoutOmitted } from './omissions/omit.js';
 import { environmentsOf } from './overrides.js';
 import { checkPlaces } from './places.js';
@@ -71,7 +72,8 @@ export function lower(context: LoweringContext, catalogues: Catalogues): Archite
   };
   const architecture = withoutOmitted(whole, context, components);
   checkUnusedSettings(architecture, context, components.overrides);
-  return architecture;
+  const icons = context.evaluation.files.iconsAt(architecture.components.flatMap(({ icon }) => icon ?? []));
+  return withLayouts({ ...architecture, ...(icons.length > 0 && { icons }) }, context);
 }
 
 /** Connections outside of flows: those of the files, and those of each composite. */

@@ -30,11 +30,12 @@ export const ADDED_PROPERTIES: Readonly<Record<string, readonly string[]>> = {
     'disk_bandwidth',
     'network',
   ],
-  component: ['description', 'technology', 'links', 'system'],
+  component: ['description', 'technology', 'icon', 'links', 'system'],
   system: ['description', 'technology', 'links', 'system'],
   flow: ['description', 'technology', 'links'],
   scenario: ['description', 'technology', 'links'],
   region: ['gateway_requests', 'location', 'jurisdiction', 'machines'],
+  view: ['pins', 'arranges'],
   users: ['request', 'response'],
 };
 

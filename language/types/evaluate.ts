@@ -39,6 +39,7 @@ import {
 import { evaluateQuantity, quantityShape } from './quantities.js';
 import { adviseField, adviseValue, FLAG_WORDS, isLoad, sourceOfLoad, suggestValues } from './value-suggestions.js';
 import { checkContradictions } from './contradictions.js';
+import { evaluateIcon, isIconValue } from './icons.js';
 import { fieldsOf, type QuantityShape, type Shape } from './shape.js';
 import { NO_COMPONENTS, type ConstantValue, type Evaluator, type EvaluationContext } from './evaluation-context.js';
 import { expressionsIn, withResults } from './expression-results.js';
@@ -63,11 +64,12 @@ export class Evaluation implements Evaluator {
     readonly types: Types,
     private readonly kinds: Kinds,
     private readonly scopes: ArchScopeProvider,
-    private readonly files: DataFiles,
+    readonly files: DataFiles,
   ) {}
 
   /** The value as data. Undefined when it is wrong or incomplete. */
   evaluate(value: Value, shape: Shape, context: EvaluationContext): Plain | undefined {
+    if (isIconValue(value)) return evaluateIcon(value, this.files, context.report);
     const reportWrongType = (): Plain | undefined => {
       const fixes = suggestValues(value, shape, context);
       const advice = fixes.length > 0 || !context.report ? { text: '', fixes } : adviseValue(value, shape, this.kinds);

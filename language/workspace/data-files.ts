@@ -1,7 +1,8 @@
 import { AstUtils, UriUtils, type URI } from 'langium';
-import { nearest, type Dimension } from '../../src/model/index.js';
-import type { Text } from '../generated/ast.js';
+import { IMAGE_FILE, nearest, type Dimension, type Icon } from '../../src/model/index.js';
+import { isProperty, type Text } from '../generated/ast.js';
 import { visitNodes } from '../references/visit.js';
+import { imageData } from './image-content.js';
 import { importPath, resolveRelative, type ArchDocument } from './imports.js';
 import { valuesIn, type Values } from './measured-values.js';
 import { isReadFailure, type ReadFailure } from './read-failure.js';
@@ -9,23 +10,32 @@ import { isReadFailure, type ReadFailure } from './read-failure.js';
 /** The path of a file of measured values, optionally with a column: `times.csv`, `results.csv#elapsed`. */
 export const DATA_FILE = /^([^#]*\.csv)(?:#(.+))?$/i;
 
-/** The values of a file in base units. Or an error, with the path that was probably meant. */
-export type FileValues = Values | { readonly code: string; readonly message: string; readonly suggestion?: string | undefined };
+/** The reason why a file cannot be used, with the path that was probably meant. */
+interface FileFault {
+  readonly code: string;
+  readonly message: string;
+  readonly suggestion?: string | undefined;
+}
+
+/** The values of a file in base units. */
+export type FileValues = Values | FileFault;
 
 /** Reads files of measured values. */
 export interface DataReader {
-  /** A file; undefined when it does not exist. */
+  /** A file; undefined when it does not exist. A binary image is a `data:` URI in base64. */
   readonly file: (uri: URI) => Promise<string | ReadFailure | undefined>;
   /** The files in a folder; none when it does not exist. */
   readonly folder: (uri: URI) => Promise<readonly URI[] | ReadFailure>;
 }
 
 /**
- * The files of measured values that designs refer to: `empirical("service-times.csv")`. The host reads them together with the document,
+ * The files of measured values that designs refer to, as in `empirical("service-times.csv")`, and their icons. The host reads them together with the document,
  * because the evaluation of values is synchronous.
  */
 export class DataFiles {
   private readonly texts = new Map<string, string | ReadFailure>();
+  /** The results of `imageData`, by URI. */
+  private readonly images = new Map<string, string | ReadFailure>();
   /** Files of measured values near a document that refers to a missing one. */
   private readonly nearbyFiles = new Map<string, readonly URI[]>();
 
@@ -35,6 +45,7 @@ export class DataFiles {
       const missing = new Map<string, URI>();
       for (const uri of dataFilesOf(document)) {
         const text = await read.file(uri);
+        if (text !== this.texts.get(uri.toString())) this.images.delete(uri.toString());
         if (text !== undefined) this.texts.set(uri.toString(), text);
         else {
           this.texts.delete(uri.toString());
@@ -74,16 +85,40 @@ export class DataFiles {
     return 'error' in values ? { code: 'broken-file', message: `\`${UriUtils.basename(uri)}\`${values.error}` } : values;
   }
 
+  /** The image that a text refers to. */
+  iconOf(node: Text): Icon | FileFault {
+    const [document, path] = [AstUtils.getDocument(node), node.text ?? ''];
+    const file = resolveRelative(document, path)?.toString();
+    if (file === undefined)
+      return { code: 'file-path', message: `\`${path}\` is not a relative path such as \`./shop.svg\`; separate directories with \`/\`` };
+    if (!IMAGE_FILE.test(path)) return { code: 'file-path', message: `\`${path}\` is not the name of a PNG, JPEG, GIF or SVG file` };
+    const text = this.texts.get(file);
+    if (text === undefined)
+      return { code: 'missing-file', message: `\`${path}\` does not exist`, suggestion: this.suggestPath(document.uri, path) };
+    const data = this.images.get(file) ?? (typeof text === 'string' ? imageData(text) : text);
+    this.images.set(file, data);
+    return typeof data === 'string' ? { file, data } : { code: 'broken-file', message: `\`${path}\` ${data.error}` };
+  }
+
+  /** The images that `iconOf` has accepted, each once. */
+  iconsAt(files: readonly string[]): Icon[] {
+    return [...new Set(files)].flatMap((file) => {
+      const data = this.images.get(file);
+      return typeof data === 'string' ? [{ file, data }] : [];
+    });
+  }
+
   /** The path of an existing file that is most similar to a wrong path, in the same notation: with `./` or without. */
   private suggestPath(from: URI, path: string): string | undefined {
-    const found = (this.nearbyFiles.get(from.toString()) ?? []).map((uri) => importPath(from, uri));
+    const isAlike = (uri: URI): boolean => IMAGE_FILE.test(uri.path) === IMAGE_FILE.test(path);
+    const found = (this.nearbyFiles.get(from.toString()) ?? []).filter(isAlike).map((uri) => importPath(from, uri));
     return nearest(path, path.startsWith('.') ? found : found.map((each) => each.replace(/^\.\//, '')));
   }
 }
 
-/** True for the URI of a file that can contain measured values. */
+/** True for the URI of a file that can contain measured values or an icon. */
 export function isDataFile(uri: URI): boolean {
-  return /\.csv$/i.test(uri.path);
+  return /\.csv$/i.test(uri.path) || IMAGE_FILE.test(uri.path);
 }
 
 /** The files of measured values that a document refers to. */
@@ -91,7 +126,7 @@ export function dataFilesOf(document: ArchDocument): URI[] {
   return dataPaths(document).map(({ uri }) => uri);
 }
 
-/** A reference to a file of measured values. */
+/** A reference to a file of measured values or to an icon. */
 export interface DataPath {
   readonly text: Text;
   readonly uri: URI;
@@ -103,12 +138,13 @@ export interface DataPath {
 
 export function dataPaths(document: ArchDocument): DataPath[] {
   // Most files refer to none, and a text search is faster than a visit of the tree.
-  if (!/\.csv["#]/i.test(document.textDocument.getText())) return [];
+  if (!/\.csv["#]|\bicon\b/i.test(document.textDocument.getText())) return [];
   const found: DataPath[] = [];
   visitNodes(document.parseResult.value, (node) => {
     if (node.$type !== 'Text') return;
     const text = node as Text;
-    const path = DATA_FILE.exec(text.text ?? '')?.[1];
+    const isIcon = isProperty(text.$container) && text.$container.declaration?.$refText === 'icon' && IMAGE_FILE.test(text.text ?? '');
+    const path = isIcon ? text.text : DATA_FILE.exec(text.text ?? '')?.[1];
     const uri = path === undefined ? null : resolveRelative(document, path);
     if (uri && path !== undefined) found.push({ text, uri, path, column: (text.text ?? '').slice(path.length) });
   });

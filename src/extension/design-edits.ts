@@ -63,6 +63,10 @@ function describeEdit(change: DesignEdit, { component }: EditResult & { ok: true
       return `Connected ${change.from} to ${change.to}`;
     case 'delete':
       return `Deleted ${change.component} and its references`;
+    case 'pin':
+      return `Pinned ${change.pins.length === 1 ? (change.pins[0]?.card ?? '') : `${change.pins.length} cards`}`;
+    case 'unpin':
+      return `Unpinned ${change.card ?? 'all cards'}`;
     case 'title':
       return `Changed the title of ${change.component}`;
     case 'set':

@@ -8,11 +8,20 @@ const MAX_PICTURE_LENGTH = 64 * 1024 * 1024;
 
 const Id = v.pipe(v.string(), v.maxLength(1000));
 const Line = v.pipe(v.string(), v.maxLength(10_000));
+const Pixels = v.pipe(v.number(), v.finite());
 
 const Change = v.variant('edit', [
   v.strictObject({ edit: v.literal('add'), kind: Id, place: v.nullable(Id), after: v.nullable(Id) }),
   v.strictObject({ edit: v.literal('connect'), from: Id, to: Id, mode: v.picklist(['sync', 'async']), flow: v.nullable(Id) }),
   v.strictObject({ edit: v.literal('delete'), component: Id }),
+  v.strictObject({
+    edit: v.literal('pin'),
+    view: v.nullable(Id),
+    level: Id,
+    direction: v.nullable(v.picklist(['right', 'down', 'left', 'up'])),
+    pins: v.array(v.strictObject({ card: Id, x: Pixels, y: Pixels })),
+  }),
+  v.strictObject({ edit: v.literal('unpin'), view: v.nullable(Id), level: Id, card: v.nullable(Id) }),
   v.strictObject({ edit: v.literal('title'), component: Id, title: Line }),
   v.strictObject({ edit: v.literal('set'), component: Id, property: Id, value: Line }),
 ]);

@@ -42,7 +42,7 @@ import {
 import { watchExit } from './server-exit.js';
 
 /** Glob patterns in VS Code are case-sensitive, so both cases are listed. */
-const WATCHED_FILES = '**/{*.[aA][rR][cC][hH],*.[cC][sS][vV],.archrc.json}';
+const WATCHED_FILES = '**/{*.[aA][rR][cC][hH],*.[cC][sS][vV],*.[pP][nN][gG],*.[jJ][pP][gG],*.[jJ][pP][eE][gG],*.[gG][iI][fF],*.[sS][vV][gG],.archrc.json}';
 
 /** Request methods of the protocol, with their parameters and results. */
 interface Requests {

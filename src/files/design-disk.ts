@@ -2,7 +2,7 @@ import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import type { Disk, ReadFailure } from '../../language/index.js';
 import { errorText } from './error-text.js';
-import { readTextFile, type Unreadable } from './read.js';
+import { readReferencedFile, type Unreadable } from './read.js';
 import { realPathInside } from './real-path.js';
 import { pathOfUri, uriOfPath } from './uri.js';
 
@@ -22,7 +22,7 @@ export function diskWithin(folders: readonly string[], outside: ReadFailure, onR
   };
   const read = async (uri: string): Promise<string | ReadFailure | undefined | null> => {
     const real = await find(uri);
-    const text = typeof real === 'string' ? await readTextFile(real) : real;
+    const text = typeof real === 'string' ? await readReferencedFile(real) : real;
     if (text === null) return null;
     if ('text' in text) return text.text;
     return text.missing ? undefined : text;

@@ -1,5 +1,6 @@
 import { open, stat } from 'node:fs/promises';
 import { MAX_LENGTH } from '../../language/parser/limits.js';
+import { ICON_TOO_LARGE, IMAGE_FILE, MAX_ICON_BYTES } from '../model/images.js';
 import { decodeText, type DecodedText } from './encoding.js';
 import { errorText } from './error-text.js';
 
@@ -22,12 +23,26 @@ export interface ReadOptions {
 }
 
 /** Reads a text file. All text files on the disk are read with this function. */
-export async function readTextFile(file: string, { pipes = false }: ReadOptions = {}): Promise<DecodedText | Unreadable> {
+export function readTextFile(file: string, { pipes = false }: ReadOptions = {}): Promise<DecodedText | Unreadable> {
+  return readChecked(file, pipes, async () => decodeFile(await readAtMost(file, MAX_SIZE)));
+}
+
+/** Reads a file that a design refers to. The text of an image is a `data:` URI, whose content the language checks. */
+export function readReferencedFile(file: string): Promise<{ readonly text: string } | Unreadable> {
+  if (!IMAGE_FILE.test(file)) return readTextFile(file);
+  return readChecked(file, false, async () => {
+    const bytes = await readAtMost(file, MAX_ICON_BYTES);
+    if (bytes.byteLength > MAX_ICON_BYTES) return { error: ICON_TOO_LARGE, missing: false };
+    return { text: `data:;base64,${Buffer.from(bytes).toString('base64')}` };
+  });
+}
+
+async function readChecked<T>(file: string, pipes: boolean, read: () => Promise<T | Unreadable>): Promise<T | Unreadable> {
   try {
     const stats = await stat(file);
     if (stats.isDirectory()) return { error: 'is a directory', missing: false };
     if (!stats.isFile() && !pipes) return { error: 'is not a regular file', missing: false };
-    return decodeFile(await readAtMost(file, MAX_SIZE));
+    return await read();
   } catch (error) {
     return { error: errorText(error), missing: error instanceof Error && 'code' in error && error.code === 'ENOENT' };
   }

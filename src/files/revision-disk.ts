@@ -2,6 +2,7 @@
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { Disk, LoadResult } from '../../language/index.js';
+import { IMAGE_FILE } from '../model/images.js';
 import { GitError, gitList } from './git.js';
 import { isWithin } from './real-path.js';
 import type { Revision } from './revision.js';
@@ -19,7 +20,8 @@ export function revisionDisk(revision: Revision, folders: readonly string[], out
   return {
     read: async (uri) => {
       const file = fileOf(uri);
-      return file === null ? outside.read(uri) : ((await revision.read(file)) ?? undefined);
+      // No result depends on an icon, so an old version shows the current one.
+      return file === null || IMAGE_FILE.test(file) ? outside.read(uri) : ((await revision.read(file)) ?? undefined);
     },
     list: async (uri) => {
       const folder = fileOf(uri);

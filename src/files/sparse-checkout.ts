@@ -1,6 +1,7 @@
 /** Reads the files that Git tracks and a sparse checkout leaves out. */
 import path from 'node:path';
 import type { Disk } from '../../language/index.js';
+import { IMAGE_FILE } from '../model/images.js';
 import type { DesignDisk } from './design-disk.js';
 import { GitError, gitList } from './git.js';
 import { isOnDisk } from './revision-disk.js';
@@ -26,7 +27,7 @@ export async function sparseCheckout(revision: Revision): Promise<SparseCheckout
   for (const name of skipped) if (/\.arch$/i.test(name) && !(await isOnDisk(revision.pathOf(name)))) designs.push(revision.pathOf(name));
   const read = async (file: string | null): Promise<string | null> => {
     const name = file === null ? null : revision.nameOf(file);
-    if (file === null || name === null || !skipped.has(name)) return null;
+    if (file === null || name === null || !skipped.has(name) || IMAGE_FILE.test(name)) return null;
     if (staged.has(name))
       throw new GitError(`${name} has staged changes outside of the sparse checkout; commit them, or check the file out`);
     return head.read(file);

@@ -16,7 +16,7 @@ export interface Design {
 export interface LoadOptions {
   /** The name of the file, which findings mention. Default: `design.arch`. */
   readonly name?: string;
-  /** The files that the design imports or takes values from, by their path relative to it. */
+  /** The files that the design imports or takes values from, by their path relative to it. An `icon` is the text of an SVG, or a `data:` URI in base64. */
   readonly files?: Readonly<Record<string, string>>;
   /** The name of an environment of the design. Default: the base design. An unknown name is in `errors` of the result. */
   readonly environment?: string;

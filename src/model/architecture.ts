@@ -1,6 +1,8 @@
 import type { About } from './about.js';
 import type { Catalogue } from './catalogue.js';
 import type { Hosting } from './hosting.js';
+import type { Icon } from './images.js';
+import type { Layout } from './pins.js';
 import type { Span } from './source.js';
 import type { Fields, Value } from './value.js';
 import type { Constant, Environment, LeftOut, Variant } from './variant.js';
@@ -25,6 +27,10 @@ export interface Architecture {
   /** The expectations outside of scenarios. */
   readonly expectations: readonly Expectation[];
   readonly views: readonly View[];
+  /** The views with `arranges`, which are not among the `views`. Absent without any. */
+  readonly layouts?: readonly Layout[];
+  /** The images that components show. Absent without any. */
+  readonly icons?: readonly Icon[];
   readonly suppressions: readonly Suppression[];
   /** The URI of the compiled file. */
   readonly file: string;
@@ -47,6 +53,8 @@ export interface Component {
   readonly title: string | null;
   /** Absent without `description`, `technology` and `links`. */
   readonly about?: About;
+  /** The `file` of one of the `icons`. */
+  readonly icon?: string;
   readonly kind: string;
   /**
    * The kind and its ancestors, nearest first. A composite consists only of its parts, so it is not `placed` itself, whatever its kind

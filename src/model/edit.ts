@@ -1,3 +1,5 @@
+import type { Pin, PinDirection } from './pins.js';
+
 /** A change of the design that is made in the diagram. The language turns it into a text edit. */
 export type DesignEdit =
   /** Adds a component of a kind, in a place. The text follows the component `after`. */
@@ -13,5 +15,15 @@ export type DesignEdit =
   /** Deletes the component and everything that mentions it. */
   | { readonly edit: 'delete'; readonly component: string }
   | { readonly edit: 'title'; readonly component: string; readonly title: string }
+  /** Pins cards in a view. Without a view, the pins go to the view that arranges the level; a new one gets the `direction`. */
+  | {
+      readonly edit: 'pin';
+      readonly view: string | null;
+      readonly level: string;
+      readonly direction: PinDirection | null;
+      readonly pins: readonly Pin[];
+    }
+  /** Removes the pin of a card, or all pins for null. */
+  | { readonly edit: 'unpin'; readonly view: string | null; readonly level: string; readonly card: string | null }
   /** Sets a property from text. An empty text removes the property. */
   | { readonly edit: 'set'; readonly component: string; readonly property: string; readonly value: string };

@@ -25,3 +25,5 @@ export * from './value.js';
 export * from './variant-text.js';
 export type * from './trait.js';
 export type * from './variant.js';
+export * from './images.js';
+export * from './pins.js';

@@ -21,13 +21,17 @@ export function pictureOf(before: Design, after: Design, { edits, renames }: Com
   // A view shows its own components, and the removed ones that it had.
   const inView = (design: Design): DiagramGraph => graphOf(design.architecture, { results: null, findings: [], view });
   const hadView = before.architecture.views.some(({ name }) => name === view);
-  const [had, { nodes: current, title, direction }] = [new Set(hadView ? inView(before).nodes.map(({ id }) => id) : []), inView(after)];
+  const [had, { nodes: current, title, direction, pinSets }] = [
+    new Set(hadView ? inView(before).nodes.map(({ id }) => id) : []),
+    inView(after),
+  ];
   const shown = new Set(
     [...current, ...whole.nodes.filter(({ id, mark }) => mark?.change === 'removed' && had.has(id))].map(({ id }) => id),
   );
   return {
     title,
     direction,
+    ...(pinSets && { pinSets }),
     nodes: whole.nodes.filter(({ id }) => shown.has(id)).map((node) => (shown.has(node.parent ?? '') ? node : { ...node, parent: null })),
     edges: whole.edges.filter(({ from, to }) => shown.has(from) && shown.has(to)),
   };

@@ -5,7 +5,7 @@ import { createArchServices, loadArchitecture, type ArchServices, type Disk, typ
 import { solveArchitecture, verdictKey, verdictsOf, wantsSimulation, type SimulationMode } from '../analysis/index.js';
 import { configurationOf } from '../checks/index.js';
 import { GitError } from '../files/git.js';
-import { readTextFile } from '../files/read.js';
+import { readReferencedFile } from '../files/read.js';
 import { realPathInside } from '../files/real-path.js';
 import { deletedDesigns, formerFile, loadCommitted } from '../files/revision-disk.js';
 import { Revision } from '../files/revision.js';
@@ -136,7 +136,7 @@ function diskOf(folders: readonly string[]): Disk {
   return {
     read: async (uri) => {
       const real = await find(uri);
-      const read = real === null ? undefined : await readTextFile(real);
+      const read = real === null ? undefined : await readReferencedFile(real);
       return read && ('text' in read ? read.text : read);
     },
     list: async (uri) => {

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { ReadError } from '../../language/index.js';
 import type { Files } from '../../language/services/host.js';
 import { realPathInside } from '../files/real-path.js';
-import { readTextFile, type Unreadable } from '../files/read.js';
+import { readReferencedFile, type Unreadable } from '../files/read.js';
 import { errorText } from '../files/error-text.js';
 import { pathOfUri } from '../files/uri.js';
 
@@ -28,7 +28,7 @@ export function nodeFiles(folders: () => readonly string[]): Files {
       }
     },
     readFile: async (uri) => {
-      const read = await readTextFile(await inside(uri, folders()));
+      const read = await readReferencedFile(await inside(uri, folders()));
       if ('text' in read) return read.text;
       throw failure(read);
     },

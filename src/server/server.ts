@@ -4,7 +4,7 @@ import { hostLanguage, type Files, type LanguageHost } from '../../language/serv
 import { createLanguageServices } from '../../language/services/module.js';
 import { diagnosticOf } from '../../language/validation/validator.js';
 import { RULES } from '../checks/index.js';
-import { graphOf, objectivesOf } from '../diagram/index.js';
+import { graphOf, objectivesOf, withSharedPictures } from '../diagram/index.js';
 import { EXPORT_TARGETS, exportArchitecture, ExportRefused, isExportTarget } from '../export/index.js';
 import type { Rule } from '../modelling/rule.js';
 import { addressOf } from '../modelling/rule-sources.js';
@@ -150,7 +150,9 @@ function addDesignRequests(
       const analysis = solved ? verdicts.apply(design.architecture, solved) : { results: null, findings: [] };
       const { apply } = await severitySettings.policyFor(uri);
       // The findings of a partial design would follow from its errors.
-      const graph = graphOf(design.architecture, { ...analysis, findings: partial ? [] : apply(analysis.findings), view });
+      const graph = withSharedPictures(
+        graphOf(design.architecture, { ...analysis, findings: partial ? [] : apply(analysis.findings), view }),
+      );
       const objectives = objectivesOf(design.architecture, analysis.results);
       return { graph, stale, partial, errors, objectives, hash: contentHash(graph), views: design.architecture.views.map(titled) };
     },

@@ -68,13 +68,13 @@ export class Editing {
   add(kind: string): void {
     const position = this.palette.value ?? { place: null, after: null };
     this.palette.value = null;
-    this.#send({ edit: 'add', kind, ...position });
+    this.send({ edit: 'add', kind, ...position });
   }
 
   /** Adds a component that was dropped from the palette onto a node or onto the background. */
   addAt(kind: string, near: string | null): void {
     this.palette.value = null;
-    this.#send({ edit: 'add', kind, ...this.#positionNear(near) });
+    this.send({ edit: 'add', kind, ...this.#positionNear(near) });
   }
 
   /** Completes the connection at a component. */
@@ -87,22 +87,22 @@ export class Editing {
   connect(from: string, to: string): void {
     if (from === to || isGroup(from) || isGroup(to)) return;
     const isMessage = [from, to].some((id) => this.#node(id)?.family === 'messaging');
-    this.#send({ edit: 'connect', from, to, mode: isMessage ? 'async' : 'sync', flow: null });
+    this.send({ edit: 'connect', from, to, mode: isMessage ? 'async' : 'sync', flow: null });
   }
 
   remove(component: string): void {
-    this.#send({ edit: 'delete', component });
+    this.send({ edit: 'delete', component });
   }
 
   retitle(title: string): void {
     const component = this.titleTarget.value;
     this.titleTarget.value = null;
     if (component === null || (this.#node(component)?.title ?? '') === title.trim()) return;
-    this.#send({ edit: 'title', component, title });
+    this.send({ edit: 'title', component, title });
   }
 
   setProperty(component: string, property: string, value: string): void {
-    this.#send({ edit: 'set', component, property, value });
+    this.send({ edit: 'set', component, property, value });
   }
 
   /** Opens or closes the details panel. */
@@ -125,7 +125,7 @@ export class Editing {
     this.host.send({ type: 'details', component });
   }
 
-  #send(change: DesignEdit): void {
+  send(change: DesignEdit): void {
     this.lastResult.value = null;
     this.host.send({ type: 'edit', change });
   }

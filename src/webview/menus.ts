@@ -60,6 +60,7 @@ export interface Actions {
   /** Runs the action of a key of the diagram. */
   readonly press: (key: string) => void;
   readonly showsDetails: boolean;
+  readonly pins: MenuSections;
   /** Speed of the moving requests; null hides them. The signal is null when no rates are known. */
   readonly trafficSpeed: Signal<number | null> | null;
   readonly setEdges: (edges: Routing) => void;
@@ -76,7 +77,18 @@ const DIRECTIONS: readonly (readonly [label: string, direction: Direction | null
 ];
 
 /** The menu of the toolbar. */
-export function moreMenu({ session, press, showsDetails, trafficSpeed, setEdges, simulate, explain, copy, save }: Actions): MenuSections {
+export function moreMenu({
+  session,
+  press,
+  pins,
+  showsDetails,
+  trafficSpeed,
+  setEdges,
+  simulate,
+  explain,
+  copy,
+  save,
+}: Actions): MenuSections {
   const { outline } = session;
   const isCurved = session.edges.value === 'splines';
   const hasPlaces = session.part.value?.expanded.nodes.some(({ container }) => container) === true;
@@ -103,6 +115,7 @@ export function moreMenu({ session, press, showsDetails, trafficSpeed, setEdges,
         ? [action('Supporting Components', outline.toggleSupporting.bind(outline), { isChecked: outline.supporting.value })]
         : []),
       { label: 'Direction…', run: () => [directions] },
+      { label: 'Pins…', run: () => pins },
       action('Curved Lines', setEdges.bind(null, isCurved ? 'orthogonal' : 'splines'), { isChecked: isCurved }),
       ...(trafficSpeed ? [requests(trafficSpeed)] : []),
     ],

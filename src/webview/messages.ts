@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { SUPPORTS } from '../diagram/graph/graph.js';
-import { ROUTINGS } from '../diagram/index.js';
+import { ROUTINGS, withOwnPictures } from '../diagram/index.js';
 import { AboutSchema } from '../report/about.js';
 import type { ToPanel } from '../server/protocol.js';
 
@@ -17,6 +17,8 @@ const Node = v.object({
   kind: Text,
   family: Text,
   icon: Text,
+  picture: v.exactOptional(Text),
+  engine: v.exactOptional(Text),
   name: Text,
   title: v.nullable(Text),
   about: v.exactOptional(AboutSchema),
@@ -56,11 +58,18 @@ const Edge = v.object({
   errors: NullableNumber,
 });
 
+const PinSet = v.object({
+  level: v.nullable(Text),
+  direction: v.nullable(v.picklist(['right', 'down', 'left', 'up'])),
+  pins: v.array(v.object({ card: Text, x: v.number(), y: v.number() })),
+});
+
 const Graph = v.object({
   title: Text,
   direction: v.picklist(['right', 'down', 'left', 'up', 'auto']),
   nodes: v.array(Node),
   edges: v.array(Edge),
+  pinSets: v.exactOptional(v.array(PinSet)),
   flowTitles: v.exactOptional(v.array(v.tuple([Text, Text]))),
   flowAbout: v.exactOptional(v.array(v.tuple([Text, AboutSchema]))),
 });
@@ -125,7 +134,10 @@ const Objective = v.object({
 const Message = v.variant('type', [
   v.object({
     type: v.literal('diagram'),
-    graph: Graph,
+    graph: v.pipe(
+      Graph,
+      v.transform((graph) => withOwnPictures(graph)),
+    ),
     stale: v.boolean(),
     uri: Text,
     hash: Text,

@@ -15,6 +15,7 @@ import { connect } from './host.js';
 import { historyCommand } from './keys.js';
 import { Menu, type OpenMenu } from './menu.js';
 import { contextMenu, moreMenu } from './menus.js';
+import { Pinning } from './pinning.js';
 import { Minimap } from './minimap.js';
 import { FrameThrottle } from './frame-throttle.js';
 import { Empty, Note } from './notes.js';
@@ -42,6 +43,7 @@ const engine = new Engine(root.dataset.worker ?? '');
 const session = new Session(engine, (document) => (savedState?.uri === document ? savedState : null));
 const search = new Search(session);
 const editing = new Editing(host, () => session.part.value?.expanded ?? null);
+let pinning: Pinning | null = null;
 const zoom = signal(1);
 const visiblePart = signal<Box>({ x: 0, y: 0, width: 0, height: 0 });
 const hoveredElement = signal<Hovered | null>(null);
@@ -82,12 +84,17 @@ function Panel(): JSX.Element {
           // The node may have been removed from the source in the meantime.
           if (node === null || node === newStage.current) newStage.handleKey(key);
         });
-        menu.value = { at, sections, restoreFocus: newStage.focus.bind(newStage) };
+        menu.value = {
+          at,
+          sections: [...sections.slice(0, 2), ...(pinning?.menu(node) ?? []), ...sections.slice(2)],
+          restoreFocus: newStage.focus.bind(newStage),
+        };
       },
       shortcutsRequested: () => (showsShortcuts.value = true),
       requestsPerDot: (requests) => (requestsPerDot.value = requests),
     });
     stage.current = newStage;
+    pinning = new Pinning(element.current, newStage, zoom, session, editing);
     watchPage(newStage);
     const diagrams = new FrameThrottle((message: ToPanel & { type: 'diagram' }) => {
       views.value = { all: message.views, shown: message.view };
@@ -268,6 +275,7 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
     const sections = moreMenu({
       session,
       press,
+      pins: pinning?.menu(null) ?? [],
       showsDetails: editing.showsDetails.value,
       trafficSpeed: requestsPerDot.value === null ? null : trafficSpeed,
       setEdges: (edges) => {

@@ -17,6 +17,8 @@ const SHORTCUTS: readonly (readonly [keys: string, action: string])[] = [
   ['Esc', 'End the comparison'],
   ['A', 'Add component'],
   ['L', 'Connect to'],
+  ['Shift+Arrows', 'Move and pin'],
+  ['K', 'Pin or unpin'],
   ['R', 'Rename'],
   ['F2', 'Edit title'],
   ['Delete', 'Delete'],

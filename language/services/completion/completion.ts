@@ -100,6 +100,7 @@ export class ArchCompletion implements CompletionProvider {
     const texts = this.#texts(cursor.site, symbols, document);
     if (texts.length > 0 && cursor.site.at !== 'value') return list(texts);
     if (cursor.site.at === 'file') {
+      if (cursor.site.slot.property === 'icon') return this.#imports.dataFiles(document, true).then(list);
       const shape = this.#slots.shape(cursor.site.slot, symbols);
       const takesFile = quantitiesOf(shape && this.#services.arch.types.items(shape)).length > 0;
       return takesFile ? this.#imports.dataFiles(document).then(list) : nothing;

@@ -3,6 +3,7 @@ import { CompletionItemKind, type CompletionItem, type Position, type TextEdit }
 import type { Component, KindDeclaration } from '../../generated/ast.js';
 import { symbolTableOf } from '../../references/symbol-table.js';
 import type { VisibleSymbols } from '../../references/visible-symbols.js';
+import { IMAGE_FILE } from '../../../src/model/index.js';
 import { isDataFile } from '../../workspace/data-files.js';
 import { importPath, type ArchDocument } from '../../workspace/imports.js';
 import type { ArchLanguageServices } from '../all-services.js';
@@ -71,9 +72,9 @@ export class ImportOffers {
   }
 
   /**
-   * The paths of all files of measured values in the workspace folder of a document. Without a workspace, in the folder of the document.
+   * The paths of all files of measured values, or of all images, in the workspace folder of a document. Without a workspace, in the folder of the document.
    */
-  async dataFiles({ uri }: LangiumDocument): Promise<Offer[]> {
+  async dataFiles({ uri }: LangiumDocument, areImages = false): Promise<Offer[]> {
     const folders = (this.workspace.WorkspaceManager.workspaceFolders ?? []).map((folder) => URI.parse(folder.uri));
     const root = folders.find((folder) => UriUtils.contains(folder, uri)) ?? UriUtils.dirname(uri);
     const found: URI[] = [];
@@ -84,7 +85,7 @@ export class ImportOffers {
       const entries = await this.workspace.FileSystemProvider.readDirectory(folder).catch(() => []);
       for (const each of entries) {
         const name = UriUtils.basename(each.uri);
-        if (each.isFile && isDataFile(each.uri)) found.push(each.uri);
+        if (each.isFile && isDataFile(each.uri) && IMAGE_FILE.test(name) === areImages) found.push(each.uri);
         else if (each.isDirectory && !name.startsWith('.') && name !== 'node_modules') queue.push(each.uri);
       }
     }

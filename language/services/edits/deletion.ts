@@ -16,6 +16,7 @@ import {
   isProperty,
   type Component,
   isTransaction,
+  isView,
   type Connection,
   type Transaction,
   type Omission,
@@ -74,6 +75,8 @@ function deletedWith(path: Path): AstNode {
   let node: AstNode = path;
   for (let at: AstNode | undefined = path; at; at = at.$container) {
     const { $container: outer } = at;
+    // A view that arranges the inside of a system has no use without it.
+    if (isProperty(at) && isView(outer) && at.declaration?.$refText === 'arranges') return outer;
     if (isHop(at) || isConnection(at) || isEvent(at) || isProperty(at) || isEntry(at) || isTransaction(at)) return at;
     if (isOverride(at) || isOmission(at)) return at;
     // The condition of an alert is an expectation that is deleted with its property.
@@ -102,7 +105,7 @@ function bracesOf(transaction: Transaction): Cut[] {
 }
 
 /** An item with the comma after it. The last item is deleted with the comma before it. */
-function item(node: AstNode, items: readonly AstNode[]): Cut {
+export function item(node: AstNode, items: readonly AstNode[]): Cut {
   const index = items.indexOf(node);
   const next = items[index + 1]?.$cstNode;
   const before = items[index - 1]?.$cstNode;

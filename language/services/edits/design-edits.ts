@@ -15,6 +15,7 @@ import { isComponent, type Component } from '../../generated/ast.js';
 import type { ArchLanguageServices } from '../all-services.js';
 import { workspaceEdit } from './changes.js';
 import { deletion } from './deletion.js';
+import { editPins } from './pins.js';
 import { effectsText, planEdit } from './plan.js';
 
 /** The text edits for a change in the diagram, or the reason why the change is not possible. */
@@ -45,6 +46,9 @@ function editOfChange(change: DesignEdit, architecture: Architecture, services: 
       return addComponent(change, architecture, documents);
     case 'connect':
       return addConnection(change, architecture, documents);
+    case 'pin':
+    case 'unpin':
+      return editPins(change, architecture, documents);
     case 'delete': {
       const part = editableComponent(change.component, architecture);
       if ('error' in part) return { ok: false, error: part.error };

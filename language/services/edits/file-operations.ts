@@ -14,7 +14,7 @@ import { isLibrary } from '../../workspace/library.js';
 
 const RENAMED: NonNullable<FileOperationOptions['willRename']> = {
   filters: [
-    { pattern: { glob: '**/*.{arch,csv}', matches: 'file', options: { ignoreCase: true } } },
+    { pattern: { glob: '**/*.{arch,csv,png,jpg,jpeg,gif,svg}', matches: 'file', options: { ignoreCase: true } } },
     { pattern: { glob: '**', matches: 'folder' } },
   ],
 };

@@ -24,7 +24,7 @@ const hashOf = memoiseByObject((part: object) =>
     JSON.stringify(part, function (this: object, key, value: unknown) {
       if (IGNORED.has(key) && (isSpan(value) || 'declaredBy' in this || 'builtin' in this)) return undefined;
       // Documentation for readers.
-      if ((key === 'about' || key === 'label') && 'source' in this && isSpan(this.source)) return undefined;
+      if ((key === 'about' || key === 'icon' || key === 'label') && 'source' in this && isSpan(this.source)) return undefined;
       if (key === 'written' && 'nameSource' in this && isSpan(this.nameSource))
         return (value as Component['written']).filter(({ name }) => !isAboutProperty(this as Component, name));
       // The source text of a property, a fault or an expectation.

@@ -1,3 +1,4 @@
+import { IMAGE_DATA } from '../../model/images.js';
 import { ICONS } from '../../modelling/generated/icons.js';
 import { heatLabel } from './badges.js';
 import { borderOf, drawZoomedOutCard, keepsIcon } from './draw-zoomed-out.js';
@@ -80,9 +81,13 @@ export function heading(text: string, x: number, y: number, theme: Theme): SvgEl
 
 export function drawIcon(node: DiagramNode, x: number, y: number, size: number, theme: Theme): SvgElement {
   const accent = accentOf(theme, node.family);
-  const scale = (size * 0.64) / 24;
+  const scale = (size * (node.picture === undefined ? 0.64 : 0.72)) / 24;
   const inset = (size - 24 * scale) / 2;
-  const shapes = ICONS.get(node.icon) ?? ICONS.get('component') ?? [];
+  const { picture = '' } = node;
+  if (IMAGE_DATA.test(picture))
+    return element('g', { class: 'icon' }, [element('image', { x, y, width: size, height: size, href: picture })]);
+  const logo = /^m/i.test(picture) ? [{ tag: 'path', attributes: { d: picture, fill: accent, stroke: 'none' } }] : null;
+  const shapes = logo ?? ICONS.get(node.icon) ?? ICONS.get('component') ?? [];
   const at = `translate(${(x + inset).toString()} ${(y + inset).toString()}) scale(${scale.toFixed(4)})`;
   const lines = { fill: 'none', stroke: accent, 'stroke-width': 1.9, 'stroke-linecap': 'round', 'stroke-linejoin': 'round' };
   return element('g', { class: 'icon' }, [

@@ -21,6 +21,8 @@ import { emptySystems, placesOf, selectedBy } from '../selection.js';
 import { machinesFor } from './replicas.js';
 import { withRegionRoles } from './region-roles.js';
 import { withSupports } from './supporting.js';
+import { pinSetsOf } from '../pins/pin-sets.js';
+import { technologyOf } from './technology.js';
 import { withSystems } from './systems.js';
 import { arrowKey, trafficOf } from './traffic.js';
 
@@ -85,6 +87,7 @@ export function graphOf(architecture: Architecture, { results, findings, view: n
         name: component.name,
         title: component.title,
         ...aboutOf(component, architecture),
+        ...technologyOf(component, architecture),
         parent: place,
         container: containers.has(component.id) || isKind(component, 'region'),
         ...machinesFor(component, architecture, replicas !== undefined),
@@ -106,6 +109,7 @@ export function graphOf(architecture: Architecture, { results, findings, view: n
     direction: directionOf(view),
     nodes: withSystems(placesFirst(nodes), { architecture, results, failing, empty: emptySystems(architecture, view) }),
     edges: visibleEdges,
+    ...pinSetsOf(architecture, view),
     ...(flowTitles.length > 0 && { flowTitles }),
     ...(flowAbout.length > 0 && { flowAbout }),
   };
@@ -191,7 +195,9 @@ function describe(
   return [
     node.title ?? node.name,
     kindWords(node.kind),
-    ...(node.about?.technology === undefined ? [] : [node.about.technology]),
+    ...[node.about?.technology, node.engine].filter(
+      (text, index, all): text is string => text !== undefined && all.indexOf(text) === index,
+    ),
     ...describeMachines(node),
     ...(place === null ? [] : [`in ${place}`]),
     ...(node.heat === null ? [] : [describeUtilisation(node.heat)]),

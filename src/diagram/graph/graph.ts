@@ -1,4 +1,4 @@
-import type { About } from '../../model/index.js';
+import type { About, Pin } from '../../model/index.js';
 
 /** Contents of a diagram before layout: plain data, built from an architecture and its results. */
 export interface DiagramGraph {
@@ -14,8 +14,19 @@ export interface DiagramGraph {
   readonly flowAbout?: readonly (readonly [name: string, about: About])[];
   /** Metric of the heat bars; utilisation when absent. */
   readonly heat?: Heat;
+  /** Absent without pins. */
+  readonly pinSets?: readonly PinSet[];
+  /** The level that the graph shows, as `arranges` names it; `components` when absent. */
+  readonly level?: string;
   /** The supporting components that are marks instead of cards; absent when all have a card. */
   readonly hidden?: readonly DiagramNode[];
+}
+
+/** The pins of one level, or of every level for null. `direction` applies unless the graph has one. */
+export interface PinSet {
+  readonly level: string | null;
+  readonly direction: Direction | null;
+  readonly pins: readonly Pin[];
 }
 
 /** Edge routing: right angles or curves. */
@@ -33,6 +44,10 @@ export interface DiagramNode {
   readonly family: string;
   /** Icon name: the nearest ancestor kind with an icon. */
   readonly icon: string;
+  /** Replaces the icon: a logo as a path on a 24×24 grid, or the `data:` URI of an image. */
+  readonly picture?: string;
+  /** The product of `engine`, such as "PostgreSQL". */
+  readonly engine?: string;
   readonly name: string;
   readonly title: string | null;
   readonly about?: About;

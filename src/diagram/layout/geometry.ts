@@ -46,6 +46,8 @@ export interface Geometry {
   readonly neighbours?: ReadonlyMap<string, string>;
   /** True when unrelated edges lie on top of each other. They are drawn pale. */
   readonly sharesLanes?: boolean;
+  /** Only when pins have moved a card: the layout without them, and the points from which pins count in the picture and in each node. */
+  readonly pinned?: { readonly automatic: Geometry; readonly origin: Point; readonly corners: readonly Point[] };
 }
 
 /** A graph with its layout. */

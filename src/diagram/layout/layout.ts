@@ -1,3 +1,5 @@
+import { pinSetOf } from '../pins/pin-sets.js';
+import { withPins } from '../pins/pinned.js';
 import { gridOf, isDenseOverview } from './grid.js';
 import { rowsOf } from './rows.js';
 import type { Geometry, LaidOut } from './geometry.js';
@@ -28,7 +30,11 @@ export function tooLarge(graph: DiagramGraph): string | null {
 }
 
 /** Key of everything that determines the layout. Metrics, levels and findings are not part of it. */
-export function structureOf({ direction, title, nodes, edges }: DiagramGraph): string {
+export function structureOf(graph: DiagramGraph): string {
+  return automaticStructureOf(graph) + JSON.stringify(pinSetOf(graph));
+}
+
+function automaticStructureOf({ direction, title, nodes, edges }: DiagramGraph): string {
   const size = (node: DiagramNode): Size => (node.container ? placeSize(node) : cardSize(node));
   return JSON.stringify([
     direction,
@@ -43,12 +49,25 @@ function count(n: number): string {
 }
 
 /**
- * Lays out a graph. Never throws: when the engine fails, the components are in plain rows and a notice says so. A graph over the limits is
+ * Lays out a graph with its pins. Never throws: when the engine fails, the components are in plain rows and a notice says so. A graph over the limits is
  * declined with a notice.
  *
  * @param cache - Finished levels by their input. Pass the same map again, and an edit lays out only the changed places.
  */
 export async function layout(graph: DiagramGraph, elk: Elk, cache: LevelCache = new Map(), frame: Frame = PAGE): Promise<LaidOut> {
+  const previous = frame.previous && { ...frame.previous, geometry: frame.previous.geometry.pinned?.automatic ?? frame.previous.geometry };
+  const direction = graph.direction === 'auto' ? (pinSetOf(graph)?.direction ?? 'auto') : graph.direction;
+  // A pin moves no other card, so a change of the pins alone keeps the automatic layout.
+  const isRepinned =
+    previous?.notice === null &&
+    JSON.stringify(pinSetOf(previous.graph)) !== JSON.stringify(pinSetOf(graph)) &&
+    [graph.direction, previous.geometry.orientation?.direction].includes(direction) &&
+    automaticStructureOf(previous.graph) === automaticStructureOf(graph);
+  const { geometry, notice } = isRepinned ? previous : await automaticLayout({ ...graph, direction }, elk, cache, { ...frame, previous });
+  return { graph, geometry: notice ? geometry : withPins(graph, geometry), notice };
+}
+
+async function automaticLayout(graph: DiagramGraph, elk: Elk, cache: LevelCache, frame: Frame): Promise<LaidOut> {
   const reason = tooLarge(graph);
   if (reason !== null) return { graph, geometry: emptyGeometry(graph), notice: { kind: 'declined', text: reason } };
   if (isDenseOverview(graph)) return { graph, geometry: gridOf(graph, frame.size), notice: null };

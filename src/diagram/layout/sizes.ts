@@ -77,9 +77,13 @@ function detailWords(node: DiagramNode): string {
   const kind = kindWords(node.kind);
   const complete = [...names, kind, ...(node.system?.owner ? [node.system.owner] : [])].join(' · ');
   const machines = widthOf(widestMachinesText(node), FONT.detail);
-  const technology = node.about?.technology;
+  const technology = node.about?.technology ?? node.engine;
   const texts = technology === undefined ? [complete, ...names] : [complete, ...names].map((text) => `${text} · ${technology}`);
-  const available = Math.max(CARD.widestText, Math.min(CARD.widestTitle, widthOf(headingOf(node), FONT.title, 'bold'))) - machines;
+  const title = Math.min(CARD.widestTitle, widthOf(headingOf(node), FONT.title, 'bold'));
+  // Most stores have an engine, so it takes only the room that the card has anyway.
+  const usual = Math.max(CARD.narrowest - 2 * CARD.padding - CARD.tile - CARD.gap, widthOf(complete, FONT.detail) + machines);
+  const widest = technology !== undefined && technology === node.engine ? Math.min(CARD.widestText, usual) : CARD.widestText;
+  const available = Math.max(widest, title) - machines;
   const text = texts.find((each) => widthOf(each, FONT.detail) <= available) ?? technology ?? kind;
   return fitted(text, 2 * CARD.widestTitle, FONT.detail);
 }

@@ -14,7 +14,7 @@ export function toPage(laidOut: LaidOut, theme: Theme): string {
 <html lang="en">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src data:; style-src 'unsafe-inline'">
 <title>${escaped(laidOut.graph.title) || 'Architecture'}</title>
 <style>
 @page { size: ${width}px ${height}px; margin: 0 }
