@@ -27,7 +27,7 @@ export function Waterfall({ name, trace }: { readonly name: TraceName; readonly 
         </span>
         <span class="value">{timeLabel(span.seconds)} </span>
         <span class={span.critical ? 'lane' : 'lane minor'} aria-hidden="true">
-          <span class="use" style={place(span)} />
+          <span class={span.outcome === 'ok' || span.outcome === 'unfinished' ? 'use' : 'use failed'} style={place(span)} />
           {/* The longest segments come last, because short ones are drawn wider than they are. */}
           {[...span.segments]
             .sort((a, b) => a.seconds - b.seconds)
