@@ -103,6 +103,8 @@ export interface DiagramOptions {
   readonly heat?: string;
   readonly edges: Routing;
   readonly supporting?: boolean;
+  readonly flow?: string;
+  readonly sequence?: boolean;
   readonly output: string;
   readonly source: boolean;
 }

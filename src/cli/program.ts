@@ -215,6 +215,15 @@ function addWriters(program: Command, runVerb: RunVerb): void {
     .description('draw the architecture')
     .argument('<file>', 'architecture file')
     .option('--view <name>', 'draw this view')
+    .option('--flow <name>', 'draw only this flow, with numbered calls and its own metrics')
+    .addOption(
+      new Option('--sequence', 'draw the flow as a sequence diagram: .svg, .png or .mmd').conflicts([
+        'view',
+        'heat',
+        'edges',
+        'supporting',
+      ]),
+    )
     .addOption(new Option('--heat <metric>', 'colour components by a metric').choices(['utilisation', 'latency', 'errors', 'cost']))
     .addOption(new Option('--edges <routing>', 'line style of connections').choices(['orthogonal', 'splines']).default('orthogonal'))
     .requiredOption(
@@ -225,7 +234,11 @@ function addWriters(program: Command, runVerb: RunVerb): void {
     .option('--no-source', 'do not embed the architecture text in an .svg')
     .option(...WATCH)
     .action((file: string, options: CommonOptions & DiagramOptions) =>
-      runVerb(options, async (terminal, host) => (await import('./verbs/diagram.js')).diagram(file, options, host, terminal)),
+      runVerb(options, async (terminal, host) =>
+        options.sequence
+          ? (await import('./verbs/sequence.js')).sequence(file, options, host, terminal)
+          : (await import('./verbs/diagram.js')).diagram(file, options, host, terminal),
+      ),
     );
   exits(variantOptions(diagram), { 0: 'the file is written', 1: 'errors in the architecture file' });
 

@@ -8,6 +8,7 @@ import {
   COMPONENT_AT,
   DETAILS,
   DIAGRAM,
+  FLOW,
   LOCATE,
   PALETTE,
   SOURCE,
@@ -93,6 +94,8 @@ export class DiagramPanel {
   #pendingEdits = 0;
   #editQueue: Promise<void> = Promise.resolve();
   #view: string | null = null;
+  /** The flow that the page follows. */
+  #flow: string | null = null;
   #run: LatestRun | null = null;
   #designWatch: vscode.Disposable | undefined;
   #comparison = NO_COMPARISON;
@@ -167,6 +170,7 @@ export class DiagramPanel {
     }
     this.#isRefreshing = true;
     this.#sendDiagram()
+      .then(() => this.#sendFlow())
       .catch((error: unknown) => {
         this.#logError(error);
         // An existing diagram stays visible. Without one, the message replaces an endless wait.
@@ -258,7 +262,7 @@ export class DiagramPanel {
       case 'ready':
         // The page restarts after the panel was hidden, and sends this message again.
         this.#ready = true;
-        this.#lastDrawing = null;
+        this.#lastDrawing = this.#flow = null;
         await returnFocus(this.panel);
         await this.showEdges();
         await this.#openDocument();
@@ -268,6 +272,10 @@ export class DiagramPanel {
         return;
       case 'view':
         this.#view = request.view;
+        this.refresh();
+        return;
+      case 'flow':
+        this.#flow = request.flow;
         this.refresh();
         return;
       case 'edges':
@@ -365,6 +373,11 @@ export class DiagramPanel {
     if (component === null) return;
     const details = await this.services.server.request(DETAILS, { uri: this.uri.toString(), component });
     if (component === this.#detailsComponent) await this.#post({ type: 'details', details });
+  }
+
+  async #sendFlow(): Promise<void> {
+    const detail = this.#flow === null ? null : await this.services.server.request(FLOW, { uri: this.uri.toString(), flow: this.#flow });
+    if (detail) await this.#post({ type: 'flow', detail });
   }
 
   /** Opens the document, because the server only knows open documents, and a restored panel may have no editor. */

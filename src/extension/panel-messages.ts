@@ -31,6 +31,7 @@ const Message = v.variant('type', [
   v.strictObject({ type: v.literal('reveal'), component: Id }),
   LineMessage,
   v.strictObject({ type: v.literal('view'), view: v.nullable(Id) }),
+  v.strictObject({ type: v.literal('flow'), flow: v.nullable(Id) }),
   v.strictObject({ type: v.literal('edges'), edges: v.picklist(ROUTINGS) }),
   v.strictObject({ type: v.literal('simulate') }),
   v.strictObject({ type: v.literal('explain'), flow: v.nullable(Id), scenario: v.exactOptional(v.nullable(Id)) }),

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import type { LanguageClient } from 'vscode-languageclient/node';
+import type { FlowDetail } from '../diagram/flow/flow.js';
 import { VERDICTS_CHANGED, type ObjectivesResult, type VISIBILITY, type VisibilityParams } from '../server/confirmation-protocol.js';
 import type { ChooseEnvironmentParams, EnvironmentsResult } from '../server/environment-protocol.js';
 import {
@@ -23,6 +24,7 @@ import {
   type EditResult,
   type ExportParams,
   type ExportResult,
+  type FlowParams,
   type LocateParams,
   type LocateResult,
   type MetricsParams,
@@ -42,11 +44,13 @@ import {
 import { watchExit } from './server-exit.js';
 
 /** Glob patterns in VS Code are case-sensitive, so both cases are listed. */
-const WATCHED_FILES = '**/{*.[aA][rR][cC][hH],*.[cC][sS][vV],*.[pP][nN][gG],*.[jJ][pP][gG],*.[jJ][pP][eE][gG],*.[gG][iI][fF],*.[sS][vV][gG],.archrc.json}';
+const WATCHED_FILES =
+  '**/{*.[aA][rR][cC][hH],*.[cC][sS][vV],*.[pP][nN][gG],*.[jJ][pP][gG],*.[jJ][pP][eE][gG],*.[gG][iI][fF],*.[sS][vV][gG],.archrc.json}';
 
 /** Request methods of the protocol, with their parameters and results. */
 interface Requests {
   readonly 'arch/diagram': readonly [DiagramParams, DiagramResult];
+  readonly 'arch/flow': readonly [FlowParams, FlowDetail | null];
   readonly 'arch/source': readonly [DocumentParams, string | null];
   readonly 'arch/designHash': readonly [DocumentParams, string | null];
   readonly 'arch/componentAt': readonly [ComponentAtParams, ComponentAtResult];

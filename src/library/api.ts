@@ -318,6 +318,10 @@ export interface DrawOptions {
   readonly view?: string;
   /** Draws alerts, backups, datasets and telemetry as cards. Default: marks in `svg` and `html`. */
   readonly supporting?: boolean;
+  /** The name of a flow. The picture has only its components, with numbered calls and its own metrics. */
+  readonly flow?: string;
+  /** Draws `flow` as a sequence diagram, in `svg` or `mmd`. */
+  readonly sequence?: boolean;
 }
 
 // Each function throws a TypeError for an argument of a wrong type or a misspelt option, and a RangeError for a value outside its range.

@@ -5,7 +5,19 @@ import { simulateArchitecture } from '../analysis/simulate.js';
 import { solveArchitecture } from '../analysis/solve.js';
 import { verdictsOf } from '../analysis/verdict/index.js';
 import { bySeverity, checkArchitecture } from '../checks/index.js';
-import { DARK, FORMATS, graphOf, isLaidOut, isPicture, layout, LIGHT, tooLarge, withMarks, type Format } from '../diagram/index.js';
+import {
+  DARK,
+  FORMATS,
+  graphOf,
+  isLaidOut,
+  isPicture,
+  layout,
+  LIGHT,
+  onlyFlow,
+  tooLarge,
+  withMarks,
+  type Format,
+} from '../diagram/index.js';
 import type { Architecture, Finding, Variant } from '../model/index.js';
 import { LIBRARY } from '../modelling/generated/library.js';
 import type { Results } from '../modelling/metrics/results.js';
@@ -14,6 +26,7 @@ import { suggestEdits } from '../optimize/suggestions/index.js';
 import { publicSuggestion } from '../optimize/suggestions/public.js';
 import type * as api from './api.js';
 import { didYouMean, codeList, flag, number, oneOf, optionsOf, settings, text, texts, wrongType, type Check } from './arguments.js';
+import { drawSequence } from './sequence.js';
 import { diskOf, FOLDER, nameOf, uriOf } from './files.js';
 
 const LOAD_OPTIONS = { name: text, files: texts, environment: text, set: settings } satisfies Record<keyof api.LoadOptions, unknown>;
@@ -47,6 +60,8 @@ const DRAW_OPTIONS = {
   theme: oneOf(['light', 'dark']),
   view: text,
   supporting: flag,
+  flow: text,
+  sequence: flag,
 } satisfies Record<keyof api.DrawOptions, unknown>;
 
 /** A design with its text and its files. The architecture is null when the text has errors. */
@@ -146,11 +161,26 @@ function resultsOf(results: Results): api.Results {
 
 export const draw: typeof api.draw = async (design, ...rest) => {
   const architecture = architectureOf(design, 'draw');
-  const { format = 'svg', theme = 'light', view = null, supporting = false } = optionsOf('draw', DRAW_OPTIONS, rest).options;
+  const {
+    format = 'svg',
+    theme = 'light',
+    view = null,
+    supporting = false,
+    flow,
+    sequence,
+  } = optionsOf('draw', DRAW_OPTIONS, rest).options;
   const views = architecture.views.map(({ name }) => name);
   if (view !== null && !views.includes(view)) throw new RangeError(`${design.name} has no view ${view}${didYouMean(view, views)}`);
+  const flows = architecture.flows.map(({ name }) => name);
+  if (flow !== undefined && !flows.includes(flow)) throw new RangeError(`${design.name} has no flow ${flow}${didYouMean(flow, flows)}`);
+  if (sequence) return drawSequence(architecture, { flow, format, view, theme: theme === 'dark' ? DARK : LIGHT });
   const results = solveArchitecture(architecture);
-  const whole = graphOf(architecture, { results, findings: checkArchitecture(architecture, results), view });
+  const whole = onlyFlow(
+    graphOf(architecture, { results, findings: checkArchitecture(architecture, results), view }),
+    flow,
+    architecture,
+    results,
+  );
   const graph = isPicture(format) && !supporting ? withMarks(whole) : whole;
   const refusal = isLaidOut(format) ? tooLarge(graph) : null;
   if (refusal !== null) throw new RangeError(refusal);

@@ -5,6 +5,7 @@
 import type { RunPlayback } from '../diagram/graph/run-playback.js';
 import type { Difference } from '../diagram/graph/comparison.js';
 import type { DiagramGraph, Routing } from '../diagram/graph/graph.js';
+import type { FlowDetail } from '../diagram/flow/flow.js';
 import type { Objective } from '../diagram/graph/objectives.js';
 import type { Format } from '../diagram/notation/formats.js';
 import type { FlowProgress } from '../modelling/metrics/results.js';
@@ -56,6 +57,12 @@ export interface TextError {
 export interface Titled {
   readonly name: string;
   readonly title: string | null;
+}
+
+/** The sequence and the metrics of a flow of the drawn design. Null when it has no such flow. */
+export const FLOW = 'arch/flow';
+export interface FlowParams extends DocumentParams {
+  readonly flow: string;
 }
 
 /** The text that belongs to the diagram. Null when there is no diagram, or a partial one. */
@@ -315,6 +322,8 @@ export type ToPanel =
     }
   /** The errors in the text, and the objectives of the drawn design. */
   | { readonly type: 'status'; readonly errors: readonly ErrorLine[]; readonly objectives: readonly Objective[] }
+  /** The sequence and the metrics of the followed flow. */
+  | { readonly type: 'flow'; readonly detail: FlowDetail }
   /** Line style of connections. */
   | { readonly type: 'edges'; readonly edges: Routing }
   | { readonly type: 'empty'; readonly message: string }
@@ -335,6 +344,8 @@ export type FromPanel =
   | { readonly type: 'line'; readonly file: string; readonly line: number }
   /** Draw a view, or the whole design for null. */
   | { readonly type: 'view'; readonly view: string | null }
+  /** Send the detail of a flow, now and after each change. Null ends that. */
+  | { readonly type: 'flow'; readonly flow: string | null }
   /** Change the line style of connections, also for later diagrams. */
   | { readonly type: 'edges'; readonly edges: Routing }
   /** Let the user choose a scenario to simulate. */

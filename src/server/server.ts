@@ -4,7 +4,7 @@ import { hostLanguage, type Files, type LanguageHost } from '../../language/serv
 import { createLanguageServices } from '../../language/services/module.js';
 import { diagnosticOf } from '../../language/validation/validator.js';
 import { RULES } from '../checks/index.js';
-import { graphOf, objectivesOf, withSharedPictures } from '../diagram/index.js';
+import { flowDetailOf, graphOf, objectivesOf, withSharedPictures } from '../diagram/index.js';
 import { EXPORT_TARGETS, exportArchitecture, ExportRefused, isExportTarget } from '../export/index.js';
 import type { Rule } from '../modelling/rule.js';
 import { addressOf } from '../modelling/rule-sources.js';
@@ -157,6 +157,13 @@ function addDesignRequests(
       return { graph, stale, partial, errors, objectives, hash: contentHash(graph), views: design.architecture.views.map(titled) };
     },
   );
+
+  connection.onRequest(protocol.FLOW, async ({ uri, flow }: protocol.FlowParams, token: CancellationToken) => {
+    await language.waitUntilBuilt(uri, token);
+    const architecture = designs.shown(uri)?.architecture;
+    const solved = architecture?.flows.some(({ name }) => name === flow) ? await analyses.compute(architecture) : null;
+    return architecture && solved ? flowDetailOf(architecture, flow, verdicts.apply(architecture, solved).results) : null;
+  });
 
   connection.onRequest(protocol.SOURCE, async ({ uri }: protocol.DocumentParams, token: CancellationToken): Promise<string | null> => {
     await language.waitUntilBuilt(uri, token);

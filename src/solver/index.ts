@@ -1,1 +1,2 @@
-export { solve } from './solve.js';
+export type { SiteMeasure } from './site-measure.js';
+export { solve, solveSites } from './solve.js';

@@ -37,7 +37,7 @@ import { byCause, equalOutcomes, mixOutcomes, type Outcome } from './rates/step-
 import { demandOf, type SteadyState, type Tries } from './rates/steady-state.js';
 import { stationMeasure } from './station-measure.js';
 
-interface Solved {
+export interface Solved {
   readonly state: SteadyState;
   readonly times: CallTimes;
   readonly doubts: Doubts;
@@ -332,7 +332,7 @@ function boundaryMeasures(solved: Solved, methods: Methods): CallMeasure[] {
 }
 
 /** Measures the tries of some calls together. `owners` are their callees. */
-function triesMeasure(
+export function triesMeasure(
   reached: readonly Tries[],
   owners: readonly number[],
   { state, times, doubts }: Solved,

@@ -2,7 +2,7 @@ import { networkProblem, type Experiment, type Measurements, type Network } from
 import { evictUnused } from './cache/fingerprint-cache.js';
 import { withBounds } from './doubts/bounds.js';
 import { findDoubts } from './doubts/index.js';
-import { measure, unsolved } from './measure.js';
+import { measure, unsolved, type Solved } from './measure.js';
 import { withFullSpeed, withQuotaUtilisation } from './rates/cpu-quota.js';
 import { programFacts } from './rates/program.js';
 import { withTimeoutsAsLengths } from './rates/queue-timeouts.js';
@@ -11,6 +11,7 @@ import { solveSteadyState } from './rates/timeouts.js';
 import { withUnansweredTime } from './rates/unanswered.js';
 import { withoutUnreachedLimits } from './rates/unreached-limits.js';
 import { notesOf } from './notes.js';
+import { siteMeasures, type SiteMeasure } from './site-measure.js';
 import { withScaledReplicas } from './stations/scaling.js';
 
 /** Maximum number of steps of all flows together. Each step costs up to a fifth of a millisecond and 10 KB. */
@@ -21,19 +22,31 @@ const MAX_STEPS = 50_000;
  * Values without a steady state are null. An invalid network sets `error`.
  */
 export function solve(design: Network, experiment: Experiment): Measurements {
-  const problem = networkProblem(design, experiment);
+  const problem = problemOf(design, experiment);
   if (problem) return unsolved(design, problem);
-  if (design.flows.reduce((sum, { body }) => sum + programFacts(body).steps, 0) > MAX_STEPS)
-    return unsolved(
-      design,
-      `The flows take more than ${MAX_STEPS} steps together, which is too much to be solved. Simulate the design, or split it.`,
-    );
+  const solved = solvedOf(design, experiment);
+  return withBounds(withQuotaUtilisation(measure(solved), solved.state.network), design, experiment);
+}
+
+/** Solves a network, and measures the calls of each group of `site` indices together. Null when the network cannot be solved. */
+export function solveSites(design: Network, experiment: Experiment, groups: readonly (readonly number[])[]): SiteMeasure[] | null {
+  return problemOf(design, experiment) ? null : siteMeasures(solvedOf(design, experiment), groups);
+}
+
+function problemOf(design: Network, experiment: Experiment): string | null {
+  const problem = networkProblem(design, experiment);
+  if (problem) return problem;
+  return design.flows.reduce((sum, { body }) => sum + programFacts(body).steps, 0) > MAX_STEPS
+    ? `The flows take more than ${MAX_STEPS} steps together, which is too much to be solved. Simulate the design, or split it.`
+    : null;
+}
+
+function solvedOf(design: Network, experiment: Experiment): Solved {
   evictUnused();
   const scaled = withFullSpeed(withScaledReplicas(design, experiment), experiment);
   const limited = withTimeoutsAsLengths(withSlowdown(scaled, experiment), experiment);
   const network = withUnansweredTime(withoutUnreachedLimits(limited, experiment));
   const { state, times, storms } = solveSteadyState(network, experiment);
   const doubts = findDoubts(state, storms);
-  const found = measure({ state, times, doubts, notes: notesOf(state, experiment, storms) });
-  return withBounds(withQuotaUtilisation(found, network), design, experiment);
+  return { state, times, doubts, notes: notesOf(state, experiment, storms) };
 }

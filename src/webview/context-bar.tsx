@@ -7,13 +7,15 @@ import { nameText } from '../report/titles.js';
 import { AboutText } from './about.js';
 import { Button } from './button.js';
 import type { FiltersProps } from './filters.js';
+import { FlowControls } from './flow-list.js';
 import { Note } from './notes.js';
 import type { Outline } from './outline.js';
-import type { Search } from './search.js';
+import type { Session } from './session.js';
 
 const SPEEDS: readonly number[] = [1, 2, 4, 0.5];
 
 interface ContextBarProps extends FiltersProps {
+  readonly session: Session;
   readonly outline: Outline;
   /** Requests per second that a moving dot stands for; null when the rates are unknown. */
   readonly requestsPerDot: number | null;
@@ -44,7 +46,9 @@ export function ContextBar(props: ContextBarProps): JSX.Element {
       observer.disconnect();
     };
   }, []);
-  const { flow, kind, tag } = search;
+  const { kind, tag } = search;
+  const { session } = props;
+  const flow = session.following.name.value;
   const grouping = outline.inside.value.length > 0 ? null : outline.grouping.value;
   const speed = trafficSpeed.value;
   return (
@@ -56,9 +60,9 @@ export function ContextBar(props: ContextBarProps): JSX.Element {
         <Chip text={views.find(({ name }) => name === view)?.title ?? view} action="Show Everything" end={setView.bind(null, null)} />
       )}
       {grouping === null ? null : <Chip text={`Grouped by ${grouping}`} action="Ungroup" end={outline.toggleGroups.bind(outline)} />}
-      {flow.value === null ? null : (
-        <Chip text={nameText(search.flowTitles.value, flow.value)} action="Show All Flows" end={() => (flow.value = null)}>
-          <Steps search={search} />
+      {flow === null ? null : (
+        <Chip text={nameText(search.flowTitles.value, flow)} action="Show All Flows" end={session.chooseFlow.bind(session, null, false)}>
+          <FlowControls session={session} />
         </Chip>
       )}
       {kind.value === null ? null : <Chip text={kindWords(kind.value)} action="Show All Kinds" end={() => (kind.value = null)} />}
@@ -103,17 +107,6 @@ function Chip({ text, action, end, children }: ChipProps): JSX.Element {
       <span title={text}>{text}</span>
       {children}
       <Button icon="close" label={action} onPress={end} />
-    </div>
-  );
-}
-
-function Steps({ search }: { readonly search: Search }): JSX.Element | null {
-  const { length } = search.steps.value;
-  return length === 0 ? null : (
-    <div class="steps" role="group" aria-label="Calls of the flow">
-      <Button icon="previous" label="Previous Call" onPress={search.moveStep.bind(search, -1)} />
-      <span>{`${search.stepIndex.value + 1} / ${length}`}</span>
-      <Button icon="next" label="Next Call" onPress={search.moveStep.bind(search, 1)} />
     </div>
   );
 }

@@ -2,7 +2,6 @@ import type { Signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { HEATS, kindWords, type Heat } from '../diagram/index.js';
-import { nameText } from '../report/titles.js';
 import type { Titled } from '../server/protocol.js';
 import { Button } from './button.js';
 import { consumeKey } from './keys.js';
@@ -16,14 +15,14 @@ export interface FiltersProps {
   readonly setView: (view: string | null) => void;
 }
 
-/** Button that opens the choices of flow, kind, tag, heat metric and view. */
+/** Button that opens the choices of kind, tag, heat metric and view. */
 export function Filters({ search, views, view, heat, setView }: FiltersProps): JSX.Element {
   const [isOpen, setOpen] = useState(false);
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     if (isOpen) element.current?.querySelector('select')?.focus();
   }, [isOpen]);
-  const { flow, flows, kind, kinds, tag, tags } = search;
+  const { kind, kinds, tag, tags } = search;
   const named = (names: readonly string[], words = (name: string): string => name): Option[] => names.map((name) => [name, words(name)]);
   return (
     <div
@@ -42,13 +41,6 @@ export function Filters({ search, views, view, heat, setView }: FiltersProps): J
       <Button icon="filter" label="Filter" isExpanded={isOpen} onPress={setOpen.bind(null, !isOpen)} />
       {isOpen ? (
         <div class="filters" role="group" aria-label="Filters" tabIndex={-1}>
-          <Choice
-            label="Flow"
-            all="All flows"
-            value={flow.value}
-            options={named(flows.value, (name) => nameText(search.flowTitles.value, name))}
-            set={(name) => (flow.value = name)}
-          />
           <Choice
             label="Kind"
             all="All kinds"

@@ -1,5 +1,5 @@
 import type { Signal } from '@preact/signals';
-import { FORMATS, isFormat, type Direction, type Format, type Routing } from '../diagram/index.js';
+import { FORMATS, isFormat, isSequenceFormat, type Direction, type Format, type Routing } from '../diagram/index.js';
 import type { MenuItem, MenuSections } from './menu.js';
 import type { Session } from './session.js';
 
@@ -94,7 +94,9 @@ export function moreMenu({
   const hasPlaces = session.part.value?.expanded.nodes.some(({ container }) => container) === true;
   const isCollapsed = outline.collapsed.value.size > 0;
   const formats = Object.entries(FORMATS).flatMap(([format, { title }]) =>
-    isFormat(format) ? [action(`${title.charAt(0).toUpperCase()}${title.slice(1)} (.${format})`, save.bind(null, format))] : [],
+    isFormat(format) && (!session.following.asSequence.value || isSequenceFormat(format))
+      ? [action(`${title.charAt(0).toUpperCase()}${title.slice(1)} (.${format})`, save.bind(null, format))]
+      : [],
   );
   const directions = DIRECTIONS.map(([label, direction]) =>
     action(label, session.setDirection.bind(session, direction), { isChecked: session.direction.value === direction }),

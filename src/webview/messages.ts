@@ -3,6 +3,7 @@ import { SUPPORTS } from '../diagram/graph/graph.js';
 import { ROUTINGS, withOwnPictures } from '../diagram/index.js';
 import { AboutSchema } from '../report/about.js';
 import type { ToPanel } from '../server/protocol.js';
+import { FlowDetailSchema, FlowSummarySchema } from './flow-messages.js';
 
 const Text = v.string();
 const Level = v.picklist(['plain', 'good', 'busy', 'bad']);
@@ -70,6 +71,7 @@ const Graph = v.object({
   nodes: v.array(Node),
   edges: v.array(Edge),
   pinSets: v.exactOptional(v.array(PinSet)),
+  flows: v.exactOptional(v.array(FlowSummarySchema)),
   flowTitles: v.exactOptional(v.array(v.tuple([Text, Text]))),
   flowAbout: v.exactOptional(v.array(v.tuple([Text, AboutSchema]))),
 });
@@ -158,6 +160,7 @@ const Message = v.variant('type', [
     errors: v.array(v.object({ message: Text, file: Text, line: v.number(), imported: v.nullable(Text) })),
     objectives: v.array(Objective),
   }),
+  v.object({ type: v.literal('flow'), detail: FlowDetailSchema }),
   v.object({ type: v.literal('edges'), edges: v.picklist(ROUTINGS) }),
   v.object({ type: v.literal('empty'), message: Text }),
   v.object({ type: v.literal('select'), component: v.nullable(Text) }),

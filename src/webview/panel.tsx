@@ -10,6 +10,8 @@ import { Details } from './details.js';
 import { Editing } from './editing.js';
 import { Engine } from './engine.js';
 import { Filters } from './filters.js';
+import { FlowList } from './flow-list.js';
+import type { Step } from './following.js';
 import { HoverCard, type Hovered } from './hover-card.js';
 import { connect } from './host.js';
 import { historyCommand } from './keys.js';
@@ -20,10 +22,11 @@ import { Minimap } from './minimap.js';
 import { FrameThrottle } from './frame-throttle.js';
 import { Empty, Note } from './notes.js';
 import { Palette } from './palette.js';
-import { copyPicture, pngPicture, textPicture } from './picture.js';
+import { copyPicture, pngPicture, refusalOf, textPicture } from './picture.js';
 import { Scrubber } from './scrubber.js';
 import { Review, shownReview } from './review.js';
-import { Search, type Step } from './search.js';
+import { Search } from './search.js';
+import { Sequence, sequenceZoom, zoomSequence } from './sequence.js';
 import { Session, type Comparison } from './session.js';
 import { Shortcuts } from './shortcuts.js';
 import { Stage } from './stage.js';
@@ -42,9 +45,11 @@ const savedState = host.loadState();
 const engine = new Engine(root.dataset.worker ?? '');
 const session = new Session(engine, (document) => (savedState?.uri === document ? savedState : null));
 const search = new Search(session);
+const { following } = session;
 const editing = new Editing(host, () => session.part.value?.expanded ?? null);
 let pinning: Pinning | null = null;
 const zoom = signal(1);
+const contextHeight = signal(0);
 const visiblePart = signal<Box>({ x: 0, y: 0, width: 0, height: 0 });
 const hoveredElement = signal<Hovered | null>(null);
 const menu = signal<OpenMenu | null>(null);
@@ -125,6 +130,9 @@ function Panel(): JSX.Element {
           errors.value = message.errors;
           objectives.value = message.objectives;
           return;
+        case 'flow':
+          following.received.value = message.detail;
+          return;
         case 'edges':
           session.edges.value = message.edges;
           return;
@@ -151,6 +159,9 @@ function Panel(): JSX.Element {
     host.send({ type: 'ready' });
     if (savedState?.shown != null) host.send({ type: 'view', view: savedState.shown });
     const subscriptions = [
+      following.requestWith((flow) => {
+        host.send({ type: 'flow', flow });
+      }),
       // The selection of the user is stored before it is drawn.
       session.outline.inside.subscribe(() => {
         newStage.saveState();
@@ -169,7 +180,7 @@ function Panel(): JSX.Element {
       }),
       effect(() => {
         // New metrics must not scroll to the call again.
-        const { edge } = search.stepIndex.value < 0 ? {} : (search.step.peek() ?? {});
+        const { edge } = following.at.value === 0 ? {} : (following.step.peek() ?? {});
         if (edge) newStage.bringIntoView(edge.from, edge.to);
       }),
     ];
@@ -182,7 +193,7 @@ function Panel(): JSX.Element {
   const errorLink = <ErrorLink errors={errors.value} goTo={showLine} />;
   const shown = session.laidOut.value !== null && session.empty.value === null;
   return (
-    <main class={editing.showsDetails.value ? 'detailed' : ''}>
+    <main class={`${editing.showsDetails.value ? 'detailed' : ''}${following.asSequence.value ? ' in-sequence' : ''}`}>
       <h1 class="unseen">{title.value}</h1>
       <div
         ref={element}
@@ -196,6 +207,9 @@ function Panel(): JSX.Element {
       {/* The details follow the diagram in the tab order. */}
       {shown && editing.showsDetails.value ? <Details editing={editing} host={host} onClose={() => stage.current?.focus()} /> : null}
       {shown ? <Controls stage={stage} /> : null}
+      {shown && following.asSequence.value ? (
+        <Sequence following={following} top={contextHeight.value} isStale={session.stale.value} goTo={showLine} />
+      ) : null}
       {shown ? <Editors stage={stage} /> : null}
       {shown && session.laidOut.value ? (
         <Minimap laidOut={session.laidOut.value} part={visiblePart} lookAt={(point) => stage.current?.lookAt(point)} />
@@ -214,7 +228,7 @@ function Panel(): JSX.Element {
         )}
         {endedRun === null ? null : <Note kind="working">{`${endedRun} had ended at this time.`}</Note>}
         {editing.lastResult.value?.failed ? <Note kind="notice">{editing.lastResult.value.text}</Note> : null}
-        {search.step.value === null ? null : <Note kind="working">{describeStep(search.step.value)}</Note>}
+        {following.step.value === null ? null : <Note kind="working">{describeStep(following.step.value)}</Note>}
         {session.working.value ? <Note kind="working">Drawing…</Note> : null}
       </div>
       {shown && session.shownRun.value ? (
@@ -258,6 +272,7 @@ function watchPage(stage: Stage): void {
 /** The toolbar, and the bar that names the active filters. */
 function Controls({ stage }: { readonly stage: { readonly current: Stage | null } }): JSX.Element {
   const press = (key: string): void => {
+    if (following.asSequence.value && zoomSequence(key)) return;
     stage.current?.handleKey(key);
   };
   const setView = (view: string | null): void => {
@@ -266,7 +281,7 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
   // A run and a change have verdicts of their own.
   const showsCalculated = session.point.value === null && !session.comparison.value && !shownReview.value;
   const showObjective = (objective: Objective): void => {
-    search.flow.value = objective.flow;
+    session.chooseFlow(objective.flow);
     if (objective.component !== null) stage.current?.bringIntoView(objective.component);
     showLine(objective);
   };
@@ -283,7 +298,7 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
         host.send({ type: 'edges', edges });
       },
       simulate: host.send.bind(host, { type: 'simulate' }),
-      explain: host.send.bind(host, { type: 'explain', flow: search.flow.value }),
+      explain: host.send.bind(host, { type: 'explain', flow: following.name.value }),
       copy,
       save,
     });
@@ -296,21 +311,31 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
         search={search}
         goTo={(component) => stage.current?.focusWhenDrawn(component)}
         leave={() => stage.current?.focus()}
-        zoom={zoom}
+        zoom={following.asSequence.value ? sequenceZoom : zoom}
         press={press}
         openMenu={openMenu}
       >
         <Filters {...filters} />
+        <FlowList
+          session={session}
+          explain={(flow) => {
+            host.send({ type: 'explain', flow });
+          }}
+        />
       </Toolbar>
       <ContextBar
         {...filters}
+        session={session}
         outline={session.outline}
         requestsPerDot={requestsPerDot.value}
         trafficSpeed={trafficSpeed}
         comparedRun={session.comparison.value?.against ?? null}
         endComparison={endComparison}
         explanations={session.laidOut.value?.geometry.sharesLanes ? ['Select a card to see its calls.'] : []}
-        onResize={(height) => stage.current?.setContextHeight(height)}
+        onResize={(height) => {
+          contextHeight.value = height;
+          stage.current?.setContextHeight(height);
+        }}
       >
         {showsCalculated ? <Objectives objectives={objectives.value} goTo={showObjective} /> : null}
       </ContextBar>
@@ -352,7 +377,7 @@ function Announcer(): JSX.Element {
     const problems = nodes.filter((node) => node.problem !== null).length;
     const drawn = `${title.value}: ${nodes.filter(({ system }) => !system).length} components, ${edges.length} connections${problems > 0 ? `, ${problems} with problems` : ''}`;
     const result = editing.lastResult.value;
-    const step = search.step.value;
+    const step = following.step.value;
     const counted = errorsText(errors.value);
     const warnings = [counted && `${counted}.`, session.empty.value ?? errorEffect.value, session.notice.value].filter(
       (each) => each !== null,
@@ -388,7 +413,7 @@ function endedRunOf(comparison: Comparison | null, point: number | null): string
   return runs && point !== null && pointAt(runs[0], point * runs[1].step) === null ? against : null;
 }
 
-function showLine({ file, line }: ErrorLine | Objective): void {
+function showLine({ file, line }: Pick<ErrorLine, 'file' | 'line'>): void {
   host.send({ type: 'line', file, line });
 }
 
@@ -398,7 +423,7 @@ function endComparison(): void {
 
 /** Copies the diagram to the clipboard. */
 function copy(): void {
-  const laidOut = session.drawn.value;
+  const laidOut = following.sequence.value ?? session.drawn.value;
   if (!laidOut) return;
   errorMessage.value = null;
   copyPicture(laidOut).then(
@@ -412,11 +437,12 @@ function copy(): void {
 }
 
 function save(format: Format | 'png'): void {
-  const laidOut = session.drawn.value;
+  const laidOut = following.sequence.value ?? session.drawn.value;
   if (!laidOut) return;
   errorMessage.value = null;
-  if (laidOut.notice?.kind === 'declined' && (format === 'png' || isLaidOut(format))) {
-    errorMessage.value = `The picture was not saved: ${laidOut.notice.text}`;
+  const refusal = format === 'png' || isLaidOut(format) ? refusalOf(laidOut) : null;
+  if (refusal !== null) {
+    errorMessage.value = `The picture was not saved: ${refusal}`;
     return;
   }
   if (format !== 'png') {

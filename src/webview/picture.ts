@@ -1,23 +1,33 @@
-import { FORMATS, type Format, type LaidOut } from '../diagram/index.js';
+import { FORMATS, SEQUENCE_FORMATS, tooLong, type FlowDetail, type Format, type LaidOut } from '../diagram/index.js';
 import { currentTheme } from './theme.js';
 
 /** Pixels per pixel of the diagram, and the maximum side length that browsers can paint. */
 const PIXEL_RATIO = 2;
 const MAX_SIDE = 8192;
 
+/** The architecture, or the sequence of a flow. */
+type Shown = LaidOut | FlowDetail;
+
+/** The reason why there is no picture; null when there is one. */
+export function refusalOf(shown: Shown): string | null {
+  if ('rows' in shown) return tooLong(shown);
+  return shown.notice?.kind === 'declined' ? shown.notice.text : null;
+}
+
 /** The diagram as a file, in the colours of the panel. */
-export function textPicture(laidOut: LaidOut, format: Format): string {
-  return FORMATS[format].write(laidOut, currentTheme());
+export function textPicture(shown: Shown, format: Format): string {
+  if ('rows' in shown) return SEQUENCE_FORMATS[format === 'mmd' ? 'mmd' : 'svg'](shown, currentTheme());
+  return FORMATS[format].write(shown, currentTheme());
 }
 
 /** The diagram as a PNG, in base64. */
-export async function pngPicture(laidOut: LaidOut): Promise<string> {
-  return (await rasterise(laidOut)).toDataURL('image/png').replace(/^data:image\/png;base64,/, '');
+export async function pngPicture(shown: Shown): Promise<string> {
+  return (await rasterise(shown)).toDataURL('image/png').replace(/^data:image\/png;base64,/, '');
 }
 
 /** Copies the diagram to the clipboard as a PNG. */
-export async function copyPicture(laidOut: LaidOut): Promise<void> {
-  const canvas = await rasterise(laidOut);
+export async function copyPicture(shown: Shown): Promise<void> {
+  const canvas = await rasterise(shown);
   const png = await new Promise<Blob | null>((resolve) => {
     canvas.toBlob(resolve, 'image/png');
   });
@@ -25,8 +35,8 @@ export async function copyPicture(laidOut: LaidOut): Promise<void> {
   await navigator.clipboard.write([new ClipboardItem({ 'image/png': png })]);
 }
 
-async function rasterise(laidOut: LaidOut): Promise<HTMLCanvasElement> {
-  const address = URL.createObjectURL(new Blob([textPicture(laidOut, 'svg')], { type: 'image/svg+xml' }));
+async function rasterise(shown: Shown): Promise<HTMLCanvasElement> {
+  const address = URL.createObjectURL(new Blob([textPicture(shown, 'svg')], { type: 'image/svg+xml' }));
   try {
     const image = new Image();
     image.src = address;

@@ -117,6 +117,7 @@ export class Pinning {
     });
     if (node !== null)
       return this.#pinOf(node) ? [[{ ...item(this.#isPinned(node) ? 'Unpin' : 'Pin', this.#toggle.bind(this, node)), shortcut: 'K' }]] : [];
+    if (this.#laidOut?.graph.flow !== undefined) return [];
     const unpinAll = item('Unpin All', this.editing.send.bind(this.editing, { edit: 'unpin', ...this.#target, card: null }));
     return [[item('Pin All', this.#pinAll.bind(this)), ...(this.#pins.length > 0 ? [unpinAll] : [])]];
   }
@@ -162,6 +163,7 @@ export class Pinning {
   }
 
   #pinOf(node: string, by?: Point): Pin | null {
+    if (this.#laidOut?.graph.flow !== undefined) return null;
     return this.#laidOut && pinFor(this.#laidOut, this.#indexOf(node), by);
   }
 
@@ -169,7 +171,10 @@ export class Pinning {
   #canPin(node: string): boolean {
     if (this.#pinOf(node) !== null) return true;
     this.editing.lastResult.value = {
-      text: 'Groups, their cards and zones cannot be pinned, because the text does not declare them.',
+      text:
+        this.#laidOut?.graph.flow === undefined
+          ? 'Groups, their cards and zones cannot be pinned, because the text does not declare them.'
+          : 'The picture of a flow has no pins.',
       failed: true,
     };
     return false;

@@ -3,6 +3,8 @@ import {
   atPoint,
   collapse,
   differencesAt,
+  flowGraph,
+  withFlowMetrics,
   withDifferences,
   withHeat,
   inRows,
@@ -22,8 +24,9 @@ import {
   type Routing,
 } from '../diagram/index.js';
 import type { Engine } from './engine.js';
+import { Following } from './following.js';
 import type { State } from './messages.js';
-import { Outline, type Part } from './outline.js';
+import { Outline, type Part, type SavedOutline } from './outline.js';
 import { BAR_HEIGHT } from './viewport.js';
 
 /** Seconds after which the layout of an outdated diagram is cancelled. */
@@ -76,6 +79,7 @@ export class Session {
   readonly outline = new Outline(() => {
     this.#showPart();
   });
+  readonly following = new Following(computed(() => this.laidOut.value?.graph ?? null));
   /** The part of the graph that `laidOut` shows. */
   readonly part = signal<Part | null>(null);
   /** The diagram on the screen: the layout with the metrics of the selected point, comparison or heat metric. */
@@ -90,6 +94,8 @@ export class Session {
   /** The document and the view of the latest graph. */
   #source: { readonly uri: string; readonly view: string | null } | null = null;
   #isRestored = false;
+  /** The outline to return to after a flow; null while none is followed. */
+  #beforeFlow: SavedOutline | null = null;
   /** Hash of the text of the latest graph. */
   #hash: string | null = null;
   /** The point at which a new run has opened; null once another one was shown. */
@@ -124,7 +130,7 @@ export class Session {
 
   /** State to store, so that the panel can show the same part again. */
   get savedPart(): Omit<State, 'version' | 'uri' | 'view'> {
-    return { ...this.outline.saved, shown: this.#source?.view ?? null, direction: this.direction.value };
+    return { ...this.outline.saved, ...this.#beforeFlow, shown: this.#source?.view ?? null, direction: this.direction.value };
   }
 
   /** @param view - Name of the view that the graph shows; null for the whole architecture. */
@@ -132,8 +138,15 @@ export class Session {
     const previous = this.#source;
     this.#source = { uri, view };
     this.stale.value = stale;
-    if (previous?.uri === uri && previous.view === view) this.outline.update(graph);
-    else {
+    this.following.whole.value = graph;
+    const flow = this.following.name.value;
+    if (previous?.uri === uri && previous.view === view) {
+      if (flow === null) this.outline.update(graph);
+      else if (graph.edges.some(({ flows }) => flows.includes(flow))) this.outline.update(flowGraph(graph, flow));
+      else this.chooseFlow(null);
+    } else {
+      this.following.start(null);
+      this.#beforeFlow = null;
       // A restored panel gets the whole architecture before its stored view.
       const saved = this.#isRestored ? null : this.savedState(uri);
       this.#isRestored = (saved?.shown ?? view) === view;
@@ -141,6 +154,30 @@ export class Session {
       this.outline.open(graph, saved);
     }
     this.#showPart();
+  }
+
+  /** Shows only the components and the calls of a flow, or all of them again for null. */
+  chooseFlow(flow: string | null, asSequence = false): void {
+    const whole = this.following.whole.value;
+    const name = this.following.flows.value.some((each) => each.name === flow) ? flow : null;
+    this.following.asSequence.value = name !== null && asSequence;
+    if (!whole || name === this.following.name.value) return;
+    const { inside = null, collapsed = [], grouped = false } = this.#beforeFlow ?? this.outline.saved;
+    const before = { inside, collapsed, grouped };
+    this.#beforeFlow = name === null ? null : before;
+    batch(() => {
+      this.following.start(name);
+      // The metrics of a flow are calculated ones, so choosing one leaves the run.
+      if (name !== null && !this.comparison.value) this.point.value = null;
+      const outline = name === null ? before : { inside: null, collapsed: [], grouped: false };
+      this.outline.open(name === null ? whole : flowGraph(whole, name), { ...this.outline.saved, ...outline });
+    });
+    this.#showPart();
+  }
+
+  /** Moves to the next or the previous call of the flow. Beyond its ends it shows the whole flow, and returns false. */
+  moveStep(delta: 1 | -1): boolean {
+    return this.following.move(delta);
   }
 
   setDirection(direction: Direction | null): void {
@@ -169,7 +206,8 @@ export class Session {
     const [comparison, playback, point] = [this.comparison.value, this.playback.value, this.point.value];
     if (comparison?.runs && point !== null) return withDifferences(graph, differencesAt(graph, comparison.runs, point));
     if (comparison) return withDifferences(graph, comparison.differences);
-    return playback && point !== null ? atPoint(graph, playback, point) : withHeat(graph, this.heat.value);
+    if (playback && point !== null) return atPoint(graph, playback, point);
+    return withHeat(graph.flow === undefined ? graph : withFlowMetrics(graph, this.following.detailOf(graph.flow)), this.heat.value);
   }
 
   #request(drawing: Drawing): void {
@@ -271,7 +309,13 @@ export class Session {
       }, ROWS_DELAY * 1000),
     ];
     const size = frameSize();
-    const scope = JSON.stringify([this.#source, this.outline.inside.peek().at(-1)?.id, drawing.collapsed.size > 0, graph.direction]);
+    const scope = JSON.stringify([
+      this.#source,
+      graph.flow,
+      this.outline.inside.peek().at(-1)?.id,
+      drawing.collapsed.size > 0,
+      graph.direction,
+    ]);
     const kept = this.#kept?.scope === scope ? this.#kept : null;
     const laidOut = await layout(graph, this.#engineFor(request), this.#cache, {
       size,

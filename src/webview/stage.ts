@@ -232,7 +232,8 @@ export class Stage {
     }
     const isOtherFile = this.#uri !== this.session.uri;
     const hasMoved = laidOut.geometry !== this.#drawn?.geometry;
-    const anchor = !isOtherFile && hasMoved ? anchorOf(this.#drawn, this.#scene, this.#viewport) : null;
+    const isOtherFlow = laidOut.graph.flow !== this.#drawn?.graph.flow;
+    const anchor = !isOtherFile && !isOtherFlow && hasMoved ? anchorOf(this.#drawn, this.#scene, this.#viewport) : null;
     this.#drawn = laidOut;
     this.#uri = this.session.uri;
     this.#scene.draw(laidOut);
@@ -241,6 +242,7 @@ export class Stage {
       return;
     }
     this.#viewport.setSize(this.#scene.size);
+    if (isOtherFlow) this.#viewport.open(this.session.following.usedPath.flatMap((id) => this.#scene.boxOf(id) ?? []));
     if (isOtherFile) this.#restoreView();
     else if (anchor) this.#keepAnchor(anchor);
     this.#focusPending();

@@ -1,6 +1,6 @@
 import { select } from 'd3-selection';
 import { zoom, zoomIdentity, zoomTransform, type D3ZoomEvent, type ZoomTransform } from 'd3-zoom';
-import { centre, detailAt, FULL_DETAIL_ZOOM, type Box, type Point } from '../diagram/index.js';
+import { around, centre, detailAt, FULL_DETAIL_ZOOM, type Box, type Point } from '../diagram/index.js';
 
 const MAX_ZOOM = 4;
 const MIN_ZOOM = 0.02;
@@ -36,6 +36,8 @@ export class Viewport {
   #isFitted = true;
   /** True while the details take a part of the space. A fitted diagram is then cut off before it loses detail. */
   #isDocked = false;
+  /** True while a fitted diagram is cut off in any case before it loses detail. */
+  #keepsDetail = false;
   /** The box that stays in view at the next change of the panel's size. */
   #subject: Box | null = null;
   #top = BAR_HEIGHT;
@@ -116,8 +118,18 @@ export class Viewport {
 
   /** Shows the whole diagram, also beside the details. */
   showAll(): void {
-    this.#isDocked = false;
+    this.#isDocked = this.#keepsDetail = false;
     this.fit();
+  }
+
+  /** Fits another picture into the panel. With a `path` it keeps all details, and shows the start and most of the path. */
+  open(path: readonly Box[]): void {
+    const [start] = path;
+    this.#keepsDetail = start !== undefined;
+    this.#subject = start ? around(path) : null;
+    this.fit(false);
+    this.#subject = null;
+    if (start) this.bringIntoView(start, false);
   }
 
   /** Fits the diagram into the panel, and keeps it fitted when the panel changes its size. */
@@ -128,7 +140,8 @@ export class Viewport {
     const viewBelow = (top: number): View => {
       const zoomIn = (space: typeof panel): number => Math.min(space.width / width, (space.height - top) / height, MAX_FIT_ZOOM);
       const undocked = zoomIn({ width: window.innerWidth, height: window.innerHeight });
-      const k = Math.max(MIN_ZOOM, zoomIn(panel), this.#isDocked ? Math.min(FULL_DETAIL_ZOOM, undocked) : 0);
+      const least = this.#keepsDetail ? FULL_DETAIL_ZOOM : this.#isDocked ? Math.min(FULL_DETAIL_ZOOM, undocked) : 0;
+      const k = Math.max(MIN_ZOOM, zoomIn(panel), least);
       // A diagram that is cut off has its subject in the middle, or keeps its position, as far as its borders allow.
       const offset = (spare: number, current: number): number => (spare >= 0 ? spare / 2 : Math.min(0, Math.max(spare, current)));
       const middle = this.#subject && centre(this.#subject);
@@ -171,7 +184,7 @@ export class Viewport {
 
   /** Scrolls a box of the diagram into view with the smallest movement. Does nothing while the whole diagram is shown. */
   bringIntoView(box: Box, smoothly = true): void {
-    if (this.#isFitted && !this.#isDocked) return;
+    if (this.#isFitted && !this.#isDocked && !this.#keepsDetail) return;
     const { x, y, k } = this.#target ?? this.view;
     const margin = 24;
     const offset = (start: number, length: number, available: number, total: number): number => {

@@ -89,6 +89,11 @@ test('an unknown format, view or design is refused by name', async () => {
   const design = await load(SHOP);
   await expect(draw(design, { format: 'gif' as 'svg' })).rejects.toThrow('gif');
   await expect(draw(design, { view: 'inside' })).rejects.toThrow('inside');
+  await expect(draw(design, { flow: 'nowhere' })).rejects.toThrow('has no flow nowhere');
+  await expect(draw(design, { sequence: true })).rejects.toThrow('needs `flow`');
+  const oneCall = await load('users u { rate: 1/s }\napp_server a\nflow f { u -> a }');
+  expect(await draw(oneCall, { flow: 'f', sequence: true, format: 'mmd' })).toMatch(/^sequenceDiagram/);
+  expect(await draw(oneCall, { flow: 'f', format: 'mmd' })).toContain('|"1."|');
   expect(() => solve({ ...design })).toThrow('`load`');
 });
 

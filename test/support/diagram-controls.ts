@@ -9,6 +9,12 @@ export async function choose(panel: Panel, ...labels: readonly string[]): Promis
   for (const label of labels) await panel.locator('[role^=menuitem]', { hasText: label }).click();
 }
 
+/** Chooses a flow in the list, by the start of its title. */
+export async function chooseFlow(panel: Panel, title: string): Promise<void> {
+  await panel.getByRole('button', { name: 'Flows', exact: true }).click();
+  await panel.locator('.flow-list .choice', { hasText: title }).click();
+}
+
 /** Chooses an option in the filters, and closes them. */
 export async function filter(panel: Panel, name: string, option: string): Promise<void> {
   await panel.getByRole('button', { name: 'Filter', exact: true }).click();

@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { collapse, placesToCollapse, withGroups } from '../../src/diagram/index.js';
 import { nodeOf, randomGraph, sure } from '../diagram/random.js';
-import { choose, filter } from '../support/diagram-controls.js';
+import { choose, chooseFlow, filter } from '../support/diagram-controls.js';
 import { EXPANDED, heard, MARKED_SHOP, node, panelTests, SHOP_GRAPH, tell, URI } from './panel.js';
 
 const { open, draw } = panelTests();
@@ -32,27 +32,12 @@ describe('navigation', () => {
     expect(await status.textContent()).toBe('none');
   });
 
-  test('selecting a flow highlights its edges and their ends', async () => {
-    const page = await open();
-    await draw(page, { ...SHOP_GRAPH, flowTitles: [['checkout', 'Place an order']] });
-    await page.getByRole('button', { name: 'Filter' }).click();
-    const flows = page.getByRole('combobox', { name: 'Flow' });
-    const names = [...new Set(SHOP_GRAPH.edges.flatMap((edge) => edge.flows))];
-    expect(await flows.locator('option').allTextContents()).toEqual(['All flows', 'browse', 'Place an order (checkout)']);
-    const flow = sure(names[0]);
-    await flows.selectOption(flow);
-    const edges = SHOP_GRAPH.edges.filter((edge) => edge.flows.includes(flow));
-    expect(await page.locator('.edge[data-lit]').count()).toBe(edges.length);
-    expect(await page.locator('.edge[data-dim]').count()).toBe(SHOP_GRAPH.edges.length - edges.length);
-    await flows.selectOption('All flows');
-    expect(await page.locator('.edge[data-dim]').count()).toBe(0);
-  });
-
   test('new metrics do not scroll back to the current call of a flow', async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     const [flow] = SHOP_GRAPH.edges.flatMap((edge) => edge.flows);
-    await filter(page, 'Flow', sure(flow));
+    await chooseFlow(page, sure(flow));
+    await page.locator('.number').first().waitFor();
     for (let closer = 0; closer < 6; closer++) await page.getByRole('button', { name: 'Zoom in' }).click();
     await page.getByRole('button', { name: 'Next call' }).click();
     const seen = () => page.locator('.sheet').evaluate((sheet) => (sheet as HTMLElement).style.transform);
@@ -64,21 +49,24 @@ describe('navigation', () => {
     const elsewhere = await seen();
     expect(elsewhere).not.toBe(called);
     const nodes = SHOP_GRAPH.nodes.map((each) => ({ ...each, problem: null }));
-    await draw(page, { ...SHOP_GRAPH, nodes, title: 'New figures' });
+    const graph = { ...SHOP_GRAPH, nodes, title: 'New figures' };
+    await tell(page, { type: 'diagram', graph, stale: false, uri: URI, hash: 'new', views: [], view: null });
+    await page.locator('.heading', { hasText: 'New figures' }).waitFor({ state: 'attached' });
     expect(await seen()).toBe(elsewhere);
   });
 
   test('a flow can be followed call by call in both directions, and earlier calls stay visible', async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
-    await filter(page, 'Flow', 'browse');
+    await chooseFlow(page, 'browse');
+    await page.locator('.number').first().waitFor();
     const steps = page.getByRole('group', { name: 'Calls of the flow' });
     const said = page.locator('.note.working');
     const [next, back] = ['Next call', 'Previous call'].map((name) => steps.getByRole('button', { name }));
     expect(await steps.textContent()).toContain('0 / 6');
     await sure(next).click();
     expect(await said.textContent()).toBe('1. Shoppers → shop.example');
-    expect(await dimmed(page)).toBe(SHOP_GRAPH.nodes.length - 2);
+    expect(await page.locator('.node:not([data-dim])').count()).toBe(2);
     await sure(next).press('Enter');
     expect(await page.locator('.edge[data-lit]').count()).toBe(1);
     expect(await page.locator('.edge:not([data-dim])').count()).toBe(2);
@@ -88,7 +76,7 @@ describe('navigation', () => {
     await sure(back).click();
     expect(await said.textContent()).toMatch(/^6\. Shop API → .*: read on miss$/);
     await page.locator('[role=status]', { hasText: '6. Shop API' }).waitFor();
-    await filter(page, 'Flow', 'checkout');
+    await chooseFlow(page, 'checkout');
     expect(await said.count()).toBe(0);
   });
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { DiagramGraph } from '../../src/diagram/index.js';
 import type { ToPanel } from '../../src/server/protocol.js';
 import { edgeOf, nodeOf, randomGraph, sure } from '../diagram/random.js';
-import { choose, filter } from '../support/diagram-controls.js';
+import { choose, chooseFlow, filter } from '../support/diagram-controls.js';
 import { EXPANDED, heard, node, panelTests, SHOP_GRAPH, tell, URI } from './panel.js';
 import { runs } from '../support/campaign.js';
 
@@ -28,7 +28,7 @@ describe('the panel', () => {
     const page = await open();
     await draw(page, { ...SHOP_GRAPH, edges: SHOP_GRAPH.edges.map((edge) => ({ ...edge, rate: 1200 })) });
     await choose(page, 'Moving Requests');
-    await filter(page, 'Flow', 'checkout');
+    await chooseFlow(page, 'checkout');
     await filter(page, 'Kind', 'sql_database');
     const boxesOf = (selector: string): Promise<DOMRect[]> =>
       page

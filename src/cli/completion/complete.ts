@@ -62,7 +62,7 @@ async function valuesOfOption(option: Option, operands: readonly string[], host:
   const name = option.attributeName();
   if (name === 'environment' || name === 'set' || name === 'vary')
     return (await import('./variant-names.js')).variantNames(name, operands, host);
-  return name === 'view' || name === 'scenario' ? namesIn(operands[0], name, host) : [];
+  return name === 'view' || name === 'scenario' || name === 'flow' ? namesIn(operands[0], name, host) : [];
 }
 
 /** The views, scenarios or flows that a file declares, without those of its imports. */

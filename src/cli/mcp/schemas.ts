@@ -90,6 +90,8 @@ export const INPUTS = {
   export: input({
     ...source,
     target: v.picklist(EXPORTS),
+    flow: v.optional(about(v.string(), 'Draws only this flow.')),
+    sequence: v.optional(about(v.boolean(), 'With `flow` and `mermaid`: a sequence diagram with times.')),
     folder: v.optional(about(v.string(), 'Folder of the workspace to write to. Without it, nothing is written.')),
     show: v.optional(about(v.string(), 'Path of one exported file whose text the answer includes.')),
     ...size,

@@ -2,6 +2,7 @@ import path from 'node:path';
 import { elkInProcess } from '../../diagram/layout/elk-in-process.js';
 import {
   graphOf,
+  onlyFlow,
   withHeat,
   withMarks,
   FORMATS,
@@ -17,6 +18,7 @@ import {
 } from '../../diagram/index.js';
 import { variantOf, type Architecture } from '../../model/index.js';
 import { CommandError, EXIT, type Host } from '../host.js';
+import { requireFlow } from './diagram-flow.js';
 import { jsonText } from '../output/json.js';
 import { loadSolved } from '../load.js';
 import { didYouMean } from '../did-you-mean.js';
@@ -35,12 +37,15 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
   const textFormat = format === 'png' ? 'svg' : format;
   const { architecture, results, findings, input } = await loadSolved(file, host, terminal, (design) => {
     requireView(design, view, file);
+    if (options.flow !== undefined) requireFlow(design, options.flow, file);
     // Solving a design of this size takes a minute.
-    const refusal = isLaidOut(textFormat) ? tooLarge(graphOf(design, { results: null, findings: [], view })) : null;
+    const refusal = isLaidOut(textFormat)
+      ? tooLarge(onlyFlow(graphOf(design, { results: null, findings: [], view }), options.flow, design, null))
+      : null;
     if (refusal !== null) throw new CommandError(`${output} was not written: ${refusal}`);
   });
   const heat = HEATS.find((each) => each === options.heat) ?? 'utilisation';
-  const whole = graphOf(architecture, { results, findings, view });
+  const whole = onlyFlow(graphOf(architecture, { results, findings, view }), options.flow, architecture, results);
   const graph = withHeat(isPicture(textFormat) && !options.supporting ? withMarks(whole) : whole, heat);
   const laidOut = await layout(graph, elkInProcess());
   const drawn = options.edges === 'splines' ? { ...laidOut, geometry: withSplines(laidOut) } : laidOut;

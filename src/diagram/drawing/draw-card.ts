@@ -79,7 +79,13 @@ export function heading(text: string, x: number, y: number, theme: Theme): SvgEl
   return textElement('text', { class: 'title', x, y, 'font-size': FONT.title, 'font-weight': 600, fill: theme.text }, text);
 }
 
-export function drawIcon(node: DiagramNode, x: number, y: number, size: number, theme: Theme): SvgElement {
+export function drawIcon(
+  node: Pick<DiagramNode, 'family' | 'icon' | 'picture'>,
+  x: number,
+  y: number,
+  size: number,
+  theme: Theme,
+): SvgElement {
   const accent = accentOf(theme, node.family);
   const scale = (size * (node.picture === undefined ? 0.64 : 0.72)) / 24;
   const inset = (size - 24 * scale) / 2;

@@ -28,7 +28,7 @@ export function drawEdge(
   const hasArrow = edge.mode !== 'reference';
   const linePoints = hasArrow ? [...points.slice(0, -1), toward(end, before, ARROW.length - 1)] : points;
   const line = curve ? smooth(linePoints) : pathOf(linePoints);
-  const colour = (edge.errors ?? edge.flowErrors ?? 0) >= FAILING_ERRORS ? theme.bad : theme.edge;
+  const colour = (edge.errors ?? edge.flowErrors ?? 0) >= FAILING_ERRORS ? theme.bad : edge.isIdle ? theme.placeBorder : theme.edge;
   return element('g', { class: `edge ${edge.mode}${colour === theme.bad ? ' failing' : ''}`, 'data-edge': number }, [
     titles && textElement('title', {}, describeEdge(edge, titles)),
     element('path', { class: 'reach', d: line, fill: 'none', stroke: 'none', 'stroke-width': 14, 'pointer-events': 'stroke' }),

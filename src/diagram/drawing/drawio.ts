@@ -1,4 +1,5 @@
 import { machinesText } from './machines-text.js';
+import { numberedLabel } from '../flow/flow-graph.js';
 import type { Box, LaidOut, Route } from '../layout/geometry.js';
 import { kindWords, type DiagramEdge, type DiagramNode, type EdgeMode } from '../graph/graph.js';
 import { badgeText, detailOf, rateText } from '../layout/sizes.js';
@@ -63,7 +64,7 @@ function vertex(node: DiagramNode, id: string, parent: string, box: Box, theme: 
 
 function arrow(edge: DiagramEdge, id: string, source: string, target: string, { points, curve }: Route, theme: Theme): SvgElement {
   const style = `edgeStyle=orthogonalEdgeStyle;${curve ? 'curved' : 'rounded'}=1;html=0;strokeColor=${theme.edge};fontColor=${theme.muted};${EDGES[edge.mode]}`;
-  const value = [edge.label ?? '', rateText(edge)]
+  const value = [edge.isNumbered ? numberedLabel(edge) : (edge.label ?? ''), edge.isIdle ? '' : rateText(edge)]
     .map(drawable)
     .filter((each) => each !== '')
     .join(' ');

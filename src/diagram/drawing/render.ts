@@ -5,6 +5,7 @@ import { drawGround, drawPlace } from './draw-place.js';
 import { drawChangeBands, drawChanges } from './draw-change.js';
 import { drawBareCard } from './draw-zoomed-out.js';
 import { beforeStack, drawEdge, drawEdgeLabel, repeatedRates } from './draw-edge.js';
+import { drawSteps, fadedIfIdle } from '../flow/draw-steps.js';
 import type { Box, LaidOut } from '../layout/geometry.js';
 import { isStack, type DiagramGraph, type DiagramNode } from '../graph/graph.js';
 import { drawCovers, drawMapNames, type CoveredPlaces } from './draw-map.js';
@@ -35,6 +36,7 @@ export function render(laidOut: LaidOut, theme: Theme): SvgElement {
     layer('edges', edges),
     layer('nodes', nodes),
     layer('labels', labels),
+    drawSteps(laidOut, theme, null),
     drawBusiest(laidOut, theme, null),
   ]);
 }
@@ -48,7 +50,8 @@ export function render(laidOut: LaidOut, theme: Theme): SvgElement {
 export function renderGround(laidOut: LaidOut, map: MapLayers, theme: Theme, headingSize: number): SvgElement {
   const { edges, nodes, labels } = EMPTY_LAYERS;
   const busiest = drawBusiest(laidOut, theme, headingSize);
-  return document(laidOut, theme, [edges, map.covers, nodes, labels, busiest, map.names], Math.max(FONT.heading, headingSize));
+  const steps = drawSteps(laidOut, theme, headingSize);
+  return document(laidOut, theme, [edges, map.covers, nodes, labels, steps, busiest, map.names], Math.max(FONT.heading, headingSize));
 }
 
 /** Map layers of a zoomed-out panel, below and above the components. */
@@ -97,8 +100,8 @@ export function elementDrawers({ graph, geometry }: LaidOut, theme: Theme, afarS
         ? drawEdge(edge, index, stacks.has(edge.to) ? beforeStack(route) : route, afarSize === null ? titles : null, edgeTheme)
         : null;
     },
-    node: (index) => nodeAt(index, false),
-    bare: (index) => nodeAt(index, true),
+    node: (index) => fadedIfIdle(nodeAt(index, false), graph.nodes[index]),
+    bare: (index) => fadedIfIdle(nodeAt(index, true), graph.nodes[index]),
     label: (index) => {
       const [edge, route] = [graph.edges[index], geometry.edges[index]];
       repeated ??= repeatedRates({ graph, geometry });
@@ -118,7 +121,7 @@ export function sameConnections(before: DiagramGraph, after: DiagramGraph): Reco
   };
 }
 
-function document(laidOut: LaidOut, theme: Theme, layers: readonly SvgElement[], headingSize: number = FONT.heading): SvgElement {
+function document(laidOut: LaidOut, theme: Theme, layers: readonly (SvgElement | null)[], headingSize: number = FONT.heading): SvgElement {
   const { graph, geometry, notice } = laidOut;
   const origin = originOf(laidOut);
   const heading = fitted(graph.title, WIDEST_HEADING, FONT.heading, 'bold');

@@ -13,6 +13,7 @@ import {
 } from '../../model/index.js';
 import { badgesOf, heatOf, describeUtilisation } from '../drawing/badges.js';
 import { describeMachines } from '../drawing/machines-text.js';
+import { flowSummaries } from '../flow/summaries.js';
 import { connectionsOf, referencesOf } from './connections.js';
 import { kindWords, type DiagramEdge, type DiagramGraph, type DiagramNode, type Problem } from './graph.js';
 import { measuredOf } from './heat.js';
@@ -112,6 +113,7 @@ export function graphOf(architecture: Architecture, { results, findings, view: n
     ...pinSetsOf(architecture, view),
     ...(flowTitles.length > 0 && { flowTitles }),
     ...(flowAbout.length > 0 && { flowAbout }),
+    ...(architecture.flows.length > 0 && { flows: flowSummaries(architecture, results) }),
   };
   return withSupports(withRegionRoles(graph, architecture), architecture, view);
 }

@@ -1,4 +1,5 @@
 import type { About, Pin } from '../../model/index.js';
+import type { FlowSummary } from '../flow/flow.js';
 
 /** Contents of a diagram before layout: plain data, built from an architecture and its results. */
 export interface DiagramGraph {
@@ -12,6 +13,10 @@ export interface DiagramGraph {
   readonly flowTitles?: readonly (readonly [name: string, title: string])[];
   /** Documentation of the flows that have some; absent when none has. */
   readonly flowAbout?: readonly (readonly [name: string, about: About])[];
+  /** The flows of the design with their metrics; absent without flows. */
+  readonly flows?: readonly FlowSummary[];
+  /** Set when the graph shows one flow. Its edges are drawn with the numbers of their calls. */
+  readonly flow?: string;
   /** Metric of the heat bars; utilisation when absent. */
   readonly heat?: Heat;
   /** Absent without pins. */
@@ -83,6 +88,8 @@ export interface DiagramNode {
   readonly change?: number;
   /** Set while two designs are compared, for a component that differs. */
   readonly mark?: ChangeMark;
+  /** In the graph of a flow: no request of the flow reaches the node. */
+  readonly isIdle?: true;
   /** The worst problem of the component. */
   readonly problem: Problem | null;
   /** Tags as "team: payments"; absent without tags. */
@@ -142,6 +149,10 @@ export interface DiagramEdge {
   readonly rate: number | null;
   /** Share of failed calls, 0 to 1; null when unknown. */
   readonly errors: number | null;
+  /** Set in the graph of a flow: the edge is drawn with the numbers of its calls, and its label can be longer. */
+  readonly isNumbered?: true;
+  /** In the graph of a flow: no request of the flow takes the edge. */
+  readonly isIdle?: true;
   /** During playback: the highest error ratio of the flows on this edge. Their requests may fail at another call. */
   readonly flowErrors?: number;
   /** Set while two designs are compared, for an edge that differs. */

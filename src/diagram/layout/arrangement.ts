@@ -29,7 +29,8 @@ export async function arranged(
     );
     return { ...geometry, edges: geometry.edges.slice(0, graph.edges.length) };
   };
-  if (!isFixed || graph.direction !== 'auto') return inLayers();
+  // The calls of a flow are read in their order, and need room for their numbers.
+  if (!isFixed || graph.direction !== 'auto' || graph.flow !== undefined) return inLayers();
   const settings = { frame: size, previous, pause: async (): Promise<void> => elk.pause?.() };
   const kept = await repacked(graph, neighbours, settings);
   if (kept) return kept;

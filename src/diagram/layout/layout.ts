@@ -34,10 +34,11 @@ export function structureOf(graph: DiagramGraph): string {
   return automaticStructureOf(graph) + JSON.stringify(pinSetOf(graph));
 }
 
-function automaticStructureOf({ direction, title, nodes, edges }: DiagramGraph): string {
+function automaticStructureOf({ direction, flow, title, nodes, edges }: DiagramGraph): string {
   const size = (node: DiagramNode): Size => (node.container ? placeSize(node) : cardSize(node));
   return JSON.stringify([
     direction,
+    flow,
     title === '',
     nodes.map((node) => [node.id, node.parent, node.container, size(node)]),
     edges.map((edge) => [edge.from, edge.to, edge.mode, labelSize(edge)]),

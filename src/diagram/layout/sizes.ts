@@ -24,7 +24,7 @@ export const CARD = {
   stack: 3,
 } as const;
 export const PLACE = { header: 38, padding: 16, tile: 24, mark: 18, narrowest: 176, lowest: 72, radius: 12 } as const;
-export const LABEL = { height: 18, line: 14, padding: 6, widest: 150, clear: 2 } as const;
+export const LABEL = { height: 18, line: 14, padding: 6, widest: 150, longest: 520, clear: 2 } as const;
 
 /** Smallest font size on the screen, in pixels. A panel shows less detail instead of smaller text. */
 export const MIN_TEXT = 9;
@@ -121,7 +121,7 @@ export function placeSize(node: DiagramNode, hasDetail = true): Size {
 /** Label of an edge. References and backups have none: their property is in the tooltip, because most diagrams lack the room. */
 export function edgeLabel(edge: DiagramEdge): string | null {
   if (edge.mode === 'reference' || edge.mode === 'backup') return null;
-  const label = edge.label === null ? '' : fitted(edge.label, LABEL.widest, FONT.label);
+  const label = edge.label === null ? '' : fitted(edge.label, edge.isNumbered ? LABEL.longest : LABEL.widest, FONT.label);
   return label === '' && edge.rate === null ? null : label;
 }
 
@@ -129,8 +129,9 @@ export function edgeLabel(edge: DiagramEdge): string | null {
 const RARE = 1 / 86_400;
 
 /** Rate of an edge for its label; empty when unknown. A rate that is wider than its place loses a digit, or is given per hour. */
-export function rateText({ rate }: DiagramEdge): string {
+export function rateText({ rate, isIdle }: DiagramEdge): string {
   if (rate === null) return '';
+  if (isIdle) return 'idle';
   if (rate > 0 && rate < RARE) return '<1/day';
   const fits = (text: string): boolean => widthOf(text, FONT.label) <= widthOf(WIDEST_VALUE, FONT.label) + LABEL.clear;
   const [full, short] = [metricText({ value: rate, unit: '1/s' }), formatQuantity(rate, 'rate', 2)];

@@ -71,6 +71,6 @@ function labelText(texts: readonly string[], mark: ChangeMark | undefined): stri
 }
 
 /** Escapes a label. Mermaid reads labels as HTML and Markdown, so special characters become entities. */
-function mermaidText(text: string): string {
+export function mermaidText(text: string): string {
   return text.replace(/[^\p{L}\p{N} .,:()/@+-]|:(?=\/\/)/gu, (character) => `#${character.codePointAt(0) ?? 32};`);
 }

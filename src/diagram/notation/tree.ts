@@ -1,6 +1,7 @@
 import { machinesText } from '../drawing/machines-text.js';
 import { kindWords, type DiagramEdge, type DiagramGraph, type DiagramNode } from '../graph/graph.js';
 import { drawable } from '../drawing/text.js';
+import { numberedLabel } from '../flow/flow-graph.js';
 
 /** A node with an id that is valid in every notation: `n0`, `n1`, and so on. Names from the design appear only in labels. */
 export interface Named {
@@ -53,7 +54,7 @@ export function treeOf({ title, nodes, edges }: DiagramGraph): Tree {
   const arrows = edges.flatMap((edge): Arrow[] => {
     const [from, to] = [named.get(edge.from), named.get(edge.to)];
     if (!from || !to) return [];
-    const label = drawable(edge.label ?? edge.flows.join(', '));
+    const label = drawable(edge.isNumbered ? numberedLabel(edge) : (edge.label ?? edge.flows.join(', ')));
     return [{ edge, from, to, label, nested: isInside(from.node, to.node) || isInside(to.node, from.node) }];
   });
   return { title: drawable(title), roots, arrows };

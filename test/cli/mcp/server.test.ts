@@ -214,6 +214,8 @@ describe('export', () => {
     expect(text).toContain('resource "aws_');
     expect(readdirSync(workspace)).toEqual(before);
     expect((await mcp.call('export', { text: FIRST, target: 'mermaid' })).text).toContain('flowchart');
+    const oneCall = 'users u { rate: 1/s }\napp_server a\nflow f { u -> a }';
+    expect((await mcp.call('export', { text: oneCall, target: 'mermaid', flow: 'f', sequence: true })).text).toContain('sequenceDiagram');
   });
 
   test('writes into a folder, and neither overwrites an edit nor accepts the loss of data', async () => {

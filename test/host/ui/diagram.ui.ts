@@ -3,7 +3,7 @@ import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import type { Locator } from 'playwright-core';
-import { choose, filter } from '../../support/diagram-controls.js';
+import { choose, chooseFlow, filter } from '../../support/diagram-controls.js';
 import { drawingIn } from './drawing.js';
 import { middle, Workbench } from './workbench.js';
 
@@ -83,7 +83,8 @@ test('the kind filter highlights components', async () => {
 });
 
 test('a flow can be followed call by call in both directions', async () => {
-  await filter(code.panel, 'Flow', 'browse');
+  await chooseFlow(code.panel, 'Browse');
+  await code.panel.locator('.number').first().waitFor();
   const steps = code.panel.getByRole('group', { name: 'Calls of the flow' });
   const said = (words: string) => code.panel.locator('.note.working', { hasText: words }).waitFor();
   await steps.getByRole('button', { name: 'Next call' }).click();
@@ -94,7 +95,9 @@ test('a flow can be followed call by call in both directions', async () => {
   await expect.poll(() => code.panel.locator('.edge[data-lit]').count()).toBe(1);
   await steps.getByRole('button', { name: 'Previous call' }).click();
   await said('1. Shoppers → shop.example');
-  await filter(code.panel, 'Flow', '');
+  await code.panel.getByRole('button', { name: 'Sequence', exact: true }).click();
+  await code.panel.getByRole('link', { name: /^1\. Shoppers calls shop\.example: .*p99/ }).waitFor();
+  await code.panel.getByRole('button', { name: 'Show All Flows' }).click();
   await steps.waitFor({ state: 'detached' });
 });
 

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { variantOf } from '../../../model/index.js';
-import { graphOf, isNotation, NOTATIONS } from '../../../diagram/index.js';
+import { flowDetailOf, graphOf, isNotation, NOTATIONS, onlyFlow, SEQUENCE_FORMATS } from '../../../diagram/index.js';
 import { exportArchitecture, exportInto, ExportRefused, type Exported, type ExportFolder } from '../../../export/index.js';
 import { LOCK_HOLDER } from '../../../files/lock-holder.js';
 import { didYouMean } from '../../did-you-mean.js';
@@ -8,6 +8,7 @@ import { exportFolder } from '../../export-folder.js';
 import { CommandError } from '../../host.js';
 import { CONFLICT_CAUSES } from '../../output/export-report.js';
 import { plural } from '../../output/findings.js';
+import { requireFlow } from '../../verbs/diagram-flow.js';
 import { fitted, maxCharacters, rows } from '../answer/budget.js';
 import { inVariant } from '../answer/results.js';
 import { solveDraft, type Solved } from '../design.js';
@@ -22,7 +23,7 @@ export async function exportDesign(input: Input<'export'>, workspace: Workspace)
   const draft = await workspace.open(input);
   const design = await solveDraft(draft, workspace);
   const make = (previous: string | null): Exported => {
-    const exported = exportOf(design, input.target, previous);
+    const exported = exportOf(design, input, previous);
     const paths = exported.files.map((file) => file.path);
     if (input.show !== undefined && !paths.includes(input.show))
       throw new CommandError(`The export has no file ${input.show}${didYouMean(input.show, paths) || `; it has ${paths.join(', ')}`}`);
@@ -53,17 +54,28 @@ export async function exportDesign(input: Input<'export'>, workspace: Workspace)
   );
 }
 
-function exportOf({ architecture, results, findings }: Solved, target: Input<'export'>['target'], previous: string | null): Exported {
+function exportOf(
+  { architecture, results, findings }: Solved,
+  { target, flow, sequence }: Input<'export'>,
+  previous: string | null,
+): Exported {
+  if (sequence && (flow === undefined || target !== 'mermaid')) throw new CommandError('`sequence` needs `flow` and the target `mermaid`.');
+  if (flow !== undefined && !isNotation(target))
+    throw new CommandError(`\`flow\` needs one of the targets ${Object.keys(NOTATIONS).join(', ')}.`);
+  if (flow !== undefined) requireFlow(architecture, flow, 'The design');
   try {
     if (!isNotation(target)) return exportArchitecture(architecture, target, previous);
   } catch (error) {
     throw error instanceof ExportRefused ? new CommandError(`Nothing was exported: ${error.message}`) : error;
   }
   const { extension, write: print } = NOTATIONS[target];
-  const text = print(graphOf(architecture, { results, findings, view: null }));
+  const text =
+    sequence && flow !== undefined
+      ? SEQUENCE_FORMATS.mmd(flowDetailOf(architecture, flow, results))
+      : print(onlyFlow(graphOf(architecture, { results, findings, view: null }), flow, architecture, results));
   return {
     ...variantOf(architecture),
-    files: [{ path: `architecture.${extension}`, text }],
+    files: [{ path: `${sequence ? 'sequence' : flow === undefined ? 'architecture' : 'flow'}.${extension}`, text }],
     notes: [],
     warnings: [],
     losses: [],

@@ -1,0 +1,76 @@
+import { badgeText } from '../layout/sizes.js';
+import type { DiagramEdge, DiagramGraph, DiagramNode } from '../graph/graph.js';
+import { flowHeading, timeText, UNKNOWN_TIME, type FlowDetail, type Time } from './flow.js';
+
+/** The part of a graph that a flow uses: its components in their places, and its calls with their labels. The metrics are still of all flows. */
+export function flowGraph(graph: DiagramGraph, flow: string): DiagramGraph {
+  const edges = graph.edges
+    .filter(({ flows }) => flows.includes(flow))
+    .map((edge): DiagramEdge => {
+      const steps = (edge.steps ?? []).filter((step) => step.flow === flow);
+      const labels = new Set(steps.flatMap(({ label }) => label ?? []));
+      return { ...edge, flows: [flow], steps, isNumbered: true, label: labels.size > 0 ? [...labels].join(', ') : null };
+    });
+  const parents = new Map(graph.nodes.map(({ id, parent }) => [id, parent]));
+  const shown = new Set(edges.flatMap(({ from, to }) => [from, to]));
+  // The loop also visits the places that it adds.
+  for (const id of shown) shown.add(parents.get(id) ?? id);
+  const places = new Set([...shown].map((id) => parents.get(id)));
+  const summary = graph.flows?.find(({ name }) => name === flow);
+  const nodes = graph.nodes
+    .filter(({ id }) => shown.has(id))
+    // A component that the flow calls needs a card, also when it is a mark elsewhere.
+    .map(({ supports: _, ...node }): DiagramNode => {
+      // The badge of a place sums up all flows.
+      if (places.has(node.id)) return { ...node, badges: [] };
+      // The flow uses none of its parts.
+      if (node.container) return { ...node, container: false };
+      const isOfOtherFlow = node.id === summary?.origin && node.problem === 'objective' && summary.verdict !== 'fails';
+      return isOfOtherFlow ? { ...node, problem: null, description: node.description.replace(/, objective: .* fails/, '') } : node;
+    });
+  const title = graph.flowTitles?.find(([name]) => name === flow)?.[1] ?? flow;
+  // Pins belong to the picture of all flows.
+  return { ...graph, title: flowHeading(graph.title, title), nodes, edges, flow, pinSets: [] };
+}
+
+/**
+ * Replaces the rates and the latencies in the graph of a flow by those of that flow, and marks its idle paths. Without the detail they are
+ * unknown. The layout stays valid.
+ */
+export function withFlowMetrics(graph: DiagramGraph, detail: FlowDetail | null): DiagramGraph {
+  const key = ({ from, to, mode }: Pick<DiagramEdge, 'from' | 'to' | 'mode'>): string => JSON.stringify([from, to, mode]);
+  const traffic = new Map(detail?.edges.map((edge) => [key(edge), edge]));
+  const edges = graph.edges.map((edge): DiagramEdge => {
+    const { rate = null, errors = null } = traffic.get(key(edge)) ?? {};
+    return { ...edge, rate, errors, ...(rate === 0 && { isIdle: true }) };
+  });
+  const parents = new Map(graph.nodes.map(({ id, parent }) => [id, parent]));
+  const used = new Set(edges.flatMap(({ from, to, isIdle }) => (isIdle ? [] : [from, to])));
+  for (const id of used) used.add(parents.get(id) ?? id);
+  const latencies = new Map(detail?.latencies);
+  const origin = graph.flows?.find(({ name }) => name === graph.flow);
+  if (origin) latencies.set(origin.origin, origin.p99);
+  const nodes = graph.nodes.map((node): DiagramNode => {
+    const own = withLatency(node, latencies.get(node.id) ?? UNKNOWN_TIME);
+    return used.has(node.id) ? own : { ...own, isIdle: true, description: `${own.description}, idle in this flow` };
+  });
+  return { ...graph, nodes, edges };
+}
+
+function withLatency(node: DiagramNode, p99: Time): DiagramNode {
+  const before = node.badges.find(({ title }) => title === 'p99');
+  if (!before) return node;
+  const text = p99.value === null && !p99.unbounded ? '–' : timeText(p99);
+  const badge = { ...before, text, level: p99.unbounded ? 'bad' : 'plain' } as const;
+  return {
+    ...node,
+    badges: node.badges.map((each) => (each === before ? badge : each)),
+    measured: { ...node.measured, latency: p99.value },
+    description: node.description.replace(`, ${badgeText(before)}`, () => `, ${badgeText(badge)}`),
+  };
+}
+
+/** Label of an edge of a flow in a format that cannot draw the numbers: "3. read, 7. write". */
+export function numberedLabel({ steps = [], isIdle }: DiagramEdge): string {
+  return `${steps.map(({ at, label }) => (label === null ? `${at}.` : `${at}. ${label}`)).join(', ')}${isIdle ? ' (idle)' : ''}`;
+}
