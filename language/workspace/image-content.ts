@@ -27,7 +27,7 @@ function bytesOf(content: string): string | null {
   const start = /^data:[\w/+.-]*;base64,/.exec(content)?.[0];
   if (start === undefined) return Array.from(new TextEncoder().encode(content), (byte) => String.fromCharCode(byte)).join('');
   const base64 = content.slice(start.length);
-  return base64.length % 4 === 0 && /^[A-Za-z\d+/]*={0,2}$/.test(base64) ? atob(base64) : null;
+  return base64.length % 4 === 0 && /^[a-z\d+/]*={0,2}$/i.test(base64) ? atob(base64) : null;
 }
 
 interface Bitmap {
@@ -40,7 +40,8 @@ function bitmapOf(bytes: string): Bitmap | null {
   const byte = (at: number): number => bytes.charCodeAt(at);
   const word = (at: number): number => byte(at) * 256 + byte(at + 1);
   const long = (at: number): number => word(at) * 65_536 + word(at + 2);
-  const sized = (type: Bitmap['type'], width: number, height: number): Bitmap | null => (width * height > 0 ? { type, width, height } : null);
+  const sized = (type: Bitmap['type'], width: number, height: number): Bitmap | null =>
+    width * height > 0 ? { type, width, height } : null;
   if (bytes.startsWith('\x89PNG\r\n\x1A\n\0\0\0\rIHDR')) return bytes.includes('IEND') ? sized('png', long(16), long(20)) : null;
   if (/^GIF8[79]a/.test(bytes)) return bytes.endsWith('\0;') ? sized('gif', byte(6) + byte(7) * 256, byte(8) + byte(9) * 256) : null;
   if (!bytes.startsWith('\xFF\xD8')) return null;
@@ -51,7 +52,7 @@ function bitmapOf(bytes: string): Bitmap | null {
 }
 
 /** A target inside the file: an element, or an embedded bitmap or font. */
-const INTERNAL = String.raw`(?:#|data:(?:image/(?:png|jpeg|gif)|font/|application/(?:x-)?font))`;
+const INTERNAL = String.raw`#|data:(?:image/(?:png|jpeg|gif)|font/|application/(?:x-)?font)`;
 
 /** Browsers ignore these parts of an SVG that is shown as an image. Other programs that open a saved picture may not. */
 const ACTIVE_PARTS: readonly (readonly [pattern: RegExp, name: string])[] = [
@@ -60,7 +61,7 @@ const ACTIVE_PARTS: readonly (readonly [pattern: RegExp, name: string])[] = [
   [/<!ENTITY|<!ATTLIST/, 'a declaration of entities'],
   [
     new RegExp(
-      String.raw`(?:href|\ssrc)\s*=\s*["'](?!${INTERNAL})|url\((?!\s*(?:["']|&quot;)?${INTERNAL})|@import|image-set\(|xml:base|attributeName\s*=\s*["'][\w:]{0,30}href`,
+      String.raw`(?:href|\ssrc)\s*=\s*["'](?!${INTERNAL})|url\((?!\s*(?:["']|&quot;)?(?:${INTERNAL}))|@import|image-set\(|xml:base|attributeName\s*=\s*["'][\w:]{0,30}href`,
       'i',
     ),
     'a link to another file',
@@ -68,7 +69,7 @@ const ACTIVE_PARTS: readonly (readonly [pattern: RegExp, name: string])[] = [
 ];
 
 function faultOfSvg(bytes: string): ReadFailure | null {
-  const root = /<[A-Za-z][^<>]*>/.exec(withoutComments(bytes))?.[0] ?? '';
+  const root = /<[a-z][^<>]*>/i.exec(withoutComments(bytes))?.[0] ?? '';
   const isSvg = /^(?:\xEF\xBB\xBF)?\s*</.test(bytes) && /^<svg\s/.test(root) && /<\/svg>$|\/>$/.test(withoutComments(bytes).trimEnd());
   if (!isSvg) return NOT_AN_IMAGE;
   if (!/\sxmlns\s*=\s*["']http:\/\/www\.w3\.org\/2000\/svg["']/.test(root)) return { error: 'lacks `xmlns="http://www.w3.org/2000/svg"`' };
@@ -83,5 +84,5 @@ function faultOfSvg(bytes: string): ReadFailure | null {
 }
 
 function withoutComments(text: string): string {
-  return text.replace(/<!--[^]*?(?:-->|$)/g, '');
+  return text.replace(/<!--[\s\S]*?(?:-->|$)/g, '');
 }

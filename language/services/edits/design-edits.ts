@@ -47,8 +47,10 @@ function editOfChange(change: DesignEdit, architecture: Architecture, services: 
     case 'connect':
       return addConnection(change, architecture, documents);
     case 'pin':
-    case 'unpin':
-      return editPins(change, architecture, documents);
+    case 'unpin': {
+      const edit = editPins(change, architecture, documents);
+      return typeof edit === 'string' ? { ok: false, error: edit } : { ok: true, edit, component: null };
+    }
     case 'delete': {
       const part = editableComponent(change.component, architecture);
       if ('error' in part) return { ok: false, error: part.error };

@@ -1,11 +1,10 @@
 import { URI, type LangiumDocuments } from 'langium';
-import type { TextEdit } from 'vscode-languageserver';
+import type { TextEdit, WorkspaceEdit } from 'vscode-languageserver';
 import { declarationAt, MAX_PIN_DISTANCE, type Architecture, type DesignEdit, type Pin } from '../../../src/model/index.js';
 import { isView, type View } from '../../generated/ast.js';
 import { propertyOf, writtenPins } from '../../lowering/layouts.js';
 import type { ArchDocument } from '../../workspace/imports.js';
 import { item, statement } from './deletion.js';
-import type { EditResult } from './design-edits.js';
 
 type PinEdit = DesignEdit & { readonly edit: 'pin' | 'unpin' };
 
@@ -16,22 +15,25 @@ interface Splice {
   readonly text?: string;
 }
 
-/** Writes or removes pins in the view that is shown, or else in the view that arranges the level. That view comes and goes with its pins. */
-export function editPins(change: PinEdit, architecture: Architecture, documents: LangiumDocuments): EditResult {
+/**
+ * Writes or removes pins in the view that is shown, or else in the view that arranges the level. That view exists only while it has pins.
+ * A text is the reason for a refusal.
+ */
+export function editPins(change: PinEdit, architecture: Architecture, documents: LangiumDocuments): WorkspaceEdit | string {
   const document = documents.getDocument(URI.parse(architecture.file)) as ArchDocument | undefined;
   const views = document?.parseResult.value.elements.filter(isView) ?? [];
   const name = change.view ?? architecture.layouts?.find(({ level }) => level === change.level)?.name;
   const view = views.find((each) => each.name === name);
-  if (!document || (name !== undefined && !view)) return { ok: false, error: 'The view is no longer in the text.' };
+  if (!document || (name !== undefined && !view)) return 'The view is no longer in the text.';
   const { textDocument } = document;
   const text = textDocument.getText();
   const splices = change.edit === 'unpin' ? removal(view, change.card) : addition(change, view, { architecture, views, text });
-  if (typeof splices === 'string') return { ok: false, error: splices };
+  if (typeof splices === 'string') return splices;
   const edits = splices.map(({ start, end, text: written = '' }): TextEdit => ({
     range: { start: textDocument.positionAt(start), end: textDocument.positionAt(end) },
     newText: text.includes('\r\n') ? written.replaceAll('\n', '\r\n') : written,
   }));
-  return { ok: true, edit: { changes: Object.fromEntries([[architecture.file, edits]]) }, component: null };
+  return { changes: Object.fromEntries([[architecture.file, edits]]) };
 }
 
 /** A text is the reason why nothing is removed. */

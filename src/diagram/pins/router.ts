@@ -1,48 +1,26 @@
 import { around, centre, overlap, type Box, type Point } from '../layout/geometry.js';
 import { OccupiedCells } from '../layout/occupied-cells.js';
+import { HEADINGS, LaneGrid, type Terminal } from './lane-grid.js';
 import { grown } from './placement.js';
 
 /** Distance of a line from a card, of the first corner from the card at its end, and between two lines. */
 const CLEARANCE = { card: 6, end: 14, line: 10 } as const;
 /** Costs in pixels of length: of a corner, of a crossing, of a port beside the middle of a side, and of each pixel in a bad position. */
 const COST = { bend: 40, crossing: 30, offCentre: 1.4, onLine: 6, avoided: 8 } as const;
-/** Distance around both ends within which obstacles add lanes. */
-const REACH = 120;
-/** Steps of one search, and of all searches for one diagram. They bound the time for a large one. */
-const MAX_STEPS = { edge: 20_000, diagram: 400_000 } as const;
-/** A search that overestimates the remaining distance takes far fewer steps, and finds a route that is at most this much dearer. */
-const HASTE = 1.3;
+/** Distance around both ends within which a route stays. */
+const REACH = 160;
+/** Lanes on one axis of a search. More of them are thinned out, which bounds its time. */
+const MAX_LANES = 120;
 
-const HEADINGS = [
-  { x: 1, y: 0 },
-  { x: 0, y: 1 },
-  { x: -1, y: 0 },
-  { x: 0, y: -1 },
-] as const;
-
-/** A point on the border of a box. `outside` is in front of it, in the direction `heading`. */
-interface Port {
+/** An end of a route, with its point on the border of the card. */
+interface Port extends Terminal {
   readonly at: Point;
-  readonly outside: Point;
-  readonly heading: number;
-  readonly cost: number;
-}
-
-interface Step {
-  readonly at: Point;
-  readonly heading: number;
-  readonly cost: number;
-  readonly estimate: number;
-  readonly previous: Step | null;
-  /** True for the step onto the target. */
-  readonly isLast?: boolean;
 }
 
 /** Finds routes with right angles around cards: A* on the grid of the lanes beside them. */
 export class Router {
   readonly #cards = new OccupiedCells();
   readonly #lines = new OccupiedCells();
-  #steps: number = MAX_STEPS.diagram;
 
   /** @param frames - Their borders count as lines. */
   constructor(cards: readonly Box[], frames: readonly Box[]) {
@@ -82,9 +60,21 @@ export class Router {
     // A call of a card to itself leaves on the right, and enters from above.
     const [first, last] =
       from === to ? [starts.filter(({ heading }) => heading === 0), ends.filter(({ heading }) => heading === 3)] : [starts, ends];
+    const ports = [...first, ...last].map(({ outside }) => outside);
     const obstacles = [...new Set(this.#cards.overlapping(area, null)), ...near];
-    const found = this.#search(first, last, obstacles, near, to);
-    return withoutStraightCorners(found ?? directRoute(from, to));
+    const [xs, ys] = [lanesOf('x', obstacles, ports, area), lanesOf('y', obstacles, ports, area)];
+    const grid = new LaneGrid(xs, ys);
+    const bounds = grown(area, CLEARANCE.line);
+    const half = CLEARANCE.line / 2;
+    for (const card of new Set(this.#cards.overlapping(bounds, null)))
+      for (const isLevel of [true, false]) grid.charge(grown(card, CLEARANCE.card - 1), isLevel, Infinity, 0);
+    for (const box of near) for (const isLevel of [true, false]) grid.charge(box, isLevel, 0, COST.avoided);
+    for (const line of new Set(this.#lines.overlapping(bounds, null))) {
+      grid.charge(grown(line, half), line.width > line.height, 0, COST.onLine);
+      grid.charge(line, line.width <= line.height, COST.crossing, 0);
+    }
+    const found = grid.search(first, last, to, COST.bend);
+    return withoutStraightCorners(found ? [found.start.at, ...found.points, found.end.at] : directRoute(from, to));
   }
 
   #portsOf(box: Box, other: Box): Port[] {
@@ -103,120 +93,22 @@ export class Router {
       });
     });
   }
-
-  #search(starts: readonly Port[], ends: readonly Port[], obstacles: readonly Box[], avoided: readonly Box[], to: Box): Point[] | null {
-    const ports = [...starts, ...ends].map(({ outside }) => outside);
-    const lanes = [new Lanes('x', 'width', obstacles, ports), new Lanes('y', 'height', obstacles, ports)] as const;
-    const remaining = ({ x, y }: Point): number => Math.max(0, to.x - x, x - to.x - to.width) + Math.max(0, to.y - y, y - to.y - to.height);
-    const open = new Queue();
-    const push = (at: Point, heading: number, cost: number, previous: Step | null): void => {
-      open.push({ at, heading, cost, previous, estimate: cost + HASTE * remaining(at) });
-    };
-    for (const { at, outside, heading, cost } of starts) push(outside, heading, cost, { at, heading, cost, estimate: 0, previous: null });
-    const done = new Set<string>();
-    for (let step = open.pop(); step && done.size < MAX_STEPS.edge && this.#steps > 0; step = open.pop()) {
-      if (step.isLast) return pathOf(step);
-      const { at, heading, cost } = step;
-      const key = `${at.x} ${at.y} ${heading}`;
-      if (done.has(key)) continue;
-      done.add(key);
-      this.#steps--;
-      for (const end of ends) {
-        if (end.outside.x !== at.x || end.outside.y !== at.y || end.heading === heading) continue;
-        const total = cost + end.cost + (end.heading % 2 === heading % 2 ? 0 : COST.bend);
-        open.push({ at: end.at, heading, cost: total, estimate: total + HASTE * CLEARANCE.end, previous: step, isLast: true });
-      }
-      for (const next of [heading, (heading + 1) % 4, (heading + 3) % 4]) {
-        const target = lanes[next % 2]?.after(at, next < 2 ? 1 : -1);
-        const price = target && this.#priceOf(at, target, avoided);
-        if (target && price !== undefined) push(target, next, cost + price + (next === heading ? 0 : COST.bend), step);
-      }
-    }
-    return null;
-  }
-
-  /** Undefined when a card is in the way. */
-  #priceOf(from: Point, to: Point, avoided: readonly Box[]): number | undefined {
-    const segment = segmentOf(from, to);
-    if (!this.#cards.isFree(grown(segment, CLEARANCE.card - 1))) return undefined;
-    const isLevel = from.y === to.y;
-    const length = segment.width + segment.height;
-    let price = length * (avoided.some((box) => overlap(box, segment)) ? 1 + COST.avoided : 1);
-    const half = CLEARANCE.line / 2;
-    const band = isLevel
-      ? { x: segment.x - 0.01, y: from.y - half, width: length, height: 2 * half }
-      : { x: from.x - half, y: segment.y - 0.01, width: 2 * half, height: length };
-    for (const line of new Set(this.#lines.overlapping(band, null)))
-      price += line.width > line.height === isLevel ? length * COST.onLine : COST.crossing;
-    return price;
-  }
 }
 
-/** The coordinates on one axis at which a route can turn. */
-class Lanes {
-  readonly #values: readonly number[];
-  readonly #indices: ReadonlyMap<number, number>;
-
-  constructor(
-    private readonly axis: 'x' | 'y',
-    extent: 'width' | 'height',
-    obstacles: readonly Box[],
-    ports: readonly Point[],
-  ) {
-    const values = new Set(ports.map((port) => port[axis]));
-    const rounded = new Set([...values].map((value) => Math.round(value / CLEARANCE.card)));
-    for (const distance of [CLEARANCE.end, CLEARANCE.end + CLEARANCE.line, CLEARANCE.end + 2 * CLEARANCE.line]) {
-      for (const value of obstacles.flatMap((box) => [box[axis] - distance, box[axis] + box[extent] + distance])) {
-        if (!rounded.has(Math.round(value / CLEARANCE.card))) values.add(value);
-        rounded.add(Math.round(value / CLEARANCE.card));
-      }
+/** The coordinates on one axis at which a route can turn: those of its ports, and lanes beside the obstacles, the nearest ones first. */
+function lanesOf(axis: 'x' | 'y', obstacles: readonly Box[], ports: readonly Point[], area: Box): number[] {
+  const extent = axis === 'x' ? 'width' : 'height';
+  const [start, end] = [area[axis], area[axis] + area[extent]];
+  const values = new Set([start, end, ...ports.map((port) => port[axis])]);
+  const spacing = Math.max(CLEARANCE.card, area[extent] / MAX_LANES);
+  const taken = new Set([...values].map((value) => Math.round(value / spacing)));
+  for (const distance of [CLEARANCE.end, CLEARANCE.end + CLEARANCE.line, CLEARANCE.end + 2 * CLEARANCE.line]) {
+    for (const value of obstacles.flatMap((box) => [box[axis] - distance, box[axis] + box[extent] + distance])) {
+      if (value > start && value < end && !taken.has(Math.round(value / spacing))) values.add(value);
+      taken.add(Math.round(value / spacing));
     }
-    this.#values = [...values].sort((a, b) => a - b);
-    this.#indices = new Map(this.#values.map((value, index) => [value, index]));
   }
-
-  /** The next crossing of lanes along this axis. */
-  after(point: Point, sign: number): Point | undefined {
-    const value = this.#values[(this.#indices.get(point[this.axis]) ?? NaN) + sign];
-    if (value === undefined) return undefined;
-    return this.axis === 'x' ? { x: value, y: point.y } : { x: point.x, y: value };
-  }
-}
-
-/** A binary heap with the lowest estimate first. */
-class Queue {
-  readonly #steps: Step[] = [];
-
-  push(step: Step): void {
-    let at = this.#steps.length;
-    for (let parent = this.#steps[(at - 1) >> 1]; parent && parent.estimate > step.estimate; parent = this.#steps[(at - 1) >> 1]) {
-      this.#steps[at] = parent;
-      at = (at - 1) >> 1;
-    }
-    this.#steps[at] = step;
-  }
-
-  pop(): Step | undefined {
-    const [first, last] = [this.#steps[0], this.#steps.pop()];
-    if (!last || this.#steps.length === 0) return first;
-    const estimateAt = (index: number): number => this.#steps[index]?.estimate ?? Infinity;
-    let at = 0;
-    for (;;) {
-      const child = 2 * at + (estimateAt(2 * at + 2) < estimateAt(2 * at + 1) ? 2 : 1);
-      const step = this.#steps[child];
-      if (!step || step.estimate >= last.estimate) break;
-      this.#steps[at] = step;
-      at = child;
-    }
-    this.#steps[at] = last;
-    return first;
-  }
-}
-
-function pathOf(last: Step): Point[] {
-  const points: Point[] = [];
-  for (let step: Step | null = last; step; step = step.previous) points.push(step.at);
-  return points.reverse();
+  return [...values].sort((a, b) => a - b);
 }
 
 /** A route between the facing sides of two boxes, which ignores obstacles. */

@@ -113,6 +113,20 @@ test('a property can be edited in the details panel, opened from the context men
   await expect.poll(() => code.panel.getByRole('complementary').count()).toBe(0);
 });
 
+test('dragging a card pins it in the source, and one undo removes the pin', async () => {
+  const [position, { x, y }] = [await node('db').getAttribute('transform'), await middle(node('db'))];
+  await code.page.mouse.move(x, y);
+  await code.page.mouse.down();
+  await code.page.mouse.move(x + 40, y + 40, { steps: 3 });
+  await code.page.mouse.up();
+  await says(/arranges: components[\s\S]*pin\(db, right: \d+, down: \d+\)/);
+  await expect.poll(() => node('db').getAttribute('transform')).not.toBe(position);
+  await node('db').focus();
+  await press('Control+z');
+  await expect.poll(lines).not.toMatch(/arranges/);
+  await expect.poll(() => node('db').getAttribute('transform')).toBe(position);
+});
+
 test('the tag filter highlights components', async () => {
   await code.clickText('sql_database');
   await press('End');
