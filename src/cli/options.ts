@@ -1,3 +1,4 @@
+import type { DiagramLevel } from '../diagram/graph/levels.js';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { Routing } from '../diagram/index.js';
 import { parseQuantity } from '../model/index.js';
@@ -100,6 +101,10 @@ export interface ReportOptions {
 export interface DiagramOptions {
   readonly format: string;
   readonly view?: string;
+  readonly level?: DiagramLevel;
+  readonly system?: string;
+  readonly metrics: boolean;
+  readonly findings: boolean;
   readonly heat?: string;
   readonly edges: Routing;
   readonly supporting?: boolean;

@@ -219,11 +219,23 @@ function addWriters(program: Command, runVerb: RunVerb): void {
     .addOption(
       new Option('--sequence', 'draw the flow as a sequence diagram: .svg, .png or .mmd').conflicts([
         'view',
+        'level',
+        'system',
         'heat',
         'edges',
         'supporting',
       ]),
     )
+    .addOption(
+      new Option('--level <level>', 'draw closed systems, all components (default), or regions and zones').choices([
+        'overview',
+        'components',
+        'deployment',
+      ]),
+    )
+    .addOption(new Option('--system <name>', 'draw this system with its neighbours').conflicts('level'))
+    .option('--no-metrics', 'leave out latencies, rates and utilisation')
+    .option('--no-findings', 'leave out the marks of findings and of failing objectives')
     .addOption(new Option('--heat <metric>', 'colour components by a metric').choices(['utilisation', 'latency', 'errors', 'cost']))
     .addOption(new Option('--edges <routing>', 'line style of connections').choices(['orthogonal', 'splines']).default('orthogonal'))
     .requiredOption(

@@ -10,6 +10,20 @@ export { isSequenceFormat, SEQUENCE_FORMATS } from './flow/sequence-formats.js';
 export { graphOf, type GraphOptions } from './graph/graph-of.js';
 export { isGroup, withGroups, type Grouping } from './graph/groups.js';
 export { withMarks } from './graph/supporting.js';
+export { deploymentOf } from './graph/deployment.js';
+export { withHidden, type Hidden } from './graph/hidden.js';
+export {
+  aroundSystem,
+  atLevel,
+  closedSystems,
+  LEVEL_TITLES,
+  LEVELS,
+  levelsOf,
+  openingLevel,
+  pathToSystem,
+  systemsIn,
+  type DiagramLevel,
+} from './graph/levels.js';
 export { withHeat } from './graph/heat.js';
 export { objectivesOf, type Objective } from './graph/objectives.js';
 export { HEATS, kindWords, ROUTINGS, type Heat, type Routing } from './graph/graph.js';

@@ -8,6 +8,7 @@ import { AboutText } from './about.js';
 import { Button } from './button.js';
 import type { FiltersProps } from './filters.js';
 import { FlowControls } from './flow-list.js';
+import { Crumbs } from './levels.js';
 import { Note } from './notes.js';
 import type { Outline } from './outline.js';
 import type { Session } from './session.js';
@@ -108,25 +109,5 @@ function Chip({ text, action, end, children }: ChipProps): JSX.Element {
       {children}
       <Button icon="close" label={action} onPress={end} />
     </div>
-  );
-}
-
-/** Breadcrumbs from the whole diagram to the place that is shown on its own. */
-function Crumbs({ outline }: { readonly outline: Outline }): JSX.Element {
-  const places = outline.inside.value;
-  const crumbs = [{ id: null, words: 'Everything' }, ...places.map(({ id, title, name }) => ({ id, words: title ?? name }))];
-  return (
-    <nav class="crumbs" aria-label="Shown part">
-      {crumbs.map(({ id, words }, index) => (
-        <button
-          key={id}
-          type="button"
-          aria-current={index === crumbs.length - 1 ? 'location' : undefined}
-          onClick={outline.enter.bind(outline, id)}
-        >
-          {words}
-        </button>
-      ))}
-    </nav>
   );
 }

@@ -116,12 +116,14 @@ export function moreMenu({
       ...(outline.hasSupporting
         ? [action('Supporting Components', outline.toggleSupporting.bind(outline), { isChecked: outline.supporting.value })]
         : []),
+      action('Metrics', outline.toggleHidden.bind(outline, 'metrics'), { isChecked: !outline.hidden.value.metrics }),
+      action('Findings', outline.toggleHidden.bind(outline, 'findings'), { isChecked: !outline.hidden.value.findings }),
       { label: 'Direction…', run: () => [directions] },
       { label: 'Pins…', run: () => pins },
       action('Curved Lines', setEdges.bind(null, isCurved ? 'orthogonal' : 'splines'), { isChecked: isCurved }),
       ...(trafficSpeed ? [requests(trafficSpeed)] : []),
     ],
-    [action('Copy Image', copy), { label: 'Save As…', run: () => [[action('PNG (.png)', save.bind(null, 'png')), ...formats]] }],
+    [action('Copy as Image', copy), { label: 'Save As…', run: () => [[action('PNG (.png)', save.bind(null, 'png')), ...formats]] }],
     [keyItem(['Keyboard Shortcuts', '?'], press)],
   ];
 }

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { SUPPORTS } from '../diagram/graph/graph.js';
-import { ROUTINGS, withOwnPictures } from '../diagram/index.js';
+import { LEVELS, ROUTINGS, withOwnPictures } from '../diagram/index.js';
 import { AboutSchema } from '../report/about.js';
 import type { ToPanel } from '../server/protocol.js';
 import { FlowDetailSchema, FlowSummarySchema } from './flow-messages.js';
@@ -28,6 +28,8 @@ const Node = v.object({
   system: v.exactOptional(v.object({ id: Text, owner: v.nullable(Text) })),
   role: v.exactOptional(v.picklist(['primary', 'standby'])),
   supports: v.exactOptional(v.object({ as: v.picklist(SUPPORTS), of: v.array(Text) })),
+  zones: v.exactOptional(v.number()),
+  placement: v.exactOptional(v.object({ region: Text, machines: v.array(v.number()), primary: v.exactOptional(v.number()) })),
   machines: v.nullable(v.number()),
   standbys: v.exactOptional(v.number()),
   scaling: v.exactOptional(v.object({ min: v.number(), max: v.number() })),
@@ -189,6 +191,8 @@ const State = v.object({
   grouped: v.exactOptional(v.boolean()),
   /** True when supporting components have cards. */
   supporting: v.exactOptional(v.boolean()),
+  level: v.exactOptional(v.picklist(LEVELS)),
+  hidden: v.exactOptional(v.object({ metrics: v.boolean(), findings: v.boolean() })),
   direction: v.exactOptional(v.nullable(v.picklist(['right', 'down', 'left', 'up']))),
   shown: v.exactOptional(v.nullable(Text)),
 });

@@ -1,6 +1,16 @@
 import { batch, signal } from '@preact/signals';
 import {
+  aroundSystem,
+  closedSystems,
   collapse,
+  deploymentOf,
+  levelsOf,
+  openingLevel,
+  pathToSystem,
+  systemsIn,
+  withHidden,
+  type DiagramLevel,
+  type Hidden,
   contentsOf,
   innermostPlaces,
   isGroup,
@@ -14,7 +24,7 @@ import {
 } from '../diagram/index.js';
 import type { State } from './messages.js';
 
-export type SavedOutline = Pick<State, 'inside' | 'collapsed' | 'grouped' | 'supporting'>;
+export type SavedOutline = Pick<State, 'inside' | 'collapsed' | 'grouped' | 'supporting' | 'level' | 'hidden'>;
 
 /** The part of a graph that the panel shows. */
 export interface Part {
@@ -23,9 +33,11 @@ export interface Part {
   /** The same graph with the contents of its collapsed places. */
   readonly expanded: DiagramGraph;
   readonly collapsed: ReadonlySet<string>;
+  /** Turns `expanded` with other metrics into the graph to draw. */
+  readonly fold: (expanded: DiagramGraph) => DiagramGraph;
 }
 
-/** Decides which part of a graph is shown: its groups, its collapsed places, and the place that is shown on its own. */
+/** Decides which part of a graph is shown: its level, its groups, its collapsed places, and the place or system that is shown on its own. */
 export class Outline {
   /** Path to the place that is shown on its own, outermost first; empty while everything is shown. */
   readonly inside = signal<readonly DiagramNode[]>([]);
@@ -34,6 +46,17 @@ export class Outline {
   readonly grouping = signal<Grouping | null>(null);
   /** True when alerts, backups, datasets and telemetry have cards instead of marks. */
   readonly supporting = signal(false);
+  readonly level = signal<DiagramLevel>('components');
+  /** The levels and the systems that the graph has. */
+  readonly choices = signal<{ readonly levels: readonly DiagramLevel[]; readonly systems: readonly DiagramNode[] }>({
+    levels: [],
+    systems: [],
+  });
+  readonly hidden = signal<Hidden>({ metrics: false, findings: false });
+  /** The collapsed places from before the user went into a system. */
+  #outside: ReadonlySet<string> | null = null;
+  /** The neighbours of the system that is shown on its own. They are always collapsed. */
+  #neighbours: readonly string[] = [];
   #isGrouped = false;
   #source: DiagramGraph | null = null;
   /** The graph with its groups. */
@@ -49,40 +72,99 @@ export class Outline {
       collapsed: [...this.collapsed.value],
       grouped: this.#isGrouped,
       ...(this.supporting.value && { supporting: true }),
+      ...(this.level.value !== 'components' && { level: this.level.value }),
+      ...(Object.values(this.hidden.value).includes(true) && { hidden: this.hidden.value }),
     };
   }
 
-  /** Starts with another document or view. A crowded one is grouped, and a large one has collapsed places. */
-  open(source: DiagramGraph, saved: SavedOutline | null): void {
+  /** Starts with another document or view. A large one opens with its overview, with groups or with collapsed places. */
+  open(source: DiagramGraph, saved: SavedOutline | null, isView = false): void {
     this.supporting.value = saved?.supporting === true;
     this.#isGrouped = saved?.collapsed ? saved.grouped === true : withGroups(withMarks(source)).by !== null;
     const graph = this.#setSource(source);
+    const level = saved?.collapsed ? (saved.level ?? 'components') : openingLevel(graph, isView);
+    this.#outside = null;
     batch(() => {
-      this.collapsed.value = saved?.collapsed ? new Set(saved.collapsed) : placesToCollapse(graph);
-      this.inside.value = saved?.inside == null ? [] : pathTo(graph, saved.inside);
+      this.level.value = this.choices.value.levels.includes(level) ? level : 'components';
+      this.hidden.value = saved?.hidden ?? this.hidden.value;
+      this.collapsed.value = saved?.collapsed ? new Set(saved.collapsed) : this.#collapsedAt(level);
+      this.inside.value = this.#pathTo(saved?.inside ?? null);
     });
   }
 
   /** Continues with an edited graph. A group that is new is expanded, because the user is working on it. */
   update(source: DiagramGraph): void {
-    const graph = this.#setSource(source);
+    this.#setSource(source);
+    if (!this.choices.value.levels.includes(this.level.value)) this.level.value = 'components';
     const place = this.inside.value.at(-1)?.id;
     // When the place no longer exists, the whole diagram is shown.
-    if (place !== undefined) this.inside.value = pathTo(graph, place);
+    if (place !== undefined) this.inside.value = this.#pathTo(place);
+  }
+
+  /** Changes with the level and with the place that is shown on its own. */
+  get address(): string {
+    return `${this.level.peek()} ${this.inside.peek().at(-1)?.id ?? ''}`;
   }
 
   get part(): Part | null {
     if (!this.#graph) return null;
-    const place = this.inside.value.at(-1)?.id;
-    const expanded = place === undefined ? this.#graph : contentsOf(this.#graph, place);
-    const collapsed = this.collapsed.value;
-    return { graph: collapse(expanded, collapsed), expanded, collapsed };
+    const [place, hidden] = [this.inside.value.at(-1), this.hidden.value];
+    const chosen = place?.system ? aroundSystem(this.#graph, place.system.id) : place ? contentsOf(this.#graph, place.id) : this.#graph;
+    this.#neighbours = chosen.nodes.flatMap(({ id, isNeighbour }) => (isNeighbour ? id : []));
+    const collapsed = new Set([...this.collapsed.value, ...this.#neighbours]);
+    const isDeployment = this.level.value === 'deployment';
+    const fold = (graph: DiagramGraph): DiagramGraph => {
+      // The marks of a run are its faults, so they stay.
+      const shown = withHidden(graph, { ...hidden, findings: false });
+      return isDeployment ? deploymentOf(shown) : collapse(shown, collapsed);
+    };
+    const expanded = withHidden(this.level.value === 'overview' && !place ? { ...chosen, level: 'overview' } : chosen, hidden);
+    return { graph: fold(expanded), expanded, collapsed, fold };
+  }
+
+  /** Shows the whole design at a level. Returns false when the graph lacks the level. */
+  setLevel(level: DiagramLevel): boolean {
+    if (!this.choices.value.levels.includes(level)) return false;
+    this.level.value = level;
+    this.inside.value = [];
+    this.#outside = null;
+    this.#setCollapsed(this.#collapsedAt(level));
+    return true;
+  }
+
+  toggleHidden(detail: keyof Hidden): void {
+    this.hidden.value = { ...this.hidden.value, [detail]: !this.hidden.value[detail] };
+    this.changed();
+  }
+
+  /** The chosen part, as a function that shows it again. */
+  snapshot(): () => void {
+    const [level, place, collapsed, outside] = [this.level.value, this.inside.value.at(-1)?.id, this.collapsed.value, this.#outside];
+    return () => {
+      this.level.value = this.choices.value.levels.includes(level) ? level : 'components';
+      this.inside.value = this.#pathTo(place ?? null);
+      this.#outside = outside;
+      this.#setCollapsed(collapsed);
+    };
+  }
+
+  #collapsedAt(level: DiagramLevel): ReadonlySet<string> {
+    if (!this.#graph || level === 'deployment') return new Set();
+    if (level === 'overview') return placesToCollapse(this.#graph, closedSystems(this.#graph, null));
+    return this.choices.value.systems.length > 0 ? new Set([...this.#nodes.keys()].filter(isGroup)) : placesToCollapse(this.#graph);
+  }
+
+  #pathTo(place: string | null): readonly DiagramNode[] {
+    if (!this.#graph || place === null) return [];
+    const system = this.#nodes.get(place)?.system;
+    return system ? pathToSystem(this.#graph, system.id) : pathTo(this.#graph, place);
   }
 
   /** Collapses or expands a place. */
   toggle(place: string): void {
     const { value: before } = this.collapsed;
-    this.#setCollapsed(before.has(place) ? [...before].filter((each) => each !== place) : [...before, place]);
+    if (this.#neighbours.includes(place) || this.level.value === 'deployment') this.enter(place);
+    else this.#setCollapsed(before.has(place) ? [...before].filter((each) => each !== place) : [...before, place]);
   }
 
   /** Expands all places, or collapses the innermost ones when all are expanded. */
@@ -109,17 +191,23 @@ export class Outline {
     this.changed();
   }
 
-  /** Shows only the contents of a place, or everything for null. A group is collapsed again when the user leaves it. */
+  /** Shows only a place, a system with its neighbours, or everything for null. Groups and systems close again when the user leaves them. */
   enter(place: string | null): void {
     if (!this.#graph) return;
-    this.inside.value = place === null ? [] : pathTo(this.#graph, place);
-    this.#setCollapsed([...this.collapsed.value].filter((each) => each !== place || isGroup(each)));
+    const system = this.#nodes.get(place ?? '')?.system;
+    const wasInSystem = this.inside.value.at(-1)?.system !== undefined;
+    if (this.level.value === 'deployment') this.level.value = 'components';
+    const outside = wasInSystem ? (this.#outside ?? this.#collapsedAt(this.level.value)) : this.collapsed.value;
+    this.#outside = system ? outside : null;
+    this.inside.value = this.#pathTo(place);
+    this.#setCollapsed(system ? closedSystems(this.#graph, system.id) : [...outside].filter((each) => each !== place || isGroup(each)));
   }
 
   /** Expands the places that hide a component. With `isolates`, the outermost of them is shown on its own. */
   expandTo(id: string, isolates: boolean): void {
     if (this.#graph?.hidden?.some((node) => node.id === id)) this.toggleSupporting();
-    if (isolates && this.shownAs(id) !== id) this.enter(this.shownAs(id));
+    if (this.level.value === 'deployment' && this.shownAs(id) !== id) this.setLevel('components');
+    if ((isolates && this.shownAs(id) !== id) || this.#neighbours.includes(this.shownAs(id))) this.enter(this.shownAs(id));
     if (this.shownAs(id) === id) return;
     const places = this.#placesOf(id);
     this.#setCollapsed([...this.collapsed.value].filter((each) => !places.includes(each)));
@@ -129,7 +217,17 @@ export class Outline {
   shownAs(id: string): string {
     const host = this.#graph?.hidden?.find((node) => node.id === id)?.supports?.of.find((each) => this.#nodes.has(each));
     if (host !== undefined) return this.shownAs(host);
-    return this.#placesOf(id).findLast((place) => this.collapsed.value.has(place)) ?? id;
+    return this.#placesOf(id).findLast((place) => this.isCollapsed(place)) ?? id;
+  }
+
+  isCollapsed(place: string): boolean {
+    if (this.level.value === 'deployment') return this.#nodes.get(place)?.zones !== undefined;
+    return this.collapsed.value.has(place) || this.#neighbours.includes(place);
+  }
+
+  /** True for the card of a system, which a double click enters. */
+  isClosedSystem(id: string): boolean {
+    return this.#nodes.get(id)?.system !== undefined && this.isCollapsed(id);
   }
 
   /** The component of the source that a node stands for: the first member of a group, or the node itself. */
@@ -157,6 +255,7 @@ export class Outline {
     this.#graph = graph;
     this.#nodes = new Map(graph.nodes.map((node) => [node.id, node]));
     this.grouping.value = by;
+    this.choices.value = { levels: levelsOf(graph), systems: systemsIn(graph) };
     return graph;
   }
 

@@ -15,6 +15,7 @@ import type { Step } from './following.js';
 import { HoverCard, type Hovered } from './hover-card.js';
 import { connect } from './host.js';
 import { historyCommand } from './keys.js';
+import { LevelChoice } from './levels.js';
 import { Menu, type OpenMenu } from './menu.js';
 import { contextMenu, moreMenu } from './menus.js';
 import { Pinning } from './pinning.js';
@@ -163,12 +164,11 @@ function Panel(): JSX.Element {
         host.send({ type: 'flow', flow });
       }),
       // The selection of the user is stored before it is drawn.
-      session.outline.inside.subscribe(() => {
-        newStage.saveState();
-      }),
-      session.outline.collapsed.subscribe(() => {
-        newStage.saveState();
-      }),
+      ...[session.outline.inside, session.outline.collapsed, session.outline.hidden].map((each) =>
+        each.subscribe(() => {
+          newStage.saveState();
+        }),
+      ),
       effect(() => {
         newStage.highlight(search.highlight.value);
       }),
@@ -279,7 +279,8 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
     host.send({ type: 'view', view });
   };
   // A run and a change have verdicts of their own.
-  const showsCalculated = session.point.value === null && !session.comparison.value && !shownReview.value;
+  const showsCalculated =
+    session.point.value === null && !session.comparison.value && !shownReview.value && !session.outline.hidden.value.findings;
   const showObjective = (objective: Objective): void => {
     session.chooseFlow(objective.flow);
     if (objective.component !== null) stage.current?.bringIntoView(objective.component);
@@ -316,6 +317,7 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
         openMenu={openMenu}
       >
         <Filters {...filters} />
+        <LevelChoice outline={session.outline} />
         <FlowList
           session={session}
           explain={(flow) => {

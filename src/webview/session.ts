@@ -1,7 +1,6 @@
 import { batch, computed, signal } from '@preact/signals';
 import {
   atPoint,
-  collapse,
   differencesAt,
   flowGraph,
   withFlowMetrics,
@@ -88,7 +87,7 @@ export class Session {
     const part = this.part.value;
     if (!laidOut || !part) return null;
     const graph = this.#withMetrics(part.expanded);
-    return graph === part.expanded ? laidOut : { ...laidOut, graph: collapse(graph, part.collapsed) };
+    return graph === part.expanded ? laidOut : { ...laidOut, graph: part.fold(graph) };
   });
   uri: string | null = null;
   /** The document and the view of the latest graph. */
@@ -151,7 +150,7 @@ export class Session {
       const saved = this.#isRestored ? null : this.savedState(uri);
       this.#isRestored = (saved?.shown ?? view) === view;
       this.direction.value = saved?.direction ?? null;
-      this.outline.open(graph, saved);
+      this.outline.open(graph, saved, view !== null);
     }
     this.#showPart();
   }
@@ -162,14 +161,14 @@ export class Session {
     const name = this.following.flows.value.some((each) => each.name === flow) ? flow : null;
     this.following.asSequence.value = name !== null && asSequence;
     if (!whole || name === this.following.name.value) return;
-    const { inside = null, collapsed = [], grouped = false } = this.#beforeFlow ?? this.outline.saved;
-    const before = { inside, collapsed, grouped };
+    const { inside = null, collapsed = [], grouped = false, level = 'components' } = this.#beforeFlow ?? this.outline.saved;
+    const before = { inside, collapsed, grouped, level };
     this.#beforeFlow = name === null ? null : before;
     batch(() => {
       this.following.start(name);
       // The metrics of a flow are calculated ones, so choosing one leaves the run.
       if (name !== null && !this.comparison.value) this.point.value = null;
-      const outline = name === null ? before : { inside: null, collapsed: [], grouped: false };
+      const outline = name === null ? before : { inside: null, collapsed: [], grouped: false, level: 'components' as const };
       this.outline.open(name === null ? whole : flowGraph(whole, name), { ...this.outline.saved, ...outline });
     });
     this.#showPart();
@@ -199,7 +198,7 @@ export class Session {
     if (!part || !this.#source) return;
     const direction = this.direction.value ?? part.graph.direction;
     const graph = { ...part.graph, direction };
-    this.#request({ graph, expanded: { ...part.expanded, direction }, collapsed: part.collapsed, uri: this.#source.uri });
+    this.#request({ ...part, graph, expanded: { ...part.expanded, direction }, uri: this.#source.uri });
   }
 
   #withMetrics(graph: DiagramGraph): DiagramGraph {
@@ -309,13 +308,7 @@ export class Session {
       }, ROWS_DELAY * 1000),
     ];
     const size = frameSize();
-    const scope = JSON.stringify([
-      this.#source,
-      graph.flow,
-      this.outline.inside.peek().at(-1)?.id,
-      drawing.collapsed.size > 0,
-      graph.direction,
-    ]);
+    const scope = JSON.stringify([this.#source, graph.flow, this.outline.address, drawing.collapsed.size > 0, graph.direction]);
     const kept = this.#kept?.scope === scope ? this.#kept : null;
     const laidOut = await layout(graph, this.#engineFor(request), this.#cache, {
       size,

@@ -1,5 +1,5 @@
 import { effect, untracked } from '@preact/signals';
-import { around, isGroup, nodeBeside, type Box, type LaidOut, type Point, type Direction } from '../diagram/index.js';
+import { around, isGroup, LEVELS, nodeBeside, type Box, type LaidOut, type Point, type Direction } from '../diagram/index.js';
 import { anchorOf, type Anchor } from './anchor.js';
 import { Connector } from './connector.js';
 import type { Editing } from './editing.js';
@@ -103,7 +103,9 @@ export class Stage {
       true,
     );
     element.addEventListener('click', (event) => {
-      this.#activate(this.#scene.nodeAt(event.target));
+      const node = this.#scene.nodeAt(event.target);
+      if (event.target instanceof Element && event.target.closest('.open')) session.outline.enter(node);
+      else this.#activate(node);
     });
     element.addEventListener('dragover', (event) => {
       if (event.dataTransfer?.types.includes(DRAGGED_KIND)) event.preventDefault();
@@ -122,7 +124,9 @@ export class Stage {
       this.events.menuRequested({ x: event.clientX, y: event.clientY }, id, this.#kindOf(id));
     });
     element.addEventListener('dblclick', (event) => {
-      this.#toggle(this.#scene.nodeAt(event.target));
+      const node = this.#scene.nodeAt(event.target);
+      if (node !== null && session.outline.isClosedSystem(node)) session.outline.enter(node);
+      else this.#toggle(node);
     });
     element.addEventListener('focusin', (event) => {
       const node = this.#scene.nodeAt(event.target);
@@ -211,7 +215,7 @@ export class Stage {
   #kindOf(node: string | null): MenuTarget {
     if (node === null) return 'drawing';
     if (!this.session.outline.isPlace(node)) return 'component';
-    return `${this.session.outline.collapsed.value.has(node) ? 'closed' : 'open'} ${isGroup(node) ? 'group' : 'place'}`;
+    return `${this.session.outline.isCollapsed(node) ? 'closed' : 'open'} ${isGroup(node) ? 'group' : 'place'}`;
   }
 
   #toggle(node: string | null): boolean {
@@ -233,6 +237,7 @@ export class Stage {
     const isOtherFile = this.#uri !== this.session.uri;
     const hasMoved = laidOut.geometry !== this.#drawn?.geometry;
     const isOtherFlow = laidOut.graph.flow !== this.#drawn?.graph.flow;
+    const isOtherLevel = laidOut.graph.level !== this.#drawn?.graph.level;
     const anchor = !isOtherFile && !isOtherFlow && hasMoved ? anchorOf(this.#drawn, this.#scene, this.#viewport) : null;
     this.#drawn = laidOut;
     this.#uri = this.session.uri;
@@ -244,6 +249,7 @@ export class Stage {
     this.#viewport.setSize(this.#scene.size);
     if (isOtherFlow) this.#viewport.open(this.session.following.usedPath.flatMap((id) => this.#scene.boxOf(id) ?? []));
     if (isOtherFile) this.#restoreView();
+    else if (isOtherLevel && !isOtherFlow) this.#viewport.fit(false);
     else if (anchor) this.#keepAnchor(anchor);
     this.#focusPending();
     this.saveState();
@@ -307,6 +313,8 @@ export class Stage {
   handleKey(key: string): boolean {
     const direction = DIRECTIONS.get(key);
     if (direction) return this.#move(direction);
+    const level = LEVELS[Number(key) - 1];
+    if (level) return this.session.outline.setLevel(level);
     switch (key) {
       case 'Enter':
       case ' ':

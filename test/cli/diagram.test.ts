@@ -26,6 +26,20 @@ describe('diagram', () => {
     expect(await spandrel('new empty.svg')).toMatchObject({ exit: 64 });
   });
 
+  test('draws a level or a system, with or without metrics and findings', async () => {
+    const design = `${QUEUE}system front { cache c }\nsystem back { sql_database d }\na -> c\nc -> d\n`;
+    const { spandrel } = workspace({ 'main.arch': design });
+    const drawn = async (options: string): Promise<string> => (await spandrel(`diagram main.arch ${options} --no-source -o -`)).out;
+    const overview = await drawn('--level overview');
+    for (const text of ['>1 component<', '>80%<', 'mark warning']) expect(overview).toContain(text);
+    expect(await drawn('--system back --no-metrics --no-findings')).not.toMatch(/>a<|80\/s|utilisation|warning/);
+    expect(await spandrel('diagram main.arch --system bakc -o -')).toMatchObject({
+      exit: 64,
+      err: expect.stringContaining('back') as string,
+    });
+    expect((await spandrel('diagram main.arch --level deployment -o -')).err).toContain('has no components in a region');
+  });
+
   test('writes a PNG', async () => {
     const { spandrel, cwd } = workspace({ 'main.arch': QUEUE });
     expect((await spandrel('diagram main.arch -o main.png')).exit).toBe(0);

@@ -190,7 +190,7 @@ test('the diagram is copied to the clipboard as a PNG', async () => {
   const page = await open();
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await draw(page, GRAPH);
-  await choose(page, 'Copy Image');
+  await choose(page, 'Copy as Image');
   const types = (): Promise<string[]> => page.evaluate(async () => (await navigator.clipboard.read()).flatMap((item) => [...item.types]));
   await expect.poll(types).toEqual(['image/png']);
 });

@@ -1,8 +1,10 @@
 import path from 'node:path';
 import { elkInProcess } from '../../diagram/layout/elk-in-process.js';
 import {
+  atLevel,
   graphOf,
   onlyFlow,
+  withHidden,
   withHeat,
   withMarks,
   FORMATS,
@@ -19,6 +21,7 @@ import {
 import { variantOf, type Architecture } from '../../model/index.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { requireFlow } from './diagram-flow.js';
+import { chosenLevel } from './diagram-level.js';
 import { jsonText } from '../output/json.js';
 import { loadSolved } from '../load.js';
 import { didYouMean } from '../did-you-mean.js';
@@ -38,15 +41,19 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
   const { architecture, results, findings, input } = await loadSolved(file, host, terminal, (design) => {
     requireView(design, view, file);
     if (options.flow !== undefined) requireFlow(design, options.flow, file);
+    const whole = onlyFlow(graphOf(design, { results: null, findings: [], view }), options.flow, design, null);
+    const plain = atLevel(whole, chosenLevel(whole, options, file));
     // Solving a design of this size takes a minute.
-    const refusal = isLaidOut(textFormat)
-      ? tooLarge(onlyFlow(graphOf(design, { results: null, findings: [], view }), options.flow, design, null))
-      : null;
+    const refusal = isLaidOut(textFormat) ? tooLarge(plain) : null;
     if (refusal !== null) throw new CommandError(`${output} was not written: ${refusal}`);
   });
   const heat = HEATS.find((each) => each === options.heat) ?? 'utilisation';
   const whole = onlyFlow(graphOf(architecture, { results, findings, view }), options.flow, architecture, results);
-  const graph = withHeat(isPicture(textFormat) && !options.supporting ? withMarks(whole) : whole, heat);
+  const marked = isPicture(textFormat) && !options.supporting ? withMarks(whole) : whole;
+  // A system that has only supporting components gets their cards.
+  const isMarked = options.system === undefined || marked.nodes.some(({ system }) => system?.id === options.system);
+  const shown = withHidden(isMarked ? marked : whole, { metrics: !options.metrics, findings: !options.findings });
+  const graph = atLevel(withHeat(shown, heat), chosenLevel(whole, options, file));
   const laidOut = await layout(graph, elkInProcess());
   const drawn = options.edges === 'splines' ? { ...laidOut, geometry: withSplines(laidOut) } : laidOut;
   const picture = FORMATS[textFormat].write(drawn, LIGHT);
@@ -58,14 +65,16 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
   }
   const data = format === 'png' ? await png(text) : text;
   await save(path.resolve(host.cwd, output), output, data);
-  const { nodes, edges } = whole;
-  const marks = graph.hidden ? ` (${graph.hidden.length} as marks; --supporting draws their cards)` : '';
+  const isWhole = options.system === undefined && (options.level ?? 'components') === 'components';
+  const { nodes, edges } = isWhole ? whole : graph;
+  const marks = isWhole && graph.hidden ? ` (${graph.hidden.length} as marks; --supporting draws their cards)` : '';
   const notice = isLaidOut(textFormat) ? (drawn.notice?.text ?? null) : null;
   if (options.format === 'json')
     terminal.raw(jsonText({ file: output, ...variantOf(architecture), nodes: nodes.length, edges: edges.length, notice }));
   else {
     if (notice !== null) terminal.note(notice);
-    terminal.note(`✓ ${output}: ${nodes.filter(({ system }) => !system).length} components${marks}, ${edges.length} connections`);
+    const count = nodes.filter(({ system, container }) => (isWhole ? !system : !container)).length;
+    terminal.note(`✓ ${output}: ${count} ${isWhole ? 'components' : 'cards'}${marks}, ${edges.length} connections`);
   }
   return EXIT.fine;
 }

@@ -10,7 +10,7 @@ import { drawable, fitted, widthOf } from './text.js';
 import { accentOf, colourOf, type Theme } from './theme.js';
 
 /** Distance from the baseline of the metrics to the bottom of a card. */
-const METRICS_INSET = CARD.heat + 7;
+export const METRICS_INSET = CARD.heat + 7;
 /** Width for the sign beside the value of the heat bar. */
 const SIGN_WIDTH = 12;
 

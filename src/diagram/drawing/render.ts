@@ -3,6 +3,7 @@ import { drawCard } from './draw-card.js';
 import { drawBusiest, withCardMarks } from './draw-marks.js';
 import { drawGround, drawPlace } from './draw-place.js';
 import { drawChangeBands, drawChanges } from './draw-change.js';
+import { drawClosed } from './draw-closed.js';
 import { drawBareCard } from './draw-zoomed-out.js';
 import { beforeStack, drawEdge, drawEdgeLabel, repeatedRates } from './draw-edge.js';
 import { drawSteps, fadedIfIdle } from '../flow/draw-steps.js';
@@ -91,7 +92,7 @@ export function elementDrawers({ graph, geometry }: LaidOut, theme: Theme, afarS
     if (!node || !box) return null;
     if (node.container) return drawPlace(node, index, box, geometry.edges, theme, afarSize);
     if (bare) return drawBareCard(node, index, box, theme);
-    return withCardMarks(drawCard(node, index, box, theme, afarSize), node, box, theme, afarSize);
+    return withCardMarks((node.summary ? drawClosed : drawCard)(node, index, box, theme, afarSize), node, box, theme, afarSize);
   };
   return {
     edge: (index) => {

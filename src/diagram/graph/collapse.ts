@@ -1,9 +1,13 @@
 import { machinesUp } from '../drawing/badges.js';
-import { PROBLEMS, type DiagramEdge, type DiagramGraph, type DiagramNode } from './graph.js';
+import { PROBLEMS, SUPPORTS, type DiagramEdge, type DiagramGraph, type DiagramNode, type SummaryRow } from './graph.js';
+import { busiestBadge, enteringRates, entriesOf, isComponent, rowsOf, summaryOf } from './summary.js';
+
+/** More collapsed places than this get small cards, because their lists would make the diagram too large to read. */
+const MAX_LISTS = 16;
 
 /**
- * Draws each of the given places as one card. The card replaces the contents of the place, takes over their edges, and shows the highest
- * heat among them. Parallel edges are merged. Unknown names are ignored.
+ * Draws each of the given places as one card. The card replaces the contents of the place, takes over their edges, and shows their entries,
+ * their stores and the highest heat among them. Parallel edges are merged. Unknown names are ignored.
  */
 export function collapse(graph: DiagramGraph, collapsed: ReadonlySet<string>): DiagramGraph {
   if (collapsed.size === 0) return graph;
@@ -17,20 +21,30 @@ export function collapse(graph: DiagramGraph, collapsed: ReadonlySet<string>): D
     const card = cards.get(parent.id) ?? (parent.container && collapsed.has(parent.id) ? parent.id : null);
     if (card === null) continue;
     cards.set(node.id, card);
-    if (node.container) continue;
+    if (!isComponent(node)) continue;
     if (!inside.has(card)) inside.set(card, []);
     inside.get(card)?.push(node);
   }
-  const nodes = graph.nodes
-    .filter((node) => !cards.has(node.id))
-    .map((node) => {
-      const contents = inside.get(node.id);
-      return contents ? cardOf(node, contents) : node;
-    });
-  return { ...graph, nodes, edges: mergeEdges(graph.edges, cards) };
+  const edges = mergeEdges(graph.edges, cards);
+  const shown = graph.nodes.filter((node) => !cards.has(node.id));
+  const hasLists = inside.size <= MAX_LISTS;
+  const [entries, rates] = [entriesOf(graph), enteringRates(edges)];
+  const nodes = shown.map((node) => {
+    const contents = inside.get(node.id);
+    if (!contents) return node;
+    const rows = hasLists && !node.isNeighbour ? rowsOf(contents, entries) : [];
+    return cardOf(node, contents, rows, node.isNeighbour ? null : (rates.get(node.id) ?? null));
+  });
+  return { ...graph, nodes, edges };
 }
 
-function cardOf(place: DiagramNode, contents: readonly DiagramNode[]): DiagramNode {
+/** One card for several components, with the worst of their states. */
+export function cardOf(
+  place: DiagramNode,
+  contents: readonly DiagramNode[],
+  rows: readonly SummaryRow[],
+  rate: number | null,
+): DiagramNode {
   const hottest = largest(contents, ({ heat }) => heat);
   const changed = largest(contents, ({ change }) => (change === undefined ? null : change > 0 ? 1 + change : -change));
   const problems = [place, ...contents].map(({ problem }) => problem);
@@ -39,19 +53,34 @@ function cardOf(place: DiagramNode, contents: readonly DiagramNode[]): DiagramNo
   const down = contents.reduce((sum, { machinesDown = 0 }) => sum + machinesDown, 0);
   const machines = contents.reduce((sum, node) => sum + (node.machines ?? (node.machinesDown === undefined ? 0 : 1)), 0);
   const notable = down > 0 ? [machinesUp(machines, down)] : (changed?.badges.filter(({ level }) => level !== 'plain') ?? []);
+  const busiest = hottest?.heat ? [busiestBadge(hottest)] : [];
+  const marks = [place, ...contents].flatMap(({ supportedBy = [] }) => supportedBy);
+  const supportedBy = SUPPORTS.flatMap((as) => {
+    const own = marks.filter((mark) => mark.as === as);
+    return own.length > 0 ? [{ as, text: as, hasWarning: own.some(({ hasWarning }) => hasWarning) }] : [];
+  });
+  const named = rows.flatMap(({ text, note }) => `${text} ${note}`.trim());
   return {
     ...place,
     container: false,
     contents: contents.length,
+    ...(supportedBy.length > 0 && { supportedBy }),
+    summary: summaryOf(contents, rows, rate),
     // Only a card with a heat bar has a row for a badge. A comparison hides the bar and keeps the row.
-    badges: hottest || changed ? notable : [],
+    badges: hottest || changed ? [...notable, ...(rows.length > 0 ? busiest : [])] : [],
     heat: hottest?.heat ?? null,
     ...(hottest?.heatText === undefined ? {} : { heatText: hottest.heatText }),
     ...(changed?.change === undefined ? {} : { change: changed.change }),
     ...(marked > 0 && !place.mark ? { mark: { change: 'changed', text: marked === 1 ? '1 change' : `${marked} changes` } } : {}),
     ...(down > 0 ? { machinesDown: down } : {}),
     problem: PROBLEMS.find((each) => problems.includes(each)) ?? null,
-    description: [place.description, 'collapsed', count, ...notable.map(({ title, text }) => `${title} ${text}`.trim())].join(', '),
+    description: [
+      place.description,
+      'collapsed',
+      count,
+      ...named,
+      ...[...notable, ...busiest].map(({ title, text }) => `${title} ${text}`.trim()),
+    ].join(', '),
   };
 }
 
@@ -74,7 +103,8 @@ function mergedMark(a: DiagramEdge | undefined, b: DiagramEdge): Pick<DiagramEdg
   return b.mark ? { mark: b.mark } : {};
 }
 
-function mergeEdges(edges: readonly DiagramEdge[], cards: ReadonlyMap<string, string>): DiagramEdge[] {
+/** Moves the ends of edges to the cards that replace them. */
+export function mergeEdges(edges: readonly DiagramEdge[], cards: ReadonlyMap<string, string>): DiagramEdge[] {
   const merged = new Map<string, DiagramEdge>();
   for (const edge of edges) {
     const from = cards.get(edge.from) ?? edge.from;

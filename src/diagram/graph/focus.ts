@@ -11,7 +11,8 @@ export function contentsOf(graph: DiagramGraph, place: string): DiagramGraph {
   for (const { id, parent } of graph.nodes) if (parent !== null && (parent === place || inside.has(parent))) inside.add(id);
   if (inside.size === 0) return graph;
   const nodes = graph.nodes.filter(({ id }) => inside.has(id)).map((node) => (node.parent === place ? { ...node, parent: null } : node));
-  return { ...graph, nodes, edges: graph.edges.filter(({ from, to }) => inside.has(from) && inside.has(to)) };
+  const edges = graph.edges.filter(({ from, to }) => inside.has(from) && inside.has(to));
+  return { ...graph, nodes, edges, ...(!isGroup(place) && { level: `inside(${place})` }) };
 }
 
 /** The enclosing places of a place, outermost first, followed by the place itself. Empty for an unknown place. */
@@ -25,12 +26,15 @@ export function pathTo(graph: DiagramGraph, place: string): readonly DiagramNode
 /** Diagrams with more nodes than this open with their innermost places collapsed, and with outer places collapsed too. */
 const MAX_NODES = { innermost: 40, outer: 120 } as const;
 
-/** Places to collapse so that a diagram stays readable: groups and the innermost systems, then the innermost places, then outer ones until few enough nodes remain. */
-export function placesToCollapse({ nodes }: DiagramGraph): ReadonlySet<string> {
-  const outer = new Set(nodes.flatMap(({ system, parent }) => (system ? [parent] : [])));
-  const isLarge = nodes.length > MAX_NODES.innermost;
-  const collapsed = new Set(nodes.flatMap(({ id, system }) => (isGroup(id) || (isLarge && system && !outer.has(id)) ? [id] : [])));
-  const shown = nodes.filter(({ parent }) => parent === null || !collapsed.has(parent)).length;
+/** Places to collapse so that a diagram stays readable: groups and closed systems, then the innermost places, then outer ones until few enough nodes remain. */
+export function placesToCollapse({ nodes }: DiagramGraph, systems: Iterable<string> = []): ReadonlySet<string> {
+  const collapsed = new Set([...systems, ...nodes.flatMap(({ id }) => (isGroup(id) ? [id] : []))]);
+  const hidden = new Set<string>();
+  const countShown = (): number => {
+    for (const { id, parent } of nodes) if (parent !== null && (collapsed.has(parent) || hidden.has(parent))) hidden.add(id);
+    return nodes.length - hidden.size;
+  };
+  const shown = countShown();
   if (shown <= (collapsed.size > 0 ? MAX_NODES.outer : MAX_NODES.innermost)) return collapsed;
   const parents = new Map(nodes.map(({ id, parent }) => [id, parent]));
   const depthOf = (id: string): number => {
@@ -39,11 +43,9 @@ export function placesToCollapse({ nodes }: DiagramGraph): ReadonlySet<string> {
     return depth;
   };
   const places = nodes.filter(({ container }) => container).map(({ id }) => ({ id, depth: depthOf(id) }));
-  const hidden = new Set<string>();
   for (let depth = Math.max(0, ...places.map((each) => each.depth)); depth >= 0; depth--) {
     for (const place of places) if (place.depth === depth) collapsed.add(place.id);
-    for (const { id, parent } of nodes) if (parent !== null && (collapsed.has(parent) || hidden.has(parent))) hidden.add(id);
-    if (nodes.length - hidden.size <= MAX_NODES.outer) break;
+    if (countShown() <= MAX_NODES.outer) break;
   }
   return collapsed;
 }

@@ -18,6 +18,7 @@ import { connectionsOf, referencesOf } from './connections.js';
 import { kindWords, type DiagramEdge, type DiagramGraph, type DiagramNode, type Problem } from './graph.js';
 import { measuredOf } from './heat.js';
 import { objectivesOf, type Objective } from './objectives.js';
+import { placementOf } from './placement.js';
 import { emptySystems, placesOf, selectedBy } from '../selection.js';
 import { machinesFor } from './replicas.js';
 import { withRegionRoles } from './region-roles.js';
@@ -100,6 +101,7 @@ export function graphOf(architecture: Architecture, { results, findings, view: n
       };
       return {
         ...node,
+        ...placementOf(architecture, component, replicas === undefined ? node.machines : Math.round(replicas)),
         description: describe(node, place === null ? null : titleOf(place), problem, callsOf([...(callees.get(component.id) ?? [])])),
       };
     });

@@ -68,6 +68,14 @@ export interface DiagramNode {
   readonly supportedBy?: readonly { readonly as: Support; readonly text: string; readonly hasWarning: boolean }[];
   /** Number of components in a collapsed place; absent for other nodes. */
   readonly contents?: number;
+  /** The contents of a collapsed place, for its card. */
+  readonly summary?: Summary;
+  /** Set for a system that is shown only as the neighbour of another one. It lacks its other edges. */
+  readonly isNeighbour?: true;
+  /** Set for a region: its number of zones. */
+  readonly zones?: number;
+  /** Set for a component that runs in a region. */
+  readonly placement?: Placement;
   /** Number of machines, tasks or nodes; null when the kind has no replicas. */
   readonly machines: number | null;
   /** Number of the machines that are standbys or followers; absent without any. */
@@ -101,6 +109,35 @@ export interface DiagramNode {
 /** Types of supporting components. A `plan` is one for disaster recovery. */
 export const SUPPORTS = ['dataset', 'backup', 'alert', 'telemetry', 'plan'] as const;
 export type Support = (typeof SUPPORTS)[number];
+/** The machines of a component in the zones of its region. */
+export interface Placement {
+  readonly region: string;
+  /** Number of machines in each zone. Empty for a service that the provider spreads over the region. */
+  readonly machines: readonly number[];
+  /** The zone of the only primary, from 1. */
+  readonly primary?: number;
+}
+
+/** The contents of a card that stands for several components. */
+export interface Summary {
+  /** The list on the card. A small card has none. */
+  readonly rows: readonly SummaryRow[];
+  /** One icon for each kind, for a card without a list. */
+  readonly icons: readonly Pick<DiagramNode, 'icon' | 'family'>[];
+  /** The longest name that can become the busiest part. The card has room for it. */
+  readonly longestName: string;
+  /** Calls per second that enter; null when unknown. */
+  readonly rate: number | null;
+}
+
+/** A component by its name, or the components of a kind by their number. */
+export interface SummaryRow extends Pick<DiagramNode, 'icon' | 'family' | 'picture'> {
+  readonly text: string;
+  readonly note: string;
+  /** Set in the deployment, where columns replace the note. */
+  readonly placement?: Placement;
+  readonly level: Level;
+}
 
 /** The severity of a finding, or an objective that fails. The worst one comes first. */
 export const PROBLEMS = ['error', 'objective', 'warning'] as const;

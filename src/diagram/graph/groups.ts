@@ -1,5 +1,6 @@
 import { communitiesOf } from './communities.js';
 import type { DiagramGraph, DiagramNode } from './graph.js';
+import { groupNamer, wordsOf } from './group-names.js';
 
 /** Kind of the places that the diagram adds. They are not in the source. */
 const GROUP = 'group';
@@ -24,6 +25,8 @@ export interface Grouped {
 
 interface Group {
   readonly name: string;
+  /** Tells the group from the others of its place. */
+  readonly key: string;
   readonly members: readonly DiagramNode[];
   readonly by: 'name' | 'calls';
 }
@@ -34,12 +37,12 @@ export function isGroup(id: string): boolean {
 
 /**
  * Puts the components of large places into groups: those with the same first word in their names, then those that call each other. Users
- * stay outside, because they show where requests start. The components of systems are grouped already.
+ * stay outside, because they show where requests start. A design with systems has its own groups, so it gets others only on request.
  *
  * @param isRequested - Also groups a diagram that is not crowded.
  */
 export function withGroups(graph: DiagramGraph, isRequested = false): Grouped {
-  const isCrowded = graph.nodes.length + graph.edges.length / 2 > MAX_LOAD;
+  const isCrowded = graph.nodes.length + graph.edges.length / 2 > MAX_LOAD && !graph.nodes.some(({ system }) => system);
   const grouped = isCrowded ? groupedAbove(graph, MAX_UNGROUPED.crowded) : { graph, by: null };
   return grouped.by === null && isRequested ? groupedAbove(graph, MAX_UNGROUPED.requested) : grouped;
 }
@@ -70,7 +73,7 @@ function groupedAbove(graph: DiagramGraph, limit: number): Grouped {
   return { graph: { ...graph, nodes: [...nodes] }, by: second ? 'name and calls' : first };
 }
 
-function groupsOf({ edges }: DiagramGraph, cards: readonly DiagramNode[]): Group[] {
+function groupsOf(graph: DiagramGraph, cards: readonly DiagramNode[]): Group[] {
   const candidates = cards.filter(({ icon, family }) => icon !== 'users' && family !== 'external');
   const cardsLeft = (groups: readonly Group[]): number => groups.reduce((count, { members }) => count - members.length + 1, cards.length);
   const byPrefix = groupsByName(candidates, 0, Math.min(MAX_CARDS, 0.6 * cards.length));
@@ -80,20 +83,14 @@ function groupsOf({ edges }: DiagramGraph, cards: readonly DiagramNode[]): Group
   const taken = new Set(named.flatMap(({ members }) => members));
   const rest = candidates.filter((node) => !taken.has(node));
   const indices = new Map(rest.map(({ id }, index) => [id, index]));
-  const links = edges.flatMap(({ from, to }): [number, number][] => {
+  const links = graph.edges.flatMap(({ from, to }): [number, number][] => {
     const [a, b] = [indices.get(from), indices.get(to)];
     return a === undefined || b === undefined || a === b ? [] : [[a, b]];
   });
-  const degrees = rest.map(() => 0);
-  for (const [from, to] of links) {
-    // A caller names a group rather than the database that it calls.
-    degrees[from] = (degrees[from] ?? 0) + 2;
-    degrees[to] = (degrees[to] ?? 0) + 1;
-  }
+  const nameOf = groupNamer(graph, cards);
   const called = communitiesOf(rest.length, links, Math.max(5, Math.ceil(rest.length / 15))).flatMap((community): Group[] => {
-    const lead = rest[community.reduce((best, each) => ((degrees[each] ?? 0) > (degrees[best] ?? 0) ? each : best))];
     const members = community.flatMap((index) => rest[index] ?? []);
-    return lead && members.length > 1 ? [{ name: lead.name, members, by: 'calls' }] : [];
+    return members.length > 1 ? [{ ...nameOf(members), members, by: 'calls' }] : [];
   });
   return [...named, ...called];
 }
@@ -102,25 +99,23 @@ function groupsOf({ edges }: DiagramGraph, cards: readonly DiagramNode[]): Group
 function groupsByName(nodes: readonly DiagramNode[], position: number, maxSize: number): Group[] {
   const byPrefix = new Map<string, DiagramNode[]>();
   for (const node of nodes) {
-    const words = node.name.split(/[_-]+|(?<=\p{Ll})(?=\p{Lu})/u).filter((word) => word !== '');
+    const words = wordsOf(node.name);
     if (words.length > position) push(byPrefix, words.slice(0, position + 1).join('_'), node);
   }
   return [...byPrefix].flatMap(([name, members]): Group[] => {
     if (members.length > maxSize) return groupsByName(members, position + 1, maxSize);
-    return members.length > 1 ? [{ name, members, by: 'name' }] : [];
+    return members.length > 1 ? [{ name, key: name, members, by: 'name' }] : [];
   });
 }
 
-function placeOf({ name, members, by }: Group): DiagramNode {
-  const lead = members.find((node) => node.name === name) ?? members[0];
-  const parent = lead?.parent ?? null;
-  const shown = by === 'calls' ? (lead?.title ?? name) : name;
+function placeOf({ name, key, members, by }: Group): DiagramNode {
+  const parent = members[0]?.parent ?? null;
   return {
-    id: `${PREFIX}${by}:${parent ?? ''}:${name}`,
+    id: `${PREFIX}${by}:${parent ?? ''}:${key}`,
     kind: GROUP,
-    family: lead?.family ?? '',
-    icon: lead?.icon ?? 'component',
-    name: shown,
+    family: 'place',
+    icon: 'system',
+    name,
     title: null,
     parent,
     container: true,
@@ -129,7 +124,7 @@ function placeOf({ name, members, by }: Group): DiagramNode {
     heat: null,
     measured: { utilisation: null, latency: null, errors: null, cost: null },
     problem: null,
-    description: `${shown}, group by ${by}`,
+    description: `${name}, group by ${by}`,
   };
 }
 

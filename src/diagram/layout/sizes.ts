@@ -3,6 +3,7 @@ import { metricText } from '../drawing/badges.js';
 import { machinesText, widestMachinesText } from '../drawing/machines-text.js';
 import { nameLines } from '../drawing/name-lines.js';
 import { hasMetrics, kindWords, type Badge, type DiagramEdge, type DiagramNode } from '../graph/graph.js';
+import { listSize } from './list-size.js';
 import { drawable, fitted, widthOf } from '../drawing/text.js';
 
 /** Dimensions of the diagram, in pixels at 100 %. Layout and drawing use the same numbers. */
@@ -71,11 +72,17 @@ export function detailOf(node: DiagramNode): string {
 
 /** The name is left out when the title repeats it. The kind gives way to the name, and both to the technology. A name is never shortened. */
 function detailWords(node: DiagramNode): string {
-  if (node.contents !== undefined) return `${node.contents} ${node.contents === 1 ? 'component' : 'components'}`;
+  const owner = node.system?.owner ? [node.system.owner] : [];
+  if (node.contents !== undefined)
+    return fitted(
+      [`${node.contents} ${node.contents === 1 ? 'component' : 'components'}`, ...owner].join(' · '),
+      CARD.widestTitle,
+      FONT.detail,
+    );
   const letters = (text: string): string => text.toLowerCase().replace(/[\s_-]/g, '');
   const names = node.title === null || letters(node.title) === letters(node.name) ? [] : [node.name];
   const kind = kindWords(node.kind);
-  const complete = [...names, kind, ...(node.system?.owner ? [node.system.owner] : [])].join(' · ');
+  const complete = [...names, kind, ...owner].join(' · ');
   const machines = widthOf(widestMachinesText(node), FONT.detail);
   const technology = node.about?.technology ?? node.engine;
   const texts = technology === undefined ? [complete, ...names] : [complete, ...names].map((text) => `${text} · ${technology}`);
@@ -104,7 +111,11 @@ export function cardSize(node: DiagramNode): Size {
   const text = Math.max(detail, ...headingLines(node).map((line) => widthOf(line, FONT.title, 'bold')));
   const height = headerHeight(node) + (hasMetrics(node) ? CARD.metrics + CARD.heat : 0);
   const afar = (widthOf(headingOf(node), AFAR.size) * AFAR.condensed) / Math.floor(height / AFAR.line) + 2 * CARD.padding;
-  return { width: roundUpToGrid(Math.max(CARD.narrowest, afar, 2 * CARD.padding + CARD.tile + CARD.gap + text)), height };
+  const list = listSize(node);
+  return {
+    width: roundUpToGrid(Math.max(CARD.narrowest, afar, 2 * CARD.padding + CARD.tile + CARD.gap + text, list?.width ?? 0)),
+    height: height + (list?.height ?? 0),
+  };
 }
 
 /** Minimum size of a place: its header fits, and an empty place is visible. A narrower header omits its detail. */

@@ -194,7 +194,7 @@ export function collector(architecture: Architecture, identities: CallerIdentiti
     component: (id) => componentAt(architecture, id),
     callers: (id) => present(graph.callers(id)),
     callees: (id) => present(graph.callees(id)),
-    zones: (component, machines, first = 0) => zonesOf(architecture, component, machines, first),
+    zones: (component, machines, first = 0) => zonesOfMachines(architecture, component, machines, first),
     note: (sentence) => {
       declarations?.push((net) => {
         net.note(sentence);
@@ -249,7 +249,7 @@ function withSharedShape<T extends object>(primitive: T): T {
 }
 
 /** Machines are assigned to the zones of their component in turn. The zones of a region are numbered from 1 to `zones`. */
-function zonesOf(architecture: Architecture, component: Component, machines: number, first: number): number[] {
+export function zonesOfMachines(architecture: Architecture, component: Component, machines: number, first: number): number[] {
   const region = regionOf(architecture, component);
   if (!region || !isKind(component, 'placed')) return [];
   const available = Math.max(1, viewOf<'region'>(region).zones);

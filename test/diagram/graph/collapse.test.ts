@@ -8,7 +8,7 @@ const graph = {
   nodes: [
     nodeOf('users'),
     { ...nodeOf('region'), container: true },
-    { ...nodeOf('zone'), container: true, parent: 'region' },
+    { ...nodeOf('zone'), container: true, machines: null, parent: 'region' },
     { ...nodeOf('web'), parent: 'zone', heat: 0.4, problem: 'warning' as const },
     { ...nodeOf('db'), parent: 'region', heat: 0.9 },
   ],

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { graphOf, NOTATIONS, placesToCollapse, withGroups, type DiagramGraph } from '../../../src/diagram/index.js';
+import { graphOf, NOTATIONS, withGroups, type DiagramGraph } from '../../../src/diagram/index.js';
 import { solveArchitecture } from '../../../src/analysis/index.js';
 import { architecture } from '../../language/reading.js';
 
@@ -45,15 +45,11 @@ describe('the boundary of a system', () => {
     expect(nodes[0]).toMatchObject({ problem: 'objective', description: 's, system, owned by red, cost $9.00/mo, cost(s) < $5/mo fails' });
   });
 
-  test('opens collapsed in a large diagram, unless it has a system inside', async () => {
-    const caches = Array.from({ length: 40 }, (_, index) => `cache c${index}`).join('\n');
-    expect([...placesToCollapse(await graph(`system s { system t {\n${caches}\n} }  system v { cache d }`))]).toEqual(['t', 'v']);
-  });
-
   test('replaces the guessed groups', async () => {
     const caches = Array.from({ length: 60 }, (_, index) => `cache team${index % 6}_c${index}`).join('\n');
     expect(withGroups(await graph(caches)).by).toBe('name');
     expect(withGroups(await graph(`system s {\n${caches}\n}`)).by).toBeNull();
+    expect(withGroups(await graph(`system s { cache c }\n${caches}`)).by).toBeNull();
   });
 });
 

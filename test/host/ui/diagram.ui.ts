@@ -181,7 +181,7 @@ test('views, the cost metric, moving requests and copying the picture work', asy
   await code.panel.getByRole('button', { name: 'Hide requests' }).click();
 
   await code.page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await choose(code.panel, 'Copy Image');
+  await choose(code.panel, 'Copy as Image');
   await code.panel.getByRole('status').filter({ hasText: 'The picture was copied to the clipboard.' }).waitFor({ state: 'attached' });
   expect(code.complaints).toEqual([]);
 });

@@ -1,0 +1,39 @@
+import { describeUtilisation } from '../drawing/badges.js';
+import { kindWords, type DiagramGraph, type DiagramNode } from './graph.js';
+import { NOT_MEASURED } from './run-playback.js';
+
+/** The details that a picture leaves out. */
+export interface Hidden {
+  readonly metrics: boolean;
+  /** Findings and failing objectives. */
+  readonly findings: boolean;
+}
+
+/** Removes metrics or findings from the cards, the edges and the text alternatives. */
+export function withHidden(graph: DiagramGraph, { metrics, findings }: Hidden): DiagramGraph {
+  if (!metrics && !findings) return graph;
+  const nodes = graph.nodes.map((node): DiagramNode => {
+    if (!metrics && node.problem === null && !node.supportedBy) return node;
+    const marks = node.supportedBy && { supportedBy: node.supportedBy.map((mark) => ({ ...mark, hasWarning: false })) };
+    const shown = {
+      ...node,
+      ...(metrics && { badges: [], heat: null, measured: NOT_MEASURED }),
+      ...(findings && { problem: null, ...marks }),
+    };
+    return { ...shown, description: describe(shown) };
+  });
+  return { ...graph, nodes, edges: metrics ? graph.edges.map((edge) => ({ ...edge, rate: null, errors: null })) : graph.edges };
+}
+
+/** The message of a finding is left out, because it can contain metrics. */
+function describe({ title, name, kind, about, heat, badges, problem, supportedBy = [] }: DiagramNode): string {
+  return [
+    title ?? name,
+    kindWords(kind),
+    ...(about?.technology === undefined ? [] : [about.technology]),
+    ...(heat === null ? [] : [describeUtilisation(heat)]),
+    ...badges.map((badge) => `${badge.title} ${badge.text}`),
+    ...(problem === null ? [] : [problem === 'objective' ? 'an objective fails' : problem]),
+    ...supportedBy.map(({ text }) => text),
+  ].join(', ');
+}
