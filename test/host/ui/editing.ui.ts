@@ -206,8 +206,8 @@ test('a code lens reports an unsaved change that breaks an objective, and opens 
 test('the cheapest design leaves deselected sizes, opens its points as designs, and applies through the refactor preview', async () => {
   writeFileSync(path.join(code.folder, 'guests.arch'), 'users guests { rate: 21/s }\n');
   const lavish = `import "guests.arch"
-web_server front { replicas: 7  concurrency: 4 }
-app_server desk "Help desk" { replicas: 12  time: 100ms }
+web_server front "Storefront" { replicas: 7  concurrency: 4 }
+app_server desk { replicas: 12  time: 100ms }
 guests -> front -> desk
 expect p99(default) < 2s
 `;
@@ -219,13 +219,16 @@ expect p99(default) < 2s
   await code.entry('1.5 times the load').click();
   const panel = await code.pageWith('#cheapest');
   await panel.getByText(/^The cheapest design found costs/).waitFor();
-  await panel.getByRole('rowheader', { name: /^Help desk/ }).waitFor();
+  await panel
+    .getByRole('table', { name: 'Edits' })
+    .getByRole('rowheader', { name: /^Storefront/ })
+    .waitFor();
   await panel
     .getByRole('group', { name: /^p99 of default/ })
     .getByRole('button', { name: /proposal$/ })
     .click();
   await code.answer('Save the Design Beside Its Imports', path.join(code.folder, 'lean.arch'));
-  await says(/desk "Help desk" \{ replicas: 4 /);
+  await says(/desk \{ replicas: 4 /);
 
   await panel.getByRole('button', { name: 'Preview Edits…' }).click();
   await code.page
