@@ -45,7 +45,7 @@ const AMOUNTS: ReadonlyMap<string, Amount> = new Map([
 /** Faults that are possible only for certain kinds of components, and for kinds that extend them. */
 export const FAULT_TARGETS: ReadonlyMap<string, readonly string[]> = new Map([
   ['surge', ['source']],
-  ['slow', ['placed', 'external_service']],
+  ['slow', ['placed', 'external_service', 'region']],
   ['fill', ['placed']],
   ['deploy', ['placed']],
   ['pause', ['placed', 'external_service']],
@@ -154,7 +154,7 @@ function checkTarget(fault: Fault, path: Path, id: string, context: LoweringCont
   const expected = fitting.map(describeKind);
   context.report.error(
     'wrong-kind',
-    `\`${action}\` needs ${expected.join(' or ')}, but \`${id}\` is ${withArticle(kind.kind.name ?? '')}`,
+    `\`${action}\` needs ${[expected.slice(0, -1).join(', '), ...expected.slice(-1)].filter(Boolean).join(' or ')}, but \`${id}\` is ${withArticle(kind.kind.name ?? '')}`,
     path,
   );
 }

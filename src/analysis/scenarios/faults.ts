@@ -4,7 +4,7 @@ import type { CompiledDesign } from '../../modelling/compiled-design.js';
 import { regionOf } from '../../modelling/primitives/network-distance.js';
 import { callsOf } from '../../modelling/call-graph.js';
 import { replicationTo } from '../../modelling/primitives/remote-copies.js';
-import { disruption, MAIN, slow } from '../../modelling/primitives/server.js';
+import { disruption, isSpread, MAIN, slow } from '../../modelling/primitives/server.js';
 import { componentAt } from '../../modelling/view.js';
 import { pause, skew, stress } from './resource-faults.js';
 import { entriesOf } from '../systems/boundaries.js';
@@ -195,9 +195,17 @@ function deployment(event: FaultEvent, { builder }: CompiledDesign): readonly Di
 }
 
 function slowdown(event: FaultEvent, compiled: CompiledDesign): readonly Disruption[] | string | null {
-  if (event.target.part !== null) return null;
-  const stations = membersOf(event.target, compiled.architecture).flatMap((component) => compiled.builder.stations(component.id));
-  const effects = stations.map((station) => slow(station, event));
+  const { part, index } = event.target;
+  if (part !== null && part !== 'zone') return null;
+  const { architecture, builder } = compiled;
+  const members = membersOf(event.target, architecture).filter((component) => part === null || !isSpread(component));
+  const effects = members
+    .flatMap(({ id }) => builder.stations(id))
+    .flatMap((station): Effect[] => {
+      if (part === null) return [slow(station, event)];
+      const replicas = builder.stationAt(station).zones.flatMap((zone, replica) => (zone === index ? [replica] : []));
+      return replicas.length > 0 ? [{ ...slow(station, event), replicas }] : [];
+    });
   return effects.length > 0 ? [disruption(event, effects)] : null;
 }
 

@@ -150,7 +150,8 @@ function slowReplica(station: number, replica: number, event: FaultEvent, net: N
   return replica < net.stationAt(station).replicas ? [disruption(event, [{ ...slow(station, event), replicas: [replica] }])] : [];
 }
 
-function isSpread(component: Component | null): boolean {
+/** True for a managed service that runs in several zones. */
+export function isSpread(component: Component | null): boolean {
   return component !== null && property(component, 'managed') === true && property(component, 'zone') === undefined;
 }
 
