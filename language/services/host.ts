@@ -29,6 +29,7 @@ import { ReadError, type ReadFailure } from '../workspace/read-failure.js';
 import type { ArchLanguageServices } from './all-services.js';
 import { forgetClosedFiles } from './closed-files.js';
 import { editDesign, type EditResult } from './edits/design-edits.js';
+import { editValues, type ValueChanges } from './edits/value-edits.js';
 import { checkEnvironmentsInPauses } from './environment-checks.js';
 import { addRequests } from './language-server.js';
 import { shownDesignOf, type ShownDesign } from './shown-design.js';
@@ -73,6 +74,10 @@ export interface LanguageHost {
   nameRange(uri: string, component: string): Range | null;
   /** The text edits for a change in the diagram. The architecture must match the current text. */
   edit(change: DesignEdit, architecture: Architecture): EditResult;
+  /** The same for several changes, as one edit. */
+  editValues(changes: ValueChanges, architecture: Architecture): EditResult;
+  /** The current texts of a file and of its imports by their URIs, its own first. */
+  texts(uri: string): ReadonlyMap<string, string>;
   /** The environments of a file, and the one that its architecture has. */
   environments(uri: string): { readonly environments: readonly Environment[]; readonly shown: string | null };
   /** Chooses the environment of all files that have it, and builds those again whose architecture changes. */
@@ -209,6 +214,12 @@ export function hostLanguage(services: ArchLanguageServices): LanguageHost {
       return GrammarUtils.findNodeForProperty(statement?.$cstNode, 'name')?.range ?? null;
     },
     edit: (change, architecture) => editDesign(change, architecture, services),
+    editValues: (changes, architecture) => editValues(changes, architecture, documents),
+    texts: (uri) => {
+      const document = find(uri) as ArchDocument | undefined;
+      const all = document ? services.arch.symbolProvider.of(document).documents : [];
+      return new Map(all.map((each) => [each.uri.toString(), each.textDocument.getText()]));
+    },
     environments: (uri) => {
       const { architectures } = services.arch;
       const document = find(uri) as ArchDocument | undefined;

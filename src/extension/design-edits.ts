@@ -15,25 +15,25 @@ export interface Outcome {
 export async function editDesign(uri: vscode.Uri, change: DesignEdit, server: Server): Promise<Outcome | undefined> {
   const edit = change.edit === 'connect' ? await withFlow(uri, change, server) : change;
   if (!edit) return undefined;
-  const result = await requestEdit(uri, edit, server);
-  if (!result) return { text: 'The edit was not applied: the text kept changing.', failed: true, component: null };
+  const result = await applyRequested(() => server.request(EDIT, { uri: uri.toString(), change: edit }));
   if (!result.ok) return { text: result.error, failed: true, component: null };
-  if (!(await vscode.workspace.applyEdit(toEdit(result.edit))))
-    return { text: 'The edit could not be applied.', failed: true, component: null };
   return { text: `${describeEdit(edit, result)}${result.effects?.replaceAll('`', '') ?? ''}.`, failed: false, component: result.component };
 }
 
 /** Maximum attempts when the user keeps typing while the server computes the edit. */
 const MAX_ATTEMPTS = 5;
 
-/** Requests the text edits for the current source; undefined when the source changed during every attempt. */
-async function requestEdit(uri: vscode.Uri, change: DesignEdit, server: Server): Promise<EditResult | undefined> {
+/** Requests the text edits for the current source, and applies them as one step of the history. */
+export async function applyRequested(request: () => Promise<EditResult>): Promise<EditResult> {
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const before = documentVersions();
-    const result = await server.request(EDIT, { uri: uri.toString(), change });
-    if (documentVersions() === before) return result;
+    const result = await request();
+    if (documentVersions() !== before) continue;
+    return !result.ok || (await vscode.workspace.applyEdit(toEdit(result.edit)))
+      ? result
+      : { ok: false, error: 'The edit could not be applied.' };
   }
-  return undefined;
+  return { ok: false, error: 'The edit was not applied: the text kept changing.' };
 }
 
 /** Versions of all open architectures. An edit can affect any of them. */

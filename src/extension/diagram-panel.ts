@@ -29,6 +29,7 @@ import { savePicture } from './picture.js';
 import { NO_COMPARISON, type ComparisonMessage } from './run-comparison.js';
 import type { Server } from './server.js';
 import { returnFocus } from './tabs.js';
+import { WhatIfRelay } from './what-if.js';
 
 /** Milliseconds without cursor movement before the diagram selects the component at the cursor. */
 const CURSOR_DELAY = 60;
@@ -82,6 +83,7 @@ export interface DiagramServices {
 /** Diagram panel of one document. It requests the graph from the server after each change; the page lays it out and draws it. */
 export class DiagramPanel {
   readonly #messages: vscode.Disposable;
+  readonly #whatIf: WhatIfRelay;
   #isDetached = false;
   #ready = false;
   #lastDrawing: string | null = null;
@@ -110,6 +112,7 @@ export class DiagramPanel {
     private readonly services: DiagramServices,
   ) {
     const { extension } = services;
+    this.#whatIf = new WhatIfRelay(uri, services.server, this.#post.bind(this));
     const files = vscode.Uri.joinPath(extension, 'dist', 'webview');
     const { webview } = panel;
     const address = (name: string): string => webview.asWebviewUri(vscode.Uri.joinPath(files, name)).toString();
@@ -153,6 +156,7 @@ export class DiagramPanel {
   detach(): void {
     this.#isDetached = true;
     this.#messages.dispose();
+    this.#whatIf.cancel();
     this.#designWatch?.dispose();
     this.#cancelSelection();
   }
@@ -269,6 +273,13 @@ export class DiagramPanel {
         this.refresh();
         if (this.#run) await this.#sendPlayback(this.#run);
         if (this.#comparison.differences) await this.#post(this.#comparison);
+        await this.#whatIf.restore();
+        return;
+      case 'whatIf':
+        await this.#whatIf.answer(request);
+        return;
+      case 'writeWhatIf':
+        await this.#enqueueEdit(() => this.#whatIf.write(request));
         return;
       case 'view':
         this.#view = request.view;
@@ -396,7 +407,7 @@ export class DiagramPanel {
     const requestedView = this.#view;
     const result = await this.services.server.request(DIAGRAM, { uri, view: requestedView });
     const { graph, hash, views, errors, objectives } = result;
-    await this.#post({ type: 'status', errors: errors.map((each) => errorLine(each, uri)), objectives });
+    await this.#post({ type: 'status', errors: errors.map((each) => errorLine(each, uri)), objectives, cost: result.cost });
     if (result.partial && this.#comparison.differences) this.services.endRunComparison('edit');
     if (!graph) {
       this.#lastDrawing = null;

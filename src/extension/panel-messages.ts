@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { ROUTINGS } from '../diagram/graph/graph.js';
+import { WhatIfShape } from '../optimize/what-if/shapes.js';
 import type { FromPanel } from '../server/protocol.js';
 import { LineMessage } from './results-messages.js';
 
@@ -36,6 +37,12 @@ const Message = v.variant('type', [
   v.strictObject({ type: v.literal('simulate') }),
   v.strictObject({ type: v.literal('explain'), flow: v.nullable(Id), scenario: v.exactOptional(v.nullable(Id)) }),
   v.strictObject({ type: v.literal('edit'), change: Change }),
+  v.strictObject({
+    type: v.literal('whatIf'),
+    id: v.number(),
+    request: v.strictObject({ values: WhatIfShape, revision: v.nullable(Id), refines: v.boolean() }),
+  }),
+  v.strictObject({ type: v.literal('writeWhatIf'), values: WhatIfShape, target: v.picklist(['design', 'scenario']) }),
   v.strictObject({ type: v.literal('rename'), component: Id }),
   v.strictObject({ type: v.picklist(['undo', 'redo', 'palette', 'endComparison']) }),
   v.strictObject({ type: v.literal('details'), component: v.nullable(Id) }),

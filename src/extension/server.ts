@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import type { LanguageClient } from 'vscode-languageclient/node';
 import type { FlowDetail } from '../diagram/flow/flow.js';
+import type { WhatIfAnswer } from '../optimize/what-if/values.js';
 import { VERDICTS_CHANGED, type ObjectivesResult, type VISIBILITY, type VisibilityParams } from '../server/confirmation-protocol.js';
 import type { ChooseEnvironmentParams, EnvironmentsResult } from '../server/environment-protocol.js';
 import {
@@ -40,6 +41,8 @@ import {
   type SimulateParams,
   type SimulateResult,
   type SizesResult,
+  type WhatIfEditParams,
+  type WhatIfParams,
 } from '../server/protocol.js';
 import { watchExit } from './server-exit.js';
 
@@ -56,6 +59,8 @@ interface Requests {
   readonly 'arch/componentAt': readonly [ComponentAtParams, ComponentAtResult];
   readonly 'arch/locate': readonly [LocateParams, LocateResult];
   readonly 'arch/edit': readonly [EditParams, EditResult];
+  readonly 'arch/whatIf': readonly [WhatIfParams, WhatIfAnswer];
+  readonly 'arch/whatIfEdit': readonly [WhatIfEditParams, EditResult];
   readonly 'arch/details': readonly [DetailsParams, Details | null];
   readonly 'arch/metrics': readonly [MetricsParams, MetricsResult];
   readonly 'arch/palette': readonly [DocumentParams, PaletteResult];

@@ -69,7 +69,7 @@ const ACCURACY: Readonly<Record<MetricValue['accuracy'], string>> = {
   simulated: 'simulated',
 };
 
-export function accuracyText({ accuracy }: MetricValue): string {
+export function accuracyText({ accuracy }: Pick<MetricValue, 'accuracy'>): string {
   return ACCURACY[accuracy];
 }
 

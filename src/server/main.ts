@@ -39,6 +39,7 @@ startServer(createConnection(ProposedFeatures.all), {
   confirmations: () => new WorkerPool(() => start('confirmation-thread'), { limit: 1, idle: 1 }),
   searches: new WorkerPool(() => start('optimize-thread'), { limit: Infinity, idle: 0 }),
   suggestions: new WorkerPool(() => start('optimize-thread'), { limit: 1, idle: 0 }),
+  whatIfs: () => new WorkerPool(() => start('optimize-thread'), { limit: 1, idle: 1 }),
   comparisons: { history: nodeHistory, createPool: () => new WorkerPool(() => start('simulation-thread'), { limit: 1, idle: 1 }) },
   reports: new WorkerPool(() => start('simulation-thread'), { limit: Infinity, idle: 0 }),
 });

@@ -13,6 +13,7 @@ import type { About, DesignEdit, Range } from '../model/index.js';
 import type { Decisions, Exported } from '../export/index.js';
 import type { Answer } from '../optimize/answer.js';
 import type { Replacement } from '../optimize/design-text.js';
+import type { WhatIf, WhatIfAnswer, WhatIfRequest } from '../optimize/what-if/values.js';
 import type { DesignSnapshot, TitledResults, TitleList } from '../report/index.js';
 import type { MeasuredReport } from './report-protocol.js';
 
@@ -45,6 +46,8 @@ export interface DiagramResult {
   readonly errors: readonly TextError[];
   /** The objectives of the drawn design. */
   readonly objectives: readonly Objective[];
+  /** The monthly cost of the design, as text. Null without results. */
+  readonly cost: string | null;
   /** Hash of the graph. */
   readonly hash: string;
   /** Views of the document. */
@@ -105,6 +108,17 @@ export type EditResult =
       readonly effects?: string;
     }
   | { readonly ok: false; readonly error: string };
+
+/** The results of a design with changes that are not in its text, as a `WhatIfAnswer`. Cancelling it ends its simulation. */
+export const WHAT_IF = 'arch/whatIf';
+export type WhatIfParams = DocumentParams & WhatIfRequest;
+
+/** The `EditResult` that writes the values of a what-if, or its load and faults as a scenario. `component` is the name of that scenario. */
+export const WHAT_IF_EDIT = 'arch/whatIfEdit';
+export interface WhatIfEditParams extends DocumentParams {
+  readonly values: WhatIf;
+  readonly target: 'design' | 'scenario';
+}
 
 /** The details of a component. */
 export const DETAILS = 'arch/details';
@@ -321,9 +335,19 @@ export type ToPanel =
       readonly runs?: readonly [RunPlayback, RunPlayback];
     }
   /** The errors in the text, and the objectives of the drawn design. */
-  | { readonly type: 'status'; readonly errors: readonly ErrorLine[]; readonly objectives: readonly Objective[] }
+  | {
+      readonly type: 'status';
+      readonly errors: readonly ErrorLine[];
+      readonly objectives: readonly Objective[];
+      readonly cost?: string | null;
+    }
   /** The sequence and the metrics of the followed flow. */
   | { readonly type: 'flow'; readonly detail: FlowDetail }
+  | { readonly type: 'whatIf'; readonly id: number; readonly answer: WhatIfAnswer }
+  /** The end of `writeWhatIf`. */
+  | { readonly type: 'whatIfWritten'; readonly failed: boolean; readonly text: string }
+  /** The what-if that the page had before it was hidden. */
+  | { readonly type: 'whatIfRestored'; readonly values: WhatIf }
   /** Line style of connections. */
   | { readonly type: 'edges'; readonly edges: Routing }
   | { readonly type: 'empty'; readonly message: string }
@@ -357,6 +381,9 @@ export type FromPanel =
   /** Let the user enter another name, and change it everywhere. */
   | { readonly type: 'rename'; readonly component: string }
   | { readonly type: 'undo' | 'redo' }
+  /** Send the answer with the same id. The request before it is cancelled. */
+  | { readonly type: 'whatIf'; readonly id: number; readonly request: WhatIfRequest }
+  | ({ readonly type: 'writeWhatIf' } & Omit<WhatIfEditParams, 'uri'>)
   /** End the comparison with another run or with an earlier version. */
   | { readonly type: 'endComparison' }
   /** Send the details of a component, now and after each change. Null ends that. */

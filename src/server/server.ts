@@ -30,6 +30,8 @@ import { reportResult, simulateResult } from './job-outcomes.js';
 import type { ReportPool } from './report-job.js';
 import type { SuggestionPool } from './suggestion-job.js';
 import { connectSuggestions } from './suggestions.js';
+import { addWhatIf, type WhatIfPool } from './what-if/requests.js';
+import { amountOf } from '../optimize/what-if/summary.js';
 import type { SimulationPool } from '../workers/simulation.js';
 import { contentHash, declarationAt, declaredId, type Architecture, type Expectation, type Span } from '../model/index.js';
 
@@ -44,6 +46,8 @@ export interface ServerHost {
   readonly comparisons: ComparisonHost;
   readonly searches: OptimizePool;
   readonly suggestions: SuggestionPool;
+  /** Creates a pool with one thread. */
+  readonly whatIfs: () => WhatIfPool;
   /** The manual page of a design rule, as Markdown. Null without a manual. */
   readonly rulePage?: (code: string) => Promise<string | null>;
   /** Creates the cache of analyses, which writes errors to `log`. */
@@ -53,7 +57,7 @@ export interface ServerHost {
 /** Serves the language server protocol and the requests of `protocol.ts` on a connection, until the client ends it. */
 export function startServer(
   connection: Connection,
-  { files, simulations, confirmations, reports, comparisons, searches, suggestions, rulePage, analysisCache }: ServerHost,
+  { files, simulations, confirmations, reports, comparisons, searches, suggestions, whatIfs, rulePage, analysisCache }: ServerHost,
 ): void {
   const analyses = analysisCache((message) => {
     connection.console.error(message);
@@ -118,7 +122,9 @@ export function startServer(
     signalOf,
   });
   const stopComparisons = addComparisons(connection, language, designs, comparisons);
+  const stopWhatIfs = addWhatIf(connection, { language, designs, analyses, verdicts: confirmation, createPool: whatIfs });
   connection.onShutdown(() => {
+    stopWhatIfs();
     stopComparisons();
     confirmation.dispose();
     searches.dispose();
@@ -144,7 +150,7 @@ function addDesignRequests(
       await language.waitUntilBuilt(uri, token);
       const design = designs.shown(uri);
       const errors = designs.errors(uri).map(({ message, source }) => ({ message, place: placeOf(source) }));
-      if (!design) return { graph: null, stale: false, partial: false, errors, objectives: [], hash: '', views: [] };
+      if (!design) return { graph: null, stale: false, partial: false, errors, objectives: [], cost: null, hash: '', views: [] };
       const { stale, partial } = design;
       const solved = await analyses.compute(design.architecture);
       const analysis = solved ? verdicts.apply(design.architecture, solved) : { results: null, findings: [] };
@@ -154,7 +160,8 @@ function addDesignRequests(
         graphOf(design.architecture, { ...analysis, findings: partial ? [] : apply(analysis.findings), view }),
       );
       const objectives = objectivesOf(design.architecture, analysis.results);
-      return { graph, stale, partial, errors, objectives, hash: contentHash(graph), views: design.architecture.views.map(titled) };
+      const cost = analysis.results && !partial ? amountOf(analysis.results.whole.cost).text : null;
+      return { graph, stale, partial, errors, objectives, cost, hash: contentHash(graph), views: design.architecture.views.map(titled) };
     },
   );
 

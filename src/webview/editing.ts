@@ -24,7 +24,8 @@ export class Editing {
   readonly details = signal<Details | null>(null);
   /** Result of the last edit. */
   readonly lastResult = signal<{ readonly text: string; readonly failed: boolean } | null>(null);
-  #inspected: string | null = null;
+  /** The component that the user has selected last. */
+  readonly inspected = signal<string | null>(null);
 
   constructor(
     private readonly host: Host,
@@ -108,19 +109,19 @@ export class Editing {
   /** Opens or closes the details panel. */
   toggleDetails(component: string | null): void {
     this.showsDetails.value = !this.showsDetails.value;
-    if (component !== null) this.#inspected = component;
+    if (component !== null) this.inspected.value = component;
     this.#requestDetails();
   }
 
   /** Inspects a component: an open details panel switches to it. */
   inspect(component: string | null): void {
-    if (component === null || isGroup(component) || component === this.#inspected) return;
-    this.#inspected = component;
+    if (component === null || isGroup(component) || component === this.inspected.value) return;
+    this.inspected.value = component;
     if (this.showsDetails.value) this.#requestDetails();
   }
 
   #requestDetails(): void {
-    const component = this.showsDetails.value ? this.#inspected : null;
+    const component = this.showsDetails.value ? this.inspected.value : null;
     if (component === null) this.details.value = null;
     this.host.send({ type: 'details', component });
   }

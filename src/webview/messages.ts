@@ -1,9 +1,11 @@
 import * as v from 'valibot';
 import { SUPPORTS } from '../diagram/graph/graph.js';
 import { LEVELS, ROUTINGS, withOwnPictures } from '../diagram/index.js';
+import { WhatIfShape } from '../optimize/what-if/shapes.js';
 import { AboutSchema } from '../report/about.js';
 import type { ToPanel } from '../server/protocol.js';
 import { FlowDetailSchema, FlowSummarySchema } from './flow-messages.js';
+import { answerShape } from './what-if/answer-shape.js';
 
 const Text = v.string();
 const Level = v.picklist(['plain', 'good', 'busy', 'bad']);
@@ -33,6 +35,7 @@ const Node = v.object({
   machines: v.nullable(v.number()),
   standbys: v.exactOptional(v.number()),
   scaling: v.exactOptional(v.object({ min: v.number(), max: v.number() })),
+  machinesDown: v.exactOptional(v.number()),
   badges: v.array(v.object({ text: Text, title: Text, level: Level })),
   heat: v.nullable(v.number()),
   measured: v.object({
@@ -161,8 +164,12 @@ const Message = v.variant('type', [
     type: v.literal('status'),
     errors: v.array(v.object({ message: Text, file: Text, line: v.number(), imported: v.nullable(Text) })),
     objectives: v.array(Objective),
+    cost: v.exactOptional(v.nullable(Text)),
   }),
   v.object({ type: v.literal('flow'), detail: FlowDetailSchema }),
+  v.object({ type: v.literal('whatIf'), id: v.number(), answer: answerShape(Graph, Objective) }),
+  v.object({ type: v.literal('whatIfWritten'), failed: v.boolean(), text: Text }),
+  v.object({ type: v.literal('whatIfRestored'), values: WhatIfShape }),
   v.object({ type: v.literal('edges'), edges: v.picklist(ROUTINGS) }),
   v.object({ type: v.literal('empty'), message: Text }),
   v.object({ type: v.literal('select'), component: v.nullable(Text) }),

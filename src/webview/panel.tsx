@@ -34,6 +34,9 @@ import { Stage } from './stage.js';
 import { ErrorLink, errorsText, Objectives } from './status.js';
 import { TitleInput } from './title-input.js';
 import { Toolbar } from './toolbar.js';
+import { connectWhatIf } from './what-if/connect.js';
+import { WhatIfButtons, WhatIfChip, WhatIfDock } from './what-if/dock.js';
+import { faultItems } from './what-if/fault-menu.js';
 
 const root = document.getElementById('panel');
 if (!root) throw new Error('the page has no element #panel');
@@ -49,6 +52,8 @@ const search = new Search(session);
 const { following } = session;
 const editing = new Editing(host, () => session.part.value?.expanded ?? null);
 let pinning: Pinning | null = null;
+const whatIf = connectWhatIf(host, session, editing);
+const isDocked = computed(() => editing.showsDetails.value || whatIf.page.value !== null);
 const zoom = signal(1);
 const contextHeight = signal(0);
 const visiblePart = signal<Box>({ x: 0, y: 0, width: 0, height: 0 });
@@ -92,7 +97,12 @@ function Panel(): JSX.Element {
         });
         menu.value = {
           at,
-          sections: [...sections.slice(0, 2), ...(pinning?.menu(node) ?? []), ...sections.slice(2)],
+          sections: [
+            ...sections.slice(0, 2),
+            faultItems(whatIf, session.part.value?.expanded, node),
+            ...(pinning?.menu(node) ?? []),
+            ...sections.slice(2),
+          ],
           restoreFocus: newStage.focus.bind(newStage),
         };
       },
@@ -109,7 +119,12 @@ function Panel(): JSX.Element {
     });
     host.listen((message) => {
       if (message.type !== 'diagram') diagrams.flush();
+      whatIf.receive(message);
       switch (message.type) {
+        case 'whatIf':
+        case 'whatIfWritten':
+        case 'whatIfRestored':
+          return;
         case 'diagram':
           diagrams.push(message);
           return;
@@ -176,7 +191,7 @@ function Panel(): JSX.Element {
         newStage.setTrafficSpeed(trafficSpeed.value);
       }),
       effect(() => {
-        newStage.setDocked(editing.showsDetails.value);
+        newStage.setDocked(isDocked.value);
       }),
       effect(() => {
         // New metrics must not scroll to the call again.
@@ -193,7 +208,7 @@ function Panel(): JSX.Element {
   const errorLink = <ErrorLink errors={errors.value} goTo={showLine} />;
   const shown = session.laidOut.value !== null && session.empty.value === null;
   return (
-    <main class={`${editing.showsDetails.value ? 'detailed' : ''}${following.asSequence.value ? ' in-sequence' : ''}`}>
+    <main class={`${isDocked.value ? 'detailed' : ''}${following.asSequence.value ? ' in-sequence' : ''}`}>
       <h1 class="unseen">{title.value}</h1>
       <div
         ref={element}
@@ -206,6 +221,9 @@ function Panel(): JSX.Element {
       {shown ? null : <Empty message={session.empty.value ?? ''}>{errorLink}</Empty>}
       {/* The details follow the diagram in the tab order. */}
       {shown && editing.showsDetails.value ? <Details editing={editing} host={host} onClose={() => stage.current?.focus()} /> : null}
+      {shown && whatIf.page.value ? (
+        <WhatIfDock whatIf={whatIf} selected={editing.inspected.value} onClose={() => stage.current?.focus()} />
+      ) : null}
       {shown ? <Controls stage={stage} /> : null}
       {shown && following.asSequence.value ? (
         <Sequence following={following} top={contextHeight.value} isStale={session.stale.value} goTo={showLine} />
@@ -281,6 +299,7 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
   // A run and a change have verdicts of their own.
   const showsCalculated =
     session.point.value === null && !session.comparison.value && !shownReview.value && !session.outline.hidden.value.findings;
+  const hasWhatIf = whatIf.isActive.value || whatIf.page.value === 'controls';
   const showObjective = (objective: Objective): void => {
     session.chooseFlow(objective.flow);
     if (objective.component !== null) stage.current?.bringIntoView(objective.component);
@@ -324,6 +343,7 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
             host.send({ type: 'explain', flow });
           }}
         />
+        <WhatIfButtons whatIf={whatIf} />
       </Toolbar>
       <ContextBar
         {...filters}
@@ -339,7 +359,8 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
           stage.current?.setContextHeight(height);
         }}
       >
-        {showsCalculated ? <Objectives objectives={objectives.value} goTo={showObjective} /> : null}
+        {showsCalculated && hasWhatIf ? <WhatIfChip whatIf={whatIf} /> : null}
+        {showsCalculated && !hasWhatIf ? <Objectives objectives={objectives.value} goTo={showObjective} /> : null}
       </ContextBar>
     </div>
   );

@@ -67,6 +67,8 @@ export class Session {
   readonly isRunOutdated = signal(false);
   /** Metric of the heat bars. */
   readonly heat = signal<Heat>('utilisation');
+  /** Puts the metrics of a what-if in place of those of the file. */
+  readonly overlay = signal<((graph: DiagramGraph) => DiagramGraph) | null>(null);
   /** Edge routing. */
   readonly edges = signal<Routing>('orthogonal');
   /** Differences between the latest run and another one; null while nothing is compared. */
@@ -206,7 +208,8 @@ export class Session {
     if (comparison?.runs && point !== null) return withDifferences(graph, differencesAt(graph, comparison.runs, point));
     if (comparison) return withDifferences(graph, comparison.differences);
     if (playback && point !== null) return atPoint(graph, playback, point);
-    return withHeat(graph.flow === undefined ? graph : withFlowMetrics(graph, this.following.detailOf(graph.flow)), this.heat.value);
+    if (graph.flow !== undefined) return withHeat(withFlowMetrics(graph, this.following.detailOf(graph.flow)), this.heat.value);
+    return withHeat(this.overlay.value?.(graph) ?? graph, this.heat.value);
   }
 
   #request(drawing: Drawing): void {

@@ -15,6 +15,7 @@ const SHORTCUTS: readonly (readonly [keys: string, action: string])[] = [
   ['U', 'Go one level up'],
   ['G', 'Group or ungroup components'],
   ['I', 'Show details'],
+  ['W', 'What if'],
   ['Esc', 'End the comparison'],
   ['A', 'Add component'],
   ['L', 'Connect to'],

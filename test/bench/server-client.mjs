@@ -59,6 +59,8 @@ export async function start(command, folder, settings = {}) {
 
   return {
     started,
+    pid: child.pid,
+    uri: (file) => documents.get(file).uri,
     /** Opens a file. Returns its number of diagnostics, and the time from the start of the process until they arrived. */
     async open(file, languageId) {
       const uri = pathToFileURL(path.join(folder, file)).href;

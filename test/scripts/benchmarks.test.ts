@@ -11,7 +11,7 @@ const FOLDER = path.join(ROOT, 'test/bench');
 /** Scripts that only benchmarks use. Every other script is a benchmark. */
 const PARTS = [
   ...['bare-server.ts', 'bundle.mjs', 'estate.mjs', 'models.mjs', 'peak-memory.mjs', 'server-client.mjs', 'size.mjs'],
-  ...['processor-time.mjs', 'simulation-runs.ts', 'simulation-speed.ts', 'simulation-threads.ts'],
+  ...['processor-time.mjs', 'simulation-runs.ts', 'simulation-speed.ts', 'simulation-threads.ts', 'what-if-page.mjs'],
   ...['agents/judge.ts', 'agents/prompt.ts', 'agents/task.ts', 'agents/work.ts'],
   ...['layout/designs.mjs', 'layout/measures.mjs', 'layout/peers.mjs'],
 ];

@@ -15,6 +15,7 @@ import {
 import { simulateArchitecture } from '../../src/analysis/index.js';
 import type { Fix } from '../../src/model/index.js';
 import type { Results } from '../../src/modelling/metrics/results.js';
+import { evaluate, type Evaluation, type EvaluationJob } from '../../src/optimize/what-if/evaluation.js';
 import { createAnalysisCache } from '../../src/server/analysis-cache.js';
 import { OBJECTIVES, VERDICTS_CHANGED, type ObjectivesResult } from '../../src/server/confirmation-protocol.js';
 import { confirmationRunner, type ConfirmationJob, type ConfirmationProgress } from '../../src/server/confirmation/job.js';
@@ -49,6 +50,16 @@ function simulationThread(): Thread<SimulationJob, Reply<never, Results>> {
     post: ({ architecture, settings }) => {
       reply({ result: simulateArchitecture(architecture, settings) });
     },
+    onReply: (listener) => (reply = listener),
+    onLost: () => undefined,
+    kill: () => undefined,
+  };
+}
+
+function whatIfThread(): Thread<EvaluationJob, Reply<never, Evaluation>> {
+  let reply: (message: Reply<never, Evaluation>) => void = noThread;
+  return {
+    post: (job) => void evaluate(job, { read: () => undefined, list: () => [] }).then((result) => reply({ result })),
     onReply: (listener) => (reply = listener),
     onLost: () => undefined,
     kill: () => undefined,
@@ -114,6 +125,7 @@ export async function serverInProcess(initialize: object) {
     reports: new WorkerPool(noThread, SIZE),
     searches: new WorkerPool(noThread, SIZE),
     suggestions: new WorkerPool(suggestionThread, SIZE),
+    whatIfs: () => new WorkerPool(whatIfThread, SIZE),
     comparisons: { history: nodeHistory, createPool: noThread },
   });
 

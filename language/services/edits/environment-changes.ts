@@ -25,6 +25,7 @@ export function intoEnvironment(
   changes: readonly Change[],
   architecture: Architecture,
   documents: LangiumDocuments,
+  assignments: readonly string[],
 ): readonly Change[] | null {
   const { environment, file } = architecture;
   const document = documents.getDocument(URI.parse(file)) as ArchDocument | undefined;
@@ -34,7 +35,7 @@ export function intoEnvironment(
   const overrides = block ? changesIn(block).filter(isOverride) : [];
   const result: Change[] = changes.filter((change) => !isPropertyChange(change));
   const add = ({ range, newText }: TextEdit): number => result.push({ change: 'replace', source: { file, ...range }, text: newText });
-  const newOverrides: string[] = [];
+  const newOverrides = [...assignments];
   for (const [id, own] of groupBy(changes.filter(isPropertyChange), ({ component }) => component)) {
     const part = declarationAt(architecture, id);
     if (!part || own.some(({ change, property }) => change === 'remove' && part.written.every(({ name }) => name !== property)))

@@ -18,13 +18,21 @@ export interface PlannedEdit {
   readonly scope: { readonly environment: string; readonly changesBase: boolean } | null;
 }
 
-/** Chooses the place of each change: a constant, the block of an environment, or the statement itself. Null as for `workspaceEdit`. */
-export function planEdit(changes: readonly Change[], architecture: Architecture | null, documents: LangiumDocuments): PlannedEdit | null {
+/**
+ * Chooses the place of each change: a constant, the block of an environment, or the statement itself. Null as for `workspaceEdit`.
+ * `assignments` are new statements for the block of the environment, such as `peak = 2x`.
+ */
+export function planEdit(
+  changes: readonly Change[],
+  architecture: Architecture | null,
+  documents: LangiumDocuments,
+  assignments: readonly string[] = [],
+): PlannedEdit | null {
   const redirected = changes.map((change) =>
     architecture ? throughConstants(change, architecture, documents) : { changes: [change], constants: [] },
   );
   const direct = redirected.flatMap((each) => each.changes);
-  const placed = architecture ? intoEnvironment(direct, architecture, documents) : direct;
+  const placed = architecture ? intoEnvironment(direct, architecture, documents, assignments) : direct;
   const edit = placed && workspaceEdit(placed, architecture, documents);
   if (!edit) return null;
   const lost = Object.entries(edit.changes ?? {}).flatMap(([file, edits]) =>

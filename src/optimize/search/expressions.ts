@@ -5,7 +5,7 @@ import type { DesignText } from '../design-text.js';
 import { sizeOf, type Variable } from './variables.js';
 
 /** The text of a size that is a constant or a calculation. Null for a literal, and for a size that is not written. */
-function expressionOf({ statement, parameter, name }: Variable): string | null {
+export function expressionOf({ statement, parameter, name }: Variable): string | null {
   const [property, field] = (parameter ?? name).split('.');
   const { text, expression } = statement.written.findLast((each) => each.name === property) ?? {};
   if (text === undefined || !expression) return null;

@@ -26,13 +26,14 @@ export type Choice = readonly number[];
 
 /**
  * The variables of a design. Components without load, without a price or with a written `cost` have none. Those of another file have some
- * only in an environment, which can override them.
+ * only in an environment, which can override them. Without `solved`, load and price do not matter.
  */
-export function variablesOf(architecture: Architecture, solved: Results): Variable[] {
+export function variablesOf(architecture: Architecture, solved: Results | null): Variable[] {
   const all = architecture.components.flatMap((component) =>
     sizeRangesOf(component, architecture).flatMap((range) => variableOf(component, range, architecture) ?? []),
   );
   const canChange = (id: string): boolean => {
+    if (!solved) return true;
     const [component, metrics] = [componentAt(architecture, id), solved.components[id]?.metrics];
     if (!component || property(component, 'cost') !== undefined || typeof metrics?.cost?.value !== 'number') return false;
     return (metrics.throughput?.value ?? 0) > 0 || (metrics.utilisation?.value ?? 0) > 0;

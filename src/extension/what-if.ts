@@ -1,0 +1,61 @@
+import * as vscode from 'vscode';
+import { countChanges, NO_CHANGES, type WhatIfAnswer } from '../optimize/what-if/values.js';
+import { WHAT_IF, WHAT_IF_EDIT, type FromPanel, type ToPanel } from '../server/protocol.js';
+import { applyRequested } from './design-edits.js';
+import type { Server } from './server.js';
+
+/** Passes the what-if of a diagram to the server, and stores its values while the page is hidden. */
+export class WhatIfRelay {
+  #values = NO_CHANGES;
+  #cancellation: vscode.CancellationTokenSource | undefined;
+
+  constructor(
+    private readonly uri: vscode.Uri,
+    private readonly server: Server,
+    private readonly post: (message: ToPanel) => Promise<void>,
+  ) {}
+
+  async answer({ id, request }: FromPanel & { readonly type: 'whatIf' }): Promise<void> {
+    this.cancel();
+    const { token } = (this.#cancellation = new vscode.CancellationTokenSource());
+    const { values } = request;
+    this.#values = values;
+    const answer = await this.server
+      .request(WHAT_IF, { uri: this.uri.toString(), ...request }, token)
+      .catch((error: unknown): WhatIfAnswer => ({
+        revision: null,
+        controls: null,
+        values,
+        dropped: [],
+        outcome: null,
+        error: noAnswer(error),
+      }));
+    if (!token.isCancellationRequested) await this.post({ type: 'whatIf', id, answer });
+  }
+
+  /** Writes the what-if as one edit. */
+  async write({ values, target }: FromPanel & { readonly type: 'writeWhatIf' }): Promise<undefined> {
+    this.cancel();
+    const result = await applyRequested(() => this.server.request(WHAT_IF_EDIT, { uri: this.uri.toString(), values, target })).catch(
+      (error: unknown) => ({ ok: false as const, error: noAnswer(error) }),
+    );
+    const done = (name: string | null, effects = ''): string =>
+      name === null ? `Applied to the file${effects.replaceAll('`', '')}.` : `Added the scenario ${name} at the end of the file.`;
+    await this.post({ type: 'whatIfWritten', failed: !result.ok, text: result.ok ? done(result.component, result.effects) : result.error });
+  }
+
+  /** Gives a new page the what-if of the page before it. */
+  async restore(): Promise<void> {
+    if (countChanges(this.#values) > 0) await this.post({ type: 'whatIfRestored', values: this.#values });
+  }
+
+  /** Ends the request on its way, and its simulation. */
+  cancel(): void {
+    this.#cancellation?.cancel();
+    this.#cancellation?.dispose();
+  }
+}
+
+function noAnswer(error: unknown): string {
+  return `The Arch language server did not answer: ${error instanceof Error ? error.message : String(error)}`;
+}

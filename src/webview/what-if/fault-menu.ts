@@ -1,0 +1,23 @@
+import { isGroup, type DiagramGraph } from '../../diagram/index.js';
+import type { MenuItem } from '../menu.js';
+import type { WhatIfState } from './state.js';
+
+/** The factor of a new slowdown. The what-if offers others. */
+const SLOWDOWN = 3;
+
+/** The menu items that inject a fault into a node. A group stands for its components. */
+export function faultItems(whatIf: WhatIfState, graph: DiagramGraph | undefined, id: string | null): MenuItem[] {
+  const node = graph?.nodes.find((each) => each.id === id);
+  if (!graph || !node) return [];
+  const targetsOf = (target: string): string[] =>
+    isGroup(target) ? graph.nodes.flatMap((each) => (each.parent === target ? targetsOf(each.id) : [])) : [target];
+  const item = (label: string, zone: number | null, slowdown: number | null): MenuItem => ({
+    label,
+    run: () => {
+      whatIf.addFaults(targetsOf(node.system?.id ?? node.id).map((component) => ({ component, zone, slowdown })));
+      return undefined;
+    },
+  });
+  const zones = node.icon === 'region' ? [item('Fail One Zone', 1, null), item('Slow One Zone', 1, SLOWDOWN)] : [];
+  return [item('Fail This', null, null), item('Slow This', null, SLOWDOWN), ...zones];
+}
