@@ -30,7 +30,9 @@ export { HEATS, kindWords, ROUTINGS, type Heat, type Routing } from './graph/gra
 export type { Badge, DiagramEdge, DiagramGraph, DiagramNode, FlowCall, Level, Direction } from './graph/graph.js';
 export { around, centre, overlap } from './layout/geometry.js';
 export type { Box, Geometry, LaidOut, Notice, Orientation, Point, Route } from './layout/geometry.js';
-export { FULL_DETAIL_ZOOM } from './layout/sizes.js';
+export { zoomOf } from './layout/fit.js';
+export { pixelRatio } from './drawing/pixel-ratio.js';
+export { FULL_DETAIL_ZOOM, type Size } from './layout/sizes.js';
 export { inRows, layout, MAX_NODES, structureOf, tooLarge } from './layout/layout.js';
 export { withSplines } from './layout/splines.js';
 export { FORMATS, isFormat, isLaidOut, isNotation, isPicture, NOTATIONS, type Format, type Notation } from './notation/formats.js';

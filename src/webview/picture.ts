@@ -1,8 +1,7 @@
-import { FORMATS, SEQUENCE_FORMATS, tooLong, type FlowDetail, type Format, type LaidOut } from '../diagram/index.js';
+import { FORMATS, pixelRatio, SEQUENCE_FORMATS, tooLong, type FlowDetail, type Format, type LaidOut } from '../diagram/index.js';
 import { currentTheme } from './theme.js';
 
-/** Pixels per pixel of the diagram, and the maximum side length that browsers can paint. */
-const PIXEL_RATIO = 2;
+/** Maximum side length that browsers can paint. */
 const MAX_SIDE = 8192;
 
 /** The architecture, or the sequence of a flow. */
@@ -41,7 +40,7 @@ async function rasterise(shown: Shown): Promise<HTMLCanvasElement> {
     const image = new Image();
     image.src = address;
     await image.decode();
-    const scale = Math.min(PIXEL_RATIO, MAX_SIDE / Math.max(image.naturalWidth, image.naturalHeight));
+    const scale = Math.min(pixelRatio(image), MAX_SIDE / Math.max(image.width, image.height));
     const canvas = document.createElement('canvas');
     canvas.width = Math.round(image.naturalWidth * scale);
     canvas.height = Math.round(image.naturalHeight * scale);

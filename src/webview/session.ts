@@ -16,11 +16,13 @@ import {
   type Elk,
   withSplines,
   worstPoint,
+  zoomOf,
   type Geometry,
   type Heat,
   type LaidOut,
   type LevelCache,
   type Routing,
+  type Size,
 } from '../diagram/index.js';
 import type { Engine } from './engine.js';
 import { Following } from './following.js';
@@ -37,8 +39,10 @@ const SLICE = 8;
 /** Milliseconds after which the panel shows that it is working. */
 const WORKING_DELAY = 400;
 
-/** Factor by which the shape of the panel must change before the direction of the diagram is chosen again. */
+/** The diagram is laid out again when the shape of the panel has changed by this factor. */
 const RESHAPED = 1.3;
+/** Factor by which that layout must be larger in the panel to replace the present one. */
+const MIN_RESIZE_GAIN = 1.2;
 
 interface Drawing extends Part {
   readonly uri: string;
@@ -101,8 +105,8 @@ export class Session {
   #hash: string | null = null;
   /** The point at which a new run has opened; null once another one was shown. */
   #openingPoint: number | null = null;
-  /** The shape of the panel and the part for which the orientation was chosen. Edits keep the orientation. */
-  #kept: { readonly aspect: number; readonly scope: string } | null = null;
+  /** The size of the panel and the part for which the layout was chosen. Edits keep both, until the panel has another shape. */
+  #kept: { readonly size: Size; readonly scope: string; readonly isReshaped?: true } | null = null;
 
   readonly #cache: LevelCache = new Map();
   #structure: string | null = null;
@@ -190,8 +194,11 @@ export class Session {
   /** Chooses the direction again when the panel has another shape. */
   resized(): void {
     const { width, height } = frameSize();
-    if (!this.#kept || Math.abs(Math.log(width / height / this.#kept.aspect)) < Math.log(RESHAPED)) return;
-    this.#kept = this.#structure = null;
+    const kept = this.#kept;
+    if (!kept || Math.abs(Math.log((width * kept.size.height) / (height * kept.size.width))) < Math.log(RESHAPED)) return;
+    const geometry = this.laidOut.value?.geometry;
+    if (geometry && MIN_RESIZE_GAIN * zoomOf(geometry, { width, height }) > 1) return;
+    this.#kept = { ...kept, isReshaped: true };
     this.#showPart();
   }
 
@@ -297,7 +304,8 @@ export class Session {
     this.#takeCurrent();
     const structure = structureOf(graph);
     const last = this.uri === uri ? this.laidOut.value : null;
-    if (last && structure === this.#structure) {
+    const isSame = last !== null && structure === this.#structure;
+    if (isSame && !this.#kept?.isReshaped) {
       this.#accept(last, drawing, structure);
       return;
     }
@@ -310,9 +318,9 @@ export class Session {
         if (!last && request === this.#requestCount) this.#accept(inRows(graph), drawing, null);
       }, ROWS_DELAY * 1000),
     ];
-    const size = frameSize();
     const scope = JSON.stringify([this.#source, graph.flow, this.outline.address, drawing.collapsed.size > 0, graph.direction]);
-    const kept = this.#kept?.scope === scope ? this.#kept : null;
+    const kept = this.#kept?.scope === scope && !this.#kept.isReshaped ? this.#kept : null;
+    const size = kept?.size ?? frameSize();
     const laidOut = await layout(graph, this.#engineFor(request), this.#cache, {
       size,
       previous: (kept && last) ?? undefined,
@@ -328,8 +336,9 @@ export class Session {
       this.notice.value = 'The layout of this change took too long. The diagram shows the previous version.';
       return;
     }
-    this.#kept = { aspect: kept?.aspect ?? size.width / size.height, scope };
-    this.#accept(laidOut, newest, structure);
+    this.#kept = { size, scope };
+    const stays = isSame && zoomOf(laidOut.geometry, size) < MIN_RESIZE_GAIN * zoomOf(last.geometry, size);
+    this.#accept(stays ? last : laidOut, newest, structure);
   }
 
   #takeCurrent(): Drawing | null {
@@ -366,7 +375,7 @@ export class Session {
 }
 
 /** Space for the diagram. The details and the time slider do not count, so that the diagram does not turn when they open. */
-function frameSize(): { readonly width: number; readonly height: number } {
+function frameSize(): Size {
   return { width: Math.max(200, window.innerWidth), height: Math.max(200, window.innerHeight - BAR_HEIGHT) };
 }
 

@@ -75,6 +75,19 @@ describe('the direction', () => {
     await choose(page, 'Direction…', 'Left to Right');
     await expect.poll(() => direction(page)).toBe('right');
   });
+
+  test('stays when the panel gets another shape in which the diagram is still readable', async () => {
+    const page = await open({ width: 900, height: 760, clock: true });
+    await draw(page, chain(3));
+    await page.clock.install();
+    await page.setViewportSize({ width: 700, height: 900 });
+    await page.evaluate(() => window.dispatchEvent(new Event('resize')));
+    await page.clock.runFor(2000);
+    await page.clock.resume();
+    // The next edit is laid out after the new shape.
+    await draw(page, chain(2));
+    expect(await direction(page)).toBe('right');
+  });
 });
 
 describe('a crowded design without places', () => {

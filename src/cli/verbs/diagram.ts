@@ -14,6 +14,7 @@ import {
   isPicture,
   layout,
   LIGHT,
+  pixelRatio,
   withSplines,
   tooLarge,
   withSource,
@@ -86,14 +87,15 @@ function requireView({ views }: Architecture, view: string | null, file: string)
   throw new CommandError(`${file} has no view ${view}${didYouMean(view, names) || `; ${known}`}`);
 }
 
-/** Converts a diagram to PNG, at twice the size so that it is sharp on every screen. The rasteriser is an optional package with a binary. */
+/** Converts a diagram to PNG. The rasteriser is an optional package with a binary. */
 export async function png(svg: string): Promise<Uint8Array> {
   const resvg = await import('@resvg/resvg-js').catch(() => null);
   if (!resvg) throw new CommandError('PNG needs the package @resvg/resvg-js, which is not installed; install it or write an .svg');
   // The rasteriser does not know the default `sans-serif` font of a system. Without a name it uses the first font that it finds.
   const family = FONTS.get(process.platform) ?? 'DejaVu Sans';
   const font = { loadSystemFonts: true, defaultFontFamily: family, sansSerifFamily: family };
-  return new resvg.Resvg(svg, { fitTo: { mode: 'zoom', value: 2 }, font }).render().asPng();
+  const value = pixelRatio(new resvg.Resvg(svg, { font: { loadSystemFonts: false } }));
+  return new resvg.Resvg(svg, { fitTo: { mode: 'zoom', value }, font }).render().asPng();
 }
 
 const FONTS: ReadonlyMap<string, string> = new Map([

@@ -1,7 +1,7 @@
 import type { DiagramNode } from '../graph/graph.js';
 import type { Box, Route } from '../layout/geometry.js';
 import { headerGaps, titleWidth, type Gap } from '../layout/headers.js';
-import { badgeWidth, CARD, detailOf, FONT, headingOf, PLACE } from '../layout/sizes.js';
+import { badgeWidth, CARD, detailOf, FONT, headingOf, PLACE, roleWidth } from '../layout/sizes.js';
 import { drawBadge, drawIcon, drawMark, heading, tooltip } from './draw-card.js';
 import { drawNameLine, NARROWEST } from './name-lines.js';
 import { element, textElement, type SvgElement } from './svg.js';
@@ -41,9 +41,11 @@ export function drawPlace(
 ): SvgElement {
   const gaps = headerGaps(box, routes);
   const [title, detail, [badge]] = [headingOf(node), detailOf(node), node.badges];
-  const [titleEnd, detailWidth] = [titleWidth(node), CARD.gap + widthOf(detail, FONT.detail)];
+  const [bare, role, detailWidth] = [titleWidth(node), roleWidth(node, FONT.detail), CARD.gap + widthOf(detail, FONT.detail)];
+  const titleEnd = bare + role;
   const metricWidth = badge ? CARD.gap + badgeWidth(node) : 0;
-  const { x, width } = gapFor(gaps, titleEnd + metricWidth + detailWidth, titleEnd + metricWidth, titleEnd);
+  const gap = gapFor(gaps, titleEnd + metricWidth + detailWidth, titleEnd + metricWidth, titleEnd, bare);
+  const { x, width } = gap;
   const hasMetric = badge !== undefined && titleEnd + metricWidth <= width;
   const hasDetail = titleEnd + metricWidth + detailWidth <= width;
   const detailEnd = titleEnd + (hasDetail ? detailWidth : 0);
@@ -55,7 +57,7 @@ export function drawPlace(
     drawHitArea('header', x + 6, detailEnd + (hasMetric ? metricWidth : 0) - 2),
     drawIcon(node, x + CARD.padding, 8, PLACE.tile, theme),
     heading(title, textX, BASELINE, theme),
-    drawRole(node, textX + widthOf(title, FONT.title, 'bold') + CARD.gap, FONT.detail, theme),
+    drawRole(node, roleStart(gaps, gap, bare, role), FONT.detail, theme),
     hasDetail ? textElement('text', { ...muted, x: x + titleEnd + CARD.gap }, detail) : null,
     hasMetric && badge.text !== '–' ? drawBadge(badge, { x: x + detailEnd + CARD.gap, y: BASELINE }, badgeWidth(node), theme) : null,
     afarSize === null ? null : drawZoomedOutHeader(node, box, gaps, theme, afarSize),
@@ -68,14 +70,21 @@ function gapFor(gaps: readonly Gap[], ...widths: readonly number[]): Gap {
   return widths.flatMap((needed) => gaps.find(({ width }) => width >= needed) ?? [])[0] ?? { x: 0, width: 0 };
 }
 
+/** The role follows the title, or else stands in another gap. */
+function roleStart(gaps: readonly Gap[], own: Gap, title: number, role: number): number {
+  const other = own.width >= title + role ? undefined : gaps.findLast((gap) => gap !== own && own.width > 0 && gap.width >= role);
+  return (other?.x ?? own.x + title) + CARD.gap;
+}
+
 /** The header has no background, so an edge stays whole even where it runs through the text. */
 function drawHitArea(name: string, x: number, width: number): SvgElement {
   return element('rect', { class: name, x, y: 6, width, height: PLACE.header - 10, fill: 'none', 'pointer-events': 'all' });
 }
 
-function drawRole({ role }: DiagramNode, x: number, size: number, theme: Theme): SvgElement | null {
+function drawRole(node: DiagramNode, x: number, size: number, theme: Theme): SvgElement | null {
+  const { role } = node;
   if (role === undefined) return null;
-  const [width, height] = [widthOf(role, size, 'bold') + size, Math.min(size * 1.5, PLACE.header - 6)];
+  const [width, height] = [roleWidth(node, size) - CARD.gap, Math.min(size * 1.5, PLACE.header - 6)];
   const middle = PLACE.header / 2 + 1;
   const text = { x: x + width / 2, y: middle + size * 0.33, 'text-anchor': 'middle', 'font-size': size, 'font-weight': 600 };
   const fill = role === 'primary' ? theme.families.edge : theme.muted;
@@ -86,16 +95,21 @@ function drawRole({ role }: DiagramNode, x: number, size: number, theme: Theme):
 }
 
 function drawZoomedOutHeader(node: DiagramNode, box: Box, gaps: readonly Gap[], theme: Theme, size: number): SvgElement {
-  const roleWidth = node.role === undefined ? 0 : widthOf(node.role, size, 'bold') + size + CARD.gap;
   const name = headingOf(node);
   const whole = widthOf(name, size, 'bold');
-  const gap = gapFor(gaps, ...[whole, whole * CONDENSED].map((width) => 14 + width + roleWidth));
+  const role = roleWidth(node, size);
+  const fitsApart = gaps.filter(({ width }) => width >= role).length > 1;
+  const beside = fitsApart ? 0 : role;
+  const gap = gapFor(gaps, 14 + whole + role, 14 + whole + beside, 14 + whole * CONDENSED + beside);
   const x = gap.x + 14;
-  const nameWidth = Math.max(whole * NARROWEST, Math.min(whole, (gap.width || box.width - PLACE.padding) - 14 - roleWidth));
+  const nameWidth = Math.max(
+    whole * NARROWEST,
+    Math.min(whole, gap.width > 0 ? gap.width - 14 - beside : box.width - PLACE.padding - 14 - role),
+  );
   const room = { width: nameWidth, lines: 1, size, weight: 'bold' } as const;
   return element('g', { class: 'afar', 'aria-hidden': 'true', 'font-size': size }, [
-    drawHitArea('area', x - 6, nameWidth + roleWidth + 12),
+    drawHitArea('area', x - 6, nameWidth + 12),
     drawNameLine(name, { x, y: PLACE.header / 2 + 1 + size * 0.36, 'font-weight': 600, fill: theme.text }, room),
-    drawRole(node, x + nameWidth + CARD.gap, size, theme),
+    drawRole(node, roleStart(gaps, gap, 14 + nameWidth, role), size, theme),
   ]);
 }

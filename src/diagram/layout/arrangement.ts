@@ -6,12 +6,21 @@ import { layeredGeometry } from './layered.js';
 import type { Elk, LevelCache } from './level.js';
 import { withNeighbourEdges } from './neighbours.js';
 import { bestGeometry, type Frame } from './orientation.js';
+import { peersOf } from './peers.js';
 import { FULL_DETAIL_ZOOM } from './sizes.js';
 
 /** Layers are easier to follow, so a diagram is packed only below this zoom, and when it becomes more readable by this factor. */
-const PACKING = { atFirst: { zoom: FULL_DETAIL_ZOOM, gain: 1.12 }, afterEdit: { zoom: 0.55, gain: 1.4 } } as const;
-/** The layers of a larger or denser graph take long and do not fit a panel, so they are not tried. */
-const CROWDED = { nodes: 40, edges: 24, edgesPerNode: 2 } as const;
+const PACKING = {
+  atFirst: { zoom: FULL_DETAIL_ZOOM, gain: 1.12 },
+  afterEdit: { zoom: 0.55, gain: 1.4 },
+  /** Many shared callees make the channels of a packed layout hard to follow. */
+  meshed: { zoom: 0.5, gain: 1.12 },
+  /** Only layers draw equal regions alike. */
+  peers: { zoom: 0.4, gain: 1.4 },
+} as const;
+const MESHED = { edges: 30, edgesPerNode: 1.3 } as const;
+/** The layers of a larger or denser graph take long and do not fit a small panel, so they are not tried there. */
+const CROWDED = { nodes: 40, edges: 24, edgesPerNode: 2, areaPerElement: 10_000 } as const;
 
 /** Chooses between layers and a packed layout. An edit keeps the choice while the diagram stays readable. */
 export async function arranged(
@@ -35,11 +44,21 @@ export async function arranged(
   const kept = await repacked(graph, neighbours, settings);
   if (kept) return kept;
   const [nodes, edges] = [graph.nodes.length, graph.edges.length];
-  const isEdit = previous?.geometry.orientation !== undefined && Math.abs(previous.graph.nodes.length - nodes) <= MAX_INSERTED;
+  const isEdit = previous?.geometry.orientation !== undefined && isEditOf(previous.graph, graph);
   const isCrowded = nodes > CROWDED.nodes || edges >= Math.max(CROWDED.edges, CROWDED.edgesPerNode * nodes);
-  if (isCrowded && !isEdit) return (await packedGeometry(graph, settings)) ?? inLayers();
+  const hasPeers = peersOf(graph).sets.length > 0;
+  const canFit = size.width * size.height >= CROWDED.areaPerElement * (nodes + edges);
+  if (isCrowded && !canFit && !isEdit && !hasPeers) return (await packedGeometry(graph, settings)) ?? inLayers();
   const layered = await inLayers();
-  const { zoom, gain } = PACKING[isEdit ? 'afterEdit' : 'atFirst'];
+  const isMeshed = edges >= Math.max(MESHED.edges, MESHED.edgesPerNode * nodes);
+  const { zoom, gain } = PACKING[hasPeers ? 'peers' : isMeshed && !isEdit ? 'meshed' : isEdit ? 'afterEdit' : 'atFirst'];
   const packed = zoomOf(layered, size) < zoom ? await packedGeometry(graph, settings) : null;
   return packed && readability(packed, size) > gain * readability(layered, size) ? packed : layered;
+}
+
+/** True when a graph has about the same number of nodes as an earlier one, or only further ones. */
+function isEditOf(before: DiagramGraph, after: DiagramGraph): boolean {
+  const containers = new Map(after.nodes.map(({ id, container }) => [id, container]));
+  const isLarger = after.nodes.length <= CROWDED.nodes && before.nodes.every(({ id, container }) => containers.get(id) === container);
+  return isLarger || Math.abs(before.nodes.length - after.nodes.length) <= MAX_INSERTED;
 }

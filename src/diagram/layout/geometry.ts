@@ -28,6 +28,8 @@ export interface Orientation {
   readonly alternating: boolean;
   /** Maximum number of nodes side by side, which makes a wide diagram longer and narrower. Absent without a limit. */
   readonly breadth?: number;
+  /** True when the many callees of one node stand in two offset layers, which halves the breadth of their tier. */
+  readonly staggered?: boolean;
 }
 
 /** Positions of all elements, in pixels at 100 %, from the top left. */
@@ -110,4 +112,18 @@ export function crossingPoints(lines: readonly Route[]): Point[] {
     for (const { line: other, x, top, bottom } of upright)
       if (other !== line && inside(x, left, right) && inside(y, top, bottom)) points.push({ x, y });
   return points;
+}
+
+/** Removes points on a straight line between their neighbours. */
+export function withoutCollinearPoints(points: readonly Point[]): Point[] {
+  const result: Point[] = [];
+  for (const point of points) {
+    const [before, last] = [result.at(-2), result.at(-1)];
+    if (last && before && ((near(before.x, last.x) && near(last.x, point.x)) || (near(before.y, last.y) && near(last.y, point.y))))
+      result.pop();
+    // A line that runs back can end where it has started.
+    const end = result.at(-1);
+    if (!end || !near(end.x, point.x) || !near(end.y, point.y)) result.push(point);
+  }
+  return result;
 }

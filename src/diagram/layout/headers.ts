@@ -1,10 +1,12 @@
 import type { DiagramNode } from '../graph/graph.js';
 import { widthOf } from '../drawing/text.js';
 import type { Box, Route } from './geometry.js';
-import { CARD, FONT, headingOf, PLACE } from './sizes.js';
+import { CARD, FONT, headingOf, PLACE, roleWidth } from './sizes.js';
 
 /** Distance between a header and an edge beside it. */
 const CLEARANCE = 6;
+/** A place grows by up to this to keep its title on the left. */
+const MAX_FOR_LEFT = 20;
 
 /** A part of the header row of a place, from its left border. */
 export interface Gap {
@@ -12,10 +14,9 @@ export interface Gap {
   readonly width: number;
 }
 
-/** Width of the icon, the title and the role of a place. The layout keeps this much of the header row free of edges. */
+/** Width of the icon and the title of a place. The layout keeps this much of the header row free of edges. */
 export function titleWidth(node: DiagramNode): number {
-  const role = node.role === undefined ? 0 : widthOf(node.role, FONT.detail, 'bold') + FONT.detail + CARD.gap;
-  return CARD.padding + PLACE.tile + CARD.gap + widthOf(headingOf(node), FONT.title, 'bold') + role;
+  return CARD.padding + PLACE.tile + CARD.gap + widthOf(headingOf(node), FONT.title, 'bold');
 }
 
 /** The parts of the header row of a place that no edge crosses, from left to right. */
@@ -35,8 +36,11 @@ export function headerGaps({ x, y, width }: Box, routes: readonly Route[]): Gap[
   });
 }
 
-/** Width that a place needs in addition on its left, so that its title fits between the edges. */
+/** Width that a place needs in addition on its left, so that its title and its role fit between the edges. */
 export function missingHeaderWidth(node: DiagramNode, box: Box, routes: readonly Route[]): number {
-  const [gaps, needed] = [headerGaps(box, routes), titleWidth(node)];
-  return gaps.some(({ width }) => width >= needed) ? 0 : Math.ceil(needed - (gaps[0]?.width ?? 0));
+  const [gaps, title, role] = [headerGaps(box, routes), titleWidth(node), roleWidth(node, FONT.detail)];
+  // The role can stand in a gap of its own.
+  const missing = gaps.map((gap) => title + (gaps.some((other) => other !== gap && other.width >= role) ? 0 : role) - gap.width);
+  const [first = 0] = missing;
+  return first > MAX_FOR_LEFT && missing.some((width) => width <= 0) ? 0 : Math.max(0, Math.ceil(first));
 }

@@ -1,7 +1,11 @@
-import { near, type Box, type Geometry, type LaidOut, type Orientation, type Point, type Route } from './geometry.js';
-import type { DiagramGraph } from '../graph/graph.js';
+import { withoutCollinearPoints, type Box, type Geometry, type LaidOut, type Orientation, type Point, type Route } from './geometry.js';
+import type { DiagramGraph, DiagramNode } from '../graph/graph.js';
 import { reversedEdges } from '../order/reversed-edges.js';
 import { orderOf } from '../order/order.js';
+import { copiedLevel } from './copied-level.js';
+import { missingHeaderWidth } from './headers.js';
+import { JUNCTION, splitBetweenPeers } from './junctions.js';
+import { peersOf, type Peers } from './peers.js';
 import { layoutLevel, type Elk, type Level, type LevelCache } from './level.js';
 import { levelsOf, OUTERMOST, type Levels, type Piece } from './levels.js';
 import { cardSize, placeSize, type Size } from './sizes.js';
@@ -28,38 +32,69 @@ export async function layeredGeometry(
   course: Orientation,
   { elk, cache, frame, isTrial = false, anchor }: Settings,
 ): Promise<Geometry> {
-  const reversed = reversedEdges(levelsOf(original));
+  const peers = peersOf(original);
+  const split = splitBetweenPeers(original, peers);
+  const reversed = reversedEdges(levelsOf(split.graph));
   await elk.pause?.();
-  const graph = withReversedEdges(original, reversed);
+  const graph = withReversedEdges(split.graph, reversed);
   const levels = levelsOf(graph);
   // With alternating directions, the gates are on the sides across the inner direction, so the engine derives their order from the layers.
-  const order = course.alternating ? null : await orderOf(graph, levels, elk.pause?.bind(elk));
+  const order = course.alternating ? null : await orderOf(graph, levels, elk.pause?.bind(elk), peers.sets[0]);
   // Few different values keep the cache valid when the frame changes a little.
   const aspect = Math.max(0.5, Math.round((4 * frame.width) / frame.height) / 4);
   const earlier = new Map(anchor?.graph.nodes.map(({ id }, index) => [id, anchor.geometry.nodes[index]]));
   const anchors = anchor ? graph.nodes.map(({ id }) => earlier.get(id)).map((box) => box && { x: box.x + 1, y: box.y + 1 }) : null;
   const done = new Map<number, Level>();
-  const sizes: Size[] = graph.nodes.map((node) => (node.container ? placeSize(node) : cardSize(node)));
+  const sizes = sizesOf(graph, peers);
+  const context = { aspect, isTrial, anchors, sizes, done, orientation: course, elk, cache, order, peers };
 
-  // Places come before their contents, so this loop starts with the innermost ones.
-  for (let place = graph.nodes.length - 1; place >= OUTERMOST; place--) {
-    if (!levels.children.has(place)) continue;
+  // The innermost places come first. Those of equal regions wait for their counterparts.
+  const places = [...levels.children.keys()].sort(
+    (a, b) => depthOf(b, levels) - depthOf(a, levels) || +peers.models.has(a) - +peers.models.has(b),
+  );
+  for (const place of places) {
     await elk.pause?.();
-    const level = await layoutLevel(graph, levels, place, {
-      aspect,
-      isTrial,
-      anchors,
-      sizes,
-      done,
-      orientation: course,
-      elk,
-      cache,
-      order,
-    });
+    const plain = copiedLevel(graph, levels, place, context) ?? (await layoutLevel(graph, levels, place, context));
+    const level = withRoomForHeader(plain, graph.nodes[place]);
     done.set(place, level);
     if (place !== OUTERMOST) sizes[place] = { width: level.width, height: level.height };
   }
-  return { ...restoreDirections(assemble(graph, levels, sizes, done), reversed), orientation: course };
+  return { ...split.join(restoreDirections(assemble(graph, levels, sizes, done), reversed)), orientation: course };
+}
+
+/** Size of each card, and minimum size of each place. Counterparts in equal regions have the same size. */
+function sizesOf({ nodes }: DiagramGraph, { sets, models }: Peers): Size[] {
+  // Regions side by side would be as wide as their headers.
+  const narrow = new Set(sets.flat());
+  const sizes = nodes.map((node, index) =>
+    node.kind === JUNCTION ? { width: 0, height: 0 } : node.container ? placeSize(node, !narrow.has(index)) : cardSize(node),
+  );
+  for (const [twin, model] of models) {
+    const [one, other] = [sizes[twin], sizes[model]];
+    if (one && other) sizes[model] = { width: Math.max(one.width, other.width), height: Math.max(one.height, other.height) };
+  }
+  return sizes.map((size, node) => sizes[models.get(node) ?? node] ?? size);
+}
+
+/** Widens a place on its left when the edges that enter from above leave no room for its title. */
+function withRoomForHeader(level: Level, place: DiagramNode | undefined): Level {
+  const routes = level.pieces.map(({ route }) => route);
+  const x = place ? missingHeaderWidth(place, { x: 0, y: 0, ...level }, routes) : 0;
+  if (x === 0) return level;
+  // A gate in the left border stays there.
+  const moved = (point: Point): Point => (point.x <= 0 ? point : { ...point, x: point.x + x });
+  const movedAll = (points: Level['nodes']): Level['nodes'] => new Map([...points].map(([key, point]) => [key, moved(point)]));
+  const pieces = level.pieces.map(({ piece, route }) => ({
+    piece,
+    route: { ...translated(route, { x, y: 0 }), points: route.points.map(moved) },
+  }));
+  return { width: level.width + x, height: level.height, nodes: movedAll(level.nodes), gates: movedAll(level.gates), pieces };
+}
+
+function depthOf(place: number, { parents }: Levels): number {
+  let depth = 0;
+  for (let at = place; at !== OUTERMOST; at = parents[at] ?? OUTERMOST) depth++;
+  return depth;
 }
 
 /** Swaps source and target of the given edges. */
@@ -114,8 +149,7 @@ function withoutJogs({ nodes, edges }: DiagramGraph, routes: readonly Route[]): 
 /** Sort key of a part within its edge: the parts that leave places come first, innermost first, then those that enter places. */
 function stepOf(piece: Piece, place: number, levels: Levels): number {
   if (piece.labelled) return 0;
-  let depth = 0;
-  for (let at = place; at !== OUTERMOST; at = levels.parents[at] ?? OUTERMOST) depth++;
+  const depth = depthOf(place, levels);
   const leaving = piece.to.gate && piece.to.node === place;
   return leaving ? -depth : depth;
 }
@@ -125,18 +159,4 @@ function translated({ points, label }: Route, offset: Point): Route {
     points: points.map(({ x, y }) => ({ x: x + offset.x, y: y + offset.y })),
     label: label && { ...label, x: label.x + offset.x, y: label.y + offset.y },
   };
-}
-
-/** Removes points on a straight line between their neighbours. */
-function withoutCollinearPoints(points: readonly Point[]): Point[] {
-  const result: Point[] = [];
-  for (const point of points) {
-    const last = result[result.length - 1];
-    if (last && near(last.x, point.x) && near(last.y, point.y)) continue;
-    const before = result[result.length - 2];
-    if (last && before && ((near(before.x, last.x) && near(last.x, point.x)) || (near(before.y, last.y) && near(last.y, point.y))))
-      result.pop();
-    result.push(point);
-  }
-  return result;
 }

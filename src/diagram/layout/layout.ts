@@ -40,7 +40,7 @@ function automaticStructureOf({ direction, flow, title, nodes, edges }: DiagramG
     direction,
     flow,
     title === '',
-    nodes.map((node) => [node.id, node.parent, node.container, size(node)]),
+    nodes.map((node) => [node.id, node.parent, node.container, node.icon, node.role, size(node)]),
     edges.map((edge) => [edge.from, edge.to, edge.mode, labelSize(edge)]),
   ]);
 }

@@ -3,8 +3,10 @@ import { centre, countCrossings, near, type Box, type Orientation, type Point, t
 import type { DiagramGraph, Direction } from '../graph/graph.js';
 import type { Order } from '../order/order.js';
 import { OUTERMOST, type End, type Gate, type Levels, type Piece } from './levels.js';
-import { edgeLabel, labelSize, PLACE, placeSize, type Size } from './sizes.js';
-import { trunksOf } from './trunks.js';
+import { edgeLabel, labelSize, PLACE, type Size } from './sizes.js';
+import type { Peers } from './peers.js';
+import { fannedOut, fixedLayersOf, inLayer } from './tiers.js';
+import { repeatedLabels, trunksOf } from './trunks.js';
 
 /** The layout engine, in this thread or in a worker. */
 export interface Elk {
@@ -34,6 +36,12 @@ const MAX_CACHED = 2_000;
 const MAX_FLAT = 60;
 const MIN_DRAFT = 200;
 
+/** Number of connected nodes from which the unconnected ones no longer fill the frame beside them. */
+const MIN_DOMINANT = 24;
+
+/** Additional crossings per edge that a common layer of the stores is worth in a diagram without places. */
+const STORE_CROSSINGS = 0.1;
+
 /** Further attempts for a level with more crossings than necessary. They ignore the source order, which restricts the engine. */
 const ATTEMPTS = 2;
 const UNORDERED: LayoutOptions = { 'elk.layered.considerModelOrder.strategy': 'NONE', 'elk.layered.thoroughness': '20' };
@@ -41,11 +49,13 @@ const UNORDERED: LayoutOptions = { 'elk.layered.considerModelOrder.strategy': 'N
 /** Distance between two layers. A rate above a horizontal line needs more; the engine gives a label with words a layer of its own. */
 const LAYER_GAP = { usual: 30, forRates: 52 } as const;
 
-const ANCHORED: LayoutOptions = {
-  'elk.layered.layering.strategy': 'INTERACTIVE',
+/** Keeps the order of the nodes that have a position. */
+const POSITIONED: LayoutOptions = {
   'elk.layered.crossingMinimization.semiInteractive': 'true',
   'elk.layered.considerModelOrder.strategy': 'NONE',
 };
+
+const ANCHORED: LayoutOptions = { ...POSITIONED, 'elk.layered.layering.strategy': 'INTERACTIVE' };
 
 /** Puts a caller in the middle of its callees. Other graphs than trees get more bends from it, and narrowed ones get wider. */
 const CENTRED: LayoutOptions = {
@@ -53,11 +63,11 @@ const CENTRED: LayoutOptions = {
   'elk.layered.nodePlacement.bk.fixedAlignment': 'BALANCED',
 };
 
-const DIRECTIONS: Readonly<Record<Direction, { readonly name: string; readonly in: string; readonly out: string }>> = {
-  right: { name: 'RIGHT', in: 'WEST', out: 'EAST' },
-  down: { name: 'DOWN', in: 'NORTH', out: 'SOUTH' },
-  left: { name: 'LEFT', in: 'EAST', out: 'WEST' },
-  up: { name: 'UP', in: 'SOUTH', out: 'NORTH' },
+const DIRECTIONS: Readonly<Record<Direction, Readonly<Record<'name' | 'in' | 'out' | 'start', string>>>> = {
+  right: { name: 'RIGHT', in: 'WEST', out: 'EAST', start: 'LEFT' },
+  down: { name: 'DOWN', in: 'NORTH', out: 'SOUTH', start: 'TOP' },
+  left: { name: 'LEFT', in: 'EAST', out: 'WEST', start: 'RIGHT' },
+  up: { name: 'UP', in: 'SOUTH', out: 'NORTH', start: 'BOTTOM' },
 };
 
 /** A finished level: positions of its nodes and gates, and its parts of edges, relative to its top left. */
@@ -82,11 +92,15 @@ export interface LevelContext {
   readonly cache: LevelCache;
   /** Order of nodes and gates; null when each level finds its own. */
   readonly order: Order | null;
+  readonly peers: Peers;
 }
 
 /** Lays out one level. Nested places already have their size and their gates. */
 export async function layoutLevel(graph: DiagramGraph, levels: Levels, place: number, context: LevelContext): Promise<Level> {
-  const { order } = context;
+  const { peers } = context;
+  // A place of an equal region takes the order of its counterpart.
+  const model = context.done.get(peers.models.get(place) ?? place);
+  const order = model ? null : context.order;
   const nodes = [...(levels.children.get(place) ?? [])];
   // The engine starts from the order of its input.
   if (order) nodes.sort((a, b) => order.node(a) - order.node(b));
@@ -100,10 +114,11 @@ export async function layoutLevel(graph: DiagramGraph, levels: Levels, place: nu
   const edges = new Map(pieces.map((piece, index) => [piece.edge, index.toString()]));
   const gateName = (node: number, edge: number): string => `${numbers.get(node) ?? 'border'}g${edges.get(edge) ?? ''}`;
   const isHorizontal = sides.name === 'RIGHT' || sides.name === 'LEFT';
-  const labelOf = ({ edge: index, labelled }: Piece): Size | null => {
-    const edge = graph.edges[index];
+  const repeated = repeatedLabels(graph, pieces);
+  const labelOf = (piece: Piece): Size | null => {
+    const edge = graph.edges[piece.edge];
     // Labels with only a rate are placed after the layout, where there is room.
-    return labelled && edge && edgeLabel(edge) !== '' ? labelSize(edge, isHorizontal) : null;
+    return piece.labelled && !repeated.has(piece) && edge && edgeLabel(edge) !== '' ? labelSize(edge, isHorizontal) : null;
   };
   const gap = isHorizontal && !pieces.some((piece) => labelOf(piece) !== null) ? LAYER_GAP.forRates : LAYER_GAP.usual;
   const isFree = (node: number): boolean => !context.done.has(node);
@@ -112,6 +127,12 @@ export async function layoutLevel(graph: DiagramGraph, levels: Levels, place: nu
     end.gate ? gateName(end.node, edge) : `${numbers.get(end.node) ?? ''}${trunks.get(end)?.name ?? ''}`;
 
   const connected = new Set(pieces.flatMap(({ from, to }) => [from.node, to.node]));
+  const regions = peers.sets.flat().filter((region) => levels.parents[region] === place);
+  const positionOf = (node: number): Point | undefined => {
+    const rank = regions.indexOf(node);
+    return rank < 0 ? model?.nodes.get(peers.models.get(node) ?? node) : { x: rank, y: rank };
+  };
+  const fanned = context.orientation.staggered ? fannedOut(pieces) : new Set<number>();
   const children = nodes.map((node): ElkNode => {
     const size = context.sizes[node] ?? { width: 0, height: 0 };
     const positions = context.done.get(node)?.gates;
@@ -127,14 +148,20 @@ export async function layoutLevel(graph: DiagramGraph, levels: Levels, place: nu
     const shared = new Set([...trunks.values()].flatMap((trunk) => (trunk.node === node ? trunk.name : [])));
     for (const name of shared) ports.push({ id: `${numbers.get(node) ?? ''}${name}`, width: 0, height: 0 });
     const at = context.anchors?.[node];
-    const anchor = at && { 'elk.position': `(${at.x},${at.y})` };
+    const position = context.anchors ? at : positionOf(node);
+    const anchor = position && { 'elk.position': `(${position.x},${position.y})` };
+    // The engine divides a layer by the smallest value of its nodes, unless it has fewer nodes than that.
+    const split = fanned.size > 0 && {
+      'elk.layered.layerUnzipping.layerSplit': (fanned.has(node) ? 2 : nodes.length + pieces.length).toString(),
+    };
+    const aligned = regions.includes(node) && { 'elk.alignment': sides.start };
     return {
       id: numbers.get(node) ?? '',
       ...at,
       width: size.width,
       height: size.height,
       ports,
-      layoutOptions: { ...fixed, ...priority, ...anchor },
+      layoutOptions: { ...fixed, ...priority, ...anchor, ...aligned, ...split },
     };
   });
   const ranks = order && clockwiseRanks(place, gates, outerSides, order);
@@ -143,17 +170,20 @@ export async function layoutLevel(graph: DiagramGraph, levels: Levels, place: nu
     if (ranks) options['elk.port.index'] = (ranks[gate] ?? 0).toString();
     return { id: gateName(place, edge), width: 0, height: 0, layoutOptions: options };
   });
-  const input: ElkNode = {
+  const plain: ElkNode = {
     id: 'border',
     layoutOptions: {
       ...optionsFor(nodes.length + pieces.length),
       ...(isTree(nodes, pieces) && context.orientation.breadth === undefined ? CENTRED : {}),
       'elk.direction': sides.name,
+      ...(model || regions.length > 0 ? POSITIONED : {}),
       ...(context.anchors ? ANCHORED : layeringFor(context.orientation, nodes.length)),
       'elk.layered.spacing.nodeNodeBetweenLayers': gap.toString(),
       // Unconnected components fill the shape of the frame. The engine multiplies the square root of their area, without gaps, by this.
-      'elk.aspectRatio': (1.35 * Math.sqrt(context.aspect)).toFixed(2),
-      ...frameFor(graph, place, order !== null),
+      // Beside a large diagram they would make it much wider, so they go below it.
+      'elk.aspectRatio': connected.size >= Math.max(MIN_DOMINANT, nodes.length / 2) ? '0.1' : (1.35 * Math.sqrt(context.aspect)).toFixed(2),
+      ...(context.orientation.staggered && fanned.size > 0 && { 'elk.layered.layerUnzipping.strategy': 'ALTERNATING' }),
+      ...frameFor(context.sizes[place], order !== null),
     },
     ports: border,
     children,
@@ -165,17 +195,28 @@ export async function layoutLevel(graph: DiagramGraph, levels: Levels, place: nu
         sources: [endName(piece.from, piece.edge)],
         targets: [endName(piece.to, piece.edge)],
         labels: label,
+        // Short edges out of peer regions keep them in one layer.
+        ...(regions.includes(piece.from.node) && { layoutOptions: { 'elk.layered.priority.shortness': '8' } }),
       };
     }),
   };
   const run = async (graph: ElkNode): Promise<Level> => levelFrom(await runEngine(graph, context), nodes, gates, pieces);
+  const { users, last, stores } = fixedLayersOf(graph, place, pieces, regions);
+  const input = inLayer(inLayer(plain, nodes, users, 'FIRST'), nodes, last, 'LAST');
+  const isDraft = nodes.length + pieces.length >= MIN_DRAFT;
+  const hasStoreLayer = stores.size > 0 && context.orientation.breadth === undefined && !isDraft;
+  const layered = hasStoreLayer ? await run(inLayer(input, nodes, stores, 'LAST')) : null;
+  // The long edges to a layer of stores may cost a few crossings.
+  const tolerated = levels.depth === 0 ? pieces.length * STORE_CROSSINGS : 0;
+  if (layered && crossingsOf(layered) <= (order?.crossings(place) ?? 0) + tolerated) return layered;
   let best = await run(input);
-  if (!order || context.isTrial || context.anchors || nodes.length + pieces.length >= MIN_DRAFT) return best;
-  for (let attempt = 1; attempt <= ATTEMPTS && crossingsOf(best) > order.crossings(place); attempt++) {
-    const other = await run({ ...input, layoutOptions: { ...input.layoutOptions, ...UNORDERED, 'elk.randomSeed': attempt.toString() } });
+  const attempts = !order || context.isTrial || context.anchors || isDraft ? 0 : ATTEMPTS;
+  for (let attempt = 1; attempt <= attempts && crossingsOf(best) > (order?.crossings(place) ?? 0); attempt++) {
+    const options = { ...input.layoutOptions, ...UNORDERED, 'elk.randomSeed': attempt.toString() };
+    const other = await run({ ...input, layoutOptions: options });
     if (crossingsOf(other) < crossingsOf(best)) best = other;
   }
-  return best;
+  return layered && crossingsOf(layered) <= crossingsOf(best) + tolerated ? layered : best;
 }
 
 /** True for a small level in which no node has two callers. */
@@ -241,10 +282,9 @@ function optionsFor(elements: number): LayoutOptions {
   };
 }
 
-function frameFor(graph: DiagramGraph, place: number, ordered: boolean): LayoutOptions {
-  const node = graph.nodes[place];
-  if (!node) return { 'elk.padding': '[top=0,left=0,bottom=0,right=0]' };
-  const minimum = placeSize(node);
+/** @param minimum - Absent for the outermost level. */
+function frameFor(minimum: Size | undefined, ordered: boolean): LayoutOptions {
+  if (!minimum) return { 'elk.padding': '[top=0,left=0,bottom=0,right=0]' };
   const side = PLACE.padding.toString();
   return {
     'elk.padding': `[top=${(PLACE.header + 4).toString()},left=${side},bottom=${side},right=${side}]`,

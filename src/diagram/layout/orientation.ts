@@ -1,6 +1,8 @@
 import { readability, zoomOf } from './fit.js';
 import { centre, type Geometry, type LaidOut, type Orientation } from './geometry.js';
 import type { DiagramGraph, Direction } from '../graph/graph.js';
+import { levelsOf } from './levels.js';
+import { fannedOut } from './tiers.js';
 import type { Size } from './sizes.js';
 
 /** The space for a diagram, and its layout there before an edit. */
@@ -20,6 +22,8 @@ const MAX_NODES_FOR_TRIALS = 120;
 const READABLE_ZOOM = 0.95;
 /** Factor by which another orientation must be more readable to replace a simpler one. */
 const MIN_GAIN = 1.1;
+/** The same factor for alternating directions, in which the tiers are harder to see. */
+const MIN_ALTERNATING_GAIN = 1.25;
 /** After an edit, cards that move less than this on average are easy to find again. */
 const SMALL_MOVEMENT = 40;
 /** Factor by which a layout that moves less may be less readable. */
@@ -88,7 +92,8 @@ async function bestTrial(
     try {
       const trial = await layOut(orientation);
       if (orientation.direction === 'down' && !orientation.alternating) isTooWide = trial.width / size.width > trial.height / size.height;
-      if (!best || readability(trial, size) > MIN_GAIN * readability(best, size)) best = trial;
+      const gain = orientation.alternating && !best?.orientation?.alternating ? MIN_ALTERNATING_GAIN : MIN_GAIN;
+      if (!best || readability(trial, size) > gain * readability(best, size)) best = trial;
     } catch (error) {
       // The engine timed out or failed for this orientation; the best layout so far is used.
       if (!best) throw error;
@@ -98,15 +103,18 @@ async function bestTrial(
   return best;
 }
 
-/** Orientations in the order of preference: along the longer side of the frame first, then narrowed ones, then alternating ones. */
-function candidatesFor({ nodes, direction: fixed }: DiagramGraph, { width, height }: Size, isLarge: boolean): Orientation[] {
+/** Orientations in the order of preference: along the longer side of the frame first, then staggered and narrowed ones, then alternating ones. */
+function candidatesFor(graph: DiagramGraph, { width, height }: Size, isLarge: boolean): Orientation[] {
+  const { nodes, direction: fixed } = graph;
   const preferred = height > width && !isLarge ? (['down', 'right'] as const) : (['right', 'down'] as const);
   const directions: readonly Direction[] = fixed === 'auto' ? preferred : [fixed];
   const columns = Math.max(2, Math.floor(width / COLUMN));
   const breadths = directions.includes('down') ? [columns + 1, columns, columns - 1].filter((each) => each > 1) : [];
   const canAlternate = fixed === 'auto' && nodes.some((node) => node.parent !== null);
+  const canStagger = !isLarge && [...levelsOf(graph).pieces.values()].some((pieces) => fannedOut(pieces).size > 0);
   return [
     ...directions.map((direction) => ({ direction, alternating: false })),
+    ...(canStagger ? directions.map((direction) => ({ direction, alternating: false, staggered: true })) : []),
     ...breadths.map((breadth) => ({ direction: 'down' as const, alternating: false, breadth })),
     ...(canAlternate ? directions.map((direction) => ({ direction, alternating: true })) : []),
   ];

@@ -9,6 +9,8 @@ const OFFSET = 5;
 const OVERHANG = 12;
 /** Width around a line that is free of other lines where its rate stands. The rate would otherwise read as the total of them all. */
 const CORRIDOR = { layered: 2, packed: 26 } as const;
+/** Height of the marks below a card. */
+const MARKS = 12;
 /** Positions of a label on its line, preferred ones first. */
 const POSITIONS = [0.5, 0.3, 0.7] as const;
 
@@ -22,6 +24,8 @@ export function withRates(graph: DiagramGraph, geometry: Geometry): Geometry {
     const node = graph.nodes[index];
     // Only the name and the border of a place are obstacles.
     if (node) for (const part of node.container ? outlineOf(box, placeSize(node).width) : [box]) occupied.add(part, null);
+    if (node && !node.container && (node.supportedBy || node.family === 'external'))
+      occupied.add({ ...box, height: box.height + MARKS }, null);
   });
   const picture = { x: -OVERHANG, y: -OVERHANG, width: geometry.width + 2 * OVERHANG, height: geometry.height + 2 * OVERHANG };
   for (const side of outlineOf(picture, 0)) occupied.add(side, null);

@@ -118,13 +118,19 @@ export function cardSize(node: DiagramNode): Size {
   };
 }
 
+/** Width of the role of a region with the gap before it; 0 without one. */
+export function roleWidth({ role }: DiagramNode, fontSize: number): number {
+  return role === undefined ? 0 : CARD.gap + widthOf(role, fontSize, 'bold') + 12;
+}
+
 /** Minimum size of a place: its header fits, and an empty place is visible. A narrower header omits its detail. */
 export function placeSize(node: DiagramNode, hasDetail = true): Size {
   const text = widthOf(headingOf(node), FONT.title, 'bold') + (hasDetail ? widthOf(detailOf(node), FONT.detail) : 0);
-  const role = node.role === undefined ? 0 : widthOf(node.role, FONT.detail, 'bold') + FONT.detail + CARD.gap;
   const badge = node.badges.length > 0 ? badgeWidth(node) + CARD.gap : 0;
   return {
-    width: roundUpToGrid(Math.max(PLACE.narrowest, 2 * CARD.padding + PLACE.tile + 2 * CARD.gap + text + role + badge + PLACE.mark)),
+    width: roundUpToGrid(
+      Math.max(PLACE.narrowest, 2 * CARD.padding + PLACE.tile + 2 * CARD.gap + text + roleWidth(node, FONT.detail) + badge + PLACE.mark),
+    ),
     height: PLACE.lowest,
   };
 }

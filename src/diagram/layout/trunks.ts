@@ -1,4 +1,5 @@
 import type { DiagramGraph } from '../graph/graph.js';
+import { JUNCTION } from './junctions.js';
 import type { End, Piece } from './levels.js';
 
 /** Minimum number of edges of one mode that share an end at a card. Fewer edges are as easy to follow separately, and cross less. */
@@ -13,15 +14,28 @@ export interface Trunk {
   readonly name: string;
 }
 
+/** The parts of edges that share an end and their label with many others. Their labels are placed after the layout, where there is room. */
+export function repeatedLabels({ edges }: DiagramGraph, pieces: readonly Piece[]): ReadonlySet<Piece> {
+  const groups = new Map<string, Piece[]>();
+  for (const piece of pieces) {
+    const { mode, label } = edges[piece.edge] ?? {};
+    for (const end of ['from', 'to'] as const) {
+      const key = JSON.stringify([end, piece[end].node, mode, label]);
+      if (!piece[end].gate && !groups.get(key)?.push(piece)) groups.set(key, [piece]);
+    }
+  }
+  return new Set([...groups.values()].filter((group) => group.length >= MIN_BUNDLED).flat());
+}
+
 /**
- * Finds the shared ends in one level. An edge shares at most one of its ends: where two trunks meet, the edges cannot be told apart. An
- * edge with a text label is never bundled.
+ * Finds the shared ends in one level, the largest first. An edge shares at most one of its ends: where two trunks meet, the edges cannot be told apart. An
+ * edge with room for a text label is never bundled.
  *
  * @param isFree - True for a card whose edges can end anywhere on its sides; false for an open place.
  * @param hasWords - True when the layout reserves room for a label on the part of an edge.
  */
 export function trunksOf(
-  { edges }: DiagramGraph,
+  { nodes: all, edges }: DiagramGraph,
   pieces: readonly Piece[],
   isFree: (node: number) => boolean,
   hasWords: (piece: Piece) => boolean,
@@ -29,18 +43,19 @@ export function trunksOf(
   const trunks = new Map<End, Trunk>();
   const nodes = new Set(pieces.flatMap(({ from, to }) => [from.node, to.node]));
   const minimum = pieces.length >= Math.max(DENSE.edges, DENSE.perNode * nodes.size) ? 2 : MIN_BUNDLED;
+  const groups = new Map<string, { readonly trunk: Trunk; readonly end: 'from' | 'to'; readonly members: Piece[] }>();
   for (const end of ['from', 'to'] as const) {
-    const groups = new Map<string, { readonly trunk: Trunk; readonly ends: End[] }>();
     for (const piece of pieces) {
       const { node, gate } = piece[end];
-      if (gate || !isFree(node) || piece.from.node === piece.to.node || trunks.has(piece.from) || hasWords(piece)) continue;
+      if (gate || !isFree(node) || piece.from.node === piece.to.node || hasWords(piece)) continue;
       const name = `${end} ${edges[piece.edge]?.mode ?? ''}`;
       const key = `${node} ${name}`;
-      const { trunk, ends } = groups.get(key) ?? { trunk: { node, name }, ends: [] };
-      ends.push(piece[end]);
-      groups.set(key, { trunk, ends });
+      if (!groups.get(key)?.members.push(piece)) groups.set(key, { trunk: { node, name }, end, members: [piece] });
     }
-    for (const { trunk, ends } of groups.values()) if (ends.length >= minimum) for (const each of ends) trunks.set(each, trunk);
+  }
+  for (const { trunk, end, members } of [...groups.values()].sort((a, b) => b.members.length - a.members.length)) {
+    const free = members.filter(({ from, to }) => !trunks.has(from) && !trunks.has(to));
+    if (free.length >= minimum || all[trunk.node]?.kind === JUNCTION) for (const piece of free) trunks.set(piece[end], trunk);
   }
   return trunks;
 }

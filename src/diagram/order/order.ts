@@ -30,9 +30,15 @@ const MAX_LINKS = 3_000;
  * It starts from the source order and from several shuffled orders. The shuffle depends only on the names, so an edit changes little in the
  * drawing.
  *
+ * @param ranked - Nodes of one layer. The first comes before the second.
  * @param pause - Called regularly, so that the caller can give processor time to other work.
  */
-export async function orderOf(graph: DiagramGraph, levels: Levels, pause?: () => Promise<void>): Promise<Order> {
+export async function orderOf(
+  graph: DiagramGraph,
+  levels: Levels,
+  pause?: () => Promise<void>,
+  ranked: readonly number[] = [],
+): Promise<Order> {
   const layers = layersOf(graph, levels);
   await pause?.();
   const outermost = layers.levels.at(-1);
@@ -62,6 +68,13 @@ export async function orderOf(graph: DiagramGraph, levels: Levels, pause?: () =>
     }
   }
   restore(layers, best);
+  const [first = 0, second = 0] = ranked.map((node) => layers.items.get(node)?.position);
+  // The mirror image has the same crossings.
+  if (first > second)
+    restore(
+      layers,
+      best.map((level) => level.map((layer) => layer.toReversed())),
+    );
   const crossings = new Map(layers.levels.map((level) => [level.place, crossingsIn(level)]));
   return {
     gate: (place, edge) => layers.gate(place, edge)?.position ?? 0,

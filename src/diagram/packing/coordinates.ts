@@ -1,4 +1,5 @@
 import type { Box, Geometry, Point, Route } from '../layout/geometry.js';
+import { missingHeaderWidth } from '../layout/headers.js';
 import { CARD, PLACE, type Size } from '../layout/sizes.js';
 import type { Item, Items, Link, Shape } from './items.js';
 import type { Run } from './tracks.js';
@@ -7,6 +8,8 @@ import type { Run } from './tracks.js';
 const SPACING = { tracks: 8, ports: 16, clearance: 17 } as const;
 /** Minimum distance between two cards, and the most that a channel grows to fill the frame. */
 const GAP = { minimum: 28, forLabel: 46, maxGrowth: 36 } as const;
+/** A wider place can narrow the channels of another one, so the headers are checked several times. */
+const MAX_ROUNDS = 4;
 
 interface Axis {
   readonly isX: boolean;
@@ -15,6 +18,8 @@ interface Axis {
   readonly length: keyof Size;
   /** Distance from the border of a place to its contents, at the first and the last side. */
   readonly insets: Readonly<Record<'first' | 'last', number>>;
+  /** Additional distance of single places at the first side. */
+  readonly indents?: ReadonlyMap<Item, number>;
 }
 
 const X: Axis = { isX: true, first: 'left', last: 'right', length: 'width', insets: { first: 12, last: 12 } };
@@ -34,11 +39,26 @@ interface Strip {
  * @param roomFor - The size that a drawing can have without a smaller zoom.
  */
 export function geometryOf(items: Items, shape: Shape, runs: readonly (readonly Run[])[], roomFor: (size: Size) => Size): Geometry {
-  const [xs, ys] = [stripsOf(items, shape.columns, runs, X), stripsOf(items, shape.rows, runs, Y)];
+  const indents = new Map<Item, number>();
+  for (let round = 1; ; round++) {
+    const geometry = indented(items, shape, runs, roomFor, { ...X, indents });
+    // A place grows on its left when the edges that enter from above leave no room for its title.
+    const blocked = items.all.flatMap((item, index) => {
+      const box = geometry.nodes[index];
+      const missing = box && item.children.length > 0 ? missingHeaderWidth(item.node, box, geometry.edges) : 0;
+      return missing > 0 ? [{ item, missing }] : [];
+    });
+    if (blocked.length === 0 || round === MAX_ROUNDS) return geometry;
+    for (const { item, missing } of blocked) indents.set(item, (indents.get(item) ?? 0) + missing);
+  }
+}
+
+function indented(items: Items, shape: Shape, runs: readonly (readonly Run[])[], roomFor: (size: Size) => Size, across: Axis): Geometry {
+  const [xs, ys] = [stripsOf(items, shape.columns, runs, across), stripsOf(items, shape.rows, runs, Y)];
   const room = roomFor({ width: arrange(xs, 0), height: arrange(ys, 0) });
   const size = { width: arrange(xs, room.width), height: arrange(ys, room.height) };
   const boxOf = (item: Item): Box => {
-    const [[x, width], [y, height]] = [extentOf(item, xs, X), extentOf(item, ys, Y)];
+    const [[x, width], [y, height]] = [extentOf(item, xs, across), extentOf(item, ys, Y)];
     return item.children.length > 0
       ? { x, y, width, height }
       : { x, y: y + (height - item.size.height) / 2, width, height: item.size.height };
@@ -84,7 +104,11 @@ function stripsOf({ cards, places, links }: Items, count: number, runs: readonly
 function insetOf(item: Item, axis: Axis, side: 'first' | 'last'): number {
   if (item.children.length === 0) return 0;
   const touching = item.children.filter((child) => child[axis[side]] === item[axis[side]]);
-  return axis.insets[side] + Math.max(0, ...touching.map((child) => insetOf(child, axis, side)));
+  return (
+    axis.insets[side] +
+    (side === 'first' ? (axis.indents?.get(item) ?? 0) : 0) +
+    Math.max(0, ...touching.map((child) => insetOf(child, axis, side)))
+  );
 }
 
 /** Widens the inner channels towards a total length, sets the start of each strip, and returns the total. */

@@ -1,5 +1,6 @@
-import type { DiagramGraph } from '../graph/graph.js';
+import { isStore, type DiagramGraph, type DiagramNode } from '../graph/graph.js';
 import { levelsOf } from '../layout/levels.js';
+import { tiersOf } from '../layout/tiers.js';
 import { cardSize, edgeLabel, placeSize, type Size } from '../layout/sizes.js';
 
 /** A rectangle of cells, by its first and last column and row. */
@@ -13,6 +14,7 @@ export interface Span {
 /** A card in its cell, or a place around the cells of its contents. An empty place counts as a card. */
 export interface Item extends Span {
   readonly id: string;
+  readonly node: DiagramNode;
   /** Size of a card, or the minimum size of a place. */
   readonly size: Size;
   readonly parent: Item | null;
@@ -21,6 +23,12 @@ export interface Item extends Span {
   readonly links: Link[];
   /** True for users, where the requests start. */
   readonly isSource: boolean;
+  /** Position of a card along the calls, from 0 for users to 1 for stores, external services and unconnected cards. */
+  readonly tier: number;
+  /** True for a store or an external service that calls nothing. */
+  readonly isLast: boolean;
+  /** The role of the region around the item. */
+  readonly role: DiagramNode['role'];
 }
 
 /** An edge between two items. */
@@ -59,11 +67,26 @@ export function itemsOf(graph: DiagramGraph): Items | null {
   const { parents, siblings } = levelsOf(graph);
   if (siblings.some((ends) => ends === null || ends.from === ends.to)) return null;
   const all: Item[] = [];
+  const tiers = tiersOf(graph);
   graph.nodes.forEach((node, index) => {
     const parent = all[parents[index] ?? -1] ?? null;
     const size = node.container ? placeSize(node, false) : cardSize(node);
     const cell = { left: 0, right: 0, top: 0, bottom: 0 };
-    const item: Item = { id: node.id, size, parent, children: [], links: [], isSource: node.icon === 'users', ...cell };
+    const tier = tiers[index] ?? 1;
+    const isLast = tier === 1 && (isStore(node) || node.family === 'external');
+    const item: Item = {
+      node,
+      tier,
+      isLast,
+      role: node.role ?? parent?.role,
+      id: node.id,
+      size,
+      parent,
+      children: [],
+      links: [],
+      isSource: node.icon === 'users',
+      ...cell,
+    };
     parent?.children.push(item);
     all.push(item);
   });

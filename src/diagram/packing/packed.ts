@@ -4,7 +4,7 @@ import { centre, type Geometry, type LaidOut, type Point } from '../layout/geome
 import { PLACE, type Size } from '../layout/sizes.js';
 import { geometryOf } from './coordinates.js';
 import { compact, intrusions, itemsOf, putAt, type Item, type Items, type Shape } from './items.js';
-import { anneal, cardCost, type Goal } from './placement.js';
+import { anneal, cardCost, goalFor, type Goal } from './placement.js';
 import { routesOf } from './routing.js';
 import { tracksOf } from './tracks.js';
 
@@ -37,11 +37,12 @@ export async function packedGeometry(graph: DiagramGraph, settings: Settings): P
   const { frame, previous, pause } = settings;
   const items = packable(graph);
   if (!items) return null;
-  const goal = { direction: directionFor(frame), anchors: anchorsOf(items, previous) };
+  const goal = goalFor(items, frame, anchorsOf(items, previous));
   const shapes = shapesFor(items, frame);
   const trials = Math.max(1, Math.min(TRIALS.most, Math.floor(TRIALS.cards / items.cards.length)));
   let best: { readonly geometry: Geometry; readonly score: number } | null = null;
-  for (let trial = 0; trial < trials; trial++) {
+  // A placement fails when its places overlap.
+  for (let trial = 0; trial < (best ? trials : TRIALS.most); trial++) {
     const shape = shapes[trial % shapes.length];
     if (!shape || !(await anneal(items, shape, goal, trial, pause))) continue;
     const geometry = await routed(items, settings);
@@ -80,10 +81,6 @@ function packable(graph: DiagramGraph): Items | null {
   if (graph.nodes.length > MAX_CARDS.flat || graph.edges.length > MAX_DENSITY * graph.nodes.length) return null;
   const items = itemsOf(graph);
   return items && items.cards.length > 0 && (items.places.length === 0 || items.cards.length <= MAX_CARDS.withPlaces) ? items : null;
-}
-
-function directionFor({ width, height }: Size): Goal['direction'] {
-  return height > width ? 'down' : 'right';
 }
 
 async function routed(items: Items, { frame, pause }: Settings): Promise<Geometry> {
@@ -133,7 +130,7 @@ function anchorsOf({ cards }: Items, previous: LaidOut | undefined): ReadonlyMap
 /** Puts a card into the cheapest cell that keeps the places apart. Returns false when there is none. */
 function insert(card: Item, neighbour: Item | undefined, placed: readonly Item[], items: Items, frame: Size): boolean {
   const shape = { columns: 1 + Math.max(...placed.map(({ left }) => left)), rows: 1 + Math.max(...placed.map(({ top }) => top)) };
-  const goal = { direction: directionFor(frame), anchors: new Map<Item, Point>() };
+  const goal = goalFor(items, frame);
   const cells = items.cards.map((each) => ({ each, x: each.left, y: each.top }));
   const apply = ({ x, y, columns, rows }: Point & Shape): void => {
     const shifted = (at: number, from: number, by: number): number => (at >= from ? at + by : at);

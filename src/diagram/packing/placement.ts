@@ -1,24 +1,33 @@
 import type { Point } from '../layout/geometry.js';
+import type { Size } from '../layout/sizes.js';
 import { intrusions, putAt, type Item, type Items, type Link, type Shape } from './items.js';
 
 /** Costs of a placement. The unit is a line from one row to the next. */
 const COST = {
   column: 1.2,
   bend: 0.6,
-  /** A call against the direction of the diagram, and one across it. */
-  backwards: 1.6,
+  /** A call across the direction of the diagram. */
   sideways: 0.5,
   /** A label between two neighbours in a row, where it has no room. */
   squeezedLabel: 1,
   crossing: 1.5,
-  /** Per step that users are away from the start, and unconnected cards from the end. */
-  source: 2.5,
+  /** Per step that an unconnected card is away from the end. */
   unconnected: 0.3,
   /** Per cell of a place. */
   area: 0.25,
   /** Per cell between a card and its earlier position. */
   movement: 1.3,
 } as const;
+/**
+ * Costs of a call against the direction, and per step that a card is away from its tier: users, stores and external services, and the
+ * others. `side` is per step across the direction, for users and for regions with a role.
+ */
+const ORDER = {
+  strict: { backwards: 4, source: 8, last: 1, tier: 0.5, side: 0.6 },
+  loose: { backwards: 1.6, source: 2.5, last: 0, tier: 0, side: 0 },
+} as const;
+/** More cards than this have a loose order. Tiers would make their lines long, and double the crossings. */
+const MAX_STRICT = 50;
 /** Weight of an edge that is not a call. */
 const MINOR = 0.6;
 /** The links of a larger net share most of their length, so each has less weight. */
@@ -36,8 +45,13 @@ const MOVES_PER_CARD = { small: 12, large: 40 } as const;
 
 export interface Goal {
   readonly direction: 'down' | 'right';
+  readonly order: (typeof ORDER)[keyof typeof ORDER];
   /** Earlier position of cards, from 0 to 1 on both axes. */
   readonly anchors: ReadonlyMap<Item, Point>;
+}
+
+export function goalFor({ cards }: Items, { width, height }: Size, anchors: Goal['anchors'] = new Map()): Goal {
+  return { direction: height > width ? 'down' : 'right', order: ORDER[cards.length <= MAX_STRICT ? 'strict' : 'loose'], anchors };
 }
 
 /**
@@ -98,24 +112,27 @@ export async function anneal(items: Items, shape: Shape, goal: Goal, seed: numbe
 }
 
 /** Cost of the position of a card and of its links. */
-export function cardCost(card: Item, { columns, rows }: Shape, { direction, anchors }: Goal): number {
+export function cardCost(card: Item, { columns, rows }: Shape, { direction, order, anchors }: Goal): number {
   const isDown = direction === 'down';
   const step = isDown ? card.top : card.left;
-  let cost = card.links.length === 0 ? -COST.unconnected * step : card.isSource ? COST.source * step : 0;
-  for (const link of card.links) cost += linkCost(link, isDown);
+  const distance = Math.abs(step - card.tier * ((isDown ? rows : columns) - 1));
+  const pull = card.links.length === 0 ? COST.unconnected : card.isSource ? order.source : card.isLast ? order.last : order.tier;
+  const side = card.role === 'standby' ? -1 : card.role === 'primary' || card.isSource ? 1 : 0;
+  let cost = pull * distance + side * order.side * (isDown ? card.left : card.top);
+  for (const link of card.links) cost += linkCost(link, isDown, order.backwards);
   const anchor = anchors.get(card);
   if (!anchor) return cost;
   return cost + COST.movement * (Math.abs(card.left + 0.5 - anchor.x * columns) + Math.abs(card.top + 0.5 - anchor.y * rows));
 }
 
-function linkCost({ cards, isCall, hasWords, net }: Link, isDown: boolean): number {
+function linkCost({ cards, isCall, hasWords, net }: Link, isDown: boolean, backwards: number): number {
   const x = cards[1].left - cards[0].left;
   const y = cards[1].top - cards[0].top;
   const length = COST.column * Math.abs(x) + Math.abs(y) + (x !== 0 && y !== 0 ? COST.bend : 0);
   const cost = length * Math.min(1, SMALL_NET / net.size) + (hasWords && y === 0 ? COST.squeezedLabel : 0);
   if (!isCall) return MINOR * cost;
   const forwards = isDown ? y : x;
-  return cost + (forwards < 0 ? COST.backwards : forwards === 0 ? COST.sideways : 0);
+  return cost + (forwards < 0 ? backwards : forwards === 0 ? COST.sideways : 0);
 }
 
 function areaCost({ places }: Items): number {

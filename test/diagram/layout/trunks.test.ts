@@ -41,11 +41,15 @@ describe('many edges at one card', () => {
     expect([different(starts), different(targets)]).toEqual([9, 1]);
   });
 
-  test('stay separate when they are few, of different modes, or labelled', async () => {
+  test('stay separate when they are few, of different modes, or have different labels', async () => {
     expect(different((await ends(called.slice(0, 7).map((to) => edgeOf('a', to)))).starts)).toBe(7);
     const mixed = called.map((to, i) => edgeOf('a', to, { mode: i % 2 === 0 ? 'sync' : 'async' }));
     expect(different((await ends(mixed)).starts)).toBe(9);
-    expect(different((await ends(called.map((to) => edgeOf('a', to, { label: 'read' })))).starts)).toBe(9);
+    expect(different((await ends(called.map((to) => edgeOf('a', to, { label: `read ${to}` })))).starts)).toBe(9);
+  });
+
+  test('share their start when all have the same label', async () => {
+    expect(different((await ends(called.map((to) => edgeOf('a', to, { label: 'read' })))).starts)).toBe(1);
   });
 
   test('never share both ends, so that each edge can be followed', async () => {
