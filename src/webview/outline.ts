@@ -22,6 +22,7 @@ import {
   type DiagramNode,
   type Grouping,
 } from '../diagram/index.js';
+import { levelInside } from '../model/pins.js';
 import type { State } from './messages.js';
 
 export type SavedOutline = Pick<State, 'inside' | 'collapsed' | 'grouped' | 'supporting' | 'level' | 'hidden'>;
@@ -118,7 +119,8 @@ export class Outline {
       const shown = withHidden(graph, { ...hidden, findings: false });
       return isDeployment ? deploymentOf(shown) : collapse(shown, collapsed);
     };
-    const expanded = withHidden(this.level.value === 'overview' && !place ? { ...chosen, level: 'overview' } : chosen, hidden);
+    const level = place ? levelInside(place.system?.id ?? place.id) : this.level.value;
+    const expanded = withHidden(level === 'components' ? chosen : { ...chosen, level }, hidden);
     return { graph: fold(expanded), expanded, collapsed, fold };
   }
 

@@ -1,4 +1,4 @@
-import { ALL_COMPONENTS, detailAt, pinFor, pinName, pinSetOf, snapped, type LaidOut, type Point } from '../diagram/index.js';
+import { ALL_COMPONENTS, detailAt, isGroup, pinFor, pinName, pinSetOf, snapped, type LaidOut, type Point } from '../diagram/index.js';
 import type { Pin } from '../model/index.js';
 import type { Editing } from './editing.js';
 import type { MenuItem, MenuSections } from './menu.js';
@@ -117,7 +117,7 @@ export class Pinning {
     });
     if (node !== null)
       return this.#pinOf(node) ? [[{ ...item(this.#isPinned(node) ? 'Unpin' : 'Pin', this.#toggle.bind(this, node)), shortcut: 'K' }]] : [];
-    if (this.#laidOut?.graph.flow !== undefined) return [];
+    if (!this.#allowsPins) return [];
     const unpinAll = item('Unpin All', this.editing.send.bind(this.editing, { edit: 'unpin', ...this.#target, card: null }));
     return [[item('Pin All', this.#pinAll.bind(this)), ...(this.#pins.length > 0 ? [unpinAll] : [])]];
   }
@@ -150,6 +150,11 @@ export class Pinning {
     return this.session.laidOut.peek();
   }
 
+  /** False in the picture of a flow, and in a group on its own. */
+  get #allowsPins(): boolean {
+    return this.#laidOut?.graph.flow === undefined && !isGroup(this.session.outline.inside.peek().at(-1)?.id ?? '');
+  }
+
   get #pins(): readonly Pin[] {
     return (this.#laidOut && pinSetOf(this.#laidOut.graph)?.pins) ?? [];
   }
@@ -163,7 +168,7 @@ export class Pinning {
   }
 
   #pinOf(node: string, by?: Point): Pin | null {
-    if (this.#laidOut?.graph.flow !== undefined) return null;
+    if (!this.#allowsPins) return null;
     return this.#laidOut && pinFor(this.#laidOut, this.#indexOf(node), by);
   }
 
@@ -173,7 +178,7 @@ export class Pinning {
     this.editing.lastResult.value = {
       text:
         this.#laidOut?.graph.flow === undefined
-          ? 'Groups, their cards and zones cannot be pinned, because the text does not declare them.'
+          ? 'Groups and their cards cannot be pinned, because the text does not declare them.'
           : 'The picture of a flow has no pins.',
       failed: true,
     };

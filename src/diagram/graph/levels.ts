@@ -1,3 +1,4 @@
+import { levelInside } from '../../model/index.js';
 import { collapse } from './collapse.js';
 import { deploymentOf } from './deployment.js';
 import { pathTo, placesToCollapse } from './focus.js';
@@ -103,5 +104,5 @@ export function atLevel(graph: DiagramGraph, level: DiagramLevel | { readonly sy
   }
   const part = aroundSystem(graph, level.system);
   const neighbours = part.nodes.flatMap(({ id, isNeighbour }) => (isNeighbour ? id : []));
-  return collapse(part, new Set([...closedSystems(part, level.system), ...neighbours]));
+  return { ...collapse(part, new Set([...closedSystems(part, level.system), ...neighbours])), level: levelInside(level.system) };
 }

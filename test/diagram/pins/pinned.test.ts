@@ -3,6 +3,7 @@ import { layout, pinFor, snapped, structureOf, type DiagramGraph, type LaidOut }
 import { elkInProcess } from '../../../src/diagram/layout/elk-in-process.js';
 import { withPins } from '../../../src/diagram/pins/pinned.js';
 import type { Pin } from '../../../src/model/index.js';
+import { workspace } from '../../cli/run.js';
 import { runs } from '../../support/campaign.js';
 import { boxes, crooked, crossing, misplaced } from '../faults.js';
 import { edgeOf, nodeOf, randomGraph, seeded, sure } from '../random.js';
@@ -106,5 +107,25 @@ test('random pins leave no overlap, no card outside its frame and no edge throug
         [],
       );
     }
+  }
+});
+
+test('the command draws the pins of its level or its view', async () => {
+  const pictures = [
+    ['arranges: components', '', 'u'],
+    ['arranges: overview', '--level overview', 'mail'],
+    ['arranges: deployment', '--level deployment', 'eu'],
+    ['arranges: inside(shop)', '--system shop', 'u'],
+    ['include: *', '--view v4', 'u'],
+  ] as const;
+  const views = pictures.map(
+    ([head, , card], index) => `view v${index} { ${head}  pins: [pin(${card}, right: ${700 + index}, down: 600)] }`,
+  );
+  const design =
+    'users u { rate: 1/s }\nregion eu "eu-west-1"\nsystem shop { app_server api { in: eu } }\nsystem mail { app_server post }\nu -> api -> post';
+  const { spandrel } = workspace({ 'main.arch': [design, ...views].join('\n') });
+  for (const [index, [, options]] of pictures.entries()) {
+    const { out } = await spandrel(`diagram main.arch -o - ${options}`.trim());
+    expect(out.match(/translate\(70\d 600\)/g), options).toEqual([`translate(${700 + index} 600)`]);
   }
 });
