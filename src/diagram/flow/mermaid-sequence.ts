@@ -66,10 +66,12 @@ export function toMermaidSequence(detail: FlowDetail): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** Escapes a text. At its start, Mermaid reads `wrap:` and `nowrap:` as options. A tilde and a percentage are harmless. */
+/**
+ * Escapes a text. Mermaid reads `wrap:` at its start as an option, and `style a:#59;` as a colour. A tilde and a percentage are harmless.
+ */
 function text(words: string): string {
   return mermaidText(drawable(words))
-    .replace(/^(:?(?:no)?wrap):/i, '$1#58;')
+    .replace(/(?<=^:?(?:no)?wrap):|:(?! )/gi, '#58;')
     .replace(/(?<=\d)#37;(?= |$)/g, '%')
     .replaceAll('#126;', '~');
 }

@@ -54,10 +54,16 @@ function flattened(route) {
   return points;
 }
 
-/** Returns a function from Mermaid text to its picture. */
-export async function startMermaid(browser) {
+/** Opens a page with `window.mermaid`. */
+export async function mermaidPage(browser) {
   const page = await browser.newPage();
   await page.addScriptTag({ path: fileOf('mermaid/dist/mermaid.min.js') });
+  return page;
+}
+
+/** Returns a function from Mermaid text to its picture. */
+export async function startMermaid(browser) {
+  const page = await mermaidPage(browser);
   return async (text) => {
     const { cards, fontSize, svg, ...picture } = await page.evaluate(renderMermaid, text);
     return { ...picture, cards: new Map(cards), textAt: () => fontSize, svg: () => svg };
