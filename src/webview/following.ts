@@ -1,5 +1,5 @@
 import { batch, computed, signal, type ReadonlySignal } from '@preact/signals';
-import type { DiagramEdge, DiagramGraph, FlowCall, FlowDetail } from '../diagram/index.js';
+import { sequenceWithHidden, type DiagramEdge, type DiagramGraph, type FlowCall, type FlowDetail, type Hidden } from '../diagram/index.js';
 import { UNKNOWN_TIME, type FlowSummary } from '../diagram/flow/flow.js';
 
 /** One call of the followed flow, with its edge. */
@@ -18,10 +18,11 @@ export class Following {
   readonly whole = signal<DiagramGraph | null>(null);
   /** The latest detail from the host. It can belong to an earlier flow. */
   readonly received = signal<FlowDetail | null>(null);
-  /** The sequence and the metrics of the flow; null until they have arrived. */
-  readonly detail = computed(() => this.detailOf(this.name.value));
-  /** The detail while it is shown as a sequence diagram. */
-  readonly sequence = computed(() => (this.asSequence.value ? this.detail.value : null));
+  /** The sequence diagram on the screen; null while the architecture is shown, and until the detail has arrived. */
+  readonly sequence = computed(() => {
+    const detail = this.asSequence.value ? this.detailOf(this.name.value) : null;
+    return detail && sequenceWithHidden(detail, this.hidden.value);
+  });
   /** The flows with a call in the graph, in the order of the text. */
   readonly flows = computed(() => flowsOf(this.whole.value));
   /** Number of the last call of the flow. */
@@ -35,13 +36,17 @@ export class Following {
   );
 
   /** @param drawn - The graph on the screen. */
-  constructor(private readonly drawn: ReadonlySignal<DiagramGraph | null>) {}
+  constructor(
+    private readonly drawn: ReadonlySignal<DiagramGraph | null>,
+    private readonly hidden: ReadonlySignal<Hidden>,
+  ) {}
 
   /** The ends of the drawn calls that have traffic, in the order of the calls. */
   get usedPath(): readonly string[] {
     return this.steps.value.flatMap(({ at, edge }) => (edge.rate === 0 && at > 1 ? [] : [edge.from, edge.to]));
   }
 
+  /** The sequence and the metrics of a flow; null until they have arrived. */
   detailOf(flow: string | null): FlowDetail | null {
     return this.received.value?.summary.name === flow ? this.received.value : null;
   }

@@ -329,7 +329,10 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
     <div class="bars">
       <Toolbar
         search={search}
-        goTo={(component) => stage.current?.focusWhenDrawn(component)}
+        goTo={(component) => {
+          following.asSequence.value = false;
+          stage.current?.focusWhenDrawn(component);
+        }}
         leave={() => stage.current?.focus()}
         zoom={following.asSequence.value ? sequenceZoom : zoom}
         press={press}

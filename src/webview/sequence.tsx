@@ -38,7 +38,7 @@ interface SequenceProps {
 
 /** The sequence diagram of the followed flow, in place of the architecture. */
 export function Sequence({ following, top, isStale, goTo }: SequenceProps): JSX.Element {
-  const detail = following.detail.value;
+  const detail = following.sequence.value;
   const refusal = detail && tooLong(detail);
   return (
     <section
@@ -116,7 +116,7 @@ function Drawing({ detail, following, goTo }: { readonly detail: FlowDetail } & 
   });
   return (
     <div ref={element} class="scroller" style={{ scrollPaddingTop: `${layout.headHeight * zoom + 12}px` }} onKeyDown={onKeyDown}>
-      <p class={detail.summary.verdict === 'fails' ? 'fails' : ''}>{summaryText(detail.summary)}</p>
+      <p class={detail.summary.verdict === 'fails' ? 'fails' : ''}>{summaryText(detail)}</p>
       <div class="head">
         <svg {...frame(layout.headHeight)} aria-hidden="true">
           {head}

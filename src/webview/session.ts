@@ -84,7 +84,10 @@ export class Session {
   readonly outline = new Outline(() => {
     this.#showPart();
   });
-  readonly following = new Following(computed(() => this.laidOut.value?.graph ?? null));
+  readonly following = new Following(
+    computed(() => this.laidOut.value?.graph ?? null),
+    this.outline.hidden,
+  );
   /** The part of the graph that `laidOut` shows. */
   readonly part = signal<Part | null>(null);
   /** The diagram on the screen: the layout with the metrics of the selected point, comparison or heat metric. */

@@ -11,11 +11,23 @@ import { installPeers, mermaidPage } from './layout/peers.mjs';
 import { isSmallest, sized } from './size.mjs';
 
 const SYNTAX = ['end', 'a;end', 'a\nend', '%% a', '%%{init: {"theme": "dark"}}%%', 'wrap: a', ':nowrap: a', '#35;', '$$x^2$$', 'a<br>b'];
-const MORE_SYNTAX = ['a as b', 'a->>b: c', 'a@{ "type": "queue" }', '**a**', '~~a~~', '100%', '5%%', 'title a', 'style a:#fff;', '+a', '()'];
+const MORE_SYNTAX = [
+  'a as b',
+  'a->>b: c',
+  'a@{ "type": "queue" }',
+  '**a**',
+  '~~a~~',
+  '100%',
+  '5%%',
+  'title a',
+  'style a:#fff;',
+  '+a',
+  '()',
+];
 
 const spandrel = await bundled(`
   export { createArchServices, loadArchitecture } from './language/index.ts'; export { LIBRARY } from './src/modelling/generated/library.ts';
-  export { flowDetailOf, SEQUENCE_FORMATS } from './src/diagram/index.ts'; export { drawable } from './src/diagram/drawing/text.ts';
+  export { flowDetailOf, SEQUENCE_FORMATS, sequenceWithHidden } from './src/diagram/index.ts'; export { drawable } from './src/diagram/drawing/text.ts';
   export { solveArchitecture } from './src/analysis/index.ts'; export { HOSTILE } from './test/diagram/hostile.ts';`);
 const services = spandrel.createArchServices({ library: spandrel.LIBRARY });
 
@@ -37,6 +49,7 @@ const [plain] = await detailsOf(
   'file:///plain.arch',
   'users u { rate: 1/s }\napp_server a\nsql_database d\nflow f { u -> a  transaction d { a -> d }  parallel { a ~> d  repeat 2 { a -> a } } }',
 );
+cases.push({ name: 'without metrics', detail: spandrel.sequenceWithHidden(plain, { metrics: true, findings: true }), texts: [] });
 for (const text of [...spandrel.HOSTILE.filter((each) => each.length < 200), ...SYNTAX, ...MORE_SYNTAX]) {
   const rows = plain.rows.map((row) => (row.row === 'call' ? { ...row, label: text } : 'text' in row ? { ...row, text } : row));
   const detail = { ...plain, design: text, participants: plain.participants.map((each) => ({ ...each, title: text })), rows };

@@ -17,6 +17,7 @@ describe('diagram --flow', () => {
     expect(await written('--flow buy --sequence', 'b.svg')).toMatch(/^<svg [^]*>choice<[^]*<metadata class="design"/);
     expect(await written('--flow look --sequence', 'b.png')).toMatch(/^.PNG/);
     expect(await written('--flow buy --sequence', 'b.mmd')).toMatch(/^sequenceDiagram\n[^]*else 100%/);
+    expect(await written('--flow buy --sequence --no-metrics', 'c.mmd')).not.toMatch(/p99|\ds|\/s/);
   });
 
   test.each([

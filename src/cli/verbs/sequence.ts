@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { renderSequence } from '../../diagram/flow/draw-sequence.js';
-import { flowDetailOf, isSequenceFormat, LIGHT, SEQUENCE_FORMATS, tooLong, withSource } from '../../diagram/index.js';
+import { flowDetailOf, isSequenceFormat, LIGHT, SEQUENCE_FORMATS, sequenceWithHidden, tooLong, withSource } from '../../diagram/index.js';
 import { counted, variantOf } from '../../model/index.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { loadSolved } from '../load.js';
@@ -24,7 +24,8 @@ export async function sequence(file: string, options: DiagramOptions, host: Host
       `the format of ${output} is not supported for a sequence; use .png, .${Object.keys(SEQUENCE_FORMATS).join(', .')}`,
     );
   const { architecture, results, input } = await loadSolved(file, host, terminal, (design) => requireFlow(design, options.flow, file));
-  const detail = flowDetailOf(architecture, requireFlow(architecture, options.flow, file), results);
+  const solved = flowDetailOf(architecture, requireFlow(architecture, options.flow, file), results);
+  const detail = sequenceWithHidden(solved, { metrics: !options.metrics, findings: !options.findings });
   const refusal = textFormat === 'svg' ? tooLong(detail) : null;
   if (refusal !== null) throw new CommandError(`${output} was not written: ${refusal}`);
   if (format === 'png') {

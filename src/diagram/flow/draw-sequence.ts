@@ -29,7 +29,7 @@ export function tooLong({ rows, summary }: FlowDetail): string | null {
 export function renderSequence(detail: FlowDetail, theme: Theme): SvgElement {
   const layout = layOutSequence(detail);
   const { summary } = detail;
-  const [heading, metrics] = [drawable(flowHeading(detail.design, summary.title ?? summary.name)), summaryText(summary)];
+  const [heading, metrics] = [drawable(flowHeading(detail.design, summary.title ?? summary.name)), summaryText(detail)];
   const inner = Math.max(layout.width, widthOf(heading, FONT.heading, 'bold'), widthOf(metrics, FONT.detail), 320);
   const legend = wrapped(legendOf(detail), inner, FONT.label);
   const bodyTop = MARGIN + HEADING + layout.headHeight;

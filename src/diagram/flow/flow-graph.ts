@@ -7,8 +7,10 @@ export function flowGraph(graph: DiagramGraph, flow: string): DiagramGraph {
   const edges = graph.edges
     .filter(({ flows }) => flows.includes(flow))
     .map((edge): DiagramEdge => {
-      const steps = (edge.steps ?? []).filter((step) => step.flow === flow);
-      const labels = new Set(steps.flatMap(({ label }) => label ?? []));
+      const calls = (edge.steps ?? []).filter((step) => step.flow === flow);
+      const labels = new Set(calls.flatMap(({ label }) => label ?? []));
+      // The numbers of a removed edge belong to the earlier design.
+      const steps = edge.mark?.change === 'removed' ? [] : calls;
       return { ...edge, flows: [flow], steps, isNumbered: true, label: labels.size > 0 ? [...labels].join(', ') : null };
     });
   const parents = new Map(graph.nodes.map(({ id, parent }) => [id, parent]));
@@ -42,7 +44,8 @@ export function withFlowMetrics(graph: DiagramGraph, detail: FlowDetail | null):
   const traffic = new Map(detail?.edges.map((edge) => [key(edge), edge]));
   const edges = graph.edges.map((edge): DiagramEdge => {
     const { rate = null, errors = null } = traffic.get(key(edge)) ?? {};
-    return { ...edge, rate, errors, ...(rate === 0 && { isIdle: true }) };
+    // The layout has no room for a new rate.
+    return { ...edge, rate: edge.rate === null ? null : rate, errors, ...(rate === 0 && { isIdle: true }) };
   });
   const parents = new Map(graph.nodes.map(({ id, parent }) => [id, parent]));
   const used = new Set(edges.flatMap(({ from, to, isIdle }) => (isIdle ? [] : [from, to])));

@@ -32,6 +32,8 @@ export interface FlowDetail {
   /** The lifelines of the sequence, in the order of their first message. */
   readonly participants: readonly Participant[];
   readonly rows: readonly Row[];
+  /** True when the picture leaves out rates and times. */
+  readonly hidesMetrics?: true;
   /** The traffic of this flow on each of its edges. Empty when the design cannot be solved. */
   readonly edges: readonly (Pick<Message, 'from' | 'to' | 'mode'> & { readonly rate: number; readonly errors: number | null })[];
   /** The 99th percentile of the calls of this flow, by callee. */
@@ -78,6 +80,8 @@ export interface Reply {
   readonly at: number;
   readonly mean: Time;
   readonly p99: Time;
+  /** True when the picture leaves out the times. */
+  readonly isHidden?: true;
 }
 
 /** "28ms"; `~` marks a rough time, `?` an unknown one, and `∞` one that grows without end. */
@@ -87,8 +91,9 @@ export function timeText({ value, unbounded, accuracy }: Time): string {
 }
 
 /** "12ms, p99 40ms". */
-export function replyText({ mean, p99 }: Reply, { isIdle }: Message): string {
+export function replyText({ mean, p99, isHidden }: Reply, { isIdle }: Message): string {
   if (isIdle) return 'idle';
+  if (isHidden) return '';
   return mean.value === null && p99.value === null ? `time ${timeText(p99)}` : `${timeText(mean)}, p99 ${timeText(p99)}`;
 }
 
@@ -99,9 +104,9 @@ export function foldedText({ first, last }: Extract<Row, { row: 'folded' }>): st
 export const VERDICT_WORDS = { holds: 'objectives hold', fails: 'an objective fails', unknown: 'an objective is unknown' } as const;
 
 /** "12/s, p99 480ms, objectives hold". */
-export function summaryText({ rate, p99, verdict }: FlowSummary): string {
+export function summaryText({ summary: { rate, p99, verdict }, hidesMetrics }: FlowDetail): string {
   const rates = rate === null ? [] : [metricText({ value: rate, unit: '1/s' })];
-  return [...rates, `p99 ${timeText(p99)}`, ...(verdict === null ? [] : [VERDICT_WORDS[verdict]])].join(', ');
+  return [...(hidesMetrics ? [] : [...rates, `p99 ${timeText(p99)}`]), ...(verdict === null ? [] : [VERDICT_WORDS[verdict]])].join(', ');
 }
 
 /** Heading of the pictures of a flow: "Shop: Place an order". */
@@ -110,7 +115,8 @@ export function flowHeading(design: string, flow: string): string {
 }
 
 /** Explains the times, and the marks that they have. */
-export function legendOf({ rows }: FlowDetail): string {
+export function legendOf({ rows, hidesMetrics }: FlowDetail): string {
+  if (hidesMetrics) return '';
   const idle = new Set(rows.flatMap((row) => (row.row === 'call' && row.isIdle ? row.at : [])));
   const texts = rows.flatMap((row) => (row.row === 'reply' && !idle.has(row.at) ? [row.mean, row.p99].map(timeText) : []));
   const marks = Object.entries(MARKS).flatMap(([mark, meaning]) =>

@@ -35,9 +35,8 @@ export function toMermaidSequence(detail: FlowDetail): string {
         const message = messages.get(row.at);
         if (!message) return '';
         const [from, to, time] = [idOf(message.from), idOf(message.to), text(replyText(row, message))];
-        return message.mode === 'sync'
-          ? line(`${to}-->>-${from}:`, time)
-          : `${line(`Note right of ${to}:`, time)}\n${line('deactivate', to)}`;
+        if (message.mode === 'sync') return line(`${to}-->>-${from}:`, time || '#32;');
+        return [...(time === '' ? [] : [line(`Note right of ${to}:`, time)]), line('deactivate', to)].join('\n');
       }
       case 'open': {
         const [keyword, , words] = KEYWORDS[row.block];
@@ -55,13 +54,14 @@ export function toMermaidSequence(detail: FlowDetail): string {
     }
   });
   const all = participants.length > 1 ? `p1,p${participants.length}` : 'p1';
-  const heading = [flowHeading(detail.design, summary.title ?? summary.name), summaryText(summary)];
+  const heading = [flowHeading(detail.design, summary.title ?? summary.name), summaryText(detail)].filter((each) => each !== '');
+  const legend = wrapped(legendOf(detail), 300, 12);
   const lines = [
     'sequenceDiagram',
     ...participants.map(({ id, kind, title }) => line(kind === 'users' ? 'actor' : 'participant', idOf(id), 'as', text(title) || idOf(id))),
     line(`Note over ${all}:`, heading.map(text).join('<br>')),
     ...body,
-    line(`Note over ${all}:`, wrapped(legendOf(detail), 300, 12).map(text).join('<br>')),
+    ...(legend.length === 0 ? [] : [line(`Note over ${all}:`, legend.map(text).join('<br>'))]),
   ];
   return `${lines.join('\n')}\n`;
 }

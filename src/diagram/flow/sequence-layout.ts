@@ -117,7 +117,7 @@ function lifelinesOf({ participants, rows }: FlowDetail): Lifeline[] {
       need(row.from, row.to, [...linesOf(row.label), ...linesOf(row.options)]);
     }
     const message = row.row === 'reply' ? messages.get(row.at) : undefined;
-    if (row.row === 'reply' && message) need(isAnswered(message) ? message.from : message.to, message.to, [replyText(row, message)]);
+    if (row.row === 'reply' && message) need(isAnswered(message) ? message.from : message.to, message.to, linesOf(replyText(row, message)));
   }
   const lifelines: Lifeline[] = [];
   for (const [column, participant] of participants.entries()) {
@@ -216,10 +216,10 @@ class RowPlacer {
     if (!call) return;
     this.#open.delete(row.at);
     const { message, bar, number: start } = call;
-    const lines = [replyText(row, message)];
+    const lines = linesOf(replyText(row, message));
     const isLeftwards = isAnswered(message) && start.x < bar.x;
     const time = this.#caption(isLeftwards ? bar.x - 10 - widest(lines) : bar.x + BAR + 8, lines);
-    const y = this.y + (isAnswered(message) ? 2 : -2);
+    const y = this.y + (lines.length === 0 ? 6 : isAnswered(message) ? 2 : -2);
     const side = isLeftwards ? 1 : -1;
     const reply = [
       { x: bar.x + (isLeftwards ? 0 : BAR), y },
