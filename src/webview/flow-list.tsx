@@ -1,7 +1,8 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { metricText } from '../diagram/drawing/badges.js';
-import { timeText, VERDICT_WORDS, type FlowSummary } from '../diagram/flow/flow.js';
+import { timeText, VERDICT_WORDS } from '../diagram/flow/flow.js';
+import type { FlowSummary } from '../diagram/graph/flow-summary.js';
 import { nameText } from '../report/titles.js';
 import { Button } from './button.js';
 import { consumeKey } from './keys.js';

@@ -1,6 +1,6 @@
 import { batch, computed, signal, type ReadonlySignal } from '@preact/signals';
 import { sequenceWithHidden, type DiagramEdge, type DiagramGraph, type FlowCall, type FlowDetail, type Hidden } from '../diagram/index.js';
-import { UNKNOWN_TIME, type FlowSummary } from '../diagram/flow/flow.js';
+import { UNKNOWN_TIME, type FlowSummary } from '../diagram/graph/flow-summary.js';
 
 /** One call of the followed flow, with its edge. */
 export interface Step extends FlowCall {

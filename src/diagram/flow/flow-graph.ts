@@ -1,6 +1,7 @@
 import { badgeText } from '../layout/sizes.js';
 import type { DiagramEdge, DiagramGraph, DiagramNode } from '../graph/graph.js';
-import { flowHeading, timeText, UNKNOWN_TIME, type FlowDetail, type Time } from './flow.js';
+import { UNKNOWN_TIME, type Time } from '../graph/flow-summary.js';
+import { flowHeading, timeText, type FlowDetail } from './flow.js';
 
 /** The part of a graph that a flow uses: its components in their places, and its calls with their labels. The metrics are still of all flows. */
 export function flowGraph(graph: DiagramGraph, flow: string): DiagramGraph {
@@ -21,8 +22,9 @@ export function flowGraph(graph: DiagramGraph, flow: string): DiagramGraph {
   const summary = graph.flows?.find(({ name }) => name === flow);
   const nodes = graph.nodes
     .filter(({ id }) => shown.has(id))
-    // A component that the flow calls needs a card, also when it is a mark elsewhere.
-    .map(({ supports: _, ...node }): DiagramNode => {
+    .map((original): DiagramNode => {
+      // A component that the flow calls needs a card, also when it is a mark elsewhere.
+      const { supports: _, ...node } = original;
       // The badge of a place sums up all flows.
       if (places.has(node.id)) return { ...node, badges: [] };
       // The flow uses none of its parts.

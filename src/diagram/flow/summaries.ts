@@ -2,7 +2,7 @@ import type { Architecture } from '../../model/index.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import type { Estimate } from '../../network/index.js';
 import { objectivesOf } from '../graph/objectives.js';
-import { UNKNOWN_TIME, type FlowSummary, type Time } from './flow.js';
+import { UNKNOWN_TIME, type FlowSummary, type Time } from '../graph/flow-summary.js';
 
 /** The flows of a design with their rate, their 99th percentile and the verdict of their objectives. */
 export function flowSummaries(architecture: Architecture, results: Results | null): FlowSummary[] {

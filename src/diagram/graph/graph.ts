@@ -1,5 +1,5 @@
 import type { About, Pin } from '../../model/index.js';
-import type { FlowSummary } from '../flow/flow.js';
+import type { FlowSummary } from './flow-summary.js';
 
 /** Contents of a diagram before layout: plain data, built from an architecture and its results. */
 export interface DiagramGraph {

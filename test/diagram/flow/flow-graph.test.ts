@@ -45,7 +45,7 @@ describe('the graph of a flow', () => {
   test('is drawn with the number of every call and with whole labels', async () => {
     const { graph, detail } = await solvedFlow(EVERY_STEP, 'checkout');
     const svg = FORMATS.svg.write(await layout(withFlowMetrics(flowGraph(graph, 'checkout'), detail), elkInProcess()), LIGHT);
-    const numbers = [...svg.matchAll(/class="number[^]*?>([\d, ]+)<\/text>/g)].flatMap(([, text = '']) => text.split(', ').map(Number));
+    const numbers = [...svg.matchAll(/class="number[\s\S]*?>([\d, ]+)<\/text>/g)].flatMap(([, text = '']) => text.split(', ').map(Number));
     expect(numbers.sort((a, b) => a - b)).toEqual(Array.from({ length: 12 }, (_, index) => index + 1));
     expect(svg).not.toContain('…');
     expect(svg).not.toContain('>search<');

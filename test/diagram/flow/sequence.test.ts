@@ -172,11 +172,11 @@ describe('the picture of a sequence', () => {
 
   test('keeps hostile labels as text', async () => {
     const detail = await detailOf('users u { rate: 1/s }\napp_server a\nflow f { 50% { u -> a } }');
-    const shape = (text: string): string[] => SEQUENCE_FORMATS.mmd(withTexts(detail, text)).match(/^ *[a-zA-Z]+/gm) ?? [];
+    const shape = (text: string): string[] => SEQUENCE_FORMATS.mmd(withTexts(detail, text)).match(/^ *[a-z]+/gim) ?? [];
     for (const text of [...HOSTILE, 'a\nend', 'a;end', '%%{init: {}}%%', 'wrap: a'].filter((each) => each.length < 200)) {
       const hostile = withTexts(detail, text);
       const tags = new Set(SEQUENCE_FORMATS.svg(hostile, LIGHT).match(/<[^\s>/]+/g));
-      expect([...tags].filter((tag) => !/^<(svg|g|rect|path|text|polygon|circle|line|polyline|ellipse)$/.test(tag))).toEqual([]);
+      expect([...tags].filter((tag) => !/^<(?:svg|g|rect|path|text|polygon|circle|line|polyline|ellipse)$/.test(tag))).toEqual([]);
       expect(shape(text)).toEqual(shape('plain'));
       expect(SEQUENCE_FORMATS.mmd(hostile).replace(/#\d+;|<br>/g, '')).not.toMatch(/[;#<&$`{]|%%|(as|opt|:) wrap:/);
     }
