@@ -3,7 +3,7 @@ import { computed, effect, signal, useSignalEffect } from '@preact/signals';
 import { render, type JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import './panel.css';
-import { isLaidOut, pointAt, type Box, type Format, type Objective } from '../diagram/index.js';
+import { pointAt, type Box, type Objective } from '../diagram/index.js';
 import type { ErrorLine, Titled, ToPanel } from '../server/protocol.js';
 import { ContextBar } from './context-bar.js';
 import { Details } from './details.js';
@@ -23,7 +23,7 @@ import { Minimap } from './minimap.js';
 import { FrameThrottle } from './frame-throttle.js';
 import { Empty, Note } from './notes.js';
 import { Palette } from './palette.js';
-import { copyPicture, pngPicture, refusalOf, textPicture } from './picture.js';
+import { pictureActions } from './picture-actions.js';
 import { Scrubber } from './scrubber.js';
 import { Review, shownReview } from './review.js';
 import { Search } from './search.js';
@@ -64,6 +64,7 @@ const requestsPerDot = signal<number | null>(null);
 const trafficSpeed = signal<number | null>(null);
 const views = signal<{ readonly all: readonly Titled[]; readonly shown: string | null }>({ all: [], shown: null });
 const errorMessage = signal<string | null>(null);
+const { copy, save } = pictureActions(session, host, editing, errorMessage);
 const showsShortcuts = signal(false);
 /** Milliseconds after the last change of the panel's size before the direction of the diagram is checked. */
 const RESIZE_DELAY = 250;
@@ -445,44 +446,6 @@ function showLine({ file, line }: Pick<ErrorLine, 'file' | 'line'>): void {
 
 function endComparison(): void {
   host.send({ type: 'endComparison' });
-}
-
-/** Copies the diagram to the clipboard. */
-function copy(): void {
-  const laidOut = following.sequence.value ?? session.drawn.value;
-  if (!laidOut) return;
-  errorMessage.value = null;
-  copyPicture(laidOut).then(
-    () => {
-      editing.lastResult.value = { text: 'The picture was copied to the clipboard.', failed: false };
-    },
-    (error: unknown) => {
-      errorMessage.value = `The picture could not be copied: ${error instanceof Error ? error.message : String(error)}`;
-    },
-  );
-}
-
-function save(format: Format | 'png'): void {
-  const laidOut = following.sequence.value ?? session.drawn.value;
-  if (!laidOut) return;
-  errorMessage.value = null;
-  const refusal = format === 'png' || isLaidOut(format) ? refusalOf(laidOut) : null;
-  if (refusal !== null) {
-    errorMessage.value = `The picture was not saved: ${refusal}`;
-    return;
-  }
-  if (format !== 'png') {
-    host.send({ type: 'save', format, data: textPicture(laidOut, format) });
-    return;
-  }
-  pngPicture(laidOut).then(
-    (data) => {
-      host.send({ type: 'save', format, data });
-    },
-    (error: unknown) => {
-      errorMessage.value = `The picture could not be created: ${error instanceof Error ? error.message : String(error)}`;
-    },
-  );
 }
 
 render(
