@@ -21,7 +21,7 @@ const ADDRESS_KEY =
   /(?:hosts?|hostname|addrs?|address|addresses|urls?|uris?|endpoints?|servers?|brokers?|upstream|backend|target|nodes|seeds|contact_points|service|_pass|proxy|replicaof|slaveof|^h)(?:_\d+)?$/;
 /** Settings with an address that the program does not call: its own, or one for browsers. */
 const NOT_CALLED =
-  /(?:^|_)(?:redirect|callback|cors|origins|allowed|trusted|no_proxy|advertised?|listen|listeners|bind|image$|public|virtual_host|server_name)(?:_|$)/;
+  /(?:^|_)(?:redirect|callback|cors|origins|allowed|trusted|no_proxy|advertised?|listen|listeners|bind|image$|public|virtual_host|server_name|comment|description)(?:_|$)/;
 const SECRET_KEY = /password|passwd|secret|token|key$|(?<!proxy_|cgi_|sgi_|grpc_)pass$/;
 
 /** Removes settings that are no calls, and those of a feature that `…_ENABLED=false` turns off. */
@@ -92,7 +92,7 @@ export function fileSettings(content: string, file: string): Setting[] {
     .replace(/^[ \t]*(?:#|\/\/).*|\s#.*/gm, '')
     .split(/[\n{}]|;\s/)
     .flatMap((line) => {
-      const [, key, value] = /^[\s"'-]*(\w[\w.-]*)["']?(?:\s*=|:\s|:(?=")|\s|;?$)(.*)/.exec(line) ?? [];
+      const [, key, value] = /^[\s"'-]*(\w[\w.-]*|\*(?= *=))["']?(?:\s*=|:\s|:(?=")|\s|;?$)(.*)/.exec(line) ?? [];
       const setting = { key: key ?? 'address', value: (value ?? line).replace(/["']|[,;]\s*$/g, '').trim(), file, secret: true };
       return key !== undefined || /:\d/.test(line) ? [setting] : [];
     });

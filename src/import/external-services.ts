@@ -31,7 +31,7 @@ const ADDRESS_KEY = /(?:^|_)(?:url|uri|endpoint|host|hostname|address|addr|serve
 const CREDENTIAL_KEY = /^([a-z]+)_(?:(?:api|secret|auth|client|server|private)_)?(?:key|token|secret)$/;
 /** Words of keys whose address is a link for people, or is called outside of requests. */
 const NOT_A_CALLEE =
-  /(?:^|_)(?:docs?|documentation|terms|privacy|help|support|about|logo|icon|images?|assets?|static|media|cdn|home|homepage|website|dashboard|console|login|logout|signup|return|success|cancel|repo|repository|git|download|update|mirror|registry|schema|issuer|jwks|otel|otlp|sentry|tracing|zipkin|jaeger|telemetry|metrics|logs?|proxy)(?:_|$)/;
+  /(?:^|_)(?:docs?|documentation|terms|privacy|help|support|about|logo|icon|images?|assets?|static|media|cdn|home|homepage|website|dashboard|console|login|logout|signup|return|success|cancel|repo|repository|git|download|update|changelog|release|mirror|registry|schema|issuer|jwks|otel|otlp|sentry|tracing|zipkin|jaeger|telemetry|metrics|logs?|proxy)(?:_|$)/;
 /** Words that name no callee. A key of only these, such as `APP_BASE_URL`, has an address of the system itself. */
 const GENERAL_WORD =
   /^(?:url|uri|endpoint|host|hostname|address|addr|server|api|base|app|application|site|web|front|frontend|backend|client|admin|ui|root|main|default|external|service|self|domain|https?|next|nextauth|nuxt|react|vite|vue|command|environment|v\d+)$/;

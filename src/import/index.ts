@@ -4,6 +4,7 @@ import { awsSystem } from './aws/system.js';
 import { readCompose } from './containers/compose.js';
 import { readKubernetes } from './containers/kubernetes.js';
 import { unique } from './data.js';
+import { borrowedCalls } from './deployments/borrowed-calls.js';
 import { chooseDeployments, type Choice } from './deployments/choose.js';
 import { settleCalls } from './design/calls.js';
 import { environmentOf } from './design/environments.js';
@@ -131,6 +132,7 @@ function designOf(
   const system = mergeSystems(systems, notes);
   if (system.components.length === 0) throw nothingFound(paths, notes);
   checkLimit('components', system.components.length);
+  if (!choice.sources.some(({ format }) => format === 'Docker Compose')) system.calls.push(...borrowedCalls(system, choice.others));
   const calls = settleCalls(system, notes);
   const environments = choice.variants.flatMap((variant) => {
     const own = newNotes();

@@ -45,7 +45,7 @@ const PORTS = new Map([
 
 /** Kinds that a name suggests. */
 const ROLES: readonly (readonly [string, string])[] = [
-  ['load_?(?:gen|generator|test|tester)', 'users'],
+  ['load_?(?:gen|generator|test|tester)|virtual_(?:customer|user)s?', 'users'],
   ['api_?gateway', 'api_gateway'],
   ['(?:proxy|router|balancer|lb|ingress)$', 'load_balancer'],
   ['workers?|consumers?|subscriber|celery|sidekiq', 'worker'],
@@ -106,6 +106,11 @@ export const isRouter = among('load_balancer api_gateway cdn waf dns');
 export const isTelemetry = among('otel_collector prometheus alertmanager jaeger loki tempo thanos grafana fluent_bit fluentd');
 /** Kinds whose `replicas` does not count the primary. */
 const hasPrimary = among('sql_database document_database graph_database');
+
+/** True for a program that does its work without requests. */
+export function isBackground({ kind, duty }: Component): boolean {
+  return kind === 'worker' || (duty !== undefined && duty.role !== 'pooler');
+}
 
 export function isStore({ kind }: Software): boolean {
   return /^cache$|_(?:database|store|storage|engine)$/.test(kind);

@@ -1,3 +1,5 @@
+import type { Duty } from './roles.js';
+
 /** A property in Arch syntax. The note becomes a comment at its line. */
 export interface Property {
   readonly value: string | Component | readonly Component[];
@@ -33,6 +35,12 @@ export interface Component {
   system?: string | undefined;
   /** True when it accepts requests from outside. */
   exposed?: boolean | undefined;
+  /** The image or the Dockerfile of its container. It is only compared, never shown. */
+  image?: string | undefined;
+  /** Set for a program that serves no users. */
+  duty?: Duty | undefined;
+  /** The timeout of all its calls. */
+  timeout?: string | undefined;
   /** Measured mean service time, in seconds. */
   meanTime?: number | undefined;
 }
@@ -42,6 +50,8 @@ export interface Call {
   readonly to: Component;
   /** The variable or rule that shows the call. */
   readonly note?: string | undefined;
+  /** The file or ConfigMap that has the address. */
+  readonly file?: string | undefined;
   /** True for a connection to a queue whose client may publish or consume. */
   readonly undirected?: boolean;
   readonly async?: boolean;
@@ -55,6 +65,7 @@ export interface CallStep {
   readonly to: Component;
   readonly async: boolean;
   readonly operation?: string | undefined;
+  readonly timeout?: string | undefined;
   readonly note?: string | undefined;
   readonly steps: readonly Step[];
 }

@@ -104,10 +104,10 @@ services:
       cache: 'cache',
       jobs: 'message_queue',
     });
-    expect(calls).toEqual(['api -> db', 'api -> jobs', 'front -> api', 'jobs -> mailer']);
+    expect(calls).toEqual(['api -> cache', 'api -> db', 'api -> jobs', 'front -> api', 'jobs -> mailer']);
     expect(text).toContain('api { replicas: 3  cpu_share: 0.5  memory: 256MiB }');
     expect(notes).toContain('compose.yaml:7: no value for CACHE');
-    expect(notes).toContain('only a start order: api -> cache');
+    expect(text).toContain('api -> cache: read // assumed: depends_on');
   });
 
   test('a shared list of all addresses shows no call', async () => {

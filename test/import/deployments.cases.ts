@@ -39,6 +39,12 @@ describe('one deployment at a time', () => {
       'a c',
       ['a b'],
     ],
+    [
+      'an overlay below its project',
+      { 'compose.yaml': compose('a'), 'dev/compose.dev.yaml': `${compose('b')}  a: { scale: 2 }` },
+      'a',
+      ['a b'],
+    ],
     ['an included project', { 'compose.yaml': `include: [x/compose.yaml]\n${compose('a')}`, 'x/compose.yaml': compose('b') }, 'a b', []],
     ['manifests beside Compose', { 'compose.yaml': compose('a', 'b', 'mail'), 'k8s/a.yaml': pod('a') + pod('b') }, 'a b', ['a b mail']],
     ['a fragment of manifests', { 'compose.yaml': compose('a', 'b', 'c'), 'k8s/a.yaml': pod('a') }, 'a b c', ['a']],
@@ -81,6 +87,15 @@ describe('one deployment at a time', () => {
   ])('%s', (_, files, main, others) => {
     expect(namesIn(files)).toBe(main);
     expect(importFiles(files).otherDeployments.map(({ paths }) => namesIn(files, [...paths]))).toEqual(others);
+  });
+
+  test('a program without calls in the manifests has those of Compose', async () => {
+    const { text, calls } = await imported({
+      'compose.yaml': 'services:\n  a: { image: a, environment: [B_HOST=b, MAIL_HOST=mail] }\n  b: { image: b }\n  mail: { image: mail }',
+      'k8s/a.yaml': pod('a') + pod('b'),
+    });
+    expect(calls).toEqual(['a -> b']);
+    expect(text).toContain('a -> b // assumed: as in compose.yaml');
   });
 
   test('named paths are merged', () => {

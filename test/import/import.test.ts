@@ -1,6 +1,8 @@
 // One test file, because loading the language takes longer than all of these tests.
 import './containers.cases.js';
 import './deployments.cases.js';
+import './roles.cases.js';
+import './evidence.cases.js';
 import './aws.cases.js';
 import './other-clouds.cases.js';
 import './telemetry.cases.js';

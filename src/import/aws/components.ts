@@ -1,7 +1,8 @@
 import { groupBy, shortList } from '../../model/index.js';
-import { at, only, text, unique } from '../data.js';
-import { containerComponent } from '../containers/workloads.js';
+import { only, text, texts, unique } from '../data.js';
+import { containerComponent, setDuty } from '../containers/workloads.js';
 import { classified, isProgram, isStore } from '../kinds.js';
+import { dutyOf } from '../roles.js';
 import { newSchedule } from '../schedules.js';
 import { withoutSecrets } from '../secrets/index.js';
 import { leaveOut, newComponent, set, type Component } from '../system.js';
@@ -188,8 +189,11 @@ function componentOf(resource: Resource, tag: string, resources: Resources): Com
   const origin = resource.address;
   if (kind === 'schedule') return newSchedule(name.replace(/(?<=.)-?Schedule$/, ''), origin, textOf(resource, 'scheduleexpression'));
   let component = kind === 'app_server' ? classified(name, origin) : newComponent(name, kind, origin);
-  const image = text(at(containersOf(resource, resources)[0], 'image'));
-  if (image !== '' && !isUnknown(image)) component = { ...containerComponent(name, image, []), origin };
+  const [container] = containersOf(resource, resources);
+  const image = text(container, 'image');
+  const duty = dutyOf({ name, command: [...texts(container, 'entrypoint'), ...texts(container, 'command')], staysUp: true });
+  if (image !== '' && !isUnknown(image)) component = { ...containerComponent(name, image, [], { duty }), origin };
+  else if (container !== undefined) setDuty(component, duty);
   if (kind === 'app_server' && component.guessed && !isProgram(component) && type === 'ecs_service')
     component = newComponent(name, kind, origin, true);
   set(component, 'engine', engine);

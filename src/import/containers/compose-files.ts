@@ -8,6 +8,7 @@ import { Budget, LimitError, located } from '../limits.js';
 import { isSecretKey } from '../secrets/credentials.js';
 import { withoutSecrets } from '../secrets/index.js';
 import { ImportError, leaveOut, leaveOutFile, type Notes } from '../system.js';
+import { exampleOf, isPlaceholder } from './examples.js';
 import { interpolate, parseEnv, type Variables } from './variables.js';
 
 export const DEFAULT_FILE = /^(?:docker-)?compose\.ya?ml$/;
@@ -25,34 +26,37 @@ export interface Project {
 export function loadProjects(sources: readonly Source[], disk: Disk, notes: Notes): Project[] {
   const loader = new Loader(disk, notes);
   const unused: string[] = [];
-  const projects = [...groupBy(sources, ({ path, named }) => (named ? null : folderOf(path)))].flatMap(([folder, group]) => {
-    const all = unique(group.map(({ path }) => path));
-    const main = folder === null || group[0]?.project !== undefined ? undefined : all.find((path) => DEFAULT_FILE.test(baseName(path)));
-    const paths = main === undefined ? all : [main, ...all.filter((path) => OVERRIDE_FILE.test(baseName(path)))];
-    unused.push(...all.filter((path) => !paths.includes(path)));
-    try {
-      return [
-        {
-          paths,
-          project: located(
-            () => paths.join(', '),
-            () => loader.project(paths, new Map(), []),
-          ),
-        },
-      ];
-    } catch (error) {
-      if (folder === null || !(error instanceof ImportError) || error instanceof LimitError) throw error;
-      leaveOutFile(notes, error.message);
-      notes.unreadable.push({ path: folder, message: error.message });
-      return [];
-    }
-  });
+  const projects = [...groupBy(sources, ({ path, named, project }) => (named ? null : (project ?? folderOf(path))))].flatMap(
+    ([folder, group]) => {
+      const all = unique(group.map(({ path }) => path));
+      const main = folder === null || group[0]?.project !== undefined ? undefined : all.find((path) => DEFAULT_FILE.test(baseName(path)));
+      const paths = main === undefined ? all : [main, ...all.filter((path) => OVERRIDE_FILE.test(baseName(path)))];
+      unused.push(...all.filter((path) => !paths.includes(path)));
+      try {
+        return [
+          {
+            paths,
+            project: located(
+              () => paths.join(', '),
+              () => loader.project(paths, new Map(), []),
+            ),
+          },
+        ];
+      } catch (error) {
+        if (folder === null || !(error instanceof ImportError) || error instanceof LimitError) throw error;
+        leaveOutFile(notes, error.message);
+        notes.unreadable.push({ path: folder, message: error.message });
+        return [];
+      }
+    },
+  );
   const overlays = unused.filter((path) => !notes.included.has(path));
   if (overlays.length > 0) notes.leftOut.add(`${shortList(overlays)}: to apply overlays, name the Compose files in their order`);
   return projects.filter(({ paths }) => !paths.every((path) => notes.included.has(path))).map(({ project }) => project);
 }
 
 class Loader {
+  private readonly examples = new Map<string, string | undefined>();
   private readonly budget = new Budget();
   private readonly parsed = new Map<string, { content: string; value: unknown }>();
 
@@ -65,7 +69,13 @@ class Loader {
   project(paths: readonly string[], outer: Variables, chain: readonly string[], envFiles: readonly string[] = []): Project {
     const folder = folderOf(paths[0] ?? '');
     const own = envFiles.length > 0 ? envFiles : [join(folder, '.env')];
-    const variables = new Map([...this.variables(own, own.map((file) => this.optional(file) ?? '').join('\n'), outer), ...outer]);
+    const variables = new Map([
+      ...own.reduce<Variables>(
+        (known, file) => new Map([...known, ...(this.variables(file, new Map([...known, ...outer])) ?? [])]),
+        new Map(),
+      ),
+      ...outer,
+    ]);
     let services: unknown = {};
     let projectName = baseName(folder);
     for (const path of paths) {
@@ -91,17 +101,20 @@ class Loader {
     };
   }
 
-  /** Opening a file takes as long as many steps. */
-  private optional(path: string): string | undefined {
+  /** The variables of an env file, or else of its example. Undefined without either. */
+  private variables(path: string, outer: Variables): Variables | undefined {
+    // Opening a file takes as long as many steps.
     this.budget.spend(200);
-    return optionalText(this.disk, path);
-  }
-
-  private variables(paths: readonly string[], content: string, outer: Variables): Variables {
-    return located(
-      () => paths.join(', '),
+    const example = ensure(this.examples, path, () => exampleOf(path, this.disk));
+    const content = optionalText(this.disk, example ?? path);
+    if (content === undefined) return undefined;
+    const values = located(
+      () => path,
       () => parseEnv(content, outer, this.budget),
     );
+    if (example === undefined) return values;
+    this.notes.questions.add(`Are the values of ${example} yours? ${baseName(path)} is missing, so this example stands in for it.`);
+    return new Map([...values].filter(([, value]) => !isPlaceholder(value)));
   }
 
   private file(path: string, variables: Variables): unknown {
@@ -150,22 +163,32 @@ class Loader {
         return list(value).map((each) => {
           const own = text(at(each, 'path') ?? each);
           const envFile = join(folder, own);
-          const content = this.optional(envFile);
-          if (content === undefined)
+          const values = this.variables(envFile, variables);
+          if (values === undefined)
             leaveOut(
               this.notes,
               `${join(folder, withoutSecrets(own))} is missing`,
               'add it to find the calls in it',
               this.place(path, baseName(envFile)),
             );
-          return { path: envFile, values: Object.fromEntries(this.variables([envFile], content ?? '', variables)) };
+          return { path: envFile, values: Object.fromEntries(values ?? []) };
         });
       }
-      if (key === 'build') return join(folder, text(at(value, 'context') ?? value));
+      if (key === 'build') {
+        const context = text(at(value, 'context') ?? value);
+        return {
+          ...(isFields(value) && value),
+          folder,
+          args: pairs(at(value, 'args')),
+          ...(context !== '' && { context: join(folder, context) }),
+        };
+      }
       if (key !== 'volumes' && key !== 'configs') return value;
       const mounted = list(value).map((each) => text(at(each, 'source') ?? each).replace(/:.*/, ''));
       const files = key === 'configs' ? mounted.map((each) => text(file, 'configs', each, 'file')) : mounted;
-      return files.filter((each) => each.startsWith('.')).map((each) => join(folder, each));
+      return files
+        .filter((each) => each.startsWith('.') || /^\w.*\//.test(each) || (key === 'configs' && /^\w/.test(each)))
+        .map((each) => join(folder, each));
     };
     const own = mapFields(written, normalised);
     const parent = text(at(written, 'extends', 'service') ?? at(written, 'extends'));

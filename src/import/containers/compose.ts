@@ -1,12 +1,19 @@
-import { groupBy, shortList } from '../../model/index.js';
-import { commandSettings, fileSettings, type Setting } from '../addresses.js';
+import { groupBy } from '../../model/index.js';
+import { addressesIn, commandSettings, type Setting } from '../addresses.js';
 import { at, deep, entries, isFields, list, number, text, texts, unique } from '../data.js';
-import { join, optionalText, type Disk } from '../input/disk.js';
+import { join, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
-import { isQueue, isStore, isTelemetry, setMachines } from '../kinds.js';
+import { isQueue, isStore, setMachines } from '../kinds.js';
+import { dutyOf } from '../roles.js';
 import type { Call, Component, Notes, System } from '../system.js';
+import { addressedCalls } from './addressed-calls.js';
+import { joinClusters } from './clusters.js';
 import { loadProjects, pairs, type Project } from './compose-files.js';
-import { addressedCalls, containerComponent, isAgent, isTool, setLimits, type Workload } from './workloads.js';
+import { configurationSettings, copiedFiles, mountedFiles } from './configurations.js';
+import { assumedCalls, withoutInherited } from './dependencies.js';
+import { readDockerfile } from './dockerfile.js';
+import { isPlaceholder } from './examples.js';
+import { containerComponent, imageName, isAgent, isTool, reasonToOmit, setLimits, softwareOfImage, type Workload } from './workloads.js';
 import { ExternalStores } from './external-stores.js';
 import { settleStores } from './stores.js';
 
@@ -15,18 +22,15 @@ interface Service extends Workload {
   readonly hosts: readonly string[];
 }
 
-const CONFIGURATION = /(?:\.(?:conf|cfg|ya?ml|json|toml|properties|ini|template)|Caddyfile)$/;
-const PROXY_CONFIGURATION = /(?:\.conf|\.conf\.template|haproxy\.cfg|Caddyfile)$/;
-
 /** Projects that were chosen together are one system, in which each can call the others. Any others are merged by name. */
 export function readCompose(sources: readonly Source[], disk: Disk, notes: Notes): System[] {
   const all = loadProjects(sources, disk, notes);
   return (sources.every(({ project }) => project !== undefined) ? [all] : all.map((each) => [each])).map((projects) => {
     const services = projects.flatMap((project) =>
       entries(project.services).flatMap(([name, written]) => {
-        const reason = reasonToSkip(name, written, project);
-        if (reason !== null) notes.leftOut.add(`${name}: ${reason}`);
-        return reason === null ? [{ ...serviceOf(name, written, disk), project }] : [];
+        const service = reasonToSkip(name, written, project) ?? serviceOf(name, written, disk);
+        if (typeof service === 'string') notes.leftOut.add(`${name}: ${service}`);
+        return typeof service === 'string' ? [] : [{ ...service, project }];
       }),
     );
     if (projects.length > 1)
@@ -40,20 +44,28 @@ export function readCompose(sources: readonly Source[], disk: Disk, notes: Notes
       const own = found.filter((each) => each.project === project);
       return unique((own.length > 0 ? own : found).map(({ component }) => component));
     };
+    joinClusters(services, resolve);
     const external = new ExternalStores();
-    const calls = [...addressedCalls(services, resolve, external, notes), ...routedCalls(services)];
-    const unproven: string[] = [];
+    const dependencies = new Map(
+      services.map(({ component, written, project }) => [
+        component,
+        unique(Object.keys(pairs(at(written, 'depends_on'))).flatMap((name) => resolve(name, { project }))),
+      ]),
+    );
+    const calls = [...withoutInherited(addressedCalls(services, resolve, external, notes), dependencies), ...routedCalls(services)];
     for (const { component: from, written, project } of services) {
       for (const to of texts(written, 'links').flatMap((link) => resolve(link.replace(/:.*/, ''), { project }))) {
         if (!isStore(from) && !isQueue(from)) calls.push({ from, to, note: 'links', undirected: isQueue(to) });
       }
-      for (const to of Object.keys(pairs(at(written, 'depends_on'))).flatMap((name) => resolve(name, { project }))) {
-        const isKnown = calls.some((call) => (call.from === from && call.to === to) || (call.from === to && call.to === from));
-        if (!isKnown && !isTelemetry(to) && !isTelemetry(from)) unproven.push(`${from.name} -> ${to.name}`);
-      }
     }
-    if (unproven.length > 0) notes.questions.add(`Are these calls? \`depends_on\` gives only a start order: ${shortList(unproven, 12)}.`);
-    return settleStores({ components: [...services.map(({ component }) => component), ...external.components], calls }, notes);
+    const listed = new Map(
+      services.map((each) => {
+        const hosts = each.settings.filter(({ file }) => file !== undefined).flatMap(addressesIn);
+        return [each.component, hosts.flatMap(({ host }) => resolve(host, each))];
+      }),
+    );
+    calls.push(...assumedCalls(calls, dependencies, listed, notes));
+    return settleStores({ components: [...unique(services.map(({ component }) => component)), ...external.components], calls }, notes);
   });
 }
 
@@ -67,46 +79,59 @@ function reasonToSkip(name: string, written: unknown, { services, profiles }: Pr
   const isAwaited = Object.values(services).some(
     (other) => text(other, 'depends_on', name, 'condition') === 'service_completed_successfully',
   );
-  const staysUp = list(written, 'ports').length > 0 || /always|unless/.test(text(written, 'restart'));
-  return isAwaited || (!staysUp && /(?:^|[-_])(?:init|setup|seed|migrate|migrations?|importer)$/.test(name))
-    ? 'it appears to run once'
-    : null;
+  return isAwaited ? 'it appears to run once' : null;
 }
 
-function serviceOf(name: string, written: unknown, disk: Disk): Service {
+/** The service, or the reason why it is no component. */
+function serviceOf(name: string, written: unknown, disk: Disk): Service | string {
+  const image = text(written, 'image');
+  const context = text(written, 'build', 'context') || text(written, 'build', 'folder');
+  const args = new Map(entries(written, 'build', 'args').flatMap(([key, value]) => (value === null ? [] : [[key, text(value)] as const])));
+  const dockerfile = join(context, text(written, 'build', 'dockerfile') || 'Dockerfile');
+  const built = context === '' ? undefined : readDockerfile(dockerfile, context, text(written, 'build', 'target'), args, disk);
   const variables = new Map<string, Setting>();
+  for (const [key, value] of built?.variables ?? []) if (!isPlaceholder(value)) variables.set(key, { key, value });
   for (const file of list(written, 'env_file')) {
     for (const [key, value] of entries(file, 'values')) variables.set(key, { key, value: text(value), file: text(file, 'path') });
   }
   for (const [key, value] of entries(written, 'environment')) variables.set(key, { key, value: text(value) });
-  const files = [...texts(written, 'volumes'), ...texts(written, 'configs'), ...texts(written, 'build')].flatMap((path) => {
-    if (disk.kind(path) !== 'folder') return CONFIGURATION.test(path) ? [path] : [];
-    return proxyFiles(path, disk);
+  const [entrypoint, own] = [texts(written, 'entrypoint'), texts(written, 'command')];
+  const command =
+    entrypoint.length > 0 ? [...entrypoint, ...own] : [...(built?.entrypoint ?? []), ...(own.length > 0 ? own : (built?.command ?? []))];
+  const isPublished = list(written, 'ports').some((port) => text(port).includes(':') || at(port, 'published') !== undefined);
+  const software = softwareOfImage(image) ?? softwareOfImage(built?.base ?? '');
+  const duty = dutyOf({
+    name,
+    image: imageName(image),
+    // The command of known software is its own, unless it is a loop of a shell.
+    command: software && !/\bwhile\b/.test(command.join(' ')) ? [] : command,
+    isPublished,
+    staysUp: list(written, 'ports').length > 0 || /always|unless/.test(text(written, 'restart')),
+    hasTerminal: at(written, 'tty') === true,
   });
+  const reason = reasonToOmit(duty);
+  if (reason !== undefined) return reason;
+  // The folders of a store have its data.
+  const mounted = [...texts(written, 'volumes'), ...texts(written, 'configs')].filter(
+    (path) => !(software && isStore(software)) || disk.kind(path) !== 'folder',
+  );
+  const files = unique([...mountedFiles(mounted, disk), ...(built ? copiedFiles(built, context, disk) : [])]);
   const settings = [
     ...variables.values(),
-    ...commandSettings([...texts(written, 'entrypoint'), ...texts(written, 'command')]),
-    ...files.flatMap((file) => fileSettings(optionalText(disk, file) ?? '', file)),
+    ...commandSettings(command),
+    ...files.flatMap((file) => configurationSettings(file, variables, disk)),
   ];
-  const component = containerComponent(name, text(written, 'image'), settings);
+  const component = containerComponent(name, image, settings, { duty, base: built?.base ?? '' });
   const limits = at(written, 'deploy', 'resources', 'limits');
   setMachines(component, number(written, 'deploy', 'replicas') ?? number(written, 'scale') ?? 1);
   setLimits(component, number(limits, 'cpus') ?? number(written, 'cpus'), bytesOf(text(limits, 'memory') || text(written, 'mem_limit')));
-  component.exposed = list(written, 'ports').some((port) => text(port).includes(':') || at(port, 'published') !== undefined);
+  component.exposed = isPublished;
+  component.image ??= built && dockerfile;
   const aliases = [text(written, 'hostname'), text(written, 'container_name'), ...texts(deep(at(written, 'networks'), 'aliases'))].filter(
     Boolean,
   );
   component.aliases.push(...aliases);
   return { component, settings, written, hosts: [name, ...aliases] };
-}
-
-/** The configuration of a proxy in a mounted folder or a build context. The root of a project has the files of other services too. */
-function proxyFiles(folder: string, disk: Disk): string[] {
-  if (!/(?:nginx|proxy|caddy|conf\.d|templates)[^/]*$/.test(folder)) return [];
-  const names = disk.list(folder).map(({ name }) => name);
-  return names.some((name) => name.includes('compose'))
-    ? []
-    : names.filter((name) => PROXY_CONFIGURATION.test(name)).map((name) => join(folder, name));
 }
 
 /** Traefik and nginx-proxy find their targets by the labels and variables of other containers. */

@@ -4,9 +4,10 @@ import { folderOf, lineAt, optionalText, type Disk, type Document } from '../inp
 import { isExternal, isProgram, isQueue, isRouter, isStore, isTelemetry, setScaling } from '../kinds.js';
 import { withoutCredentials } from '../secrets/credentials.js';
 import { assumed, leaveOut, newComponent, notRead, numberOf, set, type Call, type Component, type Notes, type System } from '../system.js';
+import { addressedCalls } from './addressed-calls.js';
+import { joinClusters } from './clusters.js';
 import { Cluster, sameNamespace, selects, type Manifest } from './cluster.js';
 import { podsOf, type Pods } from './pods.js';
-import { addressedCalls } from './workloads.js';
 import { ExternalStores } from './external-stores.js';
 import { scalingSignals } from './scaling-signals.js';
 import { settleStores } from './stores.js';
@@ -23,15 +24,13 @@ export function readKubernetes(documents: readonly Document[], disk: Disk, notes
   const pods = cluster.objects.flatMap((manifest) => podsOf(manifest, cluster, notes) ?? []);
   const resolve = resolver(cluster, pods);
   joinVersions(cluster, pods, resolve);
+  const componentsAt = (host: string, from: Pods): Component[] =>
+    unique(resolve(host, from.manifest.namespace).map(({ component }) => component));
+  joinClusters(pods, componentsAt);
+  markUnreachable(cluster, pods, resolve);
   const components = unique(pods.map(({ component }) => component));
   const external = new ExternalStores();
-  const calls = addressedCalls(
-    pods,
-    (host, from) => resolve(host, from.manifest.namespace).map(({ component }) => component),
-    external,
-    notes,
-    (host, from) => externalName(host, from.manifest.namespace, cluster),
-  );
+  const calls = addressedCalls(pods, componentsAt, external, notes, (host, from) => externalName(host, from.manifest.namespace, cluster));
   components.push(...external.components);
   const system = { components, calls };
   addEntries(system, cluster, resolve);
@@ -84,6 +83,14 @@ function resolver(cluster: Cluster, pods: readonly Pods[]): Resolve {
     const found = lookUp(labels);
     return found.length === 0 && /-\d+$/.test(labels[0] ?? '') ? lookUp(labels.slice(1)) : found;
   };
+}
+
+/** A program without a port and without a Service takes no requests. Manifests without any Service do not tell. */
+function markUnreachable(cluster: Cluster, pods: readonly Pods[], resolve: Resolve): void {
+  const served = new Set(cluster.all('Service').flatMap(({ name, namespace }) => resolve(name, namespace)));
+  for (const each of served.size > 0 ? pods : []) {
+    if (isProgram(each.component) && !each.listens && !served.has(each)) each.component.duty ??= { role: 'controller' };
+  }
 }
 
 /** Versions of a program behind one Service, such as `api-v1` and `api-canary`, are one component: a request reaches only one of them. */

@@ -1,16 +1,20 @@
+import { groupBy } from '../../model/index.js';
 import { commandSettings, fileSettings, type Setting } from '../addresses.js';
 import { at, deep, entries, list, number, sum, text, texts } from '../data.js';
 import { classified, isProgram, isTelemetry, setMachines, softwareOf } from '../kinds.js';
 import { replaced } from '../limits.js';
+import { dutyOf } from '../roles.js';
 import { newSchedule } from '../schedules.js';
 import { assumed, leaveOut, numberOf, set, type Component, type Notes } from '../system.js';
 import type { Cluster, Manifest } from './cluster.js';
-import { containerComponent, imageName, isAgent, isTool, setLimits, type Workload } from './workloads.js';
+import { containerComponent, imageName, isAgent, isTool, reasonToOmit, setLimits, softwareOfImage, type Workload } from './workloads.js';
 
 /** The pods of a workload, or of a custom resource that an operator runs. */
 export interface Pods extends Workload {
   readonly manifest: Manifest;
   readonly labels: unknown;
+  /** True when it declares a port, or has a probe that connects to one. */
+  readonly listens: boolean;
   readonly probe?: unknown;
   /** Names of the Services that an operator creates for them. */
   readonly hosts: readonly string[];
@@ -55,23 +59,22 @@ export function podsOf(manifest: Manifest, cluster: Cluster, notes: Notes): Pods
     notes.leftOut.add(`${kind} ${name}: ${main === undefined ? 'a monitoring agent' : 'it runs once'}`);
     return undefined;
   }
-  if (isTool(text(main, 'image'))) {
-    notes.leftOut.add(`${kind} ${name}: a tool for administrators`);
+  const image = text(main, 'image');
+  const command = softwareOfImage(image) ? [] : [...texts(main, 'command'), ...texts(main, 'args')];
+  const signs = { name, image: imageName(image), command, staysUp: kind !== 'Pod', hasTerminal: at(main, 'tty') === true };
+  const duty = kind === 'CronJob' ? undefined : dutyOf(signs);
+  const reason = reasonToOmit(isTool(image) ? { role: 'console' } : duty);
+  if (reason !== undefined) {
+    notes.leftOut.add(`${kind} ${name}: ${reason}`);
     return undefined;
   }
   const settings = containers
     .filter((each) => each === main || !isShipper(each))
     .flatMap((each) => settingsOf(each, template, manifest, cluster, notes));
+  const ports = list(main, 'ports').flatMap((port) => number(port, 'containerPort') ?? []);
   // A CronJob is the source of its calls, whichever client its image contains.
   const component =
-    kind === 'CronJob'
-      ? newSchedule(name, kind, text(spec, 'schedule'))
-      : containerComponent(
-          name,
-          text(main, 'image'),
-          settings,
-          list(main, 'ports').flatMap((port) => number(port, 'containerPort') ?? []),
-        );
+    kind === 'CronJob' ? newSchedule(name, kind, text(spec, 'schedule')) : containerComponent(name, image, settings, { duty, ports });
   const labels = at(template, 'metadata', 'labels');
   const role = { kind: text(labels, 'app.kubernetes.io/component').replaceAll('-', '_') };
   if (component.guessed && isProgram(role) && role.kind !== 'function') {
@@ -83,7 +86,8 @@ export function podsOf(manifest: Manifest, cluster: Cluster, notes: Notes): Pods
   if (kind === 'DaemonSet') setMachines(component, 3, assumed('one on each of three nodes'));
   else setMachines(component, number(spec, 'replicas') ?? 1);
   setLimits(component, quantity(text(main, 'resources', 'limits', 'cpu')), quantity(text(main, 'resources', 'limits', 'memory')));
-  return { component, settings, manifest, labels, probe: at(main, 'readinessProbe'), hosts: kind === 'Service' ? [name] : [] };
+  const listens = deep(containers, 'ports', 'httpGet', 'tcpSocket', 'grpc').length > 0 || kind === 'Service';
+  return { component, settings, manifest, labels, listens, probe: at(main, 'readinessProbe'), hosts: kind === 'Service' ? [name] : [] };
 }
 
 function operated(manifest: Manifest, [, software, ...suffixes]: (typeof OPERATORS)[number], cluster: Cluster): Pods {
@@ -104,7 +108,7 @@ function operated(manifest: Manifest, [, software, ...suffixes]: (typeof OPERATO
   if (software === 'kafka') readTopics(component, manifest, cluster);
   component.scope = manifest.namespace;
   const labels = { 'app.kubernetes.io/name': name, 'cnpg.io/cluster': name, 'strimzi.io/cluster': name };
-  return { component, settings: [], manifest, labels, hosts: ['', ...suffixes].map((suffix) => name + suffix) };
+  return { component, settings: [], manifest, labels, listens: true, hosts: ['', ...suffixes].map((suffix) => name + suffix) };
 }
 
 /** The topics of a Kafka of Strimzi are one queue, which has the partitions of the largest. */
@@ -158,10 +162,16 @@ function settingsOf(container: unknown, template: unknown, { name, namespace }: 
       text(variable, 'valueFrom', 'fieldRef', 'fieldPath') === 'metadata.namespace' ? namespace || 'default' : text(variable, 'value');
     variables.set(key, found ? { ...found, key, file: undefined } : expanded({ key, value: own }));
   }
-  const mounts = list(container, 'volumeMounts').map((mount) => text(mount, 'name'));
-  const files = list(template, 'spec', 'volumes')
-    .filter((volume) => mounts.includes(text(volume, 'name')))
-    .flatMap((volume) => stored('ConfigMap', at(volume, 'configMap'), false));
+  const mounts = groupBy(list(container, 'volumeMounts'), (mount) => text(mount, 'name'));
+  const files = list(template, 'spec', 'volumes').flatMap((volume) => {
+    const subPaths = mounts.get(text(volume, 'name'))?.map((mount) => text(mount, 'subPath')) ?? [];
+    return deep([at(volume, 'projected'), { configMap: at(volume, 'configMap') }], 'configMap').flatMap((reference) => {
+      const items = new Map(list(reference, 'items').map((item) => [text(item, 'key'), text(item, 'path')]));
+      const isMounted = (path: string | undefined): boolean =>
+        path !== undefined && subPaths.some((each) => each === '' || `${path}/`.startsWith(`${each}/`));
+      return stored('ConfigMap', reference, false).filter(({ key }) => isMounted(items.size > 0 ? items.get(key) : key));
+    });
+  });
   return [
     ...variables.values(),
     ...commandSettings([...texts(container, 'command'), ...texts(container, 'args')]).map(expanded),

@@ -1,12 +1,13 @@
 import { cacheEngineOf } from '../engines.js';
 import { groupBy } from '../../model/index.js';
-import { isProgram, machinesSetFor, setMachines } from '../kinds.js';
+import { ensure, only, unique } from '../data.js';
+import { isProgram, isQueue, machinesSetFor, setMachines } from '../kinds.js';
 import { assumed, newComponent, set, type Call, type Component, type Notes, type System } from '../system.js';
 import { snakeCase } from '../words.js';
 
-/** Rewrites what containers do for a store as the language states it: replicas, backups, and job queues in Redis. */
+/** Rewrites what containers do for a store as the language states it: replicas, poolers, backups, and job queues in Redis. */
 export function settleStores(system: System, notes: Notes): System {
-  return withJobQueues(withBackups(withReplicas(system), notes));
+  return withJobQueues(withBackups(withPoolers(withReplicas(system)), notes));
 }
 
 /** A container that replicates a primary is a part of its component. */
@@ -23,6 +24,25 @@ function withReplicas({ components, calls }: System): System {
     calls: calls
       .filter(({ replicates }) => replicates !== true)
       .map((call) => ({ ...call, from: primaries.get(call.from) ?? call.from, to: primaries.get(call.to) ?? call.to })),
+  };
+}
+
+/** A pooler before one database is a property of it. */
+function withPoolers({ components, calls }: System): System {
+  const databases = new Map<Component, Component>();
+  for (const [pooler, own] of groupBy(calls, ({ from }) => from)) {
+    const database = only(unique(own.map(({ to }) => to)));
+    if (pooler.duty?.role !== 'pooler' || database?.kind !== 'sql_database') continue;
+    databases.set(pooler, database);
+    set(database, 'pooler', 'on', pooler.name);
+    const size = pooler.properties.get('connections');
+    if (size) database.properties.set('connections', size);
+    database.aliases.push(pooler.name);
+  }
+  for (const { duty, properties } of components) if (duty?.role === 'pooler') properties.delete('connections');
+  return {
+    components: components.filter((each) => !databases.has(each)),
+    calls: calls.filter(({ from }) => !databases.has(from)).map((call) => ({ ...call, to: databases.get(call.to) ?? call.to })),
   };
 }
 
@@ -44,11 +64,31 @@ const JOB_SETTING = /(?:^|_)(?:broker|sidekiq|resque|rq|bull|bullmq|queue_redis|
 
 /** The jobs in a Redis are a queue. If the Redis has other uses too, it stays beside the queue. */
 function withJobQueues({ components, calls }: System): System {
-  const isForJobs = ({ from, to, note = '' }: Call): boolean =>
-    to.properties.has('engine') && cacheEngineOf(to)?.hasLists === true && isProgram(from) && JOB_SETTING.test(snakeCase(note));
+  const isRedis = (each: Component): boolean => each.properties.has('engine') && cacheEngineOf(each)?.hasLists === true;
+  const isForCache = ({ to, note = '' }: Call): boolean => /cache|session|result/i.test(`${note} ${to.name}`);
+  const isNamed = ({ from, to, note = '' }: Call): boolean => isRedis(to) && isProgram(from) && JOB_SETTING.test(snakeCase(note));
+  const outgoing = groupBy(calls, ({ from }) => from);
+  const consumers = new Set(calls.filter(({ from }) => isQueue(from)).map(({ to }) => to));
+  // A worker without a broker takes its jobs from its Redis. The other programs of its image put them there.
+  const images = new Map<Component, Set<string | undefined>>();
+  for (const [worker, own] of outgoing) {
+    if (worker.duty?.role !== 'consumer' || consumers.has(worker) || own.some((call) => isQueue(call.to) || isNamed(call))) continue;
+    const all = own.filter(({ to }) => isRedis(to));
+    const targets = (some: readonly Call[]): Component[] => unique(some.map(({ to }) => to));
+    const redis = only(targets(all.filter((call) => !isForCache(call)))) ?? (worker.duty.hasJobs === true ? only(targets(all)) : undefined);
+    if (redis) ensure(images, redis, () => new Set()).add(worker.image);
+  }
+  const incoming = groupBy(calls, ({ to }) => to);
+  const isForJobs = (call: Call): boolean => {
+    const { from, to, note = '' } = call;
+    const own = images.get(to);
+    if (isNamed(call) || !own || !isProgram(from) || /cache|session/i.test(note)) return isNamed(call);
+    // Without another program of that image, each client can be the publisher.
+    return own.has(from.image) || !incoming.get(to)?.some((other) => other.from.kind !== 'worker' && own.has(other.from.image));
+  };
   const queues = new Map<Component, Component>();
   const replaced = new Set<Component>();
-  for (const [redis, uses] of groupBy(calls, ({ to }) => to)) {
+  for (const [redis, uses] of incoming) {
     if (!uses.some(isForJobs)) continue;
     if (uses.every(isForJobs)) replaced.add(redis);
     const queue = newComponent(replaced.has(redis) ? redis.name : `${redis.name}-jobs`, 'message_queue', `jobs in ${redis.name}`);

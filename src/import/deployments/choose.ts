@@ -102,7 +102,7 @@ function readParts(parts: readonly Part[], named: readonly Source[], read: Reade
     const components = systems.flatMap((system) => system.components);
     // Such a part starts no deployment, so the summary would not name it.
     if (components.length === 0 && part.stage !== 'test' && !isAside(part.folder)) for (const note of own.notRead) notes.notRead.add(note);
-    return own.unreadable.length > 0 ? [] : [{ ...part, components }];
+    return own.unreadable.length > 0 ? [] : [{ ...part, components, calls: systems.flatMap(({ calls }) => calls) }];
   });
   return all.filter(({ platform, paths }) => platform !== 'compose' || !included.has(paths.at(-1) ?? ''));
 }

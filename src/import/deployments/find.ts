@@ -14,7 +14,8 @@ export interface Deployment {
 }
 
 const PLATFORMS: readonly Part['platform'][] = ['cloud', 'kubernetes', 'compose'];
-/** A deployment with fewer programs than this share of the largest one is a fragment. Production lacks the tools of developers. */
+/** A deployment with fewer programs than this share of the largest one is a fragment. Production lacks the tools of developers, and
+ * the programs of other environments count half. */
 const MIN_SHARE = { production: 1 / 3, other: 0.6 };
 
 /** The deployments of the parts below `root`, with the main one first. */
@@ -42,12 +43,13 @@ export function deploymentsOf(parts: readonly ReadPart[], root: string): Deploym
   }
   const sizeOf = ({ parts: own }: Deployment): number => own.flatMap(({ components }) => components).filter(isProgram).length;
   const isMain = (each: Deployment): boolean => !each.isAside && each.parts[0]?.isOptional !== true;
-  const largest = Math.max(0, ...found.filter(isMain).map(sizeOf));
+  const isForDevelopers = ({ stage }: Deployment): boolean => stage !== undefined && stage !== PRODUCTION;
+  const largest = Math.max(0, ...found.filter(isMain).map((each) => sizeOf(each) * (isForDevelopers(each) ? 0.5 : 1)));
   return sorted(found, (each) => [
     each.isAside,
     sizeOf(each) < largest * MIN_SHARE[each.stage === PRODUCTION ? 'production' : 'other'],
     sizeOf(each) === 0,
-    each.stage !== undefined && each.stage !== PRODUCTION,
+    isForDevelopers(each),
     !isMain(each),
     // A deployment that is spread over the repository is less certain than one in a folder.
     each.paths.length > 4,

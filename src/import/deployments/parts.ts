@@ -5,7 +5,7 @@ import { sameNamespace } from '../containers/cluster.js';
 import { at, entries, list, only, text, unique } from '../data.js';
 import { baseName, folderOf, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
-import type { Component, Notes } from '../system.js';
+import type { Call, Component, Notes } from '../system.js';
 import { rootsOf } from '../terraform/modules.js';
 import { PRODUCTION } from './stages.js';
 
@@ -23,9 +23,10 @@ export interface Part {
   readonly report?: (notes: Notes) => void;
 }
 
-/** A part with the components that it describes by itself. */
+/** A part with the components and calls that it describes by itself. */
 export interface ReadPart extends Part {
   readonly components: readonly Component[];
+  readonly calls: readonly Call[];
 }
 
 /** Tools whose configuration has the form of a Kubernetes object. */
@@ -36,12 +37,17 @@ type StageOf = (path: string) => string | undefined;
 /** The parts among the files of a folder. */
 export function partsOf(sources: readonly Source[], named: readonly Source[], stageOf: StageOf, disk: Disk): Part[] {
   const of = (...formats: Source['format'][]): Source[] => sources.filter(({ format }) => formats.includes(format));
+  const compose = of('Docker Compose');
+  const projects = new Set(compose.filter(({ path }) => DEFAULT_FILE.test(baseName(path))).map(({ path }) => folderOf(path)));
+  // An overlay can lie below its project.
+  const projectOf = (file: Source): string =>
+    (isComplete(file) ? undefined : ancestorsOf(folderOf(file.path)).find((each) => projects.has(each))) ?? folderOf(file.path);
   const hasVariables = named.some(({ format }) => format === 'Terraform variables');
   return [
     ...terraformParts(of('Terraform', 'Terraform JSON'), hasVariables ? [] : of('Terraform variables'), stageOf, disk),
     ...byStage(of('CloudFormation'), 'cloud', stageOf),
     ...kubernetesParts(of('Kubernetes'), stageOf, disk),
-    ...[...groupBy(of('Docker Compose'), ({ path }) => folderOf(path))].flatMap(([folder, files]) => composeParts(folder, files, stageOf)),
+    ...[...groupBy(compose, projectOf)].flatMap(([folder, files]) => composeParts(folder, files, stageOf)),
   ];
 }
 
@@ -116,17 +122,11 @@ export function isWorkload(value: unknown): boolean {
 /** The main file with its override, and each other file of the folder: alone if it is complete, or else as an overlay of the main file. */
 function composeParts(folder: string, files: readonly Source[], stageOf: StageOf): Part[] {
   const servicesOf = ({ value }: Source): string[] => entries(value, 'services').map(([name]) => name);
-  const isComplete = (file: Source): boolean =>
-    entries(file.value, 'services').every(
-      ([, service]) =>
-        ['image', 'build', 'extends'].some((key) => at(service, key) !== undefined) &&
-        Object.keys(pairs(at(service, 'depends_on'))).every((name) => at(file.value, 'services', name) !== undefined),
-    );
   const part = (own: readonly Source[], stage: string | undefined, isOptional = false): Part => {
     const paths = unique(own.map(({ path }) => path));
     return { platform: 'compose', sources: own.map((file) => ({ ...file, project: folder })), paths, folder, stage, isOptional };
   };
-  const named = (pattern: RegExp): Source[] => files.filter(({ path }) => pattern.test(baseName(path)));
+  const named = (pattern: RegExp): Source[] => files.filter(({ path }) => folderOf(path) === folder && pattern.test(baseName(path)));
   const hasStage = ({ path }: Source): boolean => stageOf(path) !== stageOf(folder);
   const all = files.flatMap(servicesOf);
   const [usual] = [...named(DEFAULT_FILE), ...named(/\b(?:base|common)\b/)];
@@ -145,4 +145,13 @@ function composeParts(folder: string, files: readonly Source[], stageOf: StageOf
       return part(standsAlone ? [file] : [main, file], stageOf(file.path), !hasStage(file));
     }),
   ];
+}
+
+/** True for a Compose file that has the image of each of its services, and each service that they depend on. */
+function isComplete({ value }: Source): boolean {
+  return entries(value, 'services').every(
+    ([, service]) =>
+      ['image', 'build', 'extends'].some((key) => at(service, key) !== undefined) &&
+      Object.keys(pairs(at(service, 'depends_on'))).every((name) => at(value, 'services', name) !== undefined),
+  );
 }

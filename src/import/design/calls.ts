@@ -2,10 +2,14 @@ import { groupBy, shortList } from '../../model/index.js';
 import { sum, unique } from '../data.js';
 import { isProgram, isQueue, isRouter, isSource, isTelemetry } from '../kinds.js';
 import { assumed, set, type Call, type Component, type Notes, type System } from '../system.js';
+import { snakeCase } from '../words.js';
 
 /** The calls of the design, each once. Telemetry becomes properties, and connections to queues get a direction. */
 export function settleCalls({ components, calls: all }: System, notes: Notes): Call[] {
-  const requests = all.filter((call) => call.from !== call.to && !isSource(call.to) && !takeTelemetry(call) && !takeAuthorizer(call));
+  const isOwn = ownAddresses(all);
+  const requests = all.filter(
+    (call) => call.from !== call.to && !isOwn(call) && !isSource(call.to) && !takeTelemetry(call) && !takeAuthorizer(call),
+  );
   const incoming = groupBy(requests, ({ to }) => to);
   const isDirected = (a: Component, b: Component): boolean =>
     incoming.get(b)?.some(({ from, undirected }) => from === a && undirected !== true) === true;
@@ -15,6 +19,7 @@ export function settleCalls({ components, calls: all }: System, notes: Notes): C
     !incoming.has(client) &&
     client.exposed !== true &&
     client.kind !== 'web_server' &&
+    client.duty?.role !== 'scheduler' &&
     !/produce|publish|api|beat$|scheduler/i.test(client.name);
   const directed = requests.flatMap((call): Call[] => {
     const { from: client, to: queue, note = '' } = call;
@@ -22,9 +27,15 @@ export function settleCalls({ components, calls: all }: System, notes: Notes): C
     if (isDirected(client, queue) || isDirected(queue, client)) return [];
     const hasPublisher =
       incoming.get(queue)?.some(({ from, undirected }) => undirected !== true || (from.kind !== 'worker' && !isIdle(from))) === true;
-    if (client.kind === 'worker' || (isIdle(client) && hasPublisher))
-      return [{ from: queue, to: client, note: `${note}; assumed: it consumes` }];
-    return [{ from: client, to: queue, note: `${note}; assumed: it publishes` }];
+    // The programs of one image have one broker, and their worker is its consumer.
+    const hasWorker =
+      client.kind !== 'worker' &&
+      client.image !== undefined &&
+      incoming.get(queue)?.some(({ from }) => from.kind === 'worker' && from.image === client.image) === true;
+    if (hasWorker && client.duty?.role === 'controller') return [];
+    if (client.kind === 'worker' || (!hasWorker && isIdle(client) && hasPublisher))
+      return [{ from: queue, to: client, note: withAssumption(note, 'it consumes') }];
+    return [{ from: client, to: queue, note: withAssumption(note, 'it publishes') }];
   });
   const calls = [...groupBy(directed, ({ from }) => from).values()]
     .flatMap((own) => [...groupBy(own, ({ to }) => to).values()])
@@ -56,6 +67,25 @@ export function settleCalls({ components, calls: all }: System, notes: Notes): C
       )}? The sources do not say. Import traces too, or add the calls.`,
     );
   return calls;
+}
+
+function withAssumption(note: string, assumption: string): string {
+  return `${note}; ${note.startsWith('assumed') ? '' : 'assumed: '}${assumption}`;
+}
+
+/** Finds the settings with the public address of a program, which it puts into links: they name a router that leads back to it. */
+function ownAddresses(calls: readonly Call[]): (call: Call) => boolean {
+  const outgoing = groupBy(calls, ({ from }) => from);
+  return ({ from, to, note = '', count }) => {
+    if (!isProgram(from) || !isRouter(to) || count !== undefined) return false;
+    const reached = new Set([to]);
+    for (const each of reached) if (isRouter(each)) for (const call of outgoing.get(each) ?? []) reached.add(call.to);
+    const isOnly = [...reached].every((each) => each === from || isRouter(each));
+    return (
+      reached.has(from) &&
+      (isOnly || /^(?:(?:app|site|root|base|external|frontend|web|host|server|ui)_)+(?:url|uri|host|name|domain)$/.test(snakeCase(note)))
+    );
+  };
 }
 
 /** A gateway verifies tokens without a call for each request, so its connection to the provider is a property. */

@@ -1,8 +1,22 @@
 import { groupBy, shortList } from '../../model/index.js';
 import { ensure, sum } from '../data.js';
-import { isProgram, isQueue, isRouter, isSource, isStore } from '../kinds.js';
+import { isBackground, isProgram, isQueue, isRouter, isSource, isStore } from '../kinds.js';
 import { checkLimit } from '../limits.js';
-import { callsIn, newComponent, repeated, type Call, type CallStep, type Component, type Notes, type Route, type Step } from '../system.js';
+import { dutyOf } from '../roles.js';
+import {
+  assumed,
+  callsIn,
+  newComponent,
+  repeated,
+  set,
+  type Call,
+  type CallStep,
+  type Component,
+  type Notes,
+  type Route,
+  type Step,
+} from '../system.js';
+import { duration } from '../words.js';
 
 export interface Flow {
   readonly name: string;
@@ -44,8 +58,27 @@ export function flowsOf(components: Component[], calls: readonly Call[], routes:
   });
   const isEntry = (root: Component): boolean => root.exposed === true || isRouter(root) || isSource(root) || graph.requestsOf(root) > 0;
   const uncalled: string[] = [];
+  const timerOf = ({ name, duty }: Component): Component => {
+    const interval = duty?.interval;
+    const timer = ensure(added, `timer ${interval === undefined ? '' : name}`, () =>
+      newComponent(interval === undefined ? 'timer' : `${name}_timer`, 'schedule', ''),
+    );
+    set(timer, 'every', duration(interval ?? 60), interval === undefined ? assumed() : 'the pause of its loop');
+    return timer;
+  };
   const start = (root: Component): void => {
     const isCounted = graph.requestsOf(root) > 0;
+    if (!isEntry(root) && worksAlone(root)) {
+      for (const { name, step } of graph.routesFrom(root, false))
+        flows.push({
+          name,
+          source: timerOf(root),
+          count: 0,
+          steps: [{ ...step, note: 'assumed: it works in the background' }],
+          isAssumed: true,
+        });
+      return;
+    }
     // A program without a caller gets no share of the traffic of a known entry.
     const isExtra = !isEntry(root) && flows.some((flow) => flow.source.kind === 'users' && flow.isAssumed !== true);
     if (isExtra && routes.length === 0) uncalled.push(root.name);
@@ -66,24 +99,42 @@ export function flowsOf(components: Component[], calls: readonly Call[], routes:
       }
     }
   };
-  const called = new Set([...calls.map(({ to }) => to), ...routes.map(({ entry }) => entry.to)]);
+  // A public router is an entry also when a program calls it, and so is a public program that only background work calls.
+  const isPublic = ({ from, to }: Call): boolean =>
+    to.exposed === true &&
+    routes.length === 0 &&
+    !isRouter(from) &&
+    from.kind !== 'users' &&
+    (isRouter(to) || (isProgram(to) && !isQueue(from) && (isSource(from) || worksAlone(from))));
+  const called = new Set([...calls.filter((call) => !isPublic(call)).map(({ to }) => to), ...routes.map(({ entry }) => entry.to)]);
   const roots = components.filter((each) => !called.has(each));
   for (const root of [...roots.filter(isEntry), ...roots.filter((each) => !isEntry(each))]) {
     if (
       graph.hasOpenCalls(root) ||
-      (root.exposed === true && (isProgram(root) || isRouter(root)) && !calls.some(({ from }) => from === root))
+      (root.exposed === true && (isProgram(root) || isRouter(root)) && (routes.length === 0 || !calls.some(({ from }) => from === root)))
     )
       start(root);
   }
   // Cycles, and calls that no trace has.
   for (const root of components) if (graph.hasOpenCalls(root)) start(root);
   if (uncalled.length > 0) notes.questions.add(`What gives work to ${shortList(uncalled, 12)}? ${OTHER_CLIENTS} stands in for it.`);
-  if (flows.length === 0) {
-    const front = components.find(isRouter) ?? components.find(({ kind }) => kind === 'web_server') ?? components.find(isProgram);
+  if (routes.length === 0 && !flows.some(({ source }) => source.kind === 'users')) {
+    const serves = (each: Component): boolean => isProgram(each) && !worksAlone(each);
+    const idle = components.filter((each) => flows.length === 0 || !called.has(each));
+    const front =
+      idle.find(isRouter) ??
+      components.find(({ kind }) => kind === 'web_server') ??
+      idle.find(serves) ??
+      (flows.length === 0 ? idle.find(isProgram) : undefined);
     if (front) start(front);
   }
   components.unshift(...added.values());
   return flows;
+}
+
+/** True for a program that users do not call. Formats without commands tell it only by the name. */
+function worksAlone(component: Component): boolean {
+  return isProgram(component) && (isBackground(component) || dutyOf({ name: component.name }) !== undefined);
 }
 
 /** Reads and writes of a cache. The sources show no operations, and a cache without writes would never hit. */
@@ -152,7 +203,11 @@ class Graph {
     return calls.flatMap((call) =>
       this.routesFrom(call.to, isBrief, [...path, component], call.count === 0 ? undefined : call.count).map((route) => ({
         ...route,
-        step: { to: component, async: false, steps: [{ ...route.step, note: call.note, async: call.async === true }] },
+        step: {
+          to: component,
+          async: false,
+          steps: [{ ...route.step, note: call.note, async: call.async === true, timeout: component.timeout }],
+        },
       })),
     );
   }
@@ -176,10 +231,17 @@ class Graph {
       const { to, count = 0, note } = call;
       const steps = this.stepsOf(to, [...path, component], flow);
       // A store notifies others of writes.
-      const step = { to, note, steps, async: call.async === true, operation: isStore(to) && steps.length > 0 ? 'write' : undefined };
+      const step = {
+        to,
+        note,
+        steps,
+        timeout: component.timeout,
+        async: call.async === true,
+        operation: isStore(to) && steps.length > 0 ? 'write' : undefined,
+      };
       if (to.kind === 'cache' && steps.length === 0) return cacheCalls(step, count > 0 ? count / this.requestsOf(component) : undefined);
       if (count > 0) return repeated(step, count / this.requestsOf(component));
-      return component.kind === 'load_balancer' && calls.length > 1
+      return (component.kind === 'load_balancer' || component.kind === 'api_gateway') && calls.length > 1
         ? repeated({ ...step, note: 'assumed: an even share' }, 1 / calls.length)
         : step;
     });

@@ -2,7 +2,7 @@ import { isPartitionedLog } from '../engines.js';
 import { groupBy } from '../../model/index.js';
 import { sum } from '../data.js';
 import { isExternal, isProgram } from '../kinds.js';
-import { assumed, callsIn, numberOf, set, type Call, type Component, type Notes } from '../system.js';
+import { assumed, callsIn, numberOf, set, type Call, type Component, type Notes, type Step } from '../system.js';
 import { duration, rounded } from '../words.js';
 import type { Flow } from './flows.js';
 
@@ -10,6 +10,10 @@ import type { Flow } from './flows.js';
 const MAX_UTILISATION = 0.3;
 /** Candidates for an unknown rate, per second. */
 const RATES = [10, 5, 2, 1, 0.5, 0.2, 0.1, 0.01];
+
+/** About the default response time of most kinds, and of the slow ones, in seconds. */
+const CALL_TIME = 0.005;
+const CALL_TIMES: Readonly<Record<string, number>> = { object_storage: 0.1, external_service: 0.2, function: 0.1 };
 
 /** The share of each flow in the requests of its source. A flow without observations counts as one request. */
 export function sharesOf(flows: readonly Flow[]): Map<Flow, number> {
@@ -35,9 +39,12 @@ export function setLoad(components: readonly Component[], flows: readonly Flow[]
     return rates;
   };
   const perUnit = [...ratesAt((source) => Number(measured(source) === undefined))];
+  const waits = waitsOf(flows);
   const hasObservations = flows.some(({ count }) => count > 0);
   const fitting =
-    RATES.find((rate) => perUnit.every(([component, calls]) => rate * calls * demandOf(component) <= MAX_UTILISATION)) ?? 0.001;
+    RATES.find((rate) =>
+      perUnit.every(([component, calls]) => rate * calls * (demandOf(component) + (waits.get(component) ?? 0)) <= MAX_UTILISATION),
+    ) ?? 0.001;
   // Traffic that the telemetry does not show is rare.
   const rateOf = (source: Component): number => measured(source) ?? (hasObservations && !counts.get(source) ? fitting / 100 : fitting);
   const origin = flows.some(({ p99 }) => p99 !== undefined)
@@ -70,6 +77,23 @@ export function setLoad(components: readonly Component[], flows: readonly Flow[]
       set(component, 'concurrency', Math.min(1e6, Math.max(16, 2 ** Math.ceil(Math.log2(needed)))), assumed('enough for the load'));
     }
   }
+}
+
+/** The time for which each worker waits for its own calls in one message, divided by its replicas. */
+function waitsOf(flows: readonly Flow[]): Map<Component, number> {
+  const waits = new Map<Component, number>();
+  const timeOf = (steps: readonly Step[]): number =>
+    sum(
+      steps.map((step) => {
+        if ('block' in step) return step.times * timeOf(step.steps);
+        const inner = timeOf(step.steps);
+        if (step.to.kind === 'worker' && step.to.meanTime === undefined)
+          waits.set(step.to, Math.max(waits.get(step.to) ?? 0, inner / replicasOf(step.to)));
+        return step.async ? 0 : inner + (step.to.meanTime ?? CALL_TIMES[step.to.kind] ?? CALL_TIME);
+      }),
+    );
+  for (const { steps } of flows) timeOf(steps);
+  return waits;
 }
 
 /** Gives a log without a stated number of partitions one for each consumer. The default of one would leave the others idle. */

@@ -133,6 +133,8 @@ function absorb(known: Component, other: Component, notes: Notes): void {
   }
   known.aliases.push(other.name, ...other.aliases);
   known.region ??= other.region;
+  known.duty ??= other.duty;
+  known.timeout ??= other.timeout;
   known.system ??= other.system;
   known.provider ??= other.provider;
   known.meanTime ??= other.meanTime;

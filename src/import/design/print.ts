@@ -202,11 +202,11 @@ class Printer {
     });
   }
 
-  private chain(start: string, { to, async, note, steps, operation = isQueue(to) ? 'publish' : undefined }: CallStep): string[] {
-    const line = `${start} ${async ? '~>' : '->'} ${this.name(to)}${operation === undefined ? '' : `: ${operation}`}`;
+  private chain(start: string, { to, async, note, steps, timeout, operation = isQueue(to) ? 'publish' : undefined }: CallStep): string[] {
+    const line = `${start} ${async ? '~>' : '->'} ${this.name(to)}${operation === undefined ? '' : `: ${operation}`}${timeout === undefined ? '' : ` { timeout: ${timeout} }`}`;
     const [next, ...others] = steps;
     const continues =
-      next && !('block' in next) && others.length === 0 && (note ?? next.note ?? operation) === undefined && line.length < 70;
+      next && !('block' in next) && others.length === 0 && (note ?? next.note ?? operation ?? timeout) === undefined && line.length < 70;
     return continues ? this.chain(line, next) : [commented(line, note), ...this.steps(to, steps)];
   }
 }

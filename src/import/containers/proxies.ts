@@ -1,0 +1,69 @@
+import type { Setting } from '../addresses.js';
+import { only, unique } from '../data.js';
+import { assumed, set, type Component } from '../system.js';
+import { duration } from '../words.js';
+
+/** The algorithms of HAProxy, nginx and Caddy. */
+const ALGORITHMS: readonly (readonly [RegExp, string])[] = [
+  [/^balance leastconn|\bleast_conn\b/m, 'least_connections'],
+  [/^balance source\b|\b(?:client_)?ip_hash\b|^hash \$(?:binary_)?remote_addr/m, 'ip_hash'],
+  [/^least_time /m, 'least_response_time'],
+  [/^random two\b|^balance random\b|^lb_policy random_choose\b/m, 'power_of_two'],
+  [/^random *$|^lb_policy random\b/m, 'random'],
+];
+const SECONDS: Readonly<Record<string, number>> = { ms: 0.001, s: 1, m: 60, h: 3600, d: 86_400 };
+
+/** The time that all matches state, if they agree. A pattern captures a number and a unit; `unit` is the default. */
+function timeIn(lines: string, pattern: string, unit = 's'): string | undefined {
+  const all = [...lines.matchAll(new RegExp(`${pattern}([1-9]\\d{0,7})(ms|[smhd])?\\b`, 'gm'))];
+  return only(unique(all.map(([, amount, own = unit]) => duration(Number(amount) * (SECONDS[own] ?? 1)))));
+}
+
+/** The algorithm, the checks, the limits and the timeout of HAProxy, nginx and Caddy. */
+export function readProxy(component: Component, settings: readonly Setting[]): void {
+  const lines = settings.map(({ key, value }) => `${key} ${value}`).join('\n');
+  if (/^(?:bind|listen) .*\bssl\b/m.test(lines)) set(component, 'tls', 'terminate');
+  set(component, 'algorithm', ALGORITHMS.find(([pattern]) => pattern.test(lines))?.[1]);
+  set(component, 'connection_limit', /^maxconn ([1-9]\d{0,8})\b/m.exec(lines)?.[1]);
+  component.timeout =
+    timeIn(lines, '^timeout server +', 'ms') ?? timeIn(lines, '^(?:proxy_read_timeout|grpc_read_timeout|response_header_timeout) +');
+  const [, variable, rate, per] = /^limit_req_zone (\S+) .*rate=([1-9]\d*)r\/([sm])/m.exec(lines) ?? [];
+  const limit = /^limit_req .*/m.exec(lines)?.[0];
+  if (rate !== undefined && limit !== undefined) {
+    set(component, 'rate_limit', `${rate}/${per === 's' ? 's' : 'min'}${variable?.includes('remote_addr') ? ' per client' : ''}`);
+    set(component, 'burst', /\bburst=([1-9]\d{0,8})\b/.exec(limit)?.[1]);
+    if (/\bnodelay\b/.test(limit)) set(component, 'burst_delay', 'off');
+  }
+  const times = /^(?:lb_)?retries (\d\d?)\b/m.exec(lines)?.[1] ?? (/^proxy_next_upstream off\b/m.test(lines) ? '0' : undefined);
+  set(component, 'retry', recordOf({ times, replica: /^option redispatch\b/m.test(lines) ? 'next' : undefined }));
+  const [failures, pause] = [/\bmax_fails[= ](\d{1,3})\b/.exec(lines)?.[1], timeIn(lines, '\\b(?:fail_timeout=|fail_duration )')];
+  set(component, 'passive_check', recordOf({ failures, duration: pause }));
+  // Caddy checks every 30 seconds, and removes a target at the first failure.
+  if (/^health_(?:uri|port) /m.test(lines)) {
+    const fails = /^health_fails ([1-9])\b/m.exec(lines)?.[1] ?? '1';
+    set(component, 'health_check', recordOf({ interval: timeIn(lines, '^health_interval ') ?? '30s', failures: fails, protocol: 'http' }));
+  }
+  if (!/^(?:default-)?server.* check\b/m.test(lines)) return;
+  const [, interval = '2', unit = 'ms'] = / inter (\d+)(ms|s)?/.exec(lines) ?? ['', '2', 's'];
+  const check = {
+    interval: `${interval}${unit}`,
+    failures: / fall ([1-9])\b/.exec(lines)?.[1] ?? '3',
+    successes: / rise ([1-9])\b/.exec(lines)?.[1],
+    protocol: /^option httpchk\b/m.test(lines) ? 'http' : undefined,
+  };
+  set(component, 'health_check', recordOf(check));
+}
+
+/** The text of a record with the fields that have a value. Undefined without any. */
+function recordOf(fields: Readonly<Record<string, string | undefined>>): string | undefined {
+  const stated = Object.entries(fields).flatMap(([name, value]) => (value === undefined ? [] : `${name}: ${value}`));
+  return stated.length > 0 ? `{ ${stated.join(', ')} }` : undefined;
+}
+
+/** The size of the pool of PgBouncer, from its file or from the variables of its images. */
+export function readPooler(component: Component, settings: readonly Setting[]): void {
+  const size = settings.find(({ key, value }) => /(?:^|_)default_pool_size$/i.test(key) && /^[1-9]\d{0,5}$/.test(value));
+  if (size) set(component, 'connections', size.value, `${size.key} of ${component.name}`);
+  else if (/bouncer/.test(component.name + component.origin))
+    set(component, 'connections', 20, assumed('the default_pool_size of PgBouncer'));
+}
