@@ -1,18 +1,5 @@
+import type { Duty, Role } from './system.js';
 import { snakeCase } from './words.js';
-
-/**
- * The work of a program that serves no users. A `consumer` takes messages, a `scheduler` starts work at intervals, and a `controller` finds its
- * work by itself. A `pooler` stands before a database. The others are no components.
- */
-export type Role = 'consumer' | 'scheduler' | 'controller' | 'pooler' | 'once' | 'console';
-
-export interface Duty {
-  readonly role: Role;
-  /** True for the worker of a library that can store its jobs in Redis. */
-  readonly hasJobs?: boolean;
-  /** The pause of a loop, in seconds. */
-  readonly interval?: number;
-}
 
 /** The facts of a container that tell its role. */
 export interface Signs {
@@ -70,11 +57,12 @@ export function dutyOf({
   hasTerminal = false,
 }: Signs): Duty | undefined {
   const line = command.join(' ').slice(0, 4096);
-  const [, body, pause, unit = ''] = /\bwhile (?:true|:|\[ 1 \])\s*[;\n]\s*do\b(.*?)\bsleep (\d{1,7})([smhd]?)/s.exec(line) ?? [];
-  if (pause !== undefined && !isPublished && Number(pause) > 0)
-    return /\w/.test(body ?? '') || /\bsleep \w+\s*[;\n]\s*(?!done)\w/.test(line)
-      ? { role: 'scheduler', interval: Number(pause) * (SECONDS[unit] ?? 1) }
-      : { role: 'console' };
+  const [, body = ''] = /\bwhile (?:true|:|\[ 1 \])[\s;]+do\s(.*)/s.exec(line) ?? [];
+  const [sleep = '', pause = '0', unit = ''] = /\bsleep (\d{1,7})([smhd]?)/.exec(body) ?? [];
+  if (Number(pause) > 0 && !isPublished) {
+    const works = /\w/.test(body.replace(sleep, '').replace(/\bdone\b.*/s, ''));
+    return works ? { role: 'scheduler', interval: Number(pause) * (SECONDS[unit] ?? 1) } : { role: 'console' };
+  }
   // Commands before the last one wait and prepare.
   const main = line
     .split(/;|&&|\n| -- /)

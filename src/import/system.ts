@@ -1,5 +1,3 @@
-import type { Duty } from './roles.js';
-
 /** A property in Arch syntax. The note becomes a comment at its line. */
 export interface Property {
   readonly value: string | Component | readonly Component[];
@@ -13,6 +11,20 @@ export type Evidence = string | Pick<Property, 'note' | 'isAssumed'>;
 
 export function assumed(reason?: string): Evidence {
   return { note: reason === undefined ? 'assumed' : `assumed: ${reason}`, isAssumed: true };
+}
+
+/**
+ * The work of a program that serves no users. A `consumer` takes messages, a `scheduler` starts work at intervals, and a `controller` finds its
+ * work by itself. A `pooler` stands before a database. The others are no components.
+ */
+export type Role = 'consumer' | 'scheduler' | 'controller' | 'pooler' | 'once' | 'console';
+
+export interface Duty {
+  readonly role: Role;
+  /** True for the worker of a library that can store its jobs in Redis. */
+  readonly hasJobs?: boolean;
+  /** The pause of a loop, in seconds. */
+  readonly interval?: number;
 }
 
 /** A component as a source describes it. */

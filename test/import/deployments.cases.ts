@@ -56,6 +56,18 @@ describe('one deployment at a time', () => {
       'a b c',
       [],
     ],
+    [
+      'folders of manifests',
+      { 'a/a.yaml': pod('a'), 'data/b/b.yaml': pod('b'), 'c/c.yaml': pod('c'), 'c/kustomization.yaml': 'resources: [c.yaml]' },
+      'a b c',
+      [],
+    ],
+    [
+      'one name in two namespaces',
+      { 'x/a.yaml': pod('a', '', 'x'), 'x/r/r.yaml': pod('r', '', 'x'), 'y/b.yaml': pod('b', '', 'y'), 'y/r/r.yaml': pod('r', '', 'y') },
+      'a b r_x r_y',
+      [],
+    ],
     ['examples', { 'k8s/a.yaml': pod('a'), 'examples/x/x.yaml': pod('x') + pod('y') }, 'a', ['x y']],
     [
       'a folder for each environment',
@@ -96,6 +108,12 @@ describe('one deployment at a time', () => {
     });
     expect(calls).toEqual(['a -> b']);
     expect(text).toContain('a -> b // assumed: as in compose.yaml');
+  });
+
+  test('the settings of production belong to the workloads beside them', async () => {
+    const map = (host: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: m }\ndata: { A_HOST: ${host} }`;
+    const all = pod('api', 'envFrom: [{ configMapRef: { name: m } }]') + pod('a') + pod('b');
+    expect((await imported({ 'all.yaml': all, 'm-dev.yaml': map('b'), 'm-prod.yaml': map('a') })).calls).toEqual(['api -> a']);
   });
 
   test('named paths are merged', () => {

@@ -51,7 +51,7 @@ export function readDockerfile(path: string, context: string, target: string, ar
       stage = { ...stage, variables: new Map([...stage.variables, ...own.map(([key, value]) => [key, expanded(value)] as const)]) };
     } else if (instruction === 'CMD') stage = { ...stage, command: words };
     else if (instruction === 'ENTRYPOINT') stage = { ...stage, entrypoint: words, command: [] };
-    else if ((instruction === 'COPY' || instruction === 'ADD') && !/--from=/.test(rest)) {
+    else if ((instruction === 'COPY' || instruction === 'ADD') && !rest.includes('--from=')) {
       const copies = plain.slice(0, -1).map((each) => ({ path: join(context, `./${expanded(each)}`), target: plain.at(-1) ?? '' }));
       stage = { ...stage, copies: [...stage.copies, ...copies] };
     }

@@ -64,6 +64,6 @@ function recordOf(fields: Readonly<Record<string, string | undefined>>): string 
 export function readPooler(component: Component, settings: readonly Setting[]): void {
   const size = settings.find(({ key, value }) => /(?:^|_)default_pool_size$/i.test(key) && /^[1-9]\d{0,5}$/.test(value));
   if (size) set(component, 'connections', size.value, `${size.key} of ${component.name}`);
-  else if (/bouncer/.test(component.name + component.origin))
+  else if ((component.name + component.origin).includes('bouncer'))
     set(component, 'connections', 20, assumed('the default_pool_size of PgBouncer'));
 }

@@ -1,8 +1,7 @@
 import type { Setting } from '../addresses.js';
 import { classified, isProgram, isStore, softwareAtPort, softwareOf, type Software } from '../kinds.js';
-import type { Duty } from '../roles.js';
 import { withoutCredentials } from '../secrets/credentials.js';
-import { assumed, set, type Component } from '../system.js';
+import { assumed, set, type Component, type Duty } from '../system.js';
 import { rounded, size } from '../words.js';
 import { readPooler, readProxy } from './proxies.js';
 

@@ -10,8 +10,6 @@ import { isAside, stemOf } from './stages.js';
 export interface Candidate {
   readonly part: ReadPart;
   readonly isAside: boolean;
-  /** The first folder of its path below the root. */
-  readonly top: string;
   readonly names: readonly string[];
   /** The objects of Kubernetes that two parts cannot both define, each with its namespace. */
   readonly objects: readonly (readonly [string, string])[];
@@ -34,7 +32,6 @@ export function candidateOf(part: ReadPart, root: string): Candidate {
   return {
     part,
     isAside: isAside(inner) || (platform === 'cloud' && inner.split('/').includes('modules')),
-    top: inner.replace(/^\.$|\/.*/, ''),
     names: components.map(({ name, region }) => `${platform} ${stemOf(name)} ${region ?? ''}`),
     objects: sources.flatMap(({ value }) => {
       const key = keyOf(value);
@@ -71,7 +68,11 @@ export function assembled(first: Candidate, all: readonly Candidate[]): Candidat
   const branchOf = (other: Candidate): unknown =>
     platform === 'kubernetes' ? (ancestorsOf(other.part.folder).findLast((each) => !near.includes(each)) ?? other) : other;
   for (const branch of groupBy(related, branchOf).values()) {
-    if (branch.some((each) => assembly.repeats(each))) continue;
+    if (
+      branch.some((each) => assembly.repeats(each)) ||
+      (platform === 'kubernetes' && assembly.hasMost(branch.flatMap(({ names }) => names)))
+    )
+      continue;
     for (const each of branch) if (!assembly.repeats(each)) assembly.add(each);
   }
   const inCluster = platform === 'kubernetes' ? assembly.members.flatMap(({ part }) => part.components) : [];
@@ -80,15 +81,17 @@ export function assembled(first: Candidate, all: readonly Candidate[]): Candidat
   return assembly.members;
 }
 
-/** True when the places of two parts of Kubernetes suggest that both are applied. An overlay is complete unless it has siblings. */
-function isRelated({ part: a, top }: Candidate, { part: b, top: otherTop }: Candidate): boolean {
-  const [isPlain, otherIsPlain] = [a.report === undefined, b.report === undefined];
-  const isShared = ancestorsOf(b.folder).some((each) => SHARED.test(baseName(each)) && isBelow(a.folder, folderOf(each)));
-  if (isShared || (otherIsPlain && isBelow(a.folder, b.folder) && (isPlain || a.stage !== b.stage))) return true;
-  if (a.stage !== b.stage) return false;
-  if (baseName(a.folder) === baseName(b.folder)) return true;
-  if (isPlain && otherIsPlain) return top === otherTop || top === '' || a.stage !== undefined;
-  return folderOf(a.folder) === folderOf(b.folder);
+/** True when the places of two parts of Kubernetes suggest that both are applied. The overlay of an environment has its bases already. */
+function isRelated({ part: a }: Candidate, { part: b }: Candidate): boolean {
+  const arePlain = a.report === undefined && b.report === undefined;
+  if (a.stage === undefined || arePlain) return true;
+  if (a.stage === b.stage) return baseName(a.folder) === baseName(b.folder) || stageFolderOf(a.folder) === stageFolderOf(b.folder);
+  return ancestorsOf(b.folder).some((each) => SHARED.test(baseName(each)) && isBelow(a.folder, folderOf(each)));
+}
+
+/** The outermost folder of a path that is named after an environment, or else its parent. */
+function stageFolderOf(folder: string): string {
+  return ancestorsOf(folder).findLast((each) => /\w/.test(baseName(each)) && stemOf(baseName(each)) === '') ?? folderOf(folder);
 }
 
 /** Resources of a cloud belong to a cluster that has no stores of its own, or that names one of them. They do not run its programs again. */
@@ -116,13 +119,19 @@ class Assembly {
     for (const [key, namespace] of objects) ensure(this.namespaces, key, () => new Set()).add(namespace);
   }
 
+  hasMost(names: readonly string[]): boolean {
+    return names.filter((name) => this.names.has(name)).length * 2 > names.length;
+  }
+
   repeats({ part, names, objects, networks }: Candidate): boolean {
     // The names in a template are local to its stack.
     if (part.sources.every(({ format }) => format === 'CloudFormation')) return false;
-    const shared = names.filter((name) => this.names.has(name)).length;
-    if (shared * 2 > names.length || (part.platform !== 'kubernetes' && this.folders.has(part.folder))) return true;
+    if (part.platform !== 'kubernetes' && (this.hasMost(names) || this.folders.has(part.folder))) return true;
     if (part.platform === 'compose' && !networks.some((network) => this.networks.has(network)))
-      return shared > 0 || [...this.folders].some((each) => isBelow(part.folder, each) || isBelow(each, part.folder));
+      return (
+        names.some((name) => this.names.has(name)) ||
+        [...this.folders].some((each) => isBelow(part.folder, each) || isBelow(each, part.folder))
+      );
     return objects.some(([key, namespace]) => {
       const known = this.namespaces.get(key);
       return known !== undefined && (namespace === '' || known.has('') || known.has(namespace));

@@ -35,8 +35,11 @@ export function deploymentsOf(parts: readonly ReadPart[], root: string): Deploym
   const placed = new Set<Candidate>();
   const found: Deployment[] = [];
   for (const first of candidates) {
-    if (placed.has(first) || first.names.length === 0) continue;
+    // The settings of an environment are a deployment together with the workloads beside them.
+    const hasSettings = first.part.platform === 'kubernetes' && first.part.stage !== undefined;
+    if (placed.has(first) || (first.names.length === 0 && !hasSettings)) continue;
     const members = assembled(first, first.part.platform === 'compose' ? candidates.filter((each) => !placed.has(each)) : candidates);
+    if (members.every(({ names }) => names.length === 0)) continue;
     for (const member of members) placed.add(member);
     const own = members.map(({ part }) => part);
     found.push({ parts: own, stage: first.part.stage, isAside: first.isAside, paths: pathsOf(own, parts, root) });
