@@ -68,6 +68,12 @@ describe('one deployment at a time', () => {
       'a b r_x r_y',
       [],
     ],
+    [
+      'two installations in two namespaces',
+      { 'a.yaml': pod('a'), 'd/x/b/b.yaml': pod('b', '', 'x'), 'd/y/b/b.yaml': pod('b', '', 'y') },
+      'a b',
+      ['a b'],
+    ],
     ['examples', { 'k8s/a.yaml': pod('a'), 'examples/x/x.yaml': pod('x') + pod('y') }, 'a', ['x y']],
     [
       'a folder for each environment',

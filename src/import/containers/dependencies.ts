@@ -7,7 +7,7 @@ export type Dependencies = ReadonlyMap<Component, readonly Component[]>;
 
 const holdsData = (component: Component): boolean => isStore(component) || isQueue(component) || component.duty?.role === 'pooler';
 
-/** Of the programs that share a file with the address of a store, those that wait for no service do not use it if another one waits for it. */
+/** A shared file shows no call from a program without `depends_on`, if another reader depends on the store. */
 export function withoutInherited(calls: readonly Call[], dependencies: Dependencies): Call[] {
   const byTarget = groupBy(calls, ({ to }) => to);
   return calls.filter(({ from, to, file }) => {

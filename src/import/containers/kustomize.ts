@@ -204,7 +204,7 @@ export class Kustomize {
 }
 
 function isTarget({ value, earlier }: Item, target: unknown): boolean {
-  // Of the regular expressions that Kustomize allows, alternatives and a `.*` at either end are understood.
+  // A pattern can have alternatives, and a `.*` at either end. Kustomize allows any regular expression.
   const fits = (key: string, written: string): boolean =>
     text(target, key) === '' ||
     text(target, key)

@@ -23,11 +23,10 @@ const SHARED = /^(?:base|common|shared|global|infra|infrastructure|platform)$/;
 export function candidateOf(part: ReadPart, root: string): Candidate {
   const { platform, sources, components, folder } = part;
   const inner = root === '.' ? folder : folder.slice(root.length + 1);
-  const hasPrograms = components.some(isProgram);
   const keyOf = (value: unknown): string | undefined => {
     const [kind, name] = [text(value, 'kind'), text(value, 'metadata', 'name')];
     if (isWorkload(value)) return name;
-    return !hasPrograms && /^(?:ConfigMap|Secret|Service|Ingress)$/.test(kind) ? `${kind} ${name}` : undefined;
+    return /^(?:ConfigMap|Secret|Service|Ingress)$/.test(kind) ? `${kind} ${name}` : undefined;
   };
   return {
     part,
@@ -65,20 +64,23 @@ export function assembled(first: Candidate, all: readonly Candidate[]): Candidat
   );
   const assembly = new Assembly();
   assembly.add(first);
-  const branchOf = (other: Candidate): unknown =>
-    platform === 'kubernetes' ? (ancestorsOf(other.part.folder).findLast((each) => !near.includes(each)) ?? other) : other;
-  for (const branch of groupBy(related, branchOf).values()) {
-    if (
-      branch.some((each) => assembly.repeats(each)) ||
-      (platform === 'kubernetes' && assembly.hasMost(branch.flatMap(({ names }) => names)))
-    )
-      continue;
-    for (const each of branch) if (!assembly.repeats(each)) assembly.add(each);
-  }
+  if (platform === 'kubernetes') addBranches(assembly, related, new Set(near));
+  else for (const other of related) if (!assembly.repeats(other)) assembly.add(other);
   const inCluster = platform === 'kubernetes' ? assembly.members.flatMap(({ part }) => part.components) : [];
   for (const other of inCluster.length > 0 ? others : [])
     if (other.part.platform === 'cloud' && serves(other.part.components, inCluster) && !assembly.repeats(other)) assembly.add(other);
   return assembly.members;
+}
+
+/** Adds the parts of each folder next to those of `outer`, all or none. */
+function addBranches(assembly: Assembly, candidates: readonly Candidate[], outer: ReadonlySet<string>): Assembly {
+  const branches = groupBy(candidates, (each) => ancestorsOf(each.part.folder).findLast((folder) => !outer.has(folder)) ?? each);
+  for (const [folder, all] of branches) {
+    const own = typeof folder === 'string' ? addBranches(new Assembly(), all, new Set(ancestorsOf(folder))).members : all;
+    if (own.some((each) => assembly.repeats(each)) || assembly.hasMost(own.flatMap(({ names }) => names))) continue;
+    for (const each of own) assembly.add(each);
+  }
+  return assembly;
 }
 
 /** True when the places of two parts of Kubernetes suggest that both are applied. The overlay of an environment has its bases already. */
@@ -132,7 +134,10 @@ class Assembly {
         names.some((name) => this.names.has(name)) ||
         [...this.folders].some((each) => isBelow(part.folder, each) || isBelow(each, part.folder))
       );
+    // Programs can each bring the settings that they share. The key of a workload is only its name.
+    const hasPrograms = part.components.some(isProgram);
     return objects.some(([key, namespace]) => {
+      if (hasPrograms && key.includes(' ')) return false;
       const known = this.namespaces.get(key);
       return known !== undefined && (namespace === '' || known.has('') || known.has(namespace));
     });

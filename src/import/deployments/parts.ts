@@ -2,7 +2,7 @@ import { groupBy } from '../../model/index.js';
 import { DEFAULT_FILE, OVERRIDE_FILE, pairs } from '../containers/compose-files.js';
 import { Kustomize } from '../containers/kustomize.js';
 import { sameNamespace } from '../containers/cluster.js';
-import { at, entries, list, only, text, unique } from '../data.js';
+import { at, deep, entries, list, only, text, unique } from '../data.js';
 import { baseName, folderOf, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
 import type { Call, Component, Notes } from '../system.js';
@@ -63,11 +63,20 @@ export function ancestorsOf(folder: string): string[] {
 
 /** One part for the files of each folder and environment. Each file of `apart` is a part of its own. */
 function byStage(sources: readonly Source[], platform: Part['platform'], stageOf: StageOf, apart = new Set<string>()): Part[] {
-  return [...groupBy(sources, ({ path }) => folderOf(path))].flatMap(([folder, files]) => {
+  const folders = groupBy(sources, ({ path }) => folderOf(path));
+  // The name of a folder would also import the folders below it.
+  const outer = new Set([...folders.keys()].flatMap((folder) => ancestorsOf(folder).slice(1)));
+  return [...folders].flatMap(([folder, files]) => {
     const groups = [...groupBy(files, ({ path }) => (apart.has(path) ? path : stageOf(path))).values()];
     return groups.map((own) => {
       const paths = unique(own.map(({ path }) => path));
-      return { platform, sources: own, paths: groups.length === 1 ? [folder] : paths, folder, stage: stageOf(paths[0] ?? '') };
+      return {
+        platform,
+        sources: own,
+        paths: groups.length === 1 && !outer.has(folder) ? [folder] : paths,
+        folder,
+        stage: stageOf(paths[0] ?? ''),
+      };
     });
   });
 }
@@ -141,7 +150,10 @@ function composeParts(folder: string, files: readonly Source[], stageOf: StageOf
     ...others.map((file) => {
       const own = servicesOf(file);
       const replaces = hasStage(file) || own.some((name) => servicesOf(main).includes(name));
-      const standsAlone = isComplete(file) && replaces && (own.length > 2 || own.length * 2 > servicesOf(main).length);
+      const standsAlone =
+        isComplete(file) &&
+        replaces &&
+        ((own.length > 2 && deep(file.value, 'ports').length > 0) || own.length * 2 > servicesOf(main).length);
       return part(standsAlone ? [file] : [main, file], stageOf(file.path), !hasStage(file));
     }),
   ];
