@@ -9,7 +9,7 @@ Component returns Component: kind=[KindDeclaration:Opening] name=ID? title=STRIN
 
 Member returns Member: Property | Flow | Component | Connection;
 
-Property returns Property: declaration=[PropertyDeclaration:KEY] ':' value=Value;
+Property returns Property: declaration=[PropertyDeclaration:KEY] ':' assumed?='assumed'? value=Value;
 
 Value returns Value:
     List | Entries | Atom ({Per.amount=current} 'per' unit=ID)? ({Calculation.operands+=current} Operations)?;

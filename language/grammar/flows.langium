@@ -12,7 +12,7 @@ Chance returns Chance: probability=LeadingAmount (body?='{' steps+=Step* '}')?;
 Repeat returns Repeat: 'repeat' times=Amount (body?='{' steps+=Step* '}')?;
 Transaction returns Transaction: 'transaction' database=Path (body?='{' steps+=Step* '}')?;
 
-Connection returns Connection: from=Start hops+=Hop+ handlers+=Handler*;
+Connection returns Connection: assumed?='assumed'? from=Start hops+=Hop+ handlers+=Handler*;
 
 Hop returns Hop: arrow=('->' | '~>') to=Path (':' operation=[Operation:ID])? label=STRING? ('{' (options+=Property ','?)* '}')?;
 

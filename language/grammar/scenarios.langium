@@ -22,5 +22,5 @@ Fault returns Fault:
 fragment Share: share=LeadingAmount 'of' target=Path (arrow=('->' | '~>') other=Path)?;
 
 Expectation returns Expectation:
-    'expect' metric=[MetricDeclaration:ID] '(' subject=Path? ')' comparison=('<=' | '<' | '>=' | '>' | '==') limit=Value
-    ('after' after=Amount)? ('until' until=Amount)?;
+    'expect' metric=[MetricDeclaration:ID] '(' subject=Path? ')' comparison=('<=' | '<' | '>=' | '>' | '==')
+    assumed?='assumed'? limit=Value ('after' after=Amount)? ('until' until=Amount)?;

@@ -7,7 +7,10 @@ interface Document {
     elements: Element[]
 }
 interface Import { path?: string }
-type Element = Constant | KindDeclaration | TypeDeclaration | Component | Connection | Flow | Scenario | Expectation | View | Environment;
+type Element =
+    Constant | KindDeclaration | TypeDeclaration | Component | Connection | Flow | Scenario | Expectation | View | Environment | Defaults;
+// `defaults: assumed`
+interface Defaults { assumed: boolean }
 
 // ── Kinds ────────────────────────────────────────────────
 interface KindDeclaration {
@@ -66,6 +69,7 @@ interface Component {
 }
 type Member = Property | Flow | Component | Connection;
 interface Property {
+    assumed: boolean
     declaration?: @PropertyDeclaration
     value?: Value
 }
@@ -151,6 +155,7 @@ interface Transaction {
     steps: Step[]
 }
 interface Connection {
+    assumed: boolean
     from?: Path
     hops: Hop[]
     handlers: Handler[]
@@ -192,6 +197,7 @@ interface Fault {
     share?: Value
 }
 interface Expectation {
+    assumed: boolean
     metric?: @MetricDeclaration
     subject?: Path
     comparison?: string

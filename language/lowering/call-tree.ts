@@ -11,6 +11,7 @@ import type { Owner, ComponentInstance } from './component-instance.js';
 import { propertiesOf, writtenProperties } from './properties.js';
 import { evaluationContext, type LoweringContext } from './lowering-context.js';
 import { checkEndOfCall } from './systems.js';
+import { markOf } from './assumptions.js';
 
 /** Maximum depth of nested calls. Functions that visit a flow call themselves once per level. */
 const MAX_CALLS_DEEP = 200;
@@ -148,6 +149,7 @@ export class CallTreeBuilder {
         mode: this.components.modeOf(hop, from),
         operation: hop.operation?.ref?.$type === 'Flow' ? null : (hop.operation?.$refText ?? null),
         ...labelOf(hop),
+        ...markOf(hop.$container.$type === 'Handler' ? hop.$container.$container : hop.$container),
         options: this.options(hop),
         written: writtenProperties(hop.options, this.context, this.components, this.owner),
         then,

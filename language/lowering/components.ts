@@ -29,6 +29,7 @@ import { environmentOf, Overrides } from './overrides.js';
 import { withOwnNames } from './own-names.js';
 import { originOf } from './value-origin.js';
 import { ZONE, zoneIn } from './zones.js';
+import { markOf } from './assumptions.js';
 
 /** Maximum number of components after composites are expanded. Composites within composites multiply. */
 const MAX_COMPONENTS = 100_000;
@@ -379,6 +380,7 @@ export class Components implements ComponentIds {
       name: declaration.$refText,
       text: value.$cstNode?.text ?? '',
       ...fields,
+      ...markOf(member),
       ...environmentOf(member),
       source: spanOf(member),
       valueSource: spanOf(value),

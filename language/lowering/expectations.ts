@@ -8,6 +8,7 @@ import type { Owner } from './component-instance.js';
 import { evaluationContext, type ComponentIds, type LoweringContext } from './lowering-context.js';
 import { periodOf, periodText } from './periods.js';
 import { resultText } from './value-origin.js';
+import { markOf } from './assumptions.js';
 
 /** Lowers an expectation. Returns null after reporting an error. */
 export function lowerExpectation(
@@ -24,7 +25,16 @@ export function lowerExpectation(
   if (!metric || !about || period === null || !isComparison(comparison) || typeof data !== 'number') return null;
   const textOf = (value: Written | undefined): string => resultText(value, evaluationContext(context, ids, owner), context.types);
   const text = `${metric.$refText}(${subject?.$cstNode?.text ?? ''}) ${comparison} ${textOf(limit)}${periodText(expectation, textOf)}`;
-  return { text, metric: metric.$refText, ...about, comparison, limit: data, ...(period && { period }), source: spanOf(expectation) };
+  return {
+    text,
+    metric: metric.$refText,
+    ...about,
+    comparison,
+    limit: data,
+    ...markOf(expectation),
+    ...(period && { period }),
+    source: spanOf(expectation),
+  };
 }
 
 /** Lowers the condition of an alert, which is the value of a property. Without a subject, it refers to the whole architecture. */

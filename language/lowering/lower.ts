@@ -9,6 +9,7 @@ import { spanOf, type Report } from '../validation/report.js';
 import { ARCH_FILE } from '../workspace/imports.js';
 import type { Catalogues } from './catalogue.js';
 import { labelOf } from './about.js';
+import { withAssumedDefaults } from './assumptions.js';
 import { Components } from './components.js';
 import { suppressionsIn } from './environment-suppressions.js';
 import { lowerExpectation } from './expectations.js';
@@ -70,7 +71,7 @@ export function lower(context: LoweringContext, catalogues: Catalogues): Archite
     ...(environment !== undefined && { environment }),
     ...(environments.length > 0 && { environments }),
   };
-  const architecture = withoutOmitted(whole, context, components);
+  const architecture = withAssumedDefaults(withoutOmitted(whole, context, components), context);
   checkUnusedSettings(architecture, context, components.overrides);
   const icons = context.evaluation.files.iconsAt(architecture.components.flatMap(({ icon }) => icon ?? []));
   return withLayouts({ ...architecture, ...(icons.length > 0 && { icons }) }, context);

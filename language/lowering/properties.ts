@@ -6,6 +6,7 @@ import { spanOf } from '../validation/report.js';
 import { evaluationContext, type LoweringContext } from './lowering-context.js';
 import { environmentOf } from './overrides.js';
 import { originOf } from './value-origin.js';
+import { markOf } from './assumptions.js';
 
 /** The properties of a flow, a scenario, a view or a call. Its kind in the standard library declares them and their defaults. */
 export function propertiesOf(
@@ -44,6 +45,7 @@ export function writtenProperties(
         source: spanOf(property),
         valueSource: spanOf(value),
         ...origin,
+        ...markOf(property),
         ...environmentOf(property),
       },
     ];

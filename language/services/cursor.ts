@@ -130,6 +130,8 @@ function addToken(frames: Frame[], word: Word): void {
     return;
   }
   const last = frame.words.at(-1);
+  // The mark of an assumption does not change what can follow.
+  if (text === 'assumed' && last?.line === word.line && /^(?::|[<>]=?|==)$/.test(last.text) && frame.words[0]?.text !== 'defaults') return;
   if (frame.bracket === '[' || frame.bracket === '(') {
     if (text === ',') {
       frame.commas += 1;

@@ -24,6 +24,14 @@ export const KEYWORDS: ReadonlyMap<string, string> = new Map([
   ],
   ['after', 'The expectation covers the scenario from this time after its start on. A request counts at the time at which it ends.'],
   ['until', 'The expectation covers the scenario up to this time after its start.'],
+  [
+    'assumed',
+    'Marks a value, a call or the limit of an expectation as not known. A verdict that rests on it is not known either, and a finding is only a note. Delete the word to confirm it.',
+  ],
+  [
+    'defaults',
+    'With `defaults: assumed`, the properties and calls that this file does not state are not known. Delete the line to accept the defaults of the kinds.',
+  ],
   ['view', 'A view is a diagram of selected components.'],
   ['environment', 'An environment changes constants and properties of the design, and can leave parts of it out.'],
   [

@@ -238,6 +238,8 @@ export function checkProperties(properties: readonly Property[], scopes: ArchSco
     if (name === undefined) continue;
     if (seen.has(name)) report.error('duplicate-property', `\`${name}\` is set twice`, { node: property, property: 'declaration' });
     seen.add(name);
+    if (property.assumed && !HOLD_ASSUMPTIONS.has(property.$container.$type))
+      report.error('assumed-place', '`assumed` marks a value of a component, a flow or a call', { node: property, property: 'assumed' });
     const replacement = property.declaration?.ref?.deprecated;
     if (replacement === undefined) continue;
     const where = { node: property, property: 'declaration' };
@@ -250,6 +252,8 @@ export function checkProperties(properties: readonly Property[], scopes: ArchSco
     );
   }
 }
+
+const HOLD_ASSUMPTIONS: ReadonlySet<string> = new Set(['Component', 'Override', 'Flow', 'Hop']);
 
 /** Checks the properties of every statement in a file. */
 export function checkBodies(document: ArchDocument, scopes: ArchScopeProvider, kinds: Kinds, report: Report): void {

@@ -4,6 +4,9 @@ import type { Results } from '../modelling/metrics/results.js';
 import type { RelatedPlace, Rule, RuleContext, Where } from '../modelling/rule.js';
 import { viewsOf } from '../modelling/view.js';
 import type { Architecture, Finding, Fix, Severity, Span } from '../model/index.js';
+import { assumptionsOf } from '../modelling/assumptions.js';
+import { openAssumptions, unlessAssumed } from './assumptions.js';
+import { joinEqual } from './equal-findings.js';
 import { boundaryRules } from './boundaries.js';
 import { callDepthRules } from './call-depth.js';
 import { chainRules } from './chains.js';
@@ -54,6 +57,7 @@ export const RULES: readonly Rule[] = [
   ...objectiveRules,
   ...scenarioRules,
   ...CLOUD_RULES,
+  openAssumptions,
   unusedSuppression,
 ];
 
@@ -67,6 +71,11 @@ export { severitySetting, SEVERITY_SETTINGS, type Severities } from './severitie
 export function applySeverities(findings: readonly Finding[], severities: Severities): Finding[] {
   const rules = new Set(RULES.map(({ code }) => code));
   return withSeverities(findings, severities, (code) => rules.has(code));
+}
+
+/** Joins the equal findings of a design with `defaults: assumed`. */
+export function withEqualJoined(findings: readonly Finding[], architecture: Architecture): readonly Finding[] {
+  return joinEqual(findings, architecture, RULES);
 }
 
 /** The configuration that applies to a file. */
@@ -145,6 +154,8 @@ type Subject = Parameters<Rule['check']>[0];
 
 function findingsOf(rule: Rule, context: RuleContext): Finding[] {
   const findings: Finding[] = [];
+  const isAssuming = assumes(context.architecture);
+  const read = new Set<string>();
   let subject: Subject = null;
   const found = (where: Where, message: string, ...more: readonly (Fix | RelatedPlace)[]): void => {
     const fixes = more
@@ -154,7 +165,7 @@ function findingsOf(rule: Rule, context: RuleContext): Finding[] {
       .filter((each): each is RelatedPlace => 'related' in each)
       .map((each) => ({ message: sentence(each.message, context), source: spanOf(each.related) }));
     const component = componentOf(where) ?? subject?.component.id;
-    findings.push({
+    const finding: Finding = {
       code: rule.code,
       severity: rule.severity,
       message: sentence(message, context),
@@ -162,12 +173,27 @@ function findingsOf(rule: Rule, context: RuleContext): Finding[] {
       ...(component !== undefined && { component }),
       fixes,
       ...(related.length > 0 && { related }),
-    });
+    };
+    findings.push(isAssuming ? unlessAssumed(finding, { rule, where, subject: subject?.component, read }, context.architecture) : finding);
   };
   const { on } = rule;
   const subjects: readonly Subject[] = on === null ? [null] : viewsOf(context.architecture, on);
-  for (subject of subjects) rule.check(subject, context, found);
+  for (subject of subjects) rule.check(isAssuming && subject ? recording(subject, read) : subject, context, found);
   return findings;
+}
+
+const assumes = selector((architecture) => assumptionsOf(architecture).length > 0);
+
+/** The view of a component with assumed values records the properties that a rule reads. */
+function recording(view: NonNullable<Subject>, read: Set<string>): Subject {
+  if (!view.component.written.some(({ assumed }) => assumed)) return view;
+  read.clear();
+  return new Proxy(view, {
+    get: (target, name) => {
+      if (typeof name === 'string') read.add(name);
+      return Reflect.get(target, name) as unknown;
+    },
+  });
 }
 
 /** Capitalises the first word of a message, unless it is the name of a component, a flow or a scenario. */

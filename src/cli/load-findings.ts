@@ -1,5 +1,5 @@
 import type { EditsOf } from '../../language/index.js';
-import { RULES, SEVERITY_ORDER } from '../checks/index.js';
+import { RULES, SEVERITY_ORDER, withEqualJoined } from '../checks/index.js';
 import { withVariant, type Architecture, type Finding } from '../model/index.js';
 import type { ExpectationResult } from '../modelling/metrics/results.js';
 import { CommandError, type Host } from './host.js';
@@ -11,6 +11,8 @@ import { isNeededElsewhere, joined, loadVariants, namedEnvironments, requireName
 export interface LoadOptions {
   /** Adds the text edits of fixes. */
   readonly edits?: boolean;
+  /** Joins the equal findings of a design with `defaults: assumed`. */
+  readonly joinsEqual?: boolean;
   /** Texts that replace those on the disk, by file name. */
   readonly texts?: ReadonlyMap<string, string>;
   /** Receives the error of each file that cannot be read. Without it, the first such file ends the command. */
@@ -30,7 +32,7 @@ export interface Findings {
 export async function loadFindings(
   files: readonly string[],
   host: Host,
-  { edits = false, texts = new Map(), onUnreadable }: LoadOptions = {},
+  { edits = false, joinsEqual = false, texts = new Map(), onUnreadable }: LoadOptions = {},
 ): Promise<Findings> {
   const inputs: Input[] = [];
   for (const file of files) {
@@ -50,7 +52,11 @@ export async function loadFindings(
   for (const disk of inputs) {
     const input = { ...disk, text: texts.get(disk.label) ?? disk.text };
     const { written, variants } = await loadVariants(chosen, (variant) =>
-      checkInput(input, variant, host, (checked, editsOf) => ({ ...checked, reported: reportedOf(checked, edits && editsOf, label) })),
+      checkInput(input, variant, host, (checked, editsOf) => {
+        const { architecture, findings: all } = checked;
+        const shown = joinsEqual && architecture ? { ...checked, findings: withEqualJoined(all, architecture) } : checked;
+        return { ...checked, reported: reportedOf(shown, edits && editsOf, label) };
+      }),
     );
     designs.push(written.architecture);
     for (const { environment } of variants) if (environment !== null) environments.add(environment);

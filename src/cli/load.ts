@@ -4,6 +4,7 @@ import {
   bySeverity,
   checkArchitecture,
   checkWithSuppressed,
+  withEqualJoined,
   isFailedExpectation,
   configurationOf,
   applySeverities,
@@ -99,7 +100,7 @@ export async function loadSolved(
   const { severities } = await configurationFor(input, host);
   // These commands print the verdicts of the expectations, and that of a simulation can differ from the solver's.
   const findings = checkArchitecture(architecture, results).filter((each) => !isFailedExpectation(each));
-  return { architecture, results, findings: applySeverities(findings, severities), label, input };
+  return { architecture, results, findings: withEqualJoined(applySeverities(findings, severities), architecture), label, input };
 }
 
 /** The same without metrics and rules. */

@@ -151,6 +151,8 @@ export interface Expectation {
   readonly solved?: { readonly value: number | null; readonly passed: boolean | null };
   /** The load that the value is for: the peak, the mean or the lowest rate of a `shape`, or a run that follows it. Absent without one. */
   readonly load?: 'peak' | 'mean' | 'lowest' | 'whole';
+  /** Set when the `limit` is assumed, or else `values` behind the metric. `passed` is null then, and `reason` names them. */
+  readonly assumed?: 'limit' | 'values';
   /** One sentence with the main cause of a failure. Absent when it is not known. */
   readonly why?: string;
   /** The reason why the verdict is not known, or a remark on it. */

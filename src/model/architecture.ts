@@ -44,6 +44,8 @@ export interface Architecture {
   readonly leftOut?: readonly LeftOut[];
   /** Absent when the design has none. */
   readonly constants?: readonly Constant[];
+  /** The statements `defaults: assumed`. Absent without any. */
+  readonly assumedDefaults?: readonly Span[];
 }
 
 export interface Component {
@@ -71,6 +73,8 @@ export interface Component {
   readonly properties: Fields;
   /** The properties that the file sets, with their positions. */
   readonly written: readonly WrittenProperty[];
+  /** Set in a file with `defaults: assumed`: the properties that it does not set are not known. */
+  readonly assumesDefaults?: true;
   /** The full statement. */
   readonly source: Span;
   /** The name alone. A finding about the component points here. */
@@ -102,6 +106,8 @@ export interface WrittenProperty {
     /** The text with results in place of the calculations and constants, rounded to a few digits. */
     readonly result: string;
   };
+  /** Set for `name: assumed value`. `text` and `valueSource` are without that word. */
+  readonly assumed?: true;
   /** The environment whose block has the value. Absent for a value of the base design. */
   readonly environment?: string;
   readonly source: Span;
@@ -146,6 +152,8 @@ export interface CallStep {
   readonly operation: string | null;
   /** The purpose of the call, for readers. */
   readonly label?: string;
+  /** Set for the calls of a line that begins with `assumed`. */
+  readonly assumed?: true;
   readonly options: CallOptions;
   /** The options that the file sets, with their positions. A fix can replace them. */
   readonly written?: readonly WrittenProperty[];
@@ -266,6 +274,8 @@ export interface Expectation {
   readonly comparison: Comparison;
   /** In base units. */
   readonly limit: number;
+  /** Set when the limit is marked `assumed`. */
+  readonly assumed?: true;
   /** The part of its scenario that it covers. Absent for the whole run. */
   readonly period?: Period;
   readonly source: Span;

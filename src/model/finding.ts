@@ -17,6 +17,10 @@ export interface Finding {
    * Other places that belong to the finding, such as the calls that multiply or the component of a guarantee. Absent when there are none.
    */
   readonly related?: readonly Related[];
+  /** Set when the finding rests on an assumed value. Its message names the value. */
+  readonly assumed?: true;
+  /** Set when the finding stands for several equal ones, which are its `related` places. */
+  readonly grouped?: true;
 }
 
 /** A related place and its relation to the finding. */

@@ -65,6 +65,7 @@ const ResultsShape = v.object({
       engine: v.exactOptional(v.picklist(['solver', 'simulator'])),
       answered: v.exactOptional(v.nullable(number)),
       load: v.exactOptional(v.picklist(['peak', 'mean', 'lowest', 'whole'])),
+      assumed: v.exactOptional(v.picklist(['limit', 'values'])),
       why: v.exactOptional(Text),
       line: number,
       file: Text,

@@ -201,7 +201,7 @@ function expectationSection({ engine, expectations }: Results): Section {
   const by = <T>(cell: T): T[] => (engine === 'solver' ? [cell] : []);
   return {
     title: 'Expectations',
-    head: ['', 'Expected', 'Measured', ...by('By'), ''],
+    head: ['', 'Expected', expectations.some(({ assumed }) => assumed) ? 'Value' : 'Measured', ...by('By'), ''],
     align: ['left', 'left', 'right', ...by('left' as const), 'left'],
     rows: expectations.map((each) => [
       markCell(each.passed),

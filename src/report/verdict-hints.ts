@@ -39,7 +39,7 @@ export function expectationHint({ expectations, simulation }: ShownVerdicts, ind
   const paragraphs = [
     `${mark(result)} ${result.text}: ${outcomeOf(result)}${scope === null ? '' : ` (${scope})`}`,
     ...(result.why === undefined ? [] : [`Cause${whyText(result)}.`]),
-    originSentences(result, simulation),
+    ...(result.assumed ? [] : [originSentences(result, simulation)]),
     ...(result.reason === null ? [] : [`${result.reason.charAt(0).toUpperCase()}${result.reason.slice(1)}`]),
   ];
   const offersRun = simulation.type !== 'full' && (result.overBudget ?? result.needsSimulation) === true;
@@ -52,6 +52,7 @@ export function expectationHint({ expectations, simulation }: ShownVerdicts, ind
 
 /** The measured value and the outcome: `241ms, holds`. Without a verdict, `not known`. */
 function outcomeOf(result: ExpectationResult): string {
+  if (result.assumed && (result.value !== null || result.unbounded)) return `${outcomeText(result)}, assumed`;
   return result.passed === null ? verdict(result) : `${outcomeText(result)}, ${verdict(result)}`;
 }
 

@@ -73,6 +73,11 @@ export function objectiveGaps(before: Expected, after: Expected, scenario: strin
     if (former && isNoise(former, objective)) return [gapOf('noise', 'the old design can give the same value with another seed', about)];
     if (!result || passed !== null) return [];
     const reason = result.reason ?? 'the value is unknown';
+    // An assumed limit is no promise, unless it was one before.
+    if (result.assumed) {
+      const isPromise = result.assumed === 'values' || (former !== undefined && !former.expectation.assumed);
+      return [gapOf('undecided', reason, { ...about, blocks: isPromise ? ['objective'] : [] })];
+    }
     // A simulated value is uncertain only when the run saw no error at all.
     if (objective.engine === 'simulator' && result.uncertain) return [gapOf('noise', reason, about)];
     // Without a simulation, a new objective that needs one is left open like those of scenarios.

@@ -1,4 +1,4 @@
-import { checkUnsolved, checkWithSuppressed } from '../checks/index.js';
+import { checkUnsolved, checkWithSuppressed, withEqualJoined } from '../checks/index.js';
 import type { Results } from '../modelling/metrics/results.js';
 import { solveArchitecture } from '../analysis/solve.js';
 import type { Architecture, Finding } from '../model/index.js';
@@ -22,12 +22,12 @@ export function analyse(
   const results = orElse('Solving', log, () => solveArchitecture(architecture), null);
   if (isCancelled()) return null;
   const findings = orElse('Checking', log, () => checkWithSuppressed(architecture, results, isCancelled).findings, []);
-  return isCancelled() ? null : { results, findings };
+  return isCancelled() ? null : { results, findings: withEqualJoined(findings, architecture) };
 }
 
 /** The findings of the rules that need no metrics. They are available before the others. */
 export function analyseEarly(architecture: Architecture, log: (message: string) => void): readonly Finding[] {
-  return orElse('Checking', log, () => checkUnsolved(architecture), []);
+  return orElse('Checking', log, () => withEqualJoined(checkUnsolved(architecture), architecture), []);
 }
 
 /** Returns a fallback after an exception, and logs it. A bug in a formula or a rule must not disable completion and hovers. */

@@ -7,17 +7,24 @@ import { expectationHint, hintOf, mainMetricTable, metricLine, metricTable, runH
 import type { AnalysisCache } from './analysis-cache.js';
 import type { Verdicts } from './confirmation/index.js';
 import { LATENCY_COMMAND, METRICS_COMMAND, REVEAL_COMMAND, type ClientOptions } from './protocol.js';
+import { assumptionsBehind, assumptionsText } from '../modelling/assumptions.js';
 
 /**
  * The analysis results that the language services show: hints beside names and expectations, hovers, and diagnostics. Hovers are
  * short when the client has the command that lists all metrics.
  */
 export function createInsight(analyses: AnalysisCache, verdicts: () => Verdicts, client = (): ClientOptions => ({})): Insight {
-  const metrics: Insight['metrics'] = (architecture, subject, metric) => {
+  const tables: Insight['metrics'] = (architecture, subject, metric) => {
     const results = analyses.get(architecture)?.results ?? null;
     if (client().listsMetrics !== true) return metricTable(architecture, results, subject, metric);
     const table = metric === null ? mainMetricTable(results, subject) : metricLine(results, subject, metric);
     return table === null ? null : `${table}\n\n${commandLink('All metrics', METRICS_COMMAND, { uri: architecture.file, subject })}`;
+  };
+  const metrics: Insight['metrics'] = (architecture, subject, metric) => {
+    const [table, assumptions] = [tables(architecture, subject, metric), assumptionsBehind(architecture, subject)];
+    return table === null || assumptions.length === 0
+      ? table
+      : `These numbers rest on assumptions: ${assumptionsText(assumptions)}.\n\n${table}`;
   };
   return {
     rules: RULES,
@@ -39,7 +46,9 @@ export function createInsight(analyses: AnalysisCache, verdicts: () => Verdicts,
     },
     hint: (architecture, component) => {
       const label = hintOf(analyses.get(architecture)?.results ?? null, component);
-      return label === null ? null : { label, tooltip: metrics(architecture, component, null) ?? '' };
+      if (label === null) return null;
+      const tooltip = metrics(architecture, component, null) ?? '';
+      return { label: assumptionsBehind(architecture, component).length > 0 ? `assumed: ${label}` : label, tooltip };
     },
     expectationHint: (architecture, scenario, index) => expectationHint(verdicts().of(architecture, scenario), index),
     lastRun: (architecture, scenario) => runHint(verdicts().of(architecture, scenario)),

@@ -204,6 +204,7 @@ export const CASES: readonly Case[] = [
     `${ENTRY} dataset p { size: 1GiB } app_server s spark_cluster k object_storage o { holds: p } job j { on: k } u -> s`,
     `${ENTRY} dataset p { size: 1GiB } app_server s spark_cluster k object_storage o { holds: p } job j { on: k  reads: p } u -> s`,
   ),
+  quiet('assumption/open', 'with a stated rate', 'users u { rate: assumed 5/s }', 'users u { rate: 5/s }'),
   quiet('component/unused', 'with a caller', `${ENTRY} app_server s app_server t u -> s`, `${ENTRY} app_server s app_server t u -> s -> t`),
   fixed(
     'flows/no-users',

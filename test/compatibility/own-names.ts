@@ -2,7 +2,18 @@ import { Drawing } from '../simulation/drawing.js';
 import { randomDesign } from '../simulation/random-design.js';
 
 /** Words that Arch has got since its first release. Older designs may use them as names. */
-export const NEW_WORDS = ['let', 'system', 'environment', 'external_service', 'description', 'technology', 'links', 'icon'] as const;
+export const NEW_WORDS = [
+  'let',
+  'system',
+  'environment',
+  'external_service',
+  'description',
+  'technology',
+  'links',
+  'icon',
+  'assumed',
+  'defaults',
+] as const;
 
 /**
  * A random design in the language of the first release. Its own names are the new words, each followed by `ending`. The seed rotates the

@@ -56,6 +56,10 @@ export function workspaceEdit(
       const next = part.written.find(({ source }) => isAfterOnLine(source, written.source));
       const isNextRemoved = changes.some((each) => each.change === 'remove' && each.component === id && each.property === next?.name);
       add(part.source.file, removalOf(document, written.source, isNextRemoved ? undefined : next?.source));
+    } else if (written?.assumed) {
+      // The new value is a decision, so the mark goes.
+      const { file, start, end } = written.source;
+      add(file, { range: { start, end }, newText: `${change.property}: ${change.value}` });
     } else if (written) {
       const { start, end } = written.valueSource;
       add(written.valueSource.file, { range: { start, end }, newText: change.value });

@@ -44,6 +44,7 @@ import { withIgnoredValues } from './ignored-values.js';
 import { withMemberFaults } from '../../modelling/scenarios/system-faults.js';
 import { systemFigures } from '../systems/metrics.js';
 import { withUnstatedValues } from './unstated-values.js';
+import { withAssumedValues } from './assumed-values.js';
 
 /** The settings of a run, which the results repeat. */
 export interface RunContext {
@@ -68,7 +69,8 @@ export function resultsOf(compiled: Compiled, measurements: Measurements, contex
   const verdicts = expectations.map((expectation) => {
     const verdict = { ...evaluate(expectation, results, run?.abortedAt), engine };
     const loaded = run ? withLoad(verdict, expectation, network, run, results) : verdict;
-    const judged = withUnstatedValues(withIgnoredValues(loaded, expectation, architecture), expectation, architecture);
+    const stated = withUnstatedValues(withIgnoredValues(loaded, expectation, architecture), expectation, architecture);
+    const judged = withAssumedValues(stated, expectation, architecture);
     return judged.passed === false ? withCause(judged, causeOf(expectation, results, observe(expectation))) : judged;
   });
   const solvedAt = (load: Experiment): Results['expectations'] =>

@@ -40,6 +40,7 @@ export function judge(question: Question, run: Run, shorter: Run | null): Judgem
   const { expectation, index, solved } = question;
   const own = run.results.expectations[index];
   if (!own) return null;
+  if (own.assumed) return { result: own, gap: null, isOpen: false };
   // A run at the daily peak takes its cost from the solver.
   if (own.engine === 'solver') return { result: solved ?? own, gap: null, isOpen: false };
   const evidence = evidenceOf(expectation, run, shorter);

@@ -1,6 +1,13 @@
 import { applyEdits, withArchitecture, type EditsOf } from '../../../language/index.js';
 import { verdictsOf, type SimulationMode } from '../../analysis/index.js';
-import { applySeverities, bySeverity, checkWithSuppressed, configurationOf, type SuppressedFinding } from '../../checks/index.js';
+import {
+  applySeverities,
+  bySeverity,
+  checkWithSuppressed,
+  withEqualJoined,
+  configurationOf,
+  type SuppressedFinding,
+} from '../../checks/index.js';
 import type { Architecture, Change, Finding } from '../../model/index.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { CommandError } from '../host.js';
@@ -59,7 +66,7 @@ export async function checkDraft(draft: Draft, workspace: Workspace, simulate: S
   return withLoaded(draft, workspace, ({ architecture, findings: inText, editsOf, texts }) => {
     const results = architecture && verdictsOf(architecture, { simulate, explains: true });
     const { findings: violations = [], suppressed = [] } = architecture ? checkWithSuppressed(architecture, results) : {};
-    const all = [...inText, ...configuration.findings, ...violations];
+    const all = [...inText, ...configuration.findings, ...(architecture ? withEqualJoined(violations, architecture) : [])];
     const findings = bySeverity(applySeverities(all, configuration.severities));
     const edits = new Map(findings.map((finding) => [finding, finding.fixes[0] && editsOf(finding.fixes[0].changes)]));
     const rowOf = (finding: Finding): FindingRow => {

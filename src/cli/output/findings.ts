@@ -1,3 +1,4 @@
+import { isListOfAssumptions } from '../../checks/assumptions.js';
 import type { Severity } from '../../model/index.js';
 import type { ReportedFinding } from './json.js';
 import { tableLines, type Cell, type Span } from '../../report/text.js';
@@ -15,6 +16,8 @@ export function printFindings(findings: readonly ReportedFinding[], terminal: Te
   const lines = tableLines(rows, { style });
   for (const [index, finding] of findings.entries()) {
     terminal.line(lines[index]);
+    if (isListOfAssumptions(finding))
+      for (const { file, range, message } of finding.related) terminal.line(`    ${file}:${range.start.line + 1}  ${message}`);
     for (const fix of finding.fixes) terminal.line(`    ${style.detail('fix:')} ${fix}`);
   }
 }

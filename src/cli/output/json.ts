@@ -9,6 +9,8 @@ export interface ReportedFinding {
   readonly code: string;
   readonly severity: Severity;
   readonly message: string;
+  /** Set when the finding rests on an assumption. */
+  readonly assumed?: true;
   /** The component of the finding. Null for none or several. */
   readonly component: string | null;
   readonly file: string;
@@ -47,6 +49,7 @@ export function reportedFinding(finding: Finding, label: (uri: string) => string
     code: finding.code,
     severity: finding.severity,
     message: finding.message,
+    ...(finding.assumed && { assumed: finding.assumed }),
     component: finding.component ?? null,
     file: label(source.file),
     range: { start, end },
@@ -66,10 +69,11 @@ export function reportedFinding(finding: Finding, label: (uri: string) => string
 /** The public JSON format of findings, with additional fields. */
 export function findingsJson(findings: readonly ReportedFinding[], otherFields: object): string {
   return jsonText({
-    findings: findings.map(({ code, severity, message, file, range, fixes, docs, related, environments }) => ({
+    findings: findings.map(({ code, severity, message, assumed, file, range, fixes, docs, related, environments }) => ({
       code,
       severity,
       message,
+      ...(assumed && { assumed }),
       ...environmentsField({ environments }),
       file,
       range,

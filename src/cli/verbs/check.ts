@@ -45,6 +45,8 @@ export async function check(
     environments,
   } = await loadFindings(files, host, {
     edits: options.format === 'sarif',
+    // A baseline, a limit and code scanning must notice one more finding of the same rule.
+    joinsEqual: options.baseline === undefined && options.maxWarnings === undefined && options.format !== 'sarif',
     // Without all files, a baseline would lose the findings of the unreadable ones.
     ...(options.baseline === undefined && { onUnreadable: (error: CommandError) => unreadable.push(error) }),
     texts: new Map(fixes.map(({ file, after }) => [file, after])),
@@ -76,7 +78,9 @@ export async function check(
     terminal.raw(sarif(reported, { rules: RULES, version, manual: host.manual }, variant));
   } else {
     printFindings(shown, terminal);
-    for (const each of unknown)
+    const assumed = unknown.filter((each) => each.assumed).length;
+    if (assumed > 0) terminal.note(`? ${plural(assumed, 'expectation')} not known, because of assumptions`);
+    for (const each of unknown.filter((one) => !one.assumed))
       terminal.note(`? ${each.file}:${each.line}: ${withEnvironments(each.text, each)} is not known from formulas; run \`spandrel solve\``);
     const read = files.length === 1 ? (files[0] === '-' ? '<stdin>' : (files[0] ?? '')) : plural(files.length - unreadable.length, 'file');
     const covered =

@@ -28,16 +28,21 @@ export function metricText(metric: Pick<MetricValue, 'value' | 'unit'> & Partial
  * Badges of a component's card. Their number depends on the available metrics and not on the values, so new results never change the
  * layout.
  */
-export function badgesOf(metrics: Metrics | undefined): readonly Badge[] {
+export function badgesOf(metrics: Metrics | undefined, isAssumed = false): readonly Badge[] {
   if (!metrics) return [];
   const badges: Badge[] = [];
   for (const [name, label] of SHOWN_METRICS) {
     const metric = metrics[name];
     if (!metric || badges.length === MAX_BADGES) continue;
     if (name === 'p99' && isNameService(metrics)) continue;
-    badges.push({ text: metricText(metric), title: label, level: metric.unbounded ? 'bad' : 'plain' });
+    badges.push({ text: marked(metricText(metric), isAssumed), title: label, level: metric.unbounded ? 'bad' : 'plain' });
   }
   return badges;
+}
+
+/** A question mark follows a value that rests on assumptions. */
+function marked(text: string, isAssumed = false): string {
+  return isAssumed && text !== '–' ? `${text}?` : text;
 }
 
 /** True for a name service. Its card shows the lookup time; it has no utilisation. */
@@ -65,8 +70,8 @@ export function utilisationText(heat: number): string {
 }
 
 /** Text of the heat bar. A component without any load is "idle". */
-export function heatLabel({ heat, heatText }: Pick<DiagramNode, 'heat' | 'heatText'>): string {
-  return heat === null ? '' : (heatText ?? (heat === 0 ? 'idle' : utilisationText(heat)));
+export function heatLabel({ heat, heatText, assumed }: Pick<DiagramNode, 'heat' | 'heatText' | 'assumed'>): string {
+  return heat === null ? '' : marked(heatText ?? (heat === 0 ? 'idle' : utilisationText(heat)), assumed);
 }
 
 /** Badge of a component with stopped machines: "2 of 8 up". A mean of replications has one decimal, or is a percentage for one machine. */

@@ -87,6 +87,11 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
     width: 16,
     sample: (x, y) => [drawMark(problem, x + 8, y, theme)],
   });
+  const assumed: Entry = {
+    words: 'rests on assumptions',
+    width: 4,
+    sample: (x, y) => [textElement('text', { x, y: y + 3.7, 'font-size': FONT.label, 'font-weight': 600, fill: theme.text }, '?')],
+  };
   const edits = (['added', 'removed', 'changed'] as const)
     .filter((change) => [...graph.nodes, ...graph.edges].some((each) => each.mark?.change === change))
     .map((change): Entry => ({ words: change, width: 18, sample: (x, y) => [drawChangeSign(change, { x: x + 9, y }, theme)] }));
@@ -106,6 +111,7 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
     ...(levels.has('bad') ? [bar('bad', overloaded)] : []),
     ...(changes.has(-1) ? [bar('good', 'better')] : []),
     ...(changes.has(1) ? [bar('bad', 'worse')] : []),
+    ...(graph.nodes.some(({ assumed, heat }) => assumed && heat !== null) ? [assumed] : []),
     ...(problems.has('warning') ? [mark('warning')] : []),
     ...(problems.has('objective') ? [mark('objective')] : []),
     ...(problems.has('error') ? [mark('error')] : []),

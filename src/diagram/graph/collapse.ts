@@ -69,6 +69,7 @@ export function cardOf(
     // Only a card with a heat bar has a row for a badge. A comparison hides the bar and keeps the row.
     badges: hottest || changed ? [...notable, ...(rows.length > 0 ? busiest : [])] : [],
     heat: hottest?.heat ?? null,
+    ...(hottest?.assumed && { assumed: hottest.assumed }),
     ...(hottest?.heatText === undefined ? {} : { heatText: hottest.heatText }),
     ...(changed?.change === undefined ? {} : { change: changed.change }),
     ...(marked > 0 && !place.mark ? { mark: { change: 'changed', text: marked === 1 ? '1 change' : `${marked} changes` } } : {}),

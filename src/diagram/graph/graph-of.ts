@@ -27,6 +27,7 @@ import { pinSetsOf } from '../pins/pin-sets.js';
 import { technologyOf } from './technology.js';
 import { withSystems } from './systems.js';
 import { arrowKey, trafficOf } from './traffic.js';
+import { assumptionsBehind } from '../../modelling/assumptions.js';
 
 export interface GraphOptions {
   /** Source of the metrics on the cards; null draws none. */
@@ -80,6 +81,7 @@ export function graphOf(architecture: Architecture, { results, findings, view: n
         failing.filter((each) => each.component === component.id),
       );
       const place = parentOf(component);
+      const isAssumed = metrics !== undefined && assumptionsBehind(architecture, component.id).length > 0;
       const replicas = results?.components[component.id]?.scaledReplicas;
       const node = {
         id: component.id,
@@ -93,7 +95,8 @@ export function graphOf(architecture: Architecture, { results, findings, view: n
         parent: place,
         container: containers.has(component.id) || isKind(component, 'region'),
         ...machinesFor(component, architecture, replicas !== undefined),
-        badges: badgesOf(metrics),
+        badges: badgesOf(metrics, isAssumed),
+        ...(isAssumed && { assumed: true as const }),
         heat: heatOf(metrics),
         measured: { ...measuredOf(metrics, results?.components[component.id]?.ownTime), ...(replicas !== undefined && { replicas }) },
         ...tagsOf(component),
@@ -159,10 +162,17 @@ function problemOf(finding: Finding | undefined, failing: readonly Objective[]):
   return finding ? { kind: 'warning', message: finding.message } : null;
 }
 
+/** A mark on many cards for the same reason would hide the other marks. */
+function markedBy(finding: Finding): Finding[] {
+  const { grouped, related = [] } = finding;
+  if (!grouped) return [finding];
+  return related.length > 3 ? [] : related.map((each) => ({ ...finding, ...each }));
+}
+
 /** Finds the worst finding of each component. A finding in a nested component belongs to the nested one. */
 function worstFindings(components: readonly Component[], findings: readonly Finding[]): Map<string, Finding> {
   const worst = new Map<string, Finding>();
-  for (const finding of findings) {
+  for (const finding of findings.flatMap(markedBy)) {
     if (finding.severity !== 'error' && finding.severity !== 'warning') continue;
     let inner: Component | null = null;
     for (const component of components) {
@@ -206,6 +216,7 @@ function describe(
     ...(place === null ? [] : [`in ${place}`]),
     ...(node.heat === null ? [] : [describeUtilisation(node.heat)]),
     ...node.badges.map((badge) => `${badge.title} ${badge.text}`),
+    ...(node.assumed ? ['the numbers rest on assumptions'] : []),
     ...(problem ? [`${problem.kind}: ${problem.message}`] : []),
     ...(calls === null ? [] : [calls]),
   ].join(', ');

@@ -90,6 +90,8 @@ export interface DiagramNode {
   readonly heat: number | null;
   /** Label of the heat bar; the heat in percent when absent. */
   readonly heatText?: string;
+  /** Set when the metrics rest on assumptions. */
+  readonly assumed?: true;
   /** Values for the other heat metrics. */
   readonly measured: Measured;
   /** Change from -1 (better) to 1 (worse) while two runs are compared; absent otherwise. */

@@ -177,6 +177,8 @@ export interface ExpectationResult {
     readonly cause: IgnoredCause | 'not_stated';
     readonly caller?: string;
   }[];
+  /** Set when the `limit` is assumed, or else `values` behind the metric. `passed` is null then, and `reason` names them. */
+  readonly assumed?: 'limit' | 'values';
   /** The main cause of a failure. Absent when it is not known. */
   readonly cause?: VerdictCause;
   /** The sentence of `cause`. */

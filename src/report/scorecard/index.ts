@@ -23,6 +23,7 @@ import { scalability } from './scalability.js';
 import { attackOn, attackSeconds, security } from './security.js';
 import { BEFORE, lengthOf, problemOf, reactionOf, runOf, singleFaults, trialOf, VERDICT, type Reaction, type Run } from './trials.js';
 import { systemSummaryOf } from '../systems.js';
+import { unlessAssumed, withoutAssumedPasses } from './assumed.js';
 
 export type { Scorecard } from './card.js';
 export type { Run } from './trials.js';
@@ -80,7 +81,7 @@ export async function scorecardOf(occasion: ScorecardInput): Promise<Scorecard> 
   const underAttack = attack ? runs.at(-1) : undefined;
   const { line, growth, isOverloaded } = scalability(architecture, written, objectives);
   const details = {
-    faults: failed.map((fault) => outcomeOf(fault, solved, leftOut, doubtful)),
+    faults: failed.map((fault) => withoutAssumedPasses(outcomeOf(fault, solved, leftOut, doubtful), architecture)),
     stores: storesOf(architecture, run, failed),
     partitions: partitions(architecture),
   };
@@ -98,7 +99,7 @@ export async function scorecardOf(occasion: ScorecardInput): Promise<Scorecard> 
       fromRun(availability(architecture, run, objectives)),
       fromRun(efficiency(architecture, written, isDaily ? written : run, objectives)),
       security(architecture, findings, underAttack ? { run: underAttack, seconds } : null),
-    ],
+    ].map((each) => unlessAssumed(each, architecture)),
     growth,
     leftOut,
     ...details,

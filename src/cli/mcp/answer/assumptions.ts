@@ -2,6 +2,7 @@ import { isKind, type Architecture, type Component, type PropertyDeclaration } f
 import type { Results } from '../../../modelling/metrics/results.js';
 import { otherNotes } from '../../../modelling/metrics/missing-notes.js';
 import { kindNamed } from '../../../modelling/metrics/units.js';
+import { assumptionsOf, assumptionsText } from '../../../modelling/assumptions.js';
 
 /** Properties whose defaults decide capacity, latency and hit ratios. */
 const DECISIVE = new Set(
@@ -29,7 +30,9 @@ export function assumptions(architecture: Architecture, results: Results, compon
   const notes = otherNotes(results);
   // Notes and defaults alternate, so that a short answer has some of both.
   const mixed = Array.from({ length: Math.max(defaults.length, notes.length) }, (_, at) => [defaults[at], notes[at]]);
-  return [...flowAssumptions(architecture), ...mixed.flat().filter((text) => text !== undefined)];
+  const marked = assumptionsOf(architecture);
+  const open = marked.length > 0 ? [`Not known, so no verdict on them holds: ${assumptionsText(marked)}`] : [];
+  return [...open, ...flowAssumptions(architecture), ...mixed.flat().filter((text) => text !== undefined)];
 }
 
 /** The defaults of the standard library that apply to a component. A default of the design's own kind is no assumption. */

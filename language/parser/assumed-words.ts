@@ -1,0 +1,54 @@
+import type { LexerResult } from 'langium';
+
+type Token = LexerResult['tokens'][number];
+
+/** The keywords of assumptions. Each is a name wherever a design of the first release could have it. */
+export const ASSUMPTION_WORDS: ReadonlySet<string> = new Set(['assumed', 'defaults']);
+
+const WORD = /^[_a-z]/i;
+const NUMBER = /^[$\d]/;
+const ARROW = /^[-~]>$/;
+/** The words that can follow a complete value on its line. */
+const AFTER_VALUES = /^(?:per|at|repeat|after|until)$/;
+
+/** The tokens of `defaults: assumed`, and each `assumed` before a value, the limit of an expectation or a call. */
+export function assumptionMarks(tokens: readonly Token[]): Set<Token> {
+  const marks = new Set<Token>();
+  let depth = 0;
+  for (const [index, token] of tokens.entries()) {
+    if (token.image === '{') depth++;
+    else if (token.image === '}') depth = Math.max(0, depth - 1);
+    if (token.image !== 'assumed') continue;
+    const at = (distance: number): string => {
+      const other = tokens[index + distance];
+      return other && other.startLine === token.startLine ? other.image : '';
+    };
+    if (depth === 0 && at(-1) === ':' && at(-2) === 'defaults' && at(-3) === '')
+      for (const each of tokens.slice(index - 2, index + 1)) marks.add(each);
+    else if (((endsKey(at) || /^(?:[<>]=?|==)$/.test(at(-1))) && beginsValue(at)) || beginsCall(at, tokens[index - 1]?.image ?? ''))
+      marks.add(token);
+  }
+  return marks;
+}
+
+/** The text of the token at a distance from the word. Empty beyond its line. */
+type Line = (distance: number) => string;
+
+/** True after `name:`, unless that is a callee or declares a type. */
+function endsKey(at: Line): boolean {
+  return at(-1) === ':' && WORD.test(at(-2)) && !/^(?:[-~]>|\.|property|metric)$/.test(at(-3));
+}
+
+/** False before the next property or statement of the line. */
+function beginsValue(at: Line): boolean {
+  const [next, after] = [at(1), at(2)];
+  if (NUMBER.test(next)) return after !== '{' && after !== '..';
+  if (!WORD.test(next)) return /^["[{]/.test(next);
+  if (AFTER_VALUES.test(next) || /^(?:[:{"]|[-~]>)/.test(after) || (after === '.' && ARROW.test(at(4)))) return false;
+  return !WORD.test(after) || (next !== 'without' && (at(3) === ':' || AFTER_VALUES.test(after)));
+}
+
+function beginsCall(at: Line, previous: string): boolean {
+  const beginsStatement = at(-1) === '' ? !/^(?:[-~]>|[.:=*/+|<>-])/.test(previous) : at(-1) === '{' || at(-1) === '}';
+  return beginsStatement && WORD.test(at(1)) && (ARROW.test(at(2)) || at(2) === '.');
+}
