@@ -38,7 +38,11 @@ export async function openWhatIf(browser, server, file) {
   await page.addInitScript(() => {
     window.acquireVsCodeApi = () => ({
       postMessage: async (message) => {
-        for (const each of JSON.parse(await window.answer(JSON.stringify(message)))) window.postMessage(each, '*');
+        if (message.request?.refines && window.skipsRefinements) return;
+        for (const each of JSON.parse(await window.answer(JSON.stringify(message)))) {
+          window.isSettled = each.answer?.outcome?.pending === null;
+          window.postMessage(each, '*');
+        }
       },
       getState: () => undefined,
       setState: () => undefined,

@@ -2,8 +2,8 @@
 // Measures the load slider of the diagram on examples/shop.arch, after `npm run build`: from the input event to the painted frame, with the
 // real language server behind a headless Chromium without a GPU.
 //   node test/bench/what-if.mjs
-// The slider moves over all its positions. The limit applies to the processor time of the server, with its threads, and of the page's
-// main thread. They work one after the other, so their sum is the wall time on an idle machine. The extension only passes messages on.
+// The slider moves over all its positions. The limit applies to the processor time of the server's main thread, of the solver's
+// thread and of the page's main thread. They work one after the other, so their sum is the wall time on an idle machine. The extension only passes messages on.
 import fs from 'node:fs';
 import path from 'node:path';
 import { launchBrowser } from '../../.config/host/browser.mjs';
@@ -23,16 +23,16 @@ try {
   await server.open('shop.arch', 'arch');
   const page = await openWhatIf(browser, server, 'shop.arch');
   await page.keyboard.press('w');
-  await page.locator('.track .limit').waitFor({ timeout: 120_000 });
+  await page.waitForFunction(() => window.isSettled, null, { timeout: 120_000 });
+  // A drag has no rests, however long a busy machine takes for one move.
+  await page.evaluate(() => (window.skipsRefinements = true));
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   const pageTime = async () =>
     1000 * (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration').value;
   const serverTime = () => {
     const tasks = `/proc/${server.pid}/task`;
-    // The compiler and the garbage collector of V8 have threads that work in parallel. They have the name of the process too.
-    const times = fs.readdirSync(tasks).map((task) => Number(fs.readFileSync(`${tasks}/${task}/schedstat`, 'utf8').split(' ')[0]) / 1e6);
-    return times;
+    return fs.readdirSync(tasks).map((task) => Number(fs.readFileSync(`${tasks}/${task}/schedstat`, 'utf8').split(' ')[0]) / 1e6);
   };
 
   const positions = Number(await page.getByRole('slider', { name: 'Load' }).getAttribute('max')) + 1;
@@ -43,7 +43,7 @@ try {
       const clock = await page.evaluate(move, position);
       const inPage = (await pageTime()) - pageBefore;
       const [main, ...others] = serverTime().map((time, thread) => time - (serverBefore[thread] ?? 0));
-      // The solver's thread is the last one that the server has started.
+      // The solver's thread is the last one that the server has started. Those of V8's compiler and collector work in parallel.
       const inServer = main + others.at(-1);
       moves.push({ clock, inPage, inServer, total: inPage + inServer });
     }
@@ -58,10 +58,10 @@ try {
       'ratio to the limit': Number((middle('total') / LIMIT).toFixed(2)),
     };
   };
-  await drag('shop: load slider, first drag');
-  await drag('shop: load slider, second drag');
+  await drag('shop: positions that were solved in advance');
   await page.getByRole('button', { name: 'Increase replicas of Storefront' }).click();
-  await drag('shop: load slider, right after a new size');
+  await page.locator('.change').waitFor();
+  await drag('shop: each position solved during the drag');
 } finally {
   await browser.close();
   await server.stop();

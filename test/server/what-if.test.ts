@@ -54,12 +54,12 @@ async function open(text: string) {
     uri,
     ask,
     edit,
-    /** The outcome after all pending work. */
+    /** The outcome after all work that changes it. */
     settle: async (values: Partial<WhatIf>): Promise<Outcome> => {
       for (;;) {
         const { outcome, error } = await ask(values, true);
         if (!outcome) throw new Error(error ?? '');
-        if (outcome.pending === null) return outcome;
+        if (outcome.pending === null || outcome.pending === 'positions') return outcome;
       }
     },
     written: async (values: Partial<WhatIf>, target: string): Promise<string> => {
@@ -171,6 +171,19 @@ scenario db_fails "Db fails, zone 2 of us-east-1 is 3x slower and the load is 0.
     const verdict = async (load = 0): Promise<unknown> => (await ask({ load })).outcome?.changed.objectives[0]?.verdict;
     expect([await verdict(FACTORS[FACTORS.indexOf(3.5) - 1]), await verdict(3.5)]).toEqual(['holds', 'fails']);
     expect((await settle({ sizes: [['api.replicas', '4']] })).limit?.load).toBe(7);
+  });
+
+  test('a verdict that formulas do not settle is unknown until it is simulated', async () => {
+    await server.configure({ background: true });
+    const { ask, settle } = await open(
+      'users u { rate: 10/s  shape: steps(every: 10s, factors: [1x, 3x]) }\napp_server a { time: 10ms  concurrency: 1 }\nu -> a\nexpect mean(default) < 20ms',
+    );
+    const [before, after] = [(await ask({ load: 2 })).outcome, await settle({ load: 2 })];
+    const last = (await ask({ load: 2 }, true)).outcome;
+    await server.configure({ background: false });
+    expect(before?.changed.objectives[0]?.verdict).toBe('unknown');
+    expect(after.changed.objectives[0]?.accuracy).toBe('simulated');
+    expect([after.pending, last?.pending]).toEqual(['positions', null]);
   });
 
   test('a value with an error is named and never written', async () => {

@@ -36,10 +36,10 @@ export function withWhatIf(file: DiagramGraph, changed: DiagramGraph, captions: 
 }
 
 function compared(old: DiagramNode, now: DiagramNode): DiagramNode {
-  const { machines, standbys, scaling, machinesDown, measured, problem, description } = now;
+  const { machines, standbys, scaling, placement, machinesDown, measured, problem, description } = now;
   const { standbys: _, ...kept } = old;
   const counts = { machines, ...(standbys && { standbys }), ...(scaling && { scaling }), ...(machinesDown && { machinesDown }) };
-  const node = { ...kept, ...counts, measured, problem, description };
+  const node = { ...kept, ...counts, ...(placement && { placement }), measured, problem, description };
   if (!hasMetrics(old)) return node;
   const heat = old.heat === null ? null : (now.heat ?? 0);
   const [heatBefore, heatNow] = [old.heat, now.heat].map((each) => (each === null ? '–' : utilisationText(each))) as [string, string];

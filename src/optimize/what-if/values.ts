@@ -113,8 +113,9 @@ export interface LoadLimit {
   readonly text: string;
 }
 
-/** The work that a further request for the same values does. */
-export type Refinement = 'sample' | 'verdicts' | 'limit';
+/** The work that a further request for the same values does. `positions` solves the other positions of the load slider in advance. */
+export const REFINEMENTS = ['sample', 'limit', 'verdicts', 'positions'] as const;
+export type Refinement = (typeof REFINEMENTS)[number];
 
 export interface WhatIfRequest {
   readonly values: WhatIf;

@@ -25,7 +25,8 @@ export async function outcomeOf(
   const limit = session.limit(values);
   const needsLimit = limit === null && session.controls.hasLoad;
   // The limit takes a few solutions, and a simulation of the verdicts many seconds.
-  return { ...shown, file, limit, pending: needsLimit && shown.pending !== 'sample' ? 'limit' : shown.pending };
+  const pending = needsLimit && shown.pending !== 'sample' ? 'limit' : shown.pending;
+  return { ...shown, file, limit, pending: pending ?? (session.lacksPositions(values) ? 'positions' : null) };
 }
 
 function withoutFaults(session: WhatIfSession, values: WhatIf, solved: Solved, { background, seed }: BackgroundSettings): Shown {

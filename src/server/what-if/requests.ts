@@ -79,12 +79,7 @@ export function addWhatIf(connection: Connection, { language, designs, analyses,
       const work = new AbortController();
       token.onCancellationRequested(work.abort.bind(work));
       refinements.set(work, params.uri);
-      const { pending } = outcome;
-      await (
-        pending === 'limit'
-          ? session.findLimit(values, work.signal)
-          : session.simulate(values, pending === 'sample', chosen.seed, work.signal)
-      ).finally(() => refinements.delete(work));
+      await session.refine(outcome.pending, values, chosen.seed, work.signal).finally(() => refinements.delete(work));
       outcome = await outcomeOf(session, values, file, chosen);
     }
     const revision = designHash(architecture);

@@ -7,7 +7,8 @@ import { controlsOf, steppedSizes } from '../../optimize/what-if/controls.js';
 import type { Evaluation, EvaluationJob } from '../../optimize/what-if/evaluation.js';
 import { loadLimitOf } from '../../optimize/what-if/load-limit.js';
 import { scenarioOf, type WhatIfScenario } from '../../optimize/what-if/scenario.js';
-import { NO_CHANGES, type Controls, type LoadLimit, type WhatIf } from '../../optimize/what-if/values.js';
+import { FACTORS, NO_CHANGES, type Controls, type LoadLimit, type Refinement, type WhatIf } from '../../optimize/what-if/values.js';
+import { MAX_SYNC_COMPONENTS } from '../analysis-cache.js';
 import type { EditResult } from '../protocol.js';
 
 /** Runs a job in a thread. Never rejects. */
@@ -23,6 +24,8 @@ export class WhatIfSession {
   readonly #texts: ReadonlyMap<string, string>;
   readonly #results = new Map<string, Evaluation>();
   readonly #limits = new Map<string, LoadLimit>();
+  /** The constants and sizes for which all positions of the load slider are solved. */
+  #prepared: string | null = null;
 
   constructor(
     readonly architecture: Architecture,
@@ -52,8 +55,10 @@ export class WhatIfSession {
 
   /** Solves a what-if without its faults. */
   async solve(values: WhatIf): Promise<Evaluation> {
-    const key = JSON.stringify({ ...values, faults: [] });
-    return this.#results.get(key) ?? this.#store(key, await this.run(this.edit(values, null), null));
+    const key = JSON.stringify([values.load, values.constants, values.sizes]);
+    const result = this.#results.get(key) ?? (await this.run(this.edit(values, null), null));
+    // The failure of a thread says nothing about the next attempt.
+    return result.type === 'failed' ? result : this.#store(key, result);
   }
 
   /** The result of an earlier `simulate`. */
@@ -83,6 +88,28 @@ export class WhatIfSession {
     });
     if (limit || !signal.aborted)
       this.#limits.set(JSON.stringify([constants, sizes]), limit ?? { load: null, text: 'The limit of the load is not known.' });
+  }
+
+  /** True when `solvePositions` has work. A large design takes too long for it, and faults need a simulation at each position. */
+  lacksPositions({ constants, sizes, faults }: WhatIf): boolean {
+    const isWorthIt = this.controls.hasLoad && faults.length === 0 && this.architecture.components.length <= MAX_SYNC_COMPONENTS;
+    return isWorthIt && this.#prepared !== JSON.stringify([constants, sizes]);
+  }
+
+  /** Solves all positions of the load slider, the nearest first. */
+  async solvePositions(values: WhatIf, signal: AbortSignal): Promise<void> {
+    const distance = (load: number): number => Math.abs(Math.log(load / values.load));
+    for (const load of FACTORS.toSorted((a, b) => distance(a) - distance(b))) {
+      if (signal.aborted) return;
+      await this.solve({ ...values, load });
+    }
+    this.#prepared = JSON.stringify([values.constants, values.sizes]);
+  }
+
+  /** Does the pending work of an outcome. */
+  refine(work: Refinement, values: WhatIf, seed: number, signal: AbortSignal): Promise<void> {
+    if (work === 'limit') return this.findLimit(values, signal);
+    return work === 'positions' ? this.solvePositions(values, signal) : this.simulate(values, work === 'sample', seed, signal);
   }
 
   /** Evaluates the text after an edit. */

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { DiagramGraph } from '../../diagram/index.js';
 import type { Objective } from '../../diagram/graph/objectives.js';
 import { WhatIfShape } from '../../optimize/what-if/shapes.js';
-import type { WhatIfAnswer } from '../../optimize/what-if/values.js';
+import { REFINEMENTS, type WhatIfAnswer } from '../../optimize/what-if/values.js';
 
 const Text = v.string();
 const Texts = v.array(Text);
@@ -34,7 +34,7 @@ export function answerShape(graph: Schema<DiagramGraph>, objective: Schema<Objec
     graph: v.nullable(graph),
     origin: Text,
     limit: v.nullable(v.object({ load: v.nullable(v.number()), text: Text })),
-    pending: v.nullable(v.picklist(['sample', 'verdicts', 'limit'])),
+    pending: v.nullable(v.picklist(REFINEMENTS)),
   });
   return v.object({
     revision: v.nullable(Text),

@@ -16,7 +16,7 @@ interface Props {
 /** A design with more sizes lists only the changed ones, and those of the selected card. */
 const MOST_SIZES = 30;
 
-const PENDING: Readonly<Record<Refinement, string>> = { sample: 'Simulating the faults…', verdicts: 'Simulating the verdicts…', limit: '' };
+const PENDING: Partial<Record<Refinement, string>> = { sample: 'Simulating the faults…', verdicts: 'Simulating the verdicts…' };
 
 /** The controls or the bill, beside the diagram. `selected` is the card whose sizes a large design lists. */
 export function WhatIfDock({
@@ -61,7 +61,7 @@ export function WhatIfDock({
       <footer>
         <div role="status">
           {message === null ? null : <p class="message">{message}</p>}
-          {shown?.graph && !isBill ? <p class="remark">{`${shown.pending ? PENDING[shown.pending] : ''} ${shown.origin}`}</p> : null}
+          {shown?.graph && !isBill ? <p class="remark">{`${(shown.pending && PENDING[shown.pending]) ?? ''} ${shown.origin}`}</p> : null}
         </div>
         {isBill ? null : <Actions whatIf={whatIf} />}
       </footer>

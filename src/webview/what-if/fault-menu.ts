@@ -18,6 +18,6 @@ export function faultItems(whatIf: WhatIfState, graph: DiagramGraph | undefined,
       return undefined;
     },
   });
-  const zones = node.icon === 'region' ? [item('Fail One Zone', 1, null), item('Slow One Zone', 1, SLOWDOWN)] : [];
+  const zones = node.zones !== undefined ? [item('Fail One Zone', 1, null), item('Slow One Zone', 1, SLOWDOWN)] : [];
   return [item('Fail This', null, null), item('Slow This', null, SLOWDOWN), ...zones];
 }

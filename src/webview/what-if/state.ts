@@ -109,8 +109,10 @@ export class WhatIfState {
   receive(message: ToPanel): void {
     if (message.type === 'whatIf') this.#accept(message.id, message.answer);
     else if (message.type === 'whatIfWritten') this.#written(message);
-    else if (message.type === 'whatIfRestored') this.#change(message.values);
-    else if (message.type === 'status') {
+    else if (message.type === 'whatIfRestored') {
+      this.values.value = message.values;
+      this.#refresh();
+    } else if (message.type === 'status') {
       this.fileCost.value = message.cost ?? null;
       this.#refresh();
     }

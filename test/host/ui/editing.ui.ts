@@ -113,6 +113,21 @@ test('a property can be edited in the details panel, opened from the context men
   await expect.poll(() => code.panel.getByRole('complementary').count()).toBe(0);
 });
 
+test('Apply writes a what-if as one undo step', async () => {
+  const before = await lines();
+  await code.panel.getByRole('button', { name: 'What If…' }).click();
+  await code.panel.getByRole('slider', { name: 'Load' }).press('End');
+  await code.panel.getByRole('button', { name: 'Increase replicas of web' }).click();
+  await code.panel.locator('g.node', { hasText: '×8' }).waitFor();
+  expect(await lines()).toBe(before);
+  await code.panel.getByRole('button', { name: 'Apply' }).click();
+  await says(/rate: 800\/s[\s\S]*replicas: 8/);
+  await code.panel.getByText('What-if: no changes').waitFor();
+  await press('Control+z');
+  await expect.poll(lines).toBe(before);
+  await code.panel.getByRole('button', { name: 'Close What If' }).click();
+});
+
 test('dragging a card pins it in the source, and one undo removes the pin', async () => {
   const [position, { x, y }] = [await node('db').getAttribute('transform'), await middle(node('db'))];
   await code.page.mouse.move(x, y);
