@@ -1,7 +1,9 @@
 import * as vscode from 'vscode';
+import { listed } from '../model/index.js';
 import { countChanges, NO_CHANGES, type WhatIfAnswer } from '../optimize/what-if/values.js';
-import { WHAT_IF, WHAT_IF_EDIT, type FromPanel, type ToPanel } from '../server/protocol.js';
+import { WHAT_IF, WHAT_IF_EDIT, type EditResult, type FromPanel, type ToPanel } from '../server/protocol.js';
 import { applyRequested } from './design-edits.js';
+import { fileName } from './documents.js';
 import type { Server } from './server.js';
 
 /** Passes the what-if of a diagram to the server, and stores its values while the page is hidden. */
@@ -39,9 +41,7 @@ export class WhatIfRelay {
     const result = await applyRequested(() => this.server.request(WHAT_IF_EDIT, { uri: this.uri.toString(), values, target })).catch(
       (error: unknown) => ({ ok: false as const, error: noAnswer(error) }),
     );
-    const done = (name: string | null, effects = ''): string =>
-      name === null ? `Applied to the file${effects.replaceAll('`', '')}.` : `Added the scenario ${name} at the end of the file.`;
-    await this.post({ type: 'whatIfWritten', failed: !result.ok, text: result.ok ? done(result.component, result.effects) : result.error });
+    await this.post({ type: 'whatIfWritten', failed: !result.ok, text: result.ok ? describeEdit(result) : result.error });
   }
 
   /** Gives a new page the what-if of the page before it. */
@@ -54,6 +54,13 @@ export class WhatIfRelay {
     this.#cancellation?.cancel();
     this.#cancellation?.dispose();
   }
+}
+
+function describeEdit({ edit, component: scenario, effects = '' }: EditResult & { readonly ok: true }): string {
+  const files = listed(Object.keys(edit.changes ?? {}).map((uri) => fileName(vscode.Uri.parse(uri))));
+  return scenario === null
+    ? `Applied to ${files}${effects.replaceAll('`', '')}.`
+    : `Added the scenario ${scenario} at the end of ${files}.`;
 }
 
 function noAnswer(error: unknown): string {

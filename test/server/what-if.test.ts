@@ -119,6 +119,16 @@ describe('what-if', () => {
     expect(outcome?.changed.objectives[0]?.value).toBe('10%');
   });
 
+  test('reads and changes the unsaved text of an imported file', async () => {
+    const part = `file:///what-if-${files + 1}/part.arch`;
+    await server.write(part, 'let work = 10ms\napp_server api { replicas: 2  time: work  concurrency: 1 }');
+    const { ask, edit } = await open('import "./part.arch"\nusers u { rate: 20/s }\nu -> api\nexpect utilisation(api) < 50%');
+    const values = { constants: [['work', '40ms']], sizes: [['api.replicas', '4']] } as const;
+    expect((await ask(values)).outcome?.changed.objectives[0]?.value).toBe('20%');
+    const result = await edit(values, 'design');
+    expect(result.ok && Object.keys(result.edit.changes ?? {})).toEqual([part]);
+  });
+
   test('the saved scenario parses, and its run gives the verdicts of the what-if', async () => {
     const { uri, ask, settle, written } = await open(DESIGN);
     const values = { load: 0.5, faults: [FAIL_DB, { component: 'home', zone: 2, slowdown: 3 }] };

@@ -26,7 +26,7 @@ export type Choice = readonly number[];
 
 /**
  * The variables of a design. Components without load, without a price or with a written `cost` have none. Those of another file have some
- * only in an environment, which can override them. Without `solved`, load and price do not matter.
+ * only in an environment, which can override them. Without `solved`, load, price and file do not matter.
  */
 export function variablesOf(architecture: Architecture, solved: Results | null): Variable[] {
   const all = architecture.components.flatMap((component) =>
@@ -45,6 +45,7 @@ export function variablesOf(architecture: Architecture, solved: Results | null):
     const sizes = first.sizes.filter(({ text }) => same.every((each) => each.sizes.some((size) => size.text === text)));
     const written = sizes.findIndex(({ settings }) => settings.length === 0);
     const isShared = sharersOf(first, architecture).every(({ id }) => components.includes(id));
+    if (solved && first.statement.source.file !== architecture.file && architecture.environment === undefined) return [];
     return sizes.length > 1 && written >= 0 && isShared && components.every(canChange) ? [{ ...first, components, sizes, written }] : [];
   });
 }
@@ -83,7 +84,6 @@ function variableOf(component: Component, range: SizeRange, architecture: Archit
   const parameter = values.find((text) => parent !== null && has(architecture, parent, text)) ?? null;
   if (parameter !== null && (parent?.parent !== null || texts.some((text) => text !== parameter))) return null;
   const statement = parent && parameter !== null ? parent : component;
-  if (statement.source.file !== architecture.file && architecture.environment === undefined) return null;
   const declared = declarationOf(architecture, statement)?.properties ?? [];
   const name = parameter ?? range.name;
   // The default of another property would change as well.

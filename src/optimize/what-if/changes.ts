@@ -1,7 +1,18 @@
 /** Translates a what-if to changes of the text. The picture is computed from that text, so Apply writes exactly what was shown. */
+import { FAULT_TARGETS } from '../../../language/lowering/scenarios.js';
 import { compiledOf } from '../../analysis/compile.js';
 import { disruptionsOf } from '../../analysis/scenarios/experiment.js';
-import { declarationAt, declaredId, isKind, oneLine, property, type Architecture, type Change, type Component } from '../../model/index.js';
+import {
+  declarationAt,
+  declaredId,
+  isKind,
+  oneLine,
+  property,
+  systemAt,
+  type Architecture,
+  type Change,
+  type Component,
+} from '../../model/index.js';
 import { changesFor, type Variable } from '../search/variables.js';
 import { scaled } from './controls.js';
 import { faultStatement, type Controls, type NamedText, type WhatIf, type WhatIfFault } from './values.js';
@@ -75,8 +86,12 @@ function withoutEffect(fault: WhatIfFault, architecture: Architecture): string |
   const { component, zone, slowdown } = fault;
   const declared = declarationAt(architecture, component);
   if (!declared) return `The file has no component ${component} any more.`;
+  const lineage = architecture.catalogue.kinds.find(({ name }) => name === declared.kind)?.lineage ?? [];
+  const canBeSlow = systemAt(architecture, component) !== null || FAULT_TARGETS.get('slow')?.some((kind) => lineage.includes(kind));
+  const sentence = `“${faultStatement(fault)}” has no effect in the model.`;
+  if (slowdown !== null && !canBeSlow) return sentence;
   const target = { component, part: zone === null ? null : 'zone', index: zone };
   const event = { at: 0, duration: null, fault: slowdown === null ? 'fail' : 'slow', target, other: null, amount: slowdown };
   const outcome = disruptionsOf({ ...event, source: declared.source }, compiledOf(architecture));
-  return typeof outcome !== 'string' && outcome.length > 0 ? null : `“${faultStatement(fault)}” has no effect in the model.`;
+  return typeof outcome !== 'string' && outcome.length > 0 ? null : sentence;
 }
