@@ -74,7 +74,7 @@ async function move(position) {
   const drawing = document.querySelector('.drawing > .labels');
   const started = performance.now();
   const changed = new Promise((resolve) => {
-    const observer = new MutationObserver(() => resolve(observer.disconnect()));
+    const observer = new window.MutationObserver(() => resolve(observer.disconnect()));
     observer.observe(drawing, { subtree: true, characterData: true, childList: true });
   });
   slider.value = position;

@@ -61,7 +61,7 @@ export function controlsOf({ components, constants = [] }: Architecture, sizes: 
 }
 
 /** A number with its unit: `$0.09 per GB`, `12k/s`. A time of day is none. */
-const LITERAL = /^(\$?)(\d+(?:\.\d+)?)((?:[a-z%]*(?:\/[a-z]+)?)(?: per \w+)*)$/i;
+const LITERAL = /^(\$?)(\d+(?:\.\d+)?)([a-z%]*(?:\/[a-z]+)?(?: per \w+)*)$/i;
 
 /** The number of a plain value with a scale, such as 12,000 for `12k`. */
 const SCALES: Readonly<Record<string, number>> = { '': 1, k: 1e3, M: 1e6, G: 1e9 };
