@@ -258,7 +258,7 @@ describe('every fault', () => {
   test('is offered with suitable targets', async () => {
     expect(await labels(`${design}flush <|>\n}`)).toEqual(['keep']);
     expect(await labels(`${design}surge <|>\n}`)).toEqual(['people']);
-    expect(await labels(`${design}slow <|>\n}`)).toEqual(['entry', 'api', 'keep', 'store']);
+    expect(await labels(`${design}slow <|>\n}`)).toEqual(['here', 'entry', 'api', 'keep', 'store']);
     expect(await labels(`${design}fail <|>\n}`)).toEqual(['here', 'entry', 'api', 'keep', 'store']);
     expect(await labels(`${design}fail 20% <|>\n}`)).toEqual(['of']);
     expect(await labels(`${design}fail 20% of api <|>\n}`)).toEqual(['for']);
