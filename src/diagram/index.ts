@@ -12,6 +12,7 @@ export { graphOf, type GraphOptions } from './graph/graph-of.js';
 export { isGroup, withGroups, type Grouping } from './graph/groups.js';
 export { withMarks } from './graph/supporting.js';
 export { deploymentOf } from './graph/deployment.js';
+export { withFailedZones } from './graph/failed-zones.js';
 export { withHidden, type Hidden } from './graph/hidden.js';
 export {
   aroundSystem,

@@ -26,6 +26,7 @@ import { diagramPage } from './page.js';
 import { readMessage } from './panel-messages.js';
 import { showLine } from './panel-support.js';
 import { savePicture } from './picture.js';
+import { PresentationWindow } from './presentation.js';
 import { NO_COMPARISON, type ComparisonMessage } from './run-comparison.js';
 import type { Server } from './server.js';
 import { returnFocus } from './tabs.js';
@@ -84,6 +85,7 @@ export interface DiagramServices {
 export class DiagramPanel {
   readonly #messages: vscode.Disposable;
   readonly #whatIf: WhatIfRelay;
+  readonly #window = new PresentationWindow();
   #isDetached = false;
   #ready = false;
   #lastDrawing: string | null = null;
@@ -155,6 +157,7 @@ export class DiagramPanel {
   /** Stops all messages from and to the panel, which has closed or shows another document. */
   detach(): void {
     this.#isDetached = true;
+    this.#window.set(false).catch(this.#logError.bind(this));
     this.#messages.dispose();
     this.#whatIf.cancel();
     this.#designWatch?.dispose();
@@ -267,6 +270,7 @@ export class DiagramPanel {
         // The page restarts after the panel was hidden, and sends this message again.
         this.#ready = true;
         this.#lastDrawing = this.#flow = null;
+        await this.#window.set(false);
         await returnFocus(this.panel);
         await this.showEdges();
         await this.#openDocument();
@@ -291,6 +295,9 @@ export class DiagramPanel {
         return;
       case 'edges':
         await vscode.workspace.getConfiguration('arch.diagram').update('edges', request.edges, vscode.ConfigurationTarget.Global);
+        return;
+      case 'present':
+        await this.#window.set(request.isOn);
         return;
       case 'simulate':
         await vscode.commands.executeCommand('arch.runSimulation', this.uri);

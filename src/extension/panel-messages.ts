@@ -35,6 +35,7 @@ const Message = v.variant('type', [
   v.strictObject({ type: v.literal('flow'), flow: v.nullable(Id) }),
   v.strictObject({ type: v.literal('edges'), edges: v.picklist(ROUTINGS) }),
   v.strictObject({ type: v.literal('simulate') }),
+  v.strictObject({ type: v.literal('present'), isOn: v.boolean() }),
   v.strictObject({ type: v.literal('explain'), flow: v.nullable(Id), scenario: v.exactOptional(v.nullable(Id)) }),
   v.strictObject({ type: v.literal('edit'), change: Change }),
   v.strictObject({

@@ -78,6 +78,7 @@ const ResultsShape = v.object({
       v.object({
         text: Text,
         component: Text,
+        failedZone: v.exactOptional(number),
         at: number,
         duration: v.nullable(number),
         detected: v.exactOptional(v.nullable(v.object({ alert: Text, after: number }))),

@@ -389,6 +389,8 @@ export type FromPanel =
   /** Send the details of a component, now and after each change. Null ends that. */
   | { readonly type: 'details'; readonly component: string | null }
   | { readonly type: 'palette' }
+  /** Give the whole window to the panel, or restore it. */
+  | { readonly type: 'present'; readonly isOn: boolean }
   | { readonly type: 'save'; readonly format: Format | 'png'; readonly data: string };
 
 /** A run in the results panel, a saved file or a shared page. */

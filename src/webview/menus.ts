@@ -66,6 +66,7 @@ export interface Actions {
   readonly setEdges: (edges: Routing) => void;
   readonly simulate: () => void;
   readonly explain: () => void;
+  readonly present: () => void;
   readonly copy: () => void;
   readonly save: (format: Format | 'png') => void;
 }
@@ -86,6 +87,7 @@ export function moreMenu({
   setEdges,
   simulate,
   explain,
+  present,
   copy,
   save,
 }: Actions): MenuSections {
@@ -123,7 +125,11 @@ export function moreMenu({
       action('Curved Lines', setEdges.bind(null, isCurved ? 'orthogonal' : 'splines'), { isChecked: isCurved }),
       ...(trafficSpeed ? [requests(trafficSpeed)] : []),
     ],
-    [action('Copy as Image', copy), { label: 'Save As…', run: () => [[action('PNG (.png)', save.bind(null, 'png')), ...formats]] }],
+    [
+      action('Present', present, { shortcut: 'P' }),
+      action('Copy as Image', copy),
+      { label: 'Save As…', run: () => [[action('PNG (.png)', save.bind(null, 'png')), ...formats]] },
+    ],
     [keyItem(['Keyboard Shortcuts', '?'], press)],
   ];
 }

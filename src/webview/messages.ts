@@ -90,7 +90,9 @@ const Course = v.object({
   caption: v.exactOptional(Text),
   step: v.pipe(v.number(), v.gtValue(0)),
   points: v.number(),
-  faults: v.array(v.object({ text: Text, component: Text, at: v.number(), duration: v.nullable(v.number()) })),
+  faults: v.array(
+    v.object({ text: Text, component: Text, failedZone: v.exactOptional(v.number()), at: v.number(), duration: v.nullable(v.number()) }),
+  ),
   components: v.array(
     v.object({
       id: Text,

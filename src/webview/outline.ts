@@ -35,7 +35,7 @@ export interface Part {
   readonly expanded: DiagramGraph;
   readonly collapsed: ReadonlySet<string>;
   /** Turns `expanded` with other metrics into the graph to draw. */
-  readonly fold: (expanded: DiagramGraph) => DiagramGraph;
+  readonly fold: (expanded: DiagramGraph, isRun: boolean) => DiagramGraph;
 }
 
 /** Decides which part of a graph is shown: its level, its groups, its collapsed places, and the place or system that is shown on its own. */
@@ -114,14 +114,14 @@ export class Outline {
     this.#neighbours = chosen.nodes.flatMap(({ id, isNeighbour }) => (isNeighbour ? id : []));
     const collapsed = new Set([...this.collapsed.value, ...this.#neighbours]);
     const isDeployment = this.level.value === 'deployment';
-    const fold = (graph: DiagramGraph): DiagramGraph => {
+    const fold = (graph: DiagramGraph, isRun: boolean): DiagramGraph => {
       // The marks of a run are its faults, so they stay.
-      const shown = withHidden(graph, { ...hidden, findings: false });
+      const shown = withHidden(graph, { ...hidden, findings: hidden.findings && !isRun });
       return isDeployment ? deploymentOf(shown) : collapse(shown, collapsed);
     };
     const level = place ? levelInside(place.system?.id ?? place.id) : this.level.value;
     const expanded = withHidden(level === 'components' ? chosen : { ...chosen, level }, hidden);
-    return { graph: fold(expanded), expanded, collapsed, fold };
+    return { graph: fold(expanded, false), expanded, collapsed, fold };
   }
 
   /** Shows the whole design at a level. Returns false when the graph lacks the level. */

@@ -24,6 +24,9 @@ import { FrameThrottle } from './frame-throttle.js';
 import { Empty, Note } from './notes.js';
 import { Palette } from './palette.js';
 import { pictureActions } from './picture-actions.js';
+import { PresenterBar } from './presenter-bar.js';
+import { Presenter } from './presenter.js';
+import { isPresenting, quietWhilePresenting } from './presenting.js';
 import { Scrubber } from './scrubber.js';
 import { Review, shownReview } from './review.js';
 import { Search } from './search.js';
@@ -36,12 +39,12 @@ import { TitleInput } from './title-input.js';
 import { Toolbar } from './toolbar.js';
 import { connectWhatIf } from './what-if/connect.js';
 import { WhatIfButtons, WhatIfChip, WhatIfDock } from './what-if/dock.js';
-import { faultItems } from './what-if/fault-menu.js';
+import { faultItems, zoneAt } from './what-if/fault-menu.js';
 
 const root = document.getElementById('panel');
 if (!root) throw new Error('the page has no element #panel');
 
-const host = connect();
+const host = quietWhilePresenting(connect());
 // Stored before anything is drawn, because the window can be closed at any time.
 const { uri } = root.dataset;
 if (uri && host.loadState()?.uri !== uri) host.saveState({ version: 1, uri, view: null });
@@ -53,7 +56,7 @@ const { following } = session;
 const editing = new Editing(host, () => session.part.value?.expanded ?? null);
 let pinning: Pinning | null = null;
 const whatIf = connectWhatIf(host, session, editing);
-const isDocked = computed(() => editing.showsDetails.value || whatIf.page.value !== null);
+const isDocked = computed(() => (editing.showsDetails.value && !isPresenting.value) || whatIf.page.value !== null);
 const zoom = signal(1);
 const contextHeight = signal(0);
 const visiblePart = signal<Box>({ x: 0, y: 0, width: 0, height: 0 });
@@ -63,6 +66,7 @@ const menu = signal<OpenMenu | null>(null);
 const requestsPerDot = signal<number | null>(null);
 const trafficSpeed = signal<number | null>(null);
 const views = signal<{ readonly all: readonly Titled[]; readonly shown: string | null }>({ all: [], shown: null });
+const presenter = new Presenter(session, host, views);
 const errorMessage = signal<string | null>(null);
 const { copy, save } = pictureActions(session, host, editing, errorMessage);
 const showsShortcuts = signal(false);
@@ -91,7 +95,7 @@ function Panel(): JSX.Element {
         visiblePart.value = seen;
       },
       hovered: (value) => (hoveredElement.value = value),
-      menuRequested: (at, node, target) => {
+      menuRequested: (at, node, target, clicked) => {
         const sections = contextMenu(target, (key) => {
           // The node may have been removed from the source in the meantime.
           if (node === null || node === newStage.current) newStage.handleKey(key);
@@ -100,7 +104,7 @@ function Panel(): JSX.Element {
           at,
           sections: [
             ...sections.slice(0, 2),
-            faultItems(whatIf, session.part.value?.expanded, node),
+            faultItems(whatIf, session.part.value?.expanded, node, zoneAt(clicked)),
             ...(pinning?.menu(node) ?? []),
             ...sections.slice(2),
           ],
@@ -117,6 +121,7 @@ function Panel(): JSX.Element {
       views.value = { all: message.views, shown: message.view };
       session.setHash(message.hash);
       session.show(message.graph, message.uri, message.view, message.stale);
+      presenter.received(message.graph, message.view);
     });
     host.listen((message) => {
       if (message.type !== 'diagram') diagrams.flush();
@@ -221,7 +226,9 @@ function Panel(): JSX.Element {
       />
       {shown ? null : <Empty message={session.empty.value ?? ''}>{errorLink}</Empty>}
       {/* The details follow the diagram in the tab order. */}
-      {shown && editing.showsDetails.value ? <Details editing={editing} host={host} onClose={() => stage.current?.focus()} /> : null}
+      {shown && editing.showsDetails.value && !isPresenting.value ? (
+        <Details editing={editing} host={host} onClose={() => stage.current?.focus()} />
+      ) : null}
       {shown && whatIf.page.value ? (
         <WhatIfDock whatIf={whatIf} selected={editing.inspected.value} onClose={() => stage.current?.focus()} />
       ) : null}
@@ -250,7 +257,7 @@ function Panel(): JSX.Element {
         {following.step.value === null ? null : <Note kind="working">{describeStep(following.step.value)}</Note>}
         {session.working.value ? <Note kind="working">Drawing…</Note> : null}
       </div>
-      {shown && session.shownRun.value ? (
+      {shown && session.shownRun.value && (!isPresenting.value || session.point.value !== null) ? (
         <Scrubber session={session} playback={session.shownRun.value} endComparison={endComparison} />
       ) : null}
       {hoveredElement.value === null ? null : (
@@ -298,8 +305,7 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
     host.send({ type: 'view', view });
   };
   // A run and a change have verdicts of their own.
-  const showsCalculated =
-    session.point.value === null && !session.comparison.value && !shownReview.value && !session.outline.hidden.value.findings;
+  const showsCalculated = session.point.value === null && !session.comparison.value && !shownReview.value;
   const hasWhatIf = whatIf.isActive.value || whatIf.page.value === 'controls';
   const showObjective = (objective: Objective): void => {
     session.chooseFlow(objective.flow);
@@ -320,6 +326,7 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
       },
       simulate: host.send.bind(host, { type: 'simulate' }),
       explain: host.send.bind(host, { type: 'explain', flow: following.name.value }),
+      present: presenter.start.bind(presenter),
       copy,
       save,
     });
@@ -328,27 +335,39 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
   };
   return (
     <div class="bars">
-      <Toolbar
-        search={search}
-        goTo={(component) => {
-          following.asSequence.value = false;
-          stage.current?.focusWhenDrawn(component);
-        }}
-        leave={() => stage.current?.focus()}
-        zoom={following.asSequence.value ? sequenceZoom : zoom}
-        press={press}
-        openMenu={openMenu}
-      >
-        <Filters {...filters} />
-        <LevelChoice outline={session.outline} />
-        <FlowList
-          session={session}
-          explain={(flow) => {
-            host.send({ type: 'explain', flow });
+      {isPresenting.value ? (
+        <PresenterBar
+          presenter={presenter}
+          outline={session.outline}
+          copy={copy}
+          leave={() => {
+            press('0');
+            stage.current?.focus();
           }}
         />
-        <WhatIfButtons whatIf={whatIf} />
-      </Toolbar>
+      ) : (
+        <Toolbar
+          search={search}
+          goTo={(component) => {
+            following.asSequence.value = false;
+            stage.current?.focusWhenDrawn(component);
+          }}
+          leave={() => stage.current?.focus()}
+          zoom={following.asSequence.value ? sequenceZoom : zoom}
+          press={press}
+          openMenu={openMenu}
+        >
+          <Filters {...filters} />
+          <LevelChoice outline={session.outline} />
+          <FlowList
+            session={session}
+            explain={(flow) => {
+              host.send({ type: 'explain', flow });
+            }}
+          />
+          <WhatIfButtons whatIf={whatIf} />
+        </Toolbar>
+      )}
       <ContextBar
         {...filters}
         session={session}
@@ -364,7 +383,9 @@ function Controls({ stage }: { readonly stage: { readonly current: Stage | null 
         }}
       >
         {showsCalculated && hasWhatIf ? <WhatIfChip whatIf={whatIf} /> : null}
-        {showsCalculated && !hasWhatIf ? <Objectives objectives={objectives.value} goTo={showObjective} /> : null}
+        {showsCalculated && !hasWhatIf && !session.outline.hidden.value.findings ? (
+          <Objectives objectives={objectives.value} goTo={showObjective} />
+        ) : null}
       </ContextBar>
     </div>
   );

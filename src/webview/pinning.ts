@@ -2,6 +2,7 @@ import { ALL_COMPONENTS, detailAt, isGroup, pinFor, pinName, pinSetOf, snapped, 
 import type { Pin } from '../model/index.js';
 import type { Editing } from './editing.js';
 import type { MenuItem, MenuSections } from './menu.js';
+import { isPresenting } from './presenting.js';
 import type { Session } from './session.js';
 import type { Stage } from './stage.js';
 
@@ -49,7 +50,7 @@ export class Pinning {
   #watchMouse(element: HTMLElement): void {
     // Stopping the event on its way down keeps it from the viewport, which would pan.
     const press = (event: MouseEvent): void => {
-      const node = event.button === 0 && !event.ctrlKey ? this.#nodeAt(event.target) : null;
+      const node = event.button === 0 && !event.ctrlKey && !isPresenting.value ? this.#nodeAt(event.target) : null;
       this.#endsDrag = false;
       if (node === null || this.#pinOf(node) === null) return;
       event.stopImmediatePropagation();

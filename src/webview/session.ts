@@ -1,6 +1,8 @@
 import { batch, computed, signal } from '@preact/signals';
 import {
+  activeFaults,
   atPoint,
+  withFailedZones,
   differencesAt,
   flowGraph,
   withFlowMetrics,
@@ -96,7 +98,7 @@ export class Session {
     const part = this.part.value;
     if (!laidOut || !part) return null;
     const graph = this.#withMetrics(part.expanded);
-    return graph === part.expanded ? laidOut : { ...laidOut, graph: part.fold(graph) };
+    return graph === part.expanded ? laidOut : { ...laidOut, graph: part.fold(graph, this.point.value !== null) };
   });
   uri: string | null = null;
   /** The document and the view of the latest graph. */
@@ -217,7 +219,7 @@ export class Session {
     const [comparison, playback, point] = [this.comparison.value, this.playback.value, this.point.value];
     if (comparison?.runs && point !== null) return withDifferences(graph, differencesAt(graph, comparison.runs, point));
     if (comparison) return withDifferences(graph, comparison.differences);
-    if (playback && point !== null) return atPoint(graph, playback, point);
+    if (playback && point !== null) return withFailedZones(atPoint(graph, playback, point), activeFaults(playback, point));
     if (graph.flow !== undefined) return withHeat(withFlowMetrics(graph, this.following.detailOf(graph.flow)), this.heat.value);
     return withHeat(this.overlay.value?.(graph) ?? graph, this.heat.value);
   }
@@ -342,6 +344,8 @@ export class Session {
     this.#kept = { size, scope };
     const stays = isSame && zoomOf(laidOut.geometry, size) < MIN_RESIZE_GAIN * zoomOf(last.geometry, size);
     this.#accept(stays ? last : laidOut, newest, structure);
+    // The panel may have got another shape during the layout.
+    if (!kept && this.#waiting === null) this.resized();
   }
 
   #takeCurrent(): Drawing | null {

@@ -14,6 +14,7 @@ const SHORTCUTS: readonly (readonly [keys: string, action: string])[] = [
   ['D', 'Go into a system, place or group'],
   ['U', 'Go one level up'],
   ['G', 'Group or ungroup components'],
+  ['P', 'Present: ← → change the slide, ↑ ↓ the call or time'],
   ['I', 'Show details'],
   ['W', 'What if'],
   ['Esc', 'End the comparison'],

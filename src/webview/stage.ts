@@ -9,6 +9,7 @@ import { isTyping } from './focus.js';
 import type { Hovered } from './hover-card.js';
 import type { MenuTarget } from './menus.js';
 import type { Highlight } from './marks.js';
+import { isPresenting } from './presenting.js';
 import { Scene } from './scene.js';
 import { DRAGGED_KIND } from './palette.js';
 import type { Session } from './session.js';
@@ -33,7 +34,7 @@ export interface StageEvents {
   zoomed(zoom: number, part: Box): void;
   hovered(hovered: Hovered | null): void;
   /** The context menu was requested. */
-  menuRequested(at: Point, node: string | null, target: MenuTarget): void;
+  menuRequested(at: Point, node: string | null, target: MenuTarget, element: EventTarget | null): void;
   shortcutsRequested(): void;
   /** Requests per second that a moving dot stands for; null without traffic. */
   requestsPerDot(requests: number | null): void;
@@ -78,8 +79,7 @@ export class Stage {
       element,
       {
         nodeAt: (target) => this.#scene.nodeAt(target),
-        boxOf: (node) =>
-          isGroup(node) || this.#drawn?.graph.nodes.some(({ id, container }) => id === node && container) ? null : this.screenBox(node),
+        boxOf: (node) => (isPresenting.value || session.outline.isPlace(node) ? null : this.screenBox(node)),
       },
       (from, to) => {
         editing.connect(from, to);
@@ -121,7 +121,7 @@ export class Stage {
       this.#updateHover(null);
       const id = this.#scene.nodeAt(event.target);
       if (id !== null) this.#scene.focus(id);
-      this.events.menuRequested({ x: event.clientX, y: event.clientY }, id, this.#kindOf(id));
+      this.events.menuRequested({ x: event.clientX, y: event.clientY }, id, this.#kindOf(id), event.target);
     });
     element.addEventListener('dblclick', (event) => {
       const node = this.#scene.nodeAt(event.target);

@@ -1,11 +1,12 @@
 import { select } from 'd3-selection';
 import { zoom, zoomIdentity, zoomTransform, type D3ZoomEvent, type ZoomTransform } from 'd3-zoom';
 import { around, centre, detailAt, FULL_DETAIL_ZOOM, type Box, type Point } from '../diagram/index.js';
+import { isPresenting } from './presenting.js';
 
 const MAX_ZOOM = 4;
 const MIN_ZOOM = 0.02;
 /** Maximum zoom when a small diagram is fitted into the panel. */
-const MAX_FIT_ZOOM = 1.15;
+const MAX_FIT_ZOOM = { editing: 1.15, presenting: 2 } as const;
 const ANIMATION_TIME = 160;
 /** Milliseconds after which a movement counts as finished. */
 const IDLE_DELAY = 200;
@@ -138,7 +139,8 @@ export class Viewport {
     const panel = this.#panelSize;
     const { x, y } = this.view;
     const viewBelow = (top: number): View => {
-      const zoomIn = (space: typeof panel): number => Math.min(space.width / width, (space.height - top) / height, MAX_FIT_ZOOM);
+      const zoomIn = (space: typeof panel): number =>
+        Math.min(space.width / width, (space.height - top) / height, MAX_FIT_ZOOM[isPresenting.peek() ? 'presenting' : 'editing']);
       const undocked = zoomIn({ width: window.innerWidth, height: window.innerHeight });
       const least = this.#keepsDetail ? FULL_DETAIL_ZOOM : this.#isDocked ? Math.min(FULL_DETAIL_ZOOM, undocked) : 0;
       const k = Math.max(MIN_ZOOM, zoomIn(panel), least);

@@ -33,6 +33,8 @@ describe('diagram', () => {
     const overview = await drawn('--level overview');
     for (const text of ['>1 component<', '>80%<', 'mark warning']) expect(overview).toContain(text);
     expect(await drawn('--system back --no-metrics --no-findings')).not.toMatch(/>a<|80\/s|utilisation|warning/);
+    expect(await drawn('--flow default --sequence')).toContain('p99');
+    expect(await drawn('--flow default --sequence --no-metrics')).not.toMatch(/p99|\dms/);
     expect(await spandrel('diagram main.arch --system bakc -o -')).toMatchObject({
       exit: 64,
       err: expect.stringContaining('back') as string,

@@ -117,6 +117,7 @@ export function faultsOf(scenario: Scenario | null): Fault[] {
   return (scenario?.events ?? []).map((event) => ({
     text: faultWords(event),
     component: event.target.component,
+    ...(event.fault === 'fail' && event.target.part === 'zone' && event.target.index !== null && { failedZone: event.target.index }),
     at: event.at,
     duration: event.duration,
   }));

@@ -26,7 +26,7 @@ export function drawClosed(node: DiagramNode, number: number, box: Box, theme: T
       return { ...child, attributes: { ...child.attributes, stroke: theme.edge, 'stroke-dasharray': '7 4' } };
     return name === 'afar' && hasList && afarSize !== null ? drawAfar(node, summary, box, theme, afarSize) : child;
   });
-  const canOpen = afarSize !== null && hasList;
+  const canOpen = afarSize !== null && (hasList || node.isNeighbour === true);
   const near = hasList ? drawList(node, summary, box, canOpen, theme) : drawIcons(node, summary, box, theme);
   return { ...card, children: [...children, element('g', { class: 'contents' }, near), ...(canOpen ? [drawButton(box, theme)] : [])] };
 }
@@ -71,7 +71,7 @@ function drawButton({ width }: Box, theme: Theme): SvgElement {
   ]);
 }
 
-/** Draws the zoomed-out variant: the name, the rows that fit in large letters, and the busiest part. Named rows stay longest. */
+/** Draws the zoomed-out variant: the name, the rows that fit in large letters, and the busiest part. Entries and stores stay longest. */
 function drawAfar(node: DiagramNode, { rows }: Summary, { width, height }: Box, theme: Theme, size: number): SvgElement {
   const x = keepsIcon(size) ? CARD.padding + CARD.tile + 6 : CARD.padding;
   const zones = zoneColumns(node);
@@ -82,7 +82,8 @@ function drawAfar(node: DiagramNode, { rows }: Summary, { width, height }: Box, 
   const header = Math.max(headerHeight(node) - 6, size + 10);
   const top = zones > 0 ? headerHeight(node) + LIST.row : header;
   const room = zones > 0 ? (size <= line ? rows.length : 0) : Math.max(0, Math.floor((bottom - top) / line));
-  const kept = new Set([...rows].sort((a, b) => Number(a.note === '') - Number(b.note === '')).slice(0, room));
+  const rank = ({ note, family }: SummaryRow): number => (note === '' ? 2 : Number(family === 'compute'));
+  const kept = new Set([...rows].sort((a, b) => rank(a) - rank(b)).slice(0, room));
   const condensed = (text: string, at: { readonly x: number; readonly y: number; readonly fill: string }, end: number): SvgElement => {
     const space = { width: end - at.x, lines: 1, size };
     return drawNameLine(nameLines(text, space)[0] ?? '', at, space);

@@ -74,6 +74,8 @@ export interface DiagramNode {
   readonly isNeighbour?: true;
   /** Set for a region: its number of zones. */
   readonly zones?: number;
+  /** During a run or a what-if: the zones of a region that are down, from 1. */
+  readonly failedZones?: readonly number[];
   /** Set for a component that runs in a region. */
   readonly placement?: Placement;
   /** Number of machines, tasks or nodes; null when the kind has no replicas. */

@@ -4,7 +4,7 @@ import { deploymentOf } from './deployment.js';
 import { pathTo, placesToCollapse } from './focus.js';
 import type { DiagramGraph, DiagramNode } from './graph.js';
 import { withGroups } from './groups.js';
-import { isComponent } from './summary.js';
+import { isComponent, titleOf } from './summary.js';
 
 /** A design with its systems closed, with every component, or by region and zone. */
 export const LEVELS = ['overview', 'components', 'deployment'] as const;
@@ -91,7 +91,14 @@ export function aroundSystem(graph: DiagramGraph, system: string): DiagramGraph 
   const nodes = graph.nodes
     .filter(({ id }) => shown.has(id))
     .map((node): DiagramNode => (foreign.get(node.id) === node.id ? { ...node, isNeighbour: true } : node));
-  return { ...graph, nodes, edges, level: `inside(${system})` };
+  const own = graph.nodes.find((node) => node.system?.id === system);
+  return {
+    ...graph,
+    title: [graph.title, own ? titleOf(own) : system].filter((each) => each !== '').join(': '),
+    nodes,
+    edges,
+    level: `inside(${system})`,
+  };
 }
 
 /** The picture of a level or of a system, as a panel opens it. The overview of a design without systems has groups. */

@@ -3,19 +3,20 @@ import { hasMetrics, type DiagramNode } from '../graph/graph.js';
 
 /** Dimensions of the list on the card of a collapsed place. `afar` is the font size for which its names have room when zoomed out. */
 export const LIST = { row: 20, below: 6, icon: 18, text: 33, right: 9, gap: 12, font: 12, afar: 16, widest: 440, zone: 76 } as const;
-/** Room beside the title for the entering calls and the button, and beside the busiest part for its value. */
-const RESERVED = { title: 47 + 92, busiest: 18 + 56 } as const;
+/** Room beside the title for the button, also with the entering calls, and beside the busiest part for its value. */
+const RESERVED = { button: 80, title: 139, busiest: 74 } as const;
 
 /** The room that a list adds to a card; null without a list. It does not depend on the values of metrics. */
 export function listSize(node: DiagramNode): { readonly width: number; readonly height: number } | null {
   const { rows = [], longestName = '' } = node.summary ?? {};
-  if (rows.length === 0) return null;
+  const heading = widthOf(node.title ?? node.name, 14, 'bold');
+  if (rows.length === 0) return node.isNeighbour ? { width: Math.min(LIST.widest, heading + RESERVED.button), height: 0 } : null;
   const zones = zoneColumns(node);
   const widths = rows.map(({ text, note }) => {
     const near = widthOf(text, LIST.font) + LIST.gap + (zones > 0 ? 0 : widthOf(note, LIST.font));
     return LIST.text + Math.max(near, widthOf(text, LIST.afar)) + LIST.right + zones * LIST.zone;
   });
-  const title = widthOf(node.title ?? node.name, 14, 'bold') + RESERVED.title;
+  const title = heading + RESERVED.title;
   const busiest = hasMetrics(node) ? widthOf(`busiest: ${longestName}`, LIST.font) + RESERVED.busiest : 0;
   return {
     width: Math.min(LIST.widest + zones * LIST.zone, Math.max(...widths, title, busiest)),

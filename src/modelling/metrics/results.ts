@@ -127,6 +127,8 @@ export interface Fault {
   readonly text: string;
   /** The id of the target: a component or a system. */
   readonly component: string;
+  /** Set for `fail X.zone(n)`. */
+  readonly failedZone?: number;
   /** Seconds after the start. */
   readonly at: number;
   /** Duration in seconds. Null when the fault lasts to the end. */

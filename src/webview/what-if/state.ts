@@ -1,4 +1,5 @@
 import { batch, computed, signal } from '@preact/signals';
+import { withFailedZones } from '../../diagram/graph/failed-zones.js';
 import { withWhatIf } from '../../diagram/graph/what-if.js';
 import type { DiagramGraph } from '../../diagram/index.js';
 import {
@@ -43,7 +44,12 @@ export class WhatIfState {
   readonly overlay = computed(() => {
     const { graph, values = NO_CHANGES } = this.shown.value ?? {};
     const captions = captionsOf(values, this.controls.value);
-    return graph && this.isActive.value && !this.isHidden.value ? (file: DiagramGraph) => withWhatIf(file, graph, captions) : null;
+    const failed = values.faults.flatMap(({ component, zone, slowdown }) =>
+      zone === null || slowdown !== null ? [] : { component, failedZone: zone },
+    );
+    return graph && this.isActive.value && !this.isHidden.value
+      ? (file: DiagramGraph) => withFailedZones(withWhatIf(file, graph, captions), failed)
+      : null;
   });
   #revision: string | null = null;
   #count = 0;

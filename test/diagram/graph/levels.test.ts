@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { compile } from '../../../src/analysis/compile.js';
 import { solveArchitecture } from '../../../src/analysis/index.js';
+import { faultsOf } from '../../../src/analysis/scenarios/experiment.js';
 import { groupNamer } from '../../../src/diagram/graph/group-names.js';
 import {
   atLevel,
@@ -13,6 +14,7 @@ import {
   openingLevel,
   pathToSystem,
   structureOf,
+  withFailedZones,
   withHeat,
   withHidden,
   type DiagramGraph,
@@ -133,6 +135,14 @@ describe('the deployment', () => {
       ]),
     );
     expect(picture(deployment).match(/>Zone \d</g)).toHaveLength(5);
+  });
+
+  test('marks the zone that a scenario fails, and not one that it slows', async () => {
+    const design = await architecture(`${shop(1)}\nscenario s { duration: 9s  at 1s: fail eu.zone(2)  at 2s: slow eu.zone(1) by 2x }`);
+    const failed = atLevel(withFailedZones(SHOP, faultsOf(sure(design.scenarios[0]))), 'deployment');
+    expect([node(failed, 'eu').failedZones, node(failed, 'us').failedZones]).toEqual([[2], undefined]);
+    // The zone has web, refund and a replica of ledger.
+    expect(picture(failed).match(/>down</g)).toHaveLength(3);
   });
 
   test.each([

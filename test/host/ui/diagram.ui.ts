@@ -183,6 +183,12 @@ test('views, the cost metric, moving requests and copying the picture work', asy
   await code.page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await choose(code.panel, 'Copy as Image');
   await code.panel.getByRole('status').filter({ hasText: 'The picture was copied to the clipboard.' }).waitFor({ state: 'attached' });
+
+  const source = code.page.locator('.editor-instance .view-lines').first();
+  await choose(code.panel, 'Present');
+  await source.waitFor({ state: 'hidden' });
+  await code.panel.getByRole('button', { name: 'End Presentation' }).click();
+  await source.waitFor();
   expect(code.complaints).toEqual([]);
 });
 
