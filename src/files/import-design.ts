@@ -1,6 +1,7 @@
 import { lstatSync } from 'node:fs';
 import path from 'node:path';
 import { commandWords, importSystem, NothingFound, summaryOf, type Imported, type ImportOptions } from '../import/index.js';
+import { hasMarks } from '../import/design/assumptions.js';
 import { noContents } from '../import/input/contents.js';
 import type { Disk } from '../import/input/disk.js';
 import { ImportError } from '../import/system.js';
@@ -67,6 +68,8 @@ export function proposeImport({ folder, paths, stdin, design, existing }: Import
         record === undefined
           ? titleOf(sources.map((source) => path.resolve(folder, source, disk.kind(source) === 'folder' ? '.' : '..')))
           : recordedTitle(record),
+      // Marks would take the verdicts from a design of the first release.
+      marks: existing === undefined || hasMarks(record?.design ?? existing),
       deployments: hasAll ? ('all' as const) : record?.deployments,
     };
     const { imported, files, referenced } = importAgain(sources, folder, disk, plain, design, record, options);
@@ -86,7 +89,7 @@ export function proposeImport({ folder, paths, stdin, design, existing }: Import
     return {
       ...updated,
       imported,
-      summary: [...summaryOf(imported), ...conflicts],
+      summary: [...summaryOf(imported, updated.text === imported.text ? design : undefined), ...conflicts],
       record: { path: recordPath, text: recordText(stored, (source) => (source === STDIN ? '-' : moved(source, folder, home))) },
     };
   } catch (error) {

@@ -6,6 +6,7 @@ import { readKubernetes } from './containers/kubernetes.js';
 import { unique } from './data.js';
 import { borrowedCalls } from './deployments/borrowed-calls.js';
 import { chooseDeployments, type Choice } from './deployments/choose.js';
+import { openValues, setAbsences, type OpenValue } from './design/assumptions.js';
 import { settleCalls } from './design/calls.js';
 import { environmentOf } from './design/environments.js';
 import { flowsOf } from './design/flows.js';
@@ -39,12 +40,16 @@ export interface Imported {
   /** The notes at the start of `leftOut`: descriptions of the system that were seen and not read. */
   readonly notRead: readonly string[];
   readonly leftOut: readonly string[];
+  /** The assumed values that matter most. */
+  readonly assumptions: readonly OpenValue[];
   readonly questions: readonly string[];
   readonly unreadable: Notes['unreadable'];
 }
 
 export interface ImportOptions {
   readonly title?: string | undefined;
+  /** False writes assumptions only into comments, as the first release did. */
+  readonly marks?: boolean;
   /** The `deployments` of an earlier import, which are chosen again. `all` merges all deployments. */
   readonly deployments?: readonly string[] | 'all' | undefined;
 }
@@ -123,8 +128,8 @@ function designOf(
   paths: readonly string[],
   files: Disk,
   notes: Notes,
-  { title, deployments = [] }: ImportOptions,
-): Pick<Imported, 'text' | 'components' | 'calls' | 'deployments' | 'otherDeployments'> {
+  { title, marks = true, deployments = [] }: ImportOptions,
+): Pick<Imported, 'text' | 'assumptions' | 'components' | 'calls' | 'deployments' | 'otherDeployments'> {
   const found = findSources(paths, files, notes);
   const disk = notingDisk(files, notes.contents.referenced);
   const choice = deployments === 'all' ? allDeployments(found) : chooseDeployments(found, paths, deployments, readSources, disk, notes);
@@ -134,10 +139,12 @@ function designOf(
   checkLimit('components', system.components.length);
   if (!choice.sources.some(({ format }) => format === 'Docker Compose')) system.calls.push(...borrowedCalls(system, choice.others));
   const calls = settleCalls(system, notes);
+  setAbsences(system.components);
   const environments = choice.variants.flatMap((variant) => {
     const own = newNotes();
     const other = mergeSystems(readSources(variant.sources, disk, own), own);
     settleCalls(other, own);
+    setAbsences(other.components);
     checkProperties(other.components);
     return environmentOf(variant.stage, variant.paths, system.components, other.components) ?? [];
   });
@@ -147,10 +154,11 @@ function designOf(
   setPartitions(calls);
   checkProperties(components);
   checkFlows(flows);
-  const { text, nameOf } = printDesign(components, flows, { title, stage: choice.stage, environments });
+  const { text, nameOf } = printDesign(components, flows, { title, stage: choice.stage, environments, marks });
   checkText(text);
   return {
     text,
+    assumptions: marks ? openValues(text, components, flows, nameOf) : [],
     components: system.components.map((each) => ({ name: nameOf(each), kind: each.kind, origin: each.origin })),
     calls: calls.map(({ from, to, async = false }) => ({ from: nameOf(from), to: nameOf(to), async })),
     deployments: choice.chosen,
@@ -172,8 +180,9 @@ export function commandWords(paths: readonly string[]): string {
   return paths.map((path) => (/^[\p{L}\d_./:@+,=\\-]+$/u.test(path) ? path : `"${oneLine(path).replace(/["$`]/g, '\\$&')}"`)).join(' ');
 }
 
-/** The summary of an import, as lines. The first line has the numbers. */
-export function summaryOf({ components, calls, read, notRead, otherDeployments, leftOut, questions }: Imported): string[] {
+/** The summary of an import, as lines. The first line has the numbers. `design` is the file that has the unedited text. */
+export function summaryOf(imported: Imported, design?: string): string[] {
+  const { components, calls, read, notRead, otherDeployments, leftOut, assumptions, questions } = imported;
   const most = 15;
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0
@@ -197,5 +206,9 @@ export function summaryOf({ components, calls, read, notRead, otherDeployments, 
     ),
     ...section('Left out', leftOut.slice(notRead.length)),
     ...section('Only you know', questions),
+    ...section(
+      'Fill in first',
+      design === undefined ? [] : assumptions.map(({ line, text }) => `${design === '-' ? 'line ' : `${design}:`}${line}  ${text}`),
+    ),
   ];
 }

@@ -4,10 +4,14 @@ export interface Property {
   readonly note?: string;
   /** Set when no source states the value. The value of another source replaces it. */
   readonly isAssumed?: true;
+  /** Set for a default that the sources show by a missing setting, such as no backup. */
+  readonly isAbsent?: true;
 }
 
 /** The evidence for a value, or the mark of a value without any. */
-export type Evidence = string | Pick<Property, 'note' | 'isAssumed'>;
+export type Evidence = string | Pick<Property, 'note' | 'isAssumed' | 'isAbsent'>;
+
+export const ABSENT: Evidence = { isAbsent: true };
 
 export function assumed(reason?: string): Evidence {
   return { note: reason === undefined ? 'assumed' : `assumed: ${reason}`, isAssumed: true };

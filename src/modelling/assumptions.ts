@@ -1,5 +1,6 @@
 // The values of a design that are marked `assumed`, and those that `defaults: assumed` leaves open.
 import {
+  counted,
   groupBy,
   isKind,
   memoiseByObject,
@@ -130,7 +131,7 @@ export function assumptionsText(assumptions: readonly Assumption[]): string {
   if (named.length === 0) return 'the defaults of `defaults: assumed`';
   const groups = [...groupBy(named, ({ type, property }) => property ?? type).values()];
   const rest = groups.slice(3).flat().length;
-  return [...groups.slice(0, 3).map(groupText), ...(rest > 0 ? [`${rest} more`] : [])].join('; ');
+  return [...groups.slice(0, 3).map(groupText), ...(rest > 0 ? [counted(rest, 'other value')] : [])].join('; ');
 }
 
 function groupText(group: readonly Assumption[]): string {

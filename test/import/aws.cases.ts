@@ -187,7 +187,8 @@ test('the limits of SQS and the retention of Kinesis', async () => {
 }
 resource "aws_kinesis_stream" "clicks" { retention_period = 48 }`,
   });
-  for (const setting of ['high_throughput: on', 'key: hash', 'max_message_size: 256KiB', 'retention: 2d']) expect(text).toContain(setting);
+  for (const setting of ['high_throughput: on', 'key: assumed hash', 'max_message_size: 256KiB', 'retention: 2d'])
+    expect(text).toContain(setting);
 });
 
 test.each<Record<string, string>>([

@@ -72,7 +72,7 @@ describe('Docker Compose', () => {
     });
     expect(text.match(/^sql_database \w+/gm)).toEqual(['sql_database orders']);
     for (const caller of ['api', 'frontend']) expect(text).toContain(`${caller} -> orders`);
-    expect(text).toMatch(/web_server frontend \{[^}]*concurrency: 2/);
+    expect(text).toMatch(/web_server frontend \{[^}]*concurrency: assumed 2/);
     expect(text).not.toMatch(/hunter2|pay\b/);
   });
 
@@ -107,7 +107,7 @@ services:
     expect(calls).toEqual(['api -> cache', 'api -> db', 'api -> jobs', 'front -> api', 'jobs -> mailer']);
     expect(text).toContain('api { replicas: 3  cpu_share: 0.5  memory: 256MiB }');
     expect(notes).toContain('compose.yaml:7: no value for CACHE');
-    expect(text).toContain('api -> cache: read // assumed: depends_on');
+    expect(text).toContain('assumed api -> cache: read // depends_on');
   });
 
   test('a shared list of all addresses shows no call', async () => {

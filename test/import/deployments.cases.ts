@@ -113,7 +113,7 @@ describe('one deployment at a time', () => {
       'k8s/a.yaml': pod('a') + pod('b'),
     });
     expect(calls).toEqual(['a -> b']);
-    expect(text).toContain('a -> b // assumed: as in compose.yaml');
+    expect(text).toContain('assumed a -> b // as in compose.yaml');
   });
 
   test('the settings of production belong to the workloads beside them', async () => {

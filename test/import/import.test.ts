@@ -3,6 +3,7 @@ import './containers.cases.js';
 import './deployments.cases.js';
 import './roles.cases.js';
 import './evidence.cases.js';
+import './assumptions.cases.js';
 import './aws.cases.js';
 import './other-clouds.cases.js';
 import './telemetry.cases.js';

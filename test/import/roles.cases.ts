@@ -148,6 +148,6 @@ module "api" {
   a: { image: a }
   b: { image: b }`,
     });
-    for (const part of ['clients -> gate', 'office -> gate', '50% { gate -> a }']) expect(text).toContain(part);
+    for (const part of ['clients -> gate', 'office -> gate', '50% { assumed gate -> a }']) expect(text).toContain(part);
   });
 });

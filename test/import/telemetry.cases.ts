@@ -55,7 +55,7 @@ describe('traces', () => {
     expect(calls).toEqual(['sales -> mailer', 'shop -> db', 'shop -> price_service', 'shop -> sales', 'shop -> stock']);
     expect(Object.keys(results!.flows)).toEqual(['get_items_id', 'buy']);
     expect(text).toContain('shop { time: constant(2ms) }');
-    expect(text).toMatch(/app_server stock .*\n {2}replicas: 3/);
+    expect(text).toMatch(/app_server stock .*\n {2}replicas: assumed 3/);
     // 30 requests with two queries each, in 40 s.
     expect(results!.components.db!.metrics.throughput!.value).toBeCloseTo(1.5, 2);
     // One after the other, the calls would take 21 ms.
@@ -103,7 +103,7 @@ describe('traces', () => {
       ['checkout', 'c', 'r', 2, 10, 70],
       ['stock', 's', 'c', 2, 72, 97],
     ];
-    expect((await imported({ 'traces.jsonl': otlp(0, spans) })).text).toContain('expect p99(r) < 500ms // traced: 97ms');
+    expect((await imported({ 'traces.jsonl': otlp(0, spans) })).text).toContain('expect p99(r) < assumed 500ms // traced: 97ms');
   });
 
   test('a query in a loop is reported', async () => {

@@ -14,7 +14,9 @@ describe('an update', () => {
   const after = design({ scale: 5, mem_limit: '1g' }, { db: 'postgres', index: 'solr' });
 
   test.each<[string, (text: string) => string]>([
-    ['a rate and an objective', (text) => text.replace('10/s } // assumed', '90/s }').replace('500ms', '80ms')],
+    ['a rate and an objective', (text) => text.replace('assumed 10/s', '90/s').replace('assumed 500ms', '80ms')],
+    ['accepted defaults', (text) => text.replace(/defaults: assumed.*\n\n/, '')],
+    ['a call that is marked as assumed', (text) => text.replace('api -> db', 'assumed api -> db')],
     ['a property beside a changed one', (text) => text.replace('api {', 'api "Shop { API" { time: { read: 1ms, write: 2ms } ')],
     ['options of a call', (text) => text.replace('api -> db', 'api -> db: write { timeout: 1s }')],
     ['a new name', (text) => text.replace(/(?<!image )\bapi\b/g, 'shop')],

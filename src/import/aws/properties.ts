@@ -1,7 +1,7 @@
 import { setLimits } from '../containers/workloads.js';
 import { stringsIn, text } from '../data.js';
 import { isProgram, setMachines, setScaling, softwareOf } from '../kinds.js';
-import { assumed, set, type Component } from '../system.js';
+import { ABSENT, assumed, set, type Component } from '../system.js';
 import { duration, quoted, size } from '../words.js';
 import { withDefinitions } from './programs.js';
 import { isUnknown } from './references.js';
@@ -121,6 +121,7 @@ function balancer({ component, resource, resources, isOn, attached }: Reading): 
   if (type === 'network') set(component, 'layer', 'l4');
   else if (listeners.some((each) => valuesOf(each, 'certificatearn sslcertificateid').length > 0 || textOf(each, 'protocol') === 'HTTPS'))
     set(component, 'tls', 'terminate');
+  else if (component.exposed && listeners.some((each) => textOf(each, 'protocol') === 'HTTP')) set(component, 'tls', 'none', ABSENT);
   // Every target group has a health check; these are the defaults of Elastic Load Balancing.
   set(
     component,
@@ -175,6 +176,7 @@ function database({ component, resource, group, resources, number, isOn, attache
   // The default retention is one day, except for an instance in Terraform.
   const retention = number('backupretentionperiod') ?? Number(!isInstance || resource.id !== resource.address);
   if (retention > 0 || attached('backup_selection', 'resources').length > 0) set(component, 'backup', 'on');
+  else set(component, 'backup', 'off', ABSENT);
   setEncryption(component, isOn('storageencrypted'));
   if (isOn('publiclyaccessible'))
     resources.notes.questions.add(
@@ -187,6 +189,7 @@ function table({ component, number, isOn, attached }: Reading): void {
   setEncryption(component, true, true);
   if (isOn('pointintimerecovery pointintimerecoveryenabled') || attached('backup_selection', 'resources').length > 0)
     set(component, 'backup', 'on');
+  else set(component, 'backup', 'off', ABSENT);
   for (const operation of ['read', 'write']) {
     const capacity = number(`${operation}capacity ${operation}capacityunits`) ?? 0;
     if (capacity > 0) set(component, `${operation}_capacity`, `${capacity}/s`);

@@ -3,7 +3,19 @@ import { at, deep, ensure, entries, list, number, only, text, texts, unique } fr
 import { folderOf, lineAt, optionalText, type Disk, type Document } from '../input/disk.js';
 import { isExternal, isProgram, isQueue, isRouter, isStore, isTelemetry, setScaling } from '../kinds.js';
 import { withoutCredentials } from '../secrets/credentials.js';
-import { assumed, leaveOut, newComponent, notRead, numberOf, set, type Call, type Component, type Notes, type System } from '../system.js';
+import {
+  ABSENT,
+  assumed,
+  leaveOut,
+  newComponent,
+  notRead,
+  numberOf,
+  set,
+  type Call,
+  type Component,
+  type Notes,
+  type System,
+} from '../system.js';
 import { addressedCalls } from './addressed-calls.js';
 import { joinClusters } from './clusters.js';
 import { Cluster, sameNamespace, selects, type Manifest } from './cluster.js';
@@ -149,6 +161,7 @@ function addEntries({ components, calls }: System, cluster: Cluster, resolve: Re
   for (const entry of cluster.all(...ENTRIES)) {
     const balancer = add(entry, entry.kind === 'Gateway' ? routed(entry.name) : backends(entry));
     if (deep(entry.spec, 'tls').length > 0) set(balancer, 'tls', 'terminate');
+    else set(balancer, 'tls', 'none', ABSENT);
     readAnnotations(balancer, entry);
   }
   for (const name of routes.keys()) if (!cluster.find('Gateway', name, '')) add({ kind: 'Gateway', name, namespace: '' }, routed(name));

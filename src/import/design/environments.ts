@@ -2,7 +2,7 @@ import { groupBy } from '../../model/index.js';
 import { only } from '../data.js';
 import { stemOf } from '../deployments/stages.js';
 import { isRouter, isSource } from '../kinds.js';
-import type { Component, Step } from '../system.js';
+import type { Component, Property, Step } from '../system.js';
 import type { Flow } from './flows.js';
 
 /** The differences of a variant from the imported deployment. */
@@ -10,7 +10,7 @@ export interface Environment {
   readonly name: string;
   readonly paths: readonly string[];
   /** The values that differ. Undefined for a property that the variant does not state. */
-  readonly overrides: ReadonlyMap<Component, ReadonlyMap<string, string | undefined>>;
+  readonly overrides: ReadonlyMap<Component, ReadonlyMap<string, Property | undefined>>;
   readonly missing: ReadonlySet<Component>;
   /** The names of the components that only the variant has. An environment cannot add them. */
   readonly added: readonly string[];
@@ -37,11 +37,15 @@ export function environmentOf(
   const isNeeded = ({ properties }: Component): boolean =>
     [...properties.values()].flatMap(({ value }) => value).some((each) => typeof each !== 'string' && missing.has(each));
   if (same.size === 0 || same.size * 2 < base.length || [...same.keys()].some(isNeeded)) return undefined;
-  const overrides = new Map<Component, Map<string, string | undefined>>();
+  const overrides = new Map<Component, Map<string, Property | undefined>>();
   for (const [own, other] of same) {
     const changed = [...new Set([...own.properties.keys(), ...other.properties.keys()])].flatMap((key) => {
       const [before, after] = [own, other].map(({ properties }) => properties.get(key)?.value);
-      return before === after || typeof before === 'object' || typeof after === 'object' ? [] : [[key, after] as const];
+      // Without the property, the variant or the base has the default that the other one shows.
+      const isDefault = [own, other].every(({ properties }) => properties.get(key)?.isAbsent ?? !properties.has(key));
+      return isDefault || before === after || typeof before === 'object' || typeof after === 'object'
+        ? []
+        : [[key, other.properties.get(key)] as const];
     });
     if (changed.length > 0) overrides.set(own, new Map(changed));
   }

@@ -127,7 +127,7 @@ function absorb(known: Component, other: Component, notes: Notes): void {
   for (const [name, property] of isSource(known) && !isSource(other) ? [] : other.properties) {
     const own = known.properties.get(name);
     if (known.kind !== other.kind && name !== 'time') continue;
-    if (!own || own.isAssumed) known.properties.set(name, property);
+    if (!own || own.isAssumed || own.isAbsent) known.properties.set(name, property);
     else if (name === 'replicas' && own.value !== property.value)
       notes.questions.add(`How many replicas has ${known.name}? The sources differ.`);
   }

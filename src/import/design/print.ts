@@ -4,6 +4,7 @@ import { isExternal, isProgram, isQueue, isRouter, isSource, isTelemetry } from 
 import { withoutSecrets } from '../secrets/index.js';
 import { callsIn, type CallStep, type Component, type Property, type Step } from '../system.js';
 import { duration, quoted, rounded, snakeCase } from '../words.js';
+import { ASSUMED_DEFAULTS, besideMark, isAssumedCall } from './assumptions.js';
 import { unusedIn, type Environment } from './environments.js';
 import { OTHER_CLIENTS, type Flow } from './flows.js';
 import { sharesOf } from './load.js';
@@ -19,18 +20,21 @@ export interface Heading {
   /** The environment that the base design describes. */
   readonly stage: string | undefined;
   readonly environments: readonly Environment[];
+  /** False writes assumptions only into comments, as the first release did. */
+  readonly marks: boolean;
 }
 
 /** Prints a design in canonical form. Also returns the name that each component has in it. */
 export function printDesign(
   components: readonly Component[],
   flows: readonly Flow[],
-  { title, stage, environments }: Heading,
+  { title, stage, environments, marks }: Heading,
 ): { text: string; nameOf: (component: Component) => string } {
-  const printer = new Printer(components);
+  const printer = new Printer(components, marks);
   const sections = [
     ['// Imported by `spandrel import`. Comments give the evidence for each line; review those that say "assumed".'],
     title === undefined ? [] : [`architecture ${snakeCase(title).slice(0, 60).replace(/^\d/, '_$&') || 'design'} ${quoted(title)}`],
+    marks ? [commented(ASSUMED_DEFAULTS, 'unstated properties are not known; delete this line to accept their defaults')] : [],
     unique(components.flatMap(({ region }) => region ?? [])).map((region) => {
       const provider = components.find((each) => each.region === region)?.provider;
       return `region ${printer.name(region, region)} ${quoted(region)}${provider === undefined ? '' : ` { provider: ${provider} }`}`;
@@ -76,7 +80,10 @@ class Printer {
   private readonly names = new Map<unknown, string>();
   private readonly taken = new Set(RESERVED);
 
-  constructor(components: readonly Component[]) {
+  constructor(
+    components: readonly Component[],
+    private readonly marks: boolean,
+  ) {
     const systems = unique(components.flatMap(({ system }) => system ?? [])).filter(Boolean);
     this.systems = new Map(systems.length > 1 ? systems.map((name) => [name, {}]) : []);
     const homonyms = groupBy(components, ({ name }) => snakeCase(name));
@@ -108,7 +115,12 @@ class Printer {
   component(component: Component): string[] {
     const { kind, name, region, origin, guessed } = component;
     const head = `${kind} ${this.name(component)}${/^[\w-]*$/.test(name) ? '' : ` ${quoted(name)}`}`;
-    const properties = [...component.properties].map(([key, { value, note }]) => ({ line: `${key}: ${this.value(value)}`, note }));
+    const properties = [...component.properties]
+      .filter(([, { isAbsent }]) => this.marks || !isAbsent)
+      .map(([key, { value, note, isAssumed }]) => ({
+        line: `${key}: ${this.mark(isAssumed)}${this.value(value)}`,
+        note: this.marks && isAssumed ? besideMark(note) : note,
+      }));
     const system = this.systems.get(component.system ?? '');
     if (system && !isSource(component)) properties.unshift({ line: `system: ${this.name(system)}`, note: undefined });
     if (region !== undefined && !isSource(component) && !isExternal(component))
@@ -127,7 +139,11 @@ class Printer {
     const { name, paths, overrides, missing, added } = environment;
     const lines = [
       ...[...overrides].flatMap(([component, values]) => {
-        const own = [...values].map(([key, value]) => (value === undefined ? `without ${key}` : `${key}: ${value}`));
+        const own = [...values].map(([key, property]) =>
+          !property || (property.isAbsent && !this.marks)
+            ? `without ${key}`
+            : `${key}: ${this.mark(property.isAssumed)}${this.value(property.value)}`,
+        );
         const inline = `${this.name(component)} { ${own.join('  ')} }`;
         return inline.length <= 115 ? [inline] : [`${this.name(component)} {`, ...indented(own), '}'];
       }),
@@ -137,6 +153,10 @@ class Printer {
     return lines.length === 0
       ? [commented(`environment ${name} {}`, note)]
       : [commented(`environment ${name} {`, note), ...indented(lines), '}'];
+  }
+
+  private mark(isAssumed: boolean | undefined): string {
+    return this.marks && isAssumed === true ? 'assumed ' : '';
   }
 
   private value(value: Property['value']): string {
@@ -178,10 +198,10 @@ class Printer {
           [1, 2, 5, 10].map((step) => step * 10 ** Math.floor(Math.log10(Math.max(needed, 0.01)))).find((each) => each >= needed) ?? needed;
         return [
           commented(
-            `expect p99(${this.name(flow)}) < ${duration(limit)}`,
+            `expect p99(${this.name(flow)}) < ${this.mark(true)}${duration(limit)}`,
             flow.p99 === undefined ? undefined : `traced: ${duration(flow.p99)}`,
           ),
-          `expect availability(${this.name(flow)}) >= 99.9%`,
+          `expect availability(${this.name(flow)}) >= ${this.mark(true)}99.9%`,
         ];
       });
     return [...sections, objectives.length > 0 ? ['// Assumed objectives. Replace them with yours.', ...objectives] : []];
@@ -190,7 +210,7 @@ class Printer {
   private steps(from: Component, steps: readonly Step[]): string[] {
     return steps.flatMap((step, index) => {
       if (!('block' in step)) {
-        const lines = this.chain(this.name(from), step);
+        const lines = this.chain(this.mark(isAssumedCall(step.note)) + this.name(from), step);
         // A line continues the most recent call of its component. After a block, it continues the call before the block.
         const returns = index < steps.length - 1 && [...callsIn(from, [step])].some(({ to }) => to === from);
         return returns ? ['repeat 1 {', ...indented(lines), '}'] : lines;
@@ -207,6 +227,6 @@ class Printer {
     const [next, ...others] = steps;
     const continues =
       next && !('block' in next) && others.length === 0 && (note ?? next.note ?? operation ?? timeout) === undefined && line.length < 70;
-    return continues ? this.chain(line, next) : [commented(line, note), ...this.steps(to, steps)];
+    return continues ? this.chain(line, next) : [commented(line, this.marks ? besideMark(note) : note), ...this.steps(to, steps)];
   }
 }

@@ -1,9 +1,9 @@
 import { diffArrays } from 'diff';
 import { codeOf, masked } from './outline.js';
 
-/** A line without the options and the operation of its calls, which a person may add. */
+/** A line without the options and the operation of its calls, which a person may add, and without the mark `assumed`. */
 function identity(line: string): string {
-  return codeOf(line).replace(/(>\w+)(?::\w+)?(?:\{[^{}>]*\})?/g, '$1');
+  return codeOf(line.replace(/\bassumed (?=\w+ *[-~]>)/, '')).replace(/(>\w+)(?::\w+)?(?:\{[^{}>]*\})?/g, '$1');
 }
 
 /** The depth of braces after each line. */

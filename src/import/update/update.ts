@@ -176,7 +176,8 @@ class Update {
       if (was?.code === wanted?.code || is?.code === wanted?.code) continue;
       if (was && is && wanted && this.changeConstant(was, is, wanted)) continue;
       if (was?.code !== is?.code || ((key === 'in' || key === 'system') && isNested)) {
-        const isAssumed = wanted && (next.commentOf(wanted) || next.commentOf(theirs)).includes('// assumed');
+        const isAssumed =
+          wanted && (/^\w+: assumed /.test(bare(wanted)) || (next.commentOf(wanted) || next.commentOf(theirs)).includes('// assumed'));
         if (!isAssumed)
           this.conflicts.push(
             `${mine.key}: the sources have ${wanted ? `\`${bare(wanted)}\`` : `no ${key}`}; the design keeps ${is ? `\`${own.text.slice(is.start, is.end)}\`` : 'its value'}`,
