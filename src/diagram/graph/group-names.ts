@@ -5,6 +5,13 @@ export function wordsOf(name: string): string[] {
   return name.split(/[_-]+|(?<=\p{Ll})(?=\p{Lu})/u).filter((word) => word !== '');
 }
 
+/** The words with which all names start: `fan_out` for `fan_out_queue` and `fan_out_worker`. */
+export function commonStart(nodes: readonly DiagramNode[]): string {
+  const [first = [], ...others] = nodes.map(({ name }) => wordsOf(name));
+  const end = first.findIndex((word, at) => others.some((words) => words[at] !== word));
+  return (end < 0 ? first : first.slice(0, end)).join('_');
+}
+
 /**
  * Names groups of components that call each other. The name is a word that half of the members have and few other cards. Without one, it is
  * the name of the lead: the member with the most calls in flows that is not a store. Metrics have no effect, so names stay while typing.

@@ -1,6 +1,6 @@
 import { communitiesOf } from './communities.js';
 import type { DiagramGraph, DiagramNode } from './graph.js';
-import { groupNamer, wordsOf } from './group-names.js';
+import { commonStart, groupNamer, wordsOf } from './group-names.js';
 
 /** Kind of the places that the diagram adds. They are not in the source. */
 const GROUP = 'group';
@@ -104,7 +104,7 @@ function groupsByName(nodes: readonly DiagramNode[], position: number, maxSize: 
   }
   return [...byPrefix].flatMap(([name, members]): Group[] => {
     if (members.length > maxSize) return groupsByName(members, position + 1, maxSize);
-    return members.length > 1 ? [{ name, key: name, members, by: 'name' }] : [];
+    return members.length > 1 ? [{ name: commonStart(members), key: name, members, by: 'name' }] : [];
   });
 }
 

@@ -33,6 +33,10 @@ describe('a crowded diagram', () => {
     expect(Object.keys(membersOf(withGroups(renamed(teams, (id) => `prod_${id}`)).graph))).toHaveLength(10);
   });
 
+  test('names a group after all words with which its members start', () => {
+    expect(Object.keys(membersOf(withGroups(renamed(teams, (id) => id.replace('_', '_shop_'))).graph))).toContain('team3_shop');
+  });
+
   test('with unrelated names is grouped by its calls, which finds the same teams', () => {
     const { graph, by } = withGroups(renamed(teams, (_, index) => `c${index}`));
     expect(by).toBe('calls');
