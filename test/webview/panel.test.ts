@@ -131,9 +131,10 @@ describe('the panel', () => {
     await withSheet(page);
     await heard(page);
     const before = await shownBox(page, 'Shop API');
-    await page.mouse.move(before.x + 20, before.y + 20);
+    // A drag that starts on a card moves that card.
+    await page.mouse.move(4, 400);
     await page.mouse.down();
-    await page.mouse.move(before.x + 120, before.y + 70, { steps: 4 });
+    await page.mouse.move(104, 450, { steps: 4 });
     await page.mouse.up();
     const after = await shownBox(page, 'Shop API');
     // Chromium stores rectangles in 32-bit floats; at these sizes the precision is about 0.00002 px.
