@@ -24,8 +24,8 @@ import { ImportError, leaveOut, newNotes, type Notes, type System } from './syst
 import { readServiceGraph } from './telemetry/service-graph.js';
 import { readTraces } from './telemetry/traces.js';
 import { readHcl } from './terraform/modules.js';
-import { terraformSystem } from './terraform/other-clouds.js';
 import { readTerraformJson } from './terraform/plan.js';
+import { terraformSystem } from './terraform/system.js';
 
 export interface Imported {
   readonly text: string;

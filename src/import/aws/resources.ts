@@ -21,7 +21,7 @@ export interface Resource {
 
 const REGION = /\b[a-z]{2}(?:-gov)?-(?:north|south|east|west|central)+-\d/;
 /** Maps whose keys the user chooses. */
-const USER_MAP = /^(?:variables|environmentvariables|runtimeenvironmentvariables|tags|userpooltags|secretstring)$/;
+const USER_MAP = /^(?:(?:(?:runtime|secure)?env(?:ironment)?)?variables|env(?:secret)?vars|appsettings|tags|userpooltags|secretstring)$/;
 
 export function newResource(id: string, type: string, name: string, written: unknown, region?: string): Resource {
   const values = normalised(written, false, 0);
@@ -105,6 +105,7 @@ export class Resources {
   constructor(
     readonly all: readonly Resource[],
     readonly notes: Notes,
+    namesOf: (resource: Resource) => string[] = () => [],
   ) {
     this.onlyRegion = only(unique(all.flatMap(({ region }) => region ?? [])));
     this.byType = groupBy(all, ({ type }) => type);
@@ -115,7 +116,9 @@ export class Resources {
         ? []
         : entries(resource.values).filter(([key]) => IDENTITY.test(key) || names.includes(key));
       const nested = deep([at(resource.values, 'cachenodes'), at(resource.values, 'instances')], 'address', 'endpoints');
-      const known = [...own.map(([, value]) => text(value)), ...texts(nested)].filter((each) => each !== '' && !isUnknown(each));
+      const known = [...own.map(([, value]) => text(value)), ...texts(nested), ...namesOf(resource)].filter(
+        (each) => each !== '' && !isUnknown(each),
+      );
       const identities = known
         .flatMap((each) => each.split(','))
         .flatMap((each) => [each, each.replace(/^(?:[\w+]+:\/\/)?([\w.-]+)(?::\d+)?$/, '$1')]);

@@ -1,6 +1,7 @@
 import { groupBy } from '../../model/index.js';
 import { isUnknown, reference, unknownFrom, unsetVariable } from '../aws/references.js';
 import { newResource, type Resource } from '../aws/resources.js';
+import { cloudModuleType } from '../clouds/catalogue.js';
 import { ensure, entries, fromJson, list, number, text, type Fields } from '../data.js';
 import { folderOf, join, optionalText, readText, type Disk } from '../input/disk.js';
 import { parseJson } from '../input/json.js';
@@ -227,7 +228,7 @@ class Module {
       const type =
         block.type === 'module' ? this.moduleType(block, values) : `${block.type === 'data' ? 'data.' : ''}${block.labels[0] ?? ''}`;
       const provider = dotted(block.attributes.get('provider')) || (type.startsWith('google_') ? 'google' : 'aws');
-      return newResource(address, type, nameOfAddress(address), values, regionOf(provider));
+      return newResource(address, type, nameOfAddress(address), values, regionOf(provider) ?? regionOf(provider.replace(/-beta$/, '')));
     };
     pending.push(() => located(block.place, resource));
     return own;
@@ -249,7 +250,8 @@ class Module {
     const source = text(inputs, 'source')
       .replace(/\/aws$|(?:\.git)?\?.*|\.git$/, '')
       .replace(/terraform-aws-(?!modules)/, '');
-    const type = inputs.container_definitions ? 'ecs_service' : MODULE_TYPES.find(([pattern]) => pattern.test(source))?.[1];
+    const aws = inputs.container_definitions ? 'ecs_service' : MODULE_TYPES.find(([pattern]) => pattern.test(source))?.[1];
+    const type = cloudModuleType(text(inputs, 'source')) ?? (aws && `aws_${aws}`);
     if ([inputs.create, inputs.enabled, inputs.create_service].includes(false)) return 'module';
     const effect = type === undefined ? '' : ', so only its inputs are read';
     leaveOut(
@@ -258,7 +260,7 @@ class Module {
       'run `terraform init`, or import `terraform show -json`',
       block.place(),
     );
-    return type === undefined ? 'module' : `aws_${type}`;
+    return type ?? 'module';
   }
 
   private file(path: string, variables: unknown): unknown {

@@ -1,0 +1,29 @@
+import type { Resource } from '../aws/resources.js';
+import { AZURE } from './azure.js';
+import type { Cloud } from './cloud.js';
+import { GOOGLE } from './google.js';
+
+export const CLOUDS: readonly Cloud[] = [AZURE, GOOGLE];
+
+/** The kind and the engine of each type of resource that is a component. */
+export const KINDS = new Map(
+  CLOUDS.flatMap(({ prefix, types }) =>
+    Object.entries(types).flatMap(([kind, own]) => own.split(' ').map((type) => [prefix + type, kind.split(' ')] as const)),
+  ),
+);
+
+/** Undefined for a resource of another provider. */
+export function cloudOf({ type }: Pick<Resource, 'type'>): Cloud | undefined {
+  return CLOUDS.find(({ prefix }) => type.replace(/^data\./, '').startsWith(prefix));
+}
+
+/** The type of the main resource of a registry module. */
+export function cloudModuleType(source: string): string | undefined {
+  const plain = source
+    .toLowerCase()
+    .replace(/\?.*|\.git\b/g, '')
+    .replace(/\/terraform-(azurerm|google)-(?!modules)([\w-]+)/, '/$2/$1');
+  return CLOUDS.flatMap(({ prefix, modules }) =>
+    plain.includes(`/${prefix.slice(0, -1)}`) ? modules.flatMap(([pattern, type]) => (pattern.test(plain) ? prefix + type : [])) : [],
+  )[0];
+}
