@@ -55,13 +55,15 @@ function cardsOf({ nodes }, boxes, origin = { x: 0, y: 0 }) {
   return new Map(nodes.flatMap(({ id, container }, index) => (container ? [] : [[id, moved(boxes[index])]])));
 }
 
-/** The picture of the panel when it opens, and after the edit. With `isExpanded`, it has no groups and no collapsed places. */
+/** The picture of the panel when it opens, and after the edit. With `isExpanded`, it has no marks, no groups and no collapsed places. */
 async function bySpandrel(graph, isExpanded) {
-  const opened = isExpanded ? { graph, by: null } : spandrel.withGroups(graph);
-  const collapsed = isExpanded ? new Set() : spandrel.placesToCollapse(opened.graph);
+  const opened = isExpanded ? { graph, by: null } : spandrel.withGroups(spandrel.withMarks(graph));
+  const systems = spandrel.openingLevel(opened.graph) === 'overview' ? spandrel.closedSystems(opened.graph, null) : [];
+  const collapsed = isExpanded ? new Set() : spandrel.placesToCollapse(opened.graph, systems);
   const cache = new Map();
   const draw = async (source, previous) => {
-    const shown = spandrel.collapse(opened.by === null ? source : spandrel.withGroups(source, true).graph, collapsed);
+    const marked = isExpanded ? source : spandrel.withMarks(source);
+    const shown = spandrel.collapse(opened.by === null ? marked : spandrel.withGroups(marked, true).graph, collapsed);
     const laidOut = await spandrel.layout(shown, elk, cache, { size: panel, previous, isFixed: true });
     if (laidOut.notice) throw new Error(laidOut.notice.text);
     const drawing = spandrel.render(laidOut, spandrel.LIGHT);

@@ -1,5 +1,5 @@
 import { ICONS } from '../../modelling/generated/icons.js';
-import type { DiagramGraph, DiagramNode, Support } from '../graph/graph.js';
+import { isStack, type DiagramGraph, type DiagramNode, type Support } from '../graph/graph.js';
 import type { Box, LaidOut } from '../layout/geometry.js';
 import { CARD, FONT } from '../layout/sizes.js';
 import { element, layer, textElement, type SvgElement } from './svg.js';
@@ -18,6 +18,8 @@ const ICON_OF: Readonly<Record<Support, string>> = {
 const MARK = { size: 12, gap: 3 } as const;
 /** Distance by which a mark or a tag reaches into its card. */
 const OVERLAP = 4;
+/** Distance between a card and the ring around it. */
+const RING = 3;
 /** With fewer heat bars, or more of the same length, the busiest card gets no tag. */
 const BUSIEST = { bars: 4, ties: 3 } as const;
 
@@ -75,14 +77,21 @@ export function busiestOf({ nodes, heat = 'utilisation' }: DiagramGraph): number
   return heat === 'utilisation' && bars >= BUSIEST.bars && busiest.length <= Math.min(BUSIEST.ties, bars / 2) ? busiest : [];
 }
 
-/** Draws the tag of the busiest card. It depends on all cards, so it is a layer of its own. */
-export function drawBusiest({ graph, geometry }: LaidOut, theme: Theme, afarSize: number | null): SvgElement {
-  const tags = busiestOf(graph).flatMap((index) => {
+/**
+ * Draws the ring below the busiest card and its tag. They depend on all cards, so they are layers of their own. The ring leaves the border
+ * of the card to its state and to the focus.
+ */
+export function drawBusiest({ graph, geometry }: LaidOut, theme: Theme, afarSize: number | null): Record<'rings' | 'tags', SvgElement> {
+  const [rings, tags]: [SvgElement[], SvgElement[]] = [[], []];
+  for (const index of busiestOf(graph)) {
     const [node, box] = [graph.nodes[index], geometry.nodes[index]];
-    if (!node || !box) return [];
+    if (!node || !box) continue;
     const word = [node.family === 'external' ? 'external' : node.role, 'busiest'].filter(Boolean).join(', ');
     const tag = (name: string, size: number): SvgElement => drawTag(word, name, box, size, theme.text, theme);
-    return [tag('near', FONT.detail), ...(afarSize === null ? [] : [tag('large', afarSize)])];
-  });
-  return layer('busiest', tags, { 'pointer-events': 'none' });
+    tags.push(tag('near', FONT.detail), ...(afarSize === null ? [] : [tag('large', afarSize)]));
+    const growth = 2 * RING + (isStack(node) ? CARD.stack : 0);
+    const ring = { x: box.x - RING, y: box.y - RING, width: box.width + growth, height: box.height + growth + 2, rx: CARD.radius + RING };
+    rings.push(element('rect', { ...ring, fill: 'none', stroke: theme.text, 'stroke-width': 1.25 }));
+  }
+  return { rings: layer('rings', rings), tags: layer('busiest', tags, { 'pointer-events': 'none' }) };
 }

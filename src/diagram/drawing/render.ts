@@ -33,12 +33,14 @@ export function render(laidOut: LaidOut, theme: Theme): SvgElement {
   const edges = graph.edges.map((_, index) => pieces.edge(index));
   const nodes = graph.nodes.map((_, index) => pieces.node(index));
   const labels = graph.edges.map((_, index) => pieces.label(index));
+  const busiest = drawBusiest(laidOut, theme, null);
   return document(laidOut, theme, [
+    busiest.rings,
     layer('edges', edges),
     layer('nodes', nodes),
     layer('labels', labels),
     drawSteps(laidOut, theme, null),
-    drawBusiest(laidOut, theme, null),
+    busiest.tags,
   ]);
 }
 
@@ -52,7 +54,8 @@ export function renderGround(laidOut: LaidOut, map: MapLayers, theme: Theme, hea
   const { edges, nodes, labels } = EMPTY_LAYERS;
   const busiest = drawBusiest(laidOut, theme, headingSize);
   const steps = drawSteps(laidOut, theme, headingSize);
-  return document(laidOut, theme, [edges, map.covers, nodes, labels, steps, busiest, map.names], Math.max(FONT.heading, headingSize));
+  const layers = [busiest.rings, edges, map.covers, nodes, labels, steps, busiest.tags, map.names];
+  return document(laidOut, theme, layers, Math.max(FONT.heading, headingSize));
 }
 
 /** Map layers of a zoomed-out panel, below and above the components. */

@@ -37,7 +37,7 @@ const MAX_FLAT = 60;
 const MIN_DRAFT = 200;
 
 /** Number of connected nodes from which the unconnected ones no longer fill the frame beside them. */
-const MIN_DOMINANT = 24;
+const MIN_DOMINANT = 12;
 
 /** Additional crossings per edge that a common layer of the stores is worth in a diagram without places. */
 const STORE_CROSSINGS = 0.1;

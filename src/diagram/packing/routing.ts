@@ -16,7 +16,7 @@ const COST = {
   /** A step outside the common place of both ends, or through a place of neither. */
   trespass: 12,
 } as const;
-const PASSES = 2;
+const PASSES = 3;
 
 interface Junction extends Point {
   card: Item | null;
