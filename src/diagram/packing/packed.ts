@@ -24,7 +24,7 @@ const TRIALS = { most: 8, cards: 160 } as const;
 /** After an edit that adds more cards than this, all cards are placed again. */
 export const MAX_INSERTED = 3;
 /** Costs of an insertion: per cell between a card and its neighbour, for a new row or column, and for the loss of the whole zoom. */
-const INSERTION = { distance: 3, shift: 1.5, zoom: 20 } as const;
+const INSERTION = { distance: 6, shift: 1.5, zoom: 20 } as const;
 
 interface Settings {
   readonly frame: Size;
