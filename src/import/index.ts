@@ -19,6 +19,7 @@ import type { Disk } from './input/disk.js';
 import { findSources, type Format, type Source } from './input/sources.js';
 import { checkLimit } from './limits.js';
 import { withCleanNames, withoutSecrets } from './secrets/index.js';
+import { readServerless } from './serverless/system.js';
 import { readStructurizr } from './structurizr.js';
 import { ImportError, leaveOut, newNotes, type Notes, type System } from './system.js';
 import { readServiceGraph } from './telemetry/service-graph.js';
@@ -26,6 +27,7 @@ import { readTraces } from './telemetry/traces.js';
 import { readHcl } from './terraform/modules.js';
 import { readTerraformJson } from './terraform/plan.js';
 import { terraformSystem } from './terraform/system.js';
+import { readTerragrunt } from './terragrunt/modules.js';
 
 export interface Imported {
   readonly text: string;
@@ -108,7 +110,13 @@ function readSources(sources: readonly Source[], disk: Disk, notes: Notes): Syst
   return [
     ...read('Terraform JSON', (found) => found.map((each) => terraformSystem(readTerraformJson(each, notes), notes))),
     ...read('Terraform', (found) => readHcl(found, variables, disk, notes).map((each) => terraformSystem(each, notes))),
-    ...read('CloudFormation', (found) => awsSystem(readCloudFormation(found, disk, notes), notes)),
+    ...read('Terragrunt', (found) => terraformSystem(readTerragrunt(found, disk, notes), notes)),
+    ...read('Serverless Framework', (found) => readServerless(found, disk, notes)),
+    ...read('CloudFormation', (found) => {
+      // A file of resources that a service includes looks like a template.
+      const own = found.filter(({ path }) => !notes.included.has(path));
+      return own.length === 0 ? [] : awsSystem(readCloudFormation(own, disk, notes), notes);
+    }),
     ...read('Kubernetes', (found) => readKubernetes(found, disk, notes)),
     ...read('Docker Compose', (found) => readCompose(found, disk, notes)),
     ...read('Structurizr', (found) => found.map((each) => readStructurizr(each, notes))),

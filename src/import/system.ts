@@ -140,7 +140,7 @@ export interface Notes {
   /** Files in folders that cannot be read. They are also in `leftOut`. */
   readonly unreadable: { readonly path: string; readonly message: string }[];
   readonly contents: Contents;
-  /** The Compose files that another one includes or extends. */
+  /** The files that a Compose file or a serverless.yml includes. */
   readonly included: Set<string>;
 }
 

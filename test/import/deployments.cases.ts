@@ -226,8 +226,8 @@ describe('a format that is not read', () => {
   test.each([
     ['c/Chart.yaml', 'name: c', /^Helm chart is not read: c\/Chart.yaml; run `helm template c \| spandrel import -`/],
     ['main.bicep', 'param a string', /^Bicep is not read/],
-    ['prod/terragrunt.hcl', 'inputs = {}', /^Terragrunt .*terragrunt show -json/],
-    ['serverless.yml', 'provider: { name: aws }', /^Serverless Framework .*serverless package/],
+    ['prod/terragrunt.stack.hcl', 'unit "a" {}', /^A stack of Terragrunt .*import prod\/.terragrunt-stack/],
+    ['serverless.ts', 'export default { provider }', /^A script of the Serverless Framework .*serverless print/],
     ['workspace.dsl', 'workspace {\n}', /^Structurizr DSL .*as JSON/],
     ['model.c4', 'model {\n}', /^LikeC4/],
     ['cdk.json', '{}', /cdk synth/],

@@ -44,7 +44,7 @@ const TYPES: Readonly<Record<string, string>> = {
 const KINDS = new Map(Object.entries(TYPES).flatMap(([kind, types]) => types.split(' ').map((type) => [type, kind.split(' ')] as const)));
 /** Types that serve or route requests, and that the import does not read. */
 const UNSUPPORTED =
-  /^(?:kubernetes_|helm_|eks_cluster|sfn_|stepfunctions_|serverless_state|appsync_graph|sagemaker_endpoint$|kinesis_?firehose|batch_job|Custom::)/;
+  /^(?:kubernetes_(?!namespace|secret|config_map|service_account|storage_class|persistent_volume|(?:cluster_)?role)|eks_cluster|sfn_|stepfunctions_|serverless_state|appsync_graph|sagemaker_endpoint$|kinesis_?firehose|batch_job|Custom::)/;
 
 /** The component of each resource that has one. Replicas, shards and the records of one name share a component. */
 export function componentsOf(resources: Resources): Map<Resource, Component> {

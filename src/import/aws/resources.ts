@@ -24,7 +24,7 @@ const REGION = /\b[a-z]{2}(?:-gov)?-(?:north|south|east|west|central)+-\d/;
 const USER_MAP = /^(?:(?:(?:runtime|secure)?env(?:ironment)?)?variables|env(?:secret)?vars|appsettings|tags|userpooltags|secretstring)$/;
 
 export function newResource(id: string, type: string, name: string, written: unknown, region?: string): Resource {
-  const values = normalised(written, false, 0);
+  const values = normalised(written, type === 'helm_release', 0);
   const places = [text(values, 'region'), text(values, 'arn'), region ?? '', text(values, 'availabilityzone')];
   return {
     id,

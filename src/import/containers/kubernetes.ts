@@ -1,5 +1,7 @@
 import { groupBy, shortList } from '../../model/index.js';
 import { at, deep, ensure, entries, list, number, only, text, texts, unique } from '../data.js';
+import { withReleases } from '../helm/flux.js';
+import { withChart } from '../helm/manifests.js';
 import { folderOf, lineAt, optionalText, type Disk, type Document } from '../input/disk.js';
 import { isExternal, isProgram, isQueue, isRouter, isStore, isTelemetry, setScaling } from '../kinds.js';
 import { withoutCredentials } from '../secrets/credentials.js';
@@ -32,8 +34,8 @@ const PASSIVE_GROUP = /\.k8s\.io$|(?:^|\.)(?:cert-manager|external-secrets|secur
 type Resolve = (host: string, namespace: string) => Pods[];
 
 export function readKubernetes(documents: readonly Document[], disk: Disk, notes: Notes): System {
-  const cluster = new Cluster(documents);
-  const pods = cluster.objects.flatMap((manifest) => podsOf(manifest, cluster, notes) ?? []);
+  const cluster = withReleases(new Cluster(documents), notes);
+  const pods = cluster.objects.flatMap((manifest) => podsOf(manifest, cluster, notes) ?? []).map(withChart);
   const resolve = resolver(cluster, pods);
   joinVersions(cluster, pods, resolve);
   const componentsAt = (host: string, from: Pods): Component[] =>
@@ -179,7 +181,8 @@ function readAnnotations(balancer: Component, { value }: Manifest): void {
     const name = key.replace(/^.*\//, '');
     if (/^limit-rp[sm]$/.test(name) && /^[1-9]\d*$/.test(text(written)))
       set(balancer, 'rate_limit', `${text(written)}/${name === 'limit-rps' ? 's' : 'min'} per client`);
-    if (/^(?:certificate-arn|managed-certificates|pre-shared-cert)$/.test(name)) set(balancer, 'tls', 'terminate');
+    if (/^(?:certificate-arn|managed-certificates|pre-shared-cert|ssl-redirect)$/.test(name) && text(written) !== 'false')
+      set(balancer, 'tls', 'terminate');
     if (name === 'auth-url' || (name === 'auth-type' && /^(?:oidc|cognito)$/.test(text(written))))
       set(balancer, 'authentication', 'oidc', name === 'auth-url' ? assumed('the method behind auth-url') : undefined);
   }

@@ -127,7 +127,7 @@ class Assembly {
 
   repeats({ part, names, objects, networks }: Candidate): boolean {
     // The names in a template are local to its stack.
-    if (part.sources.every(({ format }) => format === 'CloudFormation')) return false;
+    if (part.sources.every(({ format }) => format === 'CloudFormation' || format === 'Serverless Framework')) return false;
     if (part.platform !== 'kubernetes' && (this.hasMost(names) || this.folders.has(part.folder))) return true;
     if (part.platform === 'compose' && !networks.some((network) => this.networks.has(network)))
       return (

@@ -7,6 +7,7 @@ import { baseName, folderOf, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
 import type { Call, Component, Notes } from '../system.js';
 import { rootsOf } from '../terraform/modules.js';
+import { modulesOfUnits } from '../terragrunt/modules.js';
 import { PRODUCTION } from './stages.js';
 
 /** Sources that a tool applies together: a Compose project, a folder of manifests, an overlay of Kustomize, a root module of Terraform. */
@@ -42,10 +43,14 @@ export function partsOf(sources: readonly Source[], named: readonly Source[], st
   // An overlay can lie below its project.
   const projectOf = (file: Source): string =>
     (isComplete(file) ? undefined : ancestorsOf(folderOf(file.path)).find((each) => projects.has(each))) ?? folderOf(file.path);
+  const modules = modulesOfUnits(of('Terragrunt'), disk);
   const hasVariables = named.some(({ format }) => format === 'Terraform variables');
   return [
-    ...terraformParts(of('Terraform', 'Terraform JSON'), hasVariables ? [] : of('Terraform variables'), stageOf, disk),
-    ...byStage(of('CloudFormation'), 'cloud', stageOf),
+    ...terraformParts(of('Terraform', 'Terraform JSON'), hasVariables ? [] : of('Terraform variables'), stageOf, disk).filter(
+      ({ folder }) => !modules.has(folder),
+    ),
+    ...terragruntParts(of('Terragrunt'), stageOf),
+    ...byStage(of('CloudFormation', 'Serverless Framework'), 'cloud', stageOf),
     ...kubernetesParts(of('Kubernetes'), stageOf, disk),
     ...[...groupBy(compose, projectOf)].flatMap(([folder, files]) => composeParts(folder, files, stageOf)),
   ];
@@ -107,6 +112,16 @@ function terraformParts(sources: readonly Source[], variables: readonly Source[]
       ),
     );
     return variants.some(({ stage }) => stage !== part.stage) && !all.some(isAutomatic) ? variants : [part, ...variants];
+  });
+}
+
+/** The units of one environment are a part. */
+function terragruntParts(units: readonly Source[], stageOf: StageOf): Part[] {
+  return [...groupBy(units, ({ path }) => stageOf(folderOf(path)))].map(([stage, own]) => {
+    const folders = own.map(({ path }) => folderOf(path));
+    const folder = ancestorsOf(folders[0] ?? '.').find((each) => folders.every((other) => isBelow(other, each))) ?? '.';
+    const isWhole = units.filter(({ path }) => isBelow(path, folder)).length === own.length;
+    return { platform: 'cloud', sources: own, paths: isWhole ? [folder] : folders, folder, stage };
   });
 }
 

@@ -15,6 +15,8 @@ export type Format =
   | 'Terraform JSON'
   | 'Terraform'
   | 'Terraform variables'
+  | 'Terragrunt'
+  | 'Serverless Framework'
   | 'CloudFormation'
   | 'Structurizr'
   | 'Traces'
@@ -31,7 +33,7 @@ export interface Source extends Document {
 const SKIPPED_FOLDER = /^(?:\.|node_modules$|vendor$|asset\.)/;
 /** Tests have deployment files of their own, which are no part of the system. */
 const TEST_FOLDER = /(?:^|[-_])(?:tests?|testdata|fixtures|e2e)_*$/;
-const CANDIDATE = /\.(?:ya?ml|json|jsonl|ndjson|tf|tofu|tfvars|tfstate|template|txt|prom)$|^metrics$/i;
+const CANDIDATE = /\.(?:ya?ml|json|jsonl|ndjson|tf|tofu|tfvars|tfstate|template|txt|prom)$|^metrics$|^terragrunt\.hcl$/i;
 /** Words of which each supported format has one. Other files of a folder are not parsed. */
 const MARKER =
   /^(?:services|include):|"services"|apiVersion|AWS::|terraform_version|planned_values|resourceSpans|"spans"|callCount|service_graph|istio_requests|softwareSystems|"resultType"/m;
@@ -110,6 +112,7 @@ export function findSources(paths: readonly string[], disk: Disk, notes: Notes):
 function documentsOf(path: string, head: string, named: boolean, disk: Disk): [Format, unknown][] {
   // The value has the names of the variables.
   if (VARIABLES.test(path)) return [['Terraform variables', head.match(/^(?: {0,2}"\w+"|\w+)/gm)?.sort() ?? []]];
+  if (baseName(path) === 'terragrunt.hcl') return [['Terragrunt', null]];
   if (/\.(?:tf|tofu|tf\.json)$/.test(path) || (named && HCL.test(head))) return [['Terraform', null]];
   // Kustomize needs no `kind` in its files.
   if (/^kustomization\.ya?ml$/.test(baseName(path)))
@@ -117,14 +120,14 @@ function documentsOf(path: string, head: string, named: boolean, disk: Disk): [F
       'Kubernetes',
       { ...Object.fromEntries(entries(value)), kind: 'Kustomization' },
     ]);
-  if (!named && !MARKER.test(head)) return [];
+  if (!named && !MARKER.test(head) && !/^serverless\.(?:ya?ml|json)$/.test(baseName(path))) return [];
   if (named && /^workspace\b.*\{/m.test(head))
     throw new ImportError(`${path}:1: this is Structurizr DSL; export the workspace as JSON and import that`);
   const isJson = /^\s*(?:\{\s*["}]|\[\s*[{[\]])/.test(head) || /\.json$/i.test(path);
   if (!isJson && PROMETHEUS.test(head)) return [['Service graph', readText(disk, path)]];
   return (isJson ? parseJson(disk, path) : parseYaml(readText(disk, path), path)).flatMap((value): [Format, unknown][] => {
     checkVersion(value, path);
-    const format = formatOf(value, named || /compose|stack/i.test(baseName(path)));
+    const format = formatOf(value, named || /^(?!serverless).*(?:compose|stack)/i.test(baseName(path)));
     return format ? [[format, value]] : [];
   });
 }
@@ -161,6 +164,7 @@ function formatOf(value: unknown, overlay: boolean): Format | null {
   // A `Status` is the answer of the API server to a request that failed.
   if (has('apiVersion') && has('kind')) return text(value, 'kind') === 'Status' ? null : 'Kubernetes';
   if (has('terraform_version', 'format_version') && has('planned_values', 'values', 'resources', 'modules')) return 'Terraform JSON';
+  if (has('service') && has('provider')) return 'Serverless Framework';
   if (entries(value, 'Resources').some(([, resource]) => text(resource, 'Type').includes('::'))) return 'CloudFormation';
   if (has('resourceSpans', 'batches') || at(item, 'spans') || at(at(value, 'result') ?? at(value, 'trace'), 'resourceSpans'))
     return 'Traces';

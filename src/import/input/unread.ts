@@ -1,6 +1,6 @@
 import { groupBy, shortList } from '../../model/index.js';
 import { notRead, type Notes } from '../system.js';
-import { baseName, folderOf } from './disk.js';
+import { baseName, folderOf, join } from './disk.js';
 
 /** A format that describes a system, and that the import does not read. */
 export interface Unread {
@@ -28,15 +28,15 @@ const UNREAD: readonly Unread[] = [
     nextStep: (path) => `run \`helmfile -f ${path} template | spandrel import -\``,
   },
   {
-    format: 'Terragrunt',
-    file: /^terragrunt(?:\.stack)?\.hcl$/,
-    nextStep: () => 'save the output of `terragrunt show -json` for each unit, and import those files',
+    format: 'A stack of Terragrunt',
+    file: /^terragrunt\.stack\.hcl$/,
+    nextStep: (path) => `run \`terragrunt stack generate\`, and import ${join(folderOf(path), '.terragrunt-stack')}`,
   },
   {
-    format: 'Serverless Framework',
-    file: /^serverless\.(?:ya?ml|ts)$/,
+    format: 'A script of the Serverless Framework',
+    file: /^serverless\.[cm]?[jt]s$/,
     content: /\bprovider\b/,
-    nextStep: () => 'run `serverless package`, and import .serverless/cloudformation-template-update-stack.json',
+    nextStep: () => 'run `serverless print | spandrel import -`',
   },
   { format: 'AWS CDK', file: /^cdk\.json$/, nextStep: () => 'run `cdk synth`, and import cdk.out' },
   {

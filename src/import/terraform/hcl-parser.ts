@@ -11,7 +11,11 @@ const OPERATORS = [/\|\|/y, /&&/y, /[=!]=/y, /[<>]=?/y, /[+-]/y, /[*/%]/y];
 const MAX_DEPTH = 100;
 
 export function parseHcl(content: string, path: string): readonly HclBlock[] {
-  return new Parser(content, path).body(/$/y).blocks;
+  return parseHclBody(content, path).blocks;
+}
+
+export function parseHclBody(content: string, path: string): Body {
+  return new Parser(content, path).body(/$/y);
 }
 
 export function parseTemplate(content: string, path: string): Expression {

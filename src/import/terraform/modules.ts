@@ -42,6 +42,8 @@ interface Configuration {
   readonly notes: Notes;
   readonly budget: Budget;
   readonly root: string;
+  /** The next step for a module that is not on the disk. */
+  readonly remedy: string;
   /** The entries of the manifest that `terraform init` writes. */
   readonly installed: readonly unknown[];
   /** The text of a file that an expression reads. */
@@ -82,15 +84,29 @@ export function rootsOf(sources: readonly Source[], disk: Disk): string[] {
   return modulesOf(sources, disk).roots;
 }
 
-/** Evaluates each root module. `variables` has the files that `-var-file` would name. */
-export function readHcl(sources: readonly Source[], variables: readonly string[], disk: Disk, notes: Notes): Resource[][] {
-  const { roots, blocksOf } = modulesOf(sources, disk);
+/** A root module that is in no file. */
+interface Generated extends Pick<Configuration, 'root' | 'remedy'> {
+  readonly blocks: HclBlock[];
+}
+
+/** Evaluates each root module, or a generated one. `variables` has the files that `-var-file` would name. */
+export function readHcl(
+  sources: readonly Source[],
+  variables: readonly string[],
+  disk: Disk,
+  notes: Notes,
+  generated?: Generated,
+): Resource[][] {
+  const found = modulesOf(sources, disk);
+  const roots = generated ? [generated.root] : found.roots;
+  const blocksOf = (folder: string): HclBlock[] => (folder === generated?.root ? generated.blocks : found.blocksOf(folder));
+  const remedy = generated?.remedy ?? 'run `terraform init`, or import `terraform show -json`';
   const budget = new Budget();
   const texts = new Map<string, string | undefined>();
   const textOf = (path: string): string | undefined => ensure(texts, path, () => optionalText(disk, path));
   return roots.map((root) => {
     const installed = list(fromJson(textOf(join(root, '.terraform/modules/modules.json')) ?? ''), 'Modules');
-    const configuration: Configuration = { notes, budget, root, installed, textOf, blocksOf, members: new Map(), pending: [] };
+    const configuration: Configuration = { notes, budget, root, remedy, installed, textOf, blocksOf, members: new Map(), pending: [] };
     const values = variableValues(root, variables, disk);
     const module: Module = new Module(
       configuration,
@@ -254,12 +270,7 @@ class Module {
     const type = cloudModuleType(text(inputs, 'source')) ?? (aws && `aws_${aws}`);
     if ([inputs.create, inputs.enabled, inputs.create_service].includes(false)) return 'module';
     const effect = type === undefined ? '' : ', so only its inputs are read';
-    leaveOut(
-      this.shared.notes,
-      `the module ${block.labels[0] ?? ''} is not on the disk${effect}`,
-      'run `terraform init`, or import `terraform show -json`',
-      block.place(),
-    );
+    leaveOut(this.shared.notes, `the module ${block.labels[0] ?? ''} is not on the disk${effect}`, this.shared.remedy, block.place());
     return type ?? 'module';
   }
 

@@ -1,0 +1,46 @@
+import { at, entries, isFields, list, mapFields, text } from '../data.js';
+import { checkLimit } from '../limits.js';
+
+/** An installation of a Helm chart. Its templates are not read. */
+export interface Release {
+  readonly name: string;
+  readonly namespace: string;
+  /** The name of the chart, without its repository. */
+  readonly chart: string;
+  readonly values: unknown;
+  /** The texts of `values` that come from secrets. */
+  readonly secrets: ReadonlySet<string>;
+  readonly path: string;
+}
+
+/** The last part of a path or an address, without a version. */
+export function chartName(written: string): string {
+  return /([a-z][\w-]*?)(?:-v?\d+\.\d[\w.+-]*|\.tgz|:[\w.-]+)?\/?$/i.exec(written.slice(-200).replace(/^.*\/(?=.)/, ''))?.[1] ?? '';
+}
+
+/** Helm merges maps, and replaces all other values. */
+export function merged(base: unknown, over: unknown): unknown {
+  if (!isFields(base) || !isFields(over)) return over === undefined ? base : over;
+  return { ...base, ...mapFields(over, (inner, key) => merged(at(base, key), inner)) };
+}
+
+/** The effect of `--set`, whose path is like `a.b[0].c\.d`. */
+export function withValue(values: unknown, path: string, written: unknown): unknown {
+  const keys = path.match(/\[\d{1,3}\]|(?:\\.|[^.[\\])+/g) ?? [];
+  checkLimit('nesting', keys.length);
+  const value = written === 'true' || written === 'false' ? written === 'true' : written;
+  const put = (base: unknown, [key, ...rest]: readonly string[]): unknown => {
+    if (key === undefined) return value;
+    const name = key.replaceAll('\\', '');
+    if (!key.startsWith('[')) return { ...Object.fromEntries(entries(base)), [name]: put(at(base, name), rest) };
+    const [items, index] = [list(base), Number(key.slice(1, -1))];
+    return Array.from({ length: Math.max(items.length, index + 1) }, (_, each) => (each === index ? put(items[each], rest) : items[each]));
+  };
+  return put(values, keys);
+}
+
+/** The switch of a feature or a subchart. Undefined when the values have none. */
+export function switchOf(values: unknown): boolean | undefined {
+  const written = ['enabled', 'deploy', 'install', 'create'].map((key) => text(values, key)).find((each) => /^(?:true|false)$/.test(each));
+  return written === undefined ? undefined : written === 'true';
+}
