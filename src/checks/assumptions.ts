@@ -75,9 +75,9 @@ export function unlessAssumed(finding: Finding, circumstances: Circumstances, ar
   const request = requestOf(finding, circumstances, architecture);
   if (request === null) return finding;
   const severity = finding.severity === 'hint' ? 'hint' : 'info';
-  // A fix would turn the assumption into a decision, so it needs a review.
-  const fixes = finding.fixes.map(({ safe: _, ...fix }) => fix);
-  return { ...finding, severity, fixes, assumed: true, message: `Assumed: ${finding.message}. ${request}` };
+  // A fix would state a value that only a person knows.
+  const fixes = finding.fixes.map(({ title, changes }) => ({ title, changes, interactive: true as const }));
+  return { ...finding, severity, fixes, assumed: finding.severity, message: `Assumed: ${finding.message}. ${request}` };
 }
 
 function requestOf(finding: Finding, { rule, where, subject, read }: Circumstances, architecture: Architecture): string | null {

@@ -32,7 +32,7 @@ export function joinEqual(findings: readonly Finding[], { assumedDefaults }: Arc
         severity,
         source,
         message: assumed ? `Assumed: ${message}. ${request}` : message,
-        fixes: hasSameFix ? [{ ...fix, title: `${fix.title} in all ${group.length} places`, changes: [...changes.values()] }] : [],
+        fixes: hasSameFix ? [{ ...fix, title: `${fix.title} in ${group.length} places`, changes: [...changes.values()] }] : [],
         related: group.map((each) => ({ message: each.message, source: each.source })),
         ...(assumed && { assumed }),
         grouped: true,

@@ -1,4 +1,5 @@
 import type { EditsOf } from '../../language/index.js';
+import { isListOfAssumptions } from '../checks/assumptions.js';
 import { RULES, SEVERITY_ORDER, withEqualJoined } from '../checks/index.js';
 import { withVariant, type Architecture, type Finding } from '../model/index.js';
 import type { ExpectationResult } from '../modelling/metrics/results.js';
@@ -71,7 +72,8 @@ export async function loadFindings(
         loaded: loaded.reported.flatMap(([finding, reported]) => (isNeededElsewhere(finding, variants) ? [] : reported)),
       })),
       ({ code, file, range, severity, message, suppressionReason }) =>
-        JSON.stringify([code, file, range, severity, message, suppressionReason]),
+        // One list of assumptions is enough for all environments.
+        isListOfAssumptions({ code }) ? code : JSON.stringify([code, file, range, severity, message, suppressionReason]),
     );
     // A finding in a file that several of these files import is reported once. Only the numbers in its message can differ.
     const key = (one: ReportedFinding): string => JSON.stringify([one.code, one.file, one.range, namedEnvironments(one)]);

@@ -17,8 +17,8 @@ export interface Finding {
    * Other places that belong to the finding, such as the calls that multiply or the component of a guarantee. Absent when there are none.
    */
   readonly related?: readonly Related[];
-  /** Set when the finding rests on an assumed value. Its message names the value. */
-  readonly assumed?: true;
+  /** For a finding that rests on an assumed value, the severity of its rule. Its message names the value. */
+  readonly assumed?: Severity;
   /** Set when the finding stands for several equal ones, which are its `related` places. */
   readonly grouped?: true;
 }
@@ -36,7 +36,7 @@ export interface Fix {
   readonly changes: readonly Change[];
   /** True when the fix can be applied without review: it takes no decision for the user and adds no cost. */
   readonly safe?: true;
-  /** True when the fix adds calls to a flow, which can fail its objectives. Only a person applies it, never `--fix-all`. */
+  /** True when the fix adds calls to a flow, which can fail its objectives, or replaces an assumption. Only a person applies it, never `--fix-all`. */
   readonly interactive?: true;
 }
 

@@ -126,13 +126,13 @@ const groupsOf = memoiseByObject((architecture: Architecture) => {
 });
 
 /** A few assumptions in words: "`rate` of clients; `time` of api, web and 3 more". */
-export function assumptionsText(assumptions: readonly Assumption[]): string {
+export const assumptionsText = memoiseByObject((assumptions: readonly Assumption[]): string => {
   const named = assumptions.filter(({ type }) => type !== 'defaults');
   if (named.length === 0) return 'the defaults of `defaults: assumed`';
   const groups = [...groupBy(named, ({ type, property }) => property ?? type).values()];
   const rest = groups.slice(3).flat().length;
   return [...groups.slice(0, 3).map(groupText), ...(rest > 0 ? [counted(rest, 'other value')] : [])].join('; ');
-}
+});
 
 function groupText(group: readonly Assumption[]): string {
   const subjects = shortList(

@@ -15,6 +15,7 @@ import { costOf } from './search/judge.js';
 import { CENT, type Candidate, type Space } from './search/space.js';
 import { changesFor, isNamedBy, variablesOf } from './search/variables.js';
 import { Verification, type RunPair } from './search/verification.js';
+import { assumptionsOf, assumptionsText } from '../modelling/assumptions.js';
 
 export interface OptimizeSettings {
   /** Factor on the load at which the objectives must still hold. */
@@ -76,8 +77,11 @@ export async function optimize(
     designChanges: [],
     overrides: [],
   });
-  const unsolved = runGapOf(solved);
-  if (unsolved) return unknown([unsolved], { variables: variables.length, designs: 0, simulations: 0, isAtLimit: false });
+  const assumptions = assumptionsOf(architecture);
+  const open: RunGap | null =
+    runGapOf(solved) ??
+    (assumptions.length > 0 ? { cause: 'assumed', scenario: null, reason: `Confirm ${assumptionsText(assumptions)}.` } : null);
+  if (open) return unknown([open], { variables: variables.length, designs: 0, simulations: 0, isAtLimit: false });
   const space = spaceOf(architecture, variables, headroom, severities);
   const steps = cheapestDesign(space);
   let step = steps.next();

@@ -2,6 +2,7 @@ import { regionOf } from '../modelling/primitives/network-distance.js';
 import { componentAt } from '../modelling/view.js';
 import { SOLVED_RULES } from '../checks/index.js';
 import type { Architecture } from '../model/index.js';
+import { assumedErrorGaps, assumedLimits } from './assumptions.js';
 import { canonical, isUnedited, SAME_NAMES, settingsOf } from './canonical.js';
 import type { ObjectiveChange } from './comparison.js';
 import { consequencesOf } from './consequences.js';
@@ -116,10 +117,12 @@ function solvedComparison(before: Design, after: Design, sides: Sides): Compared
   const isSameSystem = metrics.length === 0 && edits.every(({ subject }) => subject === 'scenario');
   // A rule that reports one of several equal components can name another one after a reordering.
   const isSame = isSameSystem && edits.length === 0 && objectives.length === 0;
+  const hasNewLimits = assumedLimits(after.architecture) > assumedLimits(before.architecture);
   const isWithoutLoad = edits.length > 0 && [before, after].every(({ architecture }) => architecture.flows.length === 0);
   const isDeleted = after.architecture.components.length === 0 && after.findings.length === 0;
   const isSolved = [before, after].every(({ results }) => results.error === undefined);
   const moves = movesOf(before.architecture, after.architecture, matching.components, matching.names);
+  const findings = isSame || isDeleted ? { added: [], resolved: [] } : findingChanges(before, after, matching, label);
   const comparison: Compared = {
     architecture: after.architecture.name,
     consequences: [],
@@ -129,7 +132,7 @@ function solvedComparison(before: Design, after: Design, sides: Sides): Compared
     ...(moves.length > 0 && { moves }),
     objectives,
     metrics,
-    findings: isSame || isDeleted ? { added: [], resolved: [] } : findingChanges(before, after, matching, label),
+    findings,
     cost: costChange(before.results, after.results, matching),
     capacity: isSameSystem || !isSolved ? null : capacityChange(before, after, matching),
     faults: faultChanges(before, after, matching),
@@ -139,7 +142,10 @@ function solvedComparison(before: Design, after: Design, sides: Sides): Compared
       ...(isWithoutLoad ? ['The design has no flows, so it has no load. Compare the designs that import it.'] : []),
       ...moveNotes(moves),
     ],
-    gaps: isDeleted || (isSameSystem && steady.length === 0) ? [] : solverGaps(before, after, sides),
+    gaps:
+      isDeleted || (isSameSystem && steady.length === 0 && !hasNewLimits)
+        ? []
+        : [...solverGaps(before, after, sides), ...assumedErrorGaps(findings.added)],
   };
   return after.results.error === undefined ? comparison : withoutGains(comparison);
 }

@@ -117,6 +117,8 @@ export interface FindingChange extends Place {
   readonly severity: Severity;
   readonly message: string;
   readonly component: string | null;
+  /** For a note that rests on an assumption, the severity of its rule. */
+  readonly assumed?: Severity;
   /** The reason in the `arch-ignore` comment. Null when the finding is not suppressed. */
   readonly suppressed: string | null;
 }

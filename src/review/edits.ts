@@ -9,6 +9,7 @@ import {
   type Flow,
 } from '../model/index.js';
 import type { Scenario, Span, Target, Value } from '../model/index.js';
+import { assumedIn, assumedInFlow } from './assumptions.js';
 import { callText, flatCalls, plainConnections, shareOf, type CallSettings, type FlatCall } from './calls.js';
 import { canonical, eventText, experimentText, isRecord, isUnedited, SAME_NAMES, settingsOf, type Names } from './canonical.js';
 import type { Edit, Mark, Place, PropertyChange } from './comparison.js';
@@ -60,9 +61,10 @@ function componentEdits(sides: Sides): Edit[] {
   const { before, after, matching, label } = sides;
   const hasRenames = renamesOf(matching).length > 0;
   return aligned(before.components, after.components, ({ id }) => id, matching.components)
-    .filter(({ old, current }) => hasRenames || !old || !current || !isUnedited(old, current))
+    .filter(({ old, current }) => hasRenames || !old || !current || !isUnedited(old, current) || assumedIn(old) !== assumedIn(current))
     .map(({ old, current, part }): Edit => {
-      const properties = old && current ? propertyChanges(old, current, sides) : [];
+      const properties =
+        old && current ? [...propertyChanges(old, current, sides), ...changed('assumed', assumedIn(old), assumedIn(current))] : [];
       const first = current?.written.find(({ name }) => name === properties[0]?.name.split('.')[0]);
       const place = placeOf(first?.source ?? part.nameSource, label);
       const { id, kind } = part;
@@ -109,7 +111,13 @@ function flowEdits({ before, after, matching, label }: Sides): Edit[] {
   const share = (architecture: Architecture, flow: Flow): string => formatQuantity(shareOf(architecture, flow), 'percent');
   return aligned(before.flows, after.flows, ({ name }) => name, matching.flows)
     .map(({ old, current, part }): Edit => {
-      const properties = old && current ? changed('share', share(before, old), share(after, current)) : [];
+      const properties =
+        old && current
+          ? [
+              ...changed('share', share(before, old), share(after, current)),
+              ...changed('assumed', assumedInFlow(old, names), assumedInFlow(current, SAME_NAMES)),
+            ]
+          : [];
       const components = [current?.origin ?? names.component(part.origin)];
       const place = placeOf(part.nameSource, label);
       return { subject: 'flow', change: markOf(old, current), name: part.name, kind: null, components, flows: [], properties, ...place };

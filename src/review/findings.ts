@@ -1,3 +1,4 @@
+import { isListOfAssumptions } from '../checks/assumptions.js';
 import { isFailedExpectation } from '../checks/index.js';
 import { groupBy, withoutNumbers, type Finding } from '../model/index.js';
 import type { Comparison, FindingChange } from './comparison.js';
@@ -21,24 +22,26 @@ export function findingChanges(before: Design, after: Design, matching: Matching
     const key = ({ code, component }: FindingChange, message: string): string => JSON.stringify([code, component, part(message)]);
     const candidates = groupBy(old, (each) => key(each, renamed(each.message)));
     for (const finding of added) {
-      const former = candidates.get(key(finding, finding.message))?.find((each) => old.has(each));
+      // A finding is new when its assumptions are confirmed.
+      const former = candidates.get(key(finding, finding.message))?.find((each) => old.has(each) && (!each.assumed || finding.assumed));
       if (former && old.delete(former)) added.delete(finding);
     }
   }
-  return { added: [...added], resolved: [...old] };
+  return { added: [...added], resolved: [...old].filter(({ assumed }) => !assumed) };
 }
 
 function entriesOf({ findings, suppressed = [] }: Design, label: Label): FindingChange[] {
-  const entry = ({ code, severity, message, component, source }: Finding, reason: string | null): FindingChange => ({
+  const entry = ({ code, severity, message, component, source, assumed }: Finding, reason: string | null): FindingChange => ({
     code,
     severity,
     message,
     component: component ?? null,
+    ...(assumed && { assumed }),
     suppressed: reason,
     ...placeOf(source, label),
   });
   return [
     ...findings.map((finding) => entry(finding, null)),
     ...suppressed.map(({ finding, suppression }) => entry(finding, suppression.reason)),
-  ].filter((each) => each.code !== 'suppression/unused' && !isFailedExpectation(each));
+  ].filter((each) => each.code !== 'suppression/unused' && !isFailedExpectation(each) && !isListOfAssumptions(each));
 }

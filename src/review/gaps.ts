@@ -10,6 +10,7 @@ export interface Gap {
   /**
    * Beside the causes of a run:
    * - `undecided`: an objective neither holds nor fails.
+   * - `assumed`: a new finding would be an error if its assumptions were confirmed.
    * - `noise`: a simulation cannot tell on which side of its limit an objective is.
    * - `skipped`: a scenario with expectations was not simulated, because no simulation was asked for.
    * - `unpriced`: a cost is unknown that was known or is new.
@@ -98,6 +99,8 @@ export function gapText({ cause, version, scenario, objective }: Gap): string {
       return `${runGapText({ cause, scenario: name })}${version === 'before' ? ' for the old design' : ''}`;
     case 'undecided':
       return `${subject} is undecided`;
+    case 'assumed':
+      return 'it adds an error if its assumptions are right';
     case 'noise':
       return `${subject} is too near to its limit to be decided`;
     case 'skipped':
@@ -119,7 +122,7 @@ export function gapsText(gaps: readonly Gap[]): string {
   const skipped = gaps.filter(({ cause }) => cause === 'skipped');
   const runs = gaps.filter((gap) => gap.objective === null && gap.cause !== 'skipped');
   return listed([
-    ...firstOf(runs.map(gapText), 2),
+    ...firstOf([...new Set(runs.map(gapText))], 2),
     ...(objectives.length > 1 ? [`${counted(objectives.length, 'objective')} are undecided`] : objectives.map(gapText)),
     ...(skipped.length > 1 ? [`${counted(skipped.length, 'scenario')} were not simulated`] : skipped.map(gapText)),
   ]);

@@ -158,6 +158,7 @@ function changeOf(before: Objective | null, after: Objective): ObjectiveChange['
   // The solver has passed the old design as well, so only a simulation of the new one could show a repair.
   const isUnproven = after.result?.overBudget === true && after.engine === 'solver' && before.result?.solved?.passed === true;
   if (is === true && was === false) return isUnproven ? null : 'holds';
+  if (is === true && before.result?.assumed) return 'holds';
   return was === true && is === null ? 'uncertain' : null;
 }
 

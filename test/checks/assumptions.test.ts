@@ -10,6 +10,7 @@ import { workspace } from '../cli/run.js';
 import { readDesign } from '../import/design.js';
 import { design, repaired } from '../kinds/design.js';
 import { serverInProcess } from '../server/in-process.js';
+import { withoutThreads } from '../optimize/threads.js';
 
 const STATED = `users u { rate: 5/s }
 app_server api { replicas: 2  time: 10ms }
@@ -137,6 +138,23 @@ describe('the commands', () => {
     for (const after of ['stated', 'values', 'limit'])
       exits.push((await spandrel(`diff stated.arch ${after}.arch --fail-on objective`)).exit);
     expect(exits).toEqual([0, 2, 0, 0, 0, 2, 2]);
+  });
+
+  test('no cheaper design is searched for an assumed load', async () => {
+    const { exit, out } = await withoutThreads(() => workspace(files).spandrel('optimize values.arch'));
+    expect([exit, out]).toEqual([1, expect.stringContaining('Confirm `rate` of u.')]);
+  });
+
+  test('a review shows a new mark as an edit, and does not pass an assumed overload', async () => {
+    const plain = STATED.replace(/expect.*/, '');
+    const { spandrel } = workspace({
+      'plain.arch': plain,
+      'marked.arch': plain.replace('api -> hot', 'assumed api -> hot').replace('10ms', 'assumed 10ms'),
+      'overloaded.arch': plain.replace('5/s', 'assumed 900/s'),
+    });
+    expect((await spandrel('diff plain.arch marked.arch --format json')).out).toMatch(/"after": "time".*"after": "api -> hot"/s);
+    const { exit, out } = await spandrel('diff plain.arch overloaded.arch --fail-on error');
+    expect([exit, out]).toEqual([2, expect.stringContaining('it adds an error if its assumptions are right')]);
   });
 
   test('the scorecard has no good grade', async () => {

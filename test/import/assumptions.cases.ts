@@ -26,14 +26,14 @@ describe('the assumptions of an import', () => {
       'sql/no-backup db',
       'reliability/spof hot',
     ]);
-    expect(findings.find(({ code }) => code === 'cache/no-ttl')).toMatchObject({ severity: 'info', assumed: true });
+    expect(findings.find(({ code }) => code === 'cache/no-ttl')).toMatchObject({ severity: 'info', assumed: 'warning' });
   });
 
   test('leave the backup of a database open that only its callers show', async () => {
     const { findings } = await imported({
       'compose.yaml': 'services: { a: { image: a, environment: { DB_URL: "postgres://db.example.com" } } }',
     });
-    expect(findings.find(({ code }) => code === 'sql/no-backup')).toMatchObject({ severity: 'info', assumed: true });
+    expect(findings.find(({ code }) => code === 'sql/no-backup')).toMatchObject({ severity: 'info', assumed: 'warning' });
   });
 
   test('are listed with their lines by the summary and by `check`', async () => {

@@ -5,8 +5,8 @@ import type { ExpectationResult } from '../../modelling/metrics/results.js';
 
 /** The result of an expectation, which neither holds nor fails with an assumed limit or an assumed value behind its metric. */
 export function withAssumedValues(result: ExpectationResult, expectation: Expectation, architecture: Architecture): ExpectationResult {
-  const assumptions = [...limitOf(expectation), ...assumptionsBehind(architecture, expectation.subject)];
-  if (assumptions.length === 0) return result;
+  const lists = [limitOf(expectation), assumptionsBehind(architecture, expectation.subject)].filter(({ length }) => length > 0);
+  if (lists.length === 0) return result;
   // No simulation can decide it.
   const { uncertain: _, needsSimulation: __, provisional: ___, ...rest } = result;
   const outcome = result.passed === null ? 'it rests on assumptions' : `it would ${result.passed ? 'hold' : 'fail'} on assumptions`;
@@ -14,6 +14,6 @@ export function withAssumedValues(result: ExpectationResult, expectation: Expect
     ...rest,
     passed: null,
     assumed: expectation.assumed ? 'limit' : 'values',
-    reason: `${outcome}; confirm ${assumptionsText(assumptions)}`,
+    reason: `${outcome}; confirm ${lists.map((each) => assumptionsText(each)).join('; ')}`,
   };
 }

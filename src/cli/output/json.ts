@@ -49,7 +49,7 @@ export function reportedFinding(finding: Finding, label: (uri: string) => string
     code: finding.code,
     severity: finding.severity,
     message: finding.message,
-    ...(finding.assumed && { assumed: finding.assumed }),
+    ...(finding.assumed && { assumed: true }),
     component: finding.component ?? null,
     file: label(source.file),
     range: { start, end },

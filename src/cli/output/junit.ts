@@ -4,13 +4,15 @@ import { outcomeText } from '../../report/index.js';
 
 /**
  * Expectations as JUnit XML for CI servers: a suite for each run and a case for each expectation. An expectation without a result is skipped,
- * unless its run was aborted: it then fails, as the command does. One that the environment leaves out is skipped.
+ * unless its run was aborted or only its values are assumed: it then fails, as the command does. One that the environment leaves out is skipped.
  */
 export function junit(results: readonly Results[]): string {
   const runs = results.map((run) => ({
     ...run,
     expectations: [
-      ...run.expectations.map((each) => (run.run?.abortedAt === undefined ? each : { ...each, passed: false })).map(caseOf),
+      ...run.expectations
+        .map((each) => (run.run?.abortedAt === undefined && each.assumed !== 'values' ? each : { ...each, passed: false }))
+        .map(caseOf),
       ...(run.leftOut ?? []).map(({ reason, ...each }): Case => ({ ...each, passed: null, message: reason })),
     ],
   }));

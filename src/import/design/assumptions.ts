@@ -31,7 +31,7 @@ export function isAssumedCall(note: string | undefined): boolean {
 
 /** The comment beside a mark, which does not repeat it. */
 export function besideMark(note: Property['note']): Property['note'] {
-  return note?.replace(/^assumed(?:: |$)/, '') || undefined;
+  return note === 'assumed' ? undefined : note?.replace(/^assumed: /, '');
 }
 
 /** A value to fill in, and its line in the design, from 1. */

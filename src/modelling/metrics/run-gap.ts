@@ -7,8 +7,9 @@ export interface RunGap {
    * - `unsolved`: the solver declined the design, and every value is unknown.
    * - `not-simulated`: the simulator declined the run.
    * - `aborted`: the simulator stopped the run. Its metrics leave out the rest of the overload.
+   * - `assumed`: the metrics or the objectives rest on assumptions, so no search can verify an edit.
    */
-  readonly cause: 'unsolved' | 'not-simulated' | 'aborted';
+  readonly cause: 'unsolved' | 'not-simulated' | 'aborted' | 'assumed';
   /** Null for the steady state. */
   readonly scenario: string | null;
   /** One or more sentences. */
@@ -25,6 +26,7 @@ export function runGapOf({ engine, scenario, error, run }: Results): RunGap | nu
 /** A gap as a clause: `scenario day could not be simulated`. */
 export function runGapText({ cause, scenario }: Pick<RunGap, 'cause' | 'scenario'>): string {
   if (cause === 'unsolved') return 'the design could not be solved';
+  if (cause === 'assumed') return 'the design rests on assumptions';
   const subject = scenario === null ? 'the steady state' : `scenario ${scenario}`;
   return cause === 'aborted' ? `the run of ${subject} was aborted` : `${subject} could not be simulated`;
 }
