@@ -18,7 +18,8 @@ const MAX_REGIONS = 12;
 
 export function peersOf(graph: DiagramGraph): Peers {
   const { nodes, edges } = graph;
-  const [sets, models]: [number[][], Map<number, number>] = [[], new Map()];
+  const sets: number[][] = [];
+  const models = new Map<number, number>();
   const regions = nodes.flatMap(({ container, icon }, index) => (container && icon === 'region' ? [index] : []));
   if (regions.length < 2 || regions.length > MAX_REGIONS) return { sets, models };
   const { parents, children } = levelsOf(graph);
