@@ -73,6 +73,8 @@ export interface Call {
   readonly async?: boolean;
   /** True for the connection of a replica to its primary. */
   readonly replicates?: boolean;
+  /** True when the caller has no permission to write. */
+  readonly onlyReads?: boolean;
   /** Observed number of calls. */
   readonly count?: number;
 }

@@ -1,13 +1,15 @@
 #!/usr/bin/env node
-// Processor time and peak memory of `spandrel import` for large inputs, after a build.
+// Processor time and peak memory of `spandrel import` for large inputs, after a build. Usage: import-size.mjs [PART OF A LABEL]
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { measureCommand } from './peak-memory.mjs';
-import { sized } from './size.mjs';
+import { SYSTEMS } from './import-size/systems.mjs';
+import { args, sized } from './size.mjs';
 
 const MEGABYTES = sized(200, 0.1);
 const FILES = sized(50_000, 8);
+const WORKLOADS = sized([600, 6000], [10]);
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'spandrel-import-'));
 const at = (...names) => path.join(folder, ...names);
@@ -39,21 +41,34 @@ function writeTraces(file, bytes) {
   fs.closeSync(handle);
 }
 
-function measure(label, source) {
+function measure(label, source, write) {
+  if (!label.includes(args[0] ?? '')) return;
+  write();
   const { peak, seconds, messages } = measureCommand(['import', source]);
   const counts = messages.split('\n').flatMap((line) => (/^ *\d/.test(line) ? [line.trim()] : []));
-  console.log(`${label}: ${seconds.toFixed(1)} s, ${Math.round(peak)} MiB; ${counts.join('; ')}`);
+  console.log(`${label}: ${seconds.toFixed(1)} s, ${Math.round(peak)} MiB; ${counts.slice(0, 2).join('; ')}`);
+}
+
+function writeAll(name, files) {
+  for (const [file, content] of Object.entries(files)) {
+    fs.mkdirSync(path.dirname(at(name, file)), { recursive: true });
+    fs.writeFileSync(at(name, file), typeof content === 'string' ? content : JSON.stringify(content));
+  }
 }
 
 try {
-  writeTraces(at('traces.json'), MEGABYTES * 1e6);
-  measure(`${MEGABYTES} MB of traces`, at('traces.json'));
-  for (let file = 0; file < FILES; file++) {
-    if (file < 500) fs.mkdirSync(at('files', String(file)), { recursive: true });
-    fs.writeFileSync(at('files', String(file % 500), `${file}.${['ts', 'json', 'md', 'yaml'][file % 4]}`), '{ "a": 1 }');
+  measure(`${MEGABYTES} MB of traces`, at('traces.json'), () => writeTraces(at('traces.json'), MEGABYTES * 1e6));
+  measure(`${FILES.toLocaleString('en-US')} files`, at('files'), () => {
+    const names = Array.from({ length: FILES }, (_, file) => `${file % 500}/${file}.${['ts', 'json', 'md', 'yaml'][file % 4]}`);
+    writeAll('files', {
+      ...Object.fromEntries(names.map((name) => [name, { a: 1 }])),
+      'compose.yaml': 'services: { api: { image: api } }',
+    });
+  });
+  for (const [index, [label, filesOf]] of Object.entries(SYSTEMS).entries()) {
+    for (const size of WORKLOADS)
+      measure(`${label}, ${size} workloads`, at(`${index}-${size}`), () => writeAll(`${index}-${size}`, filesOf(size)));
   }
-  fs.writeFileSync(at('files', 'compose.yaml'), 'services: { api: { image: api } }');
-  measure(`${FILES.toLocaleString('en-US')} files`, at('files'));
 } finally {
   fs.rmSync(folder, { recursive: true });
 }

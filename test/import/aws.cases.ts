@@ -1,32 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { Budget } from '../../src/import/limits.js';
-import { evaluateBody } from '../../src/import/terraform/evaluate.js';
-import { parseHcl } from '../../src/import/terraform/hcl-parser.js';
 import { imported } from './imported.js';
 
 describe('Terraform', () => {
-  test.each([
-    ['1 + 2 * 3 - -1 > 7 && !false ? "a" : "b"', 'a'],
-    ['"a${1 + 1}\\n$${x} # y" /* z */', 'a2\n${x} # y'],
-    ['<<T\n%{ for x in [1, 2] }${x}%{ if x < 2 },%{ else }.%{ endif }%{ endfor }\nT', '1,2.\n'],
-    ['{ for k, v in { a = 1, "b" : 2 } : upper(k) => v if v > 1 }', { B: 2 }],
-    ['{ for v in [1, 2, 3] : v % 2 => v... }', { 0: [2], 1: [1, 3] }],
-    ['[{ a = [1] }, { a = [2] }][*].a[0]', [1, 2]],
-    ['[{ a = [1] }, { a = [2] }].*.a[0]', [1]],
-    ['merge([{ a = 1 }, { b = try({}.x, 2) }]...)', { a: 1, b: 2 }],
-  ])('the value of %s', (expression, value) => {
-    const none = (): undefined => undefined;
-    expect(
-      evaluateBody(parseHcl(`locals {\n x = ${expression}\n}`, 'a.tf')[0]!, {
-        budget: new Budget(),
-        names: {},
-        declared: none,
-        member: none,
-        file: none,
-      }),
-    ).toEqual({ x: value });
-  });
-
   test('addresses pass through modules, templates and secrets', async () => {
     const { calls, text, notes } = await imported({
       'terraform.tfvars': 'region = "eu-west-1"',

@@ -5,6 +5,8 @@ import './roles.cases.js';
 import './evidence.cases.js';
 import './assumptions.cases.js';
 import './aws.cases.js';
+import './specifications/terraform.cases.js';
+import './specifications/containers.cases.js';
 import './other-clouds.cases.js';
 import './serverless.cases.js';
 import './helm-releases.cases.js';

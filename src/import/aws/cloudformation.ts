@@ -1,3 +1,4 @@
+import { groupBy } from '../../model/index.js';
 import { at, entries, fromJson, isFields, list, mapFields, only, text, texts } from '../data.js';
 import { baseName, folderOf, join, lineAt, optionalText, type Disk, type Document } from '../input/disk.js';
 import { Budget, joined, located, replaced } from '../limits.js';
@@ -60,7 +61,7 @@ function typeOf(written: string): string {
   );
 }
 
-/** The resources of templates. Stacks are joined by their exports, and nested stacks by their parameters and outputs. */
+/** The resources of templates. Stacks are joined by their exports and by parameters of Systems Manager, and nested stacks by their parameters and outputs. */
 export function readCloudFormation(documents: readonly Document[], disk: Disk, notes: Notes): Resource[] {
   const stacks: Stack[] = [];
   const budget = new Budget();
@@ -74,6 +75,7 @@ class Stack {
   /** Its entry in the manifest of a CDK assembly. */
   private readonly artifact: readonly [string, unknown] | undefined;
   private readonly values = new Map<string, unknown>();
+  private storedByName: ReadonlyMap<string, unknown[]> | undefined;
 
   constructor(
     { path, value }: Document,
@@ -90,6 +92,7 @@ class Stack {
 
   resources(): Resource[] {
     const region = text(this.artifact?.[1], 'environment');
+    const seen = new Set<string>();
     return entries(this.template, 'Resources')
       .flatMap(([id, resource]) =>
         located(
@@ -97,14 +100,19 @@ class Stack {
           () => this.resource(id, resource, region),
         ),
       )
-      .filter((resource, index, all) => !resource.id.endsWith('#ServerlessApi') || all.findIndex(({ id }) => id === resource.id) === index)
+      .filter(({ id }) => !id.endsWith('#ServerlessApi') || (!seen.has(id) && seen.add(id)))
       .map((resource) => ({ ...resource, address: resource.id.slice(this.idOf('').length) }));
   }
 
   /** A resource with those that SAM adds for it. Empty when its condition is false. */
   private resource(id: string, resource: unknown, region: string): Resource[] {
     this.budget.addResource();
-    if (this.condition(text(resource, 'Condition')) === false) return [];
+    const condition = this.condition(text(resource, 'Condition'));
+    if (condition === false) return [];
+    if (isUnknown(condition))
+      this.notes.questions.add(
+        `${this.path}: is ${text(resource, 'Condition')} true? It cannot be evaluated, and its resources are assumed to exist.`,
+      );
     const type = text(resource, 'Type');
     if (type === '' || (type.endsWith('::Stack') && !this.nested(id))) {
       leaveOut(this.notes, `${id} is a nested stack or a loop`, 'also import its processed template', this.place(id));
@@ -183,6 +191,8 @@ class Stack {
       if (name === 'AWS::NoValue') return undefined;
       if (attribute.startsWith('/cdk/exports/')) return this.fromOtherRegion(attribute);
       if (attribute === 'Outputs') return this.nested(name)?.output(output);
+      // SAM creates these for events that name no API.
+      if (/^Serverless(?:Rest|Http)Api$/.test(name) && !at(this.template, 'Resources', name)) return reference(this.idOf('ServerlessApi'));
       const parameter = at(this.template, 'Parameters', name);
       if (!parameter) return reference(this.idOf(name));
       const [passed] = this.stacks.flatMap((parent) =>
@@ -190,10 +200,47 @@ class Stack {
           .filter(([id]) => parent.nested(id) === this)
           .map(([, resource]) => parent.resolve(at(resource, 'Properties', 'Parameters', name))),
       );
-      return (
-        passed ?? at(parameter, 'Default') ?? unsetVariable(`${this.place(name)}: the parameter ${name} has no value; give it a Default`)
-      );
+      const value =
+        passed ?? at(parameter, 'Default') ?? unsetVariable(`${this.place(name)}: the parameter ${name} has no value; give it a Default`);
+      const type = text(parameter, 'Type');
+      const given = type.startsWith('AWS::SSM::Parameter::Value') ? this.stored(text(value)) : value;
+      return /List[<>]|List$/.test(type) && !isUnknown(given) && !Array.isArray(given)
+        ? text(given)
+            .split(',')
+            .map((each) => each.trim())
+        : given;
     });
+  }
+
+  /** The value of a parameter of Systems Manager that a stack creates. */
+  private stored(name: string): unknown {
+    return this.once(`stored ${name}`, () => {
+      const found = only(
+        this.stacks.flatMap(
+          (stack) =>
+            stack
+              .parameters()
+              .get(name)
+              ?.map((each) => ({ stack, each })) ?? [],
+        ),
+      );
+      if (found) return found.stack.resolve(at(found.each, 'Properties', 'Value'));
+      return unknownFrom([
+        name,
+        unsetVariable(`${this.path}: no template creates a parameter of Systems Manager that it reads; add that stack`),
+      ]);
+    });
+  }
+
+  /** The resources of the type `AWS::SSM::Parameter`, by their name. */
+  private parameters(): ReadonlyMap<string, unknown[]> {
+    if (this.storedByName) return this.storedByName;
+    // The name of a parameter can depend on another one.
+    this.storedByName = new Map();
+    const all = entries(this.template, 'Resources')
+      .map(([, each]) => each)
+      .filter((each) => text(each, 'Type') === 'AWS::SSM::Parameter' && this.condition(text(each, 'Condition')) !== false);
+    return (this.storedByName = groupBy(all, (each) => text(this.resolve(at(each, 'Properties', 'Name')))));
   }
 
   /** The CDK passes values between regions through a pair of custom resources. */
@@ -223,7 +270,14 @@ class Stack {
   }
 
   private resolve(value: unknown): unknown {
-    return this.budget.nested(() => this.budget.checked(this.valueOf(value)));
+    return this.budget.nested(() => this.budget.checked(this.dereferenced(this.valueOf(value))));
+  }
+
+  /** Replaces dynamic references such as `{{resolve:ssm:/shop/url}}`. */
+  private dereferenced(value: unknown): unknown {
+    if (typeof value !== 'string' || !value.includes('{{resolve:ssm')) return value;
+    // Before `Fn::Sub` has replaced its variables, the name is incomplete.
+    return replaced(value, /\{\{resolve:ssm(?:-secure)?:((?:[\w./-]|⟦[^⟦⟧]*⟧)+)(?::\d+)?\}\}/g, (name = '') => text(this.stored(name)));
   }
 
   private valueOf(value: unknown): unknown {
@@ -269,11 +323,11 @@ class Stack {
 function logic(name: string, args: readonly unknown[]): unknown {
   // A parameter without a default needs a value. Otherwise, both of two alternative resources would be imported.
   if (name === 'Equals' && args.includes('') && args.some(isUnknown)) return false;
+  if ((name === 'And' || name === 'Or') && args.includes(name === 'Or')) return name === 'Or';
   if (args.some(isUnknown)) return unknownFrom(args);
   if (name === 'Equals') return text(args[0]) === text(args[1]);
   if (name === 'Not') return args[0] !== true;
-  if (name === 'And') return !args.includes(false);
-  return name === 'Or' ? args.includes(true) : unknownFrom(args);
+  return name === 'And' || name === 'Or' ? name === 'And' : unknownFrom(args);
 }
 
 /** The name of a resource without the hash and the generic parts that the CDK adds. */

@@ -11,10 +11,14 @@ export interface Grant {
   readonly target: Resource;
   readonly sends: boolean;
   readonly receives: boolean;
+  /** True when none of its actions changes data. */
+  readonly onlyReads: boolean;
 }
 
 const RECEIVES = /:(?:ReceiveMessage|GetRecords|ReadData)|^sqspoller|^kinesisstreamread/;
 const SENDS = /:(?:SendMessage|PutRecord|WriteData|Publish|PutEvents)|^sqssend|^snspublish/;
+const READS =
+  /:(?:Get|BatchGet|List|Describe|Query|Scan|Select|ConditionCheck|PartiQLSelect|ESHttp(?:Get|Head))|^(?:s3|dynamodb)readpolicy$/;
 const USES =
   /^(?:(?:s3|dynamodb|sqs|sns|kinesis):\*|s3:(?:Get|Put|Delete)(?:Object|\*)|dynamodb:(?:\w+Items?|Query|Scan)|lambda:Invoke|es:ESHttp|cassandra:|neptune-db:|rds-data:|elasticfilesystem:Client|(?:s3|dynamodb|lambda)\w+policy$)/;
 
@@ -42,7 +46,7 @@ export function grantsOf(program: Resource, resources: Resources): Grant[] {
         if (text(statement, 'effect') === 'Deny' || !(sends || receives || uses)) return [];
         return resources
           .named(at(statement, 'resource') ?? at(statement, 'resources'), false)
-          .map((target) => ({ policy, target, sends, receives }));
+          .map((target) => ({ policy, target, sends, receives, onlyReads: actions.every((action) => READS.test(action)) }));
       });
     },
   );

@@ -13,6 +13,27 @@ export function unsetVariable(message: string): string {
   return reference(`?${message}`);
 }
 
+const UNEVALUATED = '; write the value, or create a plan as JSON';
+const ALTERNATIVES = reference('|');
+
+/** The value of an expression that the import cannot evaluate. The message is shown if the design depends on it. */
+export function unevaluated(message: string): string {
+  return unsetVariable(message + UNEVALUATED);
+}
+
+export function isUnevaluated(value: unknown): boolean {
+  return typeof value === 'string' && (value.includes(UNEVALUATED) || value.includes(ALTERNATIVES));
+}
+
+/** An unknown choice among values. */
+export function alternatives(values: readonly unknown[]): string {
+  return marksIn(values).join('') + ALTERNATIVES;
+}
+
+export function hasAlternatives(value: string): boolean {
+  return value.includes(ALTERNATIVES);
+}
+
 export function marksIn(value: unknown): string[] {
   return unique(stringsIn(value).flatMap((each) => each.match(MARK) ?? []));
 }

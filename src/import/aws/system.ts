@@ -8,7 +8,7 @@ import { componentsOf } from './components.js';
 import { linksOf } from './links.js';
 import { admissionsOf, grantsOf } from './permissions.js';
 import { settingsOf } from './programs.js';
-import { withoutMarks } from './references.js';
+import { hasAlternatives, withoutMarks } from './references.js';
 import { Resources, textOf, valuesOf, type Resource } from './resources.js';
 
 interface Deployment {
@@ -34,9 +34,11 @@ export function awsSystem(all: readonly Resource[], notes: Notes): System {
     reached(links.get(resource) ?? []).map((to): Call => ({ from, to, async: isStore(from) })),
   );
   // A name that leads to a protected resource leads to its firewall first.
-  const guarded = (to: Component): Component =>
-    linked.find((call) => call.to === to && call.from.kind === 'waf' && linked.filter(({ from }) => from === call.from).length === 1)
-      ?.from ?? to;
+  const guards = groupBy(
+    [...groupBy(linked, ({ from }) => from)].flatMap(([from, own]) => (from.kind === 'waf' && own.length === 1 ? own : [])),
+    ({ to }) => to,
+  );
+  const guarded = (to: Component): Component => guards.get(to)?.[0]?.from ?? to;
   const calls = linked.map((call) => (call.from.kind === 'dns' || call.from.kind === 'cdn' ? { ...call, to: guarded(call.to) } : call));
   calls.push(...programCalls(deployment));
   calls.push(...admittedCalls(deployment, calls));
@@ -47,8 +49,8 @@ export function awsSystem(all: readonly Resource[], notes: Notes): System {
         records.flatMap((record) => reached(links.get(record) ?? []).map((to) => ({ record, to: guarded(to) }))),
       );
   }
-  const isUsed = (component: Component): boolean =>
-    !/^(?:dns|schedule)$/.test(component.kind) || calls.some(({ from }) => from === component);
+  const callers = new Set(calls.map(({ from }) => from));
+  const isUsed = (component: Component): boolean => !/^(?:dns|schedule)$/.test(component.kind) || callers.has(component);
   return {
     components: [...unique(components.values()).filter(isUsed), ...deployment.external.components],
     calls: calls.filter(({ to }) => isUsed(to)),
@@ -82,7 +84,7 @@ function programCalls({ resources, components, reached, external }: Deployment):
     programs.flatMap(({ from, grants }) => grants.map(({ policy }) => ({ from, policy }))),
     ({ policy }) => policy,
   );
-  const hosts = serviceHosts(resources);
+  const hosts = groupBy(serviceHosts(resources), ({ name }) => name);
   return programs.flatMap(({ resource, from, grants }) => {
     const evidence = new Map<Component, { note: string; indirect: boolean }>();
     const add = (targets: readonly Resource[], note: string): void => {
@@ -100,13 +102,20 @@ function programCalls({ resources, components, reached, external }: Deployment):
           .named(setting.value, /bucket|table|keyspace|queue|stream|function|pool|volume/i.test(setting.key))
           .filter((each) => !isLabel(each)),
         ...addresses.flatMap(({ host }) => {
-          const found = hosts
-            .filter(({ name }) => name === host.replace(/\.$/, '') || (name.endsWith('.') && host.startsWith(name)))
+          const found = [host.replace(/\.$/, ''), ...[...host.matchAll(/\./g)].map(({ index }) => host.slice(0, index + 1))]
+            .flatMap((name) => hosts.get(name) ?? [])
             .map(({ target }) => target);
           return found.length > 1 ? found.filter(({ region }) => region === resource.region) : found;
         }),
       ];
-      add(named, setting.key);
+      const isChoice = hasAlternatives(setting.value) && reached(named).length > 1;
+      if (isChoice) {
+        resources.notes.questions.add(
+          `Which address is in ${setting.key} of ${from.name}? Its condition cannot be evaluated, so each one is a call.`,
+        );
+        resources.askFor(setting.value);
+      }
+      add(named, isChoice ? `assumed: one of the values of ${setting.key}` : setting.key);
       const provider = external.services.ofCredential(setting);
       if (provider) ensure(evidence, provider, () => ({ note: setting.key, indirect: false }));
       if (named.length > 0) continue;
@@ -130,8 +139,9 @@ function programCalls({ resources, components, reached, external }: Deployment):
         [...evidence.keys()].some(({ properties }) => properties.get('follows')?.value === to)
       )
         return [];
-      if (!isQueue(to) || indirect) return [{ from, to, note, async: indirect && !isQueue(to) }];
       const own = grants.filter(({ target }) => reached([target]).includes(to));
+      const onlyReads = isStore(to) && own.length > 0 && own.every((grant) => grant.onlyReads);
+      if (!isQueue(to) || indirect) return [{ from, to, note, async: indirect && !isQueue(to), onlyReads }];
       const directed = [
         ...(own.some(({ sends }) => sends) ? [{ from, to, note }] : []),
         ...(own.some(({ receives }) => receives) ? [{ from: to, to: from, note }] : []),
@@ -158,8 +168,9 @@ function serviceHosts(resources: Resources): { name: string; target: Resource }[
 /** An ingress rule shows a call when each of its groups has one member. Listeners say more about a load balancer than its groups do. */
 function admittedCalls({ resources, components }: Deployment, known: readonly Call[]): Call[] {
   const hasListeners = resources.ofType('lb_listener').length > 0;
-  const isKnown = (a: Component, b: Component): boolean =>
-    a === b || known.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
+  const outgoing = groupBy(known, ({ from }) => from);
+  const reaches = (a: Component, b: Component): boolean => outgoing.get(a)?.some(({ to }) => to === b) === true;
+  const isKnown = (a: Component, b: Component): boolean => a === b || reaches(a, b) || reaches(b, a);
   const unproven: string[] = [];
   const calls = admissionsOf(components, resources).flatMap((ends): Call[] => {
     const callers = ends.from.filter((each) => isProgram(each) || (isRouter(each) && !hasListeners));

@@ -18,6 +18,8 @@ const MAX_EXTENDS = 20;
 /** The services of a Compose project after overlays, `include`, `extends` and interpolation. */
 export interface Project {
   readonly services: Fields;
+  /** Each has a `file` with its resolved path, or a `content`. */
+  readonly configs: unknown;
   readonly profiles: readonly string[];
   readonly name: string;
 }
@@ -58,6 +60,8 @@ export function loadProjects(sources: readonly Source[], disk: Disk, notes: Note
 class Loader {
   private readonly examples = new Map<string, string | undefined>();
   private readonly budget = new Budget();
+  /** The variables of the project that includes the others. The env files of all services see only these. */
+  private outermost: Variables = new Map();
   private readonly parsed = new Map<string, { content: string; value: unknown }>();
 
   constructor(
@@ -66,8 +70,13 @@ class Loader {
   ) {}
 
   /** `chain` has the files that include this project. */
-  project(paths: readonly string[], outer: Variables, chain: readonly string[], envFiles: readonly string[] = []): Project {
-    const folder = folderOf(paths[0] ?? '');
+  project(
+    paths: readonly string[],
+    outer: Variables,
+    chain: readonly string[],
+    envFiles: readonly string[] = [],
+    folder = folderOf(paths[0] ?? ''),
+  ): Project {
     const own = envFiles.length > 0 ? envFiles : [join(folder, '.env')];
     const variables = new Map([
       ...own.reduce<Variables>(
@@ -76,7 +85,12 @@ class Loader {
       ),
       ...outer,
     ]);
+    if (chain.length === 0) this.outermost = variables;
+    const listed = variables.get('COMPOSE_FILE')?.split(variables.get('COMPOSE_PATH_SEPARATOR') ?? ':') ?? [];
+    if (chain.length === 0 && listed.some((each) => each !== '' && !paths.includes(join(folder, each))))
+      leaveOut(this.notes, `COMPOSE_FILE in ${own.join(', ')} names other files`, 'to import those, name them in their order');
     let services: unknown = {};
+    let configs: unknown = {};
     let projectName = baseName(folder);
     for (const path of paths) {
       const file = this.file(path, variables);
@@ -86,9 +100,20 @@ class Loader {
         if (included.some((each) => each === path || chain.includes(each)))
           this.fail(path, 'include', 'the file includes itself; remove the cycle');
         const ownEnv = texts(include, 'env_file').map((each) => join(folderOf(path), each));
-        const inner = this.budget.nested(() => this.project(included, variables, [...chain, path], ownEnv));
+        const directory = text(include, 'project_directory');
+        const base = directory === '' ? undefined : join(folderOf(path), directory);
+        const inner = this.budget.nested(() => this.project(included, variables, [...chain, path], ownEnv, base));
+        configs = this.merged(configs, inner.configs);
         services = this.merged(services, inner.services);
       }
+      configs = {
+        ...Object.fromEntries(entries(configs)),
+        ...mapFields(at(file, 'configs'), (config) =>
+          text(config, 'file') === ''
+            ? { content: at(config, 'content') ?? variables.get(text(config, 'environment')) }
+            : { file: join(folder, text(config, 'file')) },
+        ),
+      };
       services = this.merged(
         services,
         mapFields(at(file, 'services'), (_, name) => this.service(file, name, path, folder, variables, 0)),
@@ -96,13 +121,18 @@ class Loader {
     }
     return {
       services: isFields(services) ? services : {},
-      profiles: variables.get('COMPOSE_PROFILES')?.split(',') ?? [],
-      name: projectName,
+      configs,
+      profiles:
+        variables
+          .get('COMPOSE_PROFILES')
+          ?.split(',')
+          .map((each) => each.trim()) ?? [],
+      name: variables.get('COMPOSE_PROJECT_NAME') || projectName,
     };
   }
 
   /** The variables of an env file, or else of its example. Undefined without either. */
-  private variables(path: string, outer: Variables): Variables | undefined {
+  private variables(path: string, outer: Variables, isRaw = false): Variables | undefined {
     // Opening a file takes as long as many steps.
     this.budget.spend(200);
     const example = ensure(this.examples, path, () => exampleOf(path, this.disk));
@@ -110,7 +140,7 @@ class Loader {
     if (content === undefined) return undefined;
     const values = located(
       () => path,
-      () => parseEnv(content, outer, this.budget),
+      () => parseEnv(content, outer, this.budget, isRaw),
     );
     if (example === undefined) return values;
     this.notes.questions.add(`Are the values of ${example} yours? ${baseName(path)} is missing, so this example stands in for it.`);
@@ -151,20 +181,30 @@ class Loader {
     return file;
   }
 
-  /** A service with the one that it extends. Its paths are resolved, and its variables and labels are maps. */
+  /** A service with the one that it extends. Its paths are resolved. Its variables, labels, dependencies, networks and mounts are maps. */
   private service(file: unknown, name: string, path: string, folder: string, variables: Variables, depth: number): unknown {
     const written = at(file, 'services', name);
     const normalised = (value: unknown, key: string): unknown => {
       if (at(value, '!reset') !== undefined) return value;
       if (at(value, '!override') !== undefined) return { '!override': normalised(at(value, '!override'), key) };
       if (key === 'environment' || key === 'labels')
-        return mapFields(pairs(value), (inner, variable) => inner ?? this.budget.read(variables.get(variable)));
+        return mapFields(
+          pairs(value),
+          (inner, variable) => inner ?? (key === 'labels' ? '' : this.budget.read(variables.get(variable) ?? null)),
+        );
+      if (key === 'depends_on' || key === 'networks') return mapFields(pairs(value), (inner) => inner ?? {});
       if (key === 'env_file') {
+        const earlier = new Map<string, string>();
         return list(value).map((each) => {
           const own = text(at(each, 'path') ?? each);
           const envFile = join(folder, own);
-          const values = this.variables(envFile, variables);
-          if (values === undefined)
+          const values = this.variables(
+            envFile,
+            earlier.size === 0 ? this.outermost : new Map([...earlier, ...this.outermost]),
+            text(each, 'format') === 'raw',
+          );
+          for (const [variable, found] of values ?? []) earlier.set(variable, found);
+          if (values === undefined && text(each, 'required') !== 'false')
             leaveOut(
               this.notes,
               `${join(folder, withoutSecrets(own))} is missing`,
@@ -184,11 +224,19 @@ class Loader {
         };
       }
       if (key !== 'volumes' && key !== 'configs') return value;
-      const mounted = list(value).map((each) => text(at(each, 'source') ?? each).replace(/:.*/, ''));
-      const files = key === 'configs' ? mounted.map((each) => text(file, 'configs', each, 'file')) : mounted;
-      return files
-        .filter((each) => each.startsWith('.') || /^\w.*\//.test(each) || (key === 'configs' && /^\w/.test(each)))
-        .map((each) => join(folder, each));
+      // The target identifies a mount. Its value is the name of a config, or a path below the project; any other source is empty.
+      return Object.fromEntries(
+        list(value).map((each) => {
+          const [first = '', second] = isFields(each)
+            ? [text(each, 'source'), text(each, 'target') || undefined]
+            : text(each).split(/(?<!^\w):/);
+          if (key === 'configs') return [second ?? `/${first}`, first];
+          const isLocal =
+            second !== undefined &&
+            (first.startsWith('.') || /^\w[^:]*\//.test(first) || (/^\w[^:]*$/.test(first) && text(each, 'type') === 'bind'));
+          return [join('/', second ?? first), isLocal ? join(folder, first) : ''];
+        }),
+      );
     };
     const own = mapFields(written, normalised);
     const parent = text(at(written, 'extends', 'service') ?? at(written, 'extends'));
@@ -209,13 +257,18 @@ class Loader {
   }
 
   /** Merges an overlay by the rules of the Compose specification. */
-  private merged(base: unknown, overlay: unknown, key = ''): unknown {
+  private merged(base: unknown, overlay: unknown, key = '', parent = ''): unknown {
     if (at(overlay, '!reset') !== undefined) return undefined;
     if (at(overlay, '!override') !== undefined) return at(overlay, '!override');
+    if (overlay === null && (key === 'command' || key === 'entrypoint' || parent === 'environment')) return null;
     this.budget.spend(list(base).length + entries(base).length);
+    if (key === 'env_file') return [...new Map([...list(base), ...list(overlay)].map((each) => [text(each, 'path'), each])).values()];
     if (Array.isArray(overlay) && key !== 'command' && key !== 'entrypoint') return [...list(base), ...list(overlay)];
     if (!isFields(overlay)) return overlay ?? base;
-    return { ...Object.fromEntries(entries(base)), ...mapFields(overlay, (inner, name) => this.merged(at(base, name), inner, name)) };
+    const own = mapFields(overlay, (inner, name) => this.merged(at(base, name), inner, name, key));
+    // A service that is reset keeps its name for the summary.
+    const all = Object.entries({ ...(isFields(base) && base), ...own });
+    return Object.fromEntries(all.filter(([, inner]) => inner !== undefined || key === ''));
   }
 
   private reference(from: string, written: string): string {

@@ -1,11 +1,11 @@
 import { groupBy } from '../../model/index.js';
 import { addressesIn, commandSettings, type Setting } from '../addresses.js';
 import { at, deep, entries, isFields, list, number, text, texts, unique } from '../data.js';
-import { join, type Disk } from '../input/disk.js';
+import { join, optionalText, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
-import { isQueue, isStore, setMachines } from '../kinds.js';
+import { isProgram, isQueue, isRouter, isStore, setMachines } from '../kinds.js';
 import { dutyOf } from '../roles.js';
-import type { Call, Component, Notes, System } from '../system.js';
+import { assumed, type Call, type Component, type Notes, type System } from '../system.js';
 import { addressedCalls } from './addressed-calls.js';
 import { joinClusters } from './clusters.js';
 import { loadProjects, pairs, type Project } from './compose-files.js';
@@ -26,13 +26,15 @@ interface Service extends Workload {
 export function readCompose(sources: readonly Source[], disk: Disk, notes: Notes): System[] {
   const all = loadProjects(sources, disk, notes);
   return (sources.every(({ project }) => project !== undefined) ? [all] : all.map((each) => [each])).map((projects) => {
-    const services = projects.flatMap((project) =>
-      entries(project.services).flatMap(([name, written]) => {
-        const service = reasonToSkip(name, written, project) ?? serviceOf(name, written, disk);
+    const services = projects.flatMap((project) => {
+      const awaited = awaitedIn(project);
+      return entries(project.services).flatMap(([name, written]) => {
+        const service = reasonToSkip(written, project, awaited.has(name)) ?? serviceOf(name, written, project, disk);
         if (typeof service === 'string') notes.leftOut.add(`${name}: ${service}`);
         return typeof service === 'string' ? [] : [{ ...service, project }];
-      }),
-    );
+      });
+    });
+    markEntries(services);
     if (projects.length > 1)
       for (const { component, project } of services) component.system = component.scope = project.name === '.' ? 'main' : project.name;
     const byHost = groupBy(
@@ -69,21 +71,42 @@ export function readCompose(sources: readonly Source[], disk: Disk, notes: Notes
   });
 }
 
-function reasonToSkip(name: string, written: unknown, { services, profiles }: Project): string | null {
+/** The services whose end another one awaits. */
+function awaitedIn({ services }: Project): Set<string> {
+  const all = Object.values(services).flatMap((service) => entries(service, 'depends_on'));
+  return new Set(all.filter(([, each]) => text(each, 'condition') === 'service_completed_successfully').map(([name]) => name));
+}
+
+/** How far the ports of a service reach: 3 for a fixed port of the host, 2 for a random one, 1 for the loopback interface, 0 for none. */
+function reachOf(service: unknown): number {
+  const reaches = list(service, 'ports').map((port) => {
+    if (/^(?:127\.|\[?::1\b)/.test(text(at(port, 'host_ip') ?? port))) return 1;
+    // An empty port of the host is random after an address. Alone, it is a variable without a value.
+    return /(?:^|[^:]):[^:]*$/.test(text(port)) || at(port, 'published') !== undefined ? 3 : 2;
+  });
+  return Math.max(0, ...new Set(reaches));
+}
+
+/** The services whose ports reach farthest are the entries. A port on the loopback interface serves a proxy of the host, or a developer. */
+function markEntries(services: readonly Service[]): void {
+  const servers = services.filter(({ component }) => isProgram(component) || isRouter(component));
+  const farthest = servers.reduce((most, { written }) => Math.max(most, reachOf(written)), 1);
+  for (const { component, written } of services) component.exposed = reachOf(written) >= farthest;
+}
+
+function reasonToSkip(written: unknown, { profiles }: Project, isAwaited: boolean): string | null {
   if (!isFields(written)) return 'an overlay removes it';
   const own = texts(written, 'profiles');
   if (own.length > 0 && !own.some((each) => profiles.includes(each) || profiles.includes('*')))
     return `it needs COMPOSE_PROFILES=${own[0] ?? ''} in .env`;
   if (isAgent(text(written, 'image'))) return 'a monitoring agent';
   if (isTool(text(written, 'image'))) return 'a tool for administrators';
-  const isAwaited = Object.values(services).some(
-    (other) => text(other, 'depends_on', name, 'condition') === 'service_completed_successfully',
-  );
-  return isAwaited ? 'it appears to run once' : null;
+  if (at(written, 'provider')) return 'a provider runs it outside of Compose';
+  return isAwaited || text(written, 'deploy', 'mode').endsWith('-job') ? 'it appears to run once' : null;
 }
 
 /** The service, or the reason why it is no component. */
-function serviceOf(name: string, written: unknown, disk: Disk): Service | string {
+function serviceOf(name: string, written: unknown, project: Project, disk: Disk): Service | string {
   const image = text(written, 'image');
   const context = text(written, 'build', 'context') || text(written, 'build', 'folder');
   const args = new Map(entries(written, 'build', 'args').flatMap(([key, value]) => (value === null ? [] : [[key, text(value)] as const])));
@@ -96,8 +119,10 @@ function serviceOf(name: string, written: unknown, disk: Disk): Service | string
   }
   for (const [key, value] of entries(written, 'environment')) variables.set(key, { key, value: text(value) });
   const [entrypoint, own] = [texts(written, 'entrypoint'), texts(written, 'command')];
-  const command =
-    entrypoint.length > 0 ? [...entrypoint, ...own] : [...(built?.entrypoint ?? []), ...(own.length > 0 ? own : (built?.command ?? []))];
+  const isSet = (key: string): boolean => (at(written, key) ?? null) !== null;
+  const command = isSet('entrypoint')
+    ? [...entrypoint, ...own]
+    : [...(built?.entrypoint ?? []), ...(isSet('command') ? own : (built?.command ?? []))];
   const isPublished = list(written, 'ports').some((port) => text(port).includes(':') || at(port, 'published') !== undefined);
   const software = softwareOfImage(image) ?? softwareOfImage(built?.base ?? '');
   const duty = dutyOf({
@@ -107,25 +132,28 @@ function serviceOf(name: string, written: unknown, disk: Disk): Service | string
     command: software && !/\bwhile\b/.test(command.join(' ')) ? [] : command,
     isPublished,
     staysUp: list(written, 'ports').length > 0 || /always|unless/.test(text(written, 'restart')),
-    hasTerminal: at(written, 'tty') === true,
+    hasTerminal: text(written, 'tty') === 'true',
   });
   const reason = reasonToOmit(duty);
   if (reason !== undefined) return reason;
   // The folders of a store have its data.
-  const mounted = [...texts(written, 'volumes'), ...texts(written, 'configs')].filter(
-    (path) => !(software && isStore(software)) || disk.kind(path) !== 'folder',
-  );
+  const configs = entries(written, 'configs').map(([, source]) => ({ source: text(source), config: at(project.configs, text(source)) }));
+  const mounted = [
+    ...entries(written, 'volumes').map(([, path]) => text(path)),
+    ...configs.map(({ config }) => text(config, 'file')),
+  ].filter((path) => path !== '' && (!(software && isStore(software)) || disk.kind(path) !== 'folder'));
   const files = unique([...mountedFiles(mounted, disk), ...(built ? copiedFiles(built, context, disk) : [])]);
   const settings = [
     ...variables.values(),
     ...commandSettings(command),
-    ...files.flatMap((file) => configurationSettings(file, variables, disk)),
+    ...files.flatMap((file) => configurationSettings(file, optionalText(disk, file) ?? '', variables)),
+    ...configs.flatMap(({ source, config }) => configurationSettings(`the config ${source}`, text(config, 'content'), variables)),
   ];
   const component = containerComponent(name, image, settings, { duty, base: built?.base ?? '' });
   const limits = at(written, 'deploy', 'resources', 'limits');
-  setMachines(component, number(written, 'deploy', 'replicas') ?? number(written, 'scale') ?? 1);
+  if (text(written, 'deploy', 'mode') === 'global') setMachines(component, 3, assumed('one on each of three nodes'));
+  else setMachines(component, number(written, 'deploy', 'replicas') ?? number(written, 'scale') ?? 1);
   setLimits(component, number(limits, 'cpus') ?? number(written, 'cpus'), bytesOf(text(limits, 'memory') || text(written, 'mem_limit')));
-  component.exposed = isPublished;
   component.image ??= built && dockerfile;
   const aliases = [text(written, 'hostname'), text(written, 'container_name'), ...texts(deep(at(written, 'networks'), 'aliases'))].filter(
     Boolean,
@@ -152,6 +180,6 @@ function routedCalls(services: readonly Service[]): Call[] {
 }
 
 function bytesOf(written: string): number | undefined {
-  const [, amount, unit = ''] = /^([\d.]+)\s*([kmg])?/.exec(written.toLowerCase()) ?? [];
-  return amount === undefined ? undefined : Number(amount) * 1024 ** ['', 'k', 'm', 'g'].indexOf(unit);
+  const [, amount, unit = ''] = /^([\d.]+)\s*([kmgt])?/.exec(written.toLowerCase()) ?? [];
+  return amount === undefined ? undefined : Number(amount) * 1024 ** ['', 'k', 'm', 'g', 't'].indexOf(unit);
 }

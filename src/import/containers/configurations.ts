@@ -1,5 +1,5 @@
 import { fileSettings, type Setting } from '../addresses.js';
-import { baseName, join, optionalText, type Disk } from '../input/disk.js';
+import { baseName, join, type Disk } from '../input/disk.js';
 import { replaced } from '../limits.js';
 import type { Built } from './dockerfile.js';
 import { exampleOf, isReplaced } from './examples.js';
@@ -32,7 +32,7 @@ export function copiedFiles({ copies }: Built, context: string, disk: Disk): str
   return files.length === 0 && isProxy ? filesIn(context, PROXY_CONFIGURATION, disk) : files;
 }
 
-function isConfiguration(path: string): boolean {
+export function isConfiguration(path: string): boolean {
   return CONFIGURATION.test(baseName(path)) && !SOURCE_FILE.test(baseName(path));
 }
 
@@ -47,14 +47,10 @@ function filesIn(folder: string, pattern: RegExp, disk: Disk): string[] {
 }
 
 /** The lines of a file, with the variables of its container as templates, Spring and Caddy substitute them. */
-export function configurationSettings(file: string, variables: ReadonlyMap<string, Setting>, disk: Disk): Setting[] {
-  const content = replaced(
-    optionalText(disk, file) ?? '',
-    /(\$\{(\w+)(?::-?([^{}\n]*))?\}|\{\$(\w+)(?::([^{}\n]*))?\}|\$([A-Z_]+)\b)/g,
-    (whole, ...parts) => {
-      const name = parts[0] ?? parts[2] ?? parts[4] ?? '';
-      return variables.get(name)?.value.slice(0, 4096) ?? parts[1] ?? parts[3] ?? whole ?? '';
-    },
-  );
+export function configurationSettings(file: string, written: string, variables: ReadonlyMap<string, Setting>): Setting[] {
+  const content = replaced(written, /(\$\{(\w+)(?::-?([^{}\n]*))?\}|\{\$(\w+)(?::([^{}\n]*))?\}|\$([A-Z_]+)\b)/g, (whole, ...parts) => {
+    const name = parts[0] ?? parts[2] ?? parts[4] ?? '';
+    return variables.get(name)?.value.slice(0, 4096) ?? parts[1] ?? parts[3] ?? whole ?? '';
+  });
   return fileSettings(content, file);
 }

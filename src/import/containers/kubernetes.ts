@@ -20,7 +20,7 @@ import {
 } from '../system.js';
 import { addressedCalls } from './addressed-calls.js';
 import { joinClusters } from './clusters.js';
-import { Cluster, sameNamespace, selects, type Manifest } from './cluster.js';
+import { ByNamespace, Cluster, selects, type Manifest } from './cluster.js';
 import { podsOf, type Pods } from './pods.js';
 import { ExternalStores } from './external-stores.js';
 import { scalingSignals } from './scaling-signals.js';
@@ -31,12 +31,16 @@ const ENTRIES = ['Ingress', 'Gateway', 'IngressRoute', 'Route'];
 /** API groups whose resources run no component. */
 const PASSIVE_GROUP = /\.k8s\.io$|(?:^|\.)(?:cert-manager|external-secrets|security\.istio|kyverno)\.io$/;
 
-type Resolve = (host: string, namespace: string) => Pods[];
+type Resolve = (host: string, namespace: string) => readonly Pods[];
 
 export function readKubernetes(documents: readonly Document[], disk: Disk, notes: Notes): System {
   const cluster = withReleases(new Cluster(documents), notes);
   const pods = cluster.objects.flatMap((manifest) => podsOf(manifest, cluster, notes) ?? []).map(withChart);
-  const resolve = resolver(cluster, pods);
+  const index = new ByNamespace(pods, ({ manifest, labels, hosts }) => [
+    manifest.namespace,
+    ['any', `name ${manifest.name}`, ...hosts.map((host) => `host ${host}`), ...labelKeys(labels)],
+  ]);
+  const resolve = resolver(cluster, index);
   joinVersions(cluster, pods, resolve);
   const componentsAt = (host: string, from: Pods): Component[] =>
     unique(resolve(host, from.manifest.namespace).map(({ component }) => component));
@@ -48,11 +52,10 @@ export function readKubernetes(documents: readonly Document[], disk: Disk, notes
   components.push(...external.components);
   const system = { components, calls };
   addEntries(system, cluster, resolve);
-  calls.push(...permittedCalls(cluster, pods, notes));
+  calls.push(...permittedCalls(cluster, index, notes));
   for (const { spec, namespace } of cluster.all('HorizontalPodAutoscaler', 'ScaledObject')) {
-    const scaled = pods.find(
-      ({ manifest }) => manifest.name === text(spec, 'scaleTargetRef', 'name') && sameNamespace(manifest.namespace, namespace),
-    );
+    const named = index.get(`name ${text(spec, 'scaleTargetRef', 'name')}`, namespace);
+    const scaled = named.find(({ manifest }) => manifest.kind === text(spec, 'scaleTargetRef', 'kind')) ?? named[0];
     if (scaled)
       setScaling(
         scaled.component,
@@ -73,24 +76,37 @@ function externalName(host: string, own: string, cluster: Cluster): string | und
   return text(service?.spec, 'externalName').replace(/\.$/, '') || undefined;
 }
 
+function labelKeys(labels: unknown): string[] {
+  return entries(labels).map(([key, value]) => `${key}=${text(value)}`);
+}
+
+function selectedPods(selector: unknown, namespace: string, index: ByNamespace<Pods>): Pods[] {
+  const alternatives = list(selector, 'matchExpressions')
+    .filter((each) => text(each, 'operator') === 'In')
+    .map((each) => unique(texts(each, 'values')).flatMap((value) => index.get(`${text(each, 'key')}=${value}`, namespace)));
+  const candidates = [...labelKeys(at(selector, 'matchLabels')).map((key) => index.get(key, namespace)), ...alternatives];
+  const [fewest = index.get('any', namespace)] = candidates.sort((a, b) => a.length - b.length);
+  return fewest.filter(({ labels }) => selects(selector, labels));
+}
+
 /** Finds the pods behind a DNS name: `service`, `service.namespace.svc.cluster.local`, or the name of one pod before either. */
-function resolver(cluster: Cluster, pods: readonly Pods[]): Resolve {
-  const known = new Map<string, Pods[]>();
-  const behind = (name: string, namespace: string): Pods[] =>
+function resolver(cluster: Cluster, index: ByNamespace<Pods>): Resolve {
+  const known = new Map<string, readonly Pods[]>();
+  const behind = (name: string, namespace: string): readonly Pods[] =>
     ensure(known, `${name} ${namespace}`, () => {
       const service = cluster.find('Service', name, namespace);
       const matchLabels = at(service?.spec, 'selector');
-      const near = pods.filter(({ manifest }) => sameNamespace(manifest.namespace, service?.namespace ?? namespace));
+      const where = service?.namespace ?? namespace;
       const selected =
-        entries(matchLabels).length > 0
-          ? near.filter(({ labels, manifest }) => manifest.kind !== 'CronJob' && selects({ matchLabels }, labels))
+        entries(matchLabels).length > 0 && text(service?.spec, 'type') !== 'ExternalName'
+          ? selectedPods({ matchLabels }, where, index).filter(({ manifest }) => manifest.kind !== 'CronJob')
           : [];
-      return selected.length > 0 ? selected : near.filter(({ hosts }) => hosts.includes(name));
+      return selected.length > 0 ? selected : index.get(`host ${name}`, where);
     });
   const namespaces = new Set(['default', ...cluster.objects.map(({ kind, name, namespace }) => (kind === 'Namespace' ? name : namespace))]);
   return (host, own) => {
     const labels = host.replace(/\.svc(?:\..*)?$/, '').split('.');
-    const lookUp = ([name = '', namespace, ...rest]: readonly string[]): Pods[] =>
+    const lookUp = ([name = '', namespace, ...rest]: readonly string[]): readonly Pods[] =>
       rest.length === 0 && (namespace === undefined || namespaces.has(namespace) || host.includes('.svc'))
         ? behind(name, namespace ?? own)
         : [];
@@ -109,6 +125,7 @@ function markUnreachable(cluster: Cluster, pods: readonly Pods[], resolve: Resol
 
 /** Versions of a program behind one Service, such as `api-v1` and `api-canary`, are one component: a request reaches only one of them. */
 function joinVersions(cluster: Cluster, pods: readonly Pods[], resolve: Resolve): void {
+  const members = groupBy(pods, ({ component }) => component);
   for (const { name, namespace } of cluster.all('Service')) {
     const behind = unique(resolve(name, namespace).map(({ component }) => component));
     const [first, ...others] = behind;
@@ -123,14 +140,16 @@ function joinVersions(cluster: Cluster, pods: readonly Pods[], resolve: Resolve)
       `${shortList(behind.map((each) => each.name))} together`,
     );
     first.name = stems[0] ?? name;
-    for (const each of pods) if (others.includes(each.component)) Object.assign(each, { component: first });
+    for (const each of others.flatMap((other) => members.get(other) ?? []))
+      members.get(first)?.push(Object.assign(each, { component: first }));
   }
 }
 
 /** Adds a load balancer for each Ingress, Gateway and Service of the type LoadBalancer. */
 function addEntries({ components, calls }: System, cluster: Cluster, resolve: Resolve): void {
+  const names = new Set(components.map(({ name }) => name));
   const add = ({ kind, name, namespace }: Pick<Manifest, 'kind' | 'name' | 'namespace'>, targets: readonly Pods[]): Component => {
-    const isTaken = components.some((each) => each.name === name);
+    const isTaken = names.has(name);
     const balancer = newComponent(isTaken ? `${name}-${kind === 'Service' ? 'lb' : kind}` : name, 'load_balancer', `${kind}/${name}`);
     Object.assign(balancer, { exposed: true, scope: namespace });
     set(balancer, 'redundancy', 'active_active', assumed('the cluster provides it'));
@@ -142,36 +161,39 @@ function addEntries({ components, calls }: System, cluster: Cluster, resolve: Re
         `{ interval: ${number(probe, 'periodSeconds') ?? 10}s, failures: ${Math.min(10, number(probe, 'failureThreshold') ?? 3)} }`,
       );
     components.push(balancer);
+    names.add(balancer.name);
     calls.push(...targets.map(({ component }) => ({ from: balancer, to: component })));
     return balancer;
   };
   const backends = ({ spec, namespace }: Manifest): Pods[] =>
-    deep(spec, 'service', 'serviceName', 'services', 'backendRefs', 'destination', 'to').flatMap((backend) =>
-      resolve(text(at(backend, 'name') ?? at(backend, 'host') ?? backend), text(backend, 'namespace') || namespace),
-    );
+    deep(spec, 'service', 'serviceName', 'services', 'backendRefs', 'destination', 'to')
+      .filter((backend) => at(backend, 'weight') !== 0)
+      .flatMap((backend) => resolve(text(at(backend, 'name') ?? at(backend, 'host') ?? backend), text(backend, 'namespace') || namespace));
   const attached = cluster.all(...ROUTES).flatMap((route) => {
     const parents = list(route.spec, 'parentRefs')
       .filter((parent) => text(parent, 'kind') !== 'Service')
-      .map((parent) => text(parent, 'name'));
-    return [...parents, ...texts(route.spec, 'gateways').filter((name) => name !== 'mesh')].map((name) => ({
-      name: withoutCredentials(name).replace(/^.*\//, ''),
-      route,
-    }));
+      .map((parent) => [text(parent, 'namespace'), text(parent, 'name')].filter(Boolean).join('/'));
+    return [...parents, ...texts(route.spec, 'gateways').filter((name) => name !== 'mesh')].map((written) => {
+      const [name = '', namespace = route.namespace] = withoutCredentials(written).split('/').reverse();
+      return { gateway: cluster.find('Gateway', name, namespace) ?? `${namespace}/${name}`, name, route };
+    });
   });
-  const routes = groupBy(attached, ({ name }) => name);
-  const routed = (name: string): Pods[] => routes.get(name)?.flatMap(({ route }) => backends(route)) ?? [];
+  const routes = groupBy(attached, ({ gateway }) => gateway);
+  const routed = (gateway: Manifest | string): Pods[] => routes.get(gateway)?.flatMap(({ route }) => backends(route)) ?? [];
   for (const entry of cluster.all(...ENTRIES)) {
-    const balancer = add(entry, entry.kind === 'Gateway' ? routed(entry.name) : backends(entry));
+    const balancer = add(entry, entry.kind === 'Gateway' ? routed(entry) : backends(entry));
     if (deep(entry.spec, 'tls').length > 0) set(balancer, 'tls', 'terminate');
     else set(balancer, 'tls', 'none', ABSENT);
     readAnnotations(balancer, entry);
   }
-  for (const name of routes.keys()) if (!cluster.find('Gateway', name, '')) add({ kind: 'Gateway', name, namespace: '' }, routed(name));
+  for (const [gateway, [first]] of routes)
+    if (typeof gateway === 'string' && first) add({ kind: 'Gateway', name: first.name, namespace: '' }, routed(gateway));
   for (const service of cluster.all('Service')) {
     const type = text(service.spec, 'type');
     const targets = resolve(service.name, service.namespace);
     if (type === 'LoadBalancer' && targets.some(({ component }) => isProgram(component))) set(add(service, targets), 'layer', 'l4');
-    else if (type === 'NodePort' || type === 'LoadBalancer') for (const { component } of targets) component.exposed = true;
+    else if (type === 'NodePort' || type === 'LoadBalancer' || list(service.spec, 'externalIPs').length > 0)
+      for (const { component } of targets) component.exposed = true;
   }
 }
 
@@ -189,14 +211,14 @@ function readAnnotations(balancer: Component, { value }: Manifest): void {
 }
 
 /** A NetworkPolicy shows a call when it names one workload at each end. Wider rules say nothing about calls. */
-function permittedCalls(cluster: Cluster, pods: readonly Pods[], notes: Notes): Call[] {
+function permittedCalls(cluster: Cluster, index: ByNamespace<Pods>, notes: Notes): Call[] {
   return cluster.all('NetworkPolicy').flatMap(({ name, namespace, spec }) => {
     const selected = (peer: unknown): Component | undefined => {
       const selector = at(peer, 'podSelector');
       if (entries(selector, 'matchLabels').length + list(selector, 'matchExpressions').length === 0) return undefined;
       const elsewhere = at(peer, 'namespaceSelector');
       const where = elsewhere ? text(elsewhere, 'matchLabels', 'kubernetes.io/metadata.name') : namespace;
-      const found = pods.filter(({ manifest, labels }) => sameNamespace(manifest.namespace, where) && selects(selector, labels));
+      const found = selectedPods(selector, where, index);
       if (found.length === 0 && !elsewhere) leaveOut(notes, `NetworkPolicy ${name}: a selector matches no pod`, 'check its labels');
       return only(unique(found.map(({ component }) => component)));
     };

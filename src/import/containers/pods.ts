@@ -7,6 +7,7 @@ import { dutyOf } from '../roles.js';
 import { newSchedule } from '../schedules.js';
 import { assumed, leaveOut, numberOf, set, type Component, type Notes } from '../system.js';
 import type { Cluster, Manifest } from './cluster.js';
+import { isConfiguration } from './configurations.js';
 import { containerComponent, imageName, isAgent, isTool, reasonToOmit, setLimits, softwareOfImage, type Workload } from './workloads.js';
 
 /** The pods of a workload, or of a custom resource that an operator runs. */
@@ -59,6 +60,10 @@ export function podsOf(manifest: Manifest, cluster: Cluster, notes: Notes): Pods
     notes.leftOut.add(`${kind} ${name}: ${main === undefined ? 'a monitoring agent' : 'it runs once'}`);
     return undefined;
   }
+  if (at(spec, 'suspend') === true || /^(?:Succeeded|Failed)$/.test(kind === 'Pod' ? text(value, 'status', 'phase') : '')) {
+    notes.leftOut.add(`${kind} ${name}: ${kind === 'Pod' ? 'it has ended' : 'it is suspended'}`);
+    return undefined;
+  }
   const image = text(main, 'image');
   const command = softwareOfImage(image) ? [] : [...texts(main, 'command'), ...texts(main, 'args')];
   const signs = { name, image: imageName(image), command, staysUp: kind !== 'Pod', hasTerminal: at(main, 'tty') === true };
@@ -68,7 +73,11 @@ export function podsOf(manifest: Manifest, cluster: Cluster, notes: Notes): Pods
     notes.leftOut.add(`${kind} ${name}: ${reason}`);
     return undefined;
   }
-  const settings = containers
+  // An init container that is always restarted is a sidecar.
+  const sidecars = list(template, 'spec', 'initContainers').filter(
+    (each) => text(each, 'restartPolicy') === 'Always' && !isAgent(text(each, 'image')),
+  );
+  const settings = [...containers, ...sidecars]
     .filter((each) => each === main || !isShipper(each))
     .flatMap((each) => settingsOf(each, template, manifest, cluster, notes));
   const ports = list(main, 'ports').flatMap((port) => number(port, 'containerPort') ?? []);
@@ -85,7 +94,10 @@ export function podsOf(manifest: Manifest, cluster: Cluster, notes: Notes): Pods
   component.region = text(template, 'spec', 'nodeSelector', 'topology.kubernetes.io/region') || undefined;
   if (kind === 'DaemonSet') setMachines(component, 3, assumed('one on each of three nodes'));
   else setMachines(component, number(spec, 'replicas') ?? 1);
-  setLimits(component, quantity(text(main, 'resources', 'limits', 'cpu')), quantity(text(main, 'resources', 'limits', 'memory')));
+  const limit = (key: string): number | undefined =>
+    quantity(text(main, 'resources', 'limits', key) || text(template, 'spec', 'resources', 'limits', key));
+  setLimits(component, limit('cpu'), limit('memory'));
+  if (deep(at(main, 'ports'), 'hostPort').some(Boolean)) component.exposed = true;
   const listens = deep(containers, 'ports', 'httpGet', 'tcpSocket', 'grpc').length > 0 || kind === 'Service';
   return { component, settings, manifest, labels, listens, probe: at(main, 'readinessProbe'), hosts: kind === 'Service' ? [name] : [] };
 }
@@ -128,7 +140,8 @@ function settingsOf(container: unknown, template: unknown, { name, namespace }: 
     const found = cluster.find(kind, text(reference, 'name'), namespace)?.value;
     const host = found === undefined && kind === 'Secret' ? generatedHost(text(reference, 'name'), namespace, cluster) : undefined;
     if (host !== undefined) return GENERATED_KEYS.map((key) => ({ key, value: `postgres://${host}`, file, secret: true }));
-    if (found === undefined && report) leaveOut(notes, `${name}: ${file} is not in the sources`, 'add it to find the calls in it');
+    if (found === undefined && report && at(reference, 'optional') !== true)
+      leaveOut(notes, `${name}: ${file} is not in the sources`, 'add it to find the calls in it');
     const secret = kind === 'Secret';
     return [
       ...entries(found, 'data').map(([key, value]) => ({ key, value: secret ? fromBase64(text(value)) : text(value), file, secret })),
@@ -138,7 +151,8 @@ function settingsOf(container: unknown, template: unknown, { name, namespace }: 
   const variables = new Map<string, Setting>();
   const expanded = (setting: Setting): Setting => {
     let { secret = false } = setting;
-    const value = replaced(setting.value, /\$\((\w+)\)|\$\{(?:env:)?(\w+)\}/g, (key, braced) => {
+    const value = replaced(setting.value, /\$(\$)(?=\()|\$\(([\w.-]+)\)|\$\{(?:env:)?(\w+)\}/g, (escaped, key, braced) => {
+      if (escaped !== undefined) return escaped;
       const variable = variables.get(key ?? braced ?? '');
       secret ||= variable?.secret === true;
       return variable?.value.slice(0, 4096) ?? '';
@@ -165,11 +179,17 @@ function settingsOf(container: unknown, template: unknown, { name, namespace }: 
   const mounts = groupBy(list(container, 'volumeMounts'), (mount) => text(mount, 'name'));
   const files = list(template, 'spec', 'volumes').flatMap((volume) => {
     const subPaths = mounts.get(text(volume, 'name'))?.map((mount) => text(mount, 'subPath')) ?? [];
-    return deep([at(volume, 'projected'), { configMap: at(volume, 'configMap') }], 'configMap').flatMap((reference) => {
+    return [volume, ...list(volume, 'projected', 'sources')].flatMap((source) => {
+      const reference = at(source, 'configMap') ?? at(source, 'secret');
+      const isSecret = at(source, 'secret') !== undefined;
       const items = new Map(list(reference, 'items').map((item) => [text(item, 'key'), text(item, 'path')]));
       const isMounted = (path: string | undefined): boolean =>
         path !== undefined && subPaths.some((each) => each === '' || `${path}/`.startsWith(`${each}/`));
-      return stored('ConfigMap', reference, false).filter(({ key }) => isMounted(items.size > 0 ? items.get(key) : key));
+      const named = reference === undefined ? undefined : { name: text(reference, 'secretName') || text(reference, 'name') };
+      return stored(isSecret ? 'Secret' : 'ConfigMap', named, false).filter(
+        // Other files of a Secret are keys and passwords.
+        ({ key }) => isMounted(items.size > 0 ? items.get(key) : key) && (!isSecret || isConfiguration(key)),
+      );
     });
   });
   return [
@@ -196,7 +216,7 @@ function fromBase64(encoded: string): string {
 
 /** A quantity such as `500m` or `2Gi`. */
 function quantity(written: string): number | undefined {
-  const [, amount, unit = '', binary] = /^([\d.]+(?:e\d+)?)([mkKMGT])?(i)?$/.exec(written) ?? [];
+  const [, amount, unit = '', binary] = /^\+?([\d.]+(?:[eE][+-]?\d+)?)([numkKMGTPE])?(i)?$/.exec(written) ?? [];
   if (amount === undefined) return undefined;
-  return Number(amount) * (binary ? 1024 : 1000) ** (unit === 'm' ? -1 : ['', 'K', 'M', 'G', 'T'].indexOf(unit.toUpperCase()));
+  return Number(amount) * (binary ? 1024 : 1000) ** (['n', 'u', 'm', '', 'K', 'M', 'G', 'T', 'P', 'E'].indexOf(unit.replace('k', 'K')) - 3);
 }

@@ -49,8 +49,9 @@ function withPoolers({ components, calls }: System): System {
 /** A job with "backup" in its name backs up the databases that it calls. Without a schedule, it is no component. */
 function withBackups({ components, calls }: System, notes: Notes): System {
   const tools = new Set<Component>();
+  const called = new Set(calls.map(({ to }) => to));
   for (const { from, to } of calls) {
-    const isJob = /(?:^|_)backups?$/.test(snakeCase(from.name)) && from.exposed !== true && !calls.some((call) => call.to === from);
+    const isJob = /(?:^|_)backups?$/.test(snakeCase(from.name)) && from.exposed !== true && !called.has(from);
     if (!isJob || !/^(?:sql|document)_database$/.test(to.kind)) continue;
     set(to, 'backup', 'on', assumed(`by ${from.name}`));
     if (from.kind !== 'schedule') tools.add(from);

@@ -3,7 +3,7 @@ import { Budget, checkLimit } from '../limits.js';
 export type Variables = ReadonlyMap<string, string>;
 
 /** Substitutes variables as Compose does. The names of variables without a value are added to `unset`. */
-export function interpolate(written: string, variables: Variables, unset: Set<string>, budget = new Budget()): string {
+export function interpolate(written: string, variables: Pick<Variables, 'get'>, unset: Set<string>, budget = new Budget()): string {
   budget.read(written);
   const pattern = /\$(?:\$|([a-z_]\w*)|\{(\w+)(:?[-+?])?)/gi;
   let result = '';
@@ -32,17 +32,26 @@ export function interpolate(written: string, variables: Variables, unset: Set<st
   return budget.read(result + written.slice(end));
 }
 
-/** The variables of an `.env` file. A value can use earlier variables and those of `outer`. */
-export function parseEnv(content: string, outer: Variables, budget: Budget): Map<string, string> {
-  budget.spend(outer.size + content.length / 8);
+const ESCAPES = new Map(Object.entries({ n: '\n', r: '\r', t: '\t', $: '$$', '"': '"', '\\': '\\' }));
+
+/** The variables of an `.env` file. A value can use the variables of `outer`, or else earlier ones. In a raw file, values are as written. */
+export function parseEnv(content: string, outer: Variables, budget: Budget, isRaw = false): Map<string, string> {
+  budget.spend(content.length / 8);
   const own = new Map<string, string>();
-  const known = new Map(outer);
-  for (const [, name = '', single, double, bare = ''] of content.matchAll(
-    /^[ \t]*(?:export +)?([\w.-]+) *[=:] *(?:'([^']*)'|"((?:\\.|[^"\\])*)"|(\S.*))?/gm,
-  )) {
-    const value = single ?? interpolate(double ?? bare.replace(/\s#.*/, '').trim(), known, new Set(), budget);
-    own.set(name, value);
-    known.set(name, value);
+  const known = { get: (name: string): string | undefined => outer.get(name) ?? own.get(name) };
+  const pattern = isRaw
+    ? /^([\w.-]+)(?:(=)(?<bare>.*)|$)/gm
+    : /^[ \t]*(?:export +)?([\w.-]+)[ \t]*(?:([=:])[ \t]*(?:'(?<single>(?:\\'|[^'])*)'|"(?<double>(?:\\.|[^"\\])*)"|(?<bare>\S.*))?|$)/gm;
+  for (const { 1: name = '', 2: sign, groups: { single, double, bare = '' } = {} } of content.matchAll(pattern)) {
+    const written = double?.replace(/\\(.)/g, (whole, letter: string) => ESCAPES.get(letter) ?? whole) ?? bare.replace(/ #.*/, '').trim();
+    // A name alone takes its value from outside.
+    const value =
+      sign === undefined
+        ? outer.get(name)
+        : isRaw
+          ? bare
+          : (single?.replaceAll("\\'", "'") ?? interpolate(written, known, new Set(), budget));
+    if (value !== undefined) own.set(name, value);
   }
   return own;
 }

@@ -229,7 +229,7 @@ class Graph {
       this.placed.add(call);
       flow.calls++;
       const { to, count = 0, note } = call;
-      const steps = this.stepsOf(to, [...path, component], flow);
+      const steps = call.onlyReads === true ? [] : this.stepsOf(to, [...path, component], flow);
       // A store notifies others of writes.
       const step = {
         to,
@@ -237,7 +237,7 @@ class Graph {
         steps,
         timeout: component.timeout,
         async: call.async === true,
-        operation: isStore(to) && steps.length > 0 ? 'write' : undefined,
+        operation: call.onlyReads === true ? 'read' : isStore(to) && steps.length > 0 ? 'write' : undefined,
       };
       if (to.kind === 'cache' && steps.length === 0) return cacheCalls(step, count > 0 ? count / this.requestsOf(component) : undefined);
       if (count > 0) return repeated(step, count / this.requestsOf(component));

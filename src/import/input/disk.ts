@@ -56,7 +56,14 @@ export function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
+/** The last answer of `lineAt`. The next offset is mostly near it. */
+let last = { content: '', offset: 0, line: 1 };
+
 /** The line of an offset, counted from 1. */
 export function lineAt(content: string, offset: number): number {
-  return content.slice(0, offset).split('\n').length;
+  const from = last.content === content ? last : { offset: 0, line: 1 };
+  const to = Math.max(0, offset);
+  const between = content.slice(Math.min(from.offset, to), Math.max(from.offset, to)).split('\n').length - 1;
+  last = { content, offset: to, line: from.line + (to < from.offset ? -between : between) };
+  return last.line;
 }

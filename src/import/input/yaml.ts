@@ -10,6 +10,9 @@ interface Expanded {
   readonly nesting: number;
 }
 
+/** Fields whose value the import needs. In others, such as the text of an alert, braces are data. */
+const READ_FIELD = /^(?:name|namespace|image|replicas|value|host|schedule|cpu|memory|[A-Z\d_]+)$/;
+
 /** The documents of a YAML text. A value with a custom tag, such as `!Ref x`, becomes `{ '!Ref': x }`. */
 export function parseYaml(content: string, path: string): unknown[] {
   const place = (offset: number): string => `${path}:${lineAt(content, offset)}`;
@@ -23,9 +26,9 @@ export function parseYaml(content: string, path: string): unknown[] {
   let offset = 0;
   let added = 0;
 
-  const expand = (node: unknown, level: number): Expanded => {
+  const expand = (node: unknown, level: number, field = ''): Expanded => {
     if (isPair(node)) {
-      const [key, value] = [expand(node.key, level), expand(node.value, level)];
+      const [key, value] = [expand(node.key, level), expand(node.value, level, isScalar(node.key) ? node.key.source : '')];
       Object.assign(node, { key: key.node, value: value.node });
       return { node, size: key.size + value.size, nesting: Math.max(key.nesting, value.nesting) };
     }
@@ -40,7 +43,7 @@ export function parseYaml(content: string, path: string): unknown[] {
     checkLimit('nesting', level);
     const isTemplate = isCollection(node)
       ? content.startsWith('{{', offset)
-      : node.type !== 'BLOCK_LITERAL' && /\{\{-? *\.(?:Values|Release|Chart)\./.test(node.source ?? '');
+      : node.type !== 'BLOCK_LITERAL' && READ_FIELD.test(field) && /\{\{-? *\.(?:Values|Release|Chart)\./.test(node.source ?? '');
     if (isTemplate) unrendered(offset);
     const { anchor, tag } = node;
     if (anchor !== undefined) anchors.set(anchor, undefined);

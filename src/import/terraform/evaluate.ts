@@ -1,11 +1,12 @@
 import { groupBy } from '../../model/index.js';
-import { isUnknown, unknownFrom } from '../aws/references.js';
-import { at, entries, list, sum, text, type Fields } from '../data.js';
+import { alternatives, isUnknown, unevaluated, unknownFrom } from '../aws/references.js';
+import { at, isFields, list, sum, text, type Fields } from '../data.js';
 import type { Budget } from '../limits.js';
 import { apply } from './functions.js';
-import type { Body, Expression, Loop } from './hcl-syntax.js';
+import { dotted, type Body, type Expression, type Loop } from './hcl-syntax.js';
+import { collectionOf, isIncomplete, markIncomplete, sortedEntries, typed } from './values.js';
 
-/** The context of an expression. A missing value is undefined. */
+/** The context of an expression. */
 export interface Scope {
   /** Names of loops, `each` and `count`. */
   readonly names: Fields;
@@ -16,15 +17,10 @@ export interface Scope {
   /** The result of `file` or, with variables, of `templatefile`. */
   readonly file: (path: string, variables: unknown) => unknown;
   readonly budget: Budget;
-}
-
-/** An expression such as `aws.west` as text. Empty for anything but names with dots. */
-export function dotted(expression: Expression | undefined): string {
-  let [first, rest] = [expression, ''];
-  for (; first?.is === 'call' && first.name === '.' && first.args[1]?.is === 'literal'; first = first.args[0])
-    rest = `.${text(first.args[1].value)}${rest}`;
-  if (first?.is === 'name') return first.name + rest;
-  return (first?.is === 'literal' ? text(first.value) : '') + rest;
+  /** The file and line of the block. */
+  readonly place?: () => string;
+  /** True inside `try` and `can`, where an error is undefined and fails each expression around it. Elsewhere it is an unknown value. */
+  readonly isTried?: boolean;
 }
 
 export function withNames(scope: Scope, names: Fields): Scope {
@@ -34,13 +30,17 @@ export function withNames(scope: Scope, names: Fields): Scope {
 
 export function evaluate(expression: Expression | undefined, scope: Scope): unknown {
   const { budget } = scope;
-  return expression && budget.nested(() => budget.checked(valueOf(expression, scope)));
+  return expression && budget.nested(() => budget.checked(orUnknown(valueOf(expression, scope), scope)));
+}
+
+function orUnknown(value: unknown, { isTried, place }: Scope): unknown {
+  return value !== undefined || isTried === true ? value : unevaluated(`${place ? `${place()}: ` : ''}an expression has no valid value`);
 }
 
 /** Functions that take the same time for a value of any size. */
-const SELECTING = /^(?:\[\]|\{\}|\[\*\]|try|can|coalesce|coalescelist|lookup|element|one)$/;
+const SELECTING = /^(?:\[\]|\{\}|\[\*\]|coalesce|coalescelist|lookup|element|one)$/;
 /** Functions that do not look into the items of their arguments. */
-const SHALLOW = /^(?:length|keys|values|contains|merge|concat|slice|toset|tolist|tomap|distinct)$/;
+const SHALLOW = /^(?:length|keys|values|merge|concat|slice|tolist|tomap)$/;
 
 function valueOf(expression: Expression, scope: Scope): unknown {
   if (expression.is === 'literal') return expression.value;
@@ -49,38 +49,57 @@ function valueOf(expression: Expression, scope: Scope): unknown {
   const { name, args, spread } = expression;
   if (name === '?') {
     const condition = evaluate(args[0], scope);
-    if (!isUnknown(condition)) return evaluate(args[text(condition) === 'true' ? 1 : 2], scope);
-    return unknownFrom(scope.budget.read([condition, evaluate(args[1], scope), evaluate(args[2], scope)]));
+    if (!isUnknown(condition)) {
+      const holds = apply('tobool', [condition], scope.budget);
+      return typeof holds === 'boolean' ? evaluate(args[holds ? 1 : 2], scope) : undefined;
+    }
+    const tried = { ...scope, isTried: true };
+    const both = scope.budget.read([evaluate(args[1], tried), evaluate(args[2], tried)]);
+    return both[0] === both[1] ? both[0] : unknownFrom([condition, alternatives(both)]);
+  }
+  if (name === 'try' || name === 'can') {
+    let value: unknown;
+    for (const option of args) if (value === undefined) value = evaluate(option, { ...scope, isTried: true });
+    return name === 'try' || isUnknown(value) ? value : value !== undefined;
   }
   const address = dotted(expression);
   if (/^(?:data\.)?[^.]+\.[^.]+$/.test(address) && !Object.hasOwn(scope.names, address.replace(/\..*/, ''))) return scope.declared(address);
   const values = args.map((each) => evaluate(each, scope));
+  if (values.includes(undefined)) return undefined;
   const [first, second] = values;
   if (name === 'file' || name === 'templatefile') return scope.file(text(first), second);
-  if (values.some(isUnknown) || spread === true) scope.budget.read(values);
+  if (values.some(isUnknown) || spread === true || (name === '.' && isIncomplete(first))) scope.budget.read(values);
   else if (SHALLOW.test(name)) scope.budget.spend(sum(values.map((each) => Object.keys(each ?? {}).length)));
   else if (name !== '.' && !SELECTING.test(name)) scope.budget.read(values);
-  if (name !== '.') return apply(name, spread === true ? [...values.slice(0, -1), ...list(values.at(-1))] : values);
-  if (isUnknown(first)) return scope.member(text(first), text(second));
-  if (isUnknown(second)) return unknownFrom(values);
-  return Array.isArray(first) ? first[Number(second)] : at(first, text(second));
+  if (name === '.' && isUnknown(first)) return scope.member(text(first), text(second));
+  if (name === '.' && isUnknown(second)) return unknownFrom([second, alternatives(Object.values(first ?? {}))]);
+  return apply(name, spread === true ? [...values.slice(0, -1), ...list(values.at(-1))] : values, scope.budget, scope.place);
 }
 
-/** The keys and values of a collection. An unknown collection has one unknown item. */
+/** The keys and values of a collection, in Terraform's order. An unknown collection has one unknown item. */
 export function itemsOf(collection: unknown): [unknown, unknown][] {
   if (isUnknown(collection)) return [[collection, collection]];
-  return Array.isArray(collection) ? [...list(collection).entries()] : entries(collection);
+  if (collectionOf(collection) === 'set') return list(collection).map((each) => [each, each]);
+  return Array.isArray(collection) ? [...list(collection).entries()] : sortedEntries(collection);
 }
 
 function loop({ names, collection, key, value, condition, grouped }: Loop, outer: Scope): unknown {
-  const scopes = itemsOf(evaluate(collection, outer))
-    .map((item) => withNames(outer, Object.fromEntries(names.map((name, index) => [name, item[index + 2 - names.length]]))))
-    .filter((scope) => evaluate(condition, scope) !== false);
-  if (!key) return scopes.map((scope) => evaluate(value, scope));
-  const groups = [...groupBy(scopes, (scope) => text(evaluate(key, scope)))];
-  return Object.fromEntries(
-    groups.map(([name, own]) => [name, grouped === true ? own.map((scope) => evaluate(value, scope)) : evaluate(value, own[0] ?? outer)]),
+  const source = evaluate(collection, outer);
+  if (!isUnknown(source) && !Array.isArray(source) && !isFields(source)) return undefined;
+  const all = itemsOf(source).map((item) =>
+    withNames(outer, Object.fromEntries(names.map((name, index) => [name, item[index + 2 - names.length]]))),
   );
+  const tests = all.map((scope) => (condition ? apply('tobool', [evaluate(condition, scope)], outer.budget) : true));
+  const scopes = all.filter((_, index) => tests[index] !== false);
+  const values = scopes.map((scope) => evaluate(value, scope));
+  const keys = key && scopes.map((scope) => apply('tostring', [evaluate(key, scope)], outer.budget) ?? undefined);
+  if ([tests, values, keys].some((each) => each?.includes(undefined))) return undefined;
+  const groups = keys && [...groupBy([...values.keys()], (index) => text(keys[index]))];
+  if (grouped !== true && groups?.some(([name, own]) => own.length > 1 && !isUnknown(name))) return undefined;
+  const result = groups
+    ? Object.fromEntries(groups.map(([name, own]) => [name, grouped === true ? own.map((index) => values[index]) : values[own[0] ?? 0]]))
+    : typed(names[0] === '*' && collectionOf(source) ? 'list' : undefined, values);
+  return isIncomplete(source) || [source, ...tests, ...(keys ?? [])].some(isUnknown) ? markIncomplete(result) : result;
 }
 
 /** The values of a body as in a plan: nested blocks are lists. */

@@ -4,8 +4,8 @@ import { lineAt } from '../input/disk.js';
 import { ImportError } from '../system.js';
 import { call, literal, type Body, type Expression, type HclBlock, type Loop } from './hcl-syntax.js';
 
-const NAME = /[\p{L}_][\p{L}\d_-]*(?:::\w+)*/uy;
-const SPACE = /(?:\s|#.*|\/\/.*|\/\*[\s\S]*?\*\/)*/y;
+const NAME = /[\p{ID_Start}_][\p{ID_Continue}-]*(?:::[\w-]+)*/uy;
+const SPACE = /(?:\s|#[^\n]*|\/\/[^\n]*|\/\*[\s\S]*?\*\/)*/y;
 /** Binary operators, from the lowest precedence. */
 const OPERATORS = [/\|\|/y, /&&/y, /[=!]=/y, /[<>]=?/y, /[+-]/y, /[*/%]/y];
 const MAX_DEPTH = 100;
@@ -19,7 +19,7 @@ export function parseHclBody(content: string, path: string): Body {
 }
 
 export function parseTemplate(content: string, path: string): Expression {
-  return new Parser(content, path).template(/$/y, false);
+  return new Parser(content, path).template(/$/y, 'plain');
 }
 
 /** The blocks of a `.tf.json` file. */
@@ -29,21 +29,44 @@ export function jsonBlocks(document: unknown, path: string): HclBlock[] {
     if (Array.isArray(value)) return { is: 'call', name: '[]', args: value.map(expressionOf) };
     return isFields(value) ? { is: 'call', name: '{}', args: entries(value).flat().map(expressionOf) } : literal(value);
   };
+  const attributeOf = (type: string, key: string, value: unknown): Expression => {
+    if (type !== 'variable') return expressionOf(value);
+    return key === 'type' ? parseTemplate(`\${${text(value)}}`, path) : literal(value);
+  };
   const blocksOf = (type: string, value: unknown, labels: readonly string[]): HclBlock[] =>
     list(value).flatMap((each) => {
-      const needed = type === 'resource' || type === 'data' ? 2 : Number(type !== 'locals');
-      if (labels.length < needed) return entries(each).flatMap(([label, inner]) => blocksOf(type, inner, [...labels, label]));
+      const needed = type === 'resource' || type === 'data' ? 2 : Number(type !== 'locals' && type !== 'content');
+      const own = entries(each).filter(([key]) => key !== '//');
+      if (labels.length < needed) return own.flatMap(([label, inner]) => blocksOf(type, inner, [...labels, label]));
+      const isBlock = (key: string): boolean => (type === 'dynamic' ? key === 'content' : key === 'dynamic' && type !== 'locals');
       return [
         {
           type,
           labels,
-          blocks: [],
+          blocks: own.flatMap(([key, inner]) => (isBlock(key) ? blocksOf(key, inner, []) : [])),
           place: () => path,
-          attributes: new Map(entries(each).map(([key, inner]) => [key, expressionOf(inner)])),
+          attributes: new Map(own.filter(([key]) => !isBlock(key)).map(([key, inner]) => [key, attributeOf(type, key, inner)])),
         },
       ];
     });
   return entries(document).flatMap(([type, value]) => blocksOf(type, value, []));
+}
+
+/** The state of a template while it is parsed. */
+interface Template {
+  readonly style: 'quoted' | 'plain' | 'indented';
+  /** Its pieces of text, each within one line. Null stands for an interpolation or a directive. */
+  readonly tokens: ({ value: string } | null)[];
+  /** True after `~}`, which removes the spaces at the start of the next piece. */
+  trims: boolean;
+}
+
+function unindent(tokens: Template['tokens']): void {
+  const starts = tokens.filter(
+    (token, index) => (index === 0 || tokens[index - 1]?.value.endsWith('\n')) && !/^\s*\n$/.test(token?.value ?? ''),
+  );
+  const width = starts.reduce((least, token) => Math.min(least, token ? token.value.length - token.value.trimStart().length : 0), Infinity);
+  for (const token of starts) if (token) token.value = token.value.slice(width);
 }
 
 class Parser {
@@ -66,43 +89,80 @@ class Parser {
         continue;
       }
       const labels: string[] = [];
-      while (!this.accept(/\{/y)) labels.push(this.expect(/"[^"\n]*"|[\w-]+/y, '`=` or `{`').replaceAll('"', ''));
+      while (!this.accept(/\{/y)) labels.push(this.expect(/"(?:\\.|[^"\\\n])*"|[\p{ID_Continue}-]+/uy, '`=` or `{`').replace(/^"|"$/g, ''));
       let place: string | undefined;
       blocks.push({ type, labels, place: () => (place ??= this.place(offset)), ...this.nested(() => this.body(/\}/y)) });
     }
     return { attributes, blocks };
   }
 
-  /** Text with interpolations and directives, up to `end`. */
-  template(end: RegExp, quoted: boolean): Expression {
-    const parts: Expression[] = [];
-    while (this.match(end) === undefined) {
-      if (this.match(/\$\{~?/y)) {
-        parts.push(this.expression());
-        this.expect(/~?\}/y, '`}`');
-      } else if (this.match(/%\{~?/y)) parts.push(this.nested(() => this.directive(quoted)));
-      else {
-        const escape = quoted ? this.match(/\\(?:u\w{4}|.)/y) : undefined;
-        const plain =
-          escape ??
-          this.match(quoted ? /\$\$\{|%%\{|[^"\\$%\n]+|[$%]/y : /\$\$\{|%%\{|[^$%\n]+|[$%\n]/y) ??
-          this.fail('the end of the text is missing');
-        parts.push(literal(escape === undefined ? plain.replace(/^[$%]{2}\{/, (signs) => signs.slice(1)) : text(fromJson(`"${escape}"`))));
-      }
-    }
-    return parts.length > 1 ? { is: 'call', name: '""', args: parts } : (parts[0] ?? literal(''));
+  /** Text with interpolations and directives, up to `end`. An `indented` heredoc loses the indentation that all of its lines have. */
+  template(end: RegExp, style: Template['style']): Expression {
+    const template: Template = { style, tokens: [], trims: false };
+    const parts = this.parts(end, template);
+    if (style === 'indented') unindent(template.tokens);
+    // A single interpolation keeps the type of its value.
+    return template.tokens.length === 1 && parts[0] ? parts[0] : { is: 'call', name: '""', args: parts };
   }
 
-  private directive(quoted: boolean): Expression {
-    if (this.expect(/if|for/y, '`if` or `for`') === 'for') {
+  private parts(end: RegExp, template: Template): Expression[] {
+    const { tokens, style } = template;
+    const parts: Expression[] = [];
+    for (;;) {
+      const ending = this.match(end);
+      const opening = ending ?? this.match(/[$%]\{~?/y);
+      const last = tokens.at(-1);
+      if (opening === undefined) {
+        const line = this.line(style === 'quoted');
+        const token = { is: 'literal' as const, value: template.trims ? line.trimStart() : line };
+        template.trims = false;
+        tokens.push(token);
+        parts.push(token);
+        continue;
+      }
+      if (last && opening.startsWith('{~', 1)) last.value = last.value.trimEnd();
+      if (opening.startsWith('{', 1)) tokens.push(null);
+      if (opening !== '') template.trims = opening.endsWith('~}');
+      if (ending !== undefined) return parts;
+      if (opening.startsWith('%')) parts.push(this.nested(() => this.directive(template)));
+      else {
+        parts.push(this.expression());
+        this.close(template);
+      }
+    }
+  }
+
+  /** Plain text up to an interpolation, a directive, or the end of its line. */
+  private line(quoted: boolean): string {
+    const start = this.offset;
+    let line = '';
+    for (;;) {
+      const escape = quoted ? this.match(/\\(?:u[\da-fA-F]{4}|U00(?:0[\da-fA-F]|10)[\da-fA-F]{4}|[nrt"\\])/y) : undefined;
+      const plain = escape ?? this.match(quoted ? /\$\$\{|%%\{|[^"\\$%\n]+|[$%](?!\{)/y : /\$\$\{|%%\{|[^$%\n]+|[$%](?!\{)|\n/y);
+      if (plain === undefined) break;
+      if (escape === undefined) line += /^[$%]{2}\{/.test(plain) ? plain.slice(1) : plain;
+      else line += escape.length > 2 ? String.fromCodePoint(parseInt(escape.slice(2), 16)) : text(fromJson(`"${escape}"`));
+      if (plain === '\n') break;
+    }
+    if (this.offset === start) this.fail(this.content[start] === '\\' ? 'an unknown escape sequence' : 'the end of the text is missing');
+    return line.normalize();
+  }
+
+  private close(template: Template): void {
+    template.trims = this.expect(/~?\}/y, '`}`') === '~}';
+  }
+
+  private directive(template: Template): Expression {
+    const upTo = (end: RegExp): Expression => ({ is: 'call', name: '""', args: this.parts(end, template) });
+    if (this.expect(/(?:if|for)\b/y, '`if` or `for`') === 'for') {
       const head = this.loopHead();
-      this.expect(/~?\}/y, '`}`');
-      return call('join', literal(''), { ...head, value: this.template(/%\{~?\s*endfor\s*~?\}/y, quoted) });
+      this.close(template);
+      return call('join', literal(''), { ...head, value: upTo(/%\{~?\s*endfor\s*~?\}/y) });
     }
     const condition = this.expression();
-    this.expect(/~?\}/y, '`}`');
-    const then = this.template(/%\{~?\s*else\s*~?\}|(?=%\{~?\s*endif)/y, quoted);
-    return call('?', condition, then, this.template(/%\{~?\s*endif\s*~?\}/y, quoted));
+    this.close(template);
+    const then = upTo(/%\{~?\s*else\s*~?\}|(?=%\{~?\s*endif)/y);
+    return call('?', condition, then, upTo(/%\{~?\s*endif\s*~?\}/y));
   }
 
   private expression(): Expression {
@@ -132,7 +192,7 @@ class Parser {
   private postfix(start: Expression, attributesOnly = false): Expression {
     let value = start;
     for (;;) {
-      const splat = attributesOnly ? undefined : this.take(/\[\*\]|\.\*/y);
+      const splat = attributesOnly ? undefined : this.take(/\[\s*\*\s*\]|\.\*/y);
       if (splat !== undefined) {
         value = {
           is: 'for',
@@ -140,7 +200,8 @@ class Parser {
           collection: call('[*]', value),
           value: this.nested(() => this.postfix({ is: 'name', name: '*' }, splat === '.*')),
         };
-      } else if (this.accept(/\.(?!\.)/y)) value = call('.', value, literal(this.take(/\d+/y) ?? this.expect(NAME, 'a name')));
+      } else if (this.accept(attributesOnly ? /\.(?![.*])/y : /\.(?!\.)/y))
+        value = call('.', value, literal(this.take(/\d+/y) ?? this.expect(NAME, 'a name')));
       else if (!attributesOnly && this.accept(/\[/y)) {
         value = call('.', value, this.expression());
         this.expect(/\]/y, '`]`');
@@ -151,11 +212,12 @@ class Parser {
   private primary(): Expression {
     const digits = this.take(/\d+(?:\.\d+)?(?:e[+-]?\d+)?/iy);
     if (digits !== undefined) return literal(Number(digits));
-    if (this.accept(/"/y)) return this.template(/"/y, true);
-    const marker = this.take(/<<[\w-]+ *\n/y)
-      ?.replace(/^<<-?/, '')
-      .trim();
-    if (marker !== undefined) return this.template(new RegExp(`^[ \\t]*${marker}[ \\t]*$`, 'my'), false);
+    if (this.accept(/"/y)) return this.template(/"/y, 'quoted');
+    const heredoc = this.take(/<<-?[\p{ID_Start}_][\p{ID_Continue}-]* *\n/uy);
+    if (heredoc !== undefined) {
+      const end = new RegExp(`(?<=\\n)[ \\t]*${heredoc.replace(/^<<-?/, '').trim()}[ \\t]*(?=\\n|$)`, 'y');
+      return this.template(end, heredoc.startsWith('<<-') ? 'indented' : 'plain');
+    }
     if (this.accept(/\(/y)) {
       const inner = this.expression();
       this.expect(/\)/y, '`)`');
@@ -182,7 +244,7 @@ class Parser {
   private object(): Expression {
     const args: Expression[] = [];
     while (!this.accept(/\}/y)) {
-      const key = this.take(/[\w-]+(?=\s*[=:])/y);
+      const key = this.take(/[\p{ID_Start}_][\p{ID_Continue}-]*(?=\s*(?:=(?!=)|:(?!:)))/uy);
       args.push(key === undefined ? this.expression() : literal(key));
       this.expect(/[=:]/y, '`=`');
       args.push(this.expression());
@@ -192,7 +254,7 @@ class Parser {
   }
 
   private loop(end: RegExp): Loop | undefined {
-    if (!this.accept(/for(?=\s+\w)/y)) return undefined;
+    if (!this.accept(/for(?=\s+[\p{ID_Start}_])/uy)) return undefined;
     const head = this.loopHead();
     this.expect(/:/y, '`:`');
     const first = this.expression();

@@ -1,3 +1,5 @@
+import { text } from '../data.js';
+
 /** An expression of HCL. Operators, lists, templates and indexes are calls of functions with signs as names. */
 export type Expression =
   | { readonly is: 'literal'; readonly value: unknown }
@@ -34,4 +36,13 @@ export function literal(value: unknown): Expression {
 
 export function call(name: string, ...args: readonly Expression[]): Expression {
   return { is: 'call', name, args };
+}
+
+/** An expression such as `aws.west` as text. Empty for anything but names with dots. */
+export function dotted(expression: Expression | undefined): string {
+  let [first, rest] = [expression, ''];
+  for (; first?.is === 'call' && first.name === '.' && first.args[1]?.is === 'literal'; first = first.args[0])
+    rest = `.${text(first.args[1].value)}${rest}`;
+  if (first?.is === 'name') return first.name + rest;
+  return (first?.is === 'literal' ? text(first.value) : '') + rest;
 }

@@ -1,5 +1,5 @@
 import { groupBy } from '../../model/index.js';
-import { isUnknown, reference, unknownFrom, unsetVariable } from '../aws/references.js';
+import { isUnknown, reference, unevaluated, unknownFrom, unsetMessages, unsetVariable } from '../aws/references.js';
 import { newResource, type Resource } from '../aws/resources.js';
 import { cloudModuleType } from '../clouds/catalogue.js';
 import { ensure, entries, fromJson, list, number, text, type Fields } from '../data.js';
@@ -8,11 +8,12 @@ import { parseJson } from '../input/json.js';
 import type { Source } from '../input/sources.js';
 import { Budget, LIMITS, located } from '../limits.js';
 import { ImportError, leaveOut, type Notes } from '../system.js';
-import { dotted, evaluate, evaluateBody, itemsOf, withNames, type Scope } from './evaluate.js';
+import { evaluate, evaluateBody, itemsOf, withNames, type Scope } from './evaluate.js';
 import { MAX_RANGE } from './functions.js';
 import { jsonBlocks, parseHcl, parseTemplate } from './hcl-parser.js';
-import type { Expression, HclBlock } from './hcl-syntax.js';
+import { dotted, literal, type Expression, type HclBlock } from './hcl-syntax.js';
 import { nameOfAddress } from './names.js';
+import { converted, isIncomplete, markIncomplete } from './values.js';
 
 /** The main resource of a module that is not on the disk, by the end of its source. Its inputs are mostly named like the attributes. */
 const MODULE_TYPES: readonly (readonly [RegExp, string])[] = [
@@ -36,6 +37,8 @@ const MODULE_TYPES: readonly (readonly [RegExp, string])[] = [
 ];
 /** Attributes that identify a resource. They evaluate to a reference even when their value is known. */
 const IDENTITY = /^(?:name|bucket|family|identifier|cluster_identifier|cluster_id|function_name|cluster_name|domain_name)$/;
+
+const OVERRIDE = /(?:^|[/_])override\.(?:tf|tofu)(?:\.json)?$/;
 
 /** State shared by the modules of one configuration. */
 interface Configuration {
@@ -65,13 +68,26 @@ function modulesOf(sources: readonly Source[], disk: Disk): { roots: string[]; b
   const blocksOf = (folder: string): HclBlock[] =>
     ensure(parsed, folder, () => {
       const paths = folders.get(folder) ?? filesIn(disk, folder, /\.(?:tf|tofu|tf\.json)$/);
-      return paths.flatMap((path) =>
+      // OpenTofu reads `a.tofu` instead of `a.tf`.
+      const all = new Set(paths);
+      const read = paths.filter((path) => !all.has(`${path.slice(0, -2)}tofu`));
+      return [...read.filter((path) => !OVERRIDE.test(path)), ...read.filter((path) => OVERRIDE.test(path))].flatMap((path) =>
         path.endsWith('.json') ? jsonBlocks(parseJson(disk, path)[0], path) : parseHcl(readText(disk, path), path),
       );
     });
+  // An invalid folder is a root, whose error is reported when it is read. The modules below one would be mistaken for roots.
+  const validBlocksOf = (folder: string): HclBlock[] => {
+    try {
+      return blocksOf(folder);
+    } catch (error) {
+      const hasModules = [...folders.keys()].some((other) => other !== folder && (folder === '.' || other.startsWith(`${folder}/`)));
+      if (!(error instanceof ImportError) || hasModules) throw error;
+      return [];
+    }
+  };
   const used = new Set(
     [...folders.keys()].flatMap((folder) =>
-      blocksOf(folder)
+      validBlocksOf(folder)
         .filter(({ type }) => type === 'module')
         .map(({ attributes }) => join(folder, dotted(attributes.get('source')))),
     ),
@@ -133,10 +149,25 @@ function filesIn(disk: Disk, folder: string, pattern: RegExp): string[] {
 
 function variableValues(root: string, named: readonly string[], disk: Disk): Map<string, Expression> {
   const files = [/^terraform\.tfvars(?:\.json)?$/, /\.auto\.tfvars(?:\.json)?$/].flatMap((pattern) => filesIn(disk, root, pattern));
-  const blocks = [...files, ...named].flatMap((path) =>
-    path.endsWith('.json') ? jsonBlocks({ locals: parseJson(disk, path)[0] }, path) : parseHcl(`locals { ${readText(disk, path)}\n}`, path),
+  return new Map(
+    [...files, ...named].flatMap((path): [string, Expression][] =>
+      path.endsWith('.json')
+        ? entries(parseJson(disk, path)[0]).map(([name, value]) => [name, literal(value)])
+        : parseHcl(`locals { ${readText(disk, path)}\n}`, path).flatMap(({ attributes }) => [...attributes]),
+    ),
   );
-  return new Map(blocks.flatMap(({ attributes }) => [...attributes]));
+}
+
+/** A block of an override file replaces single attributes, and all nested blocks of each type that it has. */
+function overridden(base: HclBlock | undefined, block: HclBlock): HclBlock {
+  if (!base || !OVERRIDE.test(block.place().replace(/:\d+$/, ''))) return block;
+  const nameOf = ({ type, labels }: HclBlock): string => (type === 'dynamic' ? (labels[0] ?? '') : type);
+  const replaced = new Set([...block.blocks.map(nameOf), ...block.attributes.keys()]);
+  return {
+    ...base,
+    attributes: new Map([...[...base.attributes].filter(([name]) => !replaced.has(name)), ...block.attributes]),
+    blocks: [...base.blocks.filter((each) => !replaced.has(nameOf(each))), ...block.blocks],
+  };
 }
 
 /** An instance of a module. Each value is evaluated when it is first needed. */
@@ -159,7 +190,10 @@ class Module {
       const { type, labels, attributes } = block;
       const alias = type === 'provider' ? dotted(attributes.get('alias')) : '';
       if (type === 'locals') for (const name of attributes.keys()) this.blocks.set(`local.${name}`, block);
-      else this.blocks.set([type.replace('resource', '').replace('variable', 'var'), ...labels, alias].filter(Boolean).join('.'), block);
+      else {
+        const address = [type.replace('resource', '').replace('variable', 'var'), ...labels, alias].filter(Boolean).join('.');
+        this.blocks.set(address, overridden(this.blocks.get(address), block));
+      }
     }
     shared.budget.spend(this.blocks.size);
     this.scope = {
@@ -190,33 +224,45 @@ class Module {
   private valueOf(block: HclBlock, address: string): unknown {
     const { type, attributes } = block;
     const name = address.slice(address.indexOf('.') + 1);
-    const value = (key: string): unknown => evaluate(attributes.get(key), this.scope);
+    const scope = { ...this.scope, place: block.place };
+    const value = (key: string): unknown => evaluate(attributes.get(key), scope);
     if (type === 'locals') return value(name);
     if (type === 'output') return value('value');
-    if (type === 'variable')
-      return (
-        this.input(name) ??
-        (attributes.has('default')
-          ? value('default')
-          : unsetVariable(`${block.place()}: the variable ${name} has no value; set it in terraform.tfvars`))
+    if (type === 'variable') {
+      const input = this.input(name);
+      const given = input === undefined || (input === null && value('nullable') === false) ? value('default') : input;
+      if (given === undefined) return unsetVariable(`${block.place()}: the variable ${name} has no value; set it in terraform.tfvars`);
+      if (attributes.get('type')?.is === 'call') scope.budget.read(given);
+      return converted(given, attributes.get('type'), (fallback) => evaluate(fallback, scope));
+    }
+    const instance = (index: string, names: Fields): string => this.instance(block, this.prefix + address + index, withNames(scope, names));
+    const ask = (unknown: unknown, assumed: number): void => {
+      if (type === 'data') return;
+      const [cause] = unsetMessages(unknown);
+      this.shared.notes.questions.add(
+        `${block.place()}: how many of ${address} are there? ${assumed === 1 ? 'One is' : `${assumed} are`} assumed; import a plan for the number.`,
       );
-    const instance = (index: string, names: Fields): string =>
-      this.instance(block, this.prefix + address + index, withNames(this.scope, names));
+      if (cause !== undefined) this.shared.notes.questions.add(`${cause} and import again.`);
+    };
     if (attributes.has('count')) {
-      const count = number(value('count'));
-      if (count === undefined || count > MAX_RANGE)
-        this.shared.notes.questions.add(
-          `${block.place()}: how many of ${address} are there? ${count === undefined ? 'One is' : `${MAX_RANGE} are`} assumed; import a plan for the number.`,
-        );
-      return Array.from({ length: Math.min(MAX_RANGE, count ?? 1) }, (_, index) => instance(`[${index}]`, { count: { index } }));
+      const written = value('count');
+      const count = number(written);
+      const length = Math.min(MAX_RANGE, count ?? 1);
+      if (count !== length) ask(written, length);
+      return Array.from({ length }, (_, index) => instance(`[${index}]`, { count: { index } }));
     }
     if (!attributes.has('for_each')) return instance('', {});
-    return Object.fromEntries(
-      itemsOf(value('for_each')).map(([index, item], position) => {
+    const collection = value('for_each');
+    const items = itemsOf(collection);
+    const instances = Object.fromEntries(
+      items.map(([index, item], position) => {
         const key = text(typeof index === 'number' ? item : index);
         return [key, instance(isUnknown(key) ? `[${position}]` : `["${key}"]`, { each: { key, value: item } })];
       }),
     );
+    if (!isUnknown(collection) && !isIncomplete(collection)) return instances;
+    ask(Object.keys(instances), items.length);
+    return markIncomplete(instances);
   }
 
   private instance(block: HclBlock, address: string, scope: Scope): string {
@@ -280,7 +326,8 @@ class Module {
     budget.spend(50);
     const content = textOf(join(root, budget.read(path))) ?? textOf(join('.', path));
     // An archive or a script that is too long for a value has no part in the design.
-    if (content === undefined || content.length > LIMITS.characters[0]) return unknownFrom(budget.read(variables));
+    if (content === undefined || content.length > LIMITS.characters[0])
+      return unknownFrom([budget.read(variables), unevaluated(`${this.folder}: a file that an expression reads is missing or too long`)]);
     if (variables === undefined) return content;
     budget.spend(content.length / 8);
     return evaluate(parseTemplate(content, path), {

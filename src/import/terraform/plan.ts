@@ -15,7 +15,7 @@ export function readTerraformJson({ path, value }: Document, notes: Notes): Reso
   const instances = [
     ...shown(at(at(value, 'planned_values') ?? at(value, 'values'), 'root_module')),
     ...list(value, 'resources').flatMap(stateInstances),
-  ];
+  ].filter((each) => !at(each, 'deposed_key'));
   const configuration = new PlanConfiguration(
     value,
     instances.map((each) => text(each, 'address')),
@@ -35,16 +35,19 @@ export function readTerraformJson({ path, value }: Document, notes: Notes): Reso
 function stateInstances(resource: unknown): unknown[] {
   const [module, mode, type, name] = ['module', 'mode', 'type', 'name'].map((key) => text(resource, key));
   const address = [module, mode === 'data' && mode, type, name].filter(Boolean).join('.');
-  return list(resource, 'instances').map((instance) => {
-    const index = at(instance, 'index_key');
-    return {
-      address: index === undefined ? address : `${address}[${JSON.stringify(index)}]`,
-      mode,
-      type,
-      values: at(instance, 'attributes'),
-      depends_on: at(instance, 'depends_on'),
-    };
-  });
+  // A deposed instance is the old one of an unfinished replacement.
+  return list(resource, 'instances')
+    .filter((instance) => !at(instance, 'deposed'))
+    .map((instance) => {
+      const index = at(instance, 'index_key');
+      return {
+        address: index === undefined ? address : `${address}[${JSON.stringify(index)}]`,
+        mode,
+        type,
+        values: at(instance, 'attributes'),
+        depends_on: at(instance, 'depends_on'),
+      };
+    });
 }
 
 const INDEX = /\[[^[\]]*\]$/;
