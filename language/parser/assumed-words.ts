@@ -12,23 +12,37 @@ const ARROW = /^[-~]>$/;
 const AFTER_VALUES = /^(?:per|at|repeat|after|until)$/;
 
 /** The tokens of `defaults: assumed`, and each `assumed` before a value, the limit of an expectation or a call. */
-export function assumptionMarks(tokens: readonly Token[]): Set<Token> {
+export function assumptionMarks(tokens: readonly Token[], marksValues: boolean): Set<Token> {
   const marks = new Set<Token>();
-  let depth = 0;
+  /** The open brackets. `record` stands for the brace of a value or a type. */
+  const open: string[] = [];
+  const isInValue = (): boolean => (open.at(-1) ?? '{') !== '{';
   for (const [index, token] of tokens.entries()) {
-    if (token.image === '{') depth++;
-    else if (token.image === '}') depth = Math.max(0, depth - 1);
-    if (token.image !== 'assumed') continue;
+    const previous = tokens[index - 1]?.image ?? '';
+    if (token.image === '{') open.push(beginsRecord(previous, isInValue()) ? 'record' : '{');
+    else if (token.image === '[' || token.image === '(') open.push(token.image);
+    else if (token.image === ']' || token.image === ')') {
+      if (open.at(-1) === '[' || open.at(-1) === '(') open.pop();
+    } else if (token.image === '}') {
+      // A list that was never closed ends with the body around it.
+      while (open.at(-1) === '[' || open.at(-1) === '(') open.pop();
+      open.pop();
+    }
+    if (token.image !== 'assumed' || isInValue()) continue;
     const at = (distance: number): string => {
       const other = tokens[index + distance];
       return other && other.startLine === token.startLine ? other.image : '';
     };
-    if (depth === 0 && at(-1) === ':' && at(-2) === 'defaults' && at(-3) === '')
+    if (open.length === 0 && at(-1) === ':' && at(-2) === 'defaults' && at(-3) === '')
       for (const each of tokens.slice(index - 2, index + 1)) marks.add(each);
-    else if (((endsKey(at) || /^(?:[<>]=?|==)$/.test(at(-1))) && beginsValue(at)) || beginsCall(at, tokens[index - 1]?.image ?? ''))
+    else if ((((marksValues && endsKey(at)) || /^(?:[<>]=?|==)$/.test(at(-1))) && beginsValue(at)) || beginsCall(at, previous))
       marks.add(token);
   }
   return marks;
+}
+
+function beginsRecord(previous: string, isInValue: boolean): boolean {
+  return /^[:=|[(]$/.test(previous) || (isInValue && previous === ',');
 }
 
 /** The text of the token at a distance from the word. Empty beyond its line. */
@@ -42,7 +56,7 @@ function endsKey(at: Line): boolean {
 /** False before the next property or statement of the line. */
 function beginsValue(at: Line): boolean {
   const [next, after] = [at(1), at(2)];
-  if (NUMBER.test(next)) return after !== '{' && after !== '..';
+  if (NUMBER.test(next)) return after !== '{' && after !== '..' && after !== ':';
   if (!WORD.test(next)) return /^["[{]/.test(next);
   if (AFTER_VALUES.test(next) || /^(?:[:{"]|[-~]>)/.test(after) || (after === '.' && ARROW.test(at(4)))) return false;
   return !WORD.test(after) || (next !== 'without' && (at(3) === ':' || AFTER_VALUES.test(after)));

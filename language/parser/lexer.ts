@@ -9,6 +9,7 @@ export class ArchLexer extends DefaultLexer {
   private readonly words: WordTypes;
   private readonly text: WordTypes['name'];
   private readonly unclosedComment: WordTypes['name'];
+  private marksValues = true;
 
   constructor(services: LangiumCoreServices) {
     super(services);
@@ -41,8 +42,18 @@ export class ArchLexer extends DefaultLexer {
       }
     }
     result.errors.sort((one, other) => one.offset - other.offset);
-    classifyWords(result.tokens, this.words);
+    classifyWords(result.tokens, this.words, this.marksValues);
     return result;
+  }
+
+  /** Runs a parser for a design in which `assumed` before a value is a function; see workspace/own-functions.ts. */
+  withoutMarksOfValues<T>(parse: () => T): T {
+    this.marksValues = false;
+    try {
+      return parse();
+    } finally {
+      this.marksValues = true;
+    }
   }
 
   private type(name: string): WordTypes['name'] {

@@ -69,17 +69,17 @@ const WORD = /^[a-z]+$/;
  * needs no list of keywords that are also names, any word can be a name, and an incomplete line does not absorb the next one. Changes the
  * tokens in place.
  */
-export function classifyWords(all: readonly Token[], types: WordTypes): void {
-  const tokens = withoutMarks(all, types);
+export function classifyWords(all: readonly Token[], types: WordTypes, marksValues: boolean): void {
+  const tokens = withoutMarks(all, types, marksValues);
   const classifier = new Classifier(tokens, types);
   for (let index = 0; index < tokens.length; index++) classifier.classify(index);
 }
 
 /** The mark of an assumption does not change the types of the words around it. */
-function withoutMarks(tokens: readonly Token[], types: WordTypes): readonly Token[] {
+function withoutMarks(tokens: readonly Token[], types: WordTypes, marksValues: boolean): readonly Token[] {
   const words = tokens.filter(({ image }) => ASSUMPTION_WORDS.has(image));
   if (words.length === 0) return tokens;
-  const marks = assumptionMarks(tokens);
+  const marks = assumptionMarks(tokens, marksValues);
   for (const word of words) if (!marks.has(word)) setType(word, types.name);
   return tokens.filter((token) => !marks.has(token));
 }

@@ -16,6 +16,7 @@ import {
 import { closureOf, importsOf, isArchFile, loadImports, importsFile, type ArchDocument } from './imports.js';
 import type { DataFiles } from './data-files.js';
 import { isLibrary } from './library.js';
+import { settleOwnFunction } from './own-functions.js';
 import { ReadError, type ReadFailure } from './read-failure.js';
 
 /** Langium's builder, which also reads imported files outside of the workspace, and builds files again when an imported file changes. */
@@ -46,6 +47,10 @@ export class ArchDocumentBuilder extends DefaultDocumentBuilder {
     // A file can be gone when its change is reported. It is removed, because it would end this build and all later ones.
     if (unreadable.length > 0) return this.update([], unreadable, cancelToken);
     const loaded = await this.load(documents as ArchDocument[]);
+    for (const document of [...documents, ...loaded] as ArchDocument[]) {
+      const services = this.serviceRegistry.getServices(document.uri);
+      if (settleOwnFunction(document, this.langiumDocuments, services)) this.resetToState(document, DocumentState.Parsed);
+    }
     await super.buildDocuments([...documents, ...loaded], options, cancelToken);
   }
 

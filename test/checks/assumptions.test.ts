@@ -184,3 +184,20 @@ test('the editor shows numbers as assumptions until the mark is deleted', async 
   await server.write(uri, STATED);
   expect((await server.hints(uri))[7]).toMatch(/^✓/);
 });
+
+test('the editor follows an imported file that starts and stops to declare a function `assumed`', async () => {
+  const server = await serverInProcess({});
+  const [kinds, uri] = ['file:///design/kinds.arch', 'file:///design/own.arch'];
+  const declare = (type: string): Promise<unknown> => server.write(kinds, `kind k extends app_server { property part: ${type} }`);
+  const text = 'import "kinds.arch"\nusers u { rate: 5/s }\nk a { part: assumed 10% }\nu -> a\n';
+  const isMarked = async (): Promise<boolean> => (await server.hints(uri))[2]?.startsWith('assumed') ?? expect.unreachable();
+  await declare('percent');
+  await server.write(uri, text);
+  expect(await isMarked()).toBe(true);
+  await declare('assumed(share: percent)');
+  expect(await isMarked()).toBe(false);
+  await server.write(uri, text.replace('10%', '20%'));
+  expect(await isMarked()).toBe(false);
+  await declare('percent');
+  expect(await isMarked()).toBe(true);
+});

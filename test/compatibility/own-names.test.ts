@@ -44,3 +44,42 @@ test('an own property system joins no system, also in a design with systems', as
   expect(architecture?.systems?.[0]?.members).toEqual(['a']);
   expect(architecture?.components[1]?.properties.system).toBe('billing');
 });
+
+test.each([['assumed', 'the same'] as const, ...NEW_WORDS.map((word) => [word, 'an imported'] as const)])(
+  'an own function %s in %s file means the same as with another name',
+  async (word, place) => {
+    const meaning = async (name: string): Promise<unknown> => {
+      const kinds = `type speed = slow | fast
+type choice = ${name}(share: percent)
+type wrapped = around(
+  defaults: choice
+)
+kind sampler extends app_server {
+  property first: choice = ${name} 5%
+  property second: choice
+  property byWord: ${name}(how: speed)
+  property staged: ${name}(age: duration, how: speed)
+  property record: { inner: choice }
+  property listed: [choice]
+  property nested: wrapped
+}
+kind derived extends sampler { second: ${name} 7% }
+`;
+      const design = `derived a {
+  first: ${name} 10%
+  byWord: ${name} slow
+  staged: ${name} 30d: fast
+  record: { inner: ${name} 20% }
+  listed: [${name} 30%, ${name}(40%)]
+  nested: around(defaults: ${name} 50%)
+}
+`;
+      const main = place === 'the same' ? `${design}${kinds}` : `import "kinds.arch"\n${design}`;
+      const { architecture, findings } = await read(main, { 'kinds.arch': kinds });
+      expect(findings.filter(({ severity }) => severity === 'error').map(({ message }) => message)).toEqual([]);
+      const { properties, written } = architecture!.components[0]!;
+      return JSON.stringify([properties, written.map((each) => each.assumed)]).replaceAll(NEUTRAL, '');
+    };
+    expect(await meaning(word)).toEqual(await meaning(`${word}${NEUTRAL}`));
+  },
+);

@@ -13,6 +13,9 @@ export const NEW_WORDS = [
   'icon',
   'assumed',
   'defaults',
+  'pin',
+  'pins',
+  'arranges',
 ] as const;
 
 /**
