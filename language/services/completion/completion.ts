@@ -17,6 +17,7 @@ import { entryFlows } from '../../references/composites.js';
 import type { VisibleSymbols } from '../../references/visible-symbols.js';
 import { BUILTIN_TYPES, fieldsOf, type QuantityShape } from '../../types/shape.js';
 import type { ArchDocument } from '../../workspace/imports.js';
+import { markOffers } from './assumptions.js';
 import { changeableOffers, removalOffers } from './environments.js';
 import { constantOffers } from './constants.js';
 import { COMPARISON_OFFERS, ExpectationOffers } from './expectations.js';
@@ -91,7 +92,8 @@ export class ArchCompletion implements CompletionProvider {
 
   getCompletion(document: LangiumDocument, { position, context }: CompletionParams): MaybePromise<CompletionList> {
     const text = document.textDocument;
-    const cursor = this.#cursors.at(text.getText({ start: { line: 0, character: 0 }, end: position }));
+    const before = text.getText({ start: { line: 0, character: 0 }, end: position });
+    const cursor = this.#cursors.at(before);
     const nothing = { isIncomplete: false, items: [] };
     if (context?.triggerCharacter === ' ' && !OPENED_BY_SPACE.has(cursor.site.at)) return nothing;
     const line = text.getText({ start: position, end: { line: position.line + 1, character: 0 } });
@@ -105,16 +107,10 @@ export class ArchCompletion implements CompletionProvider {
       const takesFile = quantitiesOf(shape && this.#services.arch.types.items(shape)).length > 0;
       return takesFile ? this.#imports.dataFiles(document).then(list) : nothing;
     }
-    return list(
-      cursor.quantity === null
-        ? [
-            ...this.#offers(cursor.site, symbols, position),
-            ...this.#constants(cursor.site, symbols),
-            ...this.#imports.of(cursor.site, symbols),
-            ...texts,
-          ]
-        : withUnits(cursor.quantity, this.#quantities(cursor.site, symbols)),
-    );
+    if (cursor.quantity !== null) return list(withUnits(cursor.quantity, this.#quantities(cursor.site, symbols)));
+    const offers = this.#offers(cursor.site, symbols, position);
+    const marks = markOffers(cursor.site, offers, before);
+    return list([...offers, ...this.#constants(cursor.site, symbols), ...this.#imports.of(cursor.site, symbols), ...texts, ...marks]);
   }
 
   /** The known texts for the title or the property at a site. */

@@ -163,6 +163,8 @@ function inBody(body: Body, words: readonly string[], written: readonly string[]
   const last = words.at(-1) ?? '';
   const begin = { at: 'statement', body, written } as const;
   if (words.length === 0) return begin;
+  if (first === 'assumed' && (body.of === 'flow' || body.of === 'steps') && /^(?:\w|$)/.test(words[1] ?? ''))
+    return inBody(body, words.slice(1), written);
   if (body.of === 'override' && last === 'without') return { at: 'removed', body };
   if (body.of === 'override' && first === 'without') return begin;
   if (body.of === 'environment' && words[1] !== ':' && !words.some(isArrow)) {

@@ -212,6 +212,7 @@ const FILE: readonly Offer[] = [
   keyword('view', 'view ${1:name} "${2:Title}" { include: ${3:*} }', 'diagram of selected components', 2),
   keyword('environment', 'environment ${1:staging} {\n  $0\n}', 'changes of constants and properties', 2),
   keyword('architecture', 'architecture ${1:name} "${2:Title}"', 'name of the architecture', 3),
+  keyword('defaults', 'defaults: assumed', 'unstated properties are not known', 3),
   keyword('import', 'import "./${1:other}.arch"', 'import of another file', 3),
   keyword('kind', 'kind ${1:name} extends ${2:app_server} {\n  $0\n}', 'custom component kind', 3),
   keyword('type', 'type ${1:name} = ${2:one} | ${3:other}', 'custom type', 3),
@@ -236,6 +237,7 @@ const STEPS: readonly Offer[] = [
   keyword('repeat', 'repeat ${1:3} {\n  $0\n}', 'repeated calls, in sequence', 3),
   keyword('parallel repeat', 'parallel { repeat ${1:16} { $0 } }', 'repeated calls, all at once', 3),
   keyword('transaction', 'transaction ${1:database} {\n  $0\n}', 'calls that hold one connection', 3),
+  keyword('assumed', 'assumed ${1:caller} -> ${2:callee}', 'a call that is not known', 3),
   keyword('30% { … }', '${1:30%} { $0 }', 'calls for a share of the requests', 3),
   ...HANDLERS,
 ];

@@ -4,6 +4,17 @@ import { plainText } from '../../../../language/services/completion/completion.j
 import { apply, editor } from '../editor.js';
 import { DESIGN, labels, resolved, offered, insert, accepted } from './offers.js';
 
+test('completion offers the marks of assumptions where they are valid', async () => {
+  expect(await accepted('<|>', 'defaults')).toBe('defaults: assumed');
+  expect(await accepted('cache c { ttl: as<|> }', 'assumed')).toMatch(/^cache c \{ ttl: assumed \d+\w+ \}$/);
+  expect(await labels(`defaults: assumed\n${DESIGN}expect p99(browse) < <|>`)).toContain('assumed');
+  expect(await labels(`${DESIGN}flow other { <|> }`)).toContain('assumed');
+  expect(await labels(`${DESIGN}flow other { assumed api -> store: <|> }`)).toContain('write');
+  expect(await labels(`${DESIGN}flow other { assumed <|> }`)).toContain('people');
+  for (const text of ['kind k extends cache { ttl: as<|> }', 'cache c { ttl: assumed <|> }', 'app_server a { scaling: { min: as<|> } }'])
+    expect(await labels(text)).not.toContain('assumed');
+});
+
 describe('completion in a component', () => {
   test('offers properties that are not set yet, those of the kind itself first', async () => {
     const found = await labels('cache c { eviction: lru  <|> }');
