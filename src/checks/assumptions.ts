@@ -40,12 +40,13 @@ export function isListOfAssumptions({ code }: Pick<Finding, 'code'>): boolean {
 
 /**
  * The basis of the rules that differ from the usual one. Usually a rule that needs the solver rests on the `load`, and any other on the
- * `text` that it points at or repairs. `calls` is for a call that is missing, and `options` for an option that a call lacks.
+ * `text` that it points at or repairs. `calls` is for a call that is missing, `options` for an option that a call lacks, and `callers` for
+ * a finding that also needs one known call of its component.
  */
-const BASES: ReadonlyMap<string, 'text' | 'load' | 'calls' | 'options' | 'none'> = new Map([
+const BASES: ReadonlyMap<string, 'text' | 'load' | 'calls' | 'callers' | 'options' | 'none'> = new Map([
   ['assumption/open', 'none'],
   ['load/not-solved', 'none'],
-  ['reliability/spof', 'text'],
+  ['reliability/spof', 'callers'],
   ['load/no-replicas', 'text'],
   ['scenario/no-effect', 'text'],
   ['trust/late-authentication', 'text'],
@@ -96,6 +97,7 @@ function requestOf(finding: Finding, { rule, where, subject, read }: Circumstanc
     ...(statement?.assumptions ?? []),
     ...(basis === 'load' ? assumptionsBehind(architecture, component?.id ?? statement?.subject ?? null) : []),
     ...(basis === 'load' ? [] : decisive(finding, where, architecture)),
+    ...(basis === 'callers' ? (onlyAssumedCalls(architecture).get(component?.id ?? '') ?? []) : []),
     ...(subject?.written.filter(({ name, assumed }) => assumed && read.has(name)).map(({ name }) => valueOf(subject, name)) ?? []),
   ];
   const unique = new Map(assumptions.map((each) => [`${each.subject} ${each.property ?? ''}`, each]));
@@ -122,6 +124,19 @@ function valueOf({ id, nameSource }: Component, property: string): Assumption {
 function lineOf({ file, start }: Span): string {
   return `${file} ${start.line}`;
 }
+
+/** The calls of each component that has only assumed ones. */
+const onlyAssumedCalls = selector(({ flows }) => {
+  const calls = groupBy(
+    flows.flatMap((flow) => callsIn(flow)),
+    ({ to }) => to,
+  );
+  return new Map(
+    [...calls]
+      .filter(([, own]) => own.every(({ assumed }) => assumed))
+      .map(([id, own]) => [id, own.map(({ from, to, source }): Assumption => ({ type: 'call', subject: `${from} -> ${to}`, source }))]),
+  );
+});
 
 /** The calls and the expectations with their own assumptions, by their first line. */
 const statementsByLine = selector(({ flows, expectations, scenarios }) => {

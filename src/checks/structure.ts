@@ -30,11 +30,9 @@ export const structureRules: readonly Rule[] = [
       const flows = flowsThatNeed(placed.id, architecture);
       if (flows.length === 0) return;
       const requests = flows.length === architecture.flows.length ? 'every request' : `every request of ${namesOf(flows)}`;
-      found(
-        placed.component,
-        `${requests} needs ${placed.name}, which runs on a single machine`,
-        setProperty(placed.component, 'replicas', '2'),
-      );
+      // With assumed defaults, the share of the requests that make a call is not known.
+      const need = placed.component.assumesDefaults ? flowsUse(flows) : `${requests} needs`;
+      found(placed.component, `${need} ${placed.name}, which runs on a single machine`, setProperty(placed.component, 'replicas', '2'));
     },
   ),
   rule(
@@ -146,6 +144,10 @@ const flowsByRequirement = selector((architecture) => {
   }
   return found;
 });
+
+function flowsUse(flows: readonly Flow[]): string {
+  return flows.length === 1 ? `the flow ${namesOf(flows)} uses` : `the flows ${namesOf(flows)} use`;
+}
 
 function namesOf(flows: readonly Flow[]): string {
   const names = flows.slice(0, 3).map(({ name }) => name);

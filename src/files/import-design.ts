@@ -100,7 +100,7 @@ export function proposeImport({ folder, paths, stdin, design, existing }: Import
 
 /** Folders whose name says nothing about the system. */
 const GENERAL_FOLDER =
-  /^(?:\..*|k8s|kube(?:rnetes)?(?:-manifests)?|manifests?|deploy(?:ments?)?|docker|compose|infra(?:structure)?|terraform|tf|iac|ops|kustomize|overlays|bases?|envs?|environments|cdk\.out|src|prod(?:uction)?|staging|dev(?:elopment)?)$/i;
+  /^(?:\..*|k8s|kube(?:rnetes)?(?:-manifests)?|manifests?|deploy(?:ments?)?|docker|compose|infra(?:structure)?|terraform|tf|iac|ops|kustomize|overlays|bases?|envs?|environments|cdk\.out|src|ha|install|prod(?:uction)?|staging|dev(?:elopment)?)$/i;
 
 /** The name of the nearest folder that contains all sources, and that is named after the system. */
 function titleOf(folders: readonly string[]): string | undefined {

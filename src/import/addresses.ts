@@ -90,7 +90,7 @@ export function fileSettings(content: string, file: string): Setting[] {
   if (content.length > 65_536) return [];
   return content
     .replace(/^[ \t]*(?:#|\/\/).*|\s#.*/gm, '')
-    .split(/[\n{}]|;\s/)
+    .split(/[\n{}]|;\s|,\s?(?=["'][\w.-]+["']:)/)
     .flatMap((line) => {
       const [, key, value] = /^[\s"'-]*(\w[\w.-]*|\*(?= *=))["']?(?:\s*=|:\s|:(?=")|\s|;?$)(.*)/.exec(line) ?? [];
       const setting = { key: key ?? 'address', value: (value ?? line).replace(/["']|[,;]\s*$/g, '').trim(), file, secret: true };

@@ -13,8 +13,13 @@ export type Evidence = string | Pick<Property, 'note' | 'isAssumed' | 'isAbsent'
 
 export const ABSENT: Evidence = { isAbsent: true };
 
-export function assumed(reason?: string): Evidence {
+export function assumed(reason?: string): { readonly note: string; readonly isAssumed: true } {
   return { note: reason === undefined ? 'assumed' : `assumed: ${reason}`, isAssumed: true };
+}
+
+/** The evidence of a call, followed by an assumption about it. */
+export function alsoAssumed({ note = '', isAssumed }: Pick<Call, 'note' | 'isAssumed'>, reason: string): ReturnType<typeof assumed> {
+  return { note: `${note}; ${isAssumed ? '' : 'assumed: '}${reason}`, isAssumed: true };
 }
 
 /**
@@ -66,6 +71,8 @@ export interface Call {
   readonly to: Component;
   /** The variable or rule that shows the call. */
   readonly note?: string | undefined;
+  /** Set when the sources do not show the call or its direction. */
+  readonly isAssumed?: true | undefined;
   /** The file or ConfigMap that has the address. */
   readonly file?: string | undefined;
   /** True for a connection to a queue whose client may publish or consume. */
@@ -85,6 +92,7 @@ export interface CallStep {
   readonly operation?: string | undefined;
   readonly timeout?: string | undefined;
   readonly note?: string | undefined;
+  readonly isAssumed?: true | undefined;
   readonly steps: readonly Step[];
 }
 

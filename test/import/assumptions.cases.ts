@@ -29,6 +29,16 @@ describe('the assumptions of an import', () => {
     expect(findings.find(({ code }) => code === 'cache/no-ttl')).toMatchObject({ severity: 'info', assumed: 'warning' });
   });
 
+  test('say only that a flow uses a single machine, and make a note of one with only assumed callers', async () => {
+    const { findings } = await imported({
+      'compose.yaml': 'services: { api: { image: api, ports: ["80:80"], depends_on: [hot] }, hot: { image: redis } }',
+    });
+    expect(findings.filter(({ code }) => code === 'reliability/spof')).toMatchObject([
+      { severity: 'warning', message: 'The flow api_requests uses api, which runs on a single machine' },
+      { severity: 'info', message: expect.stringContaining('Confirm the call api -> hot') as string },
+    ]);
+  });
+
   test('leave the backup of a database open that only its callers show', async () => {
     const { findings } = await imported({
       'compose.yaml': 'services: { a: { image: a, environment: { DB_URL: "postgres://db.example.com" } } }',

@@ -151,3 +151,50 @@ module "api" {
     for (const part of ['clients -> gate', 'office -> gate', '50% { assumed gate -> a }']) expect(text).toContain(part);
   });
 });
+
+describe('a broker without topics in the sources', () => {
+  const mq = { image: 'rabbitmq' };
+  const client = (image: string, more: object = {}) => ({ image, environment: { AMQP_URL: 'amqp://mq', ...more } });
+  const api = { ...client('api'), ports: ['80:80'] };
+  const consumer = (image: string) => ({ ...client(image), command: 'run consumer' });
+
+  test('divides its messages among the consumers of one image, and gives them all to two different ones', async () => {
+    const divided = await compose({ mq, api, a: consumer('jobs'), b: consumer('jobs') });
+    expect(divided.text.match(/50% \{ assumed mq ~> [ab] \}/g)).toHaveLength(2);
+    expect((await compose({ mq, api, a: consumer('mail'), b: consumer('audit') })).text).not.toContain('50%');
+  });
+
+  test('between two servers delivers to the one with a database', async () => {
+    const front = { image: 'front', ports: ['80:80'], environment: { A_URL: 'http://orders', B_URL: 'http://kitchen' } };
+    const kitchen = client('kitchen', { DB_URL: 'postgres://db' });
+    const { calls } = await compose({ mq, front, orders: client('orders'), kitchen, db: { image: 'postgres' } });
+    expect(calls.filter((call) => call.includes('mq')).sort()).toEqual(['mq -> kitchen', 'orders -> mq']);
+  });
+});
+
+test('a published server stays an entry beside its console', async () => {
+  const { text } = await compose({
+    flows: { image: 'flows', ports: ['7233:7233'] },
+    'flows-ui': { image: 'ui', ports: ['80:80'], environment: { FLOWS_ADDRESS: 'flows:7233' } },
+  });
+  expect(text).toMatch(/clients -> flows\n/);
+});
+
+test('a store that is named as the replica of another one of its image is its replica', async () => {
+  const db = { image: 'mysql' };
+  const { text } = await compose({ 'db-primary': db, 'db-replica': db, 'other-replica': db });
+  expect(text.match(/^sql_database \w+|replicas: \d/gm)).toEqual([
+    'sql_database db_primary',
+    'replicas: 1',
+    'sql_database other_replica',
+    'replicas: 0',
+  ]);
+});
+
+test('an address is found among several pairs on one line of a configuration', async () => {
+  const { calls } = await imported({
+    'compose.yaml': 'services: { app: { image: app, volumes: ["./app.json:/app.json"] }, hot: { image: redis } }',
+    'app.json': '{"cache": {"db": "0", "host": "hot", "password": "hunter2"}}',
+  });
+  expect(calls).toEqual(['app -> hot']);
+});

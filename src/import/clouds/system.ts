@@ -6,7 +6,7 @@ import { Resources, textOf, valuesOf, type Resource } from '../aws/resources.js'
 import { ExternalStores } from '../containers/external-stores.js';
 import { ensure, sorted, texts, unique } from '../data.js';
 import { isProgram, isQueue, isRouter, isStore } from '../kinds.js';
-import { assumed, leaveOut, set, type Call, type Component, type Notes, type System } from '../system.js';
+import { alsoAssumed, assumed, leaveOut, set, type Call, type Component, type Notes, type System } from '../system.js';
 import { cloudOf, CLOUDS } from './catalogue.js';
 import { componentsOf } from './components.js';
 import { grantsOf, publicResources, type Grant } from './grants.js';
@@ -134,7 +134,7 @@ function programCalls(program: Resource, from: Component, grants: readonly Grant
     const parts = targets.filter((each) => exact.has(each));
     return parts.length > 0
       ? parts.map((to) => ({ ...use, to }))
-      : targets.map((to) => ({ ...use, to, note: `${use.note}; assumed: it uses each part` }));
+      : targets.map((to) => ({ ...use, to, ...alsoAssumed(use, 'it uses each part') }));
   });
   return [...groupBy(found, ({ to }) => to)].flatMap(([to, own]): Call[] => {
     const note = own[0]?.note;

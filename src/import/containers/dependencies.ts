@@ -1,6 +1,6 @@
 import { groupBy, shortList } from '../../model/index.js';
 import { isProgram, isQueue, isStore, isTelemetry } from '../kinds.js';
-import type { Call, Component, Notes } from '../system.js';
+import { assumed, type Call, type Component, type Notes } from '../system.js';
 
 /** The components that each one names. */
 export type Dependencies = ReadonlyMap<Component, readonly Component[]>;
@@ -37,7 +37,7 @@ export function assumedCalls(calls: readonly Call[], dependencies: Dependencies,
       const usesStore = isProgram(from) && holdsData(to) && (hasList ? stores.includes(to) : isUncalled || own.length === 0);
       const forwards =
         (from.kind === 'load_balancer' || from.kind === 'api_gateway') && own.length === 0 && isProgram(to) && to.duty === undefined;
-      if (usesStore || forwards) return [{ from, to, note: 'assumed: depends_on', undirected: isQueue(to) }];
+      if (usesStore || forwards) return [{ from, to, ...assumed('depends_on'), undirected: isQueue(to) }];
       unproven.push(`${from.name} -> ${to.name}`);
       return [];
     });

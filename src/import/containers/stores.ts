@@ -1,7 +1,7 @@
 import { cacheEngineOf } from '../engines.js';
 import { groupBy } from '../../model/index.js';
 import { ensure, only, unique } from '../data.js';
-import { isProgram, isQueue, machinesSetFor, setMachines } from '../kinds.js';
+import { isProgram, isQueue, isStore, machinesSetFor, setMachines } from '../kinds.js';
 import { assumed, newComponent, set, type Call, type Component, type Notes, type System } from '../system.js';
 import { snakeCase } from '../words.js';
 
@@ -12,7 +12,7 @@ export function settleStores(system: System, notes: Notes): System {
 
 /** A container that replicates a primary is a part of its component. */
 function withReplicas({ components, calls }: System): System {
-  const replications = calls.filter(({ replicates }) => replicates);
+  const replications = [...namedReplications(components), ...calls.filter(({ replicates }) => replicates)];
   const followers = new Set(replications.map(({ from }) => from));
   const primaries = new Map(replications.filter(({ to }) => !followers.has(to)).map(({ from, to }) => [from, to]));
   for (const [replica, primary] of primaries) {
@@ -25,6 +25,18 @@ function withReplicas({ components, calls }: System): System {
       .filter(({ replicates }) => replicates !== true)
       .map((call) => ({ ...call, from: primaries.get(call.from) ?? call.from, to: primaries.get(call.to) ?? call.to })),
   };
+}
+
+/** Stores of one image with names such as `db-replica` and `db-primary`. */
+function namedReplications(components: readonly Component[]): Call[] {
+  const stores = components.filter((each) => isStore(each) && each.image !== undefined);
+  const keyOf = ({ scope = '', image = '' }: Component, stem: string): string => `${scope} ${image} ${stem}`;
+  const primaries = groupBy(stores, (each) => keyOf(each, snakeCase(each.name).replace(/_(?:primary|master|leader)$/, '')));
+  return stores.flatMap((from) => {
+    const [, stem] = /^(.+?)_(?:read_)?(?:replica|slave|secondary|standby|follower)s?(?:_?\d+)?$/.exec(snakeCase(from.name)) ?? [];
+    const to = stem === undefined ? undefined : only(primaries.get(keyOf(from, stem)));
+    return to?.kind === from.kind ? [{ from, to }] : [];
+  });
 }
 
 /** A pooler before one database is a property of it. */
@@ -51,7 +63,8 @@ function withBackups({ components, calls }: System, notes: Notes): System {
   const tools = new Set<Component>();
   const called = new Set(calls.map(({ to }) => to));
   for (const { from, to } of calls) {
-    const isJob = /(?:^|_)backups?$/.test(snakeCase(from.name)) && from.exposed !== true && !called.has(from);
+    const isNamed = (from.kind === 'schedule' ? /(?:^|_)backups?(?:_|$)/ : /(?:^|_)backups?$/).test(snakeCase(from.name));
+    const isJob = isNamed && from.exposed !== true && !called.has(from);
     if (!isJob || !/^(?:sql|document)_database$/.test(to.kind)) continue;
     set(to, 'backup', 'on', assumed(`by ${from.name}`));
     if (from.kind !== 'schedule') tools.add(from);

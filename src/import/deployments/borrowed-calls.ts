@@ -2,7 +2,7 @@ import { groupBy } from '../../model/index.js';
 import { only } from '../data.js';
 import { isProgram } from '../kinds.js';
 import { withoutSecrets } from '../secrets/index.js';
-import type { Call, Component, System } from '../system.js';
+import { assumed, type Call, type Component, type System } from '../system.js';
 import type { Deployment } from './find.js';
 import { stemOf } from './stages.js';
 
@@ -28,7 +28,7 @@ export function borrowedCalls({ components, calls }: System, others: readonly De
   const callers = new Set(calls.map(({ from }) => from));
   return (project?.calls ?? []).flatMap((call) => {
     const [from, to] = [twinOf(call.from), twinOf(call.to)];
-    const note = withoutSecrets(`assumed: as in ${project?.paths[0] ?? ''}`);
-    return from && to && isProgram(from) && !callers.has(from) ? [{ ...call, from, to, note }] : [];
+    const evidence = assumed(withoutSecrets(`as in ${project?.paths[0] ?? ''}`));
+    return from && to && isProgram(from) && !callers.has(from) ? [{ ...call, from, to, ...evidence }] : [];
   });
 }

@@ -24,11 +24,6 @@ export function setAbsences(components: readonly Component[]): void {
   }
 }
 
-/** The evidence for a call has a clause that begins with "assumed" when the sources do not show the call or its direction. */
-export function isAssumedCall(note: string | undefined): boolean {
-  return /(?:^|; )assumed\b/.test(note ?? '');
-}
-
 /** The comment beside a mark, which does not repeat it. */
 export function besideMark(note: Property['note']): Property['note'] {
   return note === 'assumed' ? undefined : note?.replace(/^assumed: /, '');

@@ -1,7 +1,7 @@
 import { groupBy, shortList } from '../../model/index.js';
-import { sum, unique } from '../data.js';
-import { isProgram, isQueue, isRouter, isSource, isTelemetry } from '../kinds.js';
-import { assumed, set, type Call, type Component, type Notes, type System } from '../system.js';
+import { only, sum, unique } from '../data.js';
+import { isProgram, isQueue, isRouter, isSource, isStore, isTelemetry } from '../kinds.js';
+import { alsoAssumed, assumed, set, type Call, type Component, type Notes, type System } from '../system.js';
 import { snakeCase } from '../words.js';
 
 /** The calls of the design, each once. Telemetry becomes properties, and connections to queues get a direction. */
@@ -21,8 +21,17 @@ export function settleCalls({ components, calls: all }: System, notes: Notes): C
     client.kind !== 'web_server' &&
     client.duty?.role !== 'scheduler' &&
     !/produce|publish|api|beat$|scheduler/i.test(client.name);
+  // A queue between two servers needs a consumer. The server with a database is taken to store the messages of the one without.
+  const keepers = new Set(requests.filter(({ to }) => isStore(to) && to.kind !== 'cache').map(({ from }) => from));
+  const senders = new Set(requests.map(({ from }) => from));
+  const storesMessages = (client: Component, queue: Component): boolean => {
+    const uses = incoming.get(queue) ?? [];
+    if (!keepers.has(client) || senders.has(queue) || client.exposed === true) return false;
+    const other = only(unique(uses.map(({ from }) => from)).filter((each) => each !== client));
+    return other !== undefined && isProgram(other) && other.kind !== 'worker' && !isIdle(other) && !keepers.has(other);
+  };
   const directed = requests.flatMap((call): Call[] => {
-    const { from: client, to: queue, note = '' } = call;
+    const { from: client, to: queue } = call;
     if (call.undirected !== true || isSource(client)) return [call];
     if (isDirected(client, queue) || isDirected(queue, client)) return [];
     const hasPublisher =
@@ -33,9 +42,9 @@ export function settleCalls({ components, calls: all }: System, notes: Notes): C
       client.image !== undefined &&
       incoming.get(queue)?.some(({ from }) => from.kind === 'worker' && from.image === client.image) === true;
     if (hasWorker && client.duty?.role === 'controller') return [];
-    if (client.kind === 'worker' || (!hasWorker && isIdle(client) && hasPublisher))
-      return [{ from: queue, to: client, note: withAssumption(note, 'it consumes') }];
-    return [{ from: client, to: queue, note: withAssumption(note, 'it publishes') }];
+    if (client.kind === 'worker' || (!hasWorker && isIdle(client) && hasPublisher) || storesMessages(client, queue))
+      return [{ from: queue, to: client, ...alsoAssumed(call, 'it consumes') }];
+    return [{ from: client, to: queue, ...alsoAssumed(call, 'it publishes') }];
   });
   const calls = [...groupBy(directed, ({ from }) => from).values()]
     .flatMap((own) => [...groupBy(own, ({ to }) => to).values()])
@@ -67,10 +76,6 @@ export function settleCalls({ components, calls: all }: System, notes: Notes): C
       )}? The sources do not say. Import traces too, or add the calls.`,
     );
   return calls;
-}
-
-function withAssumption(note: string, assumption: string): string {
-  return `${note}; ${note.startsWith('assumed') ? '' : 'assumed: '}${assumption}`;
 }
 
 /** Finds the settings with the public address of a program, which it puts into links: they name a router that leads back to it. */

@@ -4,6 +4,7 @@ import { isBackground, isProgram, isQueue, isRouter, isSource, isStore } from '.
 import { checkLimit } from '../limits.js';
 import { dutyOf } from '../roles.js';
 import {
+  alsoAssumed,
   assumed,
   callsIn,
   newComponent,
@@ -16,7 +17,7 @@ import {
   type Route,
   type Step,
 } from '../system.js';
-import { duration } from '../words.js';
+import { duration, snakeCase } from '../words.js';
 
 export interface Flow {
   readonly name: string;
@@ -37,6 +38,8 @@ export const OTHER_CLIENTS = 'other_clients';
 /** After this many calls in a flow, the calls of a component are listed only where it first appears. */
 const MAX_REPEATED_CALLS = 60;
 const MAX_DEPTH = 40;
+/** Up to this many assumed consumers of a broker each get all its messages. */
+const MAX_SUBSCRIBERS = 3;
 /** Assumed share of writes in the calls to a cache. */
 const CACHE_WRITES = 0.1;
 
@@ -74,7 +77,7 @@ export function flowsOf(components: Component[], calls: readonly Call[], routes:
           name,
           source: timerOf(root),
           count: 0,
-          steps: [{ ...step, note: 'assumed: it works in the background' }],
+          steps: [{ ...step, ...assumed('it works in the background') }],
           isAssumed: true,
         });
       return;
@@ -88,14 +91,14 @@ export function flowsOf(components: Component[], calls: readonly Call[], routes:
         flows.push({
           name: `${name}_untraced`,
           source: users(OTHER_CLIENTS),
-          steps: [{ ...step, note: 'assumed: no trace has these calls' }],
+          steps: [{ ...step, ...assumed('no trace has these calls') }],
           count: 0,
           isAssumed: true,
         });
       else {
         const source = users(isCounted || !(isExtra || calls.some((call) => call.count)) ? 'clients' : OTHER_CLIENTS);
-        const note = isEntry(root) ? undefined : 'assumed: the sources show no caller';
-        flows.push({ name, source, count, steps: [{ ...step, note }], isAssumed: !isEntry(root) });
+        const evidence = isEntry(root) ? {} : assumed('the sources show no caller');
+        flows.push({ name, source, count, steps: [{ ...step, ...evidence }], isAssumed: !isEntry(root) });
       }
     }
   };
@@ -105,7 +108,7 @@ export function flowsOf(components: Component[], calls: readonly Call[], routes:
     routes.length === 0 &&
     !isRouter(from) &&
     from.kind !== 'users' &&
-    (isRouter(to) || (isProgram(to) && !isQueue(from) && (isSource(from) || worksAlone(from))));
+    (isRouter(to) || (isProgram(to) && !isQueue(from) && (isSource(from) || worksAlone(from) || isConsoleOf(from, to))));
   const called = new Set([...calls.filter((call) => !isPublic(call)).map(({ to }) => to), ...routes.map(({ entry }) => entry.to)]);
   const roots = components.filter((each) => !called.has(each));
   for (const root of [...roots.filter(isEntry), ...roots.filter((each) => !isEntry(each))]) {
@@ -137,10 +140,25 @@ function worksAlone(component: Component): boolean {
   return isProgram(component) && (isBackground(component) || dutyOf({ name: component.name }) !== undefined);
 }
 
+/**
+ * The assumed consumers of a broker that divide its messages. The sources show no topics, and copies of one image or many consumers do not
+ * all take each message.
+ */
+function sharingConsumers(broker: Component, calls: readonly Call[]): ReadonlySet<Call> {
+  const guessed = isQueue(broker) ? calls.filter(({ isAssumed }) => isAssumed) : [];
+  const isOneImage = guessed.every(({ to }) => to.image !== undefined && to.image === guessed[0]?.to.image);
+  return new Set(guessed.length > MAX_SUBSCRIBERS || (guessed.length > 1 && isOneImage) ? guessed : []);
+}
+
+/** True for the console of a server, such as `temporal-ui`. It is not the only client of a published port. */
+function isConsoleOf(caller: Component, server: Component): boolean {
+  return snakeCase(caller.name).replace(/_(?:ui|console|dashboard)$/, '') === snakeCase(server.name);
+}
+
 /** Reads and writes of a cache. The sources show no operations, and a cache without writes would never hit. */
 function cacheCalls(call: CallStep, observed: number | undefined): Step[] {
   const read = { ...call, operation: 'read' };
-  const write = { ...call, operation: 'write', note: 'assumed: the share of writes' };
+  const write = { ...call, operation: 'write', ...assumed('the share of writes') };
   return [observed === undefined ? read : repeated(read, observed * (1 - CACHE_WRITES)), repeated(write, (observed ?? 1) * CACHE_WRITES)];
 }
 
@@ -206,7 +224,7 @@ class Graph {
         step: {
           to: component,
           async: false,
-          steps: [{ ...route.step, note: call.note, async: call.async === true, timeout: component.timeout }],
+          steps: [{ ...route.step, note: call.note, isAssumed: call.isAssumed, async: call.async === true, timeout: component.timeout }],
         },
       })),
     );
@@ -225,15 +243,17 @@ class Graph {
     if (flow.isBrief && !this.hasOpenCalls(component)) return [];
     flow.seen.add(component);
     const calls = this.callsOf(component);
+    const sharing = sharingConsumers(component, calls);
     return calls.flatMap((call): Step | Step[] => {
       this.placed.add(call);
       flow.calls++;
-      const { to, count = 0, note } = call;
+      const { to, count = 0, note, isAssumed } = call;
       const steps = call.onlyReads === true ? [] : this.stepsOf(to, [...path, component], flow);
       // A store notifies others of writes.
       const step = {
         to,
         note,
+        isAssumed,
         steps,
         timeout: component.timeout,
         async: call.async === true,
@@ -241,8 +261,9 @@ class Graph {
       };
       if (to.kind === 'cache' && steps.length === 0) return cacheCalls(step, count > 0 ? count / this.requestsOf(component) : undefined);
       if (count > 0) return repeated(step, count / this.requestsOf(component));
+      if (sharing.has(call)) return repeated({ ...step, ...alsoAssumed(step, 'an even share') }, 1 / sharing.size);
       return (component.kind === 'load_balancer' || component.kind === 'api_gateway') && calls.length > 1
-        ? repeated({ ...step, note: 'assumed: an even share' }, 1 / calls.length)
+        ? repeated({ ...step, ...assumed('an even share') }, 1 / calls.length)
         : step;
     });
   }

@@ -4,7 +4,7 @@ import { isExternal, isProgram, isQueue, isRouter, isSource, isTelemetry } from 
 import { withoutSecrets } from '../secrets/index.js';
 import { callsIn, type CallStep, type Component, type Property, type Step } from '../system.js';
 import { duration, quoted, rounded, snakeCase } from '../words.js';
-import { ASSUMED_DEFAULTS, besideMark, isAssumedCall } from './assumptions.js';
+import { ASSUMED_DEFAULTS, besideMark } from './assumptions.js';
 import { unusedIn, type Environment } from './environments.js';
 import { OTHER_CLIENTS, type Flow } from './flows.js';
 import { sharesOf } from './load.js';
@@ -210,7 +210,7 @@ class Printer {
   private steps(from: Component, steps: readonly Step[]): string[] {
     return steps.flatMap((step, index) => {
       if (!('block' in step)) {
-        const lines = this.chain(this.mark(isAssumedCall(step.note)) + this.name(from), step);
+        const lines = this.chain(this.mark(step.isAssumed) + this.name(from), step);
         // A line continues the most recent call of its component. After a block, it continues the call before the block.
         const returns = index < steps.length - 1 && [...callsIn(from, [step])].some(({ to }) => to === from);
         return returns ? ['repeat 1 {', ...indented(lines), '}'] : lines;

@@ -4,7 +4,7 @@ import { awsSystem } from '../aws/system.js';
 import { entries, text } from '../data.js';
 import type { Disk, Document } from '../input/disk.js';
 import { Budget, located } from '../limits.js';
-import { leaveOut, notRead, type Notes, type System } from '../system.js';
+import { alsoAssumed, assumed, leaveOut, notRead, type Notes, type System } from '../system.js';
 import { Template } from './template.js';
 import { allEntries, Configuration } from './variables.js';
 
@@ -45,12 +45,10 @@ export function readServerless(documents: readonly Document[], disk: Disk, notes
   for (const [id, users] of permitted) {
     const to = byId.get(id);
     if (!to || called.has(to)) continue;
-    for (const from of users.flatMap((each) => byId.get(each) ?? [])) calls.push({ from, to, note: 'assumed: the shared role permits it' });
+    for (const from of users.flatMap((each) => byId.get(each) ?? [])) calls.push({ from, to, ...assumed('the shared role permits it') });
   }
   return {
     components,
-    calls: calls.map((call) =>
-      shared.has(call.note ?? '') ? { ...call, note: `${call.note ?? ''}; assumed: all functions have it` } : call,
-    ),
+    calls: calls.map((call) => (shared.has(call.note ?? '') ? { ...call, ...alsoAssumed(call, 'all functions have it') } : call)),
   };
 }
