@@ -198,3 +198,13 @@ test('an address is found among several pairs on one line of a configuration', a
   });
   expect(calls).toEqual(['app -> hot']);
 });
+
+test('the flow of a program without callers does not end at a balancer', async () => {
+  const { findings, text } = await compose({
+    edge: { image: 'haproxy', ports: ['80:80'], depends_on: ['api'] },
+    api: { image: 'api' },
+    report: { image: 'report', environment: { API_URL: 'http://edge' } },
+  });
+  expect(text).toContain('other_clients -> report');
+  expect(findings.map(({ code }) => code)).not.toContain('flows/reaches-nothing');
+});

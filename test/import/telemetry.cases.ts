@@ -137,7 +137,7 @@ describe('traces', () => {
     expect(text).toContain('clients { rate: 54/min }');
     expect(text).toMatch(/external_service api_example_com "api.example.com" \{[^}]*time: /);
     expect(findings.filter(({ code }) => code === 'reliability/spof').map(({ message }) => message)).toEqual([
-      expect.stringContaining('needs shop,'),
+      expect.stringContaining('uses shop,'),
     ]);
   });
 

@@ -86,11 +86,11 @@ function programCalls({ resources, components, reached, external }: Deployment):
   );
   const hosts = groupBy(serviceHosts(resources), ({ name }) => name);
   return programs.flatMap(({ resource, from, grants }) => {
-    const evidence = new Map<Component, { note: string; indirect: boolean }>();
-    const add = (targets: readonly Resource[], note: string): void => {
+    const evidence = new Map<Component, { note: string; isAssumed?: true; indirect: boolean }>();
+    const add = (targets: readonly Resource[], proof: { note: string; isAssumed?: true }): void => {
       for (const target of targets) {
         const indirect = /^sns_topic$|event_bus$/.test(target.type);
-        for (const to of reached([target])) if (!evidence.has(to)) evidence.set(to, { note, indirect });
+        for (const to of reached([target])) if (!evidence.has(to)) evidence.set(to, { ...proof, indirect });
       }
     };
     for (const setting of activeSettings(settingsOf(resource, resources))) {
@@ -115,7 +115,7 @@ function programCalls({ resources, components, reached, external }: Deployment):
         );
         resources.askFor(setting.value);
       }
-      add(named, isChoice ? `assumed: one of the values of ${setting.key}` : setting.key);
+      add(named, isChoice ? assumed(`one of the values of ${setting.key}`) : { note: setting.key });
       const provider = external.services.ofCredential(setting);
       if (provider) ensure(evidence, provider, () => ({ note: setting.key, indirect: false }));
       if (named.length > 0) continue;
@@ -130,23 +130,23 @@ function programCalls({ resources, components, reached, external }: Deployment):
     for (const { policy, target, receives } of grants) {
       // Reading the stream of a table is a delivery, which the event source shows.
       if (deadLetters.includes(target) || (receives && target.type === 'dynamodb_table')) continue;
-      if (holders.get(policy)?.every((holder) => holder.from === from)) add([target], 'permitted by IAM');
+      if (holders.get(policy)?.every((holder) => holder.from === from)) add([target], { note: 'permitted by IAM' });
     }
-    return [...evidence].flatMap(([to, { note, indirect }]): Call[] => {
+    return [...evidence].flatMap(([to, { indirect, ...proof }]): Call[] => {
       // A read replica has the login of its primary.
       if (
-        /PASSWORD|USER|SECRET|CREDENTIAL|LOGIN/i.test(note) &&
+        /PASSWORD|USER|SECRET|CREDENTIAL|LOGIN/i.test(proof.note) &&
         [...evidence.keys()].some(({ properties }) => properties.get('follows')?.value === to)
       )
         return [];
       const own = grants.filter(({ target }) => reached([target]).includes(to));
       const onlyReads = isStore(to) && own.length > 0 && own.every((grant) => grant.onlyReads);
-      if (!isQueue(to) || indirect) return [{ from, to, note, async: indirect && !isQueue(to), onlyReads }];
+      if (!isQueue(to) || indirect) return [{ from, to, ...proof, async: indirect && !isQueue(to), onlyReads }];
       const directed = [
-        ...(own.some(({ sends }) => sends) ? [{ from, to, note }] : []),
-        ...(own.some(({ receives }) => receives) ? [{ from: to, to: from, note }] : []),
+        ...(own.some(({ sends }) => sends) ? [{ from, to, ...proof }] : []),
+        ...(own.some(({ receives }) => receives) ? [{ from: to, to: from, ...proof }] : []),
       ];
-      return directed.length > 0 ? directed : [{ from, to, note, undirected: true }];
+      return directed.length > 0 ? directed : [{ from, to, ...proof, undirected: true }];
     });
   });
 }

@@ -104,7 +104,7 @@ function linksOf(resources: Resources): Map<Resource, Resource[]> {
 
 /** Calls by the settings and the roles of a program. */
 function programCalls(program: Resource, from: Component, grants: readonly Grant[], { resources, reached, external }: Deployment): Call[] {
-  const uses: { targets: Component[]; note: string; sends?: boolean; receives?: boolean }[] = [];
+  const uses: { targets: Component[]; note: string; isAssumed?: true; sends?: boolean; receives?: boolean }[] = [];
   const add = (target: Resource, note: string, grant?: Grant): void => {
     if (SUBSCRIPTION.test(target.type))
       uses.push({ targets: reached(resources.targets(target, 'topic topicid eventhubname')), note, receives: true });
@@ -137,12 +137,12 @@ function programCalls(program: Resource, from: Component, grants: readonly Grant
       : targets.map((to) => ({ ...use, to, ...alsoAssumed(use, 'it uses each part') }));
   });
   return [...groupBy(found, ({ to }) => to)].flatMap(([to, own]): Call[] => {
-    const note = own[0]?.note;
+    const [note, isAssumed] = [own[0]?.note, own[0]?.isAssumed];
     // A program that has the address of its own balancer builds links with it.
     if (to === from || (isRouter(to) && /public|base|site|app_?url|origin/i.test(note ?? ''))) return [];
     const [sends, receives] = [own.some((each) => each.sends), own.some((each) => each.receives)];
-    if (!isQueue(to) || !(sends || receives)) return [{ from, to, note, undirected: isQueue(to) }];
-    return [...(sends ? [{ from, to, note }] : []), ...(receives ? [{ from: to, to: from, note }] : [])];
+    if (!isQueue(to) || !(sends || receives)) return [{ from, to, note, isAssumed, undirected: isQueue(to) }];
+    return [...(sends ? [{ from, to, note, isAssumed }] : []), ...(receives ? [{ from: to, to: from, note, isAssumed }] : [])];
   });
 }
 

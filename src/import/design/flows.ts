@@ -240,7 +240,8 @@ class Graph {
     flow: { seen: Set<Component>; calls: number; isBrief: boolean },
   ): Step[] {
     if (path.includes(component) || path.length > MAX_DEPTH || (flow.seen.has(component) && flow.calls > MAX_REPEATED_CALLS)) return [];
-    if (flow.isBrief && !this.hasOpenCalls(component)) return [];
+    // A router without its targets would answer no request.
+    if (flow.isBrief && !isRouter(component) && !this.hasOpenCalls(component)) return [];
     flow.seen.add(component);
     const calls = this.callsOf(component);
     const sharing = sharingConsumers(component, calls);

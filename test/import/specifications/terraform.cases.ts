@@ -96,7 +96,7 @@ ${queue('c', 'var.open == null && var.closed == 1') + queue('d', 'var.plain == t
     const { text, questions } = importFiles({
       'main.tf': `locals { clustered = md5("a") == "b" }\n${EITHER}\nresource "aws_sqs_queue" "q" { for_each = fileset(".", "*") }`,
     });
-    expect(text).toMatch(/assumed.*export -> big|export -> big.*assumed/);
+    expect(text).toMatch(/assumed export -> big/);
     for (const part of [
       'main.tf:1: the result of `md5` is not computed',
       'Which address is in DB_HOST',
