@@ -50,6 +50,14 @@ describe('Terragrunt', () => {
     expect(importFiles(cached).components).toMatchObject([{ name: 'files', kind: 'object_storage' }]);
   });
 
+  test('the inputs of an unknown module can tell its main resource', async () => {
+    const { text } = await imported({
+      'orders/terragrunt.hcl': `terraform { source = "git::git@example.com:m.git//mysql?ref=v1" }
+inputs = { instance_class = "db.t4g.small", allocated_storage = 20 }`,
+    });
+    expect(text).toMatch(/sql_database orders \{[^}]*engine: mysql/);
+  });
+
   test.each([
     ['include { path = "terragrunt.hcl" }', 'includes or reads itself'],
     ['include { path = find_in_parent_folders("root.hcl") }', 'the included file is missing'],

@@ -167,7 +167,9 @@ function database({ component, resource, group, resources, number, isOn, attache
   const inModule = Object.keys(valuesOf(resource, 'instances')[0] ?? {}).length;
   const replicas = attached('db_instance', 'replicatesourcedb sourcedbinstanceidentifier').filter((each) => group.includes(each)).length;
   if (component.kind === 'sql_database') {
-    const engine = softwareOf(textOf(resource, 'engine').replace(/^aurora$/, 'mysql'))?.engine;
+    const engine = softwareOf(
+      textOf(resource, 'engine').replace(/^aurora$/, 'mysql') || textOf(resource, 'source').replace(/\?.*/, '').replace(/.*\//, ''),
+    )?.engine;
     set(component, 'engine', engine ?? 'postgres', engine === undefined ? assumed() : undefined);
   }
   setCount(component, isInstance ? 1 + replicas + Number(isOn('multiaz')) : members || inModule || undefined);

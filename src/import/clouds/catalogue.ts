@@ -23,6 +23,8 @@ export function cloudModuleType(source: string): string | undefined {
     .toLowerCase()
     .replace(/\?.*|\.git\b/g, '')
     .replace(/\/terraform-(azurerm|google)-(?!modules)([\w-]+)/, '/$2/$1');
+  // A submodule for Azure adds a part to a resource.
+  if (plain.includes('/azurerm//')) return undefined;
   return CLOUDS.flatMap(({ prefix, modules }) =>
     plain.includes(`/${prefix.slice(0, -1)}`) ? modules.flatMap(([pattern, type]) => (pattern.test(plain) ? prefix + type : [])) : [],
   )[0];

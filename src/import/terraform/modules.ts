@@ -12,6 +12,7 @@ import { evaluate, evaluateBody, itemsOf, withNames, type Scope } from './evalua
 import { MAX_RANGE } from './functions.js';
 import { jsonBlocks, parseHcl, parseTemplate } from './hcl-parser.js';
 import { dotted, literal, type Expression, type HclBlock } from './hcl-syntax.js';
+import { typeOfInputs } from './module-inputs.js';
 import { nameOfAddress } from './names.js';
 import { converted, isIncomplete, markIncomplete } from './values.js';
 
@@ -313,7 +314,7 @@ class Module {
       .replace(/\/aws$|(?:\.git)?\?.*|\.git$/, '')
       .replace(/terraform-aws-(?!modules)/, '');
     const aws = inputs.container_definitions ? 'ecs_service' : MODULE_TYPES.find(([pattern]) => pattern.test(source))?.[1];
-    const type = cloudModuleType(text(inputs, 'source')) ?? (aws && `aws_${aws}`);
+    const type = cloudModuleType(text(inputs, 'source')) ?? (aws && `aws_${aws}`) ?? typeOfInputs(inputs, source);
     if ([inputs.create, inputs.enabled, inputs.create_service].includes(false)) return 'module';
     const effect = type === undefined ? '' : ', so only its inputs are read';
     leaveOut(this.shared.notes, `the module ${block.labels[0] ?? ''} is not on the disk${effect}`, this.shared.remedy, block.place());
