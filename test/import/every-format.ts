@@ -1,4 +1,6 @@
 // A small system in each format, with the fields that the import reads. Each text in double quotes and each number is a field.
+import { flux, otherClouds, serverless, terragrunt } from './translated-formats.js';
+
 const json = (value: unknown): string => JSON.stringify(value, null, 1);
 
 const compose = {
@@ -345,6 +347,10 @@ export const SYSTEMS: Readonly<Record<string, Readonly<Record<string, string>>>>
   state,
   plan,
   cloudFormation,
+  otherClouds,
+  flux,
+  serverless,
+  terragrunt,
   structurizr,
   otlp,
   jaeger,

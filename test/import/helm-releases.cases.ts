@@ -53,6 +53,22 @@ describe('Helm releases', () => {
     expect(notes).toContain('helm get manifest store');
   });
 
+  test('the controllers of a library chart have their images, and values can name the release', async () => {
+    const { calls, kinds } = await imported({
+      'a.yaml': `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: { name: wiki }
+spec:
+  chartRef: { kind: OCIRepository, name: app-template }
+  values:
+    controllers:
+      main: { containers: { app: { image: { repository: acme/wiki }, env: { DB_HOST: "{{ .Release.Name }}-data" } } } }
+      data: { containers: { app: { image: { repository: postgres } } } }`,
+    });
+    expect(kinds).toMatchObject({ wiki: 'app_server', wiki_data: 'sql_database' });
+    expect(calls).toEqual(['wiki -> wiki_data']);
+  });
+
   test('a release whose manifests are in the sources adds nothing', async () => {
     const spec = { replicas: 4, template: { spec: { containers: [{ image: 'notes' }] } } };
     const { text } = await imported({

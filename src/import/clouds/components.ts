@@ -36,6 +36,7 @@ export function componentsOf(resources: Resources): Map<Resource, Component> {
       const isRepeated = namesakes.get(`${first.type} ${first.name}`)?.some((each) => moduleOf(each) !== module) === true;
       const component = componentOf(first, (isRepeated && module) || first.name);
       component.scope = module;
+      if (group.length > 1 && MACHINE.test(first.type)) component.name = component.name.replace(/(?<=[a-z])[-_]?0*[01]$/i, '');
       if (component.kind !== 'schedule') {
         component.provider = provider;
         component.region = regions.get(first) ?? usual.get(cloudOf(first)) ?? provider;

@@ -197,6 +197,8 @@ function database({ component, resource, count, resources, number, word }: Readi
   setMachines(component, 1 + readers + Number(hasStandby));
   if (hasStandby) set(component, 'replication', readers === 0 ? 'sync' : 'semi_sync', 'a standby');
   set(component, 'storage', size((number('storagemb') ?? 0) * MIB || (number('disksize maxsizegb sizegb storagesizeingb') ?? 0) * GIB));
+  // Azure moves a SQL Database to another machine when its own fails.
+  if (/^azurerm_(?:ms)?sql_/.test(resource.type)) set(component, 'managed', 'on');
   // Only Cloud SQL can run without backups.
   if (
     resource.type !== 'google_sql_database_instance' ||

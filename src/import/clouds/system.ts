@@ -95,7 +95,9 @@ function linksOf(resources: Resources): Map<Resource, Resource[]> {
     for (const [types, from, to] of rules) {
       for (const resource of resources.ofType(types.replace(/\S+/g, `${prefix}$&`))) {
         for (const source of resources.targets(resource, from)) ensure(links, source, () => []).push(resource);
-        ensure(links, resource, () => []).push(...resources.targets(resource, to));
+        // The client follows a redirect by itself.
+        const redirects = resources.targets(resource, 'hostredirect');
+        ensure(links, resource, () => []).push(...resources.targets(resource, to).filter((each) => !redirects.includes(each)));
       }
     }
   }

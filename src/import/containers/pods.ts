@@ -206,7 +206,7 @@ function generatedHost(secret: string, namespace: string, cluster: Cluster): str
   return database?.group.startsWith('postgres') ? `${name}-${crunchy ? 'primary' : 'rw'}` : undefined;
 }
 
-function fromBase64(encoded: string): string {
+export function fromBase64(encoded: string): string {
   try {
     return atob(encoded);
   } catch {

@@ -1,11 +1,11 @@
 // Source: the specification of HelmRelease in the documentation of Flux, versions v2beta1 to v2.
 import { Cluster, type Manifest } from '../containers/cluster.js';
+import { fromBase64 } from '../containers/pods.js';
 import { at, list, stringsIn, text } from '../data.js';
 import type { Document } from '../input/disk.js';
-import { parseYaml } from '../input/yaml.js';
 import { leaveOut, type Notes } from '../system.js';
 import { manifestsOf, unitsOf } from './manifests.js';
-import { chartName, merged, withValue, type Release } from './values.js';
+import { chartName, merged, parseValues, withValue, type Release } from './values.js';
 
 /** The objects that only tell Flux where a chart is. */
 const CHART_SOURCE = /^(?:HelmRepository|OCIRepository|GitRepository)$/;
@@ -43,16 +43,17 @@ function releaseOf({ name, namespace, spec, path }: Manifest, cluster: Cluster, 
     const [kind, key] = [text(from, 'kind'), text(from, 'valuesKey') || 'values.yaml'];
     const object = cluster.find(kind, text(from, 'name'), namespace);
     const data = text(object?.value, 'data', key);
-    const content = text(object?.value, 'stringData', key) || (kind === 'Secret' ? decoded(data) : data);
+    const content = text(object?.value, 'stringData', key) || (kind === 'Secret' ? fromBase64(data) : data);
     if (!object || at(object.value, 'sops')) {
       leaveOut(notes, `${name}: ${kind} ${text(from, 'name')} is not in the sources, or is encrypted`, 'add it to find the calls in it');
       continue;
     }
     const isSingle = text(from, 'targetPath') !== '';
-    const own = isSingle ? content : (parseYaml(content, `${object.path}, ${key}`)[0] ?? {});
+    const own = isSingle ? content : parseValues(content);
+    if (own === undefined) leaveOut(notes, `${name}: ${key} of ${kind} ${object.name} is no valid YAML`, 'correct it and import again');
     if (kind === 'Secret') for (const each of stringsIn(own)) secrets.add(each);
     if (isSingle) single.push([text(from, 'targetPath'), content]);
-    else values = merged(values, own);
+    else values = merged(values, own ?? {});
   }
   const target = text(spec, 'targetNamespace');
   return {
@@ -63,8 +64,4 @@ function releaseOf({ name, namespace, spec, path }: Manifest, cluster: Cluster, 
     secrets,
     path,
   };
-}
-
-function decoded(base64: string): string {
-  return /^(?:[\w+/]{4})*(?:[\w+/]{2}==|[\w+/]{3}=)?$/.test(base64) && !base64.includes('_') ? atob(base64) : '';
 }

@@ -3,6 +3,7 @@ import { addressesIn, type Setting } from '../addresses.js';
 import type { Pods } from '../containers/pods.js';
 import { at, deep, entries, isFields, list, number, stringsIn, text, texts } from '../data.js';
 import { isProgram, setMachines, softwareOf } from '../kinds.js';
+import { replaced } from '../limits.js';
 import { assumed, leaveOut, set, type Notes } from '../system.js';
 import { CLUSTER_CHART, SERVICE_SUFFIXES, sizeOf, STORE_CHART } from './charts.js';
 import { switchOf, type Release } from './values.js';
@@ -45,8 +46,14 @@ export function unitsOf(release: Release, notes: Notes): Unit[] {
     .map(([key, own]) => ({ ...store(`${name}-${key}`, text(own, 'fullnameOverride') || `${name}-${key}`, key, own), part: key }));
   const parts = partsOf(values, 0);
   const others = new Set([...subcharts.map((each) => each.values), ...parts.map(([, own]) => own)]);
+  const named = (settings: readonly Setting[]): Setting[] =>
+    settings.map(({ key, value }) => ({
+      key,
+      value: replaced(value, /\{\{ *\.Release\.(Name|Namespace) *\}\}/g, (field) => (field === 'Name' ? name : release.namespace)),
+      secret: release.secrets.has(value),
+    }));
   const shared = [
-    ...settingsOf(values, '', others),
+    ...named(settingsOf(values, '', others)),
     ...subcharts.map((each) => ({ key: `the ${each.chart} subchart`, value: `tcp://${each.name}` })),
   ];
   // The public address of the release is in its values for links.
@@ -56,14 +63,14 @@ export function unitsOf(release: Release, notes: Notes): Unit[] {
   const hasMain = parts.every(([key]) => isBackground(key)) || (at(values, 'replicaCount') ?? at(values, 'replicas')) !== undefined;
   const programs = [...(hasMain ? [['', values] as const] : []), ...parts].map(([part, own], _, all): Unit => {
     const suffix = part === '' || part === chart || part === name || part === 'main' || all.length === 1 ? '' : `-${part}`;
-    const settings = [...shared, ...(part === '' ? [] : settingsOf(own, part, others))];
+    const settings = [...shared, ...(part === '' ? [] : named(settingsOf(own, part, others)))];
     return {
       name: name + suffix,
       chart,
       part,
       values: own,
       hosts: [name + suffix, fullName + suffix, `${fullName}-${part}`],
-      settings: settings.filter(isCall).map((each) => ({ ...each, secret: release.secrets.has(each.value) })),
+      settings: settings.filter(isCall),
     };
   });
   return [...programs, ...subcharts];

@@ -1,19 +1,17 @@
 // Source: the documentation of `helm_release`, versions 2 and 3 of the provider.
-import { marksIn, reference, withoutMarks } from '../aws/references.js';
+import { reference, withoutMarks } from '../aws/references.js';
 import { Resources, textOf, valuesOf, type Resource } from '../aws/resources.js';
 import { activeSettings } from '../addresses.js';
 import { readKubernetes } from '../containers/kubernetes.js';
 import { settleStores } from '../containers/stores.js';
-import { isFields, list, mapFields, only, stringsIn, text, texts, unique } from '../data.js';
+import { isFields, list, only, stringsIn, text, texts, unique } from '../data.js';
 import type { Disk } from '../input/disk.js';
-import { parseYaml } from '../input/yaml.js';
 import { isQueue, isRouter } from '../kinds.js';
-import { LimitError, replaced } from '../limits.js';
-import { ImportError, leaveOut, notRead, type Call, type Component, type Notes, type System } from '../system.js';
+import { replaced } from '../limits.js';
+import { leaveOut, notRead, type Call, type Component, type Notes, type System } from '../system.js';
 import { manifestsOf, unitsOf } from './manifests.js';
-import { chartName, merged, withValue, type Release } from './values.js';
+import { chartName, MARK, merged, parseValues, withValue, type Release } from './values.js';
 
-const MARK = /(⟦[^⟦⟧]*⟧)/g;
 /** Resources that pass on the addresses of others. */
 const HOLDER = /secret|ssm_parameter|config_map|_database$|_cluster_instance$/;
 const NO_FILES: Disk = { kind: () => null, list: () => [], chunks: () => [] };
@@ -79,7 +77,7 @@ function releaseOf(resource: Resource, names: ReadonlyMap<string, string>, notes
   }
   let values: unknown = {};
   for (const written of texts(resource.values, 'values')) {
-    const own = parsed(known(written));
+    const own = parseValues(known(written));
     if (isFields(own)) values = merged(values, own);
     else if (own !== null)
       leaveOut(notes, `values of helm_release ${name} that are no valid YAML or are not known`, 'import a plan or a state');
@@ -89,22 +87,4 @@ function releaseOf(resource: Resource, names: ReadonlyMap<string, string>, notes
     values = withValue(values, text(each, 'name'), known(texts(each, 'value').join(',')));
   const secrets = new Set(secret.flatMap((each) => stringsIn(texts(each, 'value')).map(known)));
   return { name: name || chart, namespace: plain('namespace'), chart, values, secrets, path: resource.address };
-}
-
-/** Null for an empty text, and undefined for an invalid one. A mark can have any character, so a number stands for it while it is parsed. */
-function parsed(written: string): unknown {
-  const marks = marksIn(written);
-  const numbers = new Map(marks.map((mark, index) => [mark, `⟦${index}⟧`]));
-  const restored = (value: unknown): unknown => {
-    if (typeof value === 'string') return replaced(value, /⟦(\d+)⟧/g, (index) => marks[Number(index)] ?? '');
-    return Array.isArray(value) ? value.map(restored) : isFields(value) ? mapFields(value, restored) : value;
-  };
-  // Helm evaluates templates in some values, and the parser refuses them.
-  const plain = written.replace(MARK, (mark) => numbers.get(mark) ?? '').replace(/\{\{[^{}\n]*\}\}/g, '');
-  try {
-    return restored(parseYaml(plain, 'values')[0] ?? null);
-  } catch (error) {
-    if (error instanceof ImportError && !(error instanceof LimitError)) return undefined;
-    throw error;
-  }
 }

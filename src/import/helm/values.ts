@@ -1,5 +1,11 @@
+import { marksIn } from '../aws/references.js';
 import { at, entries, isFields, list, mapFields, text } from '../data.js';
-import { checkLimit } from '../limits.js';
+import { parseYaml } from '../input/yaml.js';
+import { checkLimit, LimitError, replaced } from '../limits.js';
+import { withoutSecrets } from '../secrets/index.js';
+import { ImportError } from '../system.js';
+
+export const MARK = /(⟦[^⟦⟧]*⟧)/g;
 
 /** An installation of a Helm chart. Its templates are not read. */
 export interface Release {
@@ -15,7 +21,13 @@ export interface Release {
 
 /** The last part of a path or an address, without a version. */
 export function chartName(written: string): string {
-  return /([a-z][\w-]*?)(?:-v?\d+\.\d[\w.+-]*|\.tgz|:[\w.-]+)?\/?$/i.exec(written.slice(-200).replace(/^.*\/(?=.)/, ''))?.[1] ?? '';
+  return (
+    /([a-z][\w-]*?)(?:-v?\d+\.\d[\w.+-]*|\.tgz|:[\w.-]+)?\/?$/i.exec(
+      withoutSecrets(written)
+        .slice(-200)
+        .replace(/^.*\/(?=.)/, ''),
+    )?.[1] ?? ''
+  );
 }
 
 /** Helm merges maps, and replaces all other values. */
@@ -43,4 +55,22 @@ export function withValue(values: unknown, path: string, written: unknown): unkn
 export function switchOf(values: unknown): boolean | undefined {
   const written = ['enabled', 'deploy', 'install', 'create'].map((key) => text(values, key)).find((each) => /^(?:true|false)$/.test(each));
   return written === undefined ? undefined : written === 'true';
+}
+
+/** Null for an empty text, and undefined for an invalid one. A mark can have any character, so a number stands for it while it is parsed. */
+export function parseValues(written: string): unknown {
+  const marks = marksIn(written);
+  const numbers = new Map(marks.map((mark, index) => [mark, `⟦${index}⟧`]));
+  const restored = (value: unknown): unknown => {
+    if (typeof value === 'string') return replaced(value, /⟦(\d+)⟧/g, (index) => marks[Number(index)] ?? '');
+    return Array.isArray(value) ? value.map(restored) : isFields(value) ? mapFields(value, restored) : value;
+  };
+  // Helm evaluates templates in some values, and the parser refuses them.
+  const plain = written.replace(MARK, (mark) => numbers.get(mark) ?? '').replace(/\{\{[^{}\n]*\}\}/g, '');
+  try {
+    return restored(parseYaml(plain, 'values')[0] ?? null);
+  } catch (error) {
+    if (error instanceof ImportError && !(error instanceof LimitError)) return undefined;
+    throw error;
+  }
 }

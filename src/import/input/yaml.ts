@@ -25,6 +25,8 @@ export function parseYaml(content: string, path: string): unknown[] {
   const anchors = new Map<string, Expanded | undefined>();
   let offset = 0;
   let added = 0;
+  // The values of a release can have templates for its chart.
+  const hasRelease = /^kind: HelmRelease$/m.test(content);
 
   const expand = (node: unknown, level: number, field = ''): Expanded => {
     if (isPair(node)) {
@@ -43,7 +45,10 @@ export function parseYaml(content: string, path: string): unknown[] {
     checkLimit('nesting', level);
     const isTemplate = isCollection(node)
       ? content.startsWith('{{', offset)
-      : node.type !== 'BLOCK_LITERAL' && READ_FIELD.test(field) && /\{\{-? *\.(?:Values|Release|Chart)\./.test(node.source ?? '');
+      : node.type !== 'BLOCK_LITERAL' &&
+        !hasRelease &&
+        READ_FIELD.test(field) &&
+        /\{\{-? *\.(?:Values|Release|Chart)\./.test(node.source ?? '');
     if (isTemplate) unrendered(offset);
     const { anchor, tag } = node;
     if (anchor !== undefined) anchors.set(anchor, undefined);

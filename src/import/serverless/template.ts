@@ -2,6 +2,7 @@
 import { isUnknown, withoutMarks } from '../aws/references.js';
 import { at, entries, isFields, list, mapFields, only, stringsIn, text, texts, type Fields } from '../data.js';
 import { merged } from '../helm/values.js';
+import { withoutSecrets } from '../secrets/index.js';
 import { snakeCase } from '../words.js';
 import { allEntries, type Configuration } from './variables.js';
 
@@ -24,7 +25,7 @@ const APIS = new Map([
 ]);
 
 const logicalId = (name: string): string =>
-  name
+  withoutSecrets(name)
     .replaceAll('-', 'Dash')
     .replaceAll('_', 'Underscore')
     .replace(/^./, (first) => first.toUpperCase());
@@ -186,7 +187,8 @@ export class Template {
     if (id !== undefined) return { Ref: id };
     // Another service can export it.
     if (name === '' && isFields(written) && /ImportValue$/.test(Object.keys(written).join())) return written;
-    const label = withoutMarks(name).trim() || `${consumer}-${service}`;
+    const known = isUnknown(name) ? withoutMarks(name).replaceAll(' ', '') : name;
+    const label = /^[\w.-]+$/.test(known) ? withoutSecrets(known) : `${withoutSecrets(consumer)}-${service}`;
     const own = `${type.replace(/^AWS|::/g, '')}${logicalId(label).replace(/\W/g, '')}`;
     this.ids.set(`${type} ${name || label}`, own);
     return this.add(own, type, label, { [key]: name });
@@ -213,7 +215,7 @@ function nameIn(value: unknown): string {
       .join(text(separator));
   const written = whole.replace(/\$\{AWS::\w+\}/g, '');
   if (isUnknown(written) && withoutMarks(written).trim() === '') return '';
-  if (written.startsWith('https:')) return written.replace(/^.*\//, '');
+  if (written.startsWith('https://sqs.')) return written.replace(/^.*\//, '');
   if (!written.startsWith('arn:')) return written;
   const resource = withoutMarks(written).split(':').slice(5).join(':');
   return resource.replace(/^(?:table|stream|cluster|event-bus|broker)[/:]/, '').replace(/[/:].*/, '');
