@@ -34,7 +34,7 @@ export function componentsOf(resources: Resources): Map<Resource, Component> {
       const module = moduleOf(first);
       // The resources of a module have the same names in each of its instances.
       const isRepeated = namesakes.get(`${first.type} ${first.name}`)?.some((each) => moduleOf(each) !== module) === true;
-      const component = componentOf(first, (isRepeated && module) || first.name);
+      const component = componentOf(first, isRepeated ? (module ?? first.name) : first.name);
       component.scope = module;
       if (group.length > 1 && MACHINE.test(first.type)) component.name = component.name.replace(/(?<=[a-z])[-_]?0*[01]$/i, '');
       if (component.kind !== 'schedule') {
@@ -79,7 +79,7 @@ function componentOf(resource: Resource, label: string): Component {
   const given = ['name', 'servicename', 'functionname']
     .map((key) => withoutMarks(text(values, key)).trim())
     .find((each) => /[a-z]{2}/i.test(each));
-  const name = (/^(?:example|primary|instance)?$/.test(label) && given) || label || kind;
+  const name = (/^(?:example|primary|instance)?$/.test(label) ? (given ?? label) : label) || kind;
   if (kind === 'schedule') return newSchedule(name, address, textOf(resource, 'schedule cronexpression'));
   const guess = kind === 'app_server' ? classified(name, address) : undefined;
   // Only a machine can run a store or a proxy.

@@ -103,7 +103,7 @@ function program({ component, resource, resources, number, word, has }: Reading)
   const machines = stated.find((each) => each !== undefined) ?? min;
   setMachines(component, machines ?? 1, machines === undefined ? assumed() : undefined);
   const rule = valuesOf(limits, 'metrictrigger').find(
-    (each) => /CPU/i.test(text(each, 'metricname')) && /^Greater/.test(text(each, 'operator')),
+    (each) => /CPU/i.test(text(each, 'metricname')) && text(each, 'operator').startsWith('Greater'),
   );
   const share = number('target', { values: valuesOf(limits, 'cpuutilization autoscalingcpu') });
   if (scales)

@@ -24,7 +24,7 @@ export function settingsOf(program: Resource, resources: Resources): Setting[] {
     const stored = each.secretname ? secrets.get(text(each, 'secretname')) : undefined;
     const value =
       stored === undefined
-        ? each.value || (each.valuesource ?? each.valuefrom ?? each.secret)
+        ? [each.value, each.valuesource, each.valuefrom, each.secret]
         : [at(stored, 'value'), at(stored, 'keyvaultsecretid')];
     return setting(text(each, 'name') || text(each, 'key'), value, !each.value);
   };

@@ -49,7 +49,7 @@ export function sizeOf(chart: string, values: unknown, isSubchart: boolean): Siz
     case 'mongodb':
       return sized(plain, architecture === 'replicaset' ? 2 : 1);
     case 'kafka':
-      return sized((count('broker.replicaCount') || undefined) ?? count('controller.replicaCount') ?? plain, 3);
+      return sized([count('broker.replicaCount')].find(Boolean) ?? count('controller.replicaCount') ?? plain, 3);
     case 'postgresql-ha':
       return sized(count('postgresql.replicaCount'), 3);
     case 'elasticsearch':

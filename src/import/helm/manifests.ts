@@ -154,7 +154,7 @@ export function manifestsOf({ name: release, namespace, values }: Release, units
     ];
   });
   const servers = units.filter(({ chart, part }) => !STORE_CHART.test(chart) && !isBackground(part));
-  const front = servers.find(({ part }) => /^(?:|web|frontend)$/.test(part)) ?? servers[0];
+  const front = servers.find(({ part }) => /^(?:web|frontend)?$/.test(part)) ?? servers[0];
   const entriesOf = (holder: unknown, { name }: Unit): unknown[] => {
     const first = (keys: string): unknown =>
       keys

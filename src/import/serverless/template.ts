@@ -150,7 +150,7 @@ export class Template {
         return this.source('sns', field('arn', 'topicName'), name);
       case 'stream':
         return this.source(
-          /:dynamodb:/.test(text(field('arn'))) || text(event, 'type') === 'dynamodb' ? 'dynamodb' : 'kinesis',
+          text(field('arn')).includes(':dynamodb:') || text(event, 'type') === 'dynamodb' ? 'dynamodb' : 'kinesis',
           field('arn'),
           name,
         );
@@ -186,7 +186,7 @@ export class Template {
     const id = this.ids.get(`${type} ${name}`);
     if (id !== undefined) return { Ref: id };
     // Another service can export it.
-    if (name === '' && isFields(written) && /ImportValue$/.test(Object.keys(written).join())) return written;
+    if (name === '' && isFields(written) && Object.keys(written).join().endsWith('ImportValue')) return written;
     const known = isUnknown(name) ? withoutMarks(name).replaceAll(' ', '') : name;
     const label = /^[\w.-]+$/.test(known) ? withoutSecrets(known) : `${withoutSecrets(consumer)}-${service}`;
     const own = `${type.replace(/^AWS|::/g, '')}${logicalId(label).replace(/\W/g, '')}`;
