@@ -286,10 +286,11 @@ function addWriters(program: Command, runVerb: RunVerb): void {
     .description('write the architecture of an existing system')
     .argument(
       '[path...]',
-      'files or folders with Docker Compose, Kubernetes, Terraform, CloudFormation, Structurizr, traces or service-graph metrics',
+      'files or folders with Docker Compose, Kubernetes, Terraform, CloudFormation, Structurizr, drawings, traces or service-graph metrics',
     )
     .option('-o, --output <file>', 'file to write; without it, the design goes to standard output')
     .addOption(new Option('--update <file>', 'apply the changes of the sources to this design and keep its edits').conflicts('output'))
+    .option('--render', 'run helm and kustomize or kubectl on charts and kustomizations, without network and plugins')
     .option('--dry-run', 'show the design or the changes and write nothing')
     .option('-y, --yes', 'with --update on a terminal: apply the changes without asking')
     .action((paths: string[], options: CommonOptions & ImportOptions) =>

@@ -3,6 +3,7 @@ import path from 'node:path';
 import * as vscode from 'vscode';
 import type { ImportProposal, ImportRefusal, ImportRequest } from '../files/import-design.js';
 import { createWithRecord, updateWithRecord } from '../files/import-write.js';
+import { withRendering } from './import-render.js';
 import type { Proposals } from './proposals.js';
 
 export interface ImportContext {
@@ -26,7 +27,10 @@ export async function importSystem(selection: unknown, context: ImportContext): 
     !existing && selected.length === 1 && statSync(first.fsPath).isDirectory() ? first.fsPath : path.dirname((existing ?? first).fsPath);
   const design = existing ? path.basename(existing.fsPath) : freeName(folder);
   const paths = selected.filter((each) => each !== existing).map(({ fsPath }) => path.relative(folder, fsPath) || '.');
-  const proposal = await propose({ folder, paths, design, existing: document?.getText() }, context.thread);
+  const request = { folder, paths, design, existing: document?.getText() };
+  const proposal = await withRendering(await propose(request, context.thread), selected, (render) =>
+    propose({ ...request, render }, context.thread),
+  );
   if (!proposal) return;
   if ('error' in proposal) {
     if (proposal.needsSources !== true || !existing) throw new Error(proposal.error);
@@ -69,7 +73,7 @@ async function askForSources(title: string, active?: vscode.Uri): Promise<readon
   ];
   const chosen = await vscode.window.showQuickPick(items, {
     title,
-    placeHolder: 'Compose, Kubernetes, Terraform, CloudFormation, Structurizr, traces or metrics',
+    placeHolder: 'Compose, Kubernetes, Terraform, CloudFormation, Structurizr, drawings, traces or metrics',
   });
   if (!chosen) return [];
   const { uri, folders = false } = chosen;

@@ -4,11 +4,12 @@ import { commandWords, importSystem, NothingFound, summaryOf, type Imported, typ
 import { hasMarks } from '../import/design/assumptions.js';
 import { noContents } from '../import/input/contents.js';
 import type { Disk } from '../import/input/disk.js';
-import { ImportError } from '../import/system.js';
+import { ImportError, type Contents } from '../import/system.js';
 import { isIn, lostSource, usedFiles, type LostSource } from '../import/update/lost-sources.js';
 import { readRecord, recordText, type ImportRecord } from '../import/update/record.js';
 import { updateDesign, type Updated } from '../import/update/update.js';
 import { importDisk, STDIN } from './import-disk.js';
+import { renderer, type Variables } from './render.js';
 
 export interface ImportRequest {
   /** The folder at which relative paths start. */
@@ -20,12 +21,16 @@ export interface ImportRequest {
   readonly design: string;
   /** The text of the design, for an update. */
   readonly existing?: string | undefined;
+  /** The environment in which Helm and Kustomize are found. Without it, no program is started. */
+  readonly render?: Variables | undefined;
 }
 
 /** The new text of a design, with `\n` as line end. */
 export interface ImportProposal extends Updated {
   readonly imported: Imported;
   readonly summary: readonly string[];
+  /** True when a request with `render` can give more. */
+  readonly canRender: boolean;
   /** The file beside the design that the next update needs. It has the sources and the unedited result. */
   readonly record: { readonly path: string; readonly text: string };
 }
@@ -34,6 +39,7 @@ export interface ImportRefusal {
   readonly error: string;
   /** True when the update works once the user names its sources. */
   readonly needsSources?: boolean;
+  readonly canRender?: boolean;
 }
 
 /** The command that updates a design from some sources. */
@@ -43,8 +49,10 @@ export function updateCommand(design: string, sources: readonly string[]): strin
 }
 
 /** Imports or updates a design, and writes nothing. */
-export function proposeImport({ folder, paths, stdin, design, existing }: ImportRequest): ImportProposal | ImportRefusal {
-  const disk = importDisk(folder, stdin);
+export function proposeImport({ folder, paths, stdin, design, existing, render }: ImportRequest): ImportProposal | ImportRefusal {
+  const tools = render && renderer(folder, render);
+  const disk = { ...importDisk(folder, stdin), render: tools?.render };
+  const contents = noContents();
   const home = path.dirname(path.resolve(folder, design));
   const recordPath = `${design.replace(/\.arch$/i, '')}.import.json`;
   const moved = (source: string, from: string, to: string): string =>
@@ -60,8 +68,11 @@ export function proposeImport({ folder, paths, stdin, design, existing }: Import
       const cause = sources.length === 0 ? `${recordPath} does not exist` : `${design} was imported from standard input`;
       return { error: `${cause}; name the sources: ${updateCommand(design, [])}`, needsSources: true };
     }
+    const isRecorded = sources.map(plain).join() === record?.sources.join();
+    if (record?.rendered === true && isRecorded && !tools)
+      return { error: `${design} was imported with Helm or Kustomize; add --render to run them again`, canRender: true };
     // A design of the first release has all deployments of its sources, and keeps them until others are named.
-    const hasAll = record !== undefined && record.deployments === undefined && sources.map(plain).join() === record.sources.join();
+    const hasAll = isRecorded && record.deployments === undefined && !tools;
     const options = {
       // The name of a design is a part of the names in its exports, so an update keeps it.
       title:
@@ -72,7 +83,7 @@ export function proposeImport({ folder, paths, stdin, design, existing }: Import
       marks: existing === undefined || hasMarks(record?.design ?? existing),
       deployments: hasAll ? ('all' as const) : record?.deployments,
     };
-    const { imported, files, referenced } = importAgain(sources, folder, disk, plain, design, record, options);
+    const { imported, files, referenced } = importAgain(sources, folder, disk, plain, design, record, options, contents);
     const updated =
       existing === undefined
         ? { text: imported.text, conflicts: [] }
@@ -83,24 +94,26 @@ export function proposeImport({ folder, paths, stdin, design, existing }: Import
       referenced,
       unreadable: imported.unreadable.map((file) => file.path),
       deployments: hasAll ? undefined : imported.deployments,
+      rendered: tools?.hasRendered() === true,
       design: imported.text,
     };
     const conflicts = updated.conflicts.length > 0 ? ['', 'Not applied', ...updated.conflicts.map((line) => `  ${line}`)] : [];
     return {
       ...updated,
       imported,
+      canRender: contents.canRender === true,
       summary: [...summaryOf(imported, updated.text === imported.text ? design : undefined), ...conflicts],
       record: { path: recordPath, text: recordText(stored, (source) => (source === STDIN ? '-' : moved(source, folder, home))) },
     };
   } catch (error) {
-    if (error instanceof ImportError) return { error: error.message };
+    if (error instanceof ImportError) return { error: error.message, canRender: contents.canRender === true };
     throw error;
   }
 }
 
 /** Folders whose name says nothing about the system. */
 const GENERAL_FOLDER =
-  /^(?:\..*|k8s|kube(?:rnetes)?(?:-manifests)?|manifests?|deploy(?:ments?)?|docker|compose|infra(?:structure)?|terraform|tf|iac|ops|kustomize|overlays|bases?|envs?|environments|cdk\.out|src|ha|install|prod(?:uction)?|staging|dev(?:elopment)?)$/i;
+  /^(?:\..*|k8s|kube(?:rnetes)?(?:-manifests)?|manifests?|deploy(?:ments?)?|docker|compose|infra(?:structure)?|terraform|tf|iac|ops|kustomize|helm|charts?|overlays|bases?|envs?|environments|cdk\.out|src|ha|install|prod(?:uction)?|staging|dev(?:elopment)?)$/i;
 
 /** The name of the nearest folder that contains all sources, and that is named after the system. */
 function titleOf(folders: readonly string[]): string | undefined {
@@ -130,6 +143,7 @@ function importAgain(
   design: string,
   record: ImportRecord | undefined,
   options: ImportOptions,
+  contents: Contents,
 ): { imported: Imported; files: string[]; referenced: string[] } {
   const refusal = (problem: string, lost: string, named: boolean): ImportError => {
     const others = sources.filter((source) => plain(source) !== lost);
@@ -139,7 +153,6 @@ function importAgain(
   const missing = record?.sources.find((source) => sources === record.sources && disk.kind(source) === null);
   if (missing !== undefined) throw refusal(`${missing} does not exist`, missing, true);
 
-  const contents = noContents();
   let result: Imported | NothingFound;
   try {
     result = importSystem(sources, disk, contents, options);

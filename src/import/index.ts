@@ -5,7 +5,8 @@ import { readCompose } from './containers/compose.js';
 import { readKubernetes } from './containers/kubernetes.js';
 import { unique } from './data.js';
 import { borrowedCalls } from './deployments/borrowed-calls.js';
-import { chooseDeployments, type Choice } from './deployments/choose.js';
+import type { Choice } from './deployments/choose.js';
+import { chooseSources, isFoundDrawing } from './deployments/drawings.js';
 import { openValues, setAbsences, type OpenValue } from './design/assumptions.js';
 import { settleCalls } from './design/calls.js';
 import { environmentOf } from './design/environments.js';
@@ -14,6 +15,7 @@ import { setLoad, setPartitions } from './design/load.js';
 import { mergeSystems } from './design/merge.js';
 import { printDesign } from './design/print.js';
 import { checkFlows, checkProperties, checkText } from './design/ranges.js';
+import { DRAWING_FORMATS, readDrawing } from './drawings/index.js';
 import { noContents, notingDisk } from './input/contents.js';
 import type { Disk } from './input/disk.js';
 import { findSources, type Format, type Source } from './input/sources.js';
@@ -38,6 +40,8 @@ export interface Imported {
   readonly deployments: readonly string[];
   /** The arguments that import each of the others, and the environment of the design that it became. */
   readonly otherDeployments: readonly { readonly paths: readonly string[]; readonly environment: string | null }[];
+  /** True when Helm and Kustomize were allowed to run. */
+  readonly render: boolean;
   readonly read: readonly string[];
   /** The notes at the start of `leftOut`: descriptions of the system that were seen and not read. */
   readonly notRead: readonly string[];
@@ -79,6 +83,7 @@ export function importSystem(paths: readonly string[], disk: Disk, contents = no
     const design = designOf(paths, disk, notes, options);
     return {
       ...design,
+      render: disk.render !== undefined,
       read: [...notes.read].map(shown),
       notRead: [...notes.notRead].map(shown),
       leftOut: [...notes.notRead, ...notes.leftOut].map(shown),
@@ -120,6 +125,7 @@ function readSources(sources: readonly Source[], disk: Disk, notes: Notes): Syst
     ...read('Kubernetes', (found) => readKubernetes(found, disk, notes)),
     ...read('Docker Compose', (found) => readCompose(found, disk, notes)),
     ...read('Structurizr', (found) => found.map((each) => readStructurizr(each, notes))),
+    ...DRAWING_FORMATS.flatMap((format) => read(format, (found) => found.flatMap((each) => readDrawing(format, each, disk, notes)))),
     ...read('Traces', (found) => readTraces(found, notes)),
     ...read('Service graph', (found) => readServiceGraph(found, notes)),
   ];
@@ -127,7 +133,7 @@ function readSources(sources: readonly Source[], disk: Disk, notes: Notes): Syst
 
 /** The sources of all deployments together, as the first release imported them. */
 function allDeployments(found: readonly Source[]): Choice {
-  const sources = found.filter(({ format, named }) => named || format !== 'Terraform variables');
+  const sources = found.filter((each) => (each.named || each.format !== 'Terraform variables') && !isFoundDrawing(each));
   return { sources, stage: undefined, chosen: [], variants: [], others: [] };
 }
 
@@ -140,7 +146,7 @@ function designOf(
 ): Pick<Imported, 'text' | 'assumptions' | 'components' | 'calls' | 'deployments' | 'otherDeployments'> {
   const found = findSources(paths, files, notes);
   const disk = notingDisk(files, notes.contents.referenced);
-  const choice = deployments === 'all' ? allDeployments(found) : chooseDeployments(found, paths, deployments, readSources, disk, notes);
+  const choice = deployments === 'all' ? allDeployments(found) : chooseSources(found, paths, deployments, readSources, disk, notes);
   const systems = readSources(choice.sources, disk, notes);
   const system = mergeSystems(systems, notes);
   if (system.components.length === 0) throw nothingFound(paths, notes);
@@ -179,7 +185,8 @@ function designOf(
 
 function nothingFound(paths: readonly string[], { remedies: [first], notRead, unreadable }: Notes): NothingFound {
   if (notRead.size > 0) return new NothingFound([...notRead].slice(0, 3).join('. '), unreadable);
-  const formats = 'name files of Docker Compose, Kubernetes, Terraform, CloudFormation or Structurizr, traces, or service-graph metrics';
+  const formats =
+    'name files of Docker Compose, Kubernetes, Terraform, CloudFormation or Structurizr, drawings, traces, or service-graph metrics';
   return new NothingFound(first?.hasLine ? first.text : `no components in ${shortList(paths)}: ${first?.text ?? formats}`, unreadable);
 }
 
@@ -209,7 +216,7 @@ export function summaryOf(imported: Imported, design?: string): string[] {
       'Other deployments',
       otherDeployments.map(
         ({ paths, environment }) =>
-          `spandrel import ${commandWords(paths)}${environment === null ? '' : `  # the environment ${environment} of this design`}`,
+          `spandrel import ${imported.render ? '--render ' : ''}${commandWords(paths)}${environment === null ? '' : `  # the environment ${environment} of this design`}`,
       ),
     ),
     ...section('Left out', leftOut.slice(notRead.length)),

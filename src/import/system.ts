@@ -54,6 +54,8 @@ export interface Component {
   scope?: string | undefined;
   /** The namespace or the project that it belongs to. */
   system?: string | undefined;
+  /** True when its system is declared even if it is the only one. */
+  keepsSystem?: boolean | undefined;
   /** True when it accepts requests from outside. */
   exposed?: boolean | undefined;
   /** The image or the Dockerfile of its container. It is only compared, never shown. */
@@ -136,6 +138,8 @@ export interface Contents {
   readonly files: Map<string, Content>;
   /** The files that the readers opened. */
   readonly referenced: Map<string, Content>;
+  /** Set when Helm or Kustomize could add to the result. */
+  canRender?: true;
 }
 
 /** The summary of an import. Readers add to it. */

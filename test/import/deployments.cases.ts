@@ -224,7 +224,7 @@ patches:
 
 describe('a format that is not read', () => {
   test.each([
-    ['c/Chart.yaml', 'name: c', /^Helm chart is not read: c\/Chart.yaml; run `helm template c \| spandrel import -`/],
+    ['c/Chart.yaml', 'name: c', /^Helm chart is not read: c\/Chart.yaml; add --render, or run `helm template c \| spandrel import -`/],
     ['main.bicep', 'param a string', /^Bicep is not read/],
     ['prod/terragrunt.stack.hcl', 'unit "a" {}', /^A stack of Terragrunt .*import prod\/.terragrunt-stack/],
     ['serverless.ts', 'export default { provider }', /^A script of the Serverless Framework .*serverless print/],

@@ -13,6 +13,8 @@ import './helm-releases.cases.js';
 import './terragrunt.cases.js';
 import './telemetry.cases.js';
 import './structurizr.cases.js';
+import './drawings.cases.js';
+import './render.cases.js';
 import './external-services.cases.js';
 import './secrets.cases.js';
 import './limits.cases.js';

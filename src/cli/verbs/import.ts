@@ -15,6 +15,7 @@ export interface ImportOptions {
   readonly update?: string;
   readonly dryRun?: boolean;
   readonly yes?: boolean;
+  readonly render?: boolean;
 }
 
 const MAX_STDIN = 2 ** 30;
@@ -29,7 +30,8 @@ export async function importDesign(paths: readonly string[], options: ImportOpti
   const existing = options.update === undefined ? undefined : (await (await import('../load.js')).loadDesign(design, host, terminal)).input;
   const stdin = paths.includes('-') ? await host.stdin(MAX_STDIN) : undefined;
   if (stdin && stdin.length > MAX_STDIN) throw new CommandError('standard input is larger than 1 GiB; import it from a file');
-  const proposal = proposeImport({ folder: host.cwd, paths, stdin, design, existing: existing?.text });
+  const render = options.render === true ? host.env : undefined;
+  const proposal = proposeImport({ folder: host.cwd, paths, stdin, design, existing: existing?.text, render });
   if ('error' in proposal) throw new CommandError(proposal.error);
 
   const { text, imported, conflicts, record, summary } = proposal;

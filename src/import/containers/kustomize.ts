@@ -7,15 +7,8 @@ import { Budget, LimitError, located } from '../limits.js';
 import { ImportError, leaveOutFile, notRead, type Notes } from '../system.js';
 import { jsonPatched, patched } from './patches.js';
 import { selects } from './cluster.js';
+import { builtOverlay, type Overlay } from './rendered.js';
 import { parseEnv } from './variables.js';
-
-/** The objects of a kustomization that no other one uses. */
-export interface Overlay {
-  readonly folder: string;
-  readonly sources: readonly Source[];
-  /** Notes the features that were not applied. */
-  readonly report: (notes: Notes) => void;
-}
 
 interface Item {
   readonly path: string;
@@ -27,6 +20,8 @@ interface Item {
 const FILES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 /** Fields that need the real tool. */
 const UNSUPPORTED = ['helmCharts', 'replacements', 'vars', 'generators', 'transformers'];
+/** Features that the real tool does not apply with `--render` either. */
+const NEEDS_MORE = ['its remote resources', '`helmCharts`'];
 /** Lists whose items have names of their own, which refer to no object. */
 const OWN_NAMES = /^(?:containers|initContainers|volumes|volumeMounts|ports|env|labels|matchLabels|selector)$/;
 
@@ -56,18 +51,20 @@ export class Kustomize {
       const report = (notes: Notes): void => {
         for (const { message } of errors) leaveOutFile(notes, message);
         notes.unreadable.push(...errors);
+        const canRender = !this.disk.render && !NEEDS_MORE.some((each) => skipped.has(each));
+        if (skipped.size > 0 && canRender) notes.contents.canRender = true;
         if (skipped.size > 0)
           notRead(
             notes,
             `${path}:1: Kustomize is applied without ${shortList(skipped, 3)}`,
-            `import the output of \`kubectl kustomize ${folderOf(path)}\``,
+            `${canRender ? 'add --render, or ' : ''}import the output of \`kubectl kustomize ${folderOf(path)}\``,
           );
       };
       return { path, folder: folderOf(path), sources: items.map((item) => ({ ...source, path: item.path, value: item.value })), report };
     });
     const isComponent = (path: string): boolean => text(this.documents(path)[0], 'kind') === 'Component';
     return {
-      overlays: overlays.filter(({ path }) => !this.used.has(path) && !isComponent(path)),
+      overlays: overlays.filter(({ path }) => !this.used.has(path) && !isComponent(path)).map((each) => builtOverlay(each, this.disk)),
       manifests: sources.filter((source) => !files.includes(source) && !this.used.has(source.path)),
     };
   }

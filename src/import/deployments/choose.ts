@@ -5,6 +5,7 @@ import { join, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
 import { LimitError } from '../limits.js';
 import { ImportError, leaveOutFile, newNotes, type Notes, type System } from '../system.js';
+import { chartParts } from './charts.js';
 import { deploymentsOf, type Deployment } from './find.js';
 import { isBelow, partsOf, type Part, type ReadPart } from './parts.js';
 import { isAside, stagesIn } from './stages.js';
@@ -37,7 +38,8 @@ export function chooseDeployments(
 ): Choice {
   const isFixed = (source: Source): boolean => source.named || DESCRIPTIONS.includes(source.format);
   const named = all.filter(isFixed);
-  const { overlays, manifests } = new Kustomize(disk).render(named);
+  const { overlays: built, manifests } = new Kustomize(disk).render(named);
+  const overlays = [...built, ...chartParts(named, named, () => undefined, disk)];
   for (const { report } of overlays) report(notes);
   const fixed = [...manifests, ...overlays.flatMap(({ sources }) => sources)];
   const rest = new Set(all.filter((source) => !isFixed(source)));

@@ -64,8 +64,10 @@ export function deploymentsOf(parts: readonly ReadPart[], root: string): Deploym
   ]);
 }
 
+/** The objects of a chart lie in its folder of templates. */
 function depthOf(part: Part | undefined): number {
-  return part === undefined || part.folder === '.' ? 0 : part.folder.split('/').length;
+  if (part === undefined) return 0;
+  return (part.folder === '.' ? 0 : part.folder.split('/').length) + Number(part.sources[0]?.path.endsWith('Chart.yaml') === true);
 }
 
 /** The paths of some parts. A folder below the root stands for them, if it has no other part. */

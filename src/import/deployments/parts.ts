@@ -8,6 +8,7 @@ import type { Source } from '../input/sources.js';
 import type { Call, Component, Notes } from '../system.js';
 import { rootsOf } from '../terraform/modules.js';
 import { modulesOfUnits } from '../terragrunt/modules.js';
+import { chartParts } from './charts.js';
 import { PRODUCTION } from './stages.js';
 
 /** Sources that a tool applies together: a Compose project, a folder of manifests, an overlay of Kustomize, a root module of Terraform. */
@@ -20,7 +21,7 @@ export interface Part {
   readonly stage: string | undefined;
   /** True for files that a tool reads only when they are named. */
   readonly isOptional?: boolean;
-  /** Adds the notes about it to the summary. Only an overlay of Kustomize has it. */
+  /** Adds the notes about it to the summary. Only an overlay of Kustomize and a chart have it. */
   readonly report?: (notes: Notes) => void;
 }
 
@@ -51,6 +52,7 @@ export function partsOf(sources: readonly Source[], named: readonly Source[], st
     ),
     ...terragruntParts(of('Terragrunt'), stageOf),
     ...byStage(of('CloudFormation', 'Serverless Framework'), 'cloud', stageOf),
+    ...chartParts(sources, named, stageOf, disk),
     ...kubernetesParts(of('Kubernetes'), stageOf, disk),
     ...[...groupBy(compose, projectOf)].flatMap(([folder, files]) => composeParts(folder, files, stageOf)),
   ];

@@ -20,7 +20,7 @@ const STAGES = new Map(
 );
 /** Words that name an environment wherever they appear. The others are also parts of names, as in `local-storage`. */
 const CERTAIN = /^(?:(?:pre|non)?prod(?:uction)?|staging|development)$/;
-const FILLER = /^(?:docker|compose|stack|env|envs|environment|ya?ml|json|tfvars|template|override|terraform|k8s|[a-z]{2}|\d+)$/;
+const FILLER = /^(?:docker|compose|stack|env|envs|environment|ya?ml|json|tfvars|template|values|override|terraform|k8s|[a-z]{2}|\d+)$/;
 /** Folders whose deployments show or support the system, and are not the system. */
 const ASIDE =
   /(?:^|\/)(?:[\w-]*examples?|samples?(?:-[\w-]+)?|demos?|docs?|extras?|contrib|hack|tutorials?|benchmarks?|deprecated|archive)(?:\/|$)/i;

@@ -85,7 +85,9 @@ class Printer {
     private readonly marks: boolean,
   ) {
     const systems = unique(components.flatMap(({ system }) => system ?? [])).filter(Boolean);
-    this.systems = new Map(systems.length > 1 ? systems.map((name) => [name, {}]) : []);
+    this.systems = new Map(
+      systems.length > 1 || components.some(({ keepsSystem }) => keepsSystem) ? systems.map((name) => [name, {}]) : [],
+    );
     const homonyms = groupBy(components, ({ name }) => snakeCase(name));
     // Where components of different kinds share a name, the program keeps it.
     for (const component of [

@@ -18,6 +18,7 @@ export function notingDisk(disk: Disk, contents: Map<string, Content>): Disk {
   return {
     kind: (path) => disk.kind(path),
     list: (folder) => disk.list(folder),
+    render: disk.render,
     *chunks(path) {
       const isFirst = !contents.has(path);
       if (isFirst) contents.set(path, 'empty');

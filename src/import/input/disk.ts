@@ -7,7 +7,18 @@ export interface Disk {
   list(folder: string): readonly { readonly name: string; readonly isFolder: boolean }[];
   /** The decoded text of a file, in pieces. */
   chunks(path: string): Iterable<string>;
+  /** Runs Helm or Kustomize. Absent unless the user has allowed it. */
+  readonly render?: ((job: RenderJob) => Rendered) | undefined;
 }
+
+/** `values` has the contents of files of values. */
+export type RenderJob =
+  | { readonly tool: 'kustomize'; readonly folder: string }
+  | { readonly tool: 'helm'; readonly folder: string; readonly release: string; readonly values: readonly string[] };
+
+export type Rendered =
+  | { readonly output: string }
+  | { readonly failure: 'missing' | 'refused' | 'failed' | 'limit'; readonly reason: string };
 
 /** A parsed JSON or YAML document. */
 export interface Document {

@@ -1,5 +1,7 @@
 import { counted, shortList } from '../../model/index.js';
 import { at, deep, entries, isFields, list, text } from '../data.js';
+import { DRAWING_FILE, drawingFormat, type DrawingFormat } from '../drawings/index.js';
+import { isLikeC4 } from '../drawings/likec4.js';
 import { LimitError } from '../limits.js';
 import { ImportError, leaveOut, leaveOutFile, type Notes } from '../system.js';
 import { spansOf } from '../telemetry/spans.js';
@@ -19,6 +21,9 @@ export type Format =
   | 'Serverless Framework'
   | 'CloudFormation'
   | 'Structurizr'
+  | 'Helm chart'
+  | 'Helm values'
+  | DrawingFormat
   | 'Traces'
   | 'Service graph';
 
@@ -36,9 +41,10 @@ const TEST_FOLDER = /(?:^|[-_])(?:tests?|testdata|fixtures|e2e)_*$/;
 const CANDIDATE = /\.(?:ya?ml|json|jsonl|ndjson|tf|tofu|tfvars|tfstate|template|txt|prom)$|^metrics$|^terragrunt\.hcl$/i;
 /** Words of which each supported format has one. Other files of a folder are not parsed. */
 const MARKER =
-  /^(?:services|include):|"services"|apiVersion|AWS::|terraform_version|planned_values|resourceSpans|"spans"|callCount|service_graph|istio_requests|softwareSystems|"resultType"/m;
+  /^(?:services|include):|"services"|apiVersion|AWS::|terraform_version|planned_values|resourceSpans|"spans"|callCount|service_graph|istio_requests|softwareSystems|"specification"|"relations"|"resultType"/m;
 const HCL = /^(?:(?:resource|module|variable|provider|data) +"[^"\n]+".*|(?:terraform|locals) *)\{/m;
 const VARIABLES = /\.tfvars(?:\.json)?$/;
+const HELM_VALUES = /values[^/]*\.ya?ml$|(?:^|\/)values\/[^/]+\.ya?ml$/i;
 const PROMETHEUS = /^(?:# (?:HELP|TYPE) \w+ |\w+\{\w+=")/m;
 
 /** Reads files and folders, and returns their documents. An invalid file is an error if it was named, and is left out otherwise. */
@@ -60,9 +66,10 @@ export function findSources(paths: readonly string[], disk: Disk, notes: Notes):
       if (start === undefined) [start = ''] = disk.chunks(path);
       return start;
     };
-    const foreign = unreadFormat(path, headOf);
+    const foreign = disk.render && HELM_CHART.file.test(baseName(path)) ? undefined : unreadFormat(path, headOf);
+    if (foreign === HELM_CHART) notes.contents.canRender = true;
     if (foreign) unread.set(path, foreign);
-    if (foreign || !(named || CANDIDATE.test(baseName(path)))) {
+    if (foreign || !(named || CANDIDATE.test(baseName(path)) || DRAWING_FILE.test(path))) {
       if (CANDIDATE.test(baseName(path)) || named) files.set(path, 'other');
       else files.delete(path);
       if (!foreign) others++;
@@ -95,12 +102,14 @@ export function findSources(paths: readonly string[], disk: Disk, notes: Notes):
     }
   };
   // A file of variables can be named together with its folder.
-  for (const path of [...roots.filter((each) => VARIABLES.test(each)), ...roots]) {
+  for (const path of [...roots.filter((each) => VARIABLES.test(each) || (disk.render && /\.ya?ml$/.test(each))), ...roots]) {
     if (disk.kind(path) === 'folder') walk(path);
     else add(path, true);
   }
   for (const [path, { format }] of unread)
     if (format === 'AWS CDK' && disk.kind(join(folderOf(path), 'cdk.out')) !== null) unread.delete(path);
+  if (sources.some(({ format }) => format === 'LikeC4'))
+    for (const [path, { format }] of unread) if (format === 'LikeC4 source') unread.delete(path);
   noteUnread(unread, notes);
   for (const problem of problems.slice(0, 5)) leaveOutFile(notes, problem.message);
   if (problems.length > 5) notes.leftOut.add(`${counted(problems.length - 5, 'more file')} that cannot be read`);
@@ -110,10 +119,14 @@ export function findSources(paths: readonly string[], disk: Disk, notes: Notes):
 }
 
 function documentsOf(path: string, head: string, named: boolean, disk: Disk): [Format, unknown][] {
+  const drawing = drawingFormat(path, head, named);
+  if (drawing) return [[drawing, null]];
   // The value has the names of the variables.
   if (VARIABLES.test(path)) return [['Terraform variables', head.match(/^(?: {0,2}"\w+"|\w+)/gm)?.sort() ?? []]];
   if (baseName(path) === 'terragrunt.hcl') return [['Terragrunt', null]];
   if (/\.(?:tf|tofu|tf\.json)$/.test(path) || (named && HCL.test(head))) return [['Terraform', null]];
+  if (disk.render && HELM_CHART.file.test(baseName(path))) return [['Helm chart', parseYaml(readText(disk, path), path)[0]]];
+  if (disk.render && HELM_VALUES.test(path)) return [['Helm values', null]];
   // Kustomize needs no `kind` in its files.
   if (/^kustomization\.ya?ml$/.test(baseName(path)))
     return parseYaml(readText(disk, path), path).map((value) => [
@@ -128,6 +141,7 @@ function documentsOf(path: string, head: string, named: boolean, disk: Disk): [F
   return (isJson ? parseJson(disk, path) : parseYaml(readText(disk, path), path)).flatMap((value): [Format, unknown][] => {
     checkVersion(value, path);
     const format = formatOf(value, named || /^(?!serverless).*(?:compose|stack)/i.test(baseName(path)));
+    if (!format && named && disk.render && isFields(value)) return [['Helm values', null]];
     return format ? [[format, value]] : [];
   });
 }
@@ -170,6 +184,7 @@ function formatOf(value: unknown, overlay: boolean): Format | null {
     return 'Traces';
   if (has('resourceMetrics') || at(item, 'callCount') !== undefined || at(item, 'resultType')) return 'Service graph';
   if (at(value, 'model', 'softwareSystems')) return 'Structurizr';
+  if (isLikeC4(value)) return 'LikeC4';
   if (overlay && (isFields(at(value, 'services')) || has('include'))) return 'Docker Compose';
   return entries(value, 'services').some(([, service]) => text(service, 'image') !== '' || at(service, 'build')) ? 'Docker Compose' : null;
 }

@@ -12,12 +12,11 @@ export interface Unread {
 }
 
 const BY_HAND = (): string => 'import traces of the running system, or write its components by hand';
-const DRAWING = (): string => 'write its boxes as components and its arrows as a flow';
 
 export const HELM_CHART: Unread = {
   format: 'Helm chart',
   file: /^Chart\.yaml$/,
-  nextStep: (path) => `run \`helm template ${folderOf(path)} | spandrel import -\``,
+  nextStep: (path) => `add --render, or run \`helm template ${folderOf(path)} | spandrel import -\``,
 };
 
 const UNREAD: readonly Unread[] = [
@@ -60,9 +59,13 @@ const UNREAD: readonly Unread[] = [
   },
   { format: 'Pulumi', file: /^Pulumi\.ya?ml$/, nextStep: BY_HAND },
   { format: 'Nomad', file: /\.nomad(?:\.hcl)?$/, nextStep: BY_HAND },
-  { format: 'LikeC4', file: /\.(?:c4|likec4)$/, nextStep: DRAWING },
-  { format: 'Mermaid', file: /\.(?:mmd|mermaid)$/, content: /^\s*(?:flowchart|graph|architecture|C4)/m, nextStep: DRAWING },
-  { format: 'draw.io', file: /\.drawio$/, nextStep: DRAWING },
+  { format: 'LikeC4 source', file: /\.(?:c4|likec4)$/, nextStep: () => 'run `likec4 export json -o model.json`, and import model.json' },
+  {
+    format: 'Mermaid other than flowcharts',
+    file: /\.(?:mmd|mermaid)$/,
+    content: /^ *(?:architecture-beta|C4(?:Context|Container|Component|Deployment))\s*$/m,
+    nextStep: () => 'write the diagram as a `flowchart`',
+  },
 ];
 
 /** The format of a file, if it is one that is not read. `head` gives the beginning of the file. */

@@ -13,8 +13,8 @@ interface Expanded {
 /** Fields whose value the import needs. In others, such as the text of an alert, braces are data. */
 const READ_FIELD = /^(?:name|namespace|image|replicas|value|host|schedule|cpu|memory|[A-Z\d_]+)$/;
 
-/** The documents of a YAML text. A value with a custom tag, such as `!Ref x`, becomes `{ '!Ref': x }`. */
-export function parseYaml(content: string, path: string): unknown[] {
+/** The documents of a YAML text. A value with a custom tag, such as `!Ref x`, becomes `{ '!Ref': x }`. Rendered text may quote templates. */
+export function parseYaml(content: string, path: string, isRendered = false): unknown[] {
   const place = (offset: number): string => `${path}:${lineAt(content, offset)}`;
   const fail = (offset: number, message: string): never => {
     throw new ImportError(`${place(offset)}: ${message}`);
@@ -49,7 +49,7 @@ export function parseYaml(content: string, path: string): unknown[] {
         !hasRelease &&
         READ_FIELD.test(field) &&
         /\{\{-? *\.(?:Values|Release|Chart)\./.test(node.source ?? '');
-    if (isTemplate) unrendered(offset);
+    if (isTemplate && !isRendered) unrendered(offset);
     const { anchor, tag } = node;
     if (anchor !== undefined) anchors.set(anchor, undefined);
     const items = isCollection(node) ? node.items.map((item) => expand(item, level + 1)) : [];

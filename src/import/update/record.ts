@@ -15,6 +15,8 @@ export interface ImportRecord {
   readonly unreadable: readonly string[];
   /** The paths that identify the imported deployments. Older records lack this list, and their designs have all deployments. */
   readonly deployments: readonly string[] | undefined;
+  /** True when Helm or Kustomize has rendered a source. It is no permission to run them again. */
+  readonly rendered: boolean;
   /** The unedited result. */
   readonly design: string;
 }
@@ -33,12 +35,13 @@ export function readRecord(file: string, disk: Disk, moved: (path: string) => st
     referenced: paths('referenced'),
     unreadable: paths('unreadable'),
     deployments: at(record, 'deployments') === undefined ? undefined : paths('deployments'),
+    rendered: at(record, 'rendered') === true,
     design: texts(record, 'design').join('\n'),
   };
 }
 
 export function recordText(
-  { sources, files, referenced, unreadable, deployments, design }: ImportRecord,
+  { sources, files, referenced, unreadable, deployments, rendered, design }: ImportRecord,
   moved: (path: string) => string,
 ): string {
   const stored = {
@@ -48,6 +51,7 @@ export function recordText(
     referenced: referenced.map(moved),
     unreadable: unreadable.map(moved),
     deployments: deployments?.map(moved),
+    rendered: rendered || undefined,
     design: design.split('\n'),
   };
   return `${JSON.stringify(stored, null, 2)}\n`;
