@@ -1,6 +1,6 @@
 import { groupBy, shortList } from '../../model/index.js';
 import { only, sum, unique } from '../data.js';
-import { isProgram, isQueue, isRouter, isSource, isStore, isTelemetry } from '../kinds.js';
+import { isExternal, isProgram, isQueue, isRouter, isSource, isStore, isTelemetry } from '../kinds.js';
 import { alsoAssumed, assumed, set, type Call, type Component, type Notes, type System } from '../system.js';
 import { snakeCase } from '../words.js';
 
@@ -110,6 +110,8 @@ const PIPELINES: readonly (readonly [RegExp, string])[] = [
 /** Turns a connection from or to an observability component into a property. False for other calls. */
 function takeTelemetry({ from, to }: Call): boolean {
   if (!isTelemetry(from) && !isTelemetry(to)) return false;
+  // The properties of a pipeline accept no external service.
+  if (isExternal(to)) return true;
   const property = PIPELINES.find(([pattern]) => pattern.test(`${from.kind} ${to.kind}`))?.[1];
   if (property !== undefined) {
     const before = [from.properties.get(property)?.value ?? []].flat().filter((each) => typeof each !== 'string');
