@@ -45,7 +45,7 @@ const AMOUNTS: ReadonlyMap<string, Amount> = new Map([
 /** Faults that are possible only for certain kinds of components, and for kinds that extend them. */
 export const FAULT_TARGETS: ReadonlyMap<string, readonly string[]> = new Map([
   ['surge', ['source']],
-  ['slow', ['placed', 'external_service', 'region']],
+  ['slow', ['placed', 'external_service', 'region', 'network_link']],
   ['fill', ['placed']],
   ['deploy', ['placed']],
   ['pause', ['placed', 'external_service']],

@@ -142,7 +142,7 @@ describe('what-if', () => {
     const { changed, graph, origin } = await settle(values);
     const text = await written(values, 'scenario');
     expect(text.slice(DESIGN.length)).toBe(`
-scenario db_fails "Db fails, zone 2 of us-east-1 is 3x slower and the load is 0.5x" {
+scenario db_fails "db fails, zone 2 of us-east-1 is 3x slower and the load is 0.5x" {
   load: buyers * 0.5
   duration: 60s
   at 0s: surge staff to 0.5x
@@ -172,6 +172,20 @@ scenario db_fails "Db fails, zone 2 of us-east-1 is 3x slower and the load is 0.
     expect(all).toBeCloseTo(0.3, 1);
     expect(one).toBeGreaterThan(0.14);
     expect(one).toBeLessThan(0.24);
+  });
+
+  test('a slow network link multiplies the time of a transfer', async () => {
+    const { settle } = await open(`users u { rate: 5/s  payload: 100KB }
+app_server api { time: constant(1ms)  concurrency: 50 }
+network_link line { between: [u, api]  bandwidth: 100Mbps }
+flow f { u -> api }
+expect mean(f) < 18ms
+`);
+    const verdicts = async (faults: WhatIf['faults']): Promise<unknown> =>
+      (await settle({ faults })).changed.objectives.map(({ verdict }) => verdict);
+    // A transfer takes 8 ms.
+    expect(await verdicts([])).toEqual(['holds']);
+    expect(await verdicts([{ component: 'line', zone: null, slowdown: 3 }])).toEqual(['fails']);
   });
 
   test('the limit is the first position of the slider at which an objective fails', async () => {

@@ -34,7 +34,8 @@ export function scenarioOf(
     ...repeated.map(({ expectation }) => statementOf(expectation, texts)),
   ];
   const parts = [...faults.map((fault) => faultTitle(fault, architecture)), ...(first ? [`the load is ${load}x`] : [])];
-  const title = listed(parts).replace(/^./, (letter) => letter.toUpperCase());
+  // A name keeps its case.
+  const title = faults[0]?.zone === null ? listed(parts) : listed(parts).replace(/^./, (letter) => letter.toUpperCase());
   const name = unusedName(faults[0] ? faultName(faults[0]) : `load_${String(load).replace('.', '_')}x`, architecture);
   return {
     name,

@@ -21,6 +21,24 @@ test.each<[string, string, string]>([
      flow r { share: 95%  u -> db: read }\nflow w { u -> db: write }\nexpect replication_lag(db) < 20ms`,
     'the changes of db wait in the queue of the machines that apply them',
   ],
+  [
+    'a narrow link to a replica',
+    `region a "us-east-1"\nregion b "us-west-2"\nusers u { rate: 5/s }\nsql_database db { in: a }\nsql_database copy { in: b  follows: db }
+     network_link line { between: [a, b]  bandwidth: 10Mbps }\nflow f { u -> db: write { size: 200KB } }\nexpect replication_lag(copy) < 200ms`,
+    'the changes of copy wait at a network link',
+  ],
+  [
+    'a plan with a lagging replica',
+    `region a "us-east-1"\nregion b "us-west-2"\n${WRITES}sql_database db { in: a }\nsql_database copy { in: b  follows: db  lag: 2s }
+     disaster_recovery plan { primary: a  secondary: b  strategy: warm_standby }\nexpect rpo(plan) < 1s`,
+    'db replicates asynchronously, and its replica is 2',
+  ],
+  [
+    'a plan with rare backups',
+    `region a "us-east-1"\nregion b "us-west-2"\n${WRITES}sql_database db { in: a }\nbackup nightly { of: [db]  every: 12h  copy_to: b }
+     disaster_recovery plan { primary: a  secondary: b }\nexpect rpo(plan) < 1h`,
+    'every 12h',
+  ],
   ['a store without a copy', `${WRITES}sql_database db { backup: off }\nexpect rpo(db) < 1m`, 'db has no replica and no backup'],
   ['a restore', `${WRITES}sql_database db { backup: on }\nexpect rpo(db) < 1m`, 'db has no replica, and its backup can be 5m old'],
   [

@@ -116,7 +116,7 @@ describe('faults', () => {
     const at = (fault: string): Promise<string[]> => messages(`${SYSTEM}${more}scenario s { at 1s: ${fault} }`);
     expect(await at('surge a to 5x')).toEqual(['`surge` needs a source of requests such as `users`, but `a` is an `app_server`']);
     expect(await at('slow u by 10x')).toEqual([
-      '`slow` needs a component that serves requests, an `external_service` or a `region`, but `u` is a `users`',
+      '`slow` needs a component that serves requests, an `external_service`, a `region` or a `network_link`, but `u` is a `users`',
     ]);
     expect(await at('fill rows to 95%')).toEqual(['`fill` needs a component that serves requests, but `rows` is a `dataset`']);
     for (const fault of ['flush c', 'corrupt rows', 'corrupt d.primary', 'deploy a', 'surge u to 5x', 'fail r', 'expire a', 'revoke a']) {
