@@ -81,6 +81,10 @@ export interface Insight {
   revealCommand?(): string | null;
   /** The command of the client that shows waterfalls. Its argument is `{ uri, flow, scenario }`. Null when the client has none. */
   latencyCommand?(): string | null;
+  /** The command of the client that shows the fixes of an expectation. Its argument is `{ uri, position }`. Null when the client has none. */
+  editsCommand?(): string | null;
+  /** The start of each failing expectation of a scenario in the file of the design. The scenario null is the steady state. */
+  failures?(architecture: Architecture, scenario: string | null): readonly Range['start'][];
   /** The metric table of a component or flow, as Markdown. With a metric, the table contains only that one. */
   metrics(architecture: Architecture, subject: string, metric: string | null): string | null;
 }

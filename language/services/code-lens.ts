@@ -11,26 +11,49 @@ import { expectedFlow } from './latency-link.js';
 export const RUN_COMMAND = 'arch.runSimulation';
 
 /**
- * Code lenses that run a simulation, show the result of the last one, and explain the latency. They are above each scenario, and above the
- * first expectation of a group.
+ * Code lenses that run a simulation, show the result of the last one, explain the latency, and suggest edits for a failure. They are above
+ * each scenario, and above the first expectation of a group.
  */
 export class ArchCodeLenses implements CodeLensProvider {
   constructor(private readonly services: ArchLanguageServices) {}
 
-  provideCodeLens(document: LangiumDocument): CodeLens[] {
+  async provideCodeLens(document: LangiumDocument): Promise<CodeLens[]> {
     if (isLibrary(document.uri)) return [];
+    const { insight } = this.services.arch.context;
+    const { architecture } = this.services.arch.architectures.of(document as ArchDocument);
+    // The lens for edits needs the solved verdicts.
+    if (architecture && insight?.editsCommand?.()) await insight.ready(architecture);
     const { elements } = (document as ArchDocument).parseResult.value;
     const lenses: CodeLens[] = [];
     for (const [index, element] of elements.entries()) {
       if (isScenario(element) && element.name !== undefined) {
         const name = GrammarUtils.findNodeForProperty(element.$cstNode, 'name');
         const flow = expectedFlow(AstUtils.streamAllContents(element).filter(isExpectation).toArray());
-        if (name) lenses.push(...this.lenses(document as ArchDocument, name, element.name, flow));
+        if (!name) continue;
+        lenses.push(...this.lenses(document as ArchDocument, name, element.name, flow));
+        lenses.push(...this.editsLens(document, name, element.name, Infinity));
       } else if (isExpectation(element) && !isExpectation(elements[index - 1]) && element.$cstNode) {
         lenses.push(...this.lenses(document as ArchDocument, element.$cstNode, null, null));
+        const next = elements.find((each, at) => at > index && !isExpectation(each));
+        lenses.push(...this.editsLens(document, element.$cstNode, null, next?.$cstNode?.offset ?? Infinity));
       }
     }
     return lenses;
+  }
+
+  /** The lens for the first failing expectation between a node and the offset `end`. The icon of its test hides the light bulb. */
+  private editsLens(document: LangiumDocument, { range, offset }: CstNode, scenario: string | null, end: number): CodeLens[] {
+    const { architectures, context } = this.services.arch;
+    const { architecture } = architectures.of(document as ArchDocument);
+    const command = context.insight?.editsCommand?.() ?? null;
+    if (!architecture || command === null) return [];
+    const position = context.insight?.failures?.(architecture, scenario).find((each) => {
+      const at = document.textDocument.offsetAt(each);
+      return at >= offset && at < end;
+    });
+    if (!position) return [];
+    const tooltip = 'Try edits for the first failing expectation, and list the best with their gain and price';
+    return [{ range, command: { title: 'Suggest Edits', tooltip, command, arguments: [{ uri: document.uri.toString(), position }] } }];
   }
 
   private lenses(document: ArchDocument, { range }: CstNode, scenario: string | null, flow: string | null): CodeLens[] {

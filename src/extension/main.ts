@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { METRICS_COMMAND, REVEAL_COMMAND } from '../server/protocol.js';
+import { EDITS_COMMAND, METRICS_COMMAND, REVEAL_COMMAND } from '../server/protocol.js';
 import { showAllMetrics } from './all-metrics.js';
 import { ChangeLens } from './change-lens.js';
 import { chooseBase, commitOf, LAST_COMMIT, mayUseGit, resourceOf, type NamedBase } from './compare.js';
@@ -21,6 +21,7 @@ import { createServer } from './server.js';
 import { Simulations } from './simulation.js';
 import { ExpectationTests } from './tests.js';
 import { reportVisibility } from './visibility.js';
+import { suggestEdits } from './suggest-edits.js';
 
 /** Called by VS Code when the first `.arch` document or diagram opens, or a command runs. */
 export function activate(context: vscode.ExtensionContext): void {
@@ -108,6 +109,7 @@ export function activate(context: vscode.ExtensionContext): void {
   command('arch.openResults', () => results.openFile());
   command(METRICS_COMMAND, (argument) => showAllMetrics(argument, server));
   command(REVEAL_COMMAND, revealStatement);
+  command(EDITS_COMMAND, suggestEdits);
   command('arch.new', newArchitecture);
   command('arch.import', (clicked, selection) =>
     importSystem(Array.isArray(selection) ? selection : clicked, {

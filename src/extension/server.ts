@@ -137,6 +137,7 @@ export function createServer(module: string, output: vscode.LogOutputChannel, en
           listsMetrics: true,
           explainsLatency: true,
           revealsStatements: true,
+          suggestsEdits: true,
           reportsVisibility: true,
           environment: environment(),
         }),

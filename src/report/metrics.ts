@@ -70,6 +70,7 @@ export function mainMetricTable(results: Results | null, subject: string): strin
 export function metricLine(results: Results | null, subject: string, metric: string): string | null {
   const figure = results && subjectMetrics(results, subject)?.[metric];
   if (!figure) return null;
+  if (figure.unbounded) return `**${escaped(metric)}** ${withInterval(figure)}`;
   return `**${escaped(metric)}** ${withInterval(figure)} (${escaped(rank(figure) < 2 && !figure.doubt ? accuracyText(figure) : provenance(figure))})`;
 }
 

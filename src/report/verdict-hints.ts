@@ -40,7 +40,8 @@ export function expectationHint({ expectations, simulation }: ShownVerdicts, ind
     `${mark(result)} ${result.text}: ${outcomeOf(result)}${scope === null ? '' : ` (${scope})`}`,
     ...(result.why === undefined ? [] : [`Cause${whyText(result)}.`]),
     ...(result.assumed ? [] : [originSentences(result, simulation)]),
-    ...(result.reason === null ? [] : [`${result.reason.charAt(0).toUpperCase()}${result.reason.slice(1)}`]),
+    // The cause of an unbounded value already names the overload. A reason can start with a name, which keeps its case.
+    ...(result.reason === null || (result.unbounded && result.why !== undefined) ? [] : [`Reason: ${result.reason}`]),
   ];
   const offersRun = simulation.type !== 'full' && (result.overBudget ?? result.needsSimulation) === true;
   return {

@@ -6,7 +6,8 @@ import { foreignPropertiesOf } from '../kinds/ignored-values.js';
 import { expectationHint, hintOf, mainMetricTable, metricLine, metricTable, runHint } from '../report/index.js';
 import type { AnalysisCache } from './analysis-cache.js';
 import type { Verdicts } from './confirmation/index.js';
-import { LATENCY_COMMAND, METRICS_COMMAND, REVEAL_COMMAND, type ClientOptions } from './protocol.js';
+import { expectationsOf } from './confirmation/verdict-store.js';
+import { EDITS_COMMAND, LATENCY_COMMAND, METRICS_COMMAND, REVEAL_COMMAND, type ClientOptions } from './protocol.js';
 import { assumptionsBehind, assumptionsText } from '../modelling/assumptions.js';
 
 /**
@@ -57,6 +58,13 @@ export function createInsight(analyses: AnalysisCache, verdicts: () => Verdicts,
     },
     revealCommand: () => (client().revealsStatements === true ? REVEAL_COMMAND : null),
     latencyCommand: () => (client().explainsLatency === true ? LATENCY_COMMAND : null),
+    editsCommand: () => (client().suggestsEdits === true ? EDITS_COMMAND : null),
+    failures: (architecture, scenario) => {
+      const { expectations } = verdicts().of(architecture, scenario);
+      return expectationsOf(architecture, scenario).flatMap(({ source }, index) =>
+        source.file === architecture.file && expectations[index]?.passed === false ? [source.start] : [],
+      );
+    },
     metrics,
   };
 }

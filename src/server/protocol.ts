@@ -167,11 +167,15 @@ export type MetricsResult = readonly { readonly name: string; readonly text: str
 /** The command that shows the statement which a quick fix has added. A client with it sends `{ revealsStatements: true }`. */
 export const REVEAL_COMMAND = 'arch.revealStatement';
 
+/** Shows the quick fixes of an expectation. Its argument is `{ uri, position }`. A client with it sends `{ suggestsEdits: true }`. */
+export const EDITS_COMMAND = 'arch.suggestEdits';
+
 /** The initialisation options of a client. Each flag names a command that the client has, or a notification that it sends. */
 export interface ClientOptions {
   readonly explainsLatency?: boolean;
   readonly listsMetrics?: boolean;
   readonly revealsStatements?: boolean;
+  readonly suggestsEdits?: boolean;
   readonly reportsVisibility?: boolean;
   /** The environment that is chosen at the start. */
   readonly environment?: string | null;

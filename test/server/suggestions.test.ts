@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CodeActionTriggerKind, type CodeAction, type InlayHint } from 'vscode-languageserver';
+import { CodeActionTriggerKind, type CodeAction, type CodeLens, type InlayHint } from 'vscode-languageserver';
 import { applyEdits } from '../../language/index.js';
 import { serverInProcess } from './in-process.js';
 
@@ -34,4 +34,27 @@ test('a failing expectation has its cause in hovers and quick fixes on demand, a
   expect(edited).toBe(TEXT.replace('n = 1', 'n = 3'));
   await server.write(URI, edited);
   expect(server.failures(URI)).toEqual({});
+});
+
+test('a code lens leads to the first failing expectation of its group, and the hover names an overload once', async () => {
+  const server = await serverInProcess({ initializationOptions: { suggestsEdits: true, listsMetrics: true } });
+  await server.configure({ background: false });
+  const text = `users u { rate: 60/s }
+expect cost() < $9k/mo
+app_server api { replicas: 1  time: 20ms }
+flow f { u -> api }
+expect cost() < $8k/mo
+expect p99(f) < 1s
+`;
+  const targets = async (): Promise<unknown> =>
+    (await server.connection.sendRequest<CodeLens[]>('textDocument/codeLens', { textDocument: { uri: URI } })).flatMap(
+      ({ range, command }) => (command?.command === 'arch.suggestEdits' ? [[range.start.line, command.arguments]] : []),
+    );
+  await server.write(URI, text);
+  expect(await targets()).toEqual([[4, [{ uri: URI, position: { line: 5, character: 0 } }]]]);
+  const hover = await server.hover(URI, 5, 8);
+  expect(hover.match(/api is overloaded/gi)).toEqual(['api is overloaded']);
+  expect(hover).toContain('**p99** unbounded\n');
+  await server.write(URI, text.replace('replicas: 1', 'replicas: 4'));
+  expect(await targets()).toEqual([]);
 });
