@@ -39,7 +39,8 @@ test('the count of objectives leads to each failing or unknown one, and highligh
   await heard(page);
   const count = page.getByRole('button', { name: '1 of 3 objectives fails, 1 is unknown' });
   await count.click({ clickCount: 3 });
-  expect(await heard(page)).toEqual([7, 5, 7].map((line) => ({ type: 'line', file: URI, line })));
+  const lines = [7, 5, 7].map((line) => ({ type: 'line', file: URI, line }));
+  expect(await heard(page)).toEqual([{ type: 'flow', flow: 'browse' }, ...lines]);
   await page.locator('.edge[data-lit]').first().waitFor({ state: 'attached' });
   await tell(page, { type: 'status', errors: [], objectives: [objective('holds')] });
   await page.locator('.objectives').waitFor({ state: 'detached' });
