@@ -2,7 +2,8 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 
 const examples = new URL('../examples/', import.meta.url);
-const files = ['assistant.arch', 'estimate.arch', ...readdirSync(new URL('marketplace', examples)).map((name) => `marketplace/${name}`)];
+const single = ['assistant', 'estimate', 'messaging', 'recovery', 'shop', 'web_application'].map((name) => `${name}.arch`);
+const files = [...single, ...readdirSync(new URL('marketplace', examples)).map((name) => `marketplace/${name}`)];
 const entries = files
   .filter((file) => file.endsWith('.arch'))
   .map((file) => [file, readFileSync(new URL(file, examples), 'utf8').replaceAll('\r\n', '\n')]);

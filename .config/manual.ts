@@ -52,6 +52,7 @@ function index(kinds: readonly KindDeclaration[], families: readonly string[]): 
     NOTE,
     '# Reference manual',
     '',
+    '- [Tutorial](tutorial.md): from six lines to an overload, its fix, a fault, a pull request and an export',
     '- [VS Code](vscode.md): first steps and features of the extension',
     '- [The language](language.md): what each line of an `.arch` file means',
     '- [Systems](systems.md): groups of components, their metrics and faults',

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { panelColumnBesideWalkthrough } from './walkthrough-layout.js';
 
 /**
  * Finds the document of a command: the resource it was called on (a button in an editor's title passes a URI, a code lens an object with a
@@ -62,17 +63,5 @@ export function panelColumn(): vscode.ViewColumn {
   const { all, activeTabGroup } = vscode.window.tabGroups;
   const isPanel = activeTabGroup.activeTab?.input instanceof vscode.TabInputWebview;
   if (isPanel && all.length > 1) return activeTabGroup.viewColumn;
-  // The column beside a walkthrough has the source, which the panel must not cover.
-  const { One, Two, Three, Four, Five, Beside } = vscode.ViewColumn;
-  const columns = [One, Two, Three, Four, Five];
-  const [next, afterNext = Beside] = columns.slice(columns.indexOf(activeTabGroup.viewColumn)).slice(1);
-  const hasSource = vscode.window.visibleTextEditors.some(
-    ({ viewColumn, document }) => viewColumn === next && document.languageId === 'arch',
-  );
-  return showsWalkthrough(activeTabGroup) && hasSource ? afterNext : Beside;
-}
-
-/** True when a group shows a page of VS Code itself, such as a walkthrough. The API has no type for their tabs. */
-export function showsWalkthrough({ activeTab }: vscode.TabGroup): boolean {
-  return activeTab !== undefined && activeTab.input === undefined;
+  return panelColumnBesideWalkthrough() ?? vscode.ViewColumn.Beside;
 }

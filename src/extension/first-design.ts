@@ -1,6 +1,6 @@
 export const FIRST_RATE = '80/s';
 
-/** The text of a new architecture. Its comments lead to a failed objective, its fix, a fault and an export. */
+/** The text of a new architecture. Its comments lead to a failed objective, its cause, its fix, a fault, a review and an export. */
 export const FIRST_DESIGN = `architecture my_system "My System"
 
 // 1. Change the rate to 250/s. The objective below fails.
@@ -13,27 +13,24 @@ load_balancer entry {
   health_check: { interval: 10s, failures: 3 }
 }
 
-// 2. Click "web", then the light bulb, and add replicas.
-web_server web {
-  replicas: 2
-  time: 10ms
-  concurrency: 1
-}
-
+web_server web { replicas: 2  time: 10ms  concurrency: 1 }
 sql_database db { replicas: 1  backup: on }
 
 visitors -> entry -> web -> db
 
+// 2. Hover over the line for the cause, or click Explain Latency.
+// 3. Click Suggest Edits, and set four replicas.
 expect p99(default) < 100ms
 
-// 3. Click Run. The health check finds the fault too late.
-// 4. Change its interval to 5s, and run again.
+// 4. Run the scenario. The health check finds the fault too late.
+// 5. Change its interval to 5s, and run again.
 scenario server_lost "A web server fails" {
   duration: 90s
   at 20s: fail web.replica(1) for 50s
   expect availability(default) >= 95%
 }
 
-// 5. Press F1 and run "Spandrel: Export to Terraform".
+// 6. Save and commit the file. Then compare an edit with the last commit.
+// 7. Press F1 and run "Spandrel: Export to Terraform".
 // To add a component, type its kind, such as "cache".
 `;

@@ -110,7 +110,7 @@ export function activate(context: vscode.ExtensionContext): void {
   command(METRICS_COMMAND, (argument) => showAllMetrics(argument, server));
   command(REVEAL_COMMAND, revealStatement);
   command(EDITS_COMMAND, suggestEdits);
-  command('arch.new', newArchitecture);
+  command('arch.new', (name, origin) => newArchitecture(name, origin, (uri) => panels.show(uri)));
   command('arch.import', (clicked, selection) =>
     importSystem(Array.isArray(selection) ? selection : clicked, {
       thread: context.asAbsolutePath('dist/import-thread.cjs'),

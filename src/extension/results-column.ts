@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { DIAGRAM_VIEW } from './diagram-panels.js';
-import { panelColumn, showsWalkthrough } from './documents.js';
+import { panelColumn } from './documents.js';
+import { showsWalkthrough } from './walkthrough-layout.js';
 
 /**
  * Shows the results without covering a diagram, whose slider plays the same run. Beside a visible diagram they open below the source, so
@@ -23,6 +24,11 @@ export async function placeResults(current: vscode.ViewColumn | undefined, show:
   const free = groups.find((group) => !diagrams.includes(group) && !showsWalkthrough(group) && group.viewColumn !== source?.viewColumn);
   if (free) {
     show(free.viewColumn);
+    return;
+  }
+  // The window has no room for a fourth pane.
+  if (groups.some(showsWalkthrough) && groups.length > 2) {
+    show(panelColumn());
     return;
   }
   // VS Code splits only the active group.

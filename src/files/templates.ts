@@ -17,7 +17,7 @@ export const EXAMPLE_TEMPLATES: readonly Template[] = [
   example('marketplace', 'three teams with a file each, in staging and production'),
 ];
 
-function example(name: string, title: string): Template {
+export function example(name: string, title: string): Template {
   const main = `${name}.arch`;
   const imports = [...EXAMPLES].flatMap(([path, text]) => {
     const [folder, file] = path.split('/');

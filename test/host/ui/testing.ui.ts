@@ -144,12 +144,12 @@ test('a second design counts its own runs, and the Testing view lists it with it
   await listed.waitFor({ state: 'detached' });
 });
 
-test('the walkthrough has a picture for each step', async () => {
+test('the walkthrough has a picture for each step, and opens the first design above its diagram', async () => {
   await code.command('Welcome: Open Walkthrough');
   await code.entry('Get started with Spandrel').click();
   const steps = code.page.locator('.gettingStartedContainer .getting-started-step');
-  await expect.poll(() => steps.count()).toBe(6);
-  for (let at = 0; at < 6; at++) {
+  await expect.poll(() => steps.count()).toBe(9);
+  for (let at = 0; at < 9; at++) {
     await steps.nth(at).locator('.step-title').click();
     // Each picture is a separate page in the colours of the theme.
     await expect.poll(async () => (await code.pagesWith('svg[viewBox]')).length).toBe(1);
@@ -160,6 +160,16 @@ test('the walkthrough has a picture for each step', async () => {
     };
     await expect.poll(colours).toBeGreaterThan(1);
   }
+  await steps.first().locator('.step-title').click();
+  await steps.first().getByText('Open the First Design').click();
+  const groups = code.page.locator('.editor-group-container');
+  const tabs = async (): Promise<string[]> => (await groups.locator('.tabs-container').allTextContents()).map((text) => text.trim());
+  await expect.poll(tabs).toEqual(['Welcome', expect.stringMatching(/^architecture/), expect.stringMatching(/^Diagram/)]);
+  const [text, diagram] = [await groups.nth(1).boundingBox(), await groups.nth(2).boundingBox()];
+  expect(diagram?.x).toBe(text?.x);
+  expect(diagram?.width).toBeGreaterThan(800);
+  await code.command('View: Revert and Close Editor');
+  await code.command('View: Close All Editor Groups');
 });
 
 test('the status bar shows a running simulation and stops it on a click', async () => {

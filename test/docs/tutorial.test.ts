@@ -1,0 +1,44 @@
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { devNull } from 'node:os';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { tutorialSteps } from '../../.config/tutorial-steps.js';
+import { workspace } from '../cli/run.js';
+import { withoutThreads } from '../optimize/threads.js';
+
+const AUTHOR = ['-c', 'user.name=Reader', '-c', 'user.email=reader@example.com'];
+const GIT_ENVIRONMENT = { PATH: process.env['PATH'], GIT_CONFIG_GLOBAL: devNull, GIT_CONFIG_NOSYSTEM: '1' };
+
+/** The pattern of a printed output. A line `…` stands for one or more lines. */
+function patternOf(output: string): RegExp {
+  const escaped = output.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`);
+  return new RegExp(`^${escaped.replaceAll(/^…\n/gm, String.raw`(?:.*\n)+?`)}$`);
+}
+
+test('each command of the tutorial prints the output on the page', async () => {
+  const { cwd, spandrel } = workspace();
+  const steps = tutorialSteps();
+  expect([...new Set(steps.map(({ section }) => section))]).toEqual([1, 2, 3, 4, 5, 6, 7]);
+  let written = '';
+  let exit = 0;
+  for (const { design, command, output } of steps) {
+    if (design !== written) writeFileSync(path.join(cwd, 'first.arch'), (written = design));
+    if (command === 'echo $?') {
+      expect(`${exit}\n`).toBe(output);
+      exit = 0;
+      continue;
+    }
+    expect(exit, `the page omits the exit code of the command before "${command}"`).toBe(0);
+    const [program, ...args] = [...command.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
+    if (program === 'git') {
+      expect(execFileSync('git', [...AUTHOR, ...args], { cwd, env: GIT_ENVIRONMENT, encoding: 'utf8' })).toBe(output);
+      continue;
+    }
+    expect(program).toBe('spandrel');
+    const outcome = await withoutThreads(() => spandrel(args));
+    expect(outcome.out + outcome.err, command).toMatch(patternOf(output));
+    exit = outcome.exit;
+  }
+  expect(exit).toBe(0);
+});
