@@ -47,8 +47,17 @@ export function stringsIn(value: unknown): string[] {
 
 /** The values of these keys at any depth. */
 export function deep(value: unknown, ...keys: readonly string[]): unknown[] {
-  if (typeof value !== 'object' || value === null) return [];
-  return Object.entries(value as Fields).flatMap(([key, inner]) => (keys.includes(key) ? list(inner) : deep(inner, ...keys)));
+  const found: unknown[] = [];
+  const visit = (inner: unknown): void => {
+    if (Array.isArray(inner)) for (const item of inner) visit(item);
+    else if (isFields(inner))
+      for (const key of Object.keys(inner)) {
+        if (keys.includes(key)) for (const item of list(inner[key])) found.push(item);
+        else visit(inner[key]);
+      }
+  };
+  visit(value);
+  return found;
 }
 
 export function mapFields(value: unknown, map: (inner: unknown, key: string) => unknown): Fields {

@@ -3,6 +3,8 @@ import { withoutSecrets } from './secrets/index.js';
 
 /** A name in lower case with underscores. */
 export function snakeCase(name: string): string {
+  // Most names need no more than this.
+  if (/^(?:[a-z\d]+(?:_[a-z\d]+){0,9}|[A-Z]+(?:_[A-Z]+){0,9})$/.test(name)) return name.toLowerCase();
   const words = name
     .normalize('NFKD')
     .replace(/\p{M}/gu, '')

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { fittedTime } from '../../src/import/telemetry/times.js';
-import { imported } from './imported.js';
+import { imported, importFiles } from './imported.js';
 
 /** Service, id, parent, kind, start and end in milliseconds, attributes, links. */
 type Span = [string, string, string, number, number, number, Record<string, string>?, object[]?];
@@ -186,4 +186,11 @@ describe('service graphs', () => {
     });
     expect(text).toContain('25% { a -> b }');
   });
+});
+
+test('the rounded shares of many flows are positive and add up', () => {
+  const data = Array.from({ length: 600 }, (_, index) => ({ parent: `web${index}`, child: 'api', callCount: 10 }));
+  const shares = [...importFiles({ 'graph.json': { data } }).text.matchAll(/share: ([\d.]+)%/g)].map(([, share]) => Number(share));
+  expect([shares.length, Math.min(...shares) > 0.1]).toEqual([600, true]);
+  expect(shares.reduce((a, b) => a + b)).toBeCloseTo(100, 6);
 });

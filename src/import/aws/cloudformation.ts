@@ -1,5 +1,5 @@
 import { groupBy } from '../../model/index.js';
-import { at, entries, fromJson, isFields, list, mapFields, only, text, texts } from '../data.js';
+import { at, ensure, entries, fromJson, isFields, list, mapFields, only, text, texts } from '../data.js';
 import { baseName, folderOf, join, lineAt, optionalText, type Disk, type Document } from '../input/disk.js';
 import { Budget, joined, located, replaced } from '../limits.js';
 import { withoutCredentials } from '../secrets/credentials.js';
@@ -65,9 +65,13 @@ function typeOf(written: string): string {
 export function readCloudFormation(documents: readonly Document[], disk: Disk, notes: Notes): Resource[] {
   const stacks: Stack[] = [];
   const budget = new Budget();
-  for (const document of documents) stacks.push(new Stack(document, stacks, disk, notes, budget));
+  const indexes: Indexes = new Map();
+  for (const document of documents) stacks.push(new Stack(document, stacks, indexes, disk, notes, budget));
   return stacks.flatMap((stack) => stack.resources());
 }
+
+/** Keys of all stacks, such as the names of their exports, by the kind of key. */
+type Indexes = Map<string, ReadonlyMap<string, { stack: Stack; id: string }[]>>;
 
 class Stack {
   private readonly path: string;
@@ -75,11 +79,11 @@ class Stack {
   /** Its entry in the manifest of a CDK assembly. */
   private readonly artifact: readonly [string, unknown] | undefined;
   private readonly values = new Map<string, unknown>();
-  private storedByName: ReadonlyMap<string, unknown[]> | undefined;
 
   constructor(
     { path, value }: Document,
     private readonly stacks: readonly Stack[],
+    private readonly indexes: Indexes,
     private readonly disk: Disk,
     private readonly notes: Notes,
     private readonly budget: Budget,
@@ -181,7 +185,20 @@ class Stack {
   private nested(id: string): Stack | undefined {
     const resource = at(this.template, 'Resources', id);
     const file = baseName(text(resource, 'Metadata', 'aws:asset:path') || text(resource, 'Properties', 'TemplateURL'));
-    return this.stacks.find((stack) => stack !== this && baseName(stack.path) === file);
+    return this.index('file', (stack) => [[baseName(stack.path), '']])
+      .get(file)
+      ?.find(({ stack }) => stack !== this)?.stack;
+  }
+
+  /** The entries of all stacks by a key. A key that depends on its own index finds it empty. */
+  private index(kind: string, keysOf: (stack: Stack) => [key: string, id: string][]): ReadonlyMap<string, { stack: Stack; id: string }[]> {
+    return ensure(this.indexes, kind, () => {
+      this.indexes.set(kind, new Map());
+      return groupBy(
+        this.stacks.flatMap((stack) => keysOf(stack).map(([key, id]) => ({ stack, key, id }))),
+        ({ key }) => key,
+      );
+    });
   }
 
   /** The value of `Name` or `Name.Attribute`. */
@@ -195,11 +212,11 @@ class Stack {
       if (/^Serverless(?:Rest|Http)Api$/.test(name) && !at(this.template, 'Resources', name)) return reference(this.idOf('ServerlessApi'));
       const parameter = at(this.template, 'Parameters', name);
       if (!parameter) return reference(this.idOf(name));
-      const [passed] = this.stacks.flatMap((parent) =>
-        entries(parent.template, 'Resources')
-          .filter(([id]) => parent.nested(id) === this)
-          .map(([, resource]) => parent.resolve(at(resource, 'Properties', 'Parameters', name))),
-      );
+      const [parent] =
+        this.index('parent', (stack) => entries(stack.template, 'Resources').map(([id]) => [stack.nested(id)?.path ?? '', id])).get(
+          this.path,
+        ) ?? [];
+      const passed = parent?.stack.resolve(at(parent.stack.template, 'Resources', parent.id, 'Properties', 'Parameters', name));
       const value =
         passed ?? at(parameter, 'Default') ?? unsetVariable(`${this.place(name)}: the parameter ${name} has no value; give it a Default`);
       const type = text(parameter, 'Type');
@@ -215,16 +232,8 @@ class Stack {
   /** The value of a parameter of Systems Manager that a stack creates. */
   private stored(name: string): unknown {
     return this.once(`stored ${name}`, () => {
-      const found = only(
-        this.stacks.flatMap(
-          (stack) =>
-            stack
-              .parameters()
-              .get(name)
-              ?.map((each) => ({ stack, each })) ?? [],
-        ),
-      );
-      if (found) return found.stack.resolve(at(found.each, 'Properties', 'Value'));
+      const found = only(this.index('parameter', (stack) => stack.parameters()).get(name));
+      if (found) return found.stack.resolve(at(found.stack.template, 'Resources', found.id, 'Properties', 'Value'));
       return unknownFrom([
         name,
         unsetVariable(`${this.path}: no template creates a parameter of Systems Manager that it reads; add that stack`),
@@ -232,15 +241,11 @@ class Stack {
     });
   }
 
-  /** The resources of the type `AWS::SSM::Parameter`, by their name. */
-  private parameters(): ReadonlyMap<string, unknown[]> {
-    if (this.storedByName) return this.storedByName;
-    // The name of a parameter can depend on another one.
-    this.storedByName = new Map();
-    const all = entries(this.template, 'Resources')
-      .map(([, each]) => each)
-      .filter((each) => text(each, 'Type') === 'AWS::SSM::Parameter' && this.condition(text(each, 'Condition')) !== false);
-    return (this.storedByName = groupBy(all, (each) => text(this.resolve(at(each, 'Properties', 'Name')))));
+  /** The name and the id of each resource of the type `AWS::SSM::Parameter`. */
+  private parameters(): [string, string][] {
+    return entries(this.template, 'Resources')
+      .filter(([, each]) => text(each, 'Type') === 'AWS::SSM::Parameter' && this.condition(text(each, 'Condition')) !== false)
+      .map(([id, each]) => [text(this.resolve(at(each, 'Properties', 'Name'))), id]);
   }
 
   /** The CDK passes values between regions through a pair of custom resources. */
@@ -254,19 +259,15 @@ class Stack {
 
   /** The name of a stack is not in its template, so an export also matches by its known parts if no other does. */
   private imported(name: string): unknown {
-    const exports = this.stacks.flatMap((stack) =>
-      entries(stack.template, 'Outputs').map(([key, output]) => ({
-        stack,
-        key,
-        name: text(stack.once(`export ${key}`, () => stack.resolve(at(output, 'Export', 'Name')))),
-      })),
+    const exports = this.index('export', (stack) =>
+      entries(stack.template, 'Outputs').map(([id, output]) => [text(stack.resolve(at(output, 'Export', 'Name'))), id]),
     );
     const tail = (each: string): string => withoutMarks(each).split(' ').at(-1) ?? '';
     const fits = (pattern: string, other: string): boolean => isUnknown(pattern) && tail(pattern) !== '' && other.endsWith(tail(pattern));
     const found =
-      exports.find((each) => each.name === name) ?? only(exports.filter((each) => fits(each.name, name) || fits(name, each.name)));
+      exports.get(name)?.[0] ?? only([...exports].flatMap(([other, own]) => (fits(other, name) || fits(name, other) ? own : [])));
     if (!found) leaveOut(this.notes, `${this.path}: no template exports ${withoutMarks(name).trim()}`, 'also import the stack that does');
-    return found ? found.stack.output(found.key) : unknownFrom([]);
+    return found ? found.stack.output(found.id) : unknownFrom([]);
   }
 
   private resolve(value: unknown): unknown {

@@ -60,9 +60,9 @@ export function componentsOf(resources: Resources): Map<Resource, Component> {
     const first = group.find((each) => !primaryOf(each, resources)) ?? group[0];
     if (!first) continue;
     const tag = tagOf(first, 'Component');
-    const sharing = tags.get(tag) ?? [];
+    const sharing = tag === '' ? [] : (tags.get(tag) ?? []);
     // A firewall and a dead-letter queue often have the tag of the resource that they serve.
-    const deadLetters = tag === '' ? [] : sharing.flatMap((each) => resources.targets(each, 'redrivepolicy'));
+    const deadLetters = sharing.flatMap((each) => resources.targets(each, 'redrivepolicy'));
     const isNamedByTag =
       sharing.length === 1 || only(sharing.filter((each) => each.type !== 'wafv2_web_acl' && !deadLetters.includes(each))) === first;
     const component = componentOf(first, isNamedByTag ? tag : '', resources);

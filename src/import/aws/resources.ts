@@ -149,7 +149,8 @@ export class Resources {
 
   /** The resources that keys of a resource refer to. */
   targets(resource: Resource, keys: string): Resource[] {
-    return this.named(valuesOf(resource, keys)).filter((each) => each !== resource);
+    const values = valuesOf(resource, keys);
+    return values.length === 0 ? [] : this.named(values).filter((each) => each !== resource);
   }
 
   /** The resources of some types whose keys refer to a resource. */

@@ -26,7 +26,7 @@ export interface Project {
 
 /** Named files are one project, in their order. So are the files that were chosen in a folder, or else those that `docker compose` reads there. */
 export function loadProjects(sources: readonly Source[], disk: Disk, notes: Notes): Project[] {
-  const loader = new Loader(disk, notes);
+  const loader = new Loader(disk, notes, new Map(sources.toReversed().map(({ path, value }) => [path, value])));
   const unused: string[] = [];
   const projects = [...groupBy(sources, ({ path, named, project }) => (named ? null : (project ?? folderOf(path))))].flatMap(
     ([folder, group]) => {
@@ -67,6 +67,8 @@ class Loader {
   constructor(
     private readonly disk: Disk,
     private readonly notes: Notes,
+    /** The files that are parsed already. */
+    private readonly documents: ReadonlyMap<string, unknown>,
   ) {}
 
   /** `chain` has the files that include this project. */
@@ -150,7 +152,7 @@ class Loader {
   private file(path: string, variables: Variables): unknown {
     const { content, value: written } = ensure(this.parsed, path, () => {
       const own = readText(this.disk, path);
-      const [value] = parseYaml(own, path);
+      const value = this.documents.get(path) ?? parseYaml(own, path)[0];
       if (entries(value, 'services').length + list(value, 'include').length === 0)
         this.notes.contents.referenced.set(path, foreignContent(path, own) === 'text' ? 'text' : 'empty');
       return { content: own, value };

@@ -1,4 +1,4 @@
-import { shortList } from '../../model/index.js';
+import { groupBy, shortList } from '../../model/index.js';
 import { at, ensure, entries, isFields, list, mapFields, number, text, texts, type Fields } from '../data.js';
 import { baseName, folderOf, join, optionalText, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
@@ -33,6 +33,8 @@ export class Kustomize {
   private readonly parsed = new Map<string, unknown[]>();
   /** The files that a kustomization uses. */
   private readonly used = new Set<string>();
+  /** The manifests that are parsed already. */
+  private manifests: ReadonlyMap<string, readonly Source[]> = new Map();
   private skipped = new Set<string>();
   private errors: Notes['unreadable'] = [];
 
@@ -40,6 +42,10 @@ export class Kustomize {
 
   /** The overlays among some sources, and the sources that no kustomization uses. */
   render(sources: readonly Source[]): { overlays: Overlay[]; manifests: Source[] } {
+    this.manifests = groupBy(
+      sources.filter(({ format }) => format === 'Kubernetes'),
+      ({ path }) => path,
+    );
     const files = sources.filter(({ path }) => FILES.includes(baseName(path)));
     const overlays = files.map((source) => {
       const { path } = source;
@@ -65,7 +71,7 @@ export class Kustomize {
     const isComponent = (path: string): boolean => text(this.documents(path)[0], 'kind') === 'Component';
     return {
       overlays: overlays.filter(({ path }) => !this.used.has(path) && !isComponent(path)).map((each) => builtOverlay(each, this.disk)),
-      manifests: sources.filter((source) => !files.includes(source) && !this.used.has(source.path)),
+      manifests: sources.filter((source) => !FILES.includes(baseName(source.path)) && !this.used.has(source.path)),
     };
   }
 
@@ -100,7 +106,7 @@ export class Kustomize {
     const files = (...keys: string[]): string[] => keys.flatMap((key) => texts(own, key)).flatMap((each) => this.file(path, each) ?? []);
     const inner = (file: string, items: readonly Item[]): Item[] => this.budget.nested(() => this.built(file, items, [...chain, path]));
     const objectsIn = (file: string): Item[] =>
-      this.documents(file)
+      (this.manifests.get(file)?.map(({ value }) => value) ?? this.documents(file))
         .flatMap((value) => (text(value, 'kind').endsWith('List') ? list(value, 'items') : [value]))
         .map((value) => ({ path: file, value, earlier: [] }));
     let items = [

@@ -19,10 +19,27 @@ const CALL_TIMES: Readonly<Record<string, number>> = { object_storage: 0.1, exte
 export function sharesOf(flows: readonly Flow[]): Map<Flow, number> {
   const weight = ({ count }: Flow): number => count || 1;
   return new Map(
-    [...groupBy(flows, ({ source }) => source).values()].flatMap((own) =>
-      own.map((flow) => [flow, weight(flow) / sum(own.map(weight))] as const),
-    ),
+    [...groupBy(flows, ({ source }) => source).values()].flatMap((own) => {
+      const total = sum(own.map(weight));
+      return own.map((flow) => [flow, weight(flow) / total] as const);
+    }),
   );
+}
+
+/** The shares of the flows of one source, in hundredths of a percent that add up. The largest takes the rounding error, up to a tenth of itself. */
+export function roundedShares(flows: readonly Flow[]): Map<Flow, number> {
+  const shares = [...sharesOf(flows)]
+    .sort(([a], [b]) => b.count - a.count)
+    .map(([flow, share]): [Flow, number] => [flow, Math.max(1, Math.round(share * 10_000))]);
+  let error = 10_000 - sum(shares.map(([, share]) => share));
+  while (error !== 0 && (error > 0 || shares.some(([, share]) => share > 1))) {
+    for (const entry of shares) {
+      const part = Math.sign(error) * Math.min(Math.abs(error), Math.ceil((error > 0 ? entry[1] : entry[1] - 1) / 10));
+      entry[1] += part;
+      error -= part;
+    }
+  }
+  return new Map(shares);
 }
 
 /** Sets the rates of all users, and the concurrency that measured times need. `period` is the time in which the flows were counted. */

@@ -1,7 +1,9 @@
 import { groupBy, shortList } from '../../model/index.js';
-import { only } from '../data.js';
+import { ensure, only, unique } from '../data.js';
 import { isExternal, isProgram, isQueue, isRouter, isSource, isStore, softwareOf } from '../kinds.js';
 import type { Call, CallStep, Component, Notes, Property, Route, Step, System } from '../system.js';
+
+const AWS_ADDRESS = /\baws_\w+\./;
 
 const exact = (name: string): string => name.toLowerCase().replace(/[^\p{L}\d]/gu, '');
 const loose = (name: string): string => exact(name).replace(/(?<=.)(?:service|svc|deployment)$/, '');
@@ -11,8 +13,24 @@ export function mergeSystems(systems: readonly System[], notes: Notes): System {
   const components: Component[] = [];
   const calls: Call[] = [];
   const routes: Route[] = [];
+  const byName = new Map<string, Set<Component>>();
+  const outgoing = new Map<Component, Call[]>();
+  const namesOf = ({ name, aliases, origin }: Component): string[] => [
+    loose(name),
+    ...aliases.map(loose).filter(Boolean),
+    ...(AWS_ADDRESS.test(origin) ? [origin] : []),
+  ];
+  // Only components with a shared name, and their callees, can match those of a deployment.
+  const near = (system: System): System => {
+    const named = unique(system.components.flatMap(namesOf).flatMap((name) => [...(byName.get(name) ?? [])]));
+    const own = named.flatMap((each) => outgoing.get(each) ?? []);
+    return { components: unique([...named, ...own.map(({ to }) => to)]), calls: own };
+  };
   for (const system of systems) {
-    const same = matches(system, { components, calls }, notes);
+    const same =
+      components.length === 0
+        ? new Map<Component, Component>()
+        : matches(system, system.observed === true ? { components, calls } : near(system), notes);
     const merged = (component: Component): Component => same.get(component) ?? component;
     const mergedValue = (value: Property['value']): Property['value'] => {
       if (typeof value === 'string') return value;
@@ -28,8 +46,13 @@ export function mergeSystems(systems: readonly System[], notes: Notes): System {
         component.properties.set(name, { ...property, value: mergedValue(property.value) });
       if (same.has(component)) absorb(merged(component), component, notes);
       else components.push(component);
+      for (const name of namesOf(merged(component))) ensure(byName, name, () => new Set()).add(merged(component));
     }
-    for (const call of system.calls) calls.push({ ...call, from: merged(call.from), to: merged(call.to) });
+    for (const written of system.calls) {
+      const call = { ...written, from: merged(written.from), to: merged(written.to) };
+      calls.push(call);
+      ensure(outgoing, call.from, () => []).push(call);
+    }
     for (const route of system.routes ?? []) routes.push({ ...route, entry: mergedCall(route.entry) });
   }
   const isUnsized = ({ properties }: Component): boolean => !properties.has('replicas') && !properties.has('managed');
@@ -91,7 +114,7 @@ function matches({ components, calls, observed = false }: System, known: System,
   };
   match(({ name, kind }) => [`${exact(name)} ${kind}`]);
   match(({ name }) => [exact(name)]);
-  match(({ origin }) => (/\baws_\w+\./.test(origin) ? [origin] : []));
+  match(({ origin }) => (AWS_ADDRESS.test(origin) ? [origin] : []));
   match(({ name, aliases }) => [name, ...aliases].map(loose));
   // A local container and the managed service that it stands for seldom have the same name.
   const incoming = groupBy([...known.calls, ...calls], ({ to }) => to);

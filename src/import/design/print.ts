@@ -1,5 +1,5 @@
 import { counted, groupBy, oneLine, shortList } from '../../model/index.js';
-import { ensure, sum, unique } from '../data.js';
+import { ensure, unique } from '../data.js';
 import { isExternal, isProgram, isQueue, isRouter, isSource, isTelemetry } from '../kinds.js';
 import { withoutSecrets } from '../secrets/index.js';
 import { callsIn, type CallStep, type Component, type Property, type Step } from '../system.js';
@@ -7,7 +7,7 @@ import { duration, quoted, rounded, snakeCase } from '../words.js';
 import { ASSUMED_DEFAULTS, besideMark } from './assumptions.js';
 import { unusedIn, type Environment } from './environments.js';
 import { OTHER_CLIENTS, type Flow } from './flows.js';
-import { sharesOf } from './load.js';
+import { roundedShares } from './load.js';
 
 /** The line length of the formatter. */
 const WIDTH = 140;
@@ -170,24 +170,22 @@ class Printer {
 
   /** A section for each flow, and one for the objectives. */
   flows(flows: readonly Flow[]): string[][] {
-    const shares = sharesOf(flows);
-    const hundredths = (flow: Flow): number => Math.max(1, Math.round((shares.get(flow) ?? 0) * 10_000));
     const bySource = groupBy(flows, ({ source }) => source);
+    const shares = new Map([...bySource.values()].flatMap((own) => [...roundedShares(own)]));
     const sections = flows.map((flow) => {
       const { name, title, source, steps, count } = flow;
       const siblings = bySource.get(source) ?? [];
-      // The largest share takes the rounding error.
-      const largest = siblings.reduce((a, b) => (b.count > a.count ? b : a));
-      const share = hundredths(flow) + (flow === largest ? 10_000 - sum(siblings.map(hundredths)) : 0);
+      const isCounted = siblings.some((each) => each.count > 0);
+      const share = shares.get(flow) ?? 0;
       const own =
         title === undefined
           ? this.name(flow, `${name}_requests`, `${name}_from_${source.name}`)
           : this.name(flow, name, `${name}_requests`);
-      const assumed = `assumed: each call once per request, in this order${siblings.length > 1 && largest.count === 0 ? '; an even share of the traffic' : ''}`;
+      const assumed = `assumed: each call once per request, in this order${siblings.length > 1 && !isCounted ? '; an even share of the traffic' : ''}`;
       const observed = title === undefined ? 'observed ratios; assumed: the order' : counted(count, 'trace');
       return [
         commented(`flow ${own}${title ? ` ${quoted(title)}` : ''} {`, count > 0 ? observed : assumed),
-        ...indented([...(siblings.length > 1 && largest.count > 0 ? [`share: ${share / 100}%`] : []), ...this.steps(source, steps)]),
+        ...indented([...(siblings.length > 1 && isCounted ? [`share: ${share / 100}%`] : []), ...this.steps(source, steps)]),
         '}',
       ];
     });

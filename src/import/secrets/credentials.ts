@@ -35,6 +35,7 @@ export function isSecretKey(key: string): boolean {
 /** A text without the users, passwords and query strings of its addresses, and without the values of secret keys. Hosts stay. */
 export function withoutCredentials(whole: string): string {
   const written = shortened(whole);
+  if (!/[\s:=?#]/.test(written)) return written;
   const starts = [...written.matchAll(URL_START)].map(({ 0: scheme, index }) => ({ scheme, index }));
   const urls = starts.map(({ scheme, index }, position) => {
     const rest = written.slice(index + scheme.length, starts[position + 1]?.index);

@@ -21,7 +21,10 @@ const STATEMENTS = [
  */
 export function withoutSecrets(written: string, isPath: (word: string) => boolean = () => false): string {
   const whole = shortened(written);
-  const start = Math.min(...STATEMENTS.map((pattern) => whole.search(pattern)).filter((index) => index >= 0));
+  // Each statement has a space or a bracket.
+  const start = /[\s({]/.test(whole)
+    ? Math.min(...STATEMENTS.map((pattern) => whole.search(pattern)).filter((index) => index >= 0))
+    : Infinity;
   const plain = (start === Infinity ? whole : `${whole.slice(0, start)}query`).replace(/-----BEGIN .*/s, '***');
   return withoutCredentials(plain).replace(/\S+/g, (word) => {
     const hidden = withoutTokens(word);

@@ -137,6 +137,33 @@ export const SYSTEMS = {
         Outputs: { Key: { Value: 'a', Export: { Name: `key${team}` } } },
       },
     ]),
+  Terragrunt: (size) => ({
+    'modules/team/main.tf': terraform(workloads(String), AWS),
+    ...perTeam(size, (team) => [`live/team${team}/terragrunt.hcl`, 'terraform { source = "../../modules/team" }']),
+  }),
+  'Serverless Framework': (size) => {
+    const own = all(size).map((each) => [each, ...samResource(each)]);
+    const functions = own.flatMap(([each, name, { Properties }]) =>
+      isStore(each) ? [] : [[name, { handler: 'a.b', environment: Properties.Environment.Variables }]],
+    );
+    const Resources = Object.fromEntries(own.flatMap(([each, ...entry]) => (isStore(each) ? [entry] : [])));
+    return {
+      'serverless.yml': `service: all\nprovider:\n  name: aws\nfunctions: ${JSON.stringify(Object.fromEntries(functions))}\nresources: ${JSON.stringify({ Resources })}`,
+    };
+  },
+  'Helm releases': (size) => ({
+    'all.yaml': yaml(
+      all(size).map(({ role, name, variables }) => ({
+        apiVersion: 'helm.toolkit.fluxcd.io/v2',
+        kind: 'HelmRelease',
+        metadata: { name },
+        spec: {
+          chart: { spec: { chart: { db: 'postgresql', redis: 'redis' }[role] ?? name } },
+          values: { fullnameOverride: name, env: variables },
+        },
+      })),
+    ),
+  }),
   Traces: (size) => ({ 'traces.json': { data: teams(size).map(trace) } }),
   'Service graph': (size) => ({ 'graph.json': { data: links(size).map(([parent, child]) => ({ parent, child, callCount: 10 })) } }),
   Structurizr: (size) => {
