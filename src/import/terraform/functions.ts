@@ -194,7 +194,7 @@ const STRICT: Record<string, Implementation> = {
     if (from < 0 || from > to || (to > ordered(items).length && !isIncomplete(items))) invalid();
     return listIf(collectionOf(items), listOf(items).slice(from, to));
   },
-  contains: (items, value) => has(items)(value),
+  contains: (items, value) => has(items)(value ?? invalid()),
   flatten: (items) => flattened(listOf(items)),
   compact: (items) =>
     asList(
@@ -249,7 +249,8 @@ const STRICT: Record<string, Implementation> = {
   substr: (value, offset, length) =>
     characters(stringOf(value))
       .slice(integerOf(offset))
-      .slice(0, integerOf(length) < 0 ? undefined : integerOf(length))
+      // Terraform ignores a length of 0 after a negative offset.
+      .slice(0, integerOf(length) < 0 || (integerOf(length) === 0 && integerOf(offset) < 0) ? undefined : integerOf(length))
       .join(''),
   yamldecode: textual(yamlOf),
 };
