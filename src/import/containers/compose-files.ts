@@ -129,7 +129,7 @@ class Loader {
           .get('COMPOSE_PROFILES')
           ?.split(',')
           .map((each) => each.trim()) ?? [],
-      name: variables.get('COMPOSE_PROJECT_NAME') || projectName,
+      name: text(variables.get('COMPOSE_PROJECT_NAME')) || projectName,
     };
   }
 

@@ -12,7 +12,7 @@ export function unsupported(): never {
 
 /** Terraform counts grapheme clusters. */
 export function characters(value: string): string[] {
-  if (!/[^\t\n -~]/.test(value)) return value.split('');
+  if (!/[^\t\n\x20-\x7e]/.test(value)) return value.split('');
   return value.length > 10_000 ? unsupported() : Array.from(new Intl.Segmenter().segment(value), ({ segment }) => segment);
 }
 
