@@ -1,7 +1,7 @@
 import { cacheEngineOf, isRegionalApi } from './engines.js';
 import { SOFTWARE, type KindName } from '../modelling/generated/kinds.js';
 import { assumed, newComponent, numberOf, set, type Component, type Evidence } from './system.js';
-import { snakeCase } from './words.js';
+import { quoted, snakeCase } from './words.js';
 
 /** For a name with several products, the earliest of these kinds counts: `percona-mongodb` is a document database, and `ingress-nginx` a load balancer. */
 const PRECEDENCE: readonly KindName[] = [
@@ -53,13 +53,25 @@ const ROLES: readonly (readonly [string, string])[] = [
   ['front_?end|ui|web|www|website|storefront', 'web_server'],
 ];
 
+/** The names of products that are not their word with a capital letter. */
+const SPELLINGS = new Map([
+  ['clickhouse', 'ClickHouse'],
+  ['httpd', 'Apache httpd'],
+  ['ingress_nginx', 'ingress-nginx'],
+  ['ingressgateway', 'Istio'],
+  ['nats', 'NATS'],
+]);
+
 const word = (pattern: string): RegExp => new RegExp(`(?:^|_)(?:${pattern})(?:_|$)`);
 const rank = (kind: KindName): number => (PRECEDENCE.includes(kind) ? PRECEDENCE.indexOf(kind) : PRECEDENCE.length);
+const withEngines = new Set(SOFTWARE.flatMap(({ kind, engine }) => (engine === undefined ? [] : kind)));
 /** Well-known software by its name in an image, in `db.system` or in a technology. The `software` lines of the `.words` files list it. */
 const software = SOFTWARE.toSorted((a, b) => rank(a.kind) - rank(b.kind)).map(({ name, kind, engine }) => ({
   pattern: word(name.replaceAll('_', '_?')),
   kind,
   engine,
+  technology:
+    engine === undefined && withEngines.has(kind) ? (SPELLINGS.get(name) ?? name.replace(/^./, (first) => first.toUpperCase())) : undefined,
 }));
 const roles = ROLES.map(([pattern, kind]) => ({ pattern: word(pattern), kind }));
 /** Programs that have the name of a product which they only use, such as `kafka-ui`. */
@@ -70,6 +82,14 @@ const CLIENT = word(
 export interface Software {
   readonly kind: string;
   readonly engine?: string | undefined;
+  /** The product, when it is none of the engines of its kind. */
+  readonly technology?: string | undefined;
+}
+
+/** Sets the engine of known software, or else its technology. */
+export function setSoftware(component: Component, { engine, technology }: Software): void {
+  set(component, 'engine', engine);
+  set(component, 'technology', technology && quoted(technology));
 }
 
 export function softwareOf(name: string): Software | undefined {
@@ -87,7 +107,8 @@ export function classified(name: string, origin: string, known?: Software, hint 
   const role = [name, hint].map((each) => roles.find(({ pattern }) => pattern.test(snakeCase(each)))).find(Boolean);
   const found: Software | undefined = known ?? softwareOf(name) ?? role;
   const component = newComponent(name, found?.kind ?? 'app_server', origin, !known);
-  set(component, 'engine', found?.engine);
+  if (known) setSoftware(component, known);
+  else set(component, 'engine', found?.engine);
   return component;
 }
 

@@ -31,7 +31,7 @@ import type { ReportPool } from './report-job.js';
 import type { SuggestionPool } from './suggestion-job.js';
 import { connectSuggestions } from './suggestions.js';
 import { addWhatIf, type WhatIfPool } from './what-if/requests.js';
-import { amountOf } from '../optimize/what-if/summary.js';
+import { totalOf } from '../optimize/what-if/summary.js';
 import type { SimulationPool } from '../workers/simulation.js';
 import { contentHash, declarationAt, declaredId, type Architecture, type Expectation, type Span } from '../model/index.js';
 
@@ -160,7 +160,7 @@ function addDesignRequests(
         graphOf(design.architecture, { ...analysis, findings: partial ? [] : apply(analysis.findings), view }),
       );
       const objectives = objectivesOf(design.architecture, analysis.results);
-      const cost = analysis.results && !partial ? amountOf(analysis.results.whole.cost).text : null;
+      const cost = analysis.results && !partial ? totalOf(design.architecture, analysis.results).text : null;
       return { graph, stale, partial, errors, objectives, cost, hash: contentHash(graph), views: design.architecture.views.map(titled) };
     },
   );

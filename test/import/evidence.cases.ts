@@ -110,7 +110,7 @@ describe('evidence beside a Compose file', () => {
   });
 
   test('the scheme of a caller corrects the kind that an image suggests', async () => {
-    const { kinds, calls } = await imported({
+    const { kinds, calls, text } = await imported({
       'compose.yaml': `services:
   api: { image: a, environment: ['A=http://meta:8080', 'B=mongodb://papers:10260', 'C=http://stats:8123'] }
   meta: { image: postgres-meta, environment: [DB_HOST=db] }
@@ -120,6 +120,7 @@ describe('evidence beside a Compose file', () => {
     });
     expect(kinds).toMatchObject({ meta: 'app_server', papers: 'document_database', stats: 'sql_database' });
     expect(calls).toContain('meta -> db');
+    expect(text.match(/\w+ \{ technology: "\w+"/g)).toEqual(['stats { technology: "ClickHouse"']);
   });
 });
 

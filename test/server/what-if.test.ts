@@ -247,6 +247,12 @@ expect mean(f) < 18ms
     expect((await server.connection.sendRequest<DiagramResult>(DIAGRAM, { uri, view: null })).cost).toBe(cost?.text);
   });
 
+  test('a total that rests on assumptions has a question mark', async () => {
+    const { uri, ask } = await open(`defaults: assumed\n${DESIGN}`);
+    const { cost } = await server.connection.sendRequest<DiagramResult>(DIAGRAM, { uri, view: null });
+    expect([cost, (await ask({})).outcome?.file.cost.text]).toEqual([expect.stringMatching(/^\$[\d,.]+\/mo\?$/), cost]);
+  });
+
   test('steppers offer sizes that the search for the cheapest design leaves out', async () => {
     const sizes = [
       ['api.scaling.min', '9'],

@@ -7,7 +7,7 @@ import { isStack, levelOf, stateOf, type Badge, type DiagramNode, type Level, ty
 import { badgeText, CARD, detailOf, FONT, headerHeight, headingLines } from '../layout/sizes.js';
 import { element, round, textElement, type SvgElement } from './svg.js';
 import { drawable, fitted, widthOf } from './text.js';
-import { accentOf, colourOf, type Theme } from './theme.js';
+import { accentOf, colourOf, heatColour, type Theme } from './theme.js';
 
 /** Distance from the baseline of the metrics to the bottom of a card. */
 export const METRICS_INSET = CARD.heat + 7;
@@ -64,7 +64,7 @@ export function drawCard(node: DiagramNode, number: number, box: Box, theme: The
     badge && badge.text !== '–'
       ? drawBadge(badge, { x: CARD.padding, y: height - METRICS_INSET }, width - 2 * CARD.padding - heatWidth, theme)
       : null,
-    node.heat === null ? null : drawHeat(node.heat, heatText, box, colours),
+    node.heat === null ? null : drawHeat(node.heat, heatText, heatColour(theme, node), box, colours),
     afarSize === null ? null : drawZoomedOutCard(node, box, theme, afarSize),
     node.problem === null ? null : drawMark(node.problem, width - 4, 3, theme),
   ]);
@@ -114,9 +114,8 @@ export function drawBadge(badge: Badge, at: Point, available: number, theme: The
 }
 
 /** Draws the heat bar with its value. A sign marks busy and overloaded components for people who cannot tell the colours apart. */
-function drawHeat(heat: number, text: string, { width, height }: Box, theme: Theme): SvgElement {
+function drawHeat(heat: number, text: string, colour: string, { width, height }: Box, theme: Theme): SvgElement {
   const level = levelOf(heat);
-  const colour = heat > 0 ? colourOf(theme, level) : theme.muted;
   const right = width - CARD.padding;
   const bar = { x: CARD.padding, y: height - 8, height: 3, rx: 1.5 };
   const length = right - CARD.padding;

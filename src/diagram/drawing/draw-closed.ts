@@ -1,4 +1,4 @@
-import { stateOf, type DiagramNode, type Summary, type SummaryRow } from '../graph/graph.js';
+import type { DiagramNode, Summary, SummaryRow } from '../graph/graph.js';
 import type { Box } from '../layout/geometry.js';
 import { LIST, zoneColumns } from '../layout/list-size.js';
 import { CARD, FONT, headerHeight, headingOf } from '../layout/sizes.js';
@@ -9,7 +9,7 @@ import { keepsIcon } from './draw-zoomed-out.js';
 import { drawNameLine, nameLines } from './name-lines.js';
 import { element, textElement, type SvgElement } from './svg.js';
 import { fitted, widthOf } from './text.js';
-import { colourOf, type Theme } from './theme.js';
+import { colourOf, heatColour, type Theme } from './theme.js';
 
 /** Side of the button that opens a card in a panel. */
 const BUTTON = 24;
@@ -98,9 +98,7 @@ function drawAfar(node: DiagramNode, { rows }: Summary, { width, height }: Box, 
   ];
   const [badge] = node.badges;
   const y = height - CARD.heat - 6;
-  const level = stateOf({ heat: node.heat });
   const badgeColour = badge && badge.level !== 'plain' ? colourOf(theme, badge.level) : theme.muted;
-  const heatColour = node.heat === 0 ? theme.muted : colourOf(theme, level);
   return element('g', { class: 'afar', 'aria-hidden': 'true', 'font-size': size }, [
     element('g', { 'font-weight': 600 }, [
       condensed(headingOf(node), { x, y: header / 2 + 3 + size * 0.34, fill: theme.text }, width - BUTTON - 8),
@@ -108,6 +106,6 @@ function drawAfar(node: DiagramNode, { rows }: Summary, { width, height }: Box, 
     ...(zones > 0 && room > 0 ? drawZones(node, width, size, theme) : []),
     ...rows.filter((row) => kept.has(row)).flatMap(drawRow),
     badge ? condensed(badge.text, { x: CARD.padding, y, fill: badgeColour }, width - CARD.padding - widthOf(` ${heat}`, size)) : null,
-    heat === '' ? null : textElement('text', { x: width - CARD.padding, y, 'text-anchor': 'end', fill: heatColour }, heat),
+    heat === '' ? null : textElement('text', { x: width - CARD.padding, y, 'text-anchor': 'end', fill: heatColour(theme, node) }, heat),
   ]);
 }

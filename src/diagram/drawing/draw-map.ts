@@ -1,5 +1,5 @@
 import type { Box, LaidOut } from '../layout/geometry.js';
-import { levelOf, stateOf, type DiagramNode } from '../graph/graph.js';
+import { stateOf, type DiagramNode } from '../graph/graph.js';
 import { OccupiedCells } from '../layout/occupied-cells.js';
 import { heatLabel } from './badges.js';
 import { drawIcon } from './draw-card.js';
@@ -7,7 +7,7 @@ import { drawNameLine, isReadable, nameLines } from './name-lines.js';
 import { element, textElement, type SvgElement } from './svg.js';
 import { fitted, widthOf } from './text.js';
 import { headingOf, PLACE } from '../layout/sizes.js';
-import { accentOf, colourOf, type Theme } from './theme.js';
+import { accentOf, heatColour, type Theme } from './theme.js';
 
 // Overview map: replaces the cards when a diagram is zoomed out too far to read them. Small places become one card each, and names are
 // shown wherever they fit. The map is drawn over the diagram, so positions stay the same.
@@ -24,6 +24,7 @@ interface PlaceSummary {
   readonly count: number;
   readonly heat: number | null;
   readonly isFailing: boolean;
+  readonly assumed?: true;
 }
 
 export type CoveredPlaces = ReadonlyMap<string, PlaceSummary>;
@@ -33,13 +34,14 @@ export function coveredPlaces({ graph, geometry }: LaidOut): CoveredPlaces {
   const outer = new Set(graph.nodes.flatMap(({ container, parent }) => (container && parent !== null ? [parent] : [])));
   const maxArea = geometry.width * geometry.height * MAX_COVERED_SHARE;
   const covered = new Map<string, PlaceSummary>();
-  graph.nodes.forEach(({ id, parent, container, heat, machinesDown }, index) => {
+  graph.nodes.forEach(({ id, parent, container, heat, machinesDown, assumed }, index) => {
     const { width, height } = geometry.nodes[index] ?? { width: 0, height: 0 };
     if (container && !outer.has(id) && width * height <= maxArea) covered.set(id, { count: 0, heat: null, isFailing: false });
     const summary = parent === null ? undefined : covered.get(parent);
     if (parent === null || !summary) return;
     const isFailing = summary.isFailing || machinesDown !== undefined;
-    covered.set(parent, { isFailing, count: summary.count + 1, heat: heat === null ? summary.heat : Math.max(heat, summary.heat ?? 0) });
+    const highest = heat === null ? summary.heat : Math.max(heat, summary.heat ?? 0);
+    covered.set(parent, { ...summary, ...(assumed && { assumed }), isFailing, count: summary.count + 1, heat: highest });
   });
   return covered;
 }
@@ -68,7 +70,8 @@ function drawCover(node: DiagramNode, number: number, box: Box, summary: PlaceSu
   ]);
 }
 
-function drawSummary(node: DiagramNode, box: Box, { count, heat }: PlaceSummary, theme: Theme): SvgElement[] {
+function drawSummary(node: DiagramNode, box: Box, summary: PlaceSummary, theme: Theme): SvgElement[] {
+  const { count, heat } = summary;
   const size = sizeFor(box);
   const tile = size * 1.9;
   const textX = size * 1.1 + tile;
@@ -84,11 +87,12 @@ function drawSummary(node: DiagramNode, box: Box, { count, heat }: PlaceSummary,
       { width: available, lines: 1, size, weight: 'bold' },
     ),
     textElement('text', { x: textX, y: top + size * 1.74, 'font-size': detail, fill: theme.muted }, fitted(words, available, detail)),
-    ...(heat === null ? [] : drawBar(heat, { x: size * 0.6, y: top + tile + size * 0.75, width: box.width - size * 1.2 }, size, theme)),
+    ...drawBar(summary, { x: size * 0.6, y: top + tile + size * 0.75, width: box.width - size * 1.2 }, size, theme),
   ];
 }
 
-function drawName(node: DiagramNode, box: Box, { heat }: PlaceSummary, theme: Theme, minSize: number): SvgElement[] {
+function drawName(node: DiagramNode, box: Box, summary: PlaceSummary, theme: Theme, minSize: number): SvgElement[] {
+  const { heat } = summary;
   const margin = sizeFor(box) / 3;
   const bar = { x: margin, y: box.height - 2 * margin, height: margin, rx: margin / 2 };
   const length = box.width - 2 * margin;
@@ -98,7 +102,7 @@ function drawName(node: DiagramNode, box: Box, { heat }: PlaceSummary, theme: Th
       ? []
       : [
           element('rect', { ...bar, width: length, fill: theme.track }),
-          element('rect', { ...bar, width: Math.max(margin, length * heat), fill: colourOf(theme, levelOf(heat)) }),
+          element('rect', { ...bar, width: Math.max(margin, length * heat), fill: heatColour(theme, summary) }),
         ]),
   ];
 }
@@ -114,17 +118,19 @@ function centredName(node: DiagramNode, { x, y, width, height }: Box, size: numb
 }
 
 /** Draws a heat bar in the scale of the map. */
-function drawBar(heat: number, { x, y, width }: Omit<Box, 'height'>, size: number, theme: Theme): SvgElement[] {
+function drawBar(summary: PlaceSummary, { x, y, width }: Omit<Box, 'height'>, size: number, theme: Theme): SvgElement[] {
+  const { heat, assumed } = summary;
+  if (heat === null) return [];
   const nameSize = size * DETAIL_SHARE;
-  const length = width - widthOf('100%', nameSize, 'bold') - size * 0.4;
+  const length = width - widthOf(assumed ? '100%?' : '100%', nameSize, 'bold') - size * 0.4;
   const height = size * 0.2;
-  const colour = colourOf(theme, levelOf(heat));
+  const colour = heatColour(theme, summary);
   const bar = { x, y, height, rx: height / 2 };
   const figure = { x: x + width, y: y + height / 2 + nameSize * 0.36, 'text-anchor': 'end', 'font-size': nameSize };
   return [
     element('rect', { ...bar, width: length, fill: theme.track }),
     element('rect', { ...bar, width: Math.max(height, length * heat), fill: colour }),
-    textElement('text', { ...figure, fill: colour }, heatLabel({ heat })),
+    textElement('text', { ...figure, fill: colour }, heatLabel(summary)),
   ];
 }
 

@@ -1,9 +1,10 @@
 import { ICONS } from '../../modelling/generated/icons.js';
-import { isStack, type DiagramGraph, type DiagramNode, type Support } from '../graph/graph.js';
+import { busiestOf } from '../graph/busiest.js';
+import { isStack, type DiagramNode, type Support } from '../graph/graph.js';
 import type { Box, LaidOut } from '../layout/geometry.js';
 import { CARD, FONT } from '../layout/sizes.js';
 import { element, layer, textElement, type SvgElement } from './svg.js';
-import { widthOf } from './text.js';
+import { drawable, widthOf } from './text.js';
 import type { Theme } from './theme.js';
 
 // Marks and tags sit on the lower border of a card, so they need no room in the layout.
@@ -20,8 +21,6 @@ const MARK = { size: 12, gap: 3 } as const;
 const OVERLAP = 4;
 /** Distance between a card and the ring around it. */
 const RING = 3;
-/** With fewer heat bars, or more of the same length, the busiest card gets no tag. */
-const BUSIEST = { bars: 4, ties: 3 } as const;
 
 /** Adds the marks of its supporting components to a drawn card, and a tag for its role. */
 export function withCardMarks(card: SvgElement, node: DiagramNode, box: Box, theme: Theme, afarSize: number | null): SvgElement {
@@ -65,29 +64,21 @@ function drawTag(word: string, name: string, card: Box, size: number, fill: stri
   ]);
 }
 
-/** Indices of the cards with the highest utilisation. */
-export function busiestOf({ nodes, heat = 'utilisation' }: DiagramGraph): number[] {
-  // The bar ends at 100 %.
-  const loads = nodes.map((node) =>
-    node.container || node.heat === null ? null : node.heat < 1 ? node.heat : (node.measured.utilisation ?? 1),
-  );
-  const highest = loads.reduce<number>((most, load) => Math.max(most, load ?? 0), 0);
-  const busiest = loads.flatMap((load, index) => (load !== null && load > 0.999 * highest ? [index] : []));
-  const bars = loads.filter((load) => load !== null).length;
-  return heat === 'utilisation' && bars >= BUSIEST.bars && busiest.length <= Math.min(BUSIEST.ties, bars / 2) ? busiest : [];
-}
-
 /**
  * Draws the ring below the busiest card and its tag. They depend on all cards, so they are layers of their own. The ring leaves the border
  * of the card to its state and to the focus.
  */
 export function drawBusiest({ graph, geometry }: LaidOut, theme: Theme, afarSize: number | null): Record<'rings' | 'tags', SvgElement> {
   const [rings, tags]: [SvgElement[], SvgElement[]] = [[], []];
-  for (const index of busiestOf(graph)) {
+  const { cards, texts } = busiestOf(graph);
+  for (const index of cards) {
     const [node, box] = [graph.nodes[index], geometry.nodes[index]];
     if (!node || !box) continue;
-    const word = [node.family === 'external' ? 'external' : node.role, 'busiest'].filter(Boolean).join(', ');
-    const tag = (name: string, size: number): SvgElement => drawTag(word, name, box, size, theme.text, theme);
+    const words = texts.map((text) => [node.family === 'external' ? 'external' : node.role, text].filter(Boolean).join(', '));
+    const tag = (name: string, size: number): SvgElement => {
+      const word = words.find((each) => widthOf(each, size, 'bold') + 16 <= box.width) ?? words.at(-1) ?? '';
+      return drawTag(drawable(word), name, box, size, theme.text, theme);
+    };
     tags.push(tag('near', FONT.detail), ...(afarSize === null ? [] : [tag('large', afarSize)]));
     const growth = 2 * RING + (isStack(node) ? CARD.stack : 0);
     const ring = { x: box.x - RING, y: box.y - RING, width: box.width + growth, height: box.height + growth + 2, rx: CARD.radius + RING };

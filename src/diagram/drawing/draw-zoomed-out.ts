@@ -5,7 +5,7 @@ import { heatLabel } from './badges.js';
 import { drawNameLine, nameLines } from './name-lines.js';
 import { element, textElement, type SvgElement } from './svg.js';
 import { drawable, widthOf } from './text.js';
-import { accentOf, colourOf, type Theme } from './theme.js';
+import { accentOf, colourOf, heatColour, type Theme } from './theme.js';
 
 /** Level of detail: the full card (`near`), its name in large letters (`afar`), or the place that contains it (`map`). */
 export type Detail = 'near' | 'afar' | 'map';
@@ -74,13 +74,7 @@ function drawMetrics(node: DiagramNode, { width }: Box, y: number, size: number,
     ...(left === '' ? [] : [textElement('text', { x: CARD.padding + 1, y, fill }, left)]),
     ...(heat === '' || widthOf(`${left} ${heat}`, size) > available
       ? []
-      : [
-          textElement(
-            'text',
-            { x: width - CARD.padding, y, 'text-anchor': 'end', fill: node.heat === 0 ? theme.muted : colourOf(theme, heatLevel) },
-            heat,
-          ),
-        ]),
+      : [textElement('text', { x: width - CARD.padding, y, 'text-anchor': 'end', fill: heatColour(theme, node) }, heat)]),
   ];
 }
 

@@ -1,11 +1,16 @@
+import { heatLabel } from './badges.js';
 import { drawMark, drawSign } from './draw-card.js';
 import { drawChangeSign } from './draw-change.js';
 import { drawArrow, drawLine } from './draw-edge.js';
 import { drawSupport } from './draw-marks.js';
+import { machinesText } from './machines-text.js';
+import { busiestOf } from '../graph/busiest.js';
+import { titleOf } from '../graph/summary.js';
 import type { Size } from '../layout/sizes.js';
 import { FONT } from '../layout/sizes.js';
 import {
   BUSY,
+  hasMetrics,
   levelOf,
   OVERLOADED,
   SUPPORTS,
@@ -16,7 +21,7 @@ import {
   type Problem,
 } from '../graph/graph.js';
 import { element, layer, textElement, type SvgElement } from './svg.js';
-import { widthOf } from './text.js';
+import { fitted, widthOf } from './text.js';
 import { colourOf, type Theme } from './theme.js';
 
 const ROW = 24;
@@ -74,11 +79,11 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
       ...(mode === 'reference' ? [] : [drawArrow({ x: x + 34, y }, { x, y }, theme)]),
     ],
   });
-  const bar = (level: Level, words: string): Entry => ({
+  const bar = (level: Level, words: string, fill = colourOf(theme, level)): Entry => ({
     words,
     width: level === 'good' ? 22 : 36,
     sample: (x, y) => [
-      element('rect', { x, y: y - 2.5, width: 22, height: 5, rx: 2.5, fill: colourOf(theme, level) }),
+      element('rect', { x, y: y - 2.5, width: 22, height: 5, rx: 2.5, fill }),
       ...(level === 'good' ? [] : [drawSign(level, x + 31, y, theme)]),
     ],
   });
@@ -87,11 +92,17 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
     width: 16,
     sample: (x, y) => [drawMark(problem, x + 8, y, theme)],
   });
-  const assumed: Entry = {
-    words: 'rests on assumptions',
-    width: 4,
-    sample: (x, y) => [textElement('text', { x, y: y + 3.7, 'font-size': FONT.label, 'font-weight': 600, fill: theme.text }, '?')],
-  };
+  const sign = (text: string, words: string): Entry => ({
+    words,
+    width: widthOf(text, FONT.label, 'bold'),
+    sample: (x, y) => [textElement('text', { x, y: y + 3.7, 'font-size': FONT.label, 'font-weight': 600, fill: theme.text }, text)],
+  });
+  const cards = graph.nodes.filter(({ container }) => !container);
+  const isKnown = cards.some(({ heat, assumed }) => heat !== null && !assumed);
+  const withStandbys = cards.find((node) => machinesText(node).includes('+'));
+  const hidden = busiestOf(graph)
+    .hidden.slice(0, 1)
+    .map((node) => sign(heatLabel(node), `${fitted(titleOf(node), 120, FONT.label)}, the busiest, has no card`));
   const edits = (['added', 'removed', 'changed'] as const)
     .filter((change) => [...graph.nodes, ...graph.edges].some((each) => each.mark?.change === change))
     .map((change): Entry => ({ words: change, width: 18, sample: (x, y) => [drawChangeSign(change, { x: x + 9, y }, theme)] }));
@@ -106,12 +117,14 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
     ...(modes.has('backup') ? [line('backup', 'backup')] : []),
     ...(modes.has('reference') ? [line('reference', 'refers to')] : []),
     ...marks,
-    ...(levels.has('good') ? [bar('good', metric)] : []),
+    ...(levels.has('good') ? [bar('good', metric, isKnown ? theme.good : theme.muted)] : []),
     ...(levels.has('busy') ? [bar('busy', busy)] : []),
     ...(levels.has('bad') ? [bar('bad', overloaded)] : []),
     ...(changes.has(-1) ? [bar('good', 'better')] : []),
     ...(changes.has(1) ? [bar('bad', 'worse')] : []),
-    ...(graph.nodes.some(({ assumed, heat }) => assumed && heat !== null) ? [assumed] : []),
+    ...hidden,
+    ...(cards.some((node) => node.assumed && hasMetrics(node)) ? [sign('?', 'rests on assumptions')] : []),
+    ...(withStandbys ? [sign(machinesText(withStandbys).trim(), 'active + standby machines')] : []),
     ...(problems.has('warning') ? [mark('warning')] : []),
     ...(problems.has('objective') ? [mark('objective')] : []),
     ...(problems.has('error') ? [mark('error')] : []),

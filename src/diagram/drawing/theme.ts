@@ -1,4 +1,4 @@
-import type { Level } from '../graph/graph.js';
+import { levelOf, type DiagramNode, type Level } from '../graph/graph.js';
 
 /** Colours and font as CSS values: constants for a file, variables for a panel that follows the editor's theme. */
 export interface Theme {
@@ -80,6 +80,12 @@ export function accentOf(theme: Theme, family: string): string {
     default:
       return theme.families.other;
   }
+}
+
+/** Colour of a heat bar and its value. A low value that rests on assumptions is grey, because green says that all is well. */
+export function heatColour(theme: Theme, { heat, assumed }: Pick<DiagramNode, 'heat' | 'assumed'>): string {
+  const level = levelOf(heat ?? 0);
+  return !heat || (assumed && level === 'good') ? theme.muted : colourOf(theme, level);
 }
 
 export function colourOf(theme: Theme, level: Level): string {

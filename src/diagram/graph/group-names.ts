@@ -19,18 +19,18 @@ export function commonStart(nodes: readonly DiagramNode[]): string {
 export function groupNamer(
   { edges }: DiagramGraph,
   cards: readonly DiagramNode[],
-): (members: readonly DiagramNode[]) => { readonly name: string; readonly key: string } {
+): (members: readonly DiagramNode[], ending?: string) => { readonly name: string; readonly key: string } {
   const weights = new Map<string, number>();
   for (const { from, to, steps } of edges.filter(isCall))
     for (const id of [from, to]) weights.set(id, (weights.get(id) ?? 0) + (steps?.length ?? 1));
   const everywhere = wordCounts(cards);
   const weightOf = ({ id }: DiagramNode): number => weights.get(id) ?? 0;
-  return (members) => {
+  return (members, ending = 'group') => {
     const [lead] = [...members].sort((a, b) => Number(holdsData(a)) - Number(holdsData(b)) || weightOf(b) - weightOf(a));
     const [shared] = [...wordCounts(members)]
       .filter(([word, count]) => count > 1 && 2 * count >= members.length && 2 * count > (everywhere.get(word) ?? 0))
       .sort(([, a], [, b]) => b - a);
-    return { name: shared?.[0] ?? `${lead ? titleOf(lead) : ''} group`, key: lead?.name ?? '' };
+    return { name: shared?.[0] ?? `${lead ? titleOf(lead) : ''} ${ending}`, key: lead?.name ?? '' };
   };
 }
 

@@ -1,6 +1,8 @@
 import { communitiesOf } from './communities.js';
 import type { DiagramGraph, DiagramNode } from './graph.js';
 import { commonStart, groupNamer, wordsOf } from './group-names.js';
+import { holdsData } from './summary.js';
+import { neighboursOf, twinsIn, type Neighbours } from './twins.js';
 
 /** Kind of the places that the diagram adds. They are not in the source. */
 const GROUP = 'group';
@@ -14,6 +16,11 @@ const MAX_UNGROUPED = { crowded: 20, requested: 5 } as const;
 const MAX_CARDS = 24;
 /** Names are a useful grouping when they leave at most this share of the cards. */
 const MAX_NAMED_SHARE = 0.7;
+/**
+ * Entries and shared stores of a place that keep their cards, and the factor by which the stores may multiply many cards. With more
+ * entries, each is the front of its own group.
+ */
+const MAX_APART = { entries: 4, stores: 8, growth: 1.25 } as const;
 
 export type Grouping = 'name' | 'calls' | 'name and calls';
 
@@ -36,8 +43,8 @@ export function isGroup(id: string): boolean {
 }
 
 /**
- * Puts the components of large places into groups: those with the same first word in their names, then those that call each other. Users
- * stay outside, because they show where requests start. A design with systems has its own groups, so it gets others only on request.
+ * Puts the components of large places into groups: those with the same first word in their names, those with the same neighbours, and
+ * those that call each other. A design with systems has its own groups, so it gets others only on request.
  *
  * @param isRequested - Also groups a diagram that is not crowded.
  */
@@ -73,26 +80,75 @@ function groupedAbove(graph: DiagramGraph, limit: number): Grouped {
   return { graph: { ...graph, nodes: [...nodes] }, by: second ? 'name and calls' : first };
 }
 
+/** Groups the cards of one place, except for users, external services, a few entries and the most widely shared stores. */
 function groupsOf(graph: DiagramGraph, cards: readonly DiagramNode[]): Group[] {
-  const candidates = cards.filter(({ icon, family }) => icon !== 'users' && family !== 'external');
-  const cardsLeft = (groups: readonly Group[]): number => groups.reduce((count, { members }) => count - members.length + 1, cards.length);
-  const byPrefix = groupsByName(candidates, 0, Math.min(MAX_CARDS, 0.6 * cards.length));
-  const named = cardsLeft(byPrefix) <= MAX_NAMED_SHARE * cards.length ? byPrefix : [];
-  if (named.length > 0 && cardsLeft(named) <= MAX_CARDS) return named;
+  const neighbours = neighboursOf(graph);
+  const users = new Set(graph.nodes.flatMap(({ id, icon }) => (icon === 'users' ? id : [])));
+  const entries = cards.filter(({ id }) => [...(neighbours.get(id)?.callers ?? [])].some((caller) => users.has(caller)));
+  const groupsWithout = (stores: readonly DiagramNode[]): Group[] => {
+    const apart = new Set([...(entries.length <= MAX_APART.entries ? entries : []), ...stores]);
+    const candidates = cards.filter((node) => !users.has(node.id) && node.family !== 'external' && !apart.has(node));
+    return divide(graph, cards, candidates, neighbours);
+  };
+  let [stores, groups]: [DiagramNode[], Group[]] = [[], groupsWithout([])];
+  const maxCards = Math.max(MAX_CARDS, MAX_APART.growth * cardsAfter(cards, groups));
+  // A shared store holds unrelated components together, so the rest is grouped again without it.
+  while (stores.length < MAX_APART.stores) {
+    const [shared] = sharedStores(groups, neighbours);
+    const next = shared && groupsWithout([...stores, shared]);
+    if (!shared || !next || cardsAfter(cards, next) > maxCards) break;
+    [stores, groups] = [[...stores, shared], next];
+  }
+  return groups;
+}
 
-  const taken = new Set(named.flatMap(({ members }) => members));
-  const rest = candidates.filter((node) => !taken.has(node));
+function cardsAfter(cards: readonly DiagramNode[], groups: readonly Group[]): number {
+  return groups.reduce((count, { members }) => count - members.length + 1, cards.length);
+}
+
+/** The stores and queues in groups that several groups use, the most widely used first. One with the name of its group may have one guest. */
+function sharedStores(groups: readonly Group[], neighbours: Neighbours): DiagramNode[] {
+  const homes = new Map(groups.flatMap((group) => group.members.map(({ id }) => [id, group] as const)));
+  return groups
+    .flatMap(({ members, by }) =>
+      members.filter(holdsData).flatMap((store) => {
+        const { callers = [], callees = [] } = neighbours.get(store.id) ?? {};
+        const spread = new Set([...callers, ...callees].map((id) => homes.get(id) ?? id)).size;
+        return spread > (by === 'name' ? 2 : 1) ? [{ store, spread }] : [];
+      }),
+    )
+    .sort((a, b) => b.spread - a.spread)
+    .map(({ store }) => store);
+}
+
+function divide(graph: DiagramGraph, cards: readonly DiagramNode[], candidates: readonly DiagramNode[], neighbours: Neighbours): Group[] {
+  const cardsLeft = (groups: readonly Group[]): number => cardsAfter(cards, groups);
+  const outside = (groups: readonly Group[]): DiagramNode[] => {
+    const taken = new Set(groups.flatMap(({ members }) => members));
+    return candidates.filter((node) => !taken.has(node));
+  };
+  const nameOf = groupNamer(graph, cards);
+  const similar = (members: readonly DiagramNode[]): Group => ({ ...nameOf(members, 'and similar'), members, by: 'calls' });
+  // Names would divide these programs into groups that all have the same edges.
+  const mixed = twinsIn(candidates, neighbours)
+    .filter((members) => members.length <= 2 * MAX_CARDS && commonStart(members) === '')
+    .map(similar);
+  const byPrefix = groupsByName(outside(mixed), 0, Math.min(MAX_CARDS, 0.6 * cards.length));
+  const named = cardsLeft([...mixed, ...byPrefix]) <= MAX_NAMED_SHARE * cardsLeft(mixed) ? byPrefix : [];
+  if (named.length > 0 && cardsLeft(named) <= MAX_CARDS && mixed.length === 0) return named;
+
+  const found = [...named, ...twinsIn(outside(named), neighbours).map(similar)];
+  const rest = outside(found);
   const indices = new Map(rest.map(({ id }, index) => [id, index]));
   const links = graph.edges.flatMap(({ from, to }): [number, number][] => {
     const [a, b] = [indices.get(from), indices.get(to)];
     return a === undefined || b === undefined || a === b ? [] : [[a, b]];
   });
-  const nameOf = groupNamer(graph, cards);
   const called = communitiesOf(rest.length, links, Math.max(5, Math.ceil(rest.length / 15))).flatMap((community): Group[] => {
     const members = community.flatMap((index) => rest[index] ?? []);
     return members.length > 1 ? [{ ...nameOf(members), members, by: 'calls' }] : [];
   });
-  return [...named, ...called];
+  return [...found, ...called];
 }
 
 /** Groups components by a word of their names. A group that would be too large is divided by the next word. */

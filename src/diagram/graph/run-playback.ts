@@ -111,7 +111,7 @@ export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: numbe
   const worstOf = (flows: readonly string[]): number => Math.max(0, ...flows.map((flow) => errors.get(flow) ?? 0));
   const p99 = new Map(playback.flows.map((flow) => [flow.name, flow.p99?.[point] ?? 0]));
   const sources = flowsBySource(graph);
-  const nodes = graph.nodes.map((node): DiagramNode => {
+  const nodeAt = (node: DiagramNode): DiagramNode => {
     const timeline = timelines.get(node.id);
     const faults = active.filter(({ component }) => component === (node.system?.id ?? node.id)).map(({ text }) => text);
     const problem = faults.length > 0 ? 'error' : null;
@@ -151,7 +151,7 @@ export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: numbe
       problem,
       description: [...name, ...state, ...faults].join(', '),
     };
-  });
+  };
   const calls = new Map(playback.calls?.map((each) => [each.id, each]));
   const ids = new Set(graph.edges.map(({ id }) => id));
   const edges = graph.edges.map((edge): DiagramEdge => {
@@ -162,7 +162,7 @@ export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: numbe
     if (!own) return { ...edge, rate: null, errors: null, flowErrors: worstOf(edge.flows) };
     return { ...edge, rate: own.rate[point] ?? null, errors: own.errors?.[point] ?? 0 };
   });
-  return { ...graph, nodes, edges };
+  return { ...graph, nodes: graph.nodes.map(nodeAt), ...(graph.hidden && { hidden: graph.hidden.map(nodeAt) }), edges };
 }
 
 /** Null for a run without latencies. */

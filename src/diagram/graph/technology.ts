@@ -50,14 +50,16 @@ let logosByWord: ReadonlyMap<string, string> | undefined;
 
 /**
  * The engine and the picture of a card. The file of `icon` comes first, then the logo for `technology`, then that of the engine. An external
- * service without a technology is often named after its provider.
+ * service without a technology is often named after its provider. An engine that is not known has no logo.
  */
 export function technologyOf(component: Component, { icons }: Architecture): Pick<DiagramNode, 'engine' | 'picture'> {
-  const written = engineOfComponent(component) && property(component, 'engine');
+  const stated = component.written.find(({ name }) => name === 'engine');
+  const written = (stated !== undefined || !component.assumesDefaults) && engineOfComponent(component) && property(component, 'engine');
   const engine = typeof written === 'string' ? (PRODUCTS.has(written) ? PRODUCTS.get(written) : written) : null;
   const names = isKind(component, 'external_service') ? `${component.title ?? ''} ${component.name}`.replace(SHORT_WORDS, '') : '';
-  const picture = icons?.find(({ file }) => file === component.icon)?.data ?? logoIn(component.about?.technology ?? engine ?? names);
-  return { ...(engine != null && { engine }), ...(picture !== undefined && { picture }) };
+  const product = component.about?.technology ?? (stated?.assumed ? null : engine) ?? names;
+  const picture = icons?.find(({ file }) => file === component.icon)?.data ?? logoIn(product);
+  return { ...(engine != null && { engine: stated?.assumed ? `${engine}?` : engine }), ...(picture !== undefined && { picture }) };
 }
 
 /** The logo for the first product in a text: "Node.js 22", "Java with Spring Boot". */

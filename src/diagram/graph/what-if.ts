@@ -27,6 +27,7 @@ export function withWhatIf(file: DiagramGraph, changed: DiagramGraph, captions: 
       const text = captions.get(old.system?.id ?? old.id);
       return text === undefined ? node : { ...node, mark: { change: 'changed', text }, description: `${text}, ${node.description}` };
     }),
+    ...(file.hidden && { hidden: file.hidden.map((old) => nodes.get(old.id) ?? old) }),
     edges: file.edges.map((edge) => {
       const { rate = null, errors = null } = edges.get(edge.id) ?? {};
       // The layout has no room for a new rate.

@@ -12,6 +12,7 @@ import {
   machinesSetFor,
   setMachines,
   softwareAtPort,
+  setSoftware,
   softwareOf,
   type Software,
 } from '../kinds.js';
@@ -154,11 +155,12 @@ function settleKinds<W extends Workload>(workloads: readonly W[], resolve: (host
   }
 }
 
-function changeKind(component: Component, { kind, engine }: Software): void {
+function changeKind(component: Component, software: Software): void {
+  const { kind } = software;
   const machines = machinesSetFor(component);
   component.properties.clear();
   Object.assign(component, { kind, guessed: kind === 'app_server', duty: undefined });
-  set(component, 'engine', engine);
+  setSoftware(component, software);
   setMachines(component, machines);
 }
 
@@ -167,7 +169,7 @@ function refineDatabase(database: Component, { scheme = '', port }: Address): vo
   const software = softwareOf(scheme) ?? softwareAtPort(port);
   if (!database.guessed || database.kind !== 'sql_database' || !software || !/^(?:sql|document)_/.test(software.kind)) return;
   Object.assign(database, { kind: software.kind, guessed: false });
-  set(database, 'engine', software.engine);
+  setSoftware(database, software);
 }
 
 function unresolvedNote(setting: Setting, address: Address): string | undefined {

@@ -88,7 +88,7 @@ export function podsOf(manifest: Manifest, cluster: Cluster, notes: Notes): Pods
   const role = { kind: text(labels, 'app.kubernetes.io/component').replaceAll('-', '_') };
   if (component.guessed && isProgram(role) && role.kind !== 'function') {
     Object.assign(component, role, { guessed: false });
-    component.properties.delete('engine');
+    for (const key of ['engine', 'technology']) component.properties.delete(key);
   }
   component.scope = manifest.namespace;
   component.region = text(template, 'spec', 'nodeSelector', 'topology.kubernetes.io/region') || undefined;

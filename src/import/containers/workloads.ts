@@ -87,7 +87,7 @@ export function containerComponent(
 export function setDuty(component: Component, duty: Duty | undefined): void {
   if (!duty || !isProgram(component)) return;
   Object.assign(component, { duty, kind: duty.role === 'consumer' ? 'worker' : 'app_server', guessed: duty.role !== 'consumer' });
-  component.properties.delete('engine');
+  for (const key of ['engine', 'technology']) component.properties.delete(key);
 }
 
 /** The defaults that the variables of Kafka give to its topics. */

@@ -1,4 +1,5 @@
 import { objectivesOf } from '../../diagram/graph/objectives.js';
+import { hasAssumptions } from '../../modelling/assumptions.js';
 import { formatQuantity, groupBy, isKind, quantityLiteral, type Architecture } from '../../model/index.js';
 import type { ExpectationResult, MetricValue, Results } from '../../modelling/metrics/results.js';
 import { accuracyText, measured, outcomeText } from '../../report/metric-text.js';
@@ -12,7 +13,7 @@ export function summaryOf(architecture: Architecture, results: Results): Summary
     objectives: measuredObjectives(architecture, results),
     rate: rates.length === 0 ? null : rates.reduce((sum, rate) => sum + rate, 0),
     constants: (architecture.constants ?? []).flatMap(({ name, shown, calculated }) => (calculated ? [[name, shown] as const] : [])),
-    cost: amountOf(results.whole.cost),
+    cost: totalOf(architecture, results),
     bill: billOf(architecture, results),
   };
 }
@@ -34,8 +35,14 @@ function accuracyOf({ engine, accuracy = 'exact' }: ExpectationResult): string {
   return engine === 'simulator' || accuracy === 'simulated' ? 'simulated' : `solved, ${accuracyText({ accuracy })}`;
 }
 
+/** The monthly cost of a design. A question mark follows an amount that rests on assumptions. */
+export function totalOf(architecture: Architecture, { whole: { cost } }: Results): Amount {
+  const amount = amountOf(cost);
+  return hasAssumptions(architecture) && (cost?.value ?? cost?.atLeast) !== undefined ? { ...amount, text: `${amount.text}?` } : amount;
+}
+
 /** A monthly cost. With a missing price, its text is `at least $120/mo` or `not known`. */
-export function amountOf(cost: MetricValue | undefined): Amount {
+function amountOf(cost: MetricValue | undefined): Amount {
   return { text: cost && (cost.value ?? cost.atLeast) !== undefined ? measured(cost).value : 'not known', value: cost?.value ?? null };
 }
 

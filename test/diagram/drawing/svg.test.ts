@@ -143,6 +143,8 @@ describe('an SVG drawing', () => {
       'utilisation',
       'busy, from 70%',
       'overloaded, from 90%',
+      '×1+1',
+      'active + standby machines',
       'warning',
       'error',
     ]);
@@ -152,6 +154,21 @@ describe('an SVG drawing', () => {
     const cards = all(await draw(shop)).filter((each) => /^node card (?:busy|bad)$/.test(String(each.attributes.class)));
     expect(cards).toHaveLength(2);
     for (const card of cards) expect(all(card).some((each) => each.attributes.class === 'sign')).toBe(true);
+  });
+
+  test('draws no green for a utilisation that rests on assumptions, and explains its signs in the legend', async () => {
+    const drawn = async (more: object): Promise<SvgElement[]> =>
+      all(await draw({ title: 'x', direction: 'right', nodes: [nodeOf('a', { heat: 0.2, ...more })], edges: [] }));
+    const [known, assumed] = [await drawn({}), await drawn({ assumed: true, machines: 2, standbys: 1 })];
+    expect([known, assumed].map((elements) => elements.some(({ attributes }) => attributes.fill === LIGHT.good))).toEqual([true, false]);
+    const legend = assumed.filter((each) => each.attributes.class === 'legend').flatMap(all);
+    expect(legend.flatMap((each) => each.text ?? [])).toEqual([
+      'utilisation',
+      '?',
+      'rests on assumptions',
+      '×1+1',
+      'active + standby machines',
+    ]);
   });
 
   test('has no legend entries for signs that do not occur', async () => {

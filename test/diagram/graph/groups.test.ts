@@ -3,7 +3,7 @@ import { communitiesOf } from '../../../src/diagram/graph/communities.js';
 import { collapse, isGroup, layout, placesToCollapse, withGroups, type DiagramGraph } from '../../../src/diagram/index.js';
 import { elkInProcess } from '../../../src/diagram/layout/elk-in-process.js';
 import { boxes, crooked, crossing, misplaced } from '../faults.js';
-import { nodeOf, randomGraph, teamGraph } from '../random.js';
+import { edgeOf, nodeOf, randomGraph, teamGraph } from '../random.js';
 
 /** The members of each group, by its name. */
 function membersOf({ nodes }: DiagramGraph): Record<string, string[]> {
@@ -68,6 +68,32 @@ describe('a crowded diagram', () => {
     });
     expect(laidOut.geometry.sharesLanes).toBe(true);
     expect([...misplaced(laidOut), ...crossing(laidOut), ...crooked(laidOut, boxes(laidOut))]).toEqual([]);
+  });
+});
+
+describe('a crowded diagram around a queue and shared stores', () => {
+  const consumers = ['mail_in', 'mail_out', 'scan_fast', 'scan_slow', 'audit', 'billing', 'export', 'resize'];
+  const writers = Array.from({ length: 12 }, (_, index) => `stats_${index}`);
+  const calls = [
+    ...['people door', 'door shop', 'shop pdf', 'shop drafts', 'shop db', 'shop bus'],
+    ...consumers.flatMap((id) => [`bus ${id}`, `${id} db`, `${id} files`]),
+    ...writers.flatMap((id) => [`bus ${id}`, `${id} stats_db`, `${id} files`]),
+    'shop stats_db',
+  ].map((call) => call.split(' '));
+  const store = { family: 'data', icon: 'sql_database' };
+  const others = { people: { icon: 'users' }, bus: { family: 'messaging' }, db: store, files: store, drafts: store, stats_db: store };
+  const nodes = [...new Set(calls.flat())].map((id) => nodeOf(id, new Map(Object.entries(others)).get(id)));
+  const { graph } = withGroups({ title: '', direction: 'auto', nodes, edges: calls.map(([from = '', to = '']) => edgeOf(from, to)) });
+
+  test('keeps the cards of its entry and of the stores that several groups use', () => {
+    const cards = graph.nodes.filter(({ parent, container }) => parent === null && !container);
+    expect(cards.map(({ id }) => id)).toEqual(['people', 'door', 'db', 'bus', 'files']);
+  });
+
+  test('has one group for the programs with the same neighbours, and keeps private stores with their programs', () => {
+    expect(Object.values(membersOf(graph)).map((members) => members.toSorted())).toEqual(
+      [['shop', 'pdf', 'drafts'], consumers, [...writers, 'stats_db']].map((members) => members.toSorted()),
+    );
   });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { solveArchitecture } from '../../../src/analysis/index.js';
-import { busiestOf } from '../../../src/diagram/drawing/draw-marks.js';
+import { busiestOf } from '../../../src/diagram/graph/busiest.js';
 import { graphOf, withMarks, type DiagramGraph } from '../../../src/diagram/index.js';
 import { architecture } from '../../language/reading.js';
 import { nodeOf } from '../random.js';
@@ -88,5 +88,23 @@ test.each([
 ])('the busiest cards of %j are %j', (loads, expected) => {
   const measured = { latency: null, errors: null, cost: null };
   const nodes = loads.map((utilisation, i) => nodeOf(`n${i}`, { heat: Math.min(1, utilisation), measured: { ...measured, utilisation } }));
-  expect(busiestOf({ title: '', direction: 'auto', nodes, edges: [] })).toEqual(expected);
+  expect(busiestOf({ title: '', direction: 'auto', nodes, edges: [] }).cards).toEqual(expected);
+});
+
+test.each([
+  [[0.1, 0.2, 0.1, 0.1], [0.2], ['busiest']],
+  [
+    [0.1, 0.2, 0.1, 0.1],
+    [0.1, 0.3],
+    ['busiest after h1', 'busiest shown'],
+  ],
+  [
+    [0.1, 0.2, 0.1, 0.1],
+    [0.3, 0.4],
+    ['busiest after h1 +1', 'busiest shown'],
+  ],
+  [[0.1, 0.2, 0.2, 0.2, 0.2], [], ['busiest, 4 tied']],
+])('the tag among %j with the hidden components %j is %j', (shown, marks, texts) => {
+  const [nodes, hidden] = [shown.map((heat, i) => nodeOf(`n${i}`, { heat })), marks.map((heat, i) => nodeOf(`h${i}`, { heat }))];
+  expect(busiestOf({ title: '', direction: 'auto', nodes, hidden, edges: [] })).toMatchObject({ cards: [1], texts });
 });
