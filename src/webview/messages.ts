@@ -38,6 +38,7 @@ const Node = v.object({
   machinesDown: v.exactOptional(v.number()),
   badges: v.array(v.object({ text: Text, title: Text, level: Level })),
   heat: v.nullable(v.number()),
+  assumed: v.exactOptional(v.literal(true)),
   measured: v.object({
     utilisation: NullableNumber,
     latency: NullableNumber,

@@ -155,6 +155,12 @@ describe('navigation', () => {
     expect(await page.locator('.node').count()).toBe(places);
   });
 
+  test('a utilisation that rests on assumptions has a question mark', async () => {
+    const page = await open();
+    await draw(page, { ...SHOP_GRAPH, nodes: SHOP_GRAPH.nodes.map((each) => ({ ...each, assumed: true })) });
+    expect(await page.locator('.heat > text').first().textContent()).toMatch(/\?$/);
+  });
+
   test('all places can be collapsed and expanded at once', async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);

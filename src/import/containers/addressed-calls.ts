@@ -16,7 +16,7 @@ import {
   softwareOf,
   type Software,
 } from '../kinds.js';
-import { set, type Call, type Component, type Notes } from '../system.js';
+import type { Call, Component, Notes } from '../system.js';
 import { snakeCase } from '../words.js';
 import type { ExternalStores } from './external-stores.js';
 import type { Workload } from './workloads.js';
