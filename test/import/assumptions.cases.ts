@@ -65,3 +65,8 @@ describe('the assumptions of an import', () => {
     expect(designIn(cwd).replace(/\/\/.*/g, '')).not.toMatch(/assumed|backup/);
   });
 });
+
+test('an arrow of a drawing that ends at a group is an assumed call', async () => {
+  const { text } = await imported({ 'a.mmd': 'flowchart LR\n  api --> back\n  subgraph back\n    orders\n    stock\n  end\n' });
+  expect(text).toContain('assumed api -> orders');
+});

@@ -2,7 +2,7 @@ import { counted, groupBy, shortList } from '../../model/index.js';
 import { ensure, unique } from '../data.js';
 import { isExternal, isProgram, isQueue, isRouter, isSource, isStore, setMachines } from '../kinds.js';
 import { Budget, checkLimit } from '../limits.js';
-import type { Call, Component, Notes, System } from '../system.js';
+import { assumed, type Call, type Component, type Notes, type System } from '../system.js';
 import { auxiliaryOf, componentOf, shownText } from './box-kinds.js';
 import type { Arrow, Box, Drawing } from './drawing.js';
 
@@ -129,7 +129,7 @@ function callsOf(
     for (const from of sources)
       for (const to of targets) {
         const call = callOf(from, to, arrow);
-        add(isAtGroup(arrow) ? { ...call, note: 'assumed: the arrow is drawn at a group' } : call);
+        add(isAtGroup(arrow) ? { ...call, ...assumed('the arrow is drawn at a group') } : call);
       }
   }
   return calls;

@@ -6,7 +6,7 @@ import { DESIGN, labels, resolved, offered, insert, accepted } from './offers.js
 
 test('completion offers the marks of assumptions where they are valid', async () => {
   expect(await accepted('<|>', 'defaults')).toBe('defaults: assumed');
-  expect(await accepted('cache c { ttl: as<|> }', 'assumed')).toMatch(/^cache c \{ ttl: assumed \d+\w+ \}$/);
+  expect(await accepted('cache c { ttl: as<|> }', 'assumed')).toMatch(/^cache c \{ ttl: assumed \d\w+ \}$/);
   expect(await labels(`defaults: assumed\n${DESIGN}expect p99(browse) < <|>`)).toContain('assumed');
   expect(await labels(`${DESIGN}flow other { <|> }`)).toContain('assumed');
   expect(await labels(`${DESIGN}flow other { assumed api -> store: <|> }`)).toContain('write');
