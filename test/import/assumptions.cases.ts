@@ -67,6 +67,6 @@ describe('the assumptions of an import', () => {
 });
 
 test('an arrow of a drawing that ends at a group is an assumed call', async () => {
-  const { text } = await imported({ 'a.mmd': 'flowchart LR\n  api --> back\n  subgraph back\n    orders\n    stock\n  end\n' });
+  const { text } = await imported({ 'a.mmd': 'flowchart LR\n  api --> back\n  subgraph back\n    orders\n    stock\n  end\n' }, ['a.mmd']);
   expect(text).toContain('assumed api -> orders');
 });

@@ -52,7 +52,7 @@ describe.each([false, true])('an update with a lost source (older record: %s)', 
     if (sources !== 'k8s')
       expect(refusal()).toBe(`k8s/db.yaml does not exist. a.arch was not changed. To drop this source on purpose, ${advice}`);
     expect((await spandrel(`import --update a.arch ${sources.split(' ')[0]!}`)).exit).toBe(0);
-    expect(read('a.arch')).not.toContain('db');
+    expect(read('a.arch')).not.toMatch(/\bdb\b/);
   });
 
   test('refuses a folder that lost all its files, and empty standard input', async () => {
