@@ -74,7 +74,20 @@ const protocolNames = {
   },
 };
 const script = { ...cjs, banner: { js: `#!/usr/bin/env node\n${cjs.banner.js}` } };
-const browser = { ...common, platform: 'browser', target: 'es2022', format: 'iife' };
+/**
+ * Omits the modules of src/ whose exports a bundle does not use. Otherwise esbuild includes every module that an index exports, and its
+ * imports, for the calls at their top level, such as the definitions of all kinds.
+ */
+const usedModulesOnly = {
+  name: 'used-modules-only',
+  setup: (build) => {
+    build.onResolve({ filter: /^\..*\.js$/ }, ({ path: id, resolveDir }) => {
+      const file = path.join(resolveDir, id.replace(/js$/, 'ts'));
+      return file.startsWith(path.join(root, 'src')) && fs.existsSync(file) ? { path: file, sideEffects: false } : null;
+    });
+  },
+};
+const browser = { ...common, platform: 'browser', target: 'es2022', format: 'iife', plugins: [withoutCoverage, usedModulesOnly] };
 
 const library = { ...browser, format: 'esm', splitting: true, outExtension: { '.js': '.mjs' } };
 
