@@ -10,7 +10,7 @@ export { sequenceWithHidden } from './flow/hidden.js';
 export { isSequenceFormat, SEQUENCE_FORMATS } from './flow/sequence-formats.js';
 export { graphOf, type GraphOptions } from './graph/graph-of.js';
 export { isGroup, withGroups, type Grouping } from './graph/groups.js';
-export { withMarks } from './graph/supporting.js';
+export { withMarks, withMarksFor } from './graph/supporting.js';
 export { deploymentOf } from './graph/deployment.js';
 export { withFailedZones } from './graph/failed-zones.js';
 export { withHidden, type Hidden } from './graph/hidden.js';

@@ -197,6 +197,10 @@ export class DiagramPanel {
     if (this.#ready) await this.#post({ type: 'edges', edges: ROUTINGS.find((each) => each === chosen) ?? 'orthogonal' });
   }
 
+  async present(): Promise<void> {
+    await this.#post({ type: 'present' });
+  }
+
   /** Sends a run for playback in the diagram. */
   showPlayback(run: LatestRun): void {
     this.#run = run;

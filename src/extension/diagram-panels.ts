@@ -111,6 +111,11 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
     this.#current()?.toggleLock();
   }
 
+  /** Starts the presentation of the active diagram. */
+  async present(): Promise<void> {
+    await this.#current()?.present();
+  }
+
   /** Moves the active diagram to a new window. */
   async moveToNewWindow(): Promise<void> {
     const panel = this.#current();

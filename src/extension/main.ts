@@ -75,6 +75,7 @@ export function activate(context: vscode.ExtensionContext): void {
     panels.toggleLock();
   });
   command('arch.openDiagramInNewWindow', () => panels.moveToNewWindow());
+  command('arch.presentDiagram', () => panels.present());
   documentCommand('arch.runSimulation', (document, argument) => simulations.run(document, argument));
   documentCommand('arch.chooseEnvironment', (document, argument) => environments.choose(document, argument));
   documentCommand('arch.showScorecard', (document) => reports.show(document, 'scorecard'));

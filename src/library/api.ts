@@ -318,6 +318,10 @@ export interface DrawOptions {
   readonly theme?: 'light' | 'dark';
   /** The name of a view of the design. */
   readonly view?: string;
+  /** Draws closed systems, all components (default), or regions and zones. */
+  readonly level?: 'overview' | 'components' | 'deployment';
+  /** The name of a system, in place of `level`. The picture has its components and its neighbours. */
+  readonly system?: string;
   /** Draws alerts, backups, datasets and telemetry as cards. Default: marks in `svg` and `html`. */
   readonly supporting?: boolean;
   /** The name of a flow. The picture has only its components, with numbered calls and its own metrics. */

@@ -6,16 +6,18 @@ import { solveArchitecture } from '../analysis/solve.js';
 import { verdictsOf } from '../analysis/verdict/index.js';
 import { bySeverity, checkArchitecture } from '../checks/index.js';
 import {
+  atLevel,
   DARK,
   FORMATS,
   graphOf,
   isLaidOut,
   isPicture,
   layout,
+  LEVELS,
   LIGHT,
   onlyFlow,
   tooLarge,
-  withMarks,
+  withMarksFor,
   type Format,
 } from '../diagram/index.js';
 import type { Architecture, Finding, Variant } from '../model/index.js';
@@ -26,6 +28,7 @@ import { suggestEdits } from '../optimize/suggestions/index.js';
 import { publicSuggestion } from '../optimize/suggestions/public.js';
 import type * as api from './api.js';
 import { didYouMean, codeList, flag, number, oneOf, optionsOf, settings, text, texts, wrongType, type Check } from './arguments.js';
+import { chosenLevel } from './level.js';
 import { drawSequence } from './sequence.js';
 import { diskOf, FOLDER, nameOf, uriOf } from './files.js';
 
@@ -59,6 +62,8 @@ const DRAW_OPTIONS = {
   format: oneOf(Object.keys(FORMATS) as Format[]),
   theme: oneOf(['light', 'dark']),
   view: text,
+  level: oneOf(LEVELS),
+  system: text,
   supporting: flag,
   flow: text,
   sequence: flag,
@@ -165,6 +170,8 @@ export const draw: typeof api.draw = async (design, ...rest) => {
     format = 'svg',
     theme = 'light',
     view = null,
+    level,
+    system,
     supporting = false,
     flow,
     sequence,
@@ -173,6 +180,8 @@ export const draw: typeof api.draw = async (design, ...rest) => {
   if (view !== null && !views.includes(view)) throw new RangeError(`${design.name} has no view ${view}${didYouMean(view, views)}`);
   const flows = architecture.flows.map(({ name }) => name);
   if (flow !== undefined && !flows.includes(flow)) throw new RangeError(`${design.name} has no flow ${flow}${didYouMean(flow, flows)}`);
+  if ([level, system, sequence ? flow : undefined].filter((each) => each !== undefined).length > 1)
+    throw new TypeError('`draw` takes only one of the options `level`, `system` and `sequence`.');
   if (sequence) return drawSequence(architecture, { flow, format, view, theme: theme === 'dark' ? DARK : LIGHT });
   const results = solveArchitecture(architecture);
   const whole = onlyFlow(
@@ -181,7 +190,8 @@ export const draw: typeof api.draw = async (design, ...rest) => {
     architecture,
     results,
   );
-  const graph = isPicture(format) && !supporting ? withMarks(whole) : whole;
+  const marked = isPicture(format) && !supporting ? withMarksFor(whole, system) : whole;
+  const graph = atLevel(marked, chosenLevel(whole, level, system, design.name));
   const refusal = isLaidOut(format) ? tooLarge(graph) : null;
   if (refusal !== null) throw new RangeError(refusal);
   // The layout engine is larger than everything else together.

@@ -354,6 +354,7 @@ export type ToPanel =
   | { readonly type: 'whatIfRestored'; readonly values: WhatIf }
   /** Line style of connections. */
   | { readonly type: 'edges'; readonly edges: Routing }
+  | { readonly type: 'present' }
   | { readonly type: 'empty'; readonly message: string }
   | { readonly type: 'select'; readonly component: string | null }
   /** A component that the user created or changed in the panel. It gets the focus when it is drawn. */

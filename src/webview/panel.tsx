@@ -1,92 +1,72 @@
-import { objectivesText } from '../diagram/graph/objectives.js';
-import { computed, effect, signal, useSignalEffect } from '@preact/signals';
+import { effect } from '@preact/signals';
 import { render, type JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import './panel.css';
-import { pointAt, type Box, type Objective } from '../diagram/index.js';
-import type { ErrorLine, Titled, ToPanel } from '../server/protocol.js';
-import { ContextBar } from './context-bar.js';
+import { pointAt } from '../diagram/index.js';
+import type { ToPanel } from '../server/protocol.js';
 import { Details } from './details.js';
-import { Editing } from './editing.js';
-import { Engine } from './engine.js';
-import { Filters } from './filters.js';
-import { FlowList } from './flow-list.js';
-import type { Step } from './following.js';
-import { HoverCard, type Hovered } from './hover-card.js';
-import { connect } from './host.js';
+import { HoverCard } from './hover-card.js';
 import { historyCommand } from './keys.js';
-import { LevelChoice } from './levels.js';
-import { Menu, type OpenMenu } from './menu.js';
-import { contextMenu, moreMenu } from './menus.js';
+import { Menu } from './menu.js';
+import { contextMenu } from './menus.js';
 import { Pinning } from './pinning.js';
 import { Minimap } from './minimap.js';
 import { FrameThrottle } from './frame-throttle.js';
 import { Empty, Note } from './notes.js';
 import { Palette } from './palette.js';
-import { pictureActions } from './picture-actions.js';
-import { PresenterBar } from './presenter-bar.js';
-import { Presenter } from './presenter.js';
-import { isPresenting, quietWhilePresenting } from './presenting.js';
+import { isPresenting } from './presenting.js';
 import { Scrubber } from './scrubber.js';
 import { Review, shownReview } from './review.js';
-import { Search } from './search.js';
-import { Sequence, sequenceZoom, zoomSequence } from './sequence.js';
-import { Session, type Comparison } from './session.js';
+import { Sequence } from './sequence.js';
+import type { Comparison } from './session.js';
 import { Shortcuts } from './shortcuts.js';
 import { Stage } from './stage.js';
-import { ErrorLink, errorsText, Objectives } from './status.js';
+import { ErrorLink } from './status.js';
 import { TitleInput } from './title-input.js';
-import { Toolbar } from './toolbar.js';
-import { connectWhatIf } from './what-if/connect.js';
-import { WhatIfButtons, WhatIfChip, WhatIfDock } from './what-if/dock.js';
+import { WhatIfDock } from './what-if/dock.js';
 import { faultItems, zoneAt } from './what-if/fault-menu.js';
 
-const root = document.getElementById('panel');
-if (!root) throw new Error('the page has no element #panel');
+import { Controls } from './controls.js';
+import { Announcer } from './announcer.js';
+import {
+  contextHeight,
+  describeStep,
+  editing,
+  endComparison,
+  engine,
+  errorEffect,
+  errorMessage,
+  errors,
+  following,
+  host,
+  hoveredElement,
+  isDocked,
+  menu,
+  objectives,
+  presenter,
+  requestsPerDot,
+  root,
+  savedState,
+  search,
+  session,
+  showLine,
+  showsShortcuts,
+  title,
+  titleOf,
+  trafficSpeed,
+  views,
+  visiblePart,
+  whatIf,
+  zoom,
+} from './panel-state.js';
 
-const host = quietWhilePresenting(connect());
-// Stored before anything is drawn, because the window can be closed at any time.
-const { uri } = root.dataset;
-if (uri && host.loadState()?.uri !== uri) host.saveState({ version: 1, uri, view: null });
-const savedState = host.loadState();
-const engine = new Engine(root.dataset.worker ?? '');
-const session = new Session(engine, (document) => (savedState?.uri === document ? savedState : null));
-const search = new Search(session);
-const { following } = session;
-const editing = new Editing(host, () => session.part.value?.expanded ?? null);
-let pinning: Pinning | null = null;
-const whatIf = connectWhatIf(host, session, editing);
-const isDocked = computed(() => (editing.showsDetails.value && !isPresenting.value) || whatIf.page.value !== null);
-const zoom = signal(1);
-const contextHeight = signal(0);
-const visiblePart = signal<Box>({ x: 0, y: 0, width: 0, height: 0 });
-const hoveredElement = signal<Hovered | null>(null);
-const menu = signal<OpenMenu | null>(null);
-/** Requests per second that a moving dot stands for. `trafficSpeed` is the speed of the animation; null hides it. */
-const requestsPerDot = signal<number | null>(null);
-const trafficSpeed = signal<number | null>(null);
-const views = signal<{ readonly all: readonly Titled[]; readonly shown: string | null }>({ all: [], shown: null });
-const presenter = new Presenter(session, host, views);
-const errorMessage = signal<string | null>(null);
-const { copy, save } = pictureActions(session, host, editing, errorMessage);
-const showsShortcuts = signal(false);
 /** Milliseconds after the last change of the panel's size before the direction of the diagram is checked. */
 const RESIZE_DELAY = 250;
-const errors = signal<readonly ErrorLine[]>([]);
-const objectives = signal<readonly Objective[]>([]);
-/** The effect of errors in the text on the diagram; null without errors. */
-const errorEffect = computed(() => {
-  if (session.stale.value) return 'This is the last valid diagram.';
-  return errors.value.length > 0 ? 'This is the valid part.' : null;
-});
-const title = computed(() => {
-  const written = session.laidOut.value?.graph.title ?? '';
-  return written === '' ? 'Architecture' : written;
-});
 
 function Panel(): JSX.Element {
   const element = useRef<HTMLDivElement>(null);
   const stage = useRef<Stage | null>(null);
+  const pinning = useRef<Pinning | null>(null);
   useEffect(() => {
     if (!element.current) return;
     const newStage = new Stage(element.current, session, host, editing, {
@@ -105,7 +85,7 @@ function Panel(): JSX.Element {
           sections: [
             ...sections.slice(0, 2),
             faultItems(whatIf, session.part.value?.expanded, node, zoneAt(clicked)),
-            ...(pinning?.menu(node) ?? []),
+            ...(pinning.current?.menu(node) ?? []),
             ...sections.slice(2),
           ],
           restoreFocus: newStage.focus.bind(newStage),
@@ -115,7 +95,7 @@ function Panel(): JSX.Element {
       requestsPerDot: (requests) => (requestsPerDot.value = requests),
     });
     stage.current = newStage;
-    pinning = new Pinning(element.current, newStage, zoom, session, editing);
+    pinning.current = new Pinning(element.current, newStage, zoom, session, editing);
     watchPage(newStage);
     const diagrams = new FrameThrottle((message: ToPanel & { type: 'diagram' }) => {
       views.value = { all: message.views, shown: message.view };
@@ -154,6 +134,9 @@ function Panel(): JSX.Element {
           return;
         case 'flow':
           following.received.value = message.detail;
+          return;
+        case 'present':
+          presenter.start();
           return;
         case 'edges':
           session.edges.value = message.edges;
@@ -232,7 +215,7 @@ function Panel(): JSX.Element {
       {shown && whatIf.page.value ? (
         <WhatIfDock whatIf={whatIf} selected={editing.inspected.value} onClose={() => stage.current?.focus()} />
       ) : null}
-      {shown ? <Controls stage={stage} /> : null}
+      {shown ? <Controls stage={stage} pinning={pinning} /> : null}
       {shown && following.asSequence.value ? (
         <Sequence following={following} top={contextHeight.value} isStale={session.stale.value} goTo={showLine} />
       ) : null}
@@ -295,102 +278,6 @@ function watchPage(stage: Stage): void {
   });
 }
 
-/** The toolbar, and the bar that names the active filters. */
-function Controls({ stage }: { readonly stage: { readonly current: Stage | null } }): JSX.Element {
-  const press = (key: string): void => {
-    if (following.asSequence.value && zoomSequence(key)) return;
-    stage.current?.handleKey(key);
-  };
-  const setView = (view: string | null): void => {
-    host.send({ type: 'view', view });
-  };
-  // A run and a change have verdicts of their own.
-  const showsCalculated = session.point.value === null && !session.comparison.value && !shownReview.value;
-  const hasWhatIf = whatIf.isActive.value || whatIf.page.value === 'controls';
-  const showObjective = (objective: Objective): void => {
-    session.chooseFlow(objective.flow);
-    if (objective.component !== null) stage.current?.bringIntoView(objective.component);
-    showLine(objective);
-  };
-  const filters = { search, views: views.value.all, view: views.value.shown, heat: session.heat, setView };
-  const openMenu = (button: HTMLElement): void => {
-    const sections = moreMenu({
-      session,
-      press,
-      pins: pinning?.menu(null) ?? [],
-      showsDetails: editing.showsDetails.value,
-      trafficSpeed: requestsPerDot.value === null ? null : trafficSpeed,
-      setEdges: (edges) => {
-        session.edges.value = edges;
-        host.send({ type: 'edges', edges });
-      },
-      simulate: host.send.bind(host, { type: 'simulate' }),
-      explain: host.send.bind(host, { type: 'explain', flow: following.name.value }),
-      present: presenter.start.bind(presenter),
-      copy,
-      save,
-    });
-    const { right, bottom } = button.getBoundingClientRect();
-    menu.value = { at: { x: right, y: bottom + 2 }, sections, restoreFocus: button.focus.bind(button) };
-  };
-  return (
-    <div class="bars">
-      {isPresenting.value ? (
-        <PresenterBar
-          presenter={presenter}
-          outline={session.outline}
-          copy={copy}
-          leave={() => {
-            press('0');
-            stage.current?.focus();
-          }}
-        />
-      ) : (
-        <Toolbar
-          search={search}
-          goTo={(component) => {
-            following.asSequence.value = false;
-            stage.current?.focusWhenDrawn(component);
-          }}
-          leave={() => stage.current?.focus()}
-          zoom={following.asSequence.value ? sequenceZoom : zoom}
-          press={press}
-          openMenu={openMenu}
-        >
-          <Filters {...filters} />
-          <LevelChoice outline={session.outline} />
-          <FlowList
-            session={session}
-            explain={(flow) => {
-              host.send({ type: 'explain', flow });
-            }}
-          />
-          <WhatIfButtons whatIf={whatIf} />
-        </Toolbar>
-      )}
-      <ContextBar
-        {...filters}
-        session={session}
-        outline={session.outline}
-        requestsPerDot={requestsPerDot.value}
-        trafficSpeed={trafficSpeed}
-        comparedRun={session.comparison.value?.against ?? null}
-        endComparison={endComparison}
-        explanations={session.laidOut.value?.geometry.sharesLanes ? ['Select a card to see its calls.'] : []}
-        onResize={(height) => {
-          contextHeight.value = height;
-          stage.current?.setContextHeight(height);
-        }}
-      >
-        {showsCalculated && hasWhatIf ? <WhatIfChip whatIf={whatIf} /> : null}
-        {showsCalculated && !hasWhatIf && !session.outline.hidden.value.findings ? (
-          <Objectives objectives={objectives.value} goTo={showObjective} />
-        ) : null}
-      </ContextBar>
-    </div>
-  );
-}
-
 /** Editing controls above the diagram: palette, list of keys and title field. */
 function Editors({ stage }: { readonly stage: { readonly current: Stage | null } }): JSX.Element {
   const focusStage = (): void => {
@@ -415,58 +302,10 @@ function Editors({ stage }: { readonly stage: { readonly current: Stage | null }
   );
 }
 
-/** Announces changes to screen readers, at most once per second. */
-function Announcer(): JSX.Element {
-  const element = useRef<HTMLDivElement>(null);
-  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
-  const announced = useRef<{ result: typeof editing.lastResult.value; state: string }>({ result: null, state: '' });
-  useSignalEffect(() => {
-    const { nodes = [], edges = [] } = session.laidOut.value?.graph ?? {};
-    const problems = nodes.filter((node) => node.problem !== null).length;
-    const drawn = `${title.value}: ${nodes.filter(({ system }) => !system).length} components, ${edges.length} connections${problems > 0 ? `, ${problems} with problems` : ''}`;
-    const result = editing.lastResult.value;
-    const step = following.step.value;
-    const counted = errorsText(errors.value);
-    const warnings = [counted && `${counted}.`, session.empty.value ?? errorEffect.value, session.notice.value].filter(
-      (each) => each !== null,
-    );
-    const summary = [drawn, objectivesText(objectives.value)].filter((each) => each !== null).join('. ');
-    const state = warnings.length > 0 ? warnings.join(' ') : step ? describeStep(step) : summary;
-    clearTimeout(timer.current);
-    timer.current = setTimeout(() => {
-      // The result of an edit is announced once; later changes are announced without it.
-      const words = [result === announced.current.result ? null : result?.text, state === announced.current.state ? null : state].filter(
-        (each) => each != null,
-      );
-      announced.current = { result, state };
-      if (element.current && words.length > 0) element.current.textContent = words.join(' ');
-    }, 1000);
-  });
-  return <div ref={element} class="announcer" role="status" aria-live="polite" />;
-}
-
-function titleOf(id: string): string {
-  const node = session.laidOut.value?.graph.nodes.find((each) => each.id === id);
-  return node?.title ?? node?.name ?? id;
-}
-
-/** Description of a call: `3. Shop API → Orders: read on miss`. */
-function describeStep({ at, edge, label }: Step): string {
-  return `${at}. ${titleOf(edge.from)} → ${titleOf(edge.to)}${label === null ? '' : `: ${label}`}`;
-}
-
 /** Name of the compared run when it is shorter than the shown time; otherwise null. */
 function endedRunOf(comparison: Comparison | null, point: number | null): string | null {
   const { runs, against = null } = comparison ?? {};
   return runs && point !== null && pointAt(runs[0], point * runs[1].step) === null ? against : null;
-}
-
-function showLine({ file, line }: Pick<ErrorLine, 'file' | 'line'>): void {
-  host.send({ type: 'line', file, line });
-}
-
-function endComparison(): void {
-  host.send({ type: 'endComparison' });
 }
 
 render(

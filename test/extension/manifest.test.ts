@@ -28,7 +28,7 @@ describe('the manifest', () => {
     for (const { category, title } of contributes.commands) {
       expect(category).toBe('Spandrel');
       expect(title).toMatch(
-        /^(?:Show|Explain|Run|Rerun|Stop|Open|Export to|Compare|New|Import|Restart|Toggle|Choose|Find the) (?:[A-Z][\w ]*…?|with…)$/,
+        /^(?:Show|Explain|Run|Rerun|Stop|Open|Export to|Compare|New|Import|Restart|Toggle|Choose|Present|Find the) (?:[A-Z][\w ]*…?|with…)$/,
       );
     }
   });

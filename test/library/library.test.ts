@@ -97,6 +97,22 @@ test('an unknown format, view or design is refused by name', async () => {
   expect(() => solve({ ...design })).toThrow('`load`');
 });
 
+test('`draw` draws a level or a system', async () => {
+  const design = await load(`users u { rate: 1/s }
+    system front { app_server web }
+    system pay { app_server charge }
+    flow f { u -> web -> charge }`);
+  expect(design.errors).toEqual([]);
+  const names = async (options: Parameters<typeof draw>[1]) =>
+    new Set((await draw(design, options)).match(/(?<=>)(?:web|charge)(?=<\/text>)/g));
+  expect(await names({})).toEqual(new Set(['web', 'charge']));
+  expect(await names({ system: 'pay' })).toEqual(new Set(['charge']));
+  expect(await draw(design, { level: 'overview' })).toContain('1 component');
+  await expect(draw(design, { system: 'pays' })).rejects.toThrow('has no system pays; did you mean `pay`?');
+  await expect(draw(design, { level: 'deployment' })).rejects.toThrow('no components in a region');
+  await expect(draw(design, { level: 'overview', system: 'pay' })).rejects.toThrow('only one of');
+});
+
 describe('the paths of files', () => {
   const idsOf = async (text: string, name: string, files: Record<string, string>): Promise<string[]> => {
     const { components, errors } = await load(text, { name, files });

@@ -101,4 +101,7 @@ test('a presentation steps through levels, views, flows and a run, and leaves th
   await shows(page, 'charge ledger u web');
   expect(await heard(page)).toContainEqual({ type: 'present', isOn: false });
   expect(await page.locator('.node:focus').count()).toBe(1);
+  await tell(page, { type: 'present' });
+  await shows(page, 'Front Pay u');
+  expect(await heard(page)).toContainEqual({ type: 'present', isOn: true });
 });

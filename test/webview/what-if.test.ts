@@ -163,5 +163,8 @@ describe('the what-if in the panel', () => {
     await page.getByText('10 hour × $10').waitFor();
     await wear(page, 'light');
     expect(await axeViolations(page)).toEqual([]);
+    await page.setViewportSize({ width: 360, height: 700 });
+    const overflows = await page.locator('.toolbar, .cost').evaluateAll((all) => all.map((each) => each.scrollWidth - each.clientWidth));
+    expect(overflows).toEqual([0, 0]);
   });
 });

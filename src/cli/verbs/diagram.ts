@@ -6,7 +6,7 @@ import {
   onlyFlow,
   withHidden,
   withHeat,
-  withMarks,
+  withMarksFor,
   FORMATS,
   HEATS,
   isFormat,
@@ -50,10 +50,8 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
   });
   const heat = HEATS.find((each) => each === options.heat) ?? 'utilisation';
   const whole = onlyFlow(graphOf(architecture, { results, findings, view }), options.flow, architecture, results);
-  const marked = isPicture(textFormat) && !options.supporting ? withMarks(whole) : whole;
-  // A system that has only supporting components gets their cards.
-  const isMarked = options.system === undefined || marked.nodes.some(({ system }) => system?.id === options.system);
-  const shown = withHidden(isMarked ? marked : whole, { metrics: !options.metrics, findings: !options.findings });
+  const marked = isPicture(textFormat) && !options.supporting ? withMarksFor(whole, options.system) : whole;
+  const shown = withHidden(marked, { metrics: !options.metrics, findings: !options.findings });
   const graph = atLevel(withHeat(shown, heat), chosenLevel(whole, options, file));
   const laidOut = await layout(graph, elkInProcess());
   const drawn = options.edges === 'splines' ? { ...laidOut, geometry: withSplines(laidOut) } : laidOut;

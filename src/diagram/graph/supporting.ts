@@ -109,3 +109,9 @@ function marked(node: DiagramNode, supporters: readonly DiagramNode[]): DiagramN
   if (supportedBy.length === 0) return node;
   return { ...node, supportedBy, description: [node.description, ...supportedBy.map(({ text }) => text)].join(', ') };
 }
+
+/** Like `withMarks`, for the picture of a system. A system that has only supporting components gets their cards. */
+export function withMarksFor(graph: DiagramGraph, system: string | undefined): DiagramGraph {
+  const marked = withMarks(graph);
+  return system === undefined || marked.nodes.some((node) => node.system?.id === system) ? marked : graph;
+}

@@ -185,7 +185,7 @@ test('views, the cost metric, moving requests and copying the picture work', asy
   await code.panel.getByRole('status').filter({ hasText: 'The picture was copied to the clipboard.' }).waitFor({ state: 'attached' });
 
   const source = code.page.locator('.editor-instance .view-lines').first();
-  await choose(code.panel, 'Present');
+  await code.command('Spandrel: Present Diagram');
   await source.waitFor({ state: 'hidden' });
   await code.panel.getByRole('button', { name: 'End Presentation' }).click();
   await source.waitFor();
