@@ -1,5 +1,6 @@
 import type { DiagramGraph } from '../graph/graph.js';
 import { MAX_INSERTED, packedGeometry, repacked } from '../packing/packed.js';
+import { keepsReadingOrder } from '../packing/reading-order.js';
 import { readability, zoomOf } from './fit.js';
 import type { Geometry } from './geometry.js';
 import { layeredGeometry } from './layered.js';
@@ -12,6 +13,8 @@ import { FULL_DETAIL_ZOOM } from './sizes.js';
 /** Layers are easier to follow, so a diagram is packed only below this zoom, and when it becomes more readable by this factor. */
 const PACKING = {
   atFirst: { zoom: FULL_DETAIL_ZOOM, gain: 1.12 },
+  /** A packed layout with the reading order of layers loses little. */
+  ordered: { zoom: 0.9, gain: 1.12 },
   afterEdit: { zoom: 0.55, gain: 1.4 },
   /** Many shared callees make the channels of a packed layout hard to follow. */
   meshed: { zoom: 0.5, gain: 1.12 },
@@ -46,14 +49,18 @@ export async function arranged(
   const [nodes, edges] = [graph.nodes.length, graph.edges.length];
   const isEdit = previous?.geometry.orientation !== undefined && isEditOf(previous.graph, graph);
   const isCrowded = nodes > CROWDED.nodes || edges >= Math.max(CROWDED.edges, CROWDED.edgesPerNode * nodes);
-  const hasPeers = peersOf(graph).sets.length > 0;
+  const peers = peersOf(graph);
+  const hasPeers = peers.sets.length > 0;
   const canFit = size.width * size.height >= CROWDED.areaPerElement * (nodes + edges);
   if (isCrowded && !canFit && !isEdit && !hasPeers) return (await packedGeometry(graph, settings)) ?? inLayers();
   const layered = await inLayers();
   const isMeshed = edges >= Math.max(MESHED.edges, MESHED.edgesPerNode * nodes);
-  const { zoom, gain } = PACKING[hasPeers ? 'peers' : isMeshed && !isEdit ? 'meshed' : isEdit ? 'afterEdit' : 'atFirst'];
-  const packed = zoomOf(layered, size) < zoom ? await packedGeometry(graph, settings) : null;
-  return packed && readability(packed, size) > gain * readability(layered, size) ? packed : layered;
+  const usual = PACKING[hasPeers ? 'peers' : isMeshed && !isEdit ? 'meshed' : isEdit ? 'afterEdit' : 'atFirst'];
+  const ordered = isEdit || isMeshed ? usual : PACKING.ordered;
+  const packed = zoomOf(layered, size) < ordered.zoom ? await packedGeometry(graph, settings) : null;
+  if (!packed) return layered;
+  const { zoom, gain } = keepsReadingOrder(graph, packed, peers, size) ? ordered : usual;
+  return zoomOf(layered, size) < zoom && readability(packed, size) > gain * readability(layered, size) ? packed : layered;
 }
 
 /** True when a graph has about the same number of nodes as an earlier one, or only further ones. */
