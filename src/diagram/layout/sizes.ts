@@ -56,7 +56,9 @@ export function headingOf(node: DiagramNode): string {
 /** The lines of a card's title. */
 export function headingLines(node: DiagramNode): readonly string[] {
   const [heading, room] = [headingOf(node), { width: CARD.widestTitle, size: FONT.title, weight: 'bold' } as const];
-  const needed = Math.ceil(widthOf(heading, room.size, room.weight) / (room.width - room.size));
+  const width = widthOf(heading, room.size, room.weight);
+  if (width <= room.width) return [heading];
+  const needed = Math.ceil(width / (room.width - room.size));
   return nameLines(heading, { ...room, lines: Math.min(MAX_TITLE_LINES, needed + 1) });
 }
 
@@ -105,8 +107,17 @@ export function badgeWidth({ badges: [badge] }: DiagramNode): number {
   return badge ? widthOf(badgeText({ ...badge, text: WIDEST_VALUE }), FONT.detail) : 0;
 }
 
+/** A layout asks for each size several times. */
+const cardSizes = new WeakMap<DiagramNode, Size>();
+
 /** Size of a card. It depends on the presence of metrics, not on their values. */
 export function cardSize(node: DiagramNode): Size {
+  const size = cardSizes.get(node) ?? measuredCard(node);
+  cardSizes.set(node, size);
+  return size;
+}
+
+function measuredCard(node: DiagramNode): Size {
   const detail = widthOf(detailWords(node) + widestMachinesText(node), FONT.detail);
   const text = Math.max(detail, ...headingLines(node).map((line) => widthOf(line, FONT.title, 'bold')));
   const height = headerHeight(node) + (hasMetrics(node) ? CARD.metrics + CARD.heat : 0);

@@ -58,7 +58,8 @@ export async function packedGeometry(graph: DiagramGraph, settings: Settings): P
  * @param neighbours - For a card without edges, the card that it should be next to.
  */
 export async function repacked(graph: DiagramGraph, neighbours: ReadonlyMap<string, string>, settings: Settings): Promise<Geometry | null> {
-  const [items, cells] = [packable(graph), settings.previous?.geometry.cells];
+  const cells = settings.previous?.geometry.cells;
+  const items = cells && packable(graph);
   if (!items || !cells) return null;
   const added = items.cards.filter(({ id }) => !cells.has(id));
   const placed = items.cards.filter(({ id }) => cells.has(id));
@@ -79,8 +80,9 @@ export async function repacked(graph: DiagramGraph, neighbours: ReadonlyMap<stri
 
 function packable(graph: DiagramGraph): Items | null {
   if (graph.nodes.length > MAX_CARDS.flat || graph.edges.length > MAX_DENSITY * graph.nodes.length) return null;
-  const items = itemsOf(graph);
-  return items && items.cards.length > 0 && (items.places.length === 0 || items.cards.length <= MAX_CARDS.withPlaces) ? items : null;
+  const places = new Set(graph.nodes.flatMap(({ parent }) => parent ?? [])).size;
+  const cards = graph.nodes.length - places;
+  return cards > 0 && (places === 0 || cards <= MAX_CARDS.withPlaces) ? itemsOf(graph) : null;
 }
 
 async function routed(items: Items, { frame, pause }: Settings): Promise<Geometry> {
