@@ -325,8 +325,15 @@ describe('a restored panel', () => {
   ])('with an invalid state (%s) shows the whole diagram', async (_, state) => {
     const page = await open({ state });
     await draw(page, SHOP_GRAPH);
-    await withSheet(page);
-    expect(await scale(page)).toBeLessThan(1);
+    const visibleCards = await page
+      .locator('.card')
+      .evaluateAll(
+        (cards) =>
+          cards
+            .map((card) => card.getBoundingClientRect())
+            .filter(({ left, top, right, bottom }) => left >= 0 && top >= 0 && right <= innerWidth && bottom <= innerHeight).length,
+      );
+    expect(visibleCards).toBe(10);
   });
 
   test('ignores messages outside the protocol', async () => {
