@@ -28,7 +28,8 @@ test('readable layers give way to a larger packed layout whose calls run forward
 test.each([
   ['regions side by side', [0, 0, 0, 1, 1, 0, 1, 1], true],
   ['backward calls', [0, 1, 0, 0, 1, 1, 1, 0], false],
-  ['regions that differ', [0, 0, 0, 1, 1, 0, 2, 0], false],
+  ['sideways calls', [0, 0, 1, 0, 0, 1, 1, 1], false],
+  ['regions that differ', [0, 0, 0, 1, 1, 0, 2, 1], false],
   ['a standby before its primary', [1, 0, 1, 1, 0, 0, 0, 1], false],
 ])('the reading order with %s', (_, at, isKept) => {
   const nodes = (['primary', 'standby'] as const).flatMap((role) => [
