@@ -32,7 +32,7 @@ test('several errors name the first one, with its file when that is imported', (
   expect(errorsText([{ ...ERROR, imported: 'base.arch' }, ERROR])).toBe('2 errors, the first in line 39 of base.arch');
 });
 
-test('the count of objectives leads to each failing or unknown one, and highlights its flow', async () => {
+test('the count of objectives leads to each failing or unknown one, and shows its flow', async () => {
   const page = await open();
   await draw(page, SHOP_GRAPH);
   await tell(page, { type: 'status', errors: [], objectives: [objective('unknown', 5), objective('holds', 6), objective('fails', 7)] });
@@ -41,7 +41,7 @@ test('the count of objectives leads to each failing or unknown one, and highligh
   await count.click({ clickCount: 3 });
   const lines = [7, 5, 7].map((line) => ({ type: 'line', file: URI, line }));
   expect(await heard(page)).toEqual([{ type: 'flow', flow: 'browse' }, ...lines]);
-  await page.locator('.edge[data-lit]').first().waitFor({ state: 'attached' });
+  await page.locator('.heading', { hasText: /: browse/i }).waitFor();
   await tell(page, { type: 'status', errors: [], objectives: [objective('holds')] });
   await page.locator('.objectives').waitFor({ state: 'detached' });
 });
