@@ -32,8 +32,8 @@ interface Label {
   readonly kinds: readonly string[];
 }
 
-/** Assumed callers, outside hosts and name servers are not scored, unless the answer lists them. */
-const UNSCORED_KINDS = new Set(['users', 'schedule', 'external_service', 'dns']);
+/** Assumed callers, outside hosts, name servers and places are not scored, unless the answer lists them. */
+const UNSCORED_KINDS = new Set(['users', 'schedule', 'external_service', 'dns', 'region', 'zone']);
 
 const words = (name: string): string[] =>
   name
