@@ -15,12 +15,13 @@ export interface Grant {
   readonly onlyReads: boolean;
 }
 
-const RECEIVES = /:(?:ReceiveMessage|GetRecords|ReadData)|^sqspoller|^kinesisstreamread/;
-const SENDS = /:(?:SendMessage|PutRecord|WriteData|Publish|PutEvents)|^sqssend|^snspublish/;
+// IAM ignores the case of actions.
+const RECEIVES = /:(?:ReceiveMessage|GetRecords|ReadData)|^sqspoller|^kinesisstreamread/i;
+const SENDS = /:(?:SendMessage|PutRecord|WriteData|Publish|PutEvents)|^sqssend|^snspublish/i;
 const READS =
-  /:(?:Get|BatchGet|List|Describe|Query|Scan|Select|ConditionCheck|PartiQLSelect|ESHttp(?:Get|Head))|^(?:s3|dynamodb)readpolicy$/;
+  /:(?:Get|BatchGet|List|Describe|Query|Scan|Select|ConditionCheck|PartiQLSelect|ESHttp(?:Get|Head))|^(?:s3|dynamodb)readpolicy$/i;
 const USES =
-  /^(?:(?:s3|dynamodb|sqs|sns|kinesis):\*|s3:(?:Get|Put|Delete)(?:Object|\*)|dynamodb:(?:\w+Items?|Query|Scan)|lambda:Invoke|es:ESHttp|cassandra:|neptune-db:|rds-data:|elasticfilesystem:Client|(?:s3|dynamodb|lambda)\w+policy$)/;
+  /^(?:(?:s3|dynamodb|sqs|sns|kinesis):\*|s3:(?:Get|Put|Delete)(?:Object|\*)|dynamodb:(?:\w+Items?|Query|Scan)|lambda:Invoke|es:ESHttp|cassandra:|neptune-db:|rds-data:|elasticfilesystem:Client|(?:s3|dynamodb|lambda)\w+policy$)/i;
 
 export function grantsOf(program: Resource, resources: Resources): Grant[] {
   const direct = withDefinitions(program, resources).flatMap((each) =>

@@ -35,6 +35,9 @@ const SHARED_VARIABLES = 0.9;
 
 const runsCode = (component: Component): boolean => isProgram(component) && component.duty?.role !== 'pooler';
 
+const isProxy = (component: Component): boolean =>
+  isRouter(component) || (component.kind === 'web_server' && component.properties.has('engine'));
+
 /** The calls that the addresses in the settings of workloads show. */
 export function addressedCalls<W extends Workload>(
   workloads: readonly W[],
@@ -104,7 +107,7 @@ function provenBy(file: string, uses: readonly Use[], notes: Notes): readonly Us
 
 /**
  * A background program inherits the addresses of a server with a file of their image, or with nearly all variables of the server. Those show
- * its stores, and no calls to other programs.
+ * its stores, and no calls to other programs. A proxy with the variables of a server does not use the stores in them.
  */
 function withoutInherited(uses: readonly Use[], workloads: readonly Workload[], notes: Notes): Use[] {
   const keyOf = ({ key, value }: Setting): string => `${key}=${value}`;
@@ -125,7 +128,11 @@ function withoutInherited(uses: readonly Use[], workloads: readonly Workload[], 
       // The address of the server itself is there for the others, unless it is in the configuration of the server.
       ?.filter((other) => other.from !== to || setting.secret === true)
       .some((other) => (setting.file !== undefined && other.from.image === from.image) || hasVariablesOf(from, other.from)) === true;
-  const inherited = new Set(uses.filter((use) => isBackground(use.from) && runsCode(use.to) && isInherited(use)));
+  const isOfServer = ({ from, to, setting }: Use): boolean =>
+    isProxy(from) &&
+    (isStore(to) || isQueue(to)) &&
+    ofServers.get(keyOf(setting))?.some((other) => !isProxy(other.from) && hasVariablesOf(from, other.from)) === true;
+  const inherited = new Set(uses.filter((use) => (isBackground(use.from) && runsCode(use.to) && isInherited(use)) || isOfServer(use)));
   const pairs = unique([...inherited].map(({ from, to }) => `${from.name} -> ${to.name}`));
   if (pairs.length > 0) notes.questions.add(`Are these calls? The callers share their settings with a server: ${shortList(pairs, 6)}.`);
   return uses.filter((use) => !inherited.has(use));

@@ -35,8 +35,13 @@ export function assumedCalls(calls: readonly Call[], dependencies: Dependencies,
       if (isKnown || isTelemetry(to) || isTelemetry(from)) return [];
       const isUncalled = !incoming.has(to) && !outgoing.has(to);
       const usesStore = isProgram(from) && holdsData(to) && (hasList ? stores.includes(to) : isUncalled || own.length === 0);
+      // A web server in the image of a program is its proxy.
+      const isFront = from.kind === 'web_server' && from.properties.has('engine') && from.image !== undefined && from.image === to.image;
       const forwards =
-        (from.kind === 'load_balancer' || from.kind === 'api_gateway') && own.length === 0 && isProgram(to) && to.duty === undefined;
+        (from.kind === 'load_balancer' || from.kind === 'api_gateway' || isFront) &&
+        own.length === 0 &&
+        isProgram(to) &&
+        to.duty === undefined;
       if (usesStore || forwards) return [{ from, to, ...assumed('depends_on'), undirected: isQueue(to) }];
       unproven.push(`${from.name} -> ${to.name}`);
       return [];

@@ -1,5 +1,5 @@
 import { groupBy, shortList } from '../../model/index.js';
-import { at, ensure, entries, isFields, list, mapFields, number, text, texts, type Fields } from '../data.js';
+import { at, ensure, entries, isFields, list, mapFields, number, only, text, texts, type Fields } from '../data.js';
 import { baseName, folderOf, join, optionalText, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
 import { parseYaml } from '../input/yaml.js';
@@ -35,13 +35,21 @@ export class Kustomize {
   private readonly used = new Set<string>();
   /** The manifests that are parsed already. */
   private manifests: ReadonlyMap<string, readonly Source[]> = new Map();
+  /** The kustomizations among the resources of each one. */
+  private readonly bases = new Map<string, string[]>();
   private skipped = new Set<string>();
   private errors: Notes['unreadable'] = [];
 
   constructor(private readonly disk: Disk) {}
 
-  /** The overlays among some sources, and the sources that no kustomization uses. */
-  render(sources: readonly Source[]): { overlays: Overlay[]; manifests: Source[] } {
+  /**
+   * The overlays among some sources, and the sources that no kustomization uses. A base is an overlay too if `standsAlone` says so for its
+   * folder and those of the overlays that have no other base. `variants` has the folders of the latter.
+   */
+  render(
+    sources: readonly Source[],
+    standsAlone?: (base: string, overlays: readonly string[]) => boolean,
+  ): { overlays: Overlay[]; variants: string[]; manifests: Source[] } {
     this.manifests = groupBy(
       sources.filter(({ format }) => format === 'Kubernetes'),
       ({ path }) => path,
@@ -69,8 +77,15 @@ export class Kustomize {
       return { path, folder: folderOf(path), sources: items.map((item) => ({ ...source, path: item.path, value: item.value })), report };
     });
     const isComponent = (path: string): boolean => text(this.documents(path)[0], 'kind') === 'Component';
+    const outermost = new Set(overlays.filter(({ path }) => !this.used.has(path) && !isComponent(path)));
+    const whole = new Map(
+      [...groupBy([...outermost], ({ path }) => only(this.bases.get(path)))]
+        .map(([base, own]) => [base, own.map(({ folder }) => folder)] as const)
+        .filter(([base, folders]) => base !== undefined && standsAlone?.(folderOf(base), folders)),
+    );
     return {
-      overlays: overlays.filter(({ path }) => !this.used.has(path) && !isComponent(path)).map((each) => builtOverlay(each, this.disk)),
+      overlays: overlays.filter((each) => outermost.has(each) || whole.has(each.path)).map((each) => builtOverlay(each, this.disk)),
+      variants: [...whole.values()].flat(),
       manifests: sources.filter((source) => !FILES.includes(baseName(source.path)) && !this.used.has(source.path)),
     };
   }
@@ -109,10 +124,10 @@ export class Kustomize {
       (this.manifests.get(file)?.map(({ value }) => value) ?? this.documents(file))
         .flatMap((value) => (text(value, 'kind').endsWith('List') ? list(value, 'items') : [value]))
         .map((value) => ({ path: file, value, earlier: [] }));
-    let items = [
-      ...before,
-      ...files('bases', 'resources').flatMap((file) => (FILES.includes(baseName(file)) ? inner(file, []) : objectsIn(file))),
-    ];
+    const resources = files('bases', 'resources');
+    const bases = resources.filter((file) => FILES.includes(baseName(file)));
+    this.bases.set(path, bases);
+    let items = [...before, ...resources.flatMap((file) => (bases.includes(file) ? inner(file, []) : objectsIn(file)))];
     for (const kind of ['ConfigMap', 'Secret'])
       for (const generator of list(own, kind === 'Secret' ? 'secretGenerator' : 'configMapGenerator'))
         items = this.generated(items, kind, generator, path);

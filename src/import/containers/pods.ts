@@ -80,6 +80,7 @@ export function podsOf(manifest: Manifest, cluster: Cluster, notes: Notes): Pods
   const settings = [...containers, ...sidecars]
     .filter((each) => each === main || !isShipper(each))
     .flatMap((each) => settingsOf(each, template, manifest, cluster, notes));
+  settings.push(...fetchedSettings(manifest, settings, cluster));
   const ports = list(main, 'ports').flatMap((port) => number(port, 'containerPort') ?? []);
   // A CronJob is the source of its calls, whichever client its image contains.
   const component =
@@ -142,11 +143,7 @@ function settingsOf(container: unknown, template: unknown, { name, namespace }: 
     if (host !== undefined) return GENERATED_KEYS.map((key) => ({ key, value: `postgres://${host}`, file, secret: true }));
     if (found === undefined && report && at(reference, 'optional') !== true)
       leaveOut(notes, `${name}: ${file} is not in the sources`, 'add it to find the calls in it');
-    const secret = kind === 'Secret';
-    return [
-      ...entries(found, 'data').map(([key, value]) => ({ key, value: secret ? fromBase64(text(value)) : text(value), file, secret })),
-      ...entries(found, 'stringData').map(([key, value]) => ({ key, value: text(value), file, secret })),
-    ];
+    return storedSettings(kind, found, file);
   };
   const variables = new Map<string, Setting>();
   const expanded = (setting: Setting): Setting => {
@@ -196,6 +193,27 @@ function settingsOf(container: unknown, template: unknown, { name, namespace }: 
     ...variables.values(),
     ...commandSettings([...texts(container, 'command'), ...texts(container, 'args')]).map(expanded),
     ...files.flatMap((each) => fileSettings(expanded(each).value, each.file ?? '')),
+  ];
+}
+
+/** Spring Cloud Kubernetes and Quarkus fetch the ConfigMap and the Secret with the name of the program, so its pods do not mount them. */
+function fetchedSettings({ name, namespace }: Manifest, known: readonly Setting[], cluster: Cluster): Setting[] {
+  return ['ConfigMap', 'Secret'].flatMap((kind) => {
+    const file = `${kind} ${name}`;
+    const found = known.some((each) => each.file === file) ? undefined : cluster.find(kind, name, namespace)?.value;
+    return storedSettings(kind, found, file).flatMap((each) => {
+      if (/^application(?:-(?:kubernetes|prod\w*))?\.(?:ya?ml|properties)$/.test(each.key)) return fileSettings(each.value, file);
+      return /^(?:spring|quarkus)\./.test(each.key) ? [each] : [];
+    });
+  });
+}
+
+/** The entries of a ConfigMap or a Secret. */
+function storedSettings(kind: string, object: unknown, file: string): Setting[] {
+  const secret = kind === 'Secret';
+  return [
+    ...entries(object, 'data').map(([key, value]) => ({ key, value: secret ? fromBase64(text(value)) : text(value), file, secret })),
+    ...entries(object, 'stringData').map(([key, value]) => ({ key, value: text(value), file, secret })),
   ];
 }
 

@@ -3,7 +3,7 @@ import { at, ensure, entries, sorted, text } from '../data.js';
 import { baseName, folderOf } from '../input/disk.js';
 import { isProgram, isStore } from '../kinds.js';
 import type { Component } from '../system.js';
-import { ancestorsOf, isBelow, isWorkload, type ReadPart } from './parts.js';
+import { ALL_IN_ONE, ancestorsOf, isBelow, isWorkload, type ReadPart } from './parts.js';
 import { isAside, stemOf } from './stages.js';
 
 /** A part with the facts that tell its alternatives from its additions. */
@@ -15,6 +15,8 @@ export interface Candidate {
   readonly objects: readonly (readonly [string, string])[];
   /** The networks of Compose that other projects can join. */
   readonly networks: readonly string[];
+  /** The first word of the name of each program, and if that program is the whole product. */
+  readonly products: readonly (readonly [string, boolean])[];
 }
 
 /** Folders with the parts that all environments beside them have. */
@@ -36,6 +38,7 @@ export function candidateOf(part: ReadPart, root: string): Candidate {
       const key = keyOf(value);
       return key === undefined ? [] : [[key, text(value, 'metadata', 'namespace')] as const];
     }),
+    products: components.filter(isProgram).map(({ name }) => [name.replace(/[-_].*/, ''), ALL_IN_ONE.test(name)]),
     networks: sources.flatMap(({ value }) =>
       entries(value, 'networks').flatMap(([key, network]) =>
         at(network, 'external') || at(network, 'name') ? text(network, 'name') || text(network, 'external', 'name') || key : [],
@@ -110,14 +113,16 @@ class Assembly {
   private readonly names = new Set<string>();
   private readonly folders = new Set<string>();
   private readonly networks = new Set<string>();
+  private readonly products = new Set<string>();
   private readonly namespaces = new Map<string, Set<string>>();
 
   add(candidate: Candidate): void {
-    const { part, names, networks, objects } = candidate;
+    const { part, names, networks, objects, products } = candidate;
     this.members.push(candidate);
     if (part.platform !== 'kubernetes') this.folders.add(part.folder);
     for (const name of names) this.names.add(name);
     for (const network of networks) this.networks.add(network);
+    for (const [product, isWhole] of products) this.products.add(`${product} ${isWhole}`);
     for (const [key, namespace] of objects) ensure(this.namespaces, key, () => new Set()).add(namespace);
   }
 
@@ -125,9 +130,10 @@ class Assembly {
     return names.filter((name) => this.names.has(name)).length * 2 > names.length;
   }
 
-  repeats({ part, names, objects, networks }: Candidate): boolean {
+  repeats({ part, names, objects, networks, products }: Candidate): boolean {
     // The names in a template are local to its stack.
     if (part.sources.every(({ format }) => format === 'CloudFormation' || format === 'Serverless Framework')) return false;
+    if (products.some(([product, isWhole]) => this.products.has(`${product} ${!isWhole}`))) return true;
     if (part.platform !== 'kubernetes' && (this.hasMost(names) || this.folders.has(part.folder))) return true;
     if (part.platform === 'compose' && !networks.some((network) => this.networks.has(network)))
       return (

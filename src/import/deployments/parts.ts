@@ -34,6 +34,9 @@ export interface ReadPart extends Part {
 /** Tools whose configuration has the form of a Kubernetes object. */
 const TOOL_GROUP = /^(?:skaffold|kind\.x-k8s\.io|k3d\.io|eksctl\.io|backstage\.io)\//;
 
+/** The end of the name of a program that contains all others of its product, as `shop-all` has `shop-web` and `shop-auth`. */
+export const ALL_IN_ONE = /[-_](?:all|all-?in-?one|aio|monolith)$/;
+
 type StageOf = (path: string) => string | undefined;
 
 /** The parts among the files of a folder. */
@@ -129,15 +132,31 @@ function terragruntParts(units: readonly Source[], stageOf: StageOf): Part[] {
 
 /** Each kustomization that no other one uses is a part. Two other files of a folder are alternatives when they have the same workload. */
 function kubernetesParts(sources: readonly Source[], stageOf: StageOf, disk: Disk): Part[] {
-  const { overlays, manifests } = new Kustomize(disk).render(sources.filter(({ value }) => !TOOL_GROUP.test(text(value, 'apiVersion'))));
+  // Overlays beside their base that name no environment are options of it, unless its name says that it is only a base.
+  const standsAlone = (base: string, folders: readonly string[]): boolean =>
+    folders.length > 1 &&
+    !/base|common|shared/.test(baseName(base)) &&
+    folders.every((folder) => folderOf(folder) === folderOf(base) && stageOf(folder) === stageOf(base));
+  const objects = sources.filter(({ value }) => !TOOL_GROUP.test(text(value, 'apiVersion')));
+  const { overlays, variants, manifests } = new Kustomize(disk).render(objects, standsAlone);
   const workloads = manifests.filter(({ value }) => isWorkload(value));
   const namespaceOf = ({ value }: Source): string => text(value, 'metadata', 'namespace');
   const repeated = [...groupBy(workloads, ({ path, value }) => `${folderOf(path)} ${text(value, 'metadata', 'name')}`).values()].flatMap(
     (same) => same.filter((one) => same.some((other) => other.path !== one.path && sameNamespace(namespaceOf(one), namespaceOf(other)))),
   );
+  const allInOne = manifests.filter(
+    ({ value }) => (isWorkload(value) || text(value, 'kind') === 'Pod') && ALL_IN_ONE.test(text(value, 'metadata', 'name')),
+  );
   return [
-    ...overlays.map(({ folder, ...rest }): Part => ({ ...rest, platform: 'kubernetes', paths: [folder], folder, stage: stageOf(folder) })),
-    ...byStage(manifests, 'kubernetes', stageOf, new Set(repeated.map(({ path }) => path))),
+    ...overlays.map(({ folder, ...rest }): Part => ({
+      ...rest,
+      platform: 'kubernetes',
+      paths: [folder],
+      folder,
+      stage: stageOf(folder),
+      isOptional: variants.includes(folder),
+    })),
+    ...byStage(manifests, 'kubernetes', stageOf, new Set([...repeated, ...allInOne].map(({ path }) => path))),
   ];
 }
 

@@ -23,7 +23,7 @@ const CERTAIN = /^(?:(?:pre|non)?prod(?:uction)?|staging|development)$/;
 const FILLER = /^(?:docker|compose|stack|env|envs|environment|ya?ml|json|tfvars|template|values|override|terraform|k8s|[a-z]{2}|\d+)$/;
 /** Folders whose deployments show or support the system, and are not the system. */
 const ASIDE =
-  /(?:^|\/)(?:[\w-]*examples?|samples?(?:-[\w-]+)?|demos?|docs?|extras?|contrib|hack|tutorials?|benchmarks?|deprecated|archive)(?:\/|$)/i;
+  /(?:^|\/)(?:[\w-]*examples?|samples?(?:-[\w-]+)?|demos?|docs?|extras?|contrib|hack|tutorials?|trainings?|workshops?|exercises?|benchmarks?|deprecated|archive)(?:\/|$)/i;
 
 function wordsOf(name: string): string[] {
   return (

@@ -51,6 +51,8 @@ export class Template {
       if (type !== undefined) this.ids.set(`${type} ${text(resource, 'Properties', key)}`, id);
     }
     for (const [name, definition] of this.functions) this.addFunction(name, definition);
+    // A function can name a resource that only the event of a later one creates.
+    for (const [name, definition] of this.functions) this.addAccess(name, definition);
     for (const [name, construct] of entries(configuration.get('constructs')))
       this.unread.add(`the construct ${text(construct, 'type') || name}`);
     if (configuration.get('stepFunctions')) this.unread.add('stepFunctions');
@@ -106,9 +108,6 @@ export class Template {
   private addFunction(name: string, definition: unknown): void {
     const setting = (key: string): unknown => at(definition, key) ?? at(this.provider, key);
     const service = this.configuration.get('service');
-    // A role that all functions share does not say which of them uses a resource.
-    const shared = this.functions.size === 1 ? this.statements : [];
-    const statements = list(at(definition, 'iamRoleStatements') ?? at(definition, 'iam', 'role', 'statements') ?? shared);
     const role = at(definition, 'role');
     const own = this.add(functionId(name), 'AWS::Lambda::Function', name, {
       FunctionName: at(definition, 'name') ?? `${text(service, 'name') || text(service)}-${this.configuration.stage}-${name}`,
@@ -117,11 +116,7 @@ export class Template {
       Timeout: setting('timeout') ?? 6,
       ReservedConcurrentExecutions: at(definition, 'reservedConcurrency'),
       Role: typeof role === 'string' ? { Ref: role } : role,
-      Environment: {
-        Variables: mapFields(merged(at(this.provider, 'environment'), at(definition, 'environment')), (value) => this.linked(value)),
-      },
       FileSystemConfigs: at(definition, 'fileSystemConfig'),
-      Policies: statements.map((each) => ({ Statement: mapFields(each, (value) => list(value).map((item) => this.linked(item))) })),
     });
     if (at(definition, 'url')) this.add(`${functionId(name)}Url`, 'AWS::Lambda::Url', name, { TargetFunctionArn: own });
     for (const [index, [type, event]] of allEntries(at(definition, 'events')).entries()) {
@@ -132,6 +127,19 @@ export class Template {
         this.add(id, 'AWS::Lambda::EventSourceMapping', name, { EventSourceArn: this.sourceOf(type, event, name), FunctionName: own });
       else this.add(id, 'AWS::Scheduler::Schedule', `${name}-timer`, { ScheduleExpression: list(rate)[0], Target: own });
     }
+  }
+
+  /** Adds the variables and the permissions of a function. */
+  private addAccess(name: string, definition: unknown): void {
+    // A role that all functions share does not say which of them uses a resource.
+    const shared = this.functions.size === 1 ? this.statements : [];
+    const statements = list(at(definition, 'iamRoleStatements') ?? at(definition, 'iam', 'role', 'statements') ?? shared);
+    this.add(functionId(name), 'AWS::Lambda::Function', name, {
+      Environment: {
+        Variables: mapFields(merged(at(this.provider, 'environment'), at(definition, 'environment')), (value) => this.linked(value)),
+      },
+      Policies: statements.map((each) => ({ Statement: mapFields(each, (value) => list(value).map((item) => this.linked(item))) })),
+    });
   }
 
   /** The resource that invokes a function. */
@@ -213,7 +221,8 @@ function nameIn(value: unknown): string {
     list(parts)
       .map((each) => text(each))
       .join(text(separator));
-  const written = whole.replace(/\$\{AWS::\w+\}/g, '');
+  // The plugin serverless-pseudo-parameters writes `#{AWS::Region}`.
+  const written = whole.replace(/[$#]\{AWS::\w+\}/g, '');
   if (isUnknown(written) && withoutMarks(written).trim() === '') return '';
   if (written.startsWith('https://sqs.')) return written.replace(/^.*\//, '');
   if (!written.startsWith('arn:')) return written;
