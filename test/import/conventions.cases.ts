@@ -40,6 +40,37 @@ resources:
     expect(calls).toEqual(['api -> take', 'bill -> remind', 'orders -> bill', 'take -> orders']);
   });
 
+  test('a variable names a bucket by the same expression as the bucket itself', async () => {
+    const lambda = (name: string): object => ({
+      Type: 'AWS::Lambda::Function',
+      Properties: { Environment: { Variables: { BUCKET: { 'Fn::Sub': name } } } },
+    });
+    const { calls } = await imported({
+      'template.json': {
+        Resources: {
+          Files: { Type: 'AWS::S3::Bucket', Properties: { BucketName: { 'Fn::Sub': '${AWS::StackName}-${AWS::Region}' } } },
+          Same: lambda('${AWS::StackName}-${AWS::Region}'),
+          Other: lambda('${AWS::StackName}-${AWS::AccountId}'),
+        },
+      },
+    });
+    expect(calls).toEqual(['same -> files']);
+  });
+
+  test('a table of BigQuery leads to its dataset', async () => {
+    const { calls } = await imported({
+      'main.tf': `resource "google_bigquery_dataset" "sales" {}
+resource "google_bigquery_table" "days" {
+  dataset_id = google_bigquery_dataset.sales.dataset_id
+}
+resource "google_cloudfunctions_function" "report" {
+  environment_variables = { TABLE = google_bigquery_table.days.id }
+}
+`,
+    });
+    expect(calls).toEqual(['report -> sales']);
+  });
+
   test('a proxy with the variables of a server calls the server, and not its stores', async () => {
     const { calls } = await imported({
       'compose.yaml': `x-app: &app

@@ -48,6 +48,11 @@ export function isUnknown(value: unknown): boolean {
   return typeof value === 'string' && value.includes('⟦');
 }
 
+/** True for a text with marks that each stand for one value, such as the name of the stack. Two equal ones have the same value. */
+export function isComposed(value: string): boolean {
+  return isUnknown(value) && withoutMarks(value).trim() !== '' && !value.includes(reference('')) && !isUnevaluated(value);
+}
+
 /** An unknown value that depends on others. */
 export function unknownFrom(values: unknown): string {
   return marksIn(values).join('') || reference('');

@@ -2,7 +2,7 @@ import { groupBy } from '../../model/index.js';
 import { at, deep, ensure, entries, fromJson, isFields, list, number, only, stringsIn, text, texts, unique } from '../data.js';
 import { Budget, checkLimit } from '../limits.js';
 import type { Notes } from '../system.js';
-import { isUnknown, marksIn, reference, unsetMessages, withoutMarks } from './references.js';
+import { isComposed, isUnknown, marksIn, reference, unsetMessages, withoutMarks } from './references.js';
 
 /** A resource of Terraform or CloudFormation. */
 export interface Resource {
@@ -94,6 +94,8 @@ const NAME_KEYS = new Map([
   ['cloudwatch_event_rule', 'name'],
 ]);
 
+const DATA = /^(?:s3_bucket|dynamodb_table|sqs_queue|kinesis_stream)$/;
+
 /** The resources of one deployment, and the references between them. */
 export class Resources {
   /** The region of all resources that state one. */
@@ -122,7 +124,9 @@ export class Resources {
       const identities = known
         .flatMap((each) => each.split(','))
         .flatMap((each) => [each, each.replace(/^(?:[\w+]+:\/\/)?([\w.-]+)(?::\d+)?$/, '$1')]);
-      for (const identity of unique([reference(resource.id), ...identities])) ensure(this.byIdentity, identity, () => []).push(resource);
+      const composed = DATA.test(resource.type) ? names.map((key) => text(resource.values, key)).filter(isComposed) : [];
+      for (const identity of unique([reference(resource.id), ...identities, ...composed]))
+        ensure(this.byIdentity, identity, () => []).push(resource);
     }
   }
 

@@ -14,7 +14,7 @@ export const GOOGLE: Cloud = {
     api_gateway: 'api_gateway_gateway',
     cdn: 'compute_backend_bucket',
     'sql_database postgres': 'alloydb_cluster',
-    sql_database: 'sql_database_instance spanner_instance',
+    sql_database: 'sql_database_instance spanner_instance bigquery_dataset',
     document_database: 'firestore_database',
     wide_column_database: 'bigtable_instance',
     'cache redis': 'redis_instance redis_cluster memorystore_instance',
@@ -70,10 +70,11 @@ export const GOOGLE: Cloud = {
     ['cloudfunctions_function cloudfunctions2_function', 'eventtrigger', ''],
     ['sql_database sql_user spanner_database', '', 'instance'],
     ['alloydb_instance managed_kafka_topic', '', 'cluster'],
+    ['bigquery_table', '', 'datasetid'],
     ['bigtable_table', '', 'instancename'],
     ['secret_manager_secret', '', 'secretdata'],
     ['secret_manager_secret_version', 'secret', 'secretdata'],
   ],
   unsupported:
-    /^(?:container_cluster|bigquery_dataset|dataflow_\w*job|dataproc_cluster|composer_environment|workflows_workflow|apigee_instance|vertex_ai_endpoint|compute_security_policy)$/,
+    /^(?:container_cluster|dataflow_\w*job|dataproc_cluster|composer_environment|workflows_workflow|apigee_instance|vertex_ai_endpoint|compute_security_policy)$/,
 };

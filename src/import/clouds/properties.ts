@@ -11,7 +11,7 @@ import { cloudOf } from './catalogue.js';
 /** The types of single virtual machines. */
 export const MACHINE = /_(?:virtual_machine|compute_instance(?:_from_template)?)$/;
 /** Services that replicate and back up by themselves, and whose machines the user does not see. */
-const SERVERLESS = /_(?:cosmosdb_account|spanner_instance|firestore_database|bigtable_instance)$/;
+const SERVERLESS = /_(?:cosmosdb_account|spanner_instance|firestore_database|bigtable_instance|bigquery_dataset)$/;
 const MIB = 2 ** 20;
 const GIB = 2 ** 30;
 
@@ -173,7 +173,7 @@ function entry({ component, resource, number, word }: Reading): void {
 function serverless({ component, resource }: Reading): void {
   set(component, 'managed', 'on');
   if (component.kind === 'sql_database') {
-    set(component, 'engine', 'postgres', assumed('the closest to Spanner'));
+    set(component, 'engine', 'postgres', assumed(`the closest to ${resource.type.includes('bigquery') ? 'BigQuery' : 'Spanner'}`));
     setMachines(component, 3, assumed('a regional configuration'));
   }
   const enabled = textOf(resource, 'pointintimerecoveryenablement') === 'POINT_IN_TIME_RECOVERY_ENABLED';
