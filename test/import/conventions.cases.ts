@@ -57,18 +57,23 @@ resources:
     expect(calls).toEqual(['same -> files']);
   });
 
-  test('a table of BigQuery leads to its dataset', async () => {
+  test('a dataset of BigQuery is called by its name or through a table', async () => {
     const { calls } = await imported({
-      'main.tf': `resource "google_bigquery_dataset" "sales" {}
+      'main.tf': `resource "google_bigquery_dataset" "sales" {
+  dataset_id = "sales"
+}
 resource "google_bigquery_table" "days" {
   dataset_id = google_bigquery_dataset.sales.dataset_id
 }
 resource "google_cloudfunctions_function" "report" {
   environment_variables = { TABLE = google_bigquery_table.days.id }
 }
+resource "google_cloudfunctions_function" "load" {
+  environment_variables = { DATASET = google_bigquery_dataset.sales.dataset_id }
+}
 `,
     });
-    expect(calls).toEqual(['report -> sales']);
+    expect(calls).toEqual(['load -> sales', 'report -> sales']);
   });
 
   test('a proxy with the variables of a server calls the server, and not its stores', async () => {

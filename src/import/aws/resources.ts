@@ -81,6 +81,7 @@ const NAME_KEYS = new Map([
   ['dynamodb_table', 'name tablename'],
   ['sqs_queue', 'name queuename'],
   ['kinesis_stream', 'name'],
+  ['google_bigquery_dataset', 'datasetid'],
   ['keyspaces_keyspace', 'name keyspacename'],
   ['lambda_function', 'functionname'],
   ['iam_role', 'name rolename'],
@@ -94,7 +95,7 @@ const NAME_KEYS = new Map([
   ['cloudwatch_event_rule', 'name'],
 ]);
 
-const DATA = /^(?:s3_bucket|dynamodb_table|sqs_queue|kinesis_stream)$/;
+const DATA = /^(?:s3_bucket|dynamodb_table|sqs_queue|kinesis_stream|google_bigquery_dataset)$/;
 
 /** The resources of one deployment, and the references between them. */
 export class Resources {

@@ -19,7 +19,7 @@ const ADDRESSES =
 const NAMED =
   /_(?:storage_(?:bucket|account|queue)|pubsub_\w+|tasks_queue|secret|servicebus_(?:queue|topic)|eventhub|cloud_run_(?:v2_)?service|api_management|cosmosdb_account|sql_database_instance)$/;
 /** The keys of a setting whose value can be such a name. */
-const NAMING = /bucket|topic|subscription|queue|hub|account|secret|key|volume/i;
+const NAMING = /bucket|topic|subscription|queue|hub|account|secret|key|volume|dataset/i;
 /** A program that names one of these types consumes from the queue that it belongs to. */
 const SUBSCRIPTION = /_(?:pubsub_subscription|servicebus_subscription|eventhub_consumer_group)$/;
 
