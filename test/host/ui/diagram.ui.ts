@@ -152,8 +152,11 @@ test('the mouse shows metrics, zooms at its position and pans the diagram', asyn
   const zoomed = await middle(api);
   expect(Math.hypot(zoomed.x - before.x, zoomed.y - before.y)).toBeLessThan(20);
 
+  // A drag that starts on a card moves that card.
+  const beside = { x: Math.round(zoomed.x - (await size()) / 2 - 10), y: Math.round(zoomed.y) };
+  await code.page.mouse.move(beside.x, beside.y);
   await code.page.mouse.down();
-  await code.page.mouse.move(before.x - 90, before.y + 60, { steps: 5 });
+  await code.page.mouse.move(beside.x - 90, beside.y + 60, { steps: 5 });
   await code.page.mouse.up();
   const moved = await middle(api);
   expect([moved.x - zoomed.x, moved.y - zoomed.y].map(Math.round)).toEqual([-90, 60]);
@@ -233,7 +236,9 @@ test('a hostile title is shown as text', async () => {
   );
   await code.open('hostile.arch');
   await code.command('Spandrel: Show Diagram to the Side');
-  await node(title).locator('.title', { hasText: '<img src=x onerror' }).waitFor({ state: 'attached' });
+  // The title takes several lines.
+  const shown = async (): Promise<string> => (await node(title).locator('.title').allTextContents()).join('').replaceAll(' ', '');
+  await expect.poll(shown).toBe(title.replaceAll(' ', ''));
   await expect.poll(() => code.panel.locator('img').count()).toBe(0);
   await node('constructor').waitFor();
   expect(code.complaints).toEqual([]);

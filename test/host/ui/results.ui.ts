@@ -72,7 +72,7 @@ test('a scenario run from the diagram reports passed and failed expectations wit
   const story = panel.getByRole('list', { name: 'Summary' });
   await expect
     .poll(() => story.textContent())
-    .toMatch(/Look at shows \(look\) lost up to 100% of its requests from 20s on, after fail desk; it recovered/);
+    .toMatch(/Each of the flows look, buy lost up to 100% of its requests from 20s on, after fail desk; it recovered/);
   for (const chart of [/^Latency, 99th/, /^Failed requests/, /^Utilisation/]) await panel.getByRole('img', { name: chart }).waitFor();
   expect(code.complaints).toEqual([]);
 });
@@ -136,7 +136,9 @@ test('the diagram plays the run, pauses it and shows single seconds', async () =
   };
   await seek(10);
   await expect.poll(() => time.getAttribute('aria-valuetext')).toBe('10s');
-  await expect.poll(() => desk.getAttribute('aria-label')).toMatch(/^Ticket desk, app server, utilisation \d+%, queue \d+$/);
+  await expect
+    .poll(() => desk.getAttribute('aria-label'))
+    .toMatch(/^Ticket desk, app server, utilisation \d+%, queue \d+, mean latency [\d.]+ms$/);
   await desk.locator('.mark.error').waitFor({ state: 'detached' });
   await seek(25);
   await expect.poll(() => time.getAttribute('aria-valuetext')).toBe('25s, fail desk');

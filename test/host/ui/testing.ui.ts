@@ -168,8 +168,10 @@ test('the walkthrough has a picture for each step, and opens the first design ab
   const [text, diagram] = [await groups.nth(1).boundingBox(), await groups.nth(2).boundingBox()];
   expect(diagram?.x).toBe(text?.x);
   expect(diagram?.width).toBeGreaterThan(800);
+  await code.toText('architecture');
   await code.command('View: Revert and Close Editor');
   await code.command('View: Close All Editor Groups');
+  await expect.poll(() => code.page.locator('.tab').count()).toBe(0);
 });
 
 test('the status bar shows a running simulation and stops it on a click', async () => {
