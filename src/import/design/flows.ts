@@ -69,6 +69,9 @@ export function flowsOf(components: Component[], calls: readonly Call[], routes:
     set(timer, 'every', duration(interval ?? 60), interval === undefined ? assumed() : 'the pause of its loop');
     return timer;
   };
+  const hasCounts = calls.some((call) => call.count);
+  const isFromKnownEntry = ({ source, isAssumed }: (typeof flows)[number]): boolean => source.kind === 'users' && isAssumed !== true;
+  let hasKnownEntry = flows.some(isFromKnownEntry);
   const start = (root: Component): void => {
     const isCounted = graph.requestsOf(root) > 0;
     if (!isEntry(root) && worksAlone(root)) {
@@ -83,7 +86,8 @@ export function flowsOf(components: Component[], calls: readonly Call[], routes:
       return;
     }
     // A program without a caller gets no share of the traffic of a known entry.
-    const isExtra = !isEntry(root) && flows.some((flow) => flow.source.kind === 'users' && flow.isAssumed !== true);
+    const isExtra = !isEntry(root) && hasKnownEntry;
+    const before = flows.length;
     if (isExtra && routes.length === 0) uncalled.push(root.name);
     for (const { name, step, count } of graph.routesFrom(root, isExtra)) {
       if (isSource(root)) flows.push({ name, source: root, steps: step.steps, count: routes.length > 0 ? 0 : count });
@@ -96,11 +100,12 @@ export function flowsOf(components: Component[], calls: readonly Call[], routes:
           isAssumed: true,
         });
       else {
-        const source = users(isCounted || !(isExtra || calls.some((call) => call.count)) ? 'clients' : OTHER_CLIENTS);
+        const source = users(isCounted || !(isExtra || hasCounts) ? 'clients' : OTHER_CLIENTS);
         const evidence = isEntry(root) ? {} : assumed('the sources show no caller');
         flows.push({ name, source, count, steps: [{ ...step, ...evidence }], isAssumed: !isEntry(root) });
       }
     }
+    hasKnownEntry ||= flows.slice(before).some(isFromKnownEntry);
   };
   // A public router is an entry also when a program calls it, and so is a public program that only background work calls.
   const isPublic = ({ from, to }: Call): boolean =>
