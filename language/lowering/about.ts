@@ -2,7 +2,10 @@ import { ABOUT_PROPERTIES, oneLine, table, type About, type Fields, type Link, t
 import type { Hop } from '../generated/ast.js';
 
 /** Moves `description`, `technology` and `links` from the properties to `about`, and `icon` to a field, except those that the design declares itself. */
-export function withAbout(all: Fields, isOwn: (name: string) => boolean = () => false): { properties: Fields; about?: About; icon?: string } {
+export function withAbout(
+  all: Fields,
+  isOwn: (name: string) => boolean = () => false,
+): { properties: Fields; about?: About; icon?: string } {
   const names = ABOUT_PROPERTIES.filter((name) => all[name] !== undefined && !isOwn(name));
   if (names.length === 0) return { properties: all };
   const properties = table<Value>();

@@ -78,7 +78,8 @@ export class StatementCache {
     const otherDependencies: AstNode[] = [];
     const visit = (node: AstNode): void => {
       // A file of measured values or an image can change without the text.
-      if (node.$type === 'Text' && [DATA_FILE, IMAGE_FILE].some((file) => file.test((node as Text).text ?? ''))) otherDependencies.push(node);
+      if (node.$type === 'Text' && [DATA_FILE, IMAGE_FILE].some((file) => file.test((node as Text).text ?? '')))
+        otherDependencies.push(node);
       visitReferences(node, ({ reference }) => {
         const target = 'ref' in reference ? reference.ref : undefined;
         const kind = target?.$type === 'Component' ? (target as Component).kind?.ref : undefined;

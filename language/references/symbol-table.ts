@@ -85,6 +85,7 @@ function collect(root: Document): SymbolTable {
       case 'Connection':
         connections.push(node);
         break;
+      case 'Defaults':
       case 'Environment':
       case 'Expectation':
       case 'Property':

@@ -331,7 +331,8 @@ describe('a restored panel', () => {
         (cards) =>
           cards
             .map((card) => card.getBoundingClientRect())
-            .filter(({ left, top, right, bottom }) => left >= 0 && top >= 0 && right <= innerWidth && bottom <= innerHeight).length,
+            .filter(({ left, top, right, bottom }) => left >= 0 && top >= 0 && right <= window.innerWidth && bottom <= window.innerHeight)
+            .length,
       );
     expect(visibleCards).toBe(10);
   });

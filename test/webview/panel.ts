@@ -157,8 +157,13 @@ export const MARKED_SHOP = graphOf(SHOP, {
   view: null,
 });
 
+function asCard(node: DiagramGraph['nodes'][number]): DiagramGraph['nodes'][number] {
+  const { supports: _, ...card } = node;
+  return card;
+}
+
 /** The shop with its metrics and one finding. Its datasets have cards, as in a view that names them. */
-export const SHOP_GRAPH: DiagramGraph = { ...MARKED_SHOP, nodes: MARKED_SHOP.nodes.map(({ supports: _, ...each }) => each) };
+export const SHOP_GRAPH: DiagramGraph = { ...MARKED_SHOP, nodes: MARKED_SHOP.nodes.map(asCard) };
 
 interface PanelTests {
   readonly open: (options?: PanelOptions) => Promise<Page>;

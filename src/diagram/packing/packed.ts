@@ -60,7 +60,7 @@ export async function packedGeometry(graph: DiagramGraph, settings: Settings): P
 export async function repacked(graph: DiagramGraph, neighbours: ReadonlyMap<string, string>, settings: Settings): Promise<Geometry | null> {
   const cells = settings.previous?.geometry.cells;
   const items = cells && packable(graph);
-  if (!items || !cells) return null;
+  if (!items) return null;
   const added = items.cards.filter(({ id }) => !cells.has(id));
   const placed = items.cards.filter(({ id }) => cells.has(id));
   if (added.length > MAX_INSERTED || cells.size - placed.length > MAX_INSERTED || placed.length === 0) return null;

@@ -36,10 +36,12 @@ function shiftedRoute({ points, label }: Route, by: Point): Route {
 }
 
 function rerouted({ nodes, edges }: DiagramGraph, automatic: Geometry, boxes: readonly Box[]): Route[] {
-  const parts = new Map(nodes.flatMap((node, index) => {
-    const [box, old] = [boxes[index], automatic.nodes[index]];
-    return box && old ? [[node.id, { node, box, old }] as const] : [];
-  }));
+  const parts = new Map(
+    nodes.flatMap((node, index) => {
+      const [box, old] = [boxes[index], automatic.nodes[index]];
+      return box && old ? [[node.id, { node, box, old }] as const] : [];
+    }),
+  );
   const frames = [...parts.values()].filter(({ node }) => node.container);
   const headers = frames.map(({ node, box }) => ({ ...box, width: Math.min(box.width, placeSize(node).width), height: PLACE.header }));
   const router = new Router(
@@ -64,13 +66,19 @@ function rerouted({ nodes, edges }: DiagramGraph, automatic: Geometry, boxes: re
     const [start, end, old] = [movementOf(from), movementOf(to), automatic.edges[index]];
     if (!old || !start || !end || !near(start.x, end.x) || !near(start.y, end.y)) return null;
     const route = shiftedRoute(old, start);
-    const [segments, hasMoved] = [segmentsOf(route.points), route.points[0]?.x !== old.points[0]?.x || route.points[0]?.y !== old.points[0]?.y];
+    const [segments, hasMoved] = [
+      segmentsOf(route.points),
+      route.points[0]?.x !== old.points[0]?.x || route.points[0]?.y !== old.points[0]?.y,
+    ];
     const foreign = foreignFrames(from, to).filter((frame) => hasMoved || frame.box !== frame.old);
     const common = parts.get(framesAround(from).find((id) => framesAround(to).includes(id)) ?? '');
     const isInside = !common || common.box === common.old || route.points.every((point) => contains(common.box, point));
     // An end of the route touches its card.
     const isClear = (segment: Box): boolean => {
-      const inner = segment.width > segment.height ? { ...segment, x: segment.x + 1, width: segment.width - 2 } : { ...segment, y: segment.y + 1, height: segment.height - 2 };
+      const inner =
+        segment.width > segment.height
+          ? { ...segment, x: segment.x + 1, width: segment.width - 2 }
+          : { ...segment, y: segment.y + 1, height: segment.height - 2 };
       return router.isFree(inner) && !foreign.some(({ box }) => overlap(box, inner));
     };
     if (!isInside || !segments.every(isClear)) return null;
@@ -86,7 +94,9 @@ function rerouted({ nodes, edges }: DiagramGraph, automatic: Geometry, boxes: re
     return { points, label: null };
   });
   // A label that is covered now is placed again.
-  return routes.map((route) => (route.label && (!router.isFree(route.label) || added.hasLine(route.label)) ? { ...route, label: null } : route));
+  return routes.map((route) =>
+    route.label && (!router.isFree(route.label) || added.hasLine(route.label)) ? { ...route, label: null } : route,
+  );
 }
 
 function contains(box: Box, point: Point): boolean {

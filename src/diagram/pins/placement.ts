@@ -110,7 +110,8 @@ function toFreePosition(box: Box, occupied: OccupiedCells, corner: Point): Point
     open.sort((a, b) => Math.hypot(b.x, b.y) - Math.hypot(a.x, a.y));
   }
   let by = { x: 0, y: 0 };
-  for (let obstacles = obstaclesAt(by); obstacles.length > 0; obstacles = obstaclesAt(by)) by = { x: 0, y: Math.max(...obstacles.map(below)) };
+  for (let obstacles = obstaclesAt(by); obstacles.length > 0; obstacles = obstaclesAt(by))
+    by = { x: 0, y: Math.max(...obstacles.map(below)) };
   return by;
 }
 
