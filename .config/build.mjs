@@ -42,7 +42,12 @@ const cjs = {
 const lazyBuiltins = {
   name: 'lazy-builtins',
   setup: (build) => {
-    build.onResolve({ filter: /^node:(?:child_process|crypto|worker_threads)$/ }, ({ path: id }) => ({ path: id, namespace: 'lazy' }));
+    build.onResolve({ filter: /^node:(?:child_process|crypto|worker_threads)$/ }, ({ path: id, kind }) =>
+      // In a split bundle, `import()` of the module below has only a default export.
+      kind === 'dynamic-import'
+        ? { errors: [{ text: `Import ${id} with a statement. It is loaded at its first use.` }] }
+        : { path: id, namespace: 'lazy' },
+    );
     // The getters give esbuild the names of the exports. `require` without the prefix is resolved by Node at run time.
     build.onLoad({ filter: /./, namespace: 'lazy' }, async ({ path: id }) => {
       const names = Object.keys(await import(id)).filter((name) => name !== 'default');

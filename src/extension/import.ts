@@ -1,5 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { Worker } from 'node:worker_threads';
 import * as vscode from 'vscode';
 import type { ImportProposal, ImportRefusal, ImportRequest } from '../files/import-design.js';
 import { createWithRecord, updateWithRecord } from '../files/import-write.js';
@@ -95,7 +96,6 @@ function freeName(folder: string): string {
 
 /** Runs the import in a thread, so that large files do not block the extension host. Undefined when the user cancels it. */
 async function propose(request: ImportRequest, thread: string): Promise<ImportProposal | ImportRefusal | undefined> {
-  const { Worker } = await import('node:worker_threads');
   return vscode.window.withProgress(
     { location: vscode.ProgressLocation.Notification, title: 'Importing', cancellable: true },
     (_, token) =>
