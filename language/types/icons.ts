@@ -2,7 +2,7 @@ import { isProperty, type Value } from '../generated/ast.js';
 import { isAddedProperty } from '../references/added-properties.js';
 import { replacementFix, type Report } from '../validation/report.js';
 import type { DataFiles } from '../workspace/data-files.js';
-import { didYouMean } from './describe.js';
+import { describeValue, didYouMean } from './describe.js';
 
 /** True for the value of the standard property `icon`. */
 export function isIconValue({ $container: property }: Value): boolean {
@@ -15,7 +15,7 @@ export function isIconValue({ $container: property }: Value): boolean {
  */
 export function evaluateIcon(value: Value, files: DataFiles, report: Report | null): string {
   if (value.$type !== 'Text') {
-    report?.warning('file-path', '`icon` takes a path in quotes, such as `"icons/shop.svg"`', value);
+    report?.error('wrong-type', `Expected a path in quotes, such as \`"icons/shop.svg"\`, found ${describeValue(value)}`, value);
     return '';
   }
   const found = files.iconOf(value);
