@@ -195,7 +195,7 @@ ${from('Scenarios and expectations', /^expect [\s\S]+?^\}$/m)}
 
 Comparisons: \`<\` \`<=\` \`>\` \`>=\` \`==\`. Metrics of flows and components: \`${metricsOf('flow').replace(' recovery_time', '')}\`. Components also have ${ownMetrics.map(({ name }) => `\`${name}\``).join(' ')} and those of their kind, such as \`hit_ratio\` and \`lost_writes\`. \`cost()\` is the total.
 
-Faults: ${codeIn(faults.join(' ')).replace(/ `[^`]*X\.\w+\(1\)[^`]*`/g, '')}. X can be a part: \`web.replica(1)\`, \`db.primary\`, \`home.zone(1)\`.
+Faults: ${codeIn(faults.join(' ')).replace(/ `[^`]*(?:X\.\w+\(1\)| L )[^`]*`/g, '')}. X can be a part: \`web.replica(1)\`, \`db.primary\`, \`home.zone(1)\`.
 
 ## Behaviour
 
