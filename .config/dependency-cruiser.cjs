@@ -16,6 +16,7 @@ const layers = [
   ['src/checks', 'src/report', 'src/diagram', 'src/export', 'src/import'],
   ['language'],
   ['src/review', 'src/optimize'],
+  ['src/calibrate'],
   // Code shared by the hosts: file access on Node, and worker threads.
   ['src/files', 'src/workers'],
   ['src/server', 'src/extension', 'src/webview', 'src/cli', 'src/library'],

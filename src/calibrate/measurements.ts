@@ -1,0 +1,72 @@
+// Measurements of a running system, independent of the tool that wrote them. Times are in seconds, and rates are per second.
+
+/** A measured value. */
+export interface Figure {
+  readonly value: number;
+  /** Half the width of the 95 % confidence interval. Null when the source does not show the noise. */
+  readonly noise: number | null;
+}
+
+/** The times of successful requests. A source has only some of these. */
+export interface Times {
+  readonly mean?: Figure;
+  readonly deviation?: Figure;
+  readonly p50?: Figure;
+  readonly p90?: Figure;
+  readonly p95?: Figure;
+  readonly p99?: Figure;
+}
+
+/** A span of time with a steady load: a step of a load test, a part of a log, or a row of a table. */
+export interface Period {
+  /** Seconds since 1970 in UTC. */
+  readonly start?: number;
+  readonly duration?: number;
+  /** The number of requests behind the figures. */
+  readonly requests?: number;
+  /** The users of a closed load, each of which waits for its answer. */
+  readonly users?: number;
+  /** Arriving requests, failed ones included. */
+  readonly rate?: Figure;
+  /** The share of the requests that failed, from 0 to 1. */
+  readonly errors?: Figure;
+  /** From the request to the answer, with all waiting and all calls. */
+  readonly latency?: Times;
+  /** The latency without the wait in front of the subject, where the source has the two apart. */
+  readonly withoutQueue?: Times;
+  readonly utilisation?: Figure;
+  readonly hitRatio?: Figure;
+  readonly replicas?: number;
+}
+
+/** The measured thing. A name has no client address, query string, token or literal of a query. */
+export type Subject =
+  | { readonly type: 'total' }
+  /** A path such as `/orders/:id`, or the label of a request in a load test. */
+  | { readonly type: 'route'; readonly name: string; readonly method?: string }
+  /** `software`, such as `redis`, is for a source that has no name of the component. */
+  | { readonly type: 'component'; readonly name?: string; readonly software?: string; readonly operation?: string }
+  | { readonly type: 'call'; readonly from: string; readonly to: string };
+
+export interface Series {
+  readonly subject: Subject;
+  readonly periods: readonly Period[];
+  /** The mean rate in each hour of the day, from 0:00 in UTC. Only for a source that covers a day. */
+  readonly hourlyRates?: readonly number[];
+}
+
+/** A fact about a source that changes the meaning of its figures, such as a dropped warm-up or a counter that was reset. */
+export interface SourceNote {
+  readonly code: string;
+  readonly message: string;
+}
+
+/** The content of one source. All its series have the same periods, in the same order. */
+export interface Measurements {
+  /** The names of its files, without folders. Two readings of the same counters are one source. */
+  readonly source: string;
+  /** The format, as people name it: `k6`, `HAProxy log`. */
+  readonly format: string;
+  readonly series: readonly Series[];
+  readonly notes: readonly SourceNote[];
+}
