@@ -32,7 +32,7 @@ export const ADDED_PROPERTIES: Readonly<Record<string, readonly string[]>> = {
   ],
   component: ['description', 'technology', 'icon', 'links', 'system'],
   system: ['description', 'technology', 'links', 'system'],
-  flow: ['description', 'technology', 'links'],
+  flow: ['description', 'technology', 'links', 'route'],
   scenario: ['description', 'technology', 'links'],
   region: ['gateway_requests', 'location', 'jurisdiction', 'machines'],
   view: ['pins', 'arranges'],

@@ -59,6 +59,7 @@ const TYPICAL_VALUES: ReadonlyMap<string, readonly string[]> = new Map([
   ['record_size', ['1KiB']],
   ['restore_test', ['30d']],
   ['retries', ['2']],
+  ['route', ['"GET /orders/:id"']],
   ['scenario.duration', ['10m']],
   ['scv', ['4']],
   ['shape', ['2.1']],

@@ -19,6 +19,7 @@ export * from './nearest.js';
 export * from './one-line.js';
 export { parseQuantity, SECONDS_PER_MONTH, UNITS, type Dimension, type Quantity, type QuantityError } from './quantity.js';
 export * from './quantity-text.js';
+export * from './route.js';
 export * from './source.js';
 export * from './systems.js';
 export * from './value.js';

@@ -16,6 +16,7 @@ export const NEW_WORDS = [
   'pin',
   'pins',
   'arranges',
+  'route',
 ] as const;
 
 /**
