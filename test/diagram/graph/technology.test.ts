@@ -82,10 +82,13 @@ describe('`icon`', () => {
   });
 
   test('warns of a wrong path, and suggests a similar file', async () => {
-    const paths = ['"notes.txt"', '"https://example.com/a.png"', `"${dataOf(SQUARE, 'image/svg+xml')}"`, 'logo'];
-    const text = `let logo = "a.svg"\n${paths.map((each, index) => `app_server a${index} { icon: ${each} }`).join('\n')}`;
+    const paths = ['"notes.txt"', '"https://example.com/a.png"', `"${dataOf(SQUARE, 'image/svg+xml')}"`];
+    const text = paths.map((each, index) => `app_server a${index} { icon: ${each} }`).join('\n');
     const found = (await messages(text, { 'notes.txt': SQUARE })).join('\n');
-    expect(found).toMatch(/not the name of a PNG.*\n.*not a relative path.*\n.*not a relative path.*\n.*Expected a path in quotes/);
+    expect(found).toMatch(/not the name of a PNG.*\n.*not a relative path.*\n.*not a relative path.*/);
+    expect(await messages('let logo = "a.svg"\ncache c { icon: logo }', {})).toEqual([
+      expect.stringContaining('Expected a path in quotes'),
+    ]);
     expect((await nodesOf(text, { 'notes.txt': SQUARE })).filter(({ picture }) => picture !== undefined)).toEqual([]);
     expect(await repaired('cache c { icon: "shpo.svg" }', { 'shop.svg': SQUARE })).toBe('cache c { icon: "shop.svg" }');
   });
