@@ -57,4 +57,21 @@ describe('Import Existing System', () => {
     );
     await repaired;
   });
+
+  it('asks before it renders a Helm chart, and writes nothing when the question is closed', async () => {
+    await deploy(2);
+    const chart = new TextEncoder().encode('apiVersion: v2\nname: shop\nversion: 1.0.0\n');
+    await vscode.workspace.fs.writeFile(vscode.Uri.joinPath(folder, 'chart', 'Chart.yaml'), chart);
+    let isDone = false;
+    void vscode.commands.executeCommand('arch.import', folder, [folder]).then(() => (isDone = true));
+    await until(
+      'the end of the import',
+      async () => {
+        await vscode.commands.executeCommand('workbench.action.closeQuickOpen');
+        return isDone;
+      },
+      (done) => done,
+    );
+    assert.equal(existsSync(vscode.Uri.joinPath(folder, 'design.arch').fsPath), false);
+  });
 });
