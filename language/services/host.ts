@@ -78,6 +78,8 @@ export interface LanguageHost {
   editValues(changes: ValueChanges, architecture: Architecture): EditResult;
   /** The current texts of a file and of its imports by their URIs, its own first. */
   texts(uri: string): ReadonlyMap<string, string>;
+  /** The URIs of the measured values and the icons that a file refers to. */
+  dataFiles(uri: string): readonly string[];
   /** The environments of a file, and the one that its architecture has. */
   environments(uri: string): { readonly environments: readonly Environment[]; readonly shown: string | null };
   /** Chooses the environment of all files that have it, and builds those again whose architecture changes. */
@@ -219,6 +221,10 @@ export function hostLanguage(services: ArchLanguageServices): LanguageHost {
       const document = find(uri) as ArchDocument | undefined;
       const all = document ? services.arch.symbolProvider.of(document).documents : [];
       return new Map(all.map((each) => [each.uri.toString(), each.textDocument.getText()]));
+    },
+    dataFiles: (uri) => {
+      const document = find(uri) as ArchDocument | undefined;
+      return document ? dataFilesOf(document).map((each) => each.toString()) : [];
     },
     environments: (uri) => {
       const { architectures } = services.arch;

@@ -4,6 +4,7 @@ import { showAllMetrics } from './all-metrics.js';
 import { ChangeLens } from './change-lens.js';
 import { chooseBase, commitOf, LAST_COMMIT, mayUseGit, resourceOf, type NamedBase } from './compare.js';
 import { findCheapest } from './cheapest.js';
+import { copyLink } from './copy-link.js';
 import { DiagramPanels, DIAGRAM_VIEW } from './diagram-panels.js';
 import { currentDocument } from './documents.js';
 import { EnvironmentChoice, storedEnvironment } from './environment-choice.js';
@@ -101,6 +102,7 @@ export function activate(context: vscode.ExtensionContext): void {
   documentCommand('arch.exportCompose', (document, argument) => exportArchitecture(document, 'compose', argument, server, proposals));
   documentCommand('arch.exportKubernetes', (document, argument) => exportArchitecture(document, 'kubernetes', argument, server, proposals));
   documentCommand('arch.exportMonitoring', (document, argument) => exportArchitecture(document, 'monitoring', argument, server, proposals));
+  documentCommand('arch.copyLink', (document) => copyLink(document, server));
   command('arch.showSource', () => panels.showSource());
   command('arch.runLastSimulation', () => simulations.runLast());
   command('arch.stopSimulation', () => {

@@ -16,6 +16,7 @@ import {
   type CompareResult,
   type ComponentAtParams,
   type ComponentAtResult,
+  type DesignFilesResult,
   type Details,
   type DetailsParams,
   type DiagramParams,
@@ -55,6 +56,7 @@ interface Requests {
   readonly 'arch/diagram': readonly [DiagramParams, DiagramResult];
   readonly 'arch/flow': readonly [FlowParams, FlowDetail | null];
   readonly 'arch/source': readonly [DocumentParams, string | null];
+  readonly 'arch/designFiles': readonly [DocumentParams, DesignFilesResult];
   readonly 'arch/designHash': readonly [DocumentParams, string | null];
   readonly 'arch/componentAt': readonly [ComponentAtParams, ComponentAtResult];
   readonly 'arch/locate': readonly [LocateParams, LocateResult];

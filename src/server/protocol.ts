@@ -71,6 +71,14 @@ export interface FlowParams extends DocumentParams {
 /** The text that belongs to the diagram. Null when there is no diagram, or a partial one. */
 export const SOURCE = 'arch/source';
 
+/** The current text of a document, followed by the files that it imports or reads. The text of an image is a `data:` URI. */
+export const DESIGN_FILES = 'arch/designFiles';
+export interface DesignFilesResult {
+  readonly files: readonly { readonly uri: string; readonly text: string }[];
+  /** The environment that the document shows. */
+  readonly environment: string | null;
+}
+
 /** The hash of the last design without errors, as runs and reports have it. Null when there is none. */
 export const DESIGN_HASH = 'arch/designHash';
 

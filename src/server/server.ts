@@ -15,6 +15,7 @@ import { OBJECTIVES, type ObjectivesResult } from './confirmation-protocol.js';
 import { connectConfirmation } from './confirmation/connect.js';
 import type { Confirmation, Verdicts } from './confirmation/index.js';
 import type { ConfirmationPool } from './confirmation/job.js';
+import { addDesignFiles } from './design-files.js';
 import { designHash } from './design-snapshot.js';
 import { createDesignStore, type DesignStore } from './design-store.js';
 import type { AnalysisCache } from './analysis-cache.js';
@@ -103,6 +104,7 @@ export function startServer(
   addDesignRequests(connection, language, designs, analyses, confirmation, severitySettings);
   addLibrary(connection, language, rulePage);
   addEnvironments(connection, language);
+  addDesignFiles(connection, language);
   language.onEnvironmentChange((changed) => {
     if (changed !== 'settings' && !changed.files.some(isConfiguration)) return;
     severitySettings.reload();

@@ -28,7 +28,7 @@ describe('the manifest', () => {
     for (const { category, title } of contributes.commands) {
       expect(category).toBe('Spandrel');
       expect(title).toMatch(
-        /^(?:Show|Explain|Run|Rerun|Stop|Open|Export to|Compare|New|Import|Restart|Toggle|Choose|Present|Find the) (?:[A-Z][\w ]*…?|with…)$/,
+        /^(?:Show|Explain|Run|Rerun|Stop|Open|Export to|Compare|New|Import|Restart|Toggle|Choose|Copy|Present|Find the) (?:[A-Z][\w ]*…?|with…)$/,
       );
     }
   });
@@ -56,7 +56,7 @@ describe('the manifest', () => {
   });
 
   test('every setting has a default and a description, and is used', async () => {
-    const code = ['server.ts', 'simulation.ts', 'diagram-panel.ts', 'diagram-panels.ts', 'change-lens.ts']
+    const code = ['server.ts', 'simulation.ts', 'diagram-panel.ts', 'diagram-panels.ts', 'change-lens.ts', 'copy-link.ts']
       .map((file) => read(`src/extension/${file}`))
       .join('\n');
     for (const [name, setting] of Object.entries(contributes.configuration.properties)) {
