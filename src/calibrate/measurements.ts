@@ -28,15 +28,25 @@ export interface Period {
   readonly users?: number;
   /** Arriving requests, failed ones included. */
   readonly rate?: Figure;
+  /** Answered requests. Only for a table that has them beside the offered rate. */
+  readonly throughput?: Figure;
   /** The share of the requests that failed, from 0 to 1. */
   readonly errors?: Figure;
   /** From the request to the answer, with all waiting and all calls. */
   readonly latency?: Times;
   /** The latency without the wait in front of the subject, where the source has the two apart. */
   readonly withoutQueue?: Times;
+  /** The latency without the wait for calls to other components. It includes the wait for a worker or a core. */
+  readonly ownTime?: Times;
   readonly utilisation?: Figure;
   readonly hitRatio?: Figure;
   readonly replicas?: number;
+  /** The further columns of a table, with values as for `--set`: `backend_delay_ms` gives `{ backend_delay: '30ms' }`. */
+  readonly settings?: Readonly<Record<string, string>>;
+  /** True when the load or the latency changes within the period, so that no steady state has its figures. */
+  readonly unsteady?: true;
+  /** True when the latencies include those of failed requests, because the source does not have them apart. */
+  readonly includesFailures?: true;
 }
 
 /** The measured thing. A name has no client address, query string, token or literal of a query. */
@@ -67,6 +77,8 @@ export interface Measurements {
   readonly source: string;
   /** The format, as people name it: `k6`, `HAProxy log`. */
   readonly format: string;
+  /** True when the source has an unknown share of the requests. Only the ratios of its rates have a meaning. */
+  readonly sampled?: true;
   readonly series: readonly Series[];
   readonly notes: readonly SourceNote[];
 }

@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { codesOf, errorOf, namesOf, periodsOf, read } from './support.js';
+
+test.each([
+  ['units in headings', 'rate,mean_ms,p99_ms\n1200,12.5,1500'],
+  ['units in cells', 'Load,Average,P99\n1.2k/s,12.5 ms,1.5s'],
+  ['decimal commas', 'Requests/s;Mean latency (ms);99th percentile [s]\r\n1.200;12,5;1,5\r\n'],
+  ['quoted thousands', 'RPS,avg (ms),99% (ms)\n"1,200",12.5,"1,500"'],
+  ['tabs below a title', 'Test of Monday\n\nrpm\tlatency in ms\tp(99) ms\n72 000\t12.5\t1500\nTotal\t1\t2'],
+  ['Markdown', '| req/s | mean | p99 |\n|---|---|---|\n| 1200 | 12500µs | 1500ms |'],
+  ['aligned columns', 'rate    mean ms   p99 ms\n1200    12.5      1500'],
+  ['a row of units', 'rate,mean,p99\n1/s,ms,s\n1200,12.5,1.5'],
+])('reads a table with %s', async (_, text) => {
+  const [period, ...others] = periodsOf(await read(text));
+  expect(others).toEqual([]);
+  expect(period?.rate).toEqual({ value: 1200, noise: null });
+  expect(period?.latency?.mean?.value).toBeCloseTo(0.0125, 9);
+  expect(period?.latency?.p99?.value).toBeCloseTo(1.5, 9);
+});
+
+test('further columns are settings', async () => {
+  const table = await read('mode,users,backend_delay_ms,size,error_percent,throughput_per_s,sd_ms\njwt,50,30,2 KiB,1.5,900,4');
+  expect(periodsOf(table)).toEqual([
+    {
+      users: 50,
+      rate: { value: 900, noise: null },
+      errors: { value: 0.015, noise: null },
+      latency: { deviation: { value: 0.004, noise: null } },
+      settings: { mode: 'jwt', backend_delay: '30ms', size: '2KiB' },
+    },
+  ]);
+});
+
+test('rows can belong to routes, and columns to components', async () => {
+  const table = await read('flow,rate,mean ms,p99,db utilisation\nbuy,1,5,9,20%\nbrowse,9,2,4,\nbuy,2,6,9,40%\nbrowse,18,3,5,');
+  expect(namesOf(table)).toEqual(['buy', 'browse', 'db']);
+  expect(periodsOf(table, 'browse').map(({ rate }) => rate?.value)).toEqual([9, 18]);
+  expect(periodsOf(table, 'db').map(({ utilisation }) => utilisation?.value)).toEqual([0.2, 0.4]);
+  expect(codesOf(table)).toEqual(['assumed-unit']);
+});
+
+test.each([
+  ['rate,mean\n10,5', 'line 2, column `mean`, a time without a unit'],
+  ['rate;mean ms\n1,200;5', 'the number 1,200, whose separator'],
+  ['rate,mean ms\n10,5,5', 'more cells in line 2 than headings'],
+  ['rate,mean ms\n10,-5', 'not a number of 0 or more'],
+  ['rate,mean ms,errors\n10,5,7', 'not a share'],
+  ['rate,mean ms,avg ms\n10,5,7', '2 columns for mean'],
+  ['rate,mean ms\n', 'no row with numbers'],
+  ['a,b\n1,2', 'file1 has no known format'],
+  ['', 'file1 is empty'],
+])('refuses %j', async (text, message) => {
+  expect(await errorOf(text)).toContain(message);
+});
+
+test('reads UTF-16 and Windows-1252', async () => {
+  const text = 'users\tmean (µs)\n5\t250';
+  for (const bytes of [Buffer.from(`\ufeff${text}`, 'utf16le'), Buffer.from(text, 'latin1')])
+    expect(periodsOf(await read(bytes))[0]?.latency?.mean?.value).toBeCloseTo(250e-6, 9);
+});
