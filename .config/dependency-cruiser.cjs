@@ -17,10 +17,11 @@ const layers = [
   ['language'],
   ['src/review', 'src/optimize'],
   ['src/calibrate'],
-  // Code shared by the hosts: file access on Node, and worker threads.
-  ['src/files', 'src/workers'],
+  // Code shared by the hosts: file access on Node, worker threads, and the clients of the panels.
+  ['src/files', 'src/workers', 'src/client'],
   ['src/server', 'src/extension', 'src/webview', 'src/cli', 'src/library'],
 ];
+const PROTOCOL = '^src/server/(?:[a-z]+-)?protocol\\.ts$';
 const at = (folders) => `^(${folders.join('|')})(/|\\.ts$)`;
 
 const upward = layers.slice(0, -1).map((layer, level) => ({
@@ -28,7 +29,7 @@ const upward = layers.slice(0, -1).map((layer, level) => ({
   severity: 'error',
   comment: 'A layer may only import from lower layers.',
   from: { path: at(layer) },
-  to: { path: at(layers.slice(level + 1).flat()) },
+  to: { path: at(layers.slice(level + 1).flat()), ...(layer.includes('src/client') && { pathNot: PROTOCOL }) },
 }));
 const sideways = layers
   .filter((layer) => layer.length > 1)
@@ -41,7 +42,7 @@ const sideways = layers
       // All hosts may import the protocol, which contains only types and message names.
       to: {
         path: at(layer.filter((other) => other !== folder)),
-        pathNot: '^src/server/(?:report-|confirmation-|environment-)?protocol\\.ts$',
+        pathNot: PROTOCOL,
       },
     })),
   );
@@ -107,6 +108,12 @@ module.exports = {
       severity: 'error',
       comment: 'The worker pool must not depend on Node threads.',
       from: { path: '^src/workers/', pathNot: '^src/workers/node-' },
+      to: { dependencyTypes: ['core'] },
+    },
+    {
+      name: 'clients-run-in-a-browser',
+      severity: 'error',
+      from: { path: '^src/(client|workbench)/' },
       to: { dependencyTypes: ['core'] },
     },
     { name: 'not-to-tests', severity: 'error', from: { path: '^(src|language)/' }, to: { path: '^test/' } },

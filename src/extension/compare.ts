@@ -1,13 +1,8 @@
 import * as vscode from 'vscode';
-import { COMMITS, type Base, type NamedCommit } from '../server/protocol.js';
+import type { NamedBase } from '../client/diagram-client.js';
+import { COMMITS, type NamedCommit } from '../server/protocol.js';
 import { fileName } from './documents.js';
 import type { Server } from './server.js';
-
-/** The old side of a comparison, with its name for the user. */
-export interface NamedBase {
-  readonly base: Base;
-  readonly name: string;
-}
 
 export const LAST_COMMIT: NamedBase = { base: { commit: 'HEAD' }, name: 'the last commit' };
 

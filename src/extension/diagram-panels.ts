@@ -1,11 +1,12 @@
 import * as vscode from 'vscode';
+import { watchDesign } from '../client/design-watch.js';
+import type { LatestRun, NamedBase } from '../client/diagram-client.js';
+import { readState } from '../client/panel-messages.js';
+import { RunComparison } from '../client/run-comparison.js';
 import type { StoredRun } from '../server/protocol.js';
-import type { NamedBase } from './compare.js';
-import { watchDesign } from './design-watch.js';
-import { DiagramPanel, diagramTitle, type DiagramServices, type LatestRun } from './diagram-panel.js';
+import type { PanelServices } from './client-services.js';
+import { DiagramPanel, diagramTitle, type DiagramServices } from './diagram-panel.js';
 import { panelColumn } from './documents.js';
-import { readState } from './panel-messages.js';
-import { RunComparison } from './run-comparison.js';
 import type { Server } from './server.js';
 import { bringToFront, tabsOf } from './tabs.js';
 
@@ -28,22 +29,22 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
   readonly #services: DiagramServices;
   readonly #subscriptions: vscode.Disposable[];
 
-  constructor(extension: vscode.Uri, server: Server, output: vscode.LogOutputChannel) {
+  constructor(services: PanelServices, server: Server) {
     const endRunComparison: DiagramServices['endRunComparison'] = (cause) => {
       this.#comparison.end();
       // After an edit the results keep their baseline for the next run.
       if (cause === 'user') this.#comparisonEnded.fire();
     };
-    this.#services = { extension, server, output, endRunComparison };
-    this.#comparison = new RunComparison(watchDesign.bind(null, server, output), (uri, message) => {
-      for (const panel of this.#panelsOf(uri)) panel.showComparison(message);
+    this.#services = { ...services, endRunComparison };
+    this.#comparison = new RunComparison(watchDesign.bind(null, services), (uri, message) => {
+      for (const panel of this.#panelsOf(uri)) panel.client.showComparison(message);
     });
     this.#subscriptions = [
       server.onChanged(({ uri }) => {
-        for (const panel of this.#panelsOf(uri)) panel.refresh();
+        for (const panel of this.#panelsOf(uri)) panel.client.refresh();
       }),
       server.onVerdictsChanged(({ uri }) => {
-        for (const panel of this.#panelsOf(uri)) panel.refresh();
+        for (const panel of this.#panelsOf(uri)) panel.client.refresh();
       }),
       server.onStarted(() => {
         this.refresh();
@@ -89,12 +90,12 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
     await this.show(uri);
     this.#comparison.end();
     const [panel] = this.#panelsOf(uri.toString());
-    if (panel) panel.compareWith(base);
+    if (panel) panel.client.compareWith(base);
     else this.#awaitedBases.set(uri.toString(), base);
   }
 
   refresh(): void {
-    for (const panel of this.#panels.values()) panel.refresh();
+    for (const panel of this.#panels.values()) panel.client.refresh();
   }
 
   /** Opens another diagram beside the source, for example for another view. */
@@ -127,7 +128,7 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
   /** Sends the latest run of a document to its diagrams for playback. */
   showPlayback(uri: string, run: LatestRun): void {
     this.#runs.set(uri, run);
-    for (const panel of this.#panelsOf(uri)) panel.showPlayback(run);
+    for (const panel of this.#panelsOf(uri)) panel.client.showPlayback(run);
   }
 
   /** Colours the diagrams of a run's document by its differences from another run; null ends the comparison. */
@@ -173,9 +174,9 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
     this.#panels.get(panel)?.detach();
     const diagram = new DiagramPanel(panel, uri, this.#services);
     const run = this.#runs.get(uri.toString());
-    if (run) diagram.showPlayback(run);
-    diagram.showComparison(this.#comparison.messageFor(uri.toString()));
-    diagram.compareWith(this.#awaitedBases.get(uri.toString()) ?? null);
+    if (run) diagram.client.showPlayback(run);
+    diagram.client.showComparison(this.#comparison.messageFor(uri.toString()));
+    diagram.client.compareWith(this.#awaitedBases.get(uri.toString()) ?? null);
     this.#awaitedBases.delete(uri.toString());
     this.#panels.set(panel, diagram);
     this.#visibilityChanged.fire();
@@ -191,7 +192,7 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
 
   #selectInDiagrams(editor: vscode.TextEditor): void {
     if (!vscode.workspace.getConfiguration('arch.diagram').get<boolean>('followCursor', true)) return;
-    for (const panel of this.#panelsOf(editor.document.uri.toString())) panel.selectAt(editor.selection.active);
+    for (const panel of this.#panelsOf(editor.document.uri.toString())) panel.client.selectAt(editor.selection.active);
   }
 
   /** Tab of a diagram from before a window reload that was not shown since. VS Code has not restored its panel yet. */

@@ -1,9 +1,9 @@
-import { randomBytes } from 'node:crypto';
 import * as vscode from 'vscode';
+import type { Connection } from '../client/connection.js';
+import { randomId } from '../client/names.js';
 import { LOCATE } from '../server/protocol.js';
-import { fileName, toRange } from './documents.js';
+import { toRange } from './documents.js';
 import type { resultsPage } from './page.js';
-import type { Server } from './server.js';
 
 /** Loads the page of a results or report panel. `bundle` is the name of its script and style sheet. */
 export function setUpPanel(panel: vscode.WebviewPanel, extension: vscode.Uri, bundle: string, page: typeof resultsPage): void {
@@ -14,16 +14,11 @@ export function setUpPanel(panel: vscode.WebviewPanel, extension: vscode.Uri, bu
   panel.iconPath = { light: icon('light'), dark: icon('dark') };
   const address = (name: string): string => webview.asWebviewUri(vscode.Uri.joinPath(files, name)).toString();
   webview.html = page({
-    nonce: randomBytes(24).toString('base64'),
+    nonce: randomId(),
     cspSource: webview.cspSource,
     script: address(`${bundle}.js`),
     style: address(`${bundle}.css`),
   });
-}
-
-/** The file and the current time: `shop.arch · 17:56`. */
-export function originOf(uri: vscode.Uri): string {
-  return `${fileName(uri)} · ${new Date().toLocaleTimeString([], { timeStyle: 'short' })}`;
 }
 
 /** Asks where to save a file. */
@@ -39,8 +34,8 @@ export function pickTarget(
 }
 
 /** Puts the cursor on a component. `uri` is empty for a run from another machine. */
-export async function showComponent(server: Server, uri: string, component: string): Promise<void> {
-  const location = uri === '' ? null : await server.request(LOCATE, { uri, component });
+export async function showComponent(connection: Connection, uri: string, component: string): Promise<void> {
+  const location = uri === '' ? null : await connection.request(LOCATE, { uri, component });
   if (location) await showRange(vscode.Uri.parse(location.uri), toRange(location.range));
   else void vscode.window.showInformationMessage(`${component} is not in an open architecture.`);
 }

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { pictureContent } from '../client/picture.js';
 import type { Format } from '../diagram/index.js';
 import { fileName } from './documents.js';
 import { save } from './save.js';
@@ -14,7 +15,7 @@ const NAMES: Readonly<Record<Format | 'png', string>> = {
   dsl: 'Structurizr',
 };
 
-/** Asks for a file and saves a picture. PNG data is base64, with or without the prefix `data:image/png;base64,`; other formats are text. */
+/** Asks for a file and saves a picture. */
 export async function savePicture(document: vscode.Uri, format: Format | 'png', data: string): Promise<void> {
   const name = `${fileName(document).replace(/\.arch$/i, '')}.${format}`;
   const folder = document.scheme === 'untitled' ? vscode.workspace.workspaceFolders?.[0]?.uri : vscode.Uri.joinPath(document, '..');
@@ -24,5 +25,5 @@ export async function savePicture(document: vscode.Uri, format: Format | 'png', 
     title: 'Save Diagram',
   });
   if (!target) return;
-  await save(target, format === 'png' ? Buffer.from(data.replace(/^data:image\/png;base64,/, ''), 'base64') : data);
+  await save(target, pictureContent(format, data));
 }

@@ -1,8 +1,9 @@
 import * as v from 'valibot';
 import * as vscode from 'vscode';
+import type { About } from '../client/report-client.js';
 import type { ReportContent } from '../server/report-protocol.js';
 import { fileName, panelColumn } from './documents.js';
-import { ReportPanel, type About, type ReportServices } from './report-panel.js';
+import { loadReport, type ReportPanel, type ReportServices } from './report-panel.js';
 import { tabsOf } from './tabs.js';
 
 const TITLES: Readonly<Record<About, string>> = { scorecard: 'Scorecard', recovery: 'Recovery', latency: 'Latency' };
@@ -44,15 +45,15 @@ export class Reports implements vscode.Disposable {
 
   /** Opens a report beside the source and measures it. Returns it as Markdown; undefined when it was cancelled or failed. */
   show({ uri }: vscode.TextDocument, about: About): Promise<string | undefined> {
-    return this.#open(uri, about).measure();
+    return this.#open(uri, about).client.measure();
   }
 
   /** The same as `show`, for the latency of the flow and the scenario in the argument. */
   explain({ uri }: vscode.TextDocument, argument: unknown): Promise<string | undefined> {
     const read = v.safeParse(Choice, argument);
     const report = this.#open(uri, 'latency');
-    report.choose(read.success ? read.output : { flow: null, scenario: null });
-    return report.refresh();
+    report.client.choose(read.success ? read.output : { flow: null, scenario: null });
+    return report.client.refresh();
   }
 
   #open(uri: vscode.Uri, about: About): ReportPanel {
@@ -85,15 +86,15 @@ export class Reports implements vscode.Disposable {
       return;
     }
     const report = this.#add(panel, uri, about);
-    if (stored.success && stored.output.choice) report.choose(stored.output.choice);
+    if (stored.success && stored.output.choice) report.client.choose(stored.output.choice);
     const read = v.safeParse(storedMeasurement(this.services.version), state);
-    if (read.success) report.show(read.output.content, read.output.origin, read.output.source.measured);
-    else void report.measure();
+    if (read.success) report.client.show(read.output.content, read.output.origin, read.output.source.measured);
+    else void report.client.measure();
   }
 
   #add(panel: vscode.WebviewPanel, uri: vscode.Uri, about: About): ReportPanel {
     const key = keyOf(about, uri);
-    const report = new ReportPanel(panel, uri, about, this.services);
+    const report = loadReport(panel, uri, about, this.services);
     panel.onDidDispose(() => this.#panels.delete(key));
     this.#panels.set(key, report);
     return report;

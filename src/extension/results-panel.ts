@@ -1,54 +1,37 @@
 import * as vscode from 'vscode';
-import { readRunFile, readStoredRun, RUN_VERSION, runLabel, runReport } from '../report/index.js';
+import { titleOf } from '../client/names.js';
+import { MAX_RUNS, ResultsClient } from '../client/results-client.js';
+import { logError } from '../client/services.js';
 import { decodeText } from '../files/encoding.js';
-import { withVariant } from '../model/index.js';
-import type { Results } from '../modelling/metrics/results.js';
-import { LATENCY_COMMAND, type StoredRun, type ToResults } from '../server/protocol.js';
-import { watchDesign } from './design-watch.js';
+import { readRunFile, readStoredRun, RUN_VERSION, runReport } from '../report/index.js';
+import { LATENCY_COMMAND, type FromResults, type StoredRun } from '../server/protocol.js';
+import type { PanelServices } from './client-services.js';
 import { fileName } from './documents.js';
 import { resultsPage } from './page.js';
 import { pickTarget, setUpPanel, showComponent, showLine } from './panel-support.js';
 import { placeResults, untilDiagramShows } from './results-column.js';
-import { readResultsMessage } from './results-messages.js';
 import { save } from './save.js';
-import type { Server } from './server.js';
 import { saveSharedPage } from './share.js';
 import { bringToFront, returnFocus, tabsOf } from './tabs.js';
 
 export const RESULTS_VIEW = 'arch.results';
-/** Maximum number of runs for comparisons. The oldest are dropped. */
-const MAX_RUNS = 20;
-
-/** Actions of the results panel that the simulation commands implement. */
-export interface Runner {
-  repeat(run: StoredRun): void;
-  stop(): void;
-  /** A run is shown, with or without a baseline run. */
-  showComparison(run: StoredRun, base: StoredRun | null): void;
-}
 
 /** Results panel beside the source. It shows the latest run, optionally compared with an earlier one. */
 export class ResultsPanel implements vscode.WebviewPanelSerializer {
+  readonly client: ResultsClient;
   #panel: vscode.WebviewPanel | undefined;
-  #shown: StoredRun | null = null;
-  #base: StoredRun | null = null;
-  #runs: StoredRun[] = [];
-  #runner: Runner | undefined;
   #opening: Promise<void> | undefined;
-  /** Latest progress message of a running simulation. */
-  #progress: ToResults | null = null;
-  /** Watches the design of the shown run while the panel is open. */
-  #watch: vscode.Disposable | undefined;
 
-  constructor(
-    private readonly extension: vscode.Uri,
-    private readonly server: Server,
-    private readonly output: vscode.LogOutputChannel,
-  ) {}
-
-  /** Connects the buttons of the panel. */
-  setRunner(runner: Runner): void {
-    this.#runner = runner;
+  constructor(private readonly services: PanelServices) {
+    this.client = new ResultsClient(services, {
+      isOpen: () => this.#panel !== undefined,
+      open: () => void this.open().catch(logError.bind(null, services.log)),
+      post: (message) => {
+        if (message.type === 'run') this.#showTitle();
+        void this.#panel?.webview.postMessage(message);
+      },
+      handle: this.#handle.bind(this),
+    });
   }
 
   /** Opens the panel, or brings it to the front. */
@@ -69,40 +52,6 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
     this.#showTitle();
   }
 
-  showProgress(progress: Omit<Extract<ToResults, { type: 'running' }>, 'type'>): void {
-    this.#progress = { type: 'running', ...progress };
-    void this.#post(this.#progress);
-  }
-
-  showEnd(error: string | null): void {
-    this.#progress = null;
-    void this.#post({ type: 'ended', error });
-  }
-
-  /** The number of the next run of a document. */
-  nextNumber(uri: string): number {
-    return Math.max(0, ...this.#runs.filter((run) => run.uri === uri).map(({ number = 0 }) => number)) + 1;
-  }
-
-  /** Shows a run and stores it for comparisons. */
-  show(run: StoredRun): void {
-    this.#progress = null;
-    this.#runs = [run, ...this.#runs.filter(({ id }) => id !== run.id)].slice(0, MAX_RUNS);
-    // The baseline stays selected while the same scenario runs again.
-    if (this.#base?.results.scenario !== run.results.scenario || this.#base.uri !== run.uri) this.#base = null;
-    this.#shown = run;
-    this.open().catch((error: unknown) => {
-      this.output.error(error instanceof Error ? error : String(error));
-    });
-    this.#sendRun();
-  }
-
-  /** Shows the run without its baseline. */
-  endComparison(): void {
-    this.#base = null;
-    this.#sendRun();
-  }
-
   /** Asks for a results file, and shows its runs. */
   async openFile(): Promise<void> {
     const chosen = await vscode.window.showOpenDialog({ filters: { 'Simulation results': ['json'] }, title: 'Open Simulation Results' });
@@ -120,7 +69,7 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
     // The first run is shown last, so it is visible. The others are available for comparisons.
     for (const results of [...runs].reverse()) {
       const title = titleOf(results);
-      this.show({
+      this.client.show({
         id: `${file.toString()}#${results.scenario ?? ''}`,
         title: `${title} (${fileName(file)})`,
         origin: `${results.architecture} · ${fileName(file)}`,
@@ -132,10 +81,9 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
 
   deserializeWebviewPanel(panel: vscode.WebviewPanel, state: unknown): Promise<void> {
     const run = readStoredRun(state);
-    if (run && !this.#runs.some(({ id }) => id === run.id)) this.#runs.push(run);
-    this.#shown ??= run;
+    if (run) this.client.restore(run);
     // Without a stored run, or with another results panel open, this panel is not needed.
-    if (!this.#shown || this.#panel) panel.dispose();
+    if (!this.client.shown || this.#panel) panel.dispose();
     else this.#attach(panel);
     return Promise.resolve();
   }
@@ -144,27 +92,16 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
     this.#panel = panel;
     panel.onDidDispose(() => {
       this.#panel = undefined;
-      this.#watch?.dispose();
+      this.client.closed();
     });
-    panel.webview.onDidReceiveMessage((message: unknown) => {
-      this.#handleMessage(message).catch((error: unknown) => {
-        this.output.error(error instanceof Error ? error : String(error));
-      });
-    });
-    setUpPanel(panel, this.extension, 'results', resultsPage);
+    panel.webview.onDidReceiveMessage(this.client.receive.bind(this.client));
+    setUpPanel(panel, this.services.extension, 'results', resultsPage);
   }
 
-  async #handleMessage(message: unknown): Promise<void> {
-    const request = readResultsMessage(message);
-    const shown = this.#shown;
-    switch (request?.type) {
+  async #handle(request: FromResults, shown: StoredRun | null): Promise<void> {
+    switch (request.type) {
       case 'ready':
-        if (shown) this.#sendRun();
-        if (this.#progress) await this.#post(this.#progress);
         if (this.#panel) await returnFocus(this.#panel);
-        return;
-      case 'again':
-        if (shown) this.#runner?.repeat(shown);
         return;
       case 'simulate':
         await vscode.commands.executeCommand('arch.runSimulation');
@@ -176,15 +113,8 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
         if (shown)
           await vscode.commands.executeCommand(LATENCY_COMMAND, { uri: shown.uri, flow: request.flow, scenario: shown.results.scenario });
         return;
-      case 'stop':
-        this.#runner?.stop();
-        return;
-      case 'compare':
-        this.#base = this.#runs.find(({ id }) => id === request.id) ?? null;
-        this.#sendRun();
-        return;
       case 'reveal':
-        if (shown) await showComponent(this.server, shown.uri, request.component);
+        if (shown) await showComponent(this.services.connection, shown.uri, request.component);
         return;
       case 'line':
         await showLine(request.file, request.line);
@@ -198,30 +128,14 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
       case 'copy':
         if (shown) await vscode.env.clipboard.writeText(runReport(shown.results));
         return;
-      case undefined:
-        this.output.warn('The results panel sent an unknown message, which was ignored.');
+      case 'again':
+      case 'stop':
+      case 'compare':
     }
   }
 
-  #sendRun(): void {
-    const run = this.#shown;
-    if (!run) return;
-    this.#showTitle();
-    const others = this.#runs.filter((each) => each.id !== run.id && isSameDesign(each, run)).map((each) => labelled(each, run));
-    const base = others.find(({ id }) => id === this.#base?.id) ?? null;
-    this.#runner?.showComparison(run, base);
-    void this.#post({ type: 'run', run, base, others: others.map(({ id, title }) => ({ id, title })) });
-    this.#watchDesign(run);
-  }
-
-  #watchDesign({ uri, design }: StoredRun): void {
-    const report = (isOutdated: boolean): void => void this.#post({ type: 'outdated', isOutdated });
-    this.#watch?.dispose();
-    this.#watch = design && this.#panel && watchDesign(this.server, this.output, { uri, hash: design.hash }, report);
-  }
-
   #showTitle(): void {
-    const results = this.#shown?.results;
+    const results = this.client.shown?.results;
     if (this.#panel && results) this.#panel.title = `Results ${titleOf(results)}`;
   }
 
@@ -235,10 +149,6 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
     await this.open();
   }
 
-  async #post(message: ToResults): Promise<void> {
-    await this.#panel?.webview.postMessage(message);
-  }
-
   async #save({ results, title }: StoredRun): Promise<void> {
     const target = await pickTarget(title, 'json', { 'Simulation results': ['json'] }, 'Save Simulation Results');
     if (target) await save(target, `${JSON.stringify({ version: RUN_VERSION, ...results }, null, 2)}\n`);
@@ -246,23 +156,6 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
 
   async #share({ results, title }: StoredRun): Promise<void> {
     const target = await pickTarget(title, 'html', { 'Web page': ['html'] }, 'Share Simulation Results');
-    if (target) await saveSharedPage(this.extension, target, { title, panel: 'results', data: results });
+    if (target) await saveSharedPage(this.services.extension, target, { title, panel: 'results', data: results });
   }
-}
-
-/** True for runs of one file, and for those of copies and saved runs whose architecture has the same name. */
-function isSameDesign(a: StoredRun, b: StoredRun): boolean {
-  return (a.uri !== '' && a.uri === b.uri) || a.results.architecture === b.results.architecture;
-}
-
-/** An earlier run with a title that names its differences from the shown one. */
-function labelled(run: StoredRun, shown: StoredRun): StoredRun {
-  const file = run.uri === '' || run.uri === shown.uri ? '' : ` (${fileName(vscode.Uri.parse(run.uri))})`;
-  return { ...run, title: runLabel(run, shown) + file };
-}
-
-/** Title of a run, such as `shop, primary_lost`. */
-export function titleOf(results: Results): string {
-  const design = withVariant(results.architecture, results);
-  return results.scenario === null ? design : `${design}, ${results.scenario}`;
 }

@@ -1,9 +1,7 @@
 import * as vscode from 'vscode';
 import type { LanguageClient } from 'vscode-languageclient/node';
-import type { FlowDetail } from '../diagram/flow/flow.js';
-import type { WhatIfAnswer } from '../optimize/what-if/values.js';
-import { VERDICTS_CHANGED, type ObjectivesResult, type VISIBILITY, type VisibilityParams } from '../server/confirmation-protocol.js';
-import type { ChooseEnvironmentParams, EnvironmentsResult } from '../server/environment-protocol.js';
+import type { Requests } from '../client/connection.js';
+import { VERDICTS_CHANGED, type VISIBILITY, type VisibilityParams } from '../server/confirmation-protocol.js';
 import {
   CHANGED,
   LATENCY_COMMAND,
@@ -12,74 +10,14 @@ import {
   REMOVED,
   type ChangedParams,
   type ClientOptions,
-  type CompareParams,
-  type CompareResult,
-  type ComponentAtParams,
-  type ComponentAtResult,
-  type DesignFilesResult,
-  type Details,
-  type DetailsParams,
-  type DiagramParams,
-  type DiagramResult,
   type DocumentParams,
-  type EditParams,
-  type EditResult,
-  type ExportParams,
-  type ExportResult,
-  type FlowParams,
-  type LocateParams,
-  type LocateResult,
-  type MetricsParams,
-  type MetricsResult,
-  type OptimizeParams,
-  type OptimizeResult,
-  type NamedCommit,
-  type OutlineResult,
-  type PaletteResult,
   type ProgressParams,
-  type ReportParams,
-  type ReportResult,
-  type SimulateParams,
-  type SimulateResult,
-  type SizesResult,
-  type WhatIfEditParams,
-  type WhatIfParams,
 } from '../server/protocol.js';
 import { watchExit } from './server-exit.js';
 
 /** Glob patterns in VS Code are case-sensitive, so both cases are listed. */
 const WATCHED_FILES =
   '**/{*.[aA][rR][cC][hH],*.[cC][sS][vV],*.[pP][nN][gG],*.[jJ][pP][gG],*.[jJ][pP][eE][gG],*.[gG][iI][fF],*.[sS][vV][gG],.archrc.json}';
-
-/** Request methods of the protocol, with their parameters and results. */
-interface Requests {
-  readonly 'arch/diagram': readonly [DiagramParams, DiagramResult];
-  readonly 'arch/flow': readonly [FlowParams, FlowDetail | null];
-  readonly 'arch/source': readonly [DocumentParams, string | null];
-  readonly 'arch/designFiles': readonly [DocumentParams, DesignFilesResult];
-  readonly 'arch/designHash': readonly [DocumentParams, string | null];
-  readonly 'arch/componentAt': readonly [ComponentAtParams, ComponentAtResult];
-  readonly 'arch/locate': readonly [LocateParams, LocateResult];
-  readonly 'arch/edit': readonly [EditParams, EditResult];
-  readonly 'arch/whatIf': readonly [WhatIfParams, WhatIfAnswer];
-  readonly 'arch/whatIfEdit': readonly [WhatIfEditParams, EditResult];
-  readonly 'arch/details': readonly [DetailsParams, Details | null];
-  readonly 'arch/metrics': readonly [MetricsParams, MetricsResult];
-  readonly 'arch/palette': readonly [DocumentParams, PaletteResult];
-  readonly 'arch/outline': readonly [DocumentParams, OutlineResult];
-  readonly 'arch/objectives': readonly [DocumentParams, ObjectivesResult];
-  readonly 'arch/environments': readonly [DocumentParams, EnvironmentsResult];
-  readonly 'arch/chooseEnvironment': readonly [ChooseEnvironmentParams, null];
-  readonly 'arch/simulate': readonly [SimulateParams, SimulateResult];
-  readonly 'arch/report': readonly [ReportParams, ReportResult];
-  readonly 'arch/sizes': readonly [DocumentParams, SizesResult];
-  readonly 'arch/optimize': readonly [OptimizeParams, OptimizeResult];
-  readonly 'arch/compare': readonly [CompareParams, CompareResult];
-  readonly 'arch/changeAlert': readonly [DocumentParams, string | null];
-  readonly 'arch/commits': readonly [DocumentParams, readonly NamedCommit[]];
-  readonly 'arch/export': readonly [ExportParams, ExportResult];
-  readonly 'arch/libraryText': readonly [DocumentParams, string | null];
-}
 
 /** Client of the language server, which starts on first use. */
 export interface Server {

@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto';
 import * as vscode from 'vscode';
+import { hashOf } from '../report/share-page.js';
 import { sharePage, type SharedPage } from '../report/index.js';
 import { save } from './save.js';
 
@@ -12,9 +12,5 @@ export async function saveSharedPage(
   const read = async (name: string): Promise<string> =>
     new TextDecoder().decode(await vscode.workspace.fs.readFile(vscode.Uri.joinPath(extension, 'dist', 'webview', name)));
   const [script, style] = [await read(`${page.panel}.js`), await read(`${page.panel}.css`)];
-  await save(target, sharePage({ ...page, script, style, scriptHash: hashOf(script), styleHash: hashOf(style) }));
-}
-
-function hashOf(text: string): string {
-  return `sha256-${createHash('sha256').update(text).digest('base64')}`;
+  await save(target, sharePage({ ...page, script, style, scriptHash: await hashOf(script), styleHash: await hashOf(style) }));
 }

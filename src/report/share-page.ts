@@ -40,6 +40,12 @@ export function sharePage({ title, panel, data, script, style, scriptHash, style
 `;
 }
 
+/** The hash of a script or a style sheet in a content security policy. */
+export async function hashOf(text: string): Promise<string> {
+  const digest = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(text));
+  return `sha256-${btoa(String.fromCharCode(...new Uint8Array(digest)))}`;
+}
+
 /** Reduces the URI of a file to its name, so that a shared page does not reveal the folders of its author. */
 function withoutFolders(key: string, value: unknown): unknown {
   return key === 'file' && typeof value === 'string' ? value.slice(value.lastIndexOf('/') + 1) : value;

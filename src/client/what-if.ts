@@ -1,29 +1,28 @@
-import * as vscode from 'vscode';
 import { listed } from '../model/index.js';
 import { countChanges, NO_CHANGES, type WhatIfAnswer } from '../optimize/what-if/values.js';
 import { WHAT_IF, WHAT_IF_EDIT, type EditResult, type FromPanel, type ToPanel } from '../server/protocol.js';
 import { applyRequested } from './design-edits.js';
-import { fileName } from './documents.js';
-import type { Server } from './server.js';
+import { fileNameOf } from './names.js';
+import { messageOf, type Services } from './services.js';
 
 /** Passes the what-if of a diagram to the server, and stores its values while the page is hidden. */
 export class WhatIfRelay {
   #values = NO_CHANGES;
-  #cancellation: vscode.CancellationTokenSource | undefined;
+  #cancellation: AbortController | undefined;
 
   constructor(
-    private readonly uri: vscode.Uri,
-    private readonly server: Server,
+    private readonly uri: string,
+    private readonly services: Services,
     private readonly post: (message: ToPanel) => Promise<void>,
   ) {}
 
   async answer({ id, request }: FromPanel & { readonly type: 'whatIf' }): Promise<void> {
     this.cancel();
-    const { token } = (this.#cancellation = new vscode.CancellationTokenSource());
+    const { signal } = (this.#cancellation = new AbortController());
     const { values } = request;
     this.#values = values;
-    const answer = await this.server
-      .request(WHAT_IF, { uri: this.uri.toString(), ...request }, token)
+    const answer = await this.services.connection
+      .request(WHAT_IF, { uri: this.uri, ...request }, signal)
       .catch((error: unknown): WhatIfAnswer => ({
         revision: null,
         controls: null,
@@ -32,15 +31,15 @@ export class WhatIfRelay {
         outcome: null,
         error: noAnswer(error),
       }));
-    if (!token.isCancellationRequested) await this.post({ type: 'whatIf', id, answer });
+    if (!signal.aborted) await this.post({ type: 'whatIf', id, answer });
   }
 
   /** Writes the what-if as one edit. */
   async write({ values, target }: FromPanel & { readonly type: 'writeWhatIf' }): Promise<undefined> {
     this.cancel();
-    const result = await applyRequested(() => this.server.request(WHAT_IF_EDIT, { uri: this.uri.toString(), values, target })).catch(
-      (error: unknown) => ({ ok: false as const, error: noAnswer(error) }),
-    );
+    const result = await applyRequested(this.services.editor, () =>
+      this.services.connection.request(WHAT_IF_EDIT, { uri: this.uri, values, target }),
+    ).catch((error: unknown) => ({ ok: false as const, error: noAnswer(error) }));
     await this.post({ type: 'whatIfWritten', failed: !result.ok, text: result.ok ? describeEdit(result) : result.error });
   }
 
@@ -51,18 +50,17 @@ export class WhatIfRelay {
 
   /** Ends the request on its way, and its simulation. */
   cancel(): void {
-    this.#cancellation?.cancel();
-    this.#cancellation?.dispose();
+    this.#cancellation?.abort();
   }
 }
 
 function describeEdit({ edit, component: scenario, effects = '' }: EditResult & { readonly ok: true }): string {
-  const files = listed(Object.keys(edit.changes ?? {}).map((uri) => fileName(vscode.Uri.parse(uri))));
+  const files = listed(Object.keys(edit.changes ?? {}).map(fileNameOf));
   return scenario === null
     ? `Applied to ${files}${effects.replaceAll('`', '')}.`
     : `Added the scenario ${scenario} at the end of ${files}.`;
 }
 
 function noAnswer(error: unknown): string {
-  return `The Arch language server did not answer: ${error instanceof Error ? error.message : String(error)}`;
+  return `The Arch language server did not answer: ${messageOf(error)}`;
 }

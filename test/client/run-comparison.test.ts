@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RunComparison } from '../../src/extension/run-comparison.js';
+import { RunComparison } from '../../src/client/run-comparison.js';
 import type { StoredRun } from '../../src/server/protocol.js';
 import { SHOP_RESULTS } from '../diagram/shop.js';
 

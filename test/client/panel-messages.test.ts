@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { readMessage, readState } from '../../src/extension/panel-messages.js';
-import { readResultsMessage } from '../../src/extension/results-messages.js';
+import { readMessage, readState } from '../../src/client/panel-messages.js';
+import { readResultsMessage } from '../../src/client/results-messages.js';
 import { readStoredRun } from '../../src/report/index.js';
 
 describe('messages of a diagram panel', () => {

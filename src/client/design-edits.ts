@@ -1,8 +1,6 @@
-import * as vscode from 'vscode';
 import type { DesignEdit } from '../model/index.js';
 import { EDIT, LOCATE, PALETTE, type EditResult } from '../server/protocol.js';
-import { toRange } from './documents.js';
-import type { Server } from './server.js';
+import type { Editor, Services } from './services.js';
 
 /** Result of an edit: a message, and the component that was added or changed. */
 export interface Outcome {
@@ -12,10 +10,10 @@ export interface Outcome {
 }
 
 /** Applies an edit from the diagram to the source. Returns undefined when the user cancels. */
-export async function editDesign(uri: vscode.Uri, change: DesignEdit, server: Server): Promise<Outcome | undefined> {
-  const edit = change.edit === 'connect' ? await withFlow(uri, change, server) : change;
+export async function editDesign(uri: string, change: DesignEdit, services: Services): Promise<Outcome | undefined> {
+  const edit = change.edit === 'connect' ? await withFlow(uri, change, services) : change;
   if (!edit) return undefined;
-  const result = await applyRequested(() => server.request(EDIT, { uri: uri.toString(), change: edit }));
+  const result = await applyRequested(services.editor, () => services.connection.request(EDIT, { uri, change: edit }));
   if (!result.ok) return { text: result.error, failed: true, component: null };
   return { text: `${describeEdit(edit, result)}${result.effects?.replaceAll('`', '') ?? ''}.`, failed: false, component: result.component };
 }
@@ -24,34 +22,30 @@ export async function editDesign(uri: vscode.Uri, change: DesignEdit, server: Se
 const MAX_ATTEMPTS = 5;
 
 /** Requests the text edits for the current source, and applies them as one step of the history. */
-export async function applyRequested(request: () => Promise<EditResult>): Promise<EditResult> {
+export async function applyRequested(editor: Editor, request: () => Promise<EditResult>): Promise<EditResult> {
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-    const before = documentVersions();
+    const before = editor.version();
     const result = await request();
-    if (documentVersions() !== before) continue;
-    return !result.ok || (await vscode.workspace.applyEdit(toEdit(result.edit)))
-      ? result
-      : { ok: false, error: 'The edit could not be applied.' };
+    if (editor.version() !== before) continue;
+    return !result.ok || (await editor.apply(result.edit)) ? result : { ok: false, error: 'The edit could not be applied.' };
   }
   return { ok: false, error: 'The edit was not applied: the text kept changing.' };
 }
 
-/** Versions of all open architectures. An edit can affect any of them. */
-function documentVersions(): string {
-  const open = vscode.workspace.textDocuments.filter(({ languageId }) => languageId === 'arch');
-  return open.map(({ uri, version }) => `${uri.toString()} ${version}`).join('\n');
-}
-
 /** Asks for the flow of a new connection when the architecture has flows. A connection without a flow is structure only. */
-async function withFlow(uri: vscode.Uri, change: DesignEdit & { edit: 'connect' }, server: Server): Promise<DesignEdit | undefined> {
-  const { flows } = await server.request(PALETTE, { uri: uri.toString() });
+async function withFlow(
+  uri: string,
+  change: DesignEdit & { edit: 'connect' },
+  { connection, dialogs }: Services,
+): Promise<DesignEdit | undefined> {
+  const { flows } = await connection.request(PALETTE, { uri });
   if (flows.length === 0) return change;
   const items = [
     ...flows.map((flow) => ({ label: flow, description: 'add a step to this flow', flow })),
     { label: 'No flow', description: 'structure only, without requests', flow: null },
   ];
   const title = `Connect ${change.from} to ${change.to}`;
-  const picked = await vscode.window.showQuickPick(items, { title, placeHolder: 'Select a flow for the connection' });
+  const picked = await dialogs.pick(items, { title, placeHolder: 'Select a flow for the connection' });
   return picked && { ...change, flow: picked.flow };
 }
 
@@ -77,35 +71,22 @@ function describeEdit(change: DesignEdit, { component }: EditResult & { ok: true
 }
 
 /** Asks for a new name, and renames the component everywhere. */
-export async function renameComponent(uri: vscode.Uri, component: string, server: Server): Promise<Outcome | undefined> {
-  const location = await server.request(LOCATE, { uri: uri.toString(), component });
+export async function renameComponent(
+  uri: string,
+  component: string,
+  { connection, editor, dialogs }: Services,
+): Promise<Outcome | undefined> {
+  const location = await connection.request(LOCATE, { uri, component });
   if (!location) return { text: `${component} is no longer in the text.`, failed: true, component: null };
-  const file = vscode.Uri.parse(location.uri);
-  const range = toRange(location.range);
-  const old = (await vscode.workspace.openTextDocument(file)).getText(range);
-  const name = await vscode.window.showInputBox({
+  const old = await editor.textAt(location);
+  const name = await dialogs.ask({
     title: `Rename ${component}`,
     value: old,
     prompt: 'Name of the component in the text. The diagram shows its title.',
     validateInput: (text) => (/^[_a-z]\w*$/i.test(text) ? undefined : 'Use letters, digits and underscores, and no digit at the start.'),
   });
   if (name === undefined || name === old) return undefined;
-  const edit = await vscode.commands.executeCommand<vscode.WorkspaceEdit | undefined>(
-    'vscode.executeDocumentRenameProvider',
-    file,
-    range.start,
-    name,
-  );
-  if (!edit || !(await vscode.workspace.applyEdit(edit)))
-    return { text: `${component} could not be renamed.`, failed: true, component: null };
+  if (!(await editor.rename(location, name))) return { text: `${component} could not be renamed.`, failed: true, component: null };
   const id = component.endsWith(old) ? component.slice(0, -old.length) + name : component;
   return { text: `Renamed ${component} to ${name}.`, failed: false, component: id };
-}
-
-function toEdit({ changes = {} }: (EditResult & { ok: true })['edit']): vscode.WorkspaceEdit {
-  const edit = new vscode.WorkspaceEdit();
-  for (const [file, edits] of Object.entries(changes)) {
-    for (const { range, newText } of edits) edit.replace(vscode.Uri.parse(file), toRange(range), newText);
-  }
-  return edit;
 }
