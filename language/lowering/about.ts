@@ -1,11 +1,12 @@
-import { ABOUT_PROPERTIES, oneLine, table, type About, type Fields, type Link, type Value } from '../../src/model/index.js';
+import { ABOUT_PROPERTIES, oneLine, table, type About, type Fields, type Fitted, type Link, type Value } from '../../src/model/index.js';
 import type { Hop } from '../generated/ast.js';
+import { fittedOf } from './fitted.js';
 
-/** Moves `description`, `technology` and `links` from the properties to `about`, and `icon` to a field, except those that the design declares itself. */
+/** Moves `description`, `technology` and `links` from the properties to `about`, and `icon` and `fitted` to fields, except those that the design declares itself. */
 export function withAbout(
   all: Fields,
   isOwn: (name: string) => boolean = () => false,
-): { properties: Fields; about?: About; icon?: string } {
+): { properties: Fields; about?: About; icon?: string; fitted?: Fitted } {
   const names = ABOUT_PROPERTIES.filter((name) => all[name] !== undefined && !isOwn(name));
   if (names.length === 0) return { properties: all };
   const properties = table<Value>();
@@ -17,8 +18,13 @@ export function withAbout(
     ...(technology !== '' && { technology }),
     ...(links.length > 0 && { links }),
   };
-  const { icon } = moved;
-  return { properties, ...(Object.keys(about).length > 0 && { about }), ...(typeof icon === 'string' && icon !== '' && { icon }) };
+  const { icon, fitted } = moved;
+  return {
+    properties,
+    ...(Object.keys(about).length > 0 && { about }),
+    ...(typeof icon === 'string' && icon !== '' && { icon }),
+    ...(fitted !== undefined && { fitted: fittedOf(fitted as Fields) }),
+  };
 }
 
 /** The label of a call. Absent when it has none, or an empty one. */

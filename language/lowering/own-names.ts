@@ -12,7 +12,7 @@ export function withOwnNames(
   kind: KindTable,
   all: Fields,
   written: readonly WrittenProperty[],
-): Pick<Component, 'properties' | 'written' | 'about' | 'icon'> {
+): Pick<Component, 'properties' | 'written' | 'about' | 'icon' | 'fitted'> {
   const lowered = withAbout(all, (name) => !isAddedProperty(kind.properties.get(name)));
   const own = redeclaredIn(kind).filter((name) => name !== SYSTEM && !ABOUT_PROPERTIES.includes(name));
   if (own.length === 0) return { ...lowered, written };

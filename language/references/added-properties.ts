@@ -30,7 +30,7 @@ export const ADDED_PROPERTIES: Readonly<Record<string, readonly string[]>> = {
     'disk_bandwidth',
     'network',
   ],
-  component: ['description', 'technology', 'icon', 'links', 'system'],
+  component: ['description', 'technology', 'icon', 'links', 'system', 'fitted'],
   system: ['description', 'technology', 'links', 'system'],
   flow: ['description', 'technology', 'links', 'route'],
   scenario: ['description', 'technology', 'links'],

@@ -29,6 +29,8 @@ import { withBoundaries } from './systems/boundaries.js';
 
 /** A compiled design with the state that later metrics and edits need. */
 export interface Compiled extends CompiledDesign {
+  /** The input of the compilation. `architecture` is a copy that records the reads of its properties. */
+  readonly design: Architecture;
   /** The results of the previous design that can be reused. Null when nothing is reused. */
   readonly incremental: IncrementalDesign | null;
   /** The arrow of each group of sites, such as `web -> db`. Only in a run for playback. */
@@ -67,6 +69,7 @@ export function compile(design: Architecture, incremental: IncrementalDesign | n
   const network = withBoundaries(build(architecture, net, incremental, sites), architecture, net.roles);
   incremental?.finishNetwork(net.declared);
   return {
+    design,
     architecture,
     network,
     roles: net.roles,

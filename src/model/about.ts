@@ -1,7 +1,7 @@
 import type { Fields } from './value.js';
 
-/** The properties that only people read. Lowering moves their values from `properties` to `about` and `icon`, so no engine, rule or plan sees them. */
-export const ABOUT_PROPERTIES: readonly string[] = ['description', 'technology', 'links', 'icon'];
+/** The properties that describe a component. Lowering moves their values from `properties` to `about`, `icon` and `fitted`, so no engine, rule or plan sees them. */
+export const ABOUT_PROPERTIES: readonly string[] = ['description', 'technology', 'links', 'icon', 'fitted'];
 
 /** The documentation of a component, a flow or a scenario. All of it is plain text. */
 export interface About {

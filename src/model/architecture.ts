@@ -1,5 +1,6 @@
 import type { About } from './about.js';
 import type { Catalogue } from './catalogue.js';
+import type { Fitted } from './fitted.js';
 import type { Hosting } from './hosting.js';
 import type { Icon } from './images.js';
 import type { Layout } from './pins.js';
@@ -57,6 +58,8 @@ export interface Component {
   readonly about?: About;
   /** The `file` of one of the `icons`. */
   readonly icon?: string;
+  /** Absent without the property `fitted`. */
+  readonly fitted?: Fitted;
   readonly kind: string;
   /**
    * The kind and its ancestors, nearest first. A composite consists only of its parts, so it is not `placed` itself, whatever its kind

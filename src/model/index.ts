@@ -9,6 +9,7 @@ export * from './edit.js';
 export * from './expression-text.js';
 export * from './field-text.js';
 export * from './finding.js';
+export * from './fitted.js';
 export * from './format-version.js';
 export * from './group-by.js';
 export * from './hosting.js';

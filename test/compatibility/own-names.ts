@@ -17,6 +17,7 @@ export const NEW_WORDS = [
   'pins',
   'arranges',
   'route',
+  'fitted',
 ] as const;
 
 /**

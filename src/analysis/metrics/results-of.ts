@@ -18,7 +18,7 @@ import type { Charge } from '../../modelling/metrics/results.js';
 import { locationPart } from '../../modelling/primitives/by-location.js';
 import { causeOf, observer, withCause } from '../causes/index.js';
 import { offeredLoad } from './offered-load.js';
-import type { Compiled } from '../compile.js';
+import { compile, type Compiled } from '../compile.js';
 import { locationsOf } from '../../modelling/primitives/network-distance.js';
 import { detectionOf } from '../../kinds/observability/alarms.js';
 import { ComputationCache } from '../../modelling/incremental/computation-cache.js';
@@ -44,6 +44,7 @@ import { withIgnoredValues } from './ignored-values.js';
 import { withMemberFaults } from '../../modelling/scenarios/system-faults.js';
 import { systemFigures } from '../systems/metrics.js';
 import { withUnstatedValues } from './unstated-values.js';
+import { fitUncertainty } from './fit-uncertainty.js';
 import { withAssumedValues } from './assumed-values.js';
 
 /** The settings of a run, which the results repeat. */
@@ -59,6 +60,7 @@ export function resultsOf(compiled: Compiled, measurements: Measurements, contex
   const { architecture, network } = compiled;
   const { scenario, experiment } = context;
   const { run, engine } = measurements;
+  const fit = fitUncertainty(compiled.design, experiment, solvedMetrics);
   const metricsAt: MetricsAt = (found, load) => metricsIn(compiled, found, { ...context, experiment: load });
   const measured = run ? simulatedMetrics(network, measurements, experiment, metricsAt) : metricsAt(measurements, experiment);
   const results = scenario
@@ -70,16 +72,21 @@ export function resultsOf(compiled: Compiled, measurements: Measurements, contex
     const verdict = { ...evaluate(expectation, results, run?.abortedAt), engine };
     const loaded = run ? withLoad(verdict, expectation, network, run, results) : verdict;
     const stated = withUnstatedValues(withIgnoredValues(loaded, expectation, architecture), expectation, architecture);
-    const judged = withAssumedValues(stated, expectation, architecture);
+    const judged = withAssumedValues(fit?.judge(stated, expectation, results) ?? stated, expectation, architecture);
     return judged.passed === false ? withCause(judged, causeOf(expectation, results, observe(expectation))) : judged;
   });
   const solvedAt = (load: Experiment): Results['expectations'] =>
     resultsOf(compiled, solve(network, load), { ...context, experiment: load }).expectations;
   return {
-    ...results,
+    ...(fit?.withRanges(results) ?? results),
     expectations: run?.atDailyPeak && !scenario ? withSeparatePeaks(verdicts, network, solvedAt) : verdicts,
-    notes: [...new Set([...results.notes, ...missingNotes(results)])],
+    notes: [...new Set([...results.notes, ...missingNotes(results), ...(fit?.notes(results) ?? [])])],
   };
+}
+
+function solvedMetrics(design: Architecture, experiment: Experiment): Results {
+  const compiled = compile(design);
+  return metricsIn(compiled, solve(compiled.network, experiment), { scenario: null, experiment, seed: null, notes: [] });
 }
 
 /** Computes every declared metric of every component. An unknown metric is null and has a reason. */

@@ -13,7 +13,8 @@ export function verdictsAfterRun(before: readonly ExpectationResult[], { expecta
     // A run at the daily peak takes its cost from the solver.
     if (own.engine === 'solver') return earlier;
     // An aborted run is an overload, after which no pass stands.
-    if (own.passed === null && earlier.passed !== null && !(earlier.passed && run?.abortedAt !== undefined)) return earlier;
+    const liftsPass = run?.abortedAt !== undefined || own.dependsOnFit === true;
+    if (own.passed === null && earlier.passed !== null && !(earlier.passed && liftsPass)) return earlier;
     const solved = earlier.engine === 'simulator' ? earlier.solved : answerOf(earlier);
     // A full run has no traces.
     return withCause({ ...own, ...(solved && { solved }) }, needsTraces(own) ? earlier.cause : undefined);

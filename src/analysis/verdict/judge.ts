@@ -61,6 +61,7 @@ export function judge(question: Question, run: Run, shorter: Run | null): Judgem
     return { result: solved && own.value === null ? { ...solved, reason: simulated.reason } : simulated, gap, isOpen };
   }
 
+  if (own.dependsOnFit && solved.passed && question.isWanted) return { result: simulated, gap, isOpen: isShort };
   const agrees = own.value !== null && holds(own.value, expectation.comparison, expectation.limit) === solved.passed;
   // No run of finite length shows that a value grows without end.
   if (solved.unbounded && !solved.provisional) return { result: solved, gap: null, isOpen: false };

@@ -110,6 +110,8 @@ export interface MetricValue {
   readonly margin?: number;
   /** Limits of a solved value that hold whatever the solver ignores. Absent where they say no more than the value. */
   readonly bounds?: Bounds;
+  /** The values that the uncertainty of fitted values allows. Absent when no fit affects the metric. */
+  readonly fitRange?: FitRange;
   /** The known part of a sum whose value is null: of a cost with a missing price, or of a recovery time with an unknown step. */
   readonly atLeast?: number;
   /** The mean over all servers, beside a utilisation that is that of the busiest of several roles. */
@@ -120,6 +122,9 @@ export interface MetricValue {
    */
   readonly withTimeouts?: Pick<MetricValue, 'value' | 'ci' | 'accuracy'>;
 }
+
+/** The upper end is null for a value that can grow without end. */
+export type FitRange = readonly [low: number, high: number | null];
 
 /** A fault that a scenario injected. */
 export interface Fault {
@@ -181,6 +186,12 @@ export interface ExpectationResult {
   }[];
   /** Set when the `limit` is assumed, or else `values` behind the metric. `passed` is null then, and `reason` names them. */
   readonly assumed?: 'limit' | 'values';
+  /** The values that the uncertainty of fitted values allows. */
+  readonly fitRange?: FitRange;
+  /** Set when the expectation holds only in a part of `fitRange`. `passed` is null then. */
+  readonly dependsOnFit?: true;
+  /** The fitted components behind the metric whose load is far beyond the measured one. Absent when there is none. */
+  readonly beyondMeasured?: readonly string[];
   /** The main cause of a failure. Absent when it is not known. */
   readonly cause?: VerdictCause;
   /** The sentence of `cause`. */

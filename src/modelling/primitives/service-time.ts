@@ -2,7 +2,7 @@ import type { Distribution as Time, Step } from '../../network/index.js';
 import type { Distribution, PlacedProperties } from '../generated/kinds.js';
 
 /** The 99th percentile of the standard normal distribution. */
-const Z99 = 2.326347874040841;
+export const Z99 = 2.326347874040841;
 
 /**
  * Converts a distribution of the design to one of the network. A bare duration is the mean of an exponential distribution. Contradictory

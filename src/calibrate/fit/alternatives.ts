@@ -1,0 +1,134 @@
+// The uncertainty of a fit, as points that explain the data almost as well. Each one is independent of the others, so their effects add
+// in squares. For a linear model they are the columns of the Cholesky factor of the covariance, in both directions.
+import type { Candidate } from './candidates.js';
+import { lossAt, minimise, normalMatrix, solveLinear, WEAK, type Prior } from './least-squares.js';
+import { moved, positionOf, type Objective, type Point } from './objective.js';
+import { Z95 } from './residuals.js';
+import { BELIEF, continuous, countAt, fitCount, scoreOf, type Selection } from './search.js';
+
+/** The correlation with a chosen value from which an unchanged value counts. */
+const CORRELATED = 0.25;
+const MAX_UNCHANGED = 4;
+/** The largest change of a logarithm. A value that reaches it is not determined. */
+const FARTHEST = Math.log(16);
+const MAX_STEPS = 6;
+
+export function alternativesOf({ point, objective, rivals }: Selection, candidates: readonly Candidate[]): Point[] {
+  const prior: Prior = (each) => (point.has(each) ? WEAK : BELIEF)(each);
+  const slots = new Set([...point.keys()].map(({ slot }) => slot));
+  const open = candidates.filter(({ slot, reshapes }) => !slots.has(slot) && !reshapes);
+  const isFitted = ({ component }: Candidate): boolean => [...point.keys()].some((each) => each.component === component);
+  const counts = [...point.keys(), ...open.filter((each) => each.origin !== 'written' && isFitted(each))].filter(
+    ({ isInteger }) => isInteger,
+  );
+  const order = [...correlated(objective, point, open, prior), ...continuous(point)];
+  const centre = order.reduce((all, each) => moved(all, each, positionOf(all, each)), point);
+  // Šidák's correction, within 1 % up to 40 values: the intervals of all values hold together.
+  const threshold = (Z95 + 0.37 * Math.log(Math.max(1, point.size))) ** 2;
+  const profile = new Profile(objective, centre, prior, threshold);
+  const byCount = counts.flatMap((each) => [1, -1].flatMap((side) => profile.farthestCount(each, side, order) ?? []));
+  const byValue = order.flatMap((_, index) => profile.ends(order.slice(index)));
+  const own = scoreOf(objective, point);
+  const equal = rivals.filter(
+    (rival) => [...rival.keys()].some(({ slot }) => !slots.has(slot)) && scoreOf(objective, rival) < own + threshold,
+  );
+  return [...byCount, ...byValue, ...equal];
+}
+
+function curvature(objective: Objective, point: Point, values: readonly Candidate[], prior: Prior): number[][] {
+  return normalMatrix(
+    values.map((each) => objective.slopes(point, each)),
+    objective.weightsAt(objective.residuals(point)),
+    values.map((each) => prior(each) ** -2),
+  );
+}
+
+const unit = (length: number, at: number): number[] => Array.from({ length }, (_, index) => (index === at ? 1 : 0));
+
+/** The unchanged values whose errors the chosen values could have absorbed. */
+function correlated(objective: Objective, point: Point, open: readonly Candidate[], prior: Prior): Candidate[] {
+  const chosen = continuous(point);
+  const values = [...chosen, ...open.filter(({ isInteger }) => !isInteger)];
+  const matrix = curvature(objective, point, values, prior);
+  const covariance = values.map((_, index) => solveLinear(matrix, unit(values.length, index)));
+  const at = (row: number, column: number): number => covariance[row]?.[column] ?? 0;
+  return values
+    .map((candidate, row) => ({
+      candidate,
+      strength: Math.max(0, ...chosen.map((_, column) => Math.abs(at(row, column)) / Math.sqrt(at(row, row) * at(column, column)))),
+    }))
+    .filter(({ candidate, strength }) => !point.has(candidate) && strength > CORRELATED)
+    .sort((a, b) => b.strength - a.strength)
+    .slice(0, MAX_UNCHANGED)
+    .map(({ candidate }) => candidate);
+}
+
+/** Finds the points at which the loss has risen by a threshold. */
+class Profile {
+  private readonly loss: number;
+
+  constructor(
+    private readonly objective: Objective,
+    private readonly centre: Point,
+    private readonly prior: Prior,
+    private readonly threshold: number,
+  ) {
+    this.loss = lossAt(objective, centre, prior);
+  }
+
+  /** The rise of the loss, as a ratio of the threshold. */
+  private rise(point: Point): number {
+    return (lossAt(this.objective, point, this.prior) - this.loss) / this.threshold;
+  }
+
+  /** The farthest number of servers on one side that the data allows. Null when no other one fits. */
+  farthestCount(candidate: Candidate, side: number, free: readonly Candidate[]): Point | null {
+    const first = countAt(this.centre, candidate);
+    let [best, good] = [this.centre, first];
+    let bad = side > 0 ? Math.min(candidate.max, Math.round(first * Math.exp(FARTHEST))) + 1 : Math.ceil(first / Math.exp(FARTHEST)) - 1;
+    let step = Math.max(1, Math.round(first / 20));
+    while (Math.abs(bad - good) > Math.max(1, good / 20)) {
+      const count = good + side * Math.min(step, Math.floor(Math.abs(bad - good) / 2));
+      const point = fitCount(this.objective, best, candidate, count, [...free], this.prior);
+      if (this.rise(point) <= 1) [best, good, step] = [point, count, 3 * step];
+      else bad = count;
+    }
+    return good === first ? null : best;
+  }
+
+  /** The two ends of the first value, while the others follow it. */
+  ends(values: readonly Candidate[]): Point[] {
+    const [first, ...others] = values;
+    if (!first) return [];
+    const column = solveLinear(curvature(this.objective, this.centre, values, this.prior), unit(values.length, 0));
+    const variance = column[0] ?? 0;
+    const x = positionOf(this.centre, first);
+    return [1, -1].flatMap((side) => {
+      const room = Math.min(FARTHEST, Math.abs(Math.log(side > 0 ? first.max : first.min) - x));
+      const along = (distance: number): Point => {
+        const shift = (index: number): number => (side * distance * (column[index] ?? 0)) / variance;
+        const linear = values.reduce((all, each, index) => moved(all, each, positionOf(all, each) + shift(index)), this.centre);
+        if (this.rise(linear) < 1.2) return linear;
+        const plain = moved(this.centre, first, x + side * distance);
+        return minimise(this.objective, this.rise(plain) < this.rise(linear) ? plain : linear, others, this.prior);
+      };
+      return room > 0 ? [this.atThreshold(along, Math.sqrt(this.threshold * variance), room)] : [];
+    });
+  }
+
+  /** Searches a path for the threshold. When the steps run out, the result lies beyond it, so that an interval is not too narrow. */
+  private atThreshold(along: (distance: number) => Point, guess: number, room: number): Point {
+    let [low, high, distance] = [0, Infinity, Math.min(room, guess)];
+    let [point, beyond]: (Point | undefined)[] = [];
+    for (let step = 0; step < MAX_STEPS; step++) {
+      point = along(distance);
+      const rise = this.rise(point);
+      if ((rise > 0.85 && rise < 1.4) || (rise < 1 && distance === room)) return point;
+      if (rise < 1) low = distance;
+      else [high, beyond] = [distance, point];
+      const next = distance * Math.min(3, Math.max(0.25, 1.03 / Math.sqrt(Math.max(0.01, rise))));
+      distance = Math.min(room, next > low && next < high ? next : (low + high) / 2);
+    }
+    return beyond ?? point ?? this.centre;
+  }
+}

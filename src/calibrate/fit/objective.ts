@@ -1,0 +1,120 @@
+// The loss of a set of values: the weighted distances between the design and the measurements.
+import type { Architecture } from '../../model/index.js';
+import { withValues, type NewValue } from '../../modelling/fitted-values.js';
+import type { Level, Observation } from '../levels.js';
+import type { Candidate } from './candidates.js';
+import { atLevel, solvedFor, type Case, type Prediction, type Solved } from './predict.js';
+import { deviationOf, distanceOf, isLatency, steadyObservations } from './residuals.js';
+
+/** The logarithms of the values that differ from the design. */
+export type Point = ReadonlyMap<Candidate, number>;
+
+export function moved(point: Point, candidate: Candidate, x: number): Point {
+  return new Map(point).set(candidate, Math.min(Math.log(candidate.max), Math.max(Math.log(candidate.min), x)));
+}
+
+export function without(point: Point, ...candidates: readonly Candidate[]): Point {
+  return new Map([...point].filter(([each]) => !candidates.includes(each)));
+}
+
+export const positionOf = (point: Point, candidate: Candidate): number => point.get(candidate) ?? Math.log(candidate.start);
+
+export function valuesAt(point: Point): NewValue[] {
+  return [...point].map(([candidate, x]) => ({ ...candidate, value: Math.exp(x) }));
+}
+
+/** The correlation of the latencies of one level. They come from the same requests, so they are not independent evidence. */
+const CORRELATION = 0.5;
+/** The distance in standard deviations from which the loss grows linearly, so that one outlier does not decide the fit. */
+const OUTLIER = 2;
+/** The distance of a latency at the capacity, and its growth with the logarithm of the overload. It leads a search out of the overload. */
+const ENDLESS = 6;
+const OVERLOAD_SLOPE = 3;
+
+/** A level with the results of its solved points. All objectives of a fit share them. */
+export class LevelModel {
+  readonly level: Level;
+  readonly observations: readonly Observation[];
+  /** The number of solved points. */
+  solves = 0;
+  private readonly design: Architecture;
+  private readonly known = new Map<string, { readonly predictions: readonly Prediction[]; readonly distances: readonly number[] }>();
+
+  constructor({ architecture, level }: Case) {
+    this.level = level;
+    this.design = atLevel(architecture, level);
+    // An observation without a metric in the design has no prediction at any point.
+    const { predictions } = solvedFor(this.design, steadyObservations(level));
+    this.observations = predictions.flatMap(({ observation, value }) => (value === null ? [] : [observation]));
+  }
+
+  solved(point: Point): Solved {
+    this.solves++;
+    return solvedFor(withValues(this.design, valuesAt(point)), this.observations);
+  }
+
+  at(point: Point): { readonly predictions: readonly Prediction[]; readonly distances: readonly number[] } {
+    const key = [...point]
+      .map(([{ slot, family }, x]) => `${slot}${family ?? ''}${x}`)
+      .sort()
+      .join();
+    let found = this.known.get(key);
+    if (!found) {
+      const { predictions, measurements } = this.solved(point);
+      const overload = measurements.stations.reduce(
+        (sum, { utilisation }) => sum + Math.log(Math.max(1, Math.min(1e9, utilisation.value ?? 1))),
+        0,
+      );
+      const distances = predictions.map((each) => {
+        const distance = distanceOf(each);
+        return Number.isFinite(distance) ? distance : ENDLESS + OVERLOAD_SLOPE * overload;
+      });
+      this.known.set(key, (found = { predictions, distances }));
+    }
+    return found;
+  }
+}
+
+export class Objective {
+  /** The share of an independent observation that each one is worth. */
+  readonly weights: readonly number[];
+  private readonly deviations: readonly number[];
+
+  /** The accuracy of the solver is that at `point`. `inflation` multiplies all variances. */
+  constructor(
+    readonly models: readonly LevelModel[],
+    point: Point,
+    readonly inflation = 1,
+  ) {
+    this.weights = models.flatMap(({ observations }) => {
+      const latencies = observations.filter(({ metric }) => isLatency(metric)).length;
+      return observations.map(({ metric }) => (isLatency(metric) ? 1 / (1 + CORRELATION * (latencies - 1)) : 1));
+    });
+    this.deviations = models.flatMap((model) => model.at(point).predictions.map((each) => deviationOf(each) * Math.sqrt(inflation)));
+  }
+
+  /** The distances in standard deviations. */
+  residuals(point: Point): number[] {
+    return this.models.flatMap((model) => model.at(point).distances).map((distance, index) => distance / (this.deviations[index] ?? 1));
+  }
+
+  /** Chi-squared for small residuals: the pseudo-Huber loss. */
+  lossOf(residuals: readonly number[]): number {
+    return residuals.reduce((sum, z, index) => sum + (this.weights[index] ?? 0) * 2 * OUTLIER ** 2 * (Math.hypot(1, z / OUTLIER) - 1), 0);
+  }
+
+  /** The weights with which least squares have the gradient of the loss. */
+  weightsAt(residuals: readonly number[]): number[] {
+    return residuals.map((z, index) => (this.weights[index] ?? 0) / Math.hypot(1, z / OUTLIER));
+  }
+
+  /** The derivatives of the residuals by the logarithm of a value that `point` has. */
+  slopes(point: Point, candidate: Candidate): number[] {
+    const x = positionOf(point, candidate);
+    // A smaller time cannot reach an overload. The variance has a weak effect, and can be at its lower limit.
+    const size = candidate.name === 'scv' ? 0.05 : candidate.name === 'time' ? -0.004 : 0.02;
+    const step = x + size > Math.log(candidate.max) || x + size < Math.log(candidate.min) ? -size : size;
+    const here = this.residuals(point);
+    return this.residuals(moved(point, candidate, x + step)).map((z, index) => (z - (here[index] ?? 0)) / step);
+  }
+}
