@@ -96,7 +96,7 @@ const browser = { ...common, platform: 'browser', target: 'es2022', format: 'iif
 
 const library = { ...browser, format: 'esm', splitting: true, outExtension: { '.js': '.mjs' } };
 
-/** The extension, the language server, the MCP server and the threads, by their name in dist/. */
+/** The extension, the language server, the MCP server, the markdown-it plugin and the threads, by their name in dist/. */
 const PROGRAMS = {
   extension: 'src/extension/main.ts',
   server: 'src/server/main.ts',
@@ -107,6 +107,8 @@ const PROGRAMS = {
   'design-thread': 'src/server/design-thread.ts',
   'optimize-thread': 'src/server/optimize-thread.ts',
   'mcp-thread': 'src/cli/mcp/thread.ts',
+  'markdown-it/index': 'src/markdown-it/index.ts',
+  'markdown-it/thread': 'src/markdown-it/thread.ts',
 };
 /** The modules of src/cli that the script of the command line loads. */
 const COMMAND_MODULES = ['command', 'simulation-thread'];
@@ -182,6 +184,7 @@ async function buildPrograms(esbuild, { in: entry, out, options }) {
   const folder = path.join(root, 'dist', 'modules');
   fs.rmSync(folder, { recursive: true, force: true });
   fs.mkdirSync(folder, { recursive: true });
+  fs.cpSync(path.join(root, 'src/markdown-it/api.ts'), path.join(root, 'dist/markdown-it/index.d.cts'));
   const hashed = new Map();
   for (const { path: file, text } of parts.outputFiles) {
     const name = COMMAND_MODULES.find((each) => file === path.join(folder, `${each}.cjs`));

@@ -16,10 +16,10 @@ const layers = [
   ['src/checks', 'src/report', 'src/diagram', 'src/export', 'src/import'],
   ['language'],
   ['src/review', 'src/optimize'],
-  ['src/calibrate'],
+  ['src/calibrate', 'src/markdown'],
   // Code shared by the hosts: file access on Node, worker threads, and the clients of the panels.
   ['src/files', 'src/workers', 'src/client'],
-  ['src/server', 'src/extension', 'src/webview', 'src/cli', 'src/library'],
+  ['src/server', 'src/extension', 'src/webview', 'src/cli', 'src/library', 'src/markdown-it'],
 ];
 const PROTOCOL = '^src/server/(?:[a-z]+-)?protocol\\.ts$';
 const at = (folders) => `^(${folders.join('|')})(/|\\.ts$)`;

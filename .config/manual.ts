@@ -74,6 +74,7 @@ function index(kinds: readonly KindDeclaration[], families: readonly string[]): 
     '- [Exports](exports.md): contents and limits',
     '- [Coding agents](agents.md): the MCP server and the skill',
     '- [Troubleshooting](troubleshooting.md): symptoms, causes and solutions',
+    '- [Markdown](markdown.md): diagrams in the Markdown preview and in static sites',
     '- [Library](library.md): the engine for Node and browsers',
     '- [Compatibility](compatibility.md): what later versions keep',
     '- [The solver](solver.md): its steps, formulas and doubts',

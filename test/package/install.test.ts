@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ensureBuilt } from '../../.config/fresh.mjs';
 import { ensureNpmPackage, tgz } from '../../.config/package.mjs';
@@ -115,6 +116,20 @@ describe('the installed package', { timeout: 5 * MINUTE }, () => {
     expect(run(process.execPath, ['--input-type=module', '--eval', program])).toMatchObject({ code: 0, stdout: 'solver\n', stderr: '' });
     const types = readFileSync(path.join(project, 'node_modules/spandrel/dist/library/index.d.mts'), 'utf8');
     expect(types).toContain('export declare function load(');
+  });
+
+  test('is a markdown-it plugin that draws during `md.render`, and can fail a build', () => {
+    const page = ['---', 'title: x', '---', '```arch file=first.arch', '```', '```arch file=../first.arch', '```'];
+    writeFileSync(path.join(project, 'page.md'), page.join('\n'));
+    const program = `import { archDiagrams } from 'spandrel/markdown-it';
+      import MarkdownIt from ${JSON.stringify(pathToFileURL(path.join(ROOT, 'node_modules/markdown-it/index.mjs')))};
+      const md = new MarkdownIt().use(archDiagrams, { failOnError: true });
+      console.log(md.render(${JSON.stringify(page.slice(3, 5).join('\n'))}));
+      md.render(${JSON.stringify(page.slice(3).join('\n'))}, { page: { inputPath: './page.md' } });`;
+    const { code, stdout, stderr } = run(process.execPath, ['--input-type=module', '--eval', program]);
+    expect(stdout).toMatch(/<img src="data:image\/svg\+xml,[^"]+" alt="Architecture diagram of /);
+    expect(stderr).toContain('page.md:6: `../first.arch` is outside the `root` of the plugin');
+    expect(code).toBe(1);
   });
 
   test('lets a program find the command and the manifest by path', () => {
