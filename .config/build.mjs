@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { browserEntries, nodeImports } from './browser-programs.mjs';
 import { writeNotices } from './notices.mjs';
 import { checkNode, ensureGenerated, filesBelow, fingerprint } from './fresh.mjs';
 import { main, root, say, seconds, Stop } from './say.mjs';
@@ -92,7 +93,7 @@ const usedModulesOnly = {
     });
   },
 };
-const browser = { ...common, platform: 'browser', target: 'es2022', format: 'iife', plugins: [withoutCoverage, usedModulesOnly] };
+export const browser = { ...common, platform: 'browser', target: 'es2022', format: 'iife', plugins: [withoutCoverage, usedModulesOnly] };
 
 const library = { ...browser, format: 'esm', splitting: true, outExtension: { '.js': '.mjs' } };
 
@@ -109,6 +110,10 @@ const PROGRAMS = {
   'mcp-thread': 'src/cli/mcp/thread.ts',
   'markdown-it/index': 'src/markdown-it/index.ts',
   'markdown-it/thread': 'src/markdown-it/thread.ts',
+};
+/** The programs for browsers. They share the modules of the others, and `linkScript` makes one script of each. */
+const BROWSER_PROGRAMS = {
+  'browser-server': 'src/server/browser-main.ts',
 };
 /** The modules of src/cli that the script of the command line loads. */
 const COMMAND_MODULES = ['command', 'simulation-thread'];
@@ -143,6 +148,7 @@ const INPUTS = [
   'package.json',
   'package-lock.json',
   '.config/build.mjs',
+  '.config/browser-programs.mjs',
 ];
 const stampFile = path.join(root, 'dist', '.inputs');
 const inputs = () => fingerprint(filesBelow(INPUTS));
@@ -170,7 +176,11 @@ async function toCommonJs(esbuild, text) {
 async function buildPrograms(esbuild, { in: entry, out, options }) {
   const parts = await esbuild.build({
     ...node,
-    entryPoints: { ...PROGRAMS, ...Object.fromEntries(COMMAND_MODULES.map((name) => [`modules/${name}`, `src/cli/${name}.ts`])) },
+    entryPoints: {
+      ...PROGRAMS,
+      ...BROWSER_PROGRAMS,
+      ...Object.fromEntries(COMMAND_MODULES.map((name) => [`modules/${name}`, `src/cli/${name}.ts`])),
+    },
     format: 'esm',
     splitting: true,
     outdir: 'dist',
@@ -178,9 +188,11 @@ async function buildPrograms(esbuild, { in: entry, out, options }) {
     chunkNames: 'modules/[name]-[hash]',
     // The PNG rasteriser is a platform-specific binary, loaded only when it is needed.
     external: ['@resvg/resvg-js', 'vscode'],
-    plugins: [withoutCoverage, lazyBuiltins, protocolNames],
+    plugins: [withoutCoverage, lazyBuiltins, protocolNames, browserEntries],
     write: false,
   });
+  const errors = nodeImports(parts.metafile, Object.values(BROWSER_PROGRAMS));
+  if (errors.length > 0) throw Object.assign(new Error('A program for browsers needs Node.'), { errors });
   const folder = path.join(root, 'dist', 'modules');
   fs.rmSync(folder, { recursive: true, force: true });
   fs.mkdirSync(folder, { recursive: true });

@@ -26,6 +26,7 @@ const REQUIRED = [
   'dist/markdown-it/index.d.cts',
   'dist/markdown-it/thread.cjs',
   'dist/server.cjs',
+  'dist/browser-server.cjs',
   'dist/simulation-thread.cjs',
   'dist/confirmation-thread.cjs',
   'dist/design-thread.cjs',

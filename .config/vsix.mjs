@@ -34,6 +34,7 @@ const REQUIRED = [
   'dist/extension.cjs',
   'dist/import-thread.cjs',
   'dist/server.cjs',
+  'dist/browser-server.cjs',
   'dist/simulation-thread.cjs',
   'dist/confirmation-thread.cjs',
   'dist/design-thread.cjs',

@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { Disk, LoadResult } from '../../language/index.js';
 import { IMAGE_FILE } from '../model/images.js';
-import { GitError, gitList } from './git.js';
+import { GitError, gitLine, gitList } from './git.js';
 import { isWithin } from './real-path.js';
 import type { Revision } from './revision.js';
 import { loadOldVersion, type OldVersion } from './unread-files.js';
@@ -45,7 +45,7 @@ export async function loadCommitted(
     files.push(pathOfUri(uri) ?? file);
     return disk.read(uri);
   };
-  const loaded = await loadOldVersion((watched) => load(text, watched), { ...disk, read }, workingTree);
+  const loaded = await loadOldVersion((watched) => load(text, watched), { ...disk, read }, { ...workingTree, isTracked });
   if (!loaded.architecture) await refuseFiltered(revision, files);
   return loaded;
 }
@@ -92,4 +92,9 @@ export async function formerFile(revision: Revision, deleted: Iterable<string>, 
     if (score >= SIMILAR && score > (best?.score ?? 0)) best = { file: candidate, score };
   }
   return best?.file ?? null;
+}
+
+async function isTracked(uri: string): Promise<boolean> {
+  const file = pathOfUri(uri);
+  return file !== null && ((await gitLine(path.dirname(file), ['ls-files', '--', path.basename(file)])) ?? '') !== '';
 }

@@ -1,8 +1,5 @@
 /** Tells an old version with errors from one whose files could not be read. */
-import path from 'node:path';
 import type { Disk, LoadResult } from '../../language/index.js';
-import { gitLine } from './git.js';
-import { pathOfUri } from './uri.js';
 
 export interface OldVersion extends LoadResult {
   /** The URIs of the files and folders that it needs and that could not be read. */
@@ -12,6 +9,10 @@ export interface OldVersion extends LoadResult {
 /** The first line of the text that Git LFS commits in place of a file. */
 const LFS_POINTER = 'version https://git-lfs.github.com/spec/';
 
+interface WorkingTree extends Disk {
+  readonly isTracked: (uri: string) => Promise<boolean>;
+}
+
 type Lack = readonly [uri: string, what: keyof Disk, isMissing: boolean];
 
 /**
@@ -20,7 +21,11 @@ type Lack = readonly [uri: string, what: keyof Disk, isMissing: boolean];
  * `workingTree` is given when `disk` is a commit. A file is then unread only when the working tree has it, and the commit is not at fault:
  * one that Git tracks now was forgotten in the commit.
  */
-export async function loadOldVersion(load: (disk: Disk) => Promise<LoadResult>, disk: Disk, workingTree?: Disk): Promise<OldVersion> {
+export async function loadOldVersion(
+  load: (disk: Disk) => Promise<LoadResult>,
+  disk: Disk,
+  workingTree?: WorkingTree,
+): Promise<OldVersion> {
   const lacks: Lack[] = [];
   const loaded = await load({
     read: async (uri) => {
@@ -38,16 +43,11 @@ export async function loadOldVersion(load: (disk: Disk) => Promise<LoadResult>, 
   for (const [uri, what, isMissing] of loaded.architecture ? [] : lacks) {
     // After a failed import, its folder is listed for a suggestion.
     if (unread.some((each) => each === uri || each.startsWith(`${uri}/`))) continue;
-    if (!workingTree || (isFound(await workingTree[what](uri)) && !(isMissing && (await isTracked(uri))))) unread.push(uri);
+    if (!workingTree || (isFound(await workingTree[what](uri)) && !(isMissing && (await workingTree.isTracked(uri))))) unread.push(uri);
   }
   return { ...loaded, unread };
 }
 
 function isFound(answer: unknown): boolean {
   return typeof answer === 'string' ? !answer.startsWith(LFS_POINTER) : Array.isArray(answer) && answer.length > 0;
-}
-
-async function isTracked(uri: string): Promise<boolean> {
-  const file = pathOfUri(uri);
-  return file !== null && ((await gitLine(path.dirname(file), ['ls-files', '--', path.basename(file)])) ?? '') !== '';
 }

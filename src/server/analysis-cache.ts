@@ -1,4 +1,5 @@
 import type { Architecture, Finding } from '../model/index.js';
+import { Cancellation } from '../workers/cancellation.js';
 import type { Thread } from '../workers/thread.js';
 import { analyse, type Analysis } from './analysis.js';
 import { deltaEncoder, type ArchitectureDelta } from './architecture-delta.js';
@@ -7,7 +8,7 @@ import { deltaEncoder, type ArchitectureDelta } from './architecture-delta.js';
 export interface AnalysisJob {
   /** The difference to the last architecture that the thread received. */
   readonly delta: ArchitectureDelta;
-  /** Shared memory. A value other than 0 cancels the job. */
+  /** The flag of a `Cancellation`. Without shared memory the job runs to its end, because a new thread would lose the caches. */
   readonly cancelled: Int32Array;
   /** Milliseconds between the findings that need no metrics and the solver. The job can be cancelled in between. */
   readonly pause: number;
@@ -47,7 +48,7 @@ const IDLE_TIME = 5000;
 
 interface Task {
   readonly architecture: Architecture;
-  readonly cancelled: Int32Array;
+  readonly cancellation: Cancellation;
   readonly settle: ((analysis: Analysis | null) => void)[];
   readonly pause: number;
 }
@@ -127,8 +128,8 @@ export function createAnalysisCache(spawn: () => Thread<AnalysisJob, AnalysisRep
     if (idleTimer) clearTimeout(idleTimer);
     try {
       thread ??= startThread();
-      const { architecture, cancelled, pause } = running;
-      thread.post({ delta: encode(architecture), cancelled, pause });
+      const { architecture, cancellation, pause } = running;
+      thread.post({ delta: encode(architecture), cancelled: cancellation.flag, pause });
     } catch (error) {
       log(`Solving could not be started: ${error instanceof Error ? error.message : String(error)}`);
       // The thread may have missed a delta.
@@ -152,13 +153,9 @@ export function createAnalysisCache(spawn: () => Thread<AnalysisJob, AnalysisRep
         if (previous?.architecture === architecture) previous.settle.push(resolve);
         else {
           for (const settle of previous?.settle ?? []) settle(null);
-          if (running?.architecture.file === architecture.file) {
-            Atomics.store(running.cancelled, 0, 1);
-            Atomics.notify(running.cancelled, 0);
-          }
-          const cancelled = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+          if (running?.architecture.file === architecture.file) running.cancellation.cancel();
           const pause = opened.has(architecture.file) ? TYPING_PAUSE : 0;
-          waiting.set(architecture.file, { architecture, cancelled, settle: [resolve], pause });
+          waiting.set(architecture.file, { architecture, cancellation: new Cancellation(), settle: [resolve], pause });
           opened.add(architecture.file);
         }
         startNext();

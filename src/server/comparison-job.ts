@@ -1,16 +1,8 @@
-/** Compares a design with an earlier version, in a worker thread on Node. */
-import { readdir } from 'node:fs/promises';
-import path from 'node:path';
+/** Compares a design with an earlier version, in a worker thread. */
 import { createArchServices, loadArchitecture, type ArchServices, type Disk, type LoadResult } from '../../language/index.js';
 import { solveArchitecture, verdictKey, verdictsOf, wantsSimulation, type SimulationMode } from '../analysis/index.js';
 import { configurationOf } from '../checks/index.js';
-import { GitError } from '../files/git.js';
-import { readReferencedFile } from '../files/read.js';
-import { realPathInside } from '../files/real-path.js';
-import { deletedDesigns, formerFile, loadCommitted } from '../files/revision-disk.js';
-import { Revision } from '../files/revision.js';
 import { loadOldVersion, type OldVersion } from '../files/unread-files.js';
-import { pathOfUri, uriOfPath } from '../files/uri.js';
 import { contentHash, removePrototypes } from '../model/index.js';
 import { LIBRARY } from '../modelling/generated/library.js';
 import type { Results } from '../modelling/metrics/results.js';
@@ -20,17 +12,23 @@ import { alertOf, comparedDesigns, designOf, pictureOf, reviewOf, sectionsOf, su
 import type { ComparisonAnswer, ComparisonJob } from './comparisons.js';
 
 /** The old design cannot be read. The message is for the user. */
-class Unavailable extends Error {}
+export class Unavailable extends Error {}
+
+/** The sources of old designs on a platform. */
+export interface ComparisonFiles {
+  /** The files in some folders. */
+  readonly diskOf: (folders: readonly string[]) => Disk;
+  /** Null when the commit does not have the file. */
+  readonly loadCommit: (job: ComparisonJob, commit: string, workingTree: Disk) => Promise<OldVersion | null>;
+}
 
 let services: ArchServices | undefined;
-/** The last design that was read from a commit. Commits never change, and its results are cached with it. */
-let cached: { readonly key: string; readonly loaded: OldVersion | null } | null = null;
 
-export async function runComparison(job: ComparisonJob): Promise<ComparisonAnswer> {
+export async function runComparison(job: ComparisonJob, files: ComparisonFiles): Promise<ComparisonAnswer> {
   const architecture = removePrototypes(job.architecture);
-  const disk = diskOf(job.folders);
+  const disk = files.diskOf(job.folders);
   try {
-    const old = await loadBase(job, disk);
+    const old = await loadBase(job, disk, files);
     if (job.wanted === 'alert') {
       const before = old?.architecture
         ? { architecture: old.architecture, results: solveArchitecture(old.architecture) }
@@ -54,7 +52,6 @@ export async function runComparison(job: ComparisonJob): Promise<ComparisonAnswe
       !job.simulate && designs.some(({ results }) => results.expectations.some((each) => wantsSimulation(each, 'undecided')));
     return { graph, hash: contentHash(graph), review: { ...summaryOf(review), tables }, needsSimulation };
   } catch (error) {
-    if (error instanceof GitError) return { error: commitError(error) };
     if (!(error instanceof Unavailable)) throw error;
     return job.wanted === 'alert' ? { alert: UNREADABLE } : { error: error.message };
   }
@@ -73,16 +70,12 @@ function cachedVerdicts({ architecture, results: solved }: Solved, simulate: Sim
   return results;
 }
 
-function commitError({ message }: GitError): string {
-  return `The commit cannot be read: ${message}.`;
-}
-
 function fileName(uri: string): string {
   return decodeURIComponent(uri.split('/').at(-1) ?? uri);
 }
 
 /** Loads an old version in an environment. A version from before that environment is its base design. */
-async function load(uri: string, text: string, disk: Disk, environment: string | undefined): Promise<LoadResult> {
+export async function loadInEnvironment(uri: string, text: string, disk: Disk, environment: string | undefined): Promise<LoadResult> {
   services ??= createArchServices({ library: LIBRARY });
   const chosen = environment === undefined ? null : await loadArchitecture(services, { uri, text, variant: { environment } }, disk);
   const exists = chosen?.findings.every(({ code }) => code !== 'unknown-environment');
@@ -90,59 +83,14 @@ async function load(uri: string, text: string, disk: Disk, environment: string |
 }
 
 /** Null when the commit does not have the file. */
-async function loadBase({ uri, text, base, folders, architecture }: ComparisonJob, disk: Disk): Promise<OldVersion | null> {
+async function loadBase(job: ComparisonJob, disk: Disk, files: ComparisonFiles): Promise<OldVersion | null> {
+  const { base, folders, architecture } = job;
   if ('file' in base) {
     // The user chose this file, so it can import from its own folder.
-    const own = diskOf([...folders, base.file.slice(0, base.file.lastIndexOf('/'))]);
+    const own = files.diskOf([...folders, base.file.slice(0, base.file.lastIndexOf('/'))]);
     const read = await own.read(base.file);
     if (typeof read !== 'string') throw new Unavailable(`${fileName(base.file)} ${read?.error ?? 'does not exist'}.`);
-    return loadOldVersion((watched) => load(base.file, read, watched, architecture.environment), own);
+    return loadOldVersion((watched) => loadInEnvironment(base.file, read, watched, architecture.environment), own);
   }
-  const file = pathOfUri(uri);
-  if (file === null) throw new Unavailable('Only a file on the disk has commits.');
-  const revision = await Revision.open(path.dirname(file), base.commit);
-  // A repository without a commit has nothing to report, unlike a commit whose files cannot be read.
-  return loadFrom(revision, file, { uri, text, folders, architecture }, disk).catch((error: unknown) => {
-    throw error instanceof GitError ? new Unavailable(commitError(error)) : error;
-  });
-}
-
-async function loadFrom(
-  revision: Revision,
-  file: string,
-  { uri, text, folders, architecture: { environment } }: Pick<ComparisonJob, 'uri' | 'text' | 'folders' | 'architecture'>,
-  disk: Disk,
-): Promise<OldVersion | null> {
-  const key = `${revision.commit} ${uri} ${environment ?? ''}`;
-  if (cached?.key === key) return cached.loaded;
-  const deleted = async (): Promise<string[]> => deletedDesigns(revision, await revision.find('.arch', () => false));
-  const old = (await revision.read(file)) === null ? await formerFile(revision, await deleted(), file, text) : file;
-  const place = { folders: folders.flatMap((folder) => pathOfUri(folder) ?? []), workingTree: disk };
-  const loaded =
-    old === null ? null : await loadCommitted(revision, old, place, (oldText, files) => load(uriOfPath(old), oldText, files, environment));
-  // The unread files depend on the working tree as well.
-  if (loaded?.architecture !== null) cached = { key, loaded };
-  return loaded;
-}
-
-/** The files in some folders. Other files do not exist for a design. */
-function diskOf(folders: readonly string[]): Disk {
-  const roots = folders.flatMap((folder) => pathOfUri(folder) ?? []);
-  const find = async (uri: string): Promise<string | null> => {
-    const file = pathOfUri(uri);
-    const real = file === null ? null : await realPathInside(file, roots);
-    return typeof real === 'string' ? real : null;
-  };
-  return {
-    read: async (uri) => {
-      const real = await find(uri);
-      const read = real === null ? undefined : await readReferencedFile(real);
-      return read && ('text' in read ? read.text : read);
-    },
-    list: async (uri) => {
-      const real = await find(uri);
-      const entries = real === null ? [] : await readdir(real, { withFileTypes: true }).catch(() => []);
-      return entries.flatMap((entry) => (entry.isDirectory() ? [] : uriOfPath(path.join(pathOfUri(uri) ?? '', entry.name))));
-    },
-  };
+  return files.loadCommit(job, base.commit, disk);
 }

@@ -6,6 +6,7 @@ import { realPathInside } from '../files/real-path.js';
 import { readReferencedFile, type Unreadable } from '../files/read.js';
 import { errorText } from '../files/error-text.js';
 import { pathOfUri } from '../files/uri.js';
+import { OUTSIDE } from './client-files.js';
 
 type Uri = Parameters<Files['readFile']>[0];
 
@@ -62,7 +63,7 @@ async function inside(uri: Uri, folders: readonly string[]): Promise<string> {
           file,
           folders.flatMap((folder) => pathOfUri(folder) ?? []),
         );
-  if (real === null) throw new ReadError('is outside the open folders; open a folder that contains it', true);
+  if (real === null) throw new ReadError(OUTSIDE, true);
   if (typeof real !== 'string') throw failure(real);
   return real;
 }

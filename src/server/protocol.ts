@@ -185,6 +185,10 @@ export interface ClientOptions {
   readonly revealsStatements?: boolean;
   readonly suggestsEdits?: boolean;
   readonly reportsVisibility?: boolean;
+  /** The client answers the requests of `file-protocol.ts`. A server on Node sends them only for schemes other than `file`. */
+  readonly readsFiles?: boolean;
+  /** The texts of all files by their URI, in place of those requests. */
+  readonly files?: Readonly<Record<string, string>>;
   /** The environment that is chosen at the start. */
   readonly environment?: string | null;
 }

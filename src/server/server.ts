@@ -59,7 +59,7 @@ export interface ServerHost {
 export function startServer(
   connection: Connection,
   { files, simulations, confirmations, reports, comparisons, searches, suggestions, whatIfs, rulePage, analysisCache }: ServerHost,
-): void {
+): { readonly client: () => protocol.ClientOptions } {
   const analyses = analysisCache((message) => {
     connection.console.error(message);
   });
@@ -136,6 +136,7 @@ export function startServer(
     analyses.dispose();
   });
   language.listen();
+  return { client };
 }
 
 function addDesignRequests(

@@ -1,12 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
-
-export interface Limits {
-  /** A quota can be a fraction. */
-  readonly processors: number;
-  /** In bytes. */
-  readonly memory: number;
-}
+import type { Limits } from './thread-budget.js';
 
 /** The processors and the memory that this process may use. */
 export function processLimits(): Limits {

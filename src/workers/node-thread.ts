@@ -1,6 +1,7 @@
 import { parentPort, Worker } from 'node:worker_threads';
-import type { Thread } from './thread.js';
-import type { Reply } from './worker-pool.js';
+import { serveJobsOn, type Runner } from './jobs.js';
+import { threadCount } from './thread-count.js';
+import type { Helpers, Port, Thread } from './thread.js';
 
 /** Limits of a background thread, in megabytes: a job that exceeds them ends its own thread and not the server. Node's default for new objects is 48. */
 const LIMITS = { maxOldGenerationSizeMb: 2048, maxYoungGenerationSizeMb: 8 };
@@ -42,18 +43,17 @@ export function nodeThread<Job, Reply>(file: string | URL, { background }: { rea
   };
 }
 
+export const nodePort: Port = {
+  post: (message) => parentPort?.postMessage(message),
+  listen: (listener) => parentPort?.on('message', listener as (message: unknown) => void),
+};
+
 /** Runs the jobs that a `WorkerPool` posts to this thread. */
-export function serveJobs(run: (job: never, onProgress: (progress: unknown) => void) => unknown): void {
-  const reply = (message: Reply<unknown, unknown>): void => parentPort?.postMessage(message);
-  const runJob = async (job: never): Promise<void> => {
-    try {
-      const result = await run(job, (progress) => {
-        reply({ progress });
-      });
-      reply({ result });
-    } catch (error) {
-      reply({ error: error instanceof Error ? error.message : String(error) });
-    }
-  };
-  parentPort?.on('message', (job: unknown) => void runJob(job as never));
+export function serveJobs(run: Runner): void {
+  serveJobsOn(nodePort, run);
+}
+
+/** Background threads that run the file with this URL. */
+export function nodeHelpers(url: string): Helpers {
+  return { start: () => nodeThread(new URL(url), { background: true }), count: (design) => threadCount(design) };
 }

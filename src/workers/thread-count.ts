@@ -1,23 +1,7 @@
-import { processLimits, type Limits } from './node-limits.js';
+import { processLimits } from './node-limits.js';
+import { threadsWithin, type Limits, type SizedDesign } from './thread-budget.js';
 
-// `node test/bench/thread-memory.mjs` measures these amounts.
-
-/** Bytes of the process without its simulations. */
-const RESERVED = 384 * 2 ** 20;
-/** Bytes of a thread with the largest caches and the most waiting requests that the simulator allows. An overload is not known before its run. */
-const PER_THREAD = 1280 * 2 ** 20;
-/** Further bytes of a thread for each component. */
-const PER_COMPONENT = 256 * 2 ** 10;
-
-/**
- * The number of threads that may simulate a design at the same time, at least one. `jobs` is the number of independent jobs of the process,
- * which share its memory equally.
- */
-export function threadCount(
-  design: { readonly components: { readonly length: number } } | null = null,
-  jobs = 1,
-  { processors, memory }: Limits = processLimits(),
-): number {
-  const each = PER_THREAD + PER_COMPONENT * (design?.components.length ?? 0);
-  return Math.max(1, Math.min(Math.ceil(processors), Math.floor((memory - RESERVED) / jobs / each)));
+/** The number of threads of this process that may simulate a design at the same time. See `threadsWithin`. */
+export function threadCount(design: SizedDesign | null = null, jobs = 1, limits: Limits = processLimits()): number {
+  return threadsWithin(limits, design, jobs);
 }

@@ -1,3 +1,5 @@
+import type { SizedDesign } from './thread-budget.js';
+
 /** A worker thread that runs one job at a time, seen from its owner. Node and browsers implement it differently. */
 export interface Thread<Job, Reply> {
   post(job: Job): void;
@@ -6,4 +8,17 @@ export interface Thread<Job, Reply> {
   onLost(listener: (reason: string) => void): void;
   /** Ends the thread, also in the middle of a job. */
   kill(): void;
+}
+
+/** The connection of a thread to its owner, seen from the thread. */
+export interface Port {
+  post(message: unknown): void;
+  listen(listener: (message: never) => void): void;
+}
+
+/** The threads that help a thread with its job. They run the same program. */
+export interface Helpers {
+  readonly start: <Job, Reply>() => Thread<Job, Reply>;
+  /** The number of threads that may simulate a design, with the one that asks. */
+  readonly count: (design: SizedDesign) => number;
 }

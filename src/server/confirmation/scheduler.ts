@@ -1,4 +1,5 @@
 import type { Architecture } from '../../model/index.js';
+import { Cancellation } from '../../workers/cancellation.js';
 import { deltaEncoder } from '../architecture-delta.js';
 import type { ConfirmationPool, ConfirmationProgress } from './job.js';
 
@@ -36,8 +37,8 @@ export const IDLE_TIME = 5 * 60_000;
 
 export function createScheduler({ createPool, designs, taskOf, onEnd, log }: SchedulerHost): Scheduler {
   let thread: { readonly pool: ConfirmationPool; readonly encode: ReturnType<typeof deltaEncoder> } | null = null;
-  /** The cancellation flag of the current pass over the designs. */
-  let pass: Int32Array | null = null;
+  /** The cancellation of the current pass over the designs. */
+  let pass: Cancellation | null = null;
   let running: string | null = null;
   /** A pass starts when the one before has ended, because each job builds on the architecture of the last one. */
   let passes = Promise.resolve();
@@ -50,21 +51,23 @@ export function createScheduler({ createPool, designs, taskOf, onEnd, log }: Sch
   };
 
   /** Runs a task. When the thread fails, only the simulation that was running counts as failed. */
-  const run = async (task: Task, cancelled: Int32Array): Promise<void> => {
+  const run = async (task: Task, cancellation: Cancellation): Promise<void> => {
     const open = new Set(task.scenarios);
-    while (open.size > 0 && pass === cancelled) {
+    while (open.size > 0 && pass === cancellation) {
       const { pool, encode } = (thread ??= { pool: createPool(), encode: deltaEncoder() });
       let suspects = [...open];
-      const job = { delta: encode(task.architecture), scenarios: [...open], seed: task.seed, cancelled };
-      const outcome = await pool.run(job, (progress) => {
+      const job = { delta: encode(task.architecture), scenarios: [...open], seed: task.seed, cancelled: cancellation.flag };
+      const onProgress = (progress: ConfirmationProgress): void => {
         if (progress.type !== 'started') {
           open.delete(progress.scenario);
           onEnd(task, progress);
         }
         suspects = progress.type === 'started' ? [progress.scenario] : [...open];
-      });
-      if (outcome.type !== 'failed') return;
+      };
+      const outcome = await pool.run(job, onProgress, cancellation.endsThread);
+      if (outcome.type === 'done') return;
       endThread();
+      if (outcome.type === 'cancelled') return;
       log(`The background simulation failed: ${outcome.error}`);
       for (const scenario of suspects) {
         open.delete(scenario);
@@ -73,9 +76,9 @@ export function createScheduler({ createPool, designs, taskOf, onEnd, log }: Sch
     }
   };
 
-  const work = async (cancelled: Int32Array): Promise<void> => {
+  const work = async (cancellation: Cancellation): Promise<void> => {
     const visited = new Set<string>();
-    while (pass === cancelled) {
+    while (pass === cancellation) {
       const uri = designs().find((each) => !visited.has(each));
       if (uri === undefined) {
         if (thread) timer = setTimeout(endThread, IDLE_TIME);
@@ -83,16 +86,16 @@ export function createScheduler({ createPool, designs, taskOf, onEnd, log }: Sch
       }
       visited.add(uri);
       const task = await taskOf(uri);
-      if (!task || pass !== cancelled) continue;
+      if (!task || pass !== cancellation) continue;
       running = uri;
-      await run(task, cancelled);
+      await run(task, cancellation);
       running = null;
     }
   };
 
   const stop = (): void => {
     clearTimeout(timer);
-    if (pass) Atomics.store(pass, 0, 1);
+    pass?.cancel();
     pass = null;
     running = null;
   };
@@ -101,9 +104,9 @@ export function createScheduler({ createPool, designs, taskOf, onEnd, log }: Sch
     stop();
     if (isDisposed) return;
     timer = setTimeout(() => {
-      const cancelled = (pass = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)));
+      const cancellation = (pass = new Cancellation());
       passes = passes
-        .then(() => work(cancelled))
+        .then(() => work(cancellation))
         .catch((error: unknown) => {
           log(`The background simulation failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
         });

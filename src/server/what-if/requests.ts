@@ -116,10 +116,10 @@ function createEvaluator(createPool: () => WhatIfPool): { readonly evaluate: Eva
     for (const pool of Object.values(pools)) pool.dispose();
     pools = {};
   };
-  const evaluate: Evaluator = async (job) => {
+  const evaluate: Evaluator = async (job, signal) => {
     clearTimeout(idleTimer);
     idleTimer = setTimeout(stop, IDLE_TIME);
-    const outcome = await (pools[job.simulation ? 'simulating' : 'solving'] ??= createPool()).run(job);
+    const outcome = await (pools[job.simulation ? 'simulating' : 'solving'] ??= createPool()).run(job, undefined, signal);
     if (outcome.type === 'done') return outcome.result;
     return { type: 'failed', error: outcome.type === 'failed' ? `The what-if failed: ${outcome.error}` : 'The what-if was cancelled.' };
   };

@@ -8,11 +8,12 @@ import type { Evaluation, EvaluationJob } from '../../optimize/what-if/evaluatio
 import { loadLimitOf } from '../../optimize/what-if/load-limit.js';
 import { scenarioOf, type WhatIfScenario } from '../../optimize/what-if/scenario.js';
 import { FACTORS, NO_CHANGES, type Controls, type LoadLimit, type Refinement, type WhatIf } from '../../optimize/what-if/values.js';
+import { Cancellation } from '../../workers/cancellation.js';
 import { MAX_SYNC_COMPONENTS } from '../analysis-cache.js';
 import type { EditResult } from '../protocol.js';
 
-/** Runs a job in a thread. Never rejects. */
-export type Evaluator = (job: EvaluationJob) => Promise<Evaluation>;
+/** Runs a job in a thread. Never rejects. The signal ends the thread. */
+export type Evaluator = (job: EvaluationJob, signal?: AbortSignal) => Promise<Evaluation>;
 
 /** The number of stored results, multiplied by the components of the design. */
 const CACHE_SIZE = 4000;
@@ -68,11 +69,12 @@ export class WhatIfSession {
 
   /** Simulates the scenario of a what-if with faults, and otherwise the expectations that the solver has not decided. */
   async simulate(values: WhatIf, isSample: boolean, seed: number, signal: AbortSignal): Promise<void> {
-    const cancelled = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-    signal.addEventListener('abort', () => Atomics.store(cancelled, 0, 1), { once: true });
+    const cancellation = new Cancellation();
+    signal.addEventListener('abort', cancellation.cancel.bind(cancellation), { once: true });
     const scenario = values.faults.length > 0 ? this.scenario(values) : null;
     const edit = this.edit(scenario ? { ...values, load: 1 } : values, scenario);
-    const result = await this.run(edit, { scenario: scenario?.name ?? null, isSample, seed, cancelled });
+    const simulation = { scenario: scenario?.name ?? null, isSample, seed, cancelled: cancellation.flag };
+    const result = await this.run(edit, simulation, cancellation.endsThread);
     if (!signal.aborted) this.#store(JSON.stringify([values, isSample, seed]), result);
   }
 
@@ -113,15 +115,16 @@ export class WhatIfSession {
   }
 
   /** Evaluates the text after an edit. */
-  async run(result: EditResult, simulation: EvaluationJob['simulation']): Promise<Evaluation> {
+  async run(result: EditResult, simulation: EvaluationJob['simulation'], signal?: AbortSignal): Promise<Evaluation> {
     if (!result.ok) return { type: 'failed', error: result.error };
     const { environment } = this.architecture;
-    return this.evaluate({
+    const job: EvaluationJob = {
       texts: [...this.#texts].map(([uri, text]) => [uri, applyEdits(text, result.edit.changes?.[uri] ?? [])]),
       variant: environment === undefined ? {} : { environment },
       folders: this.language.readableFolders(),
       simulation,
-    });
+    };
+    return this.evaluate(job, signal);
   }
 
   #store(key: string, result: Evaluation): Evaluation {

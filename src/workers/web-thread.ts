@@ -1,0 +1,77 @@
+import type { Limits } from './thread-budget.js';
+import type { Port, Thread } from './thread.js';
+
+/** The parts of a browser that are used here. The project is compiled with the declarations of Node. */
+interface Endpoint {
+  postMessage(message: unknown): void;
+  addEventListener(
+    type: string,
+    listener: (event: { readonly data: never; readonly message?: string; preventDefault(): void }) => void,
+  ): void;
+}
+declare const Worker: new (url: string, options: { readonly name: string }) => Endpoint & { terminate(): void };
+declare const self: Endpoint & {
+  readonly name: string;
+  readonly location: { readonly href: string };
+  readonly navigator: { readonly hardwareConcurrency?: number; readonly deviceMemory?: number };
+};
+
+const NAME_PREFIX = 'spandrel:';
+
+/** In GiB. Only Chromium tells the memory of the device. */
+const ASSUMED_MEMORY = 4;
+
+/** Starts the script of this worker once more, as a thread with a role. */
+export function webThread<Job, Reply>(role: string): Thread<Job, Reply> {
+  const worker = new Worker(self.location.href, { name: NAME_PREFIX + role });
+  let isEnded = false;
+  const listeners: ((reason: string) => void)[] = [];
+  const kill = (): void => {
+    isEnded = true;
+    worker.terminate();
+  };
+  for (const type of ['error', 'messageerror']) {
+    worker.addEventListener(type, (event) => {
+      // Otherwise the error counts as one of the owner as well.
+      event.preventDefault();
+      if (isEnded) return;
+      kill();
+      for (const listener of listeners) listener(event.message ?? 'the browser could not run its thread');
+    });
+  }
+  return {
+    post: (job) => {
+      worker.postMessage(job);
+    },
+    onReply: (listener) => {
+      worker.addEventListener('message', ({ data }) => {
+        if (!isEnded) listener(data);
+      });
+    },
+    onLost: (listener) => {
+      listeners.push(listener);
+    },
+    kill,
+  };
+}
+
+/** The role that `webThread` gave to this worker. Null for any other worker. */
+export function webRole(): string | null {
+  return self.name.startsWith(NAME_PREFIX) ? self.name.slice(NAME_PREFIX.length) : null;
+}
+
+export const webPort: Port = {
+  post: (message) => {
+    self.postMessage(message);
+  },
+  listen: (listener) => {
+    self.addEventListener('message', ({ data }) => {
+      listener(data);
+    });
+  },
+};
+
+export function webLimits(): Limits {
+  const { hardwareConcurrency = 2, deviceMemory = ASSUMED_MEMORY } = self.navigator;
+  return { processors: hardwareConcurrency, memory: deviceMemory * 2 ** 30 };
+}
