@@ -256,7 +256,7 @@ function addWriters(program: Command, runVerb: RunVerb): void {
 
   const exported = common(program.command('export'))
     .description('generate Terraform, AWS CDK and other files')
-    .argument('<target>', 'terraform, cdk, compose, kubernetes, monitoring, mermaid, d2 or structurizr')
+    .argument('<target>', 'terraform, cdk, compose, kubernetes, monitoring, k6, mermaid, d2 or structurizr')
     .argument('<file>', 'architecture file')
     .requiredOption('-o, --output <folder>', 'folder to write to')
     .option('--force', 'discard your edits, and overwrite files that are not from Spandrel')

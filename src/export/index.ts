@@ -3,6 +3,7 @@ import { variantOf, type Architecture, type Variant } from '../model/index.js';
 import type { PreviousExport } from '../clouds/aws/resources/previous-export.js';
 import { composeFiles } from './compose/index.js';
 import type { ExportFile } from './files.js';
+import { k6Files } from './k6/index.js';
 import { kubernetesFiles } from './kubernetes/index.js';
 import { monitoringFiles } from './monitoring/index.js';
 import { collisions, isSafePath } from './paths.js';
@@ -21,7 +22,7 @@ export type { Decisions } from './edits/assessment.js';
 export { ExportRefused, type Holder } from './export-lock.js';
 export type { PreviousExport as Kept } from '../clouds/aws/resources/previous-export.js';
 
-export const EXPORT_TARGETS = ['terraform', 'cdk', 'compose', 'kubernetes', 'monitoring'] as const;
+export const EXPORT_TARGETS = ['terraform', 'cdk', 'compose', 'kubernetes', 'monitoring', 'k6'] as const;
 export type ExportTarget = (typeof EXPORT_TARGETS)[number];
 
 export function isExportTarget(text: string): text is ExportTarget {
@@ -71,6 +72,8 @@ function filesFor(
       return kubernetesFiles(architecture, pathsIn(previous));
     case 'monitoring':
       return monitoringFiles(architecture);
+    case 'k6':
+      return k6Files(architecture);
     case 'terraform':
     case 'cdk':
       return awsExport(architecture, target, previous, decisions);

@@ -17,6 +17,7 @@ const TITLES = {
   compose: 'Export to Docker Compose',
   kubernetes: 'Export to Kubernetes',
   monitoring: 'Export to Prometheus and Grafana',
+  k6: 'Export to k6',
 } as const;
 export type Target = keyof typeof TITLES;
 

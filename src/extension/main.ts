@@ -105,6 +105,7 @@ export function activate(context: vscode.ExtensionContext): void {
   documentCommand('arch.exportCompose', (document, argument) => exportArchitecture(document, 'compose', argument, server, proposals));
   documentCommand('arch.exportKubernetes', (document, argument) => exportArchitecture(document, 'kubernetes', argument, server, proposals));
   documentCommand('arch.exportMonitoring', (document, argument) => exportArchitecture(document, 'monitoring', argument, server, proposals));
+  documentCommand('arch.exportK6', (document, argument) => exportArchitecture(document, 'k6', argument, server, proposals));
   documentCommand('arch.copyLink', (document) => copyLink(document, server));
   command('arch.showSource', () => panels.showSource());
   command('arch.runLastSimulation', () => simulations.runLast());

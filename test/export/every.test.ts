@@ -7,7 +7,7 @@ import { design, example } from './design.js';
 import { everything, propertiesOf, turns } from './every.js';
 
 const { catalogue } = await example('shop.arch');
-const TARGETS = ['terraform', 'cdk', 'compose', 'kubernetes', 'monitoring'] as const;
+const TARGETS = ['terraform', 'cdk', 'compose', 'kubernetes', 'monitoring', 'k6'] as const;
 
 describe('Every kind with every property', () => {
   test.each(Array.from({ length: turns(catalogue) }, (_, turn) => turn))(

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 /** Default size of an answer, in tokens of a language model. */
 export const DEFAULT_TOKENS = 2000;
 
-export const EXPORTS = ['terraform', 'cdk', 'compose', 'kubernetes', 'monitoring', 'mermaid', 'd2', 'structurizr'] as const;
+export const EXPORTS = ['terraform', 'cdk', 'compose', 'kubernetes', 'monitoring', 'k6', 'mermaid', 'd2', 'structurizr'] as const;
 
 const about = <Schema extends v.GenericSchema>(schema: Schema, text: string) => v.pipe(schema, v.description(text));
 const whole = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));

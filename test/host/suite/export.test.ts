@@ -19,7 +19,7 @@ async function names(folder: vscode.Uri): Promise<readonly string[]> {
 
 describe('exports', function () {
   this.timeout(60_000);
-  const folders = [file('to-terraform'), file('to-cdk'), file('to-compose'), file('to-monitoring')];
+  const folders = [file('to-terraform'), file('to-cdk'), file('to-compose'), file('to-monitoring'), file('to-k6')];
   afterEach(closeAll);
   after(async () => {
     for (const folder of folders) await vscode.workspace.fs.delete(folder, { recursive: true });
@@ -31,6 +31,7 @@ describe('exports', function () {
     ['arch.exportCompose', file('to-compose'), '.yml'],
     ['arch.exportKubernetes', file('to-kubernetes'), '.yaml'],
     ['arch.exportMonitoring', file('to-monitoring'), '.yml'],
+    ['arch.exportK6', file('to-k6'), '.js'],
   ] as const) {
     it(`${command} writes a folder and opens its README; a second export changes nothing`, async () => {
       await open('shop.arch');

@@ -25,7 +25,8 @@ export const users: Behaviour<'users'> = {
   measure: (view, measured) => sourceMetrics(measured, 'users', view.id),
 };
 
-function loadOf(view: Users): Source['load'] | null {
+/** Null for users that send nothing. */
+export function loadOf(view: Users): Source['load'] | null {
   if (view.count !== undefined) return { type: 'closed', count: Math.max(1, Math.round(view.count)), think: distributionOf(view.think) };
   if (view.rate === undefined || view.rate <= 0) return null;
   return { type: 'open', rate: view.rate, arrivals: arrivalsOf(view.arrivals), shape: shapeOf(view.shape) };
