@@ -1,6 +1,7 @@
 import { counted, nearest, table, type Value as Plain } from '../../src/model/index.js';
 import type { Call, FieldType, NamedType, Value } from '../generated/ast.js';
 import { replacementFix } from '../validation/report.js';
+import { overlapOf } from '../workspace/overlap.js';
 import { didYouMean, describeShape } from './describe.js';
 import { checkContradictions } from './contradictions.js';
 import type { Shape } from './shape.js';
@@ -79,6 +80,8 @@ function evaluateArguments(value: Call, target: NamedType, context: EvaluationCo
     context.report?.error('missing-argument', `\`${name}\` needs ${names}: ${signature(target)}`, value);
     isValid = false;
   }
+  const inFlight = overlapOf(result.values);
+  if (inFlight !== undefined) result.in_flight = inFlight;
   return isValid && checkContradictions(result, values, context.report) ? result : undefined;
 }
 

@@ -1,4 +1,5 @@
 import { parseQuantity, type Dimension } from '../../src/model/index.js';
+import { recordOverlap, secondsOf, TIME_HEADING } from './overlap.js';
 import { areHeadings, chooseColumn, unitOfWord, type TableError } from './value-columns.js';
 
 /** Maximum number of values in a file. More values do not describe the distribution better. */
@@ -52,6 +53,8 @@ export function valuesIn(text: string, dimension: Dimension, named?: string): Va
   if ('error' in column) return column;
 
   const values: number[] = [];
+  const times: number[] = [];
+  const timeColumn = (headings ?? []).findIndex((each, index) => index !== column.index && TIME_HEADING.test(each));
   const width = cellsIn(heading, separator).length;
   let last = heading;
   for (const line of lines.slice(headings ? top + 1 : 0)) {
@@ -70,6 +73,7 @@ export function valuesIn(text: string, dimension: Dimension, named?: string): Va
       return { error: `, line ${line.number}: \`${cell.slice(0, 40)}\` is a timestamp, not a duration` };
     }
     values.push(value);
+    if (timeColumn >= 0) times.push(secondsOf(cells[timeColumn] ?? ''));
     last = line;
     if (values.length > MAX_VALUES) return { error: ` contains more than ${MAX_VALUES} values: use a sample` };
   }
@@ -79,6 +83,7 @@ export function valuesIn(text: string, dimension: Dimension, named?: string): Va
   if (column.isGuessed && values.every((value) => Number.isInteger(value) && value > 0)) {
     return { error: ` has no unit for \`${headings?.[column.index] ?? ''}\`; add it to the heading, as in \`latency_ms\`` };
   }
+  if (dimension === 'duration' && times.length > 0) recordOverlap(values, times);
   return values.length > 0 ? { values } : { error: ' contains no values' };
 }
 

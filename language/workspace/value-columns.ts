@@ -79,6 +79,8 @@ export function chooseColumn(
   // Apache JMeter writes milliseconds without a unit. Its column `Latency` ends with the first byte.
   const elapsed = headings.includes('timeStamp') ? headings.indexOf('elapsed') : -1;
   if (dimension === 'duration' && elapsed >= 0) return { index: elapsed, unit: 1e-3, isGuessed: false };
+  if (headings.includes('metric_name') && headings.includes('metric_value'))
+    return { error: ' is a result of k6, whose latencies include waiting; `spandrel calibrate` fits the service times to it' };
 
   const usable = dimension === 'duration' ? columns.filter(({ words }) => !MOMENT.test(words)) : columns;
   // `min` beside other columns means minimum and not minutes.

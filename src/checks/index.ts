@@ -20,6 +20,7 @@ import { flowRules } from './flows.js';
 import { kindRules } from './kind-rules.js';
 import { loadRules } from './load.js';
 import { longLivedConnectionRules } from './long-lived-connections.js';
+import { measuredTimeRules } from './measured-times.js';
 import { noEffectRules } from './no-effect.js';
 import { objectiveRules } from './objectives.js';
 import { proxyTimeoutRules } from './proxy-timeouts.js';
@@ -46,6 +47,7 @@ export const RULES: readonly Rule[] = [
   ...structureRules,
   ...shareRules,
   ...noEffectRules,
+  ...measuredTimeRules,
   ...securityRules,
   ...boundaryRules,
   ...flowRules,

@@ -6,9 +6,15 @@ import { EXTERNAL_CASES } from './external-cases.js';
 import { FLOW_CASES } from './flow-cases.js';
 import { OPERATION_CASES } from './operation-cases.js';
 import { PROVIDER_CASES } from './provider-cases.js';
+import { queueLatencies } from './queue-latencies.js';
 import { QUEUE_CASES } from './queue-cases.js';
 import { ROUTING_CASES } from './routing-cases.js';
 import { WHOLE_CASES } from './whole-cases.js';
+
+const measuredAt = (utilisation: number): string =>
+  `app_server a { time: empirical([${queueLatencies(1, utilisation, 300, 1)
+    .map((value) => `${value.toFixed(3)}ms`)
+    .join(', ')}]) }`;
 
 export const CASES: readonly Case[] = [
   ...EDGE_CASES,
@@ -20,6 +26,8 @@ export const CASES: readonly Case[] = [
   ...FLOW_CASES,
   ...EXTERNAL_CASES,
   ...PROVIDER_CASES,
+
+  quiet('component/time-under-load', 'measured at low load', measuredAt(0.8), measuredAt(0.05)),
 
   // Users
   fixed(
