@@ -19,6 +19,7 @@ const layers = [
   ['src/calibrate', 'src/markdown'],
   // Code shared by the hosts: file access on Node, worker threads, and the clients of the panels.
   ['src/files', 'src/workers', 'src/client'],
+  ['src/workbench'],
   ['src/server', 'src/extension', 'src/webview', 'src/cli', 'src/library', 'src/markdown-it'],
 ];
 const PROTOCOL = '^src/server/(?:[a-z]+-)?protocol\\.ts$';
@@ -29,7 +30,10 @@ const upward = layers.slice(0, -1).map((layer, level) => ({
   severity: 'error',
   comment: 'A layer may only import from lower layers.',
   from: { path: at(layer) },
-  to: { path: at(layers.slice(level + 1).flat()), ...(layer.includes('src/client') && { pathNot: PROTOCOL }) },
+  to: {
+    path: at(layers.slice(level + 1).flat()),
+    ...(layer.some((folder) => /client|workbench|page/.test(folder)) && { pathNot: PROTOCOL }),
+  },
 }));
 const sideways = layers
   .filter((layer) => layer.length > 1)

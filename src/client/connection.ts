@@ -1,4 +1,5 @@
 import type { FlowDetail } from '../diagram/flow/flow.js';
+import type { Position } from '../model/index.js';
 import type { WhatIfAnswer } from '../optimize/what-if/values.js';
 import type { ObjectivesResult } from '../server/confirmation-protocol.js';
 import type { ChooseEnvironmentParams, EnvironmentsResult } from '../server/environment-protocol.js';
@@ -38,6 +39,14 @@ import type {
   WhatIfParams,
 } from '../server/protocol.js';
 
+export type TextEdits = (EditResult & { readonly ok: true })['edit'];
+
+interface RenameParams {
+  readonly textDocument: DocumentParams;
+  readonly position: Position;
+  readonly newName: string;
+}
+
 /** Request methods of the protocol, with their parameters and results. */
 export interface Requests {
   readonly 'arch/diagram': readonly [DiagramParams, DiagramResult];
@@ -65,6 +74,7 @@ export interface Requests {
   readonly 'arch/changeAlert': readonly [DocumentParams, string | null];
   readonly 'arch/commits': readonly [DocumentParams, readonly NamedCommit[]];
   readonly 'arch/export': readonly [ExportParams, ExportResult];
+  readonly 'textDocument/rename': readonly [RenameParams, TextEdits | null];
   readonly 'arch/libraryText': readonly [DocumentParams, string | null];
 }
 

@@ -11,6 +11,11 @@ export function fileNameOf(uri: string): string {
   }
 }
 
+/** The name of a file for something with a title. */
+export function proposedName(title: string, extension: string): string {
+  return `${title.replace(/[^\w-]+/g, '-')}.${extension}`;
+}
+
 /** The file and the current time: `shop.arch · 17:56`. */
 export function originOf(uri: string): string {
   return `${fileNameOf(uri)} · ${new Date().toLocaleTimeString([], { timeStyle: 'short' })}`;

@@ -1,4 +1,4 @@
-import { runLabel } from '../report/index.js';
+import { RUN_VERSION, runLabel } from '../report/index.js';
 import type { FromResults, StoredRun, ToResults } from '../server/protocol.js';
 import type { Subscription } from './connection.js';
 import { watchDesign } from './design-watch.js';
@@ -83,6 +83,12 @@ export class ResultsClient {
     this.#sendRun();
   }
 
+  /** Shows a stored run in place of the shown one, without opening the page. */
+  select(id: string): void {
+    this.#shown = this.#runs.find((run) => run.id === id) ?? this.#shown;
+    this.endComparison();
+  }
+
   /** Shows the run without its baseline. */
   endComparison(): void {
     this.#base = null;
@@ -138,6 +144,11 @@ export class ResultsClient {
     this.#watch?.dispose();
     this.#watch = design && this.host.isOpen() ? watchDesign(this.services, { uri, hash: design.hash }, report) : undefined;
   }
+}
+
+/** The content of a file with the results of a run. */
+export function runFileText({ results }: StoredRun): string {
+  return `${JSON.stringify({ version: RUN_VERSION, ...results }, null, 2)}\n`;
 }
 
 /** True for runs of one file, and for those of copies and saved runs whose architecture has the same name. */

@@ -1,7 +1,5 @@
-import type { EditResult, Place } from '../server/protocol.js';
-import type { Connection } from './connection.js';
-
-export type TextEdits = (EditResult & { readonly ok: true })['edit'];
+import type { Place } from '../server/protocol.js';
+import type { Connection, TextEdits } from './connection.js';
 
 /** The editor of the designs' text. */
 export interface Editor {

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
-import type { Connection } from '../client/connection.js';
-import type { Dialogs, Editor, Services, TextEdits } from '../client/services.js';
+import type { Connection, TextEdits } from '../client/connection.js';
+import type { Dialogs, Editor, Services } from '../client/services.js';
 import { toRange } from './documents.js';
 import type { Server } from './server.js';
 

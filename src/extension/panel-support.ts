@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { Connection } from '../client/connection.js';
-import { randomId } from '../client/names.js';
+import { proposedName, randomId } from '../client/names.js';
 import { LOCATE } from '../server/protocol.js';
 import { toRange } from './documents.js';
 import type { resultsPage } from './page.js';
@@ -29,7 +29,7 @@ export function pickTarget(
   heading: string,
 ): Thenable<vscode.Uri | undefined> {
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
-  const name = `${title.replace(/[^\w-]+/g, '-')}.${extension}`;
+  const name = proposedName(title, extension);
   return vscode.window.showSaveDialog({ ...(folder ? { defaultUri: vscode.Uri.joinPath(folder, name) } : {}), filters, title: heading });
 }
 

@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
 import { titleOf } from '../client/names.js';
-import { MAX_RUNS, ResultsClient } from '../client/results-client.js';
+import { MAX_RUNS, ResultsClient, runFileText } from '../client/results-client.js';
 import { logError } from '../client/services.js';
 import { decodeText } from '../files/encoding.js';
-import { readRunFile, readStoredRun, RUN_VERSION, runReport } from '../report/index.js';
+import { readRunFile, readStoredRun, runReport } from '../report/index.js';
 import { LATENCY_COMMAND, type FromResults, type StoredRun } from '../server/protocol.js';
 import type { PanelServices } from './client-services.js';
 import { fileName } from './documents.js';
@@ -149,9 +149,9 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
     await this.open();
   }
 
-  async #save({ results, title }: StoredRun): Promise<void> {
-    const target = await pickTarget(title, 'json', { 'Simulation results': ['json'] }, 'Save Simulation Results');
-    if (target) await save(target, `${JSON.stringify({ version: RUN_VERSION, ...results }, null, 2)}\n`);
+  async #save(run: StoredRun): Promise<void> {
+    const target = await pickTarget(run.title, 'json', { 'Simulation results': ['json'] }, 'Save Simulation Results');
+    if (target) await save(target, runFileText(run));
   }
 
   async #share({ results, title }: StoredRun): Promise<void> {

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { kindWords } from '../diagram/index.js';
 import type { Details as Known } from '../server/protocol.js';
+import { hasEditor } from './abilities.js';
 import { AboutText } from './about.js';
 import { Button } from './button.js';
 import type { Editing } from './editing.js';
@@ -46,7 +47,7 @@ function Component({ details, editing, host }: { readonly details: Known; readon
     <>
       <p class="kind-line">
         <span>{[...(details.title === null ? [] : [details.name]), kindWords(kind)].join(' · ')}</span>
-        {partOf === null ? (
+        {partOf === null && hasEditor ? (
           <button
             type="button"
             onClick={() => {
@@ -58,9 +59,9 @@ function Component({ details, editing, host }: { readonly details: Known; readon
         ) : null}
       </p>
       <AboutText about={details.about} />
-      {partOf === null ? null : <p class="part">{`Part of every ${partOf}. Changes here apply to all of them.`}</p>}
+      {partOf === null ? null : <p class="part">{`Part of every ${partOf}.${hasEditor ? ' Changes here apply to all of them.' : ''}`}</p>}
       <div class="columns">
-        <Properties key={component} details={details} editing={editing} />
+        {hasEditor ? <Properties key={component} details={details} editing={editing} /> : <WrittenProperties details={details} />}
         <div>
           {metrics.length === 0 ? null : (
             <MetricsTable caption="Calculated metrics" metrics={metrics.filter(({ isNothing }) => !isNothing)} />
@@ -121,7 +122,18 @@ function Properties({ details: { component, properties }, editing }: { readonly 
   );
 }
 
-function MetricsTable({ caption, metrics }: { readonly caption: string | null; readonly metrics: Known['metrics'] }): JSX.Element {
+function WrittenProperties({ details }: { readonly details: Known }): JSX.Element | null {
+  const rows = details.properties.flatMap(({ name, doc, written }) => (written === null ? [] : [{ name, text: written, from: doc }]));
+  return rows.length === 0 ? null : (
+    <div class="written-properties">
+      <MetricsTable caption="Properties" metrics={rows} />
+    </div>
+  );
+}
+
+type Row = Pick<Known['metrics'][number], 'name' | 'text' | 'from'>;
+
+function MetricsTable({ caption, metrics }: { readonly caption: string | null; readonly metrics: readonly Row[] }): JSX.Element {
   return (
     <table>
       {caption === null ? null : <caption>{caption}</caption>}

@@ -2,6 +2,7 @@ import { signal } from '@preact/signals';
 import { isGroup, type DiagramGraph } from '../diagram/index.js';
 import type { DesignEdit } from '../model/index.js';
 import type { Details, PaletteKind } from '../server/protocol.js';
+import { hasEditor } from './abilities.js';
 import type { Host } from './host.js';
 
 /** Insert position of a new component: its place, and the component that it follows in the source. */
@@ -9,6 +10,9 @@ export interface InsertPosition {
   readonly place: string | null;
   readonly after: string | null;
 }
+
+/** The keys of the diagram that change the text. */
+export const EDITING_KEYS: ReadonlySet<string> = new Set(['a', 'l', 'F2', 'r', 'Delete', 'Backspace']);
 
 /** State of the edits that start in the diagram. The diagram itself changes only after the source has changed. */
 export class Editing {
@@ -34,6 +38,7 @@ export class Editing {
 
   /** Handles an editing key for the focused component. Returns true when the key has a meaning. */
   handleKey(key: string, node: string | null): boolean {
+    if (!hasEditor && EDITING_KEYS.has(key)) return false;
     // A group is not in the source.
     const current = node !== null && isGroup(node) ? null : node;
     switch (key) {

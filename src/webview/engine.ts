@@ -15,6 +15,13 @@ class DeadlineError extends Error {
   }
 }
 
+async function blobAddress(address: string): Promise<string> {
+  if (address.startsWith('blob:')) return address;
+  const response = await fetch(address);
+  if (!response.ok) throw new Error(`the layout engine could not be loaded (${response.status})`);
+  return URL.createObjectURL(await response.blob());
+}
+
 /**
  * Runs the layout engine in a worker, so that a large graph never blocks the panel. A running layout cannot be cancelled. After the time
  * limit the worker is terminated and replaced.
@@ -27,10 +34,7 @@ export class Engine implements Elk {
   #running: { readonly since: number; readonly cancel: () => void } | null = null;
 
   constructor(address: string) {
-    this.#source = fetch(address).then(async (response) => {
-      if (!response.ok) throw new Error(`the layout engine could not be loaded (${response.status})`);
-      return URL.createObjectURL(await response.blob());
-    });
+    this.#source = blobAddress(address);
     this.#elk = this.#start();
   }
 

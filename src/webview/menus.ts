@@ -1,5 +1,7 @@
 import type { Signal } from '@preact/signals';
 import { FORMATS, isFormat, isSequenceFormat, type Direction, type Format, type Routing } from '../diagram/index.js';
+import { hasEditor } from './abilities.js';
+import { EDITING_KEYS } from './editing.js';
 import type { MenuItem, MenuSections } from './menu.js';
 import type { Session } from './session.js';
 
@@ -36,7 +38,12 @@ const CONTEXT: Readonly<Record<MenuTarget, readonly (readonly KeyItem[])[]>> = {
 };
 
 export function contextMenu(target: MenuTarget, press: (key: string) => void): MenuSections {
-  return CONTEXT[target].map((items) => items.map((item) => keyItem(item, press)));
+  const sections = CONTEXT[target].map((items) => items.filter(isOffered).map((item) => keyItem(item, press)));
+  return sections.filter((items) => items.length > 0);
+}
+
+function isOffered([, key]: KeyItem): boolean {
+  return hasEditor || (key !== 'Enter' && !EDITING_KEYS.has(key));
 }
 
 function keyItem([label, key]: KeyItem, press: (key: string) => void): MenuItem {
@@ -107,7 +114,7 @@ export function moreMenu({
     action('Moving Requests', () => (speed.value = speed.value === null ? 1 : null), { isChecked: speed.value !== null });
   return [
     [
-      keyItem(['Add Component…', 'a'], press),
+      ...(hasEditor ? [keyItem(['Add Component…', 'a'], press)] : []),
       { ...keyItem(['Details', 'i'], press), isChecked: showsDetails },
       action('Run Simulation…', simulate),
       action('Explain Latency', explain),
@@ -121,7 +128,7 @@ export function moreMenu({
       action('Metrics', outline.toggleHidden.bind(outline, 'metrics'), { isChecked: !outline.hidden.value.metrics }),
       action('Findings', outline.toggleHidden.bind(outline, 'findings'), { isChecked: !outline.hidden.value.findings }),
       { label: 'Direction…', run: () => [directions] },
-      { label: 'Pins…', run: () => pins },
+      ...(hasEditor ? [{ label: 'Pins…', run: () => pins }] : []),
       action('Curved Lines', setEdges.bind(null, isCurved ? 'orthogonal' : 'splines'), { isChecked: isCurved }),
       ...(trafficSpeed ? [requests(trafficSpeed)] : []),
     ],

@@ -4,6 +4,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import './panel.css';
 import { pointAt } from '../diagram/index.js';
 import type { ToPanel } from '../server/protocol.js';
+import { hasEditor } from './abilities.js';
 import { Details } from './details.js';
 import { HoverCard } from './hover-card.js';
 import { historyCommand } from './keys.js';
@@ -95,7 +96,7 @@ function Panel(): JSX.Element {
       requestsPerDot: (requests) => (requestsPerDot.value = requests),
     });
     stage.current = newStage;
-    pinning.current = new Pinning(element.current, newStage, zoom, session, editing);
+    if (hasEditor) pinning.current = new Pinning(element.current, newStage, zoom, session, editing);
     watchPage(newStage);
     const diagrams = new FrameThrottle((message: ToPanel & { type: 'diagram' }) => {
       views.value = { all: message.views, shown: message.view };
@@ -204,7 +205,7 @@ function Panel(): JSX.Element {
         class={`stage${session.stale.value ? ' stale' : ''}`}
         role="application"
         aria-roledescription="architecture diagram"
-        aria-label={`${title.value}. Arrow keys follow connections, Enter goes to the source, the question mark lists all keys.`}
+        aria-label={`${title.value}. Arrow keys follow connections, Enter ${hasEditor ? 'goes to the source' : 'shows the details'}, the question mark lists all keys.`}
         hidden={!shown}
       />
       {shown ? null : <Empty message={session.empty.value ?? ''}>{errorLink}</Empty>}
@@ -258,7 +259,7 @@ function watchPage(stage: Stage): void {
     if (key === 'Escape' && (session.comparison.value ?? shownReview.value)) endComparison();
   });
   document.addEventListener('keydown', (event) => {
-    const command = historyCommand(event);
+    const command = hasEditor ? historyCommand(event) : null;
     const { target } = event;
     // A field with typed text has its own history.
     if (command === null || (target instanceof HTMLInputElement && target.type !== 'range' && target.value !== target.dataset.written))

@@ -5,6 +5,7 @@ import { drawMessages, drawParticipants } from '../diagram/flow/draw-sequence.js
 import { callTexts, legendOf, summaryText, type Message } from '../diagram/flow/flow.js';
 import { layOutSequence } from '../diagram/flow/sequence-layout.js';
 import { attributeText, FULL_DETAIL_ZOOM, tooLong, type FlowDetail, type SvgElement } from '../diagram/index.js';
+import { hasEditor } from './abilities.js';
 import type { Following } from './following.js';
 import { consumeKey } from './keys.js';
 import { updateAttribute } from './marks.js';
@@ -125,7 +126,7 @@ function Drawing({ detail, following, goTo }: { readonly detail: FlowDetail } & 
       <svg
         {...frame(layout.height)}
         role="group"
-        aria-label="Calls. Up and Down move between them, Enter goes to the source."
+        aria-label={`Calls. Up and Down move between them${hasEditor ? ', Enter goes to the source' : ''}.`}
         onClick={(event) => {
           activate(messageOf(event));
         }}

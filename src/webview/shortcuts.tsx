@@ -1,11 +1,14 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { hasEditor } from './abilities.js';
 import { consumeKey } from './keys.js';
 
-const SHORTCUTS: readonly (readonly [keys: string, action: string])[] = [
+type Shortcut = readonly [keys: string, action: string];
+
+const READING: readonly Shortcut[] = [
   ['← ↑ → ↓', 'Follow a connection'],
   ['Home End', 'First or last component'],
-  ['Enter', 'Go to source'],
+  ['Enter', hasEditor ? 'Go to source' : 'Show details'],
   ['/', 'Find'],
   ['+ - 0', 'Zoom in, out or to fit'],
   ['C', 'Collapse or expand'],
@@ -18,6 +21,8 @@ const SHORTCUTS: readonly (readonly [keys: string, action: string])[] = [
   ['I', 'Show details'],
   ['W', 'What if'],
   ['Esc', 'End the comparison'],
+];
+const EDITING: readonly Shortcut[] = [
   ['A', 'Add component'],
   ['L', 'Connect to'],
   ['Shift+Arrows', 'Move and pin'],
@@ -27,6 +32,7 @@ const SHORTCUTS: readonly (readonly [keys: string, action: string])[] = [
   ['Delete', 'Delete'],
   [navigator.userAgent.includes('Mac') ? '⌘Z ⇧⌘Z' : 'Ctrl+Z Ctrl+Y', 'Undo, redo'],
 ];
+const SHORTCUTS = hasEditor ? [...READING, ...EDITING] : READING;
 
 /** List of the diagram's keys. Escape, the question mark and a click elsewhere close it. */
 export function Shortcuts({ onClose }: { readonly onClose: () => void }): JSX.Element {

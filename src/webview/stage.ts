@@ -1,5 +1,6 @@
 import { effect, untracked } from '@preact/signals';
 import { around, isGroup, LEVELS, nodeBeside, type Box, type LaidOut, type Point, type Direction } from '../diagram/index.js';
+import { hasEditor } from './abilities.js';
 import { anchorOf, type Anchor } from './anchor.js';
 import { Connector } from './connector.js';
 import type { Editing } from './editing.js';
@@ -79,7 +80,7 @@ export class Stage {
       element,
       {
         nodeAt: (target) => this.#scene.nodeAt(target),
-        boxOf: (node) => (isPresenting.value || session.outline.isPlace(node) ? null : this.screenBox(node)),
+        boxOf: (node) => (!hasEditor || isPresenting.value || session.outline.isPlace(node) ? null : this.screenBox(node)),
       },
       (from, to) => {
         editing.connect(from, to);
@@ -306,7 +307,9 @@ export class Stage {
     this.editing.inspect(component);
     this.#scene.select(component);
     this.#scene.focus(component);
-    this.host.send({ type: 'reveal', component: this.session.outline.componentOf(component) });
+    if (hasEditor) this.host.send({ type: 'reveal', component: this.session.outline.componentOf(component) });
+    // A place must not move between the clicks of a double click.
+    else if (!this.session.outline.isPlace(component) && !this.editing.showsDetails.value) this.editing.toggleDetails(component);
   }
 
   /** Handles a key. Returns true when the key has a meaning. */

@@ -17,6 +17,7 @@ import {
   type Titles,
 } from '../../report/index.js';
 import type { FromResults, ToResults } from '../../server/protocol.js';
+import { canShare, hasEditor } from '../abilities.js';
 import { AboutText } from '../about.js';
 import './results.css';
 import { Button, Outdated, Progress } from './button.js';
@@ -35,6 +36,7 @@ const root = document.getElementById('results');
 if (!root) throw new Error('the page has no element #results');
 
 const host = connectResults();
+const hasSource = hasEditor && !host.isStandalone;
 const shownRun = signal<ShownRun | null>(null);
 const running = signal<Running | null>(null);
 const errorMessage = signal<string | null>(null);
@@ -147,7 +149,7 @@ function Run({ run, base, others }: ShownRun): JSX.Element {
       </section>
       <section class="charts" aria-label="Latency and cost">
         <Percentiles results={results} base={base?.results ?? null} />
-        <Costs results={results} base={base?.results ?? null} {...(host.isStandalone ? {} : { onPress: reveal })} />
+        <Costs results={results} base={base?.results ?? null} {...(hasSource ? { onPress: reveal } : {})} />
       </section>
       <p class="occasion">{provenanceOf(results)}</p>
       {results.notes.length === 0 ? null : (
@@ -189,9 +191,11 @@ function Heading({ run, base, others }: Omit<ShownRun, 'type'>): JSX.Element {
             </>
           )}
           <MessageButton message={{ type: 'save' }}>Save…</MessageButton>
-          <MessageButton message={{ type: 'share' }} title="Share as HTML">
-            Share…
-          </MessageButton>
+          {canShare ? (
+            <MessageButton message={{ type: 'share' }} title="Share as HTML">
+              Share…
+            </MessageButton>
+          ) : null}
           <MessageButton message={{ type: 'copy' }} title="Copy as Markdown">
             Copy
           </MessageButton>
@@ -232,7 +236,7 @@ function Summary({ results }: { readonly results: TitledResults }): JSX.Element 
             ) : null}
             {subject?.group === 'components' ? <ComponentLink id={subject.id} titles={titles} /> : null}
             {withCode(text.slice(subject?.id.length ?? 0))}{' '}
-            {component === null || subject?.group === 'components' || host.isStandalone ? null : (
+            {component === null || subject?.group === 'components' || !hasSource ? null : (
               <MessageButton kind="link" message={{ type: 'reveal', component }}>
                 Show <Name id={component} titles={titles?.components} />
               </MessageButton>
@@ -285,7 +289,7 @@ function Expectations({
           return (
             <tr key={index}>
               <th scope="row">
-                {host.isStandalone ? (
+                {!hasSource ? (
                   withBreaks(text)
                 ) : (
                   <MessageButton kind="link" message={{ type: 'line', file, line }}>
@@ -366,7 +370,7 @@ function systemRows({ systems = {}, titles }: TitledResults, base: Results | nul
 
 function ComponentLink({ id, titles }: { readonly id: string; readonly titles: Titles | undefined }): JSX.Element {
   const name = <Name id={id} titles={titles?.components} />;
-  return host.isStandalone ? (
+  return !hasSource ? (
     name
   ) : (
     <MessageButton kind="link" title="Go to Source" message={{ type: 'reveal', component: id }}>

@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { objectivesText } from '../../diagram/graph/objectives.js';
 import { counted } from '../../model/index.js';
 import { countChanges, type Refinement } from '../../optimize/what-if/values.js';
+import { hasEditor } from '../abilities.js';
 import { Button } from '../button.js';
 import { consumeKey } from '../keys.js';
 import { Constant, Fault, Load, Size } from './controls.js';
@@ -133,18 +134,22 @@ function Actions({ whatIf }: Props): JSX.Element {
   );
   return (
     <div class="buttons">
-      {button(
-        'Apply',
-        'Write the load, the constants and the sizes to the file',
-        isValid && countChanges(values) > values.faults.length,
-        whatIf.write.bind(whatIf, 'design'),
-      )}
-      {button(
-        'Save as Scenario',
-        'Add a scenario with the load and the faults to the file',
-        isValid && (values.load !== 1 || values.faults.length > 0),
-        whatIf.write.bind(whatIf, 'scenario'),
-      )}
+      {hasEditor ? (
+        <>
+          {button(
+            'Apply',
+            'Write the load, the constants and the sizes to the file',
+            isValid && countChanges(values) > values.faults.length,
+            whatIf.write.bind(whatIf, 'design'),
+          )}
+          {button(
+            'Save as Scenario',
+            'Add a scenario with the load and the faults to the file',
+            isValid && (values.load !== 1 || values.faults.length > 0),
+            whatIf.write.bind(whatIf, 'scenario'),
+          )}
+        </>
+      ) : null}
       {button('Reset', 'Return to the values of the file', whatIf.isActive.value, whatIf.reset.bind(whatIf))}
     </div>
   );

@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import { SHARED_DATA } from '../../../report/share-page.js';
 import type { FromReport, ReportState } from '../../../server/report-protocol.js';
+import { hasEditor } from '../../abilities.js';
 
 interface VsCode {
   postMessage(message: FromReport): void;
@@ -12,6 +13,9 @@ const vscode = typeof acquireVsCodeApi === 'undefined' ? null : acquireVsCodeApi
 
 /** True for a shared file: the page shows its own report, without actions and links. */
 export const isStandalone = vscode === null;
+
+/** True when a link can lead to the text. */
+export const hasSource = hasEditor && !isStandalone;
 
 /** The last state that the extension sent, or the state in a shared file. */
 export const state = signal<ReportState | null>(null);

@@ -5,7 +5,7 @@ import { provenance, withInterval } from '../../../report/metric-text.js';
 import { GRADE_LABELS, type Grade } from '../../../report/verdict.js';
 import { Button } from '../button.js';
 import { Name } from '../names.js';
-import { isStandalone, send, state } from './host.js';
+import { hasSource, send, state } from './host.js';
 
 const GRADE_PATHS: Readonly<Record<Grade, string>> = {
   good: 'M8 1.5a6.5 6.5 0 1 0 0 13a6.5 6.5 0 0 0 0-13ZM5 8.2l2.1 2.1L11 6',
@@ -26,7 +26,7 @@ export function GradeIcon({ grade, label = GRADE_LABELS[grade] }: { readonly gra
 
 export function ComponentLink({ id }: { readonly id: string }): JSX.Element {
   const name = <Name id={id} titles={state.value?.content?.titles.components} />;
-  if (isStandalone) return <span class="subject">{name}</span>;
+  if (!hasSource) return <span class="subject">{name}</span>;
   return (
     <Button
       kind="link"

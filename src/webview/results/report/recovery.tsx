@@ -3,7 +3,7 @@ import type { MetricValue } from '../../../modelling/metrics/results.js';
 import { metricText, withInterval } from '../../../report/metric-text.js';
 import type { PlanComparison, RatedStrategy } from '../../../report/recovery-comparison.js';
 import { Button } from '../button.js';
-import { isStandalone, send, state } from './host.js';
+import { hasSource, send, state } from './host.js';
 import { capitalise, ComponentLink, Entry, GradeIcon, MetricList, Part, Row, Sentence } from './parts.js';
 
 /** The names that AWS gives the strategies. */
@@ -124,7 +124,7 @@ function Strategy({ plan, rated }: { readonly plan: PlanComparison; readonly rat
           ]}
         />
       </Part>
-      {isStandalone || strategy === plan.current || state.value?.ratio !== null ? null : (
+      {!hasSource || strategy === plan.current || state.value?.ratio !== null ? null : (
         <p>
           <Button
             kind="button"

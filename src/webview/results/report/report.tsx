@@ -2,6 +2,7 @@ import { render, type JSX } from 'preact';
 import { withVariant } from '../../../model/index.js';
 import { SCORECARD_METHOD } from '../../../report/scorecard/wording.js';
 import type { FromReport, ReportState } from '../../../server/report-protocol.js';
+import { canShare } from '../../abilities.js';
 import { Button, Outdated, Progress } from '../button.js';
 import { isStandalone, send, state } from './host.js';
 import { LatencyChoices, LatencyView } from './latency.js';
@@ -73,9 +74,11 @@ function Heading({ about, origin, content, ratio, choice }: ReportState): JSX.El
           ) : null}
           {hasRows(content) ? (
             <>
-              <Button kind="action" onPress={sender({ type: 'share' })}>
-                Share as HTML…
-              </Button>
+              {canShare ? (
+                <Button kind="action" onPress={sender({ type: 'share' })}>
+                  Share as HTML…
+                </Button>
+              ) : null}
               <Button kind="action" onPress={sender({ type: 'copy' })}>
                 Copy as Markdown
               </Button>

@@ -7,7 +7,7 @@ import { type Grade } from '../../../report/verdict.js';
 import { Button } from '../button.js';
 import { Name } from '../names.js';
 import { DocumentationView } from './documentation.js';
-import { isStandalone, send, state } from './host.js';
+import { hasSource, send, state } from './host.js';
 import { capitalise, ComponentLink, Entry, GradeIcon, MetricList, Part, Row, Sentence } from './parts.js';
 import { SystemsView } from './systems.js';
 
@@ -103,7 +103,7 @@ function Quality({ line, card }: { readonly line: ScoreLine; readonly card: Scor
 /** A link to a component, or to the line of a finding outside of components. */
 function Place({ component, file, line }: HeldBack): JSX.Element {
   if (component !== '') return <ComponentLink id={component} />;
-  if (isStandalone) return <>line {line}</>;
+  if (!hasSource) return <>line {line}</>;
   return (
     <Button
       kind="link"

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX, TargetedKeyboardEvent } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Line } from '../../../analysis/explain/lines.js';
-import { isStandalone, send } from './host.js';
+import { hasSource, send } from './host.js';
 
 interface SourceRowsProps {
   readonly label: string;
@@ -29,7 +29,7 @@ export function SourceRows({ label, rows }: SourceRowsProps): JSX.Element {
   return (
     <div class="source-rows" role="toolbar" aria-orientation="vertical" aria-label={label} onKeyDown={move}>
       {rows.map(({ source, content }, index) => {
-        const target = isStandalone ? null : source;
+        const target = hasSource ? source : null;
         return (
           <button
             key={index}
