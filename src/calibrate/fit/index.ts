@@ -25,6 +25,11 @@ export interface FitOptions {
 const MAX_LEVELS = 6;
 /** The solves after which a search takes no further value, times the components of the design. */
 const EFFORT = 30_000;
+/** The events of one round of simulations, and the most rounds. */
+const EVENTS = 3_000_000;
+const CORRECTIONS = 3;
+/** The change of a logarithm below which a correction still applies. */
+const SETTLED = 0.03;
 /** The share of the observations that a fit may leave unexplained. */
 const OUTLIERS = 0.1;
 /** Loads within this factor are one load. */
@@ -39,15 +44,13 @@ export function fit(architecture: Architecture, cases: readonly Case[], options:
   const nothing = { values: [], assignments: [], inseparable: [], loads, test: null, differences: [], doubts: [], architecture };
   if (models.length === 0 || candidates.length === 0) return { ...nothing, outcome: 'no_data' };
 
-  const search = (levels: readonly LevelModel[], start: Point): Selection => {
-    const solves = (): number => levels.reduce((sum, model) => sum + model.solves, 0);
-    const limit = solves() + EFFORT / Math.max(10, architecture.components.length);
-    return new Search(levels, candidates, start, () => solves() > limit).run();
-  };
+  const effort = EFFORT / Math.max(10, architecture.components.length);
+  const search = (levels: readonly LevelModel[], start: Point): Selection => selectionFor(levels, candidates, start, effort);
   // The test level has no influence on its own prediction, not even on the choice of the values.
   const highest = models.at(-1);
   const lower = models.filter((model) => highest && !isSameLoad(model, highest));
   const trained = lower.length > 0 ? search(lower, new Map()).point : null;
+  if (trained) highest?.correctAt(trained, EVENTS / models.length);
   const tested = highest && trained ? differencesAt([highest], trained) : [];
   const test = highest && trained ? { level: highest.level, differences: tested, passed: tested.every((each) => isWithin(each)) } : null;
   const selection = withConfirmedGuesses(search(models, trained ?? new Map()), candidates);
@@ -67,10 +70,30 @@ export function fit(architecture: Architecture, cases: readonly Case[], options:
   return { ...common, outcome: 'fitted', values, assignments, inseparable: inseparableOf(spreads, point), test, architecture: fitted };
 }
 
+/** Searches with the solver, and again after each correction by the simulator, until the values stay. */
+function selectionFor(models: readonly LevelModel[], candidates: readonly Candidate[], start: Point, effort: number): Selection {
+  const solves = (): number => models.reduce((sum, model) => sum + model.solves, 0);
+  const limit = solves() + effort;
+  let selection = new Search(models, candidates, start, () => solves() > limit).run();
+  for (let round = 0; round < CORRECTIONS; round++) {
+    const { point } = selection;
+    const rough = models.filter((model) => model.isRoughAt(point)).length;
+    for (const model of models) model.correctAt(point, EVENTS / Math.max(2, rough));
+    if (rough === 0 && round === 0 && start.size === 0) break;
+    selection = new Search(models, candidates, point, () => solves() > limit).run();
+    const all = [...point.keys(), ...selection.point.keys()];
+    const { point: next } = selection;
+    if (
+      rough === 0 ||
+      all.every((each) => Math.abs(positionOf(point, each) - positionOf(next, each)) < (each.name === 'scv' ? 4 : 1) * SETTLED)
+    )
+      break;
+  }
+  return selection;
+}
+
 function differencesAt(models: readonly LevelModel[], point: Point): Difference[] {
-  return models.flatMap((model) =>
-    model.at(point).predictions.map((each) => ({ ...each, level: model.level, explained: isExplained(each) })),
-  );
+  return models.flatMap((model) => model.predictions(point).map((each) => ({ ...each, level: model.level, explained: isExplained(each) })));
 }
 
 /** The rate of an open level, or the measured throughput of a closed one. */

@@ -3,6 +3,7 @@ import type { Architecture } from '../../model/index.js';
 import { withValues, type NewValue } from '../../modelling/fitted-values.js';
 import type { Level, Observation } from '../levels.js';
 import type { Candidate } from './candidates.js';
+import { corrected, correctionsOf, isRough, type Correction } from './correction.js';
 import { atLevel, solvedFor, type Case, type Prediction, type Solved } from './predict.js';
 import { deviationOf, distanceOf, isLatency, steadyObservations } from './residuals.js';
 
@@ -38,7 +39,8 @@ export class LevelModel {
   /** The number of solved points. */
   solves = 0;
   private readonly design: Architecture;
-  private readonly known = new Map<string, { readonly predictions: readonly Prediction[]; readonly distances: readonly number[] }>();
+  private readonly known = new Map<string, { readonly predictions: readonly Prediction[]; readonly overload: number }>();
+  private corrections: readonly (Correction | null)[] = [];
 
   constructor({ architecture, level }: Case) {
     this.level = level;
@@ -53,23 +55,47 @@ export class LevelModel {
     return solvedFor(withValues(this.design, valuesAt(point)), this.observations);
   }
 
-  at(point: Point): { readonly predictions: readonly Prediction[]; readonly distances: readonly number[] } {
-    const key = [...point]
-      .map(([{ slot, family }, x]) => `${slot}${family ?? ''}${x}`)
-      .sort()
-      .join();
+  predictions(point: Point): Prediction[] {
+    return this.at(point).predictions.map((each, index) => corrected(each, this.corrections[index]));
+  }
+
+  distances(point: Point): number[] {
+    const { predictions, overload } = this.at(point);
+    return predictions.map((each, index) => {
+      const distance = distanceOf(corrected(each, this.corrections[index]));
+      return Number.isFinite(distance) ? distance : ENDLESS + OVERLOAD_SLOPE * Math.log(overload);
+    });
+  }
+
+  /** The utilisation of each component. It exceeds 1 in an overload. */
+  utilisations(point: Point): [component: string, utilisation: number][] {
+    const { overload } = this.at(point);
+    return Object.entries(this.solved(point).results().components).map(([id, { metrics }]) => {
+      const utilisation = metrics.utilisation?.value ?? 0;
+      return [id, utilisation === 1 ? overload : utilisation];
+    });
+  }
+
+  isRoughAt(point: Point): boolean {
+    return this.at(point).predictions.some(isRough);
+  }
+
+  /** Replaces the corrections by those at a point. */
+  correctAt(point: Point, events: number): void {
+    this.corrections = this.isRoughAt(point)
+      ? correctionsOf(withValues(this.design, valuesAt(point)), this.at(point).predictions, events)
+      : [];
+  }
+
+  private at(point: Point): { readonly predictions: readonly Prediction[]; readonly overload: number } {
+    const parts = [...point].map(([{ slot, family }, x]) => `${slot}${family ?? ''}${x}`);
+    const key = parts.sort().join();
     let found = this.known.get(key);
     if (!found) {
       const { predictions, measurements } = this.solved(point);
-      const overload = measurements.stations.reduce(
-        (sum, { utilisation }) => sum + Math.log(Math.max(1, Math.min(1e9, utilisation.value ?? 1))),
-        0,
-      );
-      const distances = predictions.map((each) => {
-        const distance = distanceOf(each);
-        return Number.isFinite(distance) ? distance : ENDLESS + OVERLOAD_SLOPE * overload;
-      });
-      this.known.set(key, (found = { predictions, distances }));
+      // An overloaded component answers the share of its requests that it has capacity for.
+      const answered = measurements.flows.reduce((least, { availability }) => Math.min(least, availability.value ?? 1), 1);
+      this.known.set(key, (found = { predictions, overload: 1 / Math.max(1e-9, answered) }));
     }
     return found;
   }
@@ -90,12 +116,12 @@ export class Objective {
       const latencies = observations.filter(({ metric }) => isLatency(metric)).length;
       return observations.map(({ metric }) => (isLatency(metric) ? 1 / (1 + CORRELATION * (latencies - 1)) : 1));
     });
-    this.deviations = models.flatMap((model) => model.at(point).predictions.map((each) => deviationOf(each) * Math.sqrt(inflation)));
+    this.deviations = models.flatMap((model) => model.predictions(point).map((each) => deviationOf(each) * Math.sqrt(inflation)));
   }
 
   /** The distances in standard deviations. */
   residuals(point: Point): number[] {
-    return this.models.flatMap((model) => model.at(point).distances).map((distance, index) => distance / (this.deviations[index] ?? 1));
+    return this.models.flatMap((model) => model.distances(point)).map((distance, index) => distance / (this.deviations[index] ?? 1));
   }
 
   /** Chi-squared for small residuals: the pseudo-Huber loss. */

@@ -1,5 +1,5 @@
 // The metrics that a design gives for the observations of a level.
-import { compiledOf } from '../../analysis/compile.js';
+import { compiledOf, type Compiled } from '../../analysis/compile.js';
 import { callEstimates } from '../../analysis/metrics/by-name.js';
 import { resultsOf } from '../../analysis/metrics/results-of.js';
 import { BASELINE } from '../../analysis/scenarios/experiment.js';
@@ -19,7 +19,7 @@ export interface Prediction {
   /** Infinity for a latency that grows without end. Null when the design has no such metric. */
   readonly value: number | null;
   readonly accuracy: Accuracy;
-  /** The possible error of the solver, as a ratio of the value. */
+  /** The possible error of the engine, as a ratio of the value. */
   readonly margin: number;
   /** A feature that the solver ignores, and that can change the value by factors. */
   readonly doubt?: Doubt;
@@ -124,7 +124,12 @@ export interface Solved {
 /** Solves a result of `atLevel`. */
 export function solvedFor(architecture: Architecture, observations: readonly Observation[]): Solved {
   const compiled = compiledOf(architecture);
-  const measurements = solve(compiled.network, BASELINE);
+  return predictionsIn(compiled, solve(compiled.network, BASELINE), observations);
+}
+
+/** Finds the observations in the measurements of an engine. */
+export function predictionsIn(compiled: Compiled, measurements: Measurements, observations: readonly Observation[]): Solved {
+  const { design: architecture } = compiled;
   let known: Results | undefined;
   const results = (): Results =>
     (known ??= resultsOf(compiled, measurements, { scenario: null, experiment: BASELINE, seed: null, notes: [] }));
@@ -160,11 +165,12 @@ function mixture(all: readonly CallMeasure[], metric: ObservedMetric): Estimate 
 }
 
 /** The possible error of a value without a margin of its own. */
-const MARGINS: Readonly<Record<Accuracy, number>> = { exact: 0, close: 0.02, fair: 0.1, rough: 0.5, simulated: 0 };
+const MARGINS: Readonly<Record<Accuracy, number>> = { exact: 0, close: 0.02, fair: 0.1, rough: 0.5, simulated: 0.1 };
 
 function predictionOf(observation: Observation, found: Estimate | MetricValue | undefined): Prediction {
   if (!found) return { observation, value: null, accuracy: 'exact', margin: 0 };
-  const { accuracy, margin = MARGINS[accuracy], doubt } = found;
-  const isEndless = 'unbounded' in found || (found.value === null && found.overloaded !== undefined);
-  return { observation, value: isEndless ? Infinity : found.value, accuracy, margin, ...(doubt && { doubt }) };
+  const { value, ci, accuracy, doubt } = found;
+  const margin = ci && value ? (ci[1] - ci[0]) / 2 / value : (found.margin ?? MARGINS[accuracy]);
+  const isEndless = 'unbounded' in found || (value === null && found.overloaded !== undefined);
+  return { observation, value: isEndless ? Infinity : value, accuracy, margin, ...(doubt && { doubt }) };
 }

@@ -48,7 +48,7 @@ const LEAST_ERROR = 0.01;
 const ROUGH_ERROR = 0.2;
 const DOUBT_ERROR = 0.3;
 /** A margin is a limit that the error seldom exceeds. */
-const DEVIATIONS_IN_MARGIN = 2.5;
+export const DEVIATIONS_IN_MARGIN = 2.5;
 
 /** The standard deviation of a distance for the true values: the noise and the error of the solver. */
 export function deviationOf({ observation, margin, doubt }: Prediction): number {

@@ -1,5 +1,4 @@
 // Chooses the values to change: stepwise selection, in which each value must lower the loss by more than its price.
-import { groupBy } from '../../model/index.js';
 import type { Candidate, Origin } from './candidates.js';
 import { linearLoss, lossAt, minimise, shiftOf, WEAK, type Prior } from './least-squares.js';
 import { moved, Objective, positionOf, without, type LevelModel, type Point } from './objective.js';
@@ -180,11 +179,8 @@ export class Search {
 
   /** The highest utilisation of each component in any level. */
   private utilisations(point: Point): Map<string, number> {
-    const all = this.models.flatMap((model) => Object.entries(model.solved(point).results().components));
-    const highest = [...groupBy(all, ([id]) => id)].map(
-      ([id, list]) => [id, Math.max(...list.map(([, { metrics }]) => metrics.utilisation?.value ?? 0))] as const,
-    );
-    return new Map(highest);
+    const all = this.models.flatMap((model) => model.utilisations(point));
+    return new Map(all.sort(([, a], [, b]) => a - b));
   }
 
   /** The factor by which the residuals exceed their variance, in the observations that depend on the chosen values. At least 1. */
@@ -201,7 +197,11 @@ export class Search {
   /** Removes the values that the others make unnecessary. */
   private prune(): void {
     for (const candidate of [...this.point.keys()].reverse()) {
-      const rest = without(this.point, candidate);
+      const starts = candidate.isInteger ? withCount(this.point, candidate, candidate.start) : [this.point];
+      const [rest = this.point] = least(
+        starts.map((each) => without(each, candidate)),
+        (each) => this.score(each),
+      );
       const free = continuous(rest);
       const columns = free.map((each) => this.objective.slopes(this.point, each));
       const promise = linearLoss(this.objective, this.objective.residuals(rest), columns, free.map(WEAK));
