@@ -2,9 +2,10 @@
 // in squares. For a linear model they are the columns of the Cholesky factor of the covariance, in both directions.
 import type { Candidate } from './candidates.js';
 import { lossAt, minimise, normalMatrix, solveLinear, WEAK, type Prior } from './least-squares.js';
-import { moved, positionOf, type Objective, type Point } from './objective.js';
+import { moved, positionOf, stepped, type Objective, type Point } from './objective.js';
 import { Z95 } from './residuals.js';
-import { BELIEF, continuous, countAt, fitCount, scoreOf, type Selection } from './search.js';
+import { BELIEF, continuous, countAt, fitCount, scoreOf } from './score.js';
+import type { Selection } from './search.js';
 
 /** The correlation with a chosen value from which an unchanged value counts. */
 const CORRELATED = 0.25;
@@ -36,6 +37,7 @@ export function alternativesOf({ point, objective, rivals }: Selection, candidat
 }
 
 function curvature(objective: Objective, point: Point, values: readonly Candidate[], prior: Prior): number[][] {
+  objective.prepare(values.map((each) => stepped(point, each)));
   return normalMatrix(
     values.map((each) => objective.slopes(point, each)),
     objective.weightsAt(objective.residuals(point)),

@@ -9,7 +9,8 @@ import { LevelModel, moved, positionOf, type Point } from './objective.js';
 import type { Case } from './predict.js';
 import { isExplained, isWithin } from './residuals.js';
 import type { Difference, Fit } from './result.js';
-import { continuous, Search, type Selection } from './search.js';
+import { continuous } from './score.js';
+import { Search, type SearchContext, type Selection } from './search.js';
 import { fittedDesign, fittedValue, inseparableOf, spreadsOf } from './values.js';
 
 export { atLevel, casesOf, predict, type Case, type Prediction } from './predict.js';
@@ -45,7 +46,8 @@ export function fit(architecture: Architecture, cases: readonly Case[], options:
   if (models.length === 0 || candidates.length === 0) return { ...nothing, outcome: 'no_data' };
 
   const effort = EFFORT / Math.max(10, architecture.components.length);
-  const search = (levels: readonly LevelModel[], start: Point): Selection => selectionFor(levels, candidates, start, effort);
+  const context: SearchContext = { candidates, runnersUp: new Map() };
+  const search = (levels: readonly LevelModel[], start: Point): Selection => selectionFor(levels, context, start, effort);
   // The test level has no influence on its own prediction, not even on the choice of the values.
   const highest = models.at(-1);
   const lower = models.filter((model) => highest && !isSameLoad(model, highest));
@@ -71,16 +73,16 @@ export function fit(architecture: Architecture, cases: readonly Case[], options:
 }
 
 /** Searches with the solver, and again after each correction by the simulator, until the values stay. */
-function selectionFor(models: readonly LevelModel[], candidates: readonly Candidate[], start: Point, effort: number): Selection {
+function selectionFor(models: readonly LevelModel[], context: SearchContext, start: Point, effort: number): Selection {
   const solves = (): number => models.reduce((sum, model) => sum + model.solves, 0);
   const limit = solves() + effort;
-  let selection = new Search(models, candidates, start, () => solves() > limit).run();
+  let selection = new Search(models, context, start, () => solves() > limit).run();
   for (let round = 0; round < CORRECTIONS; round++) {
     const { point } = selection;
     const rough = models.filter((model) => model.isRoughAt(point)).length;
+    if (rough === 0 && !models.some(({ isCorrected }) => isCorrected)) break;
     for (const model of models) model.correctAt(point, EVENTS / Math.max(2, rough));
-    if (rough === 0 && round === 0 && start.size === 0) break;
-    selection = new Search(models, candidates, point, () => solves() > limit).run();
+    selection = new Search(models, context, point, () => solves() > limit).run();
     const all = [...point.keys(), ...selection.point.keys()];
     const { point: next } = selection;
     if (

@@ -1,6 +1,6 @@
 // Minimises the loss over some values, by the method of Levenberg and Marquardt.
 import type { Candidate } from './candidates.js';
-import { moved, positionOf, type Objective, type Point } from './objective.js';
+import { moved, positionOf, stepped, type Objective, type Point } from './objective.js';
 
 /** The standard deviation of the logarithm of a value around the design, before any measurement. */
 export type Prior = (candidate: Candidate) => number;
@@ -69,6 +69,7 @@ function improved(
 ): { point: Point; loss: number } | null {
   const residuals = objective.residuals(point);
   const weights = objective.weightsAt(residuals);
+  objective.prepare(free.map((each) => stepped(point, each)));
   const movable = free
     .map((candidate) => {
       const column = objective.slopes(point, candidate);

@@ -1,10 +1,10 @@
 // The loss of a set of values: the weighted distances between the design and the measurements.
-import type { Architecture } from '../../model/index.js';
+import { groupBy, type Architecture } from '../../model/index.js';
 import { withValues, type NewValue } from '../../modelling/fitted-values.js';
 import type { Level, Observation } from '../levels.js';
-import type { Candidate } from './candidates.js';
+import { propertyOf, type Candidate } from './candidates.js';
 import { corrected, correctionsOf, isRough, type Correction } from './correction.js';
-import { atLevel, solvedFor, type Case, type Prediction, type Solved } from './predict.js';
+import { atLevel, solvedFor, subjectOf, type Case, type Prediction, type Solved } from './predict.js';
 import { deviationOf, distanceOf, isLatency, steadyObservations } from './residuals.js';
 
 /** The logarithms of the values that differ from the design. */
@@ -76,6 +76,10 @@ export class LevelModel {
     });
   }
 
+  get isCorrected(): boolean {
+    return this.corrections.length > 0;
+  }
+
   isRoughAt(point: Point): boolean {
     return this.at(point).predictions.some(isRough);
   }
@@ -88,7 +92,11 @@ export class LevelModel {
   }
 
   private at(point: Point): { readonly predictions: readonly Prediction[]; readonly overload: number } {
-    const parts = [...point].map(([{ slot, family }, x]) => `${slot}${family ?? ''}${x}`);
+    // A time at its designed value changes nothing.
+    const changed = [...point].filter(
+      ([{ name, reshapes, designed }, x]) => reshapes || propertyOf(name) !== 'time' || x !== Math.log(designed),
+    );
+    const parts = changed.map(([{ slot, family }, x]) => `${slot}${family ?? ''}${x}`);
     const key = parts.sort().join();
     let found = this.known.get(key);
     if (!found) {
@@ -109,8 +117,8 @@ export class Objective {
   /** The accuracy of the solver is that at `point`. `inflation` multiplies all variances. */
   constructor(
     readonly models: readonly LevelModel[],
-    point: Point,
-    readonly inflation = 1,
+    private readonly point: Point,
+    private readonly inflation = 1,
   ) {
     this.weights = models.flatMap(({ observations }) => {
       const latencies = observations.filter(({ metric }) => isLatency(metric)).length;
@@ -134,13 +142,33 @@ export class Objective {
     return residuals.map((z, index) => (this.weights[index] ?? 0) / Math.hypot(1, z / OUTLIER));
   }
 
-  /** The derivatives of the residuals by the logarithm of a value that `point` has. */
+  /** The derivatives of the residuals by the logarithm of a value. */
   slopes(point: Point, candidate: Candidate): number[] {
-    const x = positionOf(point, candidate);
-    // A smaller time cannot reach an overload. The variance has a weak effect, and can be at its lower limit.
-    const size = candidate.name === 'scv' ? 0.05 : candidate.name === 'time' ? -0.004 : 0.02;
-    const step = x + size > Math.log(candidate.max) || x + size < Math.log(candidate.min) ? -size : size;
-    const here = this.residuals(point);
-    return this.residuals(moved(point, candidate, x + step)).map((z, index) => (z - (here[index] ?? 0)) / step);
+    const [x, next] = [positionOf(point, candidate), stepped(point, candidate)];
+    const here = this.residuals(moved(point, candidate, x));
+    return this.residuals(next).map((z, index) => (z - (here[index] ?? 0)) / (positionOf(next, candidate) - x));
   }
+
+  /** Solves points level by level. The solver is faster when only a property differs from its last design. */
+  prepare(points: readonly Point[]): void {
+    for (const model of this.models) for (const point of points) model.distances(point);
+  }
+
+  /** The objective of the lowest and the highest level with each set of observed subjects. */
+  extremes(): Objective {
+    const groups = groupBy(this.models, ({ observations }) => [...new Set(observations.map(({ of }) => subjectOf(of)))].sort().join());
+    const kept = new Set([...groups.values()].flatMap((group) => [group[0], group.at(-1)]));
+    return new Objective(
+      this.models.filter((model) => kept.has(model)),
+      this.point,
+      this.inflation,
+    );
+  }
+}
+
+/** The neighbour of a point for a derivative. A smaller time cannot reach an overload. The variance has a weak effect, so its step is larger. */
+export function stepped(point: Point, candidate: Candidate): Point {
+  const x = positionOf(point, candidate);
+  const size = candidate.name === 'scv' ? 0.05 : candidate.name === 'time' ? -0.004 : 0.02;
+  return moved(point, candidate, x + size > Math.log(candidate.max) || x + size < Math.log(candidate.min) ? x - size : x + size);
 }

@@ -1,72 +1,13 @@
 // Chooses the values to change: stepwise selection, in which each value must lower the loss by more than its price.
-import type { Candidate, Origin } from './candidates.js';
-import { linearLoss, lossAt, minimise, shiftOf, WEAK, type Prior } from './least-squares.js';
+import type { Candidate } from './candidates.js';
+import { linearLoss, lossAt, minimise, WEAK } from './least-squares.js';
 import { moved, Objective, positionOf, without, type LevelModel, type Point } from './objective.js';
+import { continuous, countAt, fitCount, least, meanOf, priceOf, scoreOf, withCount } from './score.js';
+import { promisingStarts } from './screening.js';
 
-const DEVIATIONS: Readonly<Record<Origin, number>> = { guess: 1.2, default: 0.55, written: 0.35 };
-
-/** The belief in a value of the design: with 95 %, a guess is right within a factor of ten, a default of three, a written value of two. */
-export const BELIEF: Prior = ({ origin, name }) => DEVIATIONS[origin] * (name === 'scv' ? 2 : name === 'popularity' ? 0.5 : 1);
-
-const PRICES: Readonly<Record<Origin, number>> = { guess: 2, default: 4, written: 6 };
-/** A written number of servers is mostly a setting that its author knows. */
-const WRITTEN_COUNT = 12;
-/** The variance of a time that changes anyway. */
-const OWN_VARIANCE = 2;
 const MAX_VALUES = 40;
-/** The candidates that get a full fit in each round, after a linear estimate for all. */
-const TRIALS = 3;
-
-export const continuous = (point: Point): Candidate[] => [...point.keys()].filter(({ isInteger }) => !isInteger);
-
-const meanOf = (point: Point, { component, operation }: Candidate): Candidate | undefined =>
-  [...point.keys()].find((each) => each.name === 'time' && each.component === component && each.operation === operation);
-
-/** The price grows slowly with the change, as with a prior that has heavy tails. */
-function priceOf(point: Point, candidate: Candidate): number {
-  const { name, origin, isInteger } = candidate;
-  if (name === 'scv' && meanOf(point, candidate)) return OWN_VARIANCE + (candidate.reshapes ? 0.5 : 0);
-  const base = isInteger && origin === 'written' ? WRITTEN_COUNT : PRICES[name === 'scv' ? 'written' : origin];
-  return base + 2 * Math.log1p((shiftOf(point, candidate) / BELIEF(candidate)) ** 2);
-}
-
-export function scoreOf(objective: Objective, point: Point): number {
-  return [...point.keys()].reduce((sum, each) => sum + priceOf(point, each), lossAt(objective, point));
-}
-
-function least<T>(all: readonly T[], score: (each: T) => number, count = 1): T[] {
-  const scored = all.map((each) => ({ each, score: score(each) }));
-  return scored
-    .sort((a, b) => a.score - b.score)
-    .slice(0, count)
-    .map(({ each }) => each);
-}
-
-/** The points with another number of servers: with the same times, and with the times that keep the utilisation. */
-function withCount(point: Point, candidate: Candidate, count: number): Point[] {
-  const plain = moved(point, candidate, Math.log(count));
-  const shift = positionOf(plain, candidate) - positionOf(point, candidate);
-  const times = [...point.keys()].filter(({ name, component }) => name === 'time' && component === candidate.component);
-  return times.length === 0 ? [plain] : [plain, times.reduce((all, each) => moved(all, each, positionOf(all, each) + shift), plain)];
-}
-
-/** The best point with a number of servers. */
-export function fitCount(
-  objective: Objective,
-  point: Point,
-  candidate: Candidate,
-  count: number,
-  free = continuous(point),
-  prior = WEAK,
-): Point {
-  const [start = point] = least(withCount(point, candidate, count), (each) => lossAt(objective, each, prior));
-  return minimise(objective, start, free, prior);
-}
-
-export const countAt = (point: Point, candidate: Candidate): number => Math.round(Math.exp(positionOf(point, candidate)));
-
-/** The utilisations that a component gets in trial points. A value may have no effect until its component is busy. */
-const BUSY = [0.6, 0.85];
+/** The share of the gain of a chosen value from which another one could replace it. */
+const RIVAL_GAIN = 0.5;
 
 export interface Selection {
   readonly point: Point;
@@ -76,13 +17,20 @@ export interface Selection {
   readonly rivals: readonly Point[];
 }
 
+/** The state that all searches of one fit share. */
+export interface SearchContext {
+  readonly candidates: readonly Candidate[];
+  /** For each chosen value, the others that explained much of the same difference, with their logarithms. */
+  readonly runnersUp: Map<Candidate, readonly (readonly [Candidate, number])[]>;
+}
+
 export class Search {
   private objective: Objective;
 
   /** `isSpent` ends the search for further values. */
   constructor(
     private readonly models: readonly LevelModel[],
-    private readonly candidates: readonly Candidate[],
+    private readonly context: SearchContext,
     private point: Point,
     private readonly isSpent: () => boolean,
   ) {
@@ -91,12 +39,7 @@ export class Search {
 
   run(): Selection {
     this.adopt(this.refined(this.withObservedValues()));
-    while (this.point.size < MAX_VALUES && !this.isSpent()) {
-      const [best] = least(this.additions(this.point), (each) => this.score(each));
-      if (!best || this.score(best) >= this.score(this.point)) break;
-      const added = [...best.keys()].filter((each) => !this.point.has(each));
-      this.adopt(this.refined(best, added));
-    }
+    for (let isGrowing = true; isGrowing && this.point.size < MAX_VALUES && !this.isSpent();) isGrowing = this.addValue();
     this.objective = new Objective(this.models, this.point, this.misfit());
     this.prune();
     const rivals = this.exchange();
@@ -119,7 +62,9 @@ export class Search {
     const observed = new Set(
       this.models.flatMap(({ observations }) => observations.flatMap(({ of }) => (of.type === 'component' ? of.name : []))),
     );
-    const times = this.candidates.filter(({ name, origin, component }) => name === 'time' && origin === 'guess' && observed.has(component));
+    const times = this.context.candidates.filter(
+      ({ name, origin, component }) => name === 'time' && origin === 'guess' && observed.has(component),
+    );
     return times.reduce((all, each) => moved(all, each, positionOf(all, each)), this.point);
   }
 
@@ -149,38 +94,24 @@ export class Search {
     return best;
   }
 
-  /** The fitted points with one more value than `base`, for the candidates that promise most. */
-  private additions(base: Point, excluded?: Candidate, count = TRIALS): Point[] {
-    const free = continuous(base);
-    const columns = free.map((each) => this.objective.slopes(base, each));
-    const slots = new Set([...base.keys()].map(({ slot }) => slot));
-    const busy = this.utilisations(base);
-    const promises = this.candidates
-      .filter((each) => each !== excluded && !slots.has(each.slot))
-      .flatMap((candidate) => {
-        const probes = probesOf(base, candidate, busy.get(candidate.component) ?? 0).map((point, index) => {
-          const own = candidate.isInteger || index > 0 ? [] : [this.objective.slopes(point, candidate)];
-          const deviations = [...free.map(() => 1), ...own.map(() => 2 * BELIEF(candidate))];
-          const loss = linearLoss(this.objective, this.objective.residuals(point), [...columns, ...own], deviations);
-          return { candidate, point, promise: loss + priceOf(point, candidate) };
-        });
-        return least(probes, ({ promise }) => promise);
-      });
-    // No candidate can gain more than the whole loss.
-    const loss = lossAt(this.objective, base);
-    const affordable = promises.filter(
-      ({ candidate, point }) => priceOf(moved(point, candidate, Math.log(candidate.start)), candidate) < loss,
-    );
-    return least(affordable, ({ promise }) => promise, count).map(({ candidate, point }) => {
+  /** Adds the value that lowers the score most. False when none does. */
+  private addValue(): boolean {
+    const [before, loss] = [this.score(this.point), lossAt(this.objective, this.point)];
+    const trials = promisingStarts(this.objective, this.point, this.context.candidates).map(({ candidate, point }) => {
       const fitted = minimise(this.objective, point, continuous(point));
-      return candidate.isInteger ? this.bestCount(fitted, candidate, 2) : fitted;
+      const isBetter = candidate.isInteger && lossAt(this.objective, fitted) < loss;
+      const found = isBetter ? this.bestCount(fitted, candidate, 2) : fitted;
+      return { candidate, point: found, gain: before - this.score(found) };
     });
-  }
-
-  /** The highest utilisation of each component in any level. */
-  private utilisations(point: Point): Map<string, number> {
-    const all = this.models.flatMap((model) => model.utilisations(point));
-    return new Map(all.sort(([, a], [, b]) => a - b));
+    const [best, ...others] = trials.sort((a, b) => b.gain - a.gain);
+    if (!best || best.gain <= 0) return false;
+    const close = others.filter(({ gain, candidate }) => gain > RIVAL_GAIN * best.gain && candidate.slot !== best.candidate.slot);
+    this.context.runnersUp.set(
+      best.candidate,
+      close.map(({ candidate, point }) => [candidate, positionOf(point, candidate)]),
+    );
+    this.adopt(this.refined(best.point, [best.candidate]));
+    return true;
   }
 
   /** The factor by which the residuals exceed their variance, in the observations that depend on the chosen values. At least 1. */
@@ -226,37 +157,20 @@ export class Search {
   }
 
   private replacements(candidate: Candidate): Point[] {
+    const { candidates, runnersUp } = this.context;
     const rest = without(this.point, candidate);
-    const other = this.candidates.find((each) => each !== candidate && each.slot === candidate.slot);
-    if (other) return [this.refined(moved(rest, other, positionOf(this.point, candidate)))];
+    const family = candidates.find((each) => each !== candidate && each.slot === candidate.slot);
+    if (family) return [this.refined(moved(rest, family, positionOf(this.point, candidate)))];
+    const isOpen = ({ slot }: Candidate): boolean => ![...rest.keys()].some((each) => each.slot === slot);
     // The variance of a time moves with its mean to another component.
-    const variance = [...rest.keys()].filter((each) => each.name === 'scv' && meanOf(this.point, each) === candidate);
-    return this.additions(without(rest, ...variance), candidate, 2).map((point) => {
-      const spreads = this.candidates.filter((each) => each.name === 'scv' && !this.point.has(meanOf(point, each) ?? candidate));
-      const spread = spreads.find(
-        ({ family, slot }) => family === variance[0]?.family && ![...point.keys()].some((each) => each.slot === slot),
-      );
-      return spread && variance[0] ? this.refined(moved(point, spread, positionOf(this.point, variance[0]))) : point;
-    });
+    const variance = [...rest.keys()].find((each) => each.name === 'scv' && meanOf(this.point, each) === candidate);
+    return (runnersUp.get(candidate) ?? [])
+      .filter(([other]) => isOpen(other))
+      .map(([other, x]) => {
+        const start = moved(variance ? without(rest, variance) : rest, other, x);
+        const spread =
+          variance && candidates.find((each) => each.family === variance.family && meanOf(start, each) === other && isOpen(each));
+        return this.refined(variance && spread ? moved(start, spread, positionOf(this.point, variance)) : start);
+      });
   }
-}
-
-/** The starting points for a further value. The first has the value of the design. */
-function probesOf(base: Point, candidate: Candidate, utilisation: number): Point[] {
-  const { start, name, family } = candidate;
-  const factors = utilisation > 0 ? BUSY.map((wanted) => wanted / utilisation) : [];
-  if (candidate.isInteger) {
-    const counts = [2 * start, start / 2, ...factors.map((factor) => start / factor)].map((count) => Math.max(1, Math.round(count)));
-    return [...new Set(counts)].flatMap((count) => (count === start ? [] : withCount(base, candidate, count)));
-  }
-  const variances = family === 'lognormal' ? [0.1] : [8];
-  const others =
-    name === 'time'
-      ? factors.slice(0, 1).map((factor) => start * factor)
-      : name === 'scv'
-        ? variances
-        : name === 'popularity'
-          ? [0.6, 1.1]
-          : [];
-  return [start, ...others].map((value) => moved(base, candidate, Math.log(value)));
 }

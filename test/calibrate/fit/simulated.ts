@@ -1,5 +1,5 @@
 // Measurements that the simulator writes for designs with known values, and the comparison of a fit with those values.
-import { simulateArchitecture } from '../../../src/analysis/index.js';
+import { simulateArchitecture, solveArchitecture } from '../../../src/analysis/index.js';
 import { atLevel, fit, type Fit } from '../../../src/calibrate/fit/index.js';
 import type { Level, Observation, ObservedMetric } from '../../../src/calibrate/levels.js';
 import type { Architecture } from '../../../src/model/index.js';
@@ -120,6 +120,8 @@ export interface Trial {
   readonly fit: Fit;
   /** The true values outside of their intervals, and the wrong values that the fit does not name. */
   readonly misses: readonly string[];
+  /** The solved latencies of the true design, a tenth above the highest load, that are outside of the ranges of the fitted design. */
+  readonly missedPredictions: readonly string[];
 }
 
 /** Fits a study to the simulation of one seed. The seed also scales the true times, by 0.8 to 1.2. */
@@ -137,5 +139,23 @@ export async function trial({ truth: textOf, start, loads, observed, wrong }: St
       ? []
       : [`${named[index]} is ${value.toPrecision(3)}, not ${low.toPrecision(3)} to ${high.toPrecision(3)}`];
   });
-  return { fit: result, misses: [...outside, ...wrong.filter((each) => !named.includes(each)).map((each) => `${each} is not fitted`)] };
+  return {
+    fit: result,
+    missedPredictions: missedPredictions(truth, result.architecture, levels.at(-1)!),
+    misses: [...outside, ...wrong.filter((each) => !named.includes(each)).map((each) => `${each} is not fitted`)],
+  };
+}
+
+function missedPredictions(truth: Architecture, fitted: Architecture, { rates, users }: Level): string[] {
+  const level: Level = { source: '', observations: [], ...steps(rates, 1.1)[0]!, ...(users !== undefined && { users: 1.1 * users }) };
+  const loaded = atLevel(fitted, level);
+  const components = loaded.components.map((each, index) => (each.kind === 'users' ? each : fitted.components[index]!));
+  const [wanted, found] = [solveArchitecture(atLevel(truth, level)), solveArchitecture({ ...loaded, components })];
+  return truth.flows.flatMap(({ name }) =>
+    ['mean', 'p99'].flatMap((metric) => {
+      const value = wanted.flows[name]?.[metric]?.value ?? NaN;
+      const [low, high] = found.flows[name]?.[metric]?.fitRange ?? [NaN, NaN];
+      return value >= low && value <= (high ?? Infinity) ? [] : [`${metric}(${name})`];
+    }),
+  );
 }
