@@ -12,6 +12,8 @@ interface Endpoint {
 declare const Worker: new (url: string, options: { readonly name: string }) => Endpoint & { terminate(): void };
 declare const self: Endpoint & {
   readonly name: string;
+  /** Set by `withOwnSource`. */
+  readonly spandrelSource?: () => void;
   readonly location: { readonly href: string };
   readonly navigator: { readonly hardwareConcurrency?: number; readonly deviceMemory?: number };
 };
@@ -21,9 +23,24 @@ const NAME_PREFIX = 'spandrel:';
 /** In GiB. Only Chromium tells the memory of the device. */
 const ASSUMED_MEMORY = 4;
 
+/**
+ * Wraps the script of a worker, so that the worker has its text. In a page from `file:`, a worker has another origin than the blob that it
+ * was started from, and cannot start that blob again.
+ */
+export function withOwnSource(script: string): string {
+  return `(function spandrelSource(){self.spandrelSource=spandrelSource;${script}\n})()`;
+}
+
+let address: string | undefined;
+
+function ownAddress(): string {
+  const source = self.spandrelSource;
+  return (address ??= source ? URL.createObjectURL(new Blob([`(${String(source)})()`], { type: 'text/javascript' })) : self.location.href);
+}
+
 /** Starts the script of this worker once more, as a thread with a role. */
 export function webThread<Job, Reply>(role: string): Thread<Job, Reply> {
-  const worker = new Worker(self.location.href, { name: NAME_PREFIX + role });
+  const worker = new Worker(ownAddress(), { name: NAME_PREFIX + role });
   let isEnded = false;
   const listeners: ((reason: string) => void)[] = [];
   const kill = (): void => {
