@@ -99,7 +99,7 @@ const library = { ...browser, format: 'esm', splitting: true, outExtension: { '.
 
 /** The extension, the language server, the MCP server, the markdown-it plugin and the threads, by their name in dist/. */
 const PROGRAMS = {
-  extension: 'src/extension/main.ts',
+  extension: 'src/extension/desktop.ts',
   server: 'src/server/main.ts',
   mcp: 'src/cli/mcp/main.ts',
   'import-thread': 'src/extension/import-thread.ts',
@@ -113,6 +113,7 @@ const PROGRAMS = {
 };
 /** The programs for browsers. They share the modules of the others, and `linkScript` makes one script of each. */
 const BROWSER_PROGRAMS = {
+  'browser-extension': 'src/extension/browser.ts',
   'browser-server': 'src/server/browser-main.ts',
 };
 /** The modules of src/cli that the script of the command line loads. */
@@ -131,6 +132,7 @@ const TO_COMMON_JS = {
 const BUNDLES = [
   { in: 'src/cli/main.ts', out: 'dist/cli.js', options: script, build: buildPrograms },
   { in: 'src/library/index.ts', out: 'dist/library/index.mjs', options: library, build: buildLibrary },
+  { in: 'src/extension/browser-loader.ts', out: 'dist/browser.cjs', options: { ...browser, format: 'cjs', external: ['vscode'] } },
   { in: 'src/webview/panel.tsx', out: 'dist/webview/panel.js', options: browser },
   { in: 'src/webview/results/results.tsx', out: 'dist/webview/results.js', options: browser },
   { in: 'src/webview/cheapest/cheapest.tsx', out: 'dist/webview/cheapest.js', options: browser },

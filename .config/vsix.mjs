@@ -32,6 +32,8 @@ const REQUIRED = [
   'LICENSE.txt',
   'dist/THIRD_PARTY_NOTICES.txt',
   'dist/extension.cjs',
+  'dist/browser.cjs',
+  'dist/browser-extension.cjs',
   'dist/import-thread.cjs',
   'dist/server.cjs',
   'dist/browser-server.cjs',

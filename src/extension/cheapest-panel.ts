@@ -1,6 +1,6 @@
-import { randomBytes } from 'node:crypto';
 import * as v from 'valibot';
 import * as vscode from 'vscode';
+import { randomId } from '../client/names.js';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { resizesText, savingsText } from '../optimize/answer-text.js';
 import type { FromCheapest, Optimization, ToCheapest } from '../server/protocol.js';
@@ -61,7 +61,7 @@ export function showCheapest({ uri }: vscode.TextDocument, first: Optimization, 
   });
   const address = (name: string): string => webview.asWebviewUri(vscode.Uri.joinPath(files, name)).toString();
   webview.html = cheapestPage({
-    nonce: randomBytes(24).toString('base64'),
+    nonce: randomId(),
     cspSource: webview.cspSource,
     script: address('cheapest.js'),
     style: address('cheapest.css'),

@@ -1,5 +1,5 @@
-import { randomUUID } from 'node:crypto';
 import * as vscode from 'vscode';
+import { randomId } from '../client/names.js';
 import { OPTIMIZE, SIZES, type OptimizeResult } from '../server/protocol.js';
 import { showCheapest } from './cheapest-panel.js';
 import { fileName } from './documents.js';
@@ -55,7 +55,7 @@ function search(
   return vscode.window.withProgress(
     { location: vscode.ProgressLocation.Notification, title, cancellable: true },
     async (progress, token) => {
-      const run = randomUUID();
+      const run = randomId();
       // The number of simulations is not known in advance, so there is no bar.
       const listener = server.onProgress((event) => {
         if (event.run === run) progress.report({ message: `${event.step ?? ''}, ${Math.floor(event.ratio * 100)} %` });

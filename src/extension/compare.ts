@@ -2,13 +2,14 @@ import * as vscode from 'vscode';
 import type { NamedBase } from '../client/diagram-client.js';
 import { COMMITS, type NamedCommit } from '../server/protocol.js';
 import { fileName } from './documents.js';
+import { platform } from './platform.js';
 import type { Server } from './server.js';
 
 export const LAST_COMMIT: NamedBase = { base: { commit: 'HEAD' }, name: 'the last commit' };
 
 /** Git follows the configuration of a repository, so it runs only in a trusted workspace. */
 export function mayUseGit({ scheme }: vscode.Uri): boolean {
-  return scheme === 'file' && vscode.workspace.isTrusted;
+  return platform().disk !== null && scheme === 'file' && vscode.workspace.isTrusted;
 }
 
 /** The file of an entry in the Source Control view. Any other argument is returned as it is. */
@@ -52,7 +53,7 @@ export async function chooseBase(uri: vscode.Uri, server: Server): Promise<Named
 }
 
 async function chooseFile(beside: vscode.Uri): Promise<NamedBase | undefined> {
-  const folder = beside.scheme === 'file' ? { defaultUri: vscode.Uri.joinPath(beside, '..') } : {};
+  const folder = beside.scheme === 'untitled' ? {} : { defaultUri: vscode.Uri.joinPath(beside, '..') };
   const [file] = (await vscode.window.showOpenDialog({ title: 'Old design', filters: { Arch: ['arch'] }, ...folder })) ?? [];
   return file && { base: { file: file.toString() }, name: fileName(file) };
 }

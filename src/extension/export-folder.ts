@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { ExportFolder } from '../export/files.js';
 import { comparableText } from '../files/encoding.js';
-import { createFile } from '../files/write.js';
+import { platform } from './platform.js';
 import { isMissing, save } from './save.js';
 
 /** File access of an export through the workspace file system. */
@@ -17,11 +17,12 @@ export function exportFolder(folder: vscode.Uri): ExportFolder {
     create: async (path, text) => {
       await vscode.workspace.fs.createDirectory(parentOf(path));
       if ((await typeOf(uriOf(path))) !== null) return false;
-      if (folder.scheme !== 'file') {
+      const { disk } = platform();
+      if (!disk || folder.scheme !== 'file') {
         await save(uriOf(path), text);
         return true;
       }
-      return createFile(uriOf(path).fsPath, text).then(
+      return disk.createFile(uriOf(path).fsPath, text).then(
         () => true,
         (error: unknown) => {
           if (error instanceof Error && 'code' in error && error.code === 'EEXIST') return false;

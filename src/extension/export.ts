@@ -2,11 +2,11 @@ import * as v from 'valibot';
 import * as vscode from 'vscode';
 import { counted } from '../model/index.js';
 import { exportInto, type Comparison, type Options } from '../export/folder.js';
-import { LOCK_HOLDER } from '../files/lock-holder.js';
 import { EXPORT } from '../server/protocol.js';
 import { fileName } from './documents.js';
 import { exportFolder } from './export-folder.js';
 import { askAboutDeployment, askAboutFiles, lossText } from './export-questions.js';
+import { platform } from './platform.js';
 import type { Proposals } from './proposals.js';
 import type { Server } from './server.js';
 import type { Decisions, Exported } from '../export/index.js';
@@ -68,7 +68,7 @@ export async function exportArchitecture(
   const run: Run = (into, { decisions, mayWrite, ...options }) =>
     exportInto(
       exportFolder(into),
-      LOCK_HOLDER,
+      platform().lockHolder,
       async (previous) => {
         const exported = await server.request(EXPORT, { ...request, previous, decisions });
         if (!exported.ok) throw new Error(exported.error);

@@ -11,25 +11,33 @@ import { DiagramPanels, DIAGRAM_VIEW } from './diagram-panels.js';
 import { currentDocument } from './documents.js';
 import { EnvironmentChoice, storedEnvironment } from './environment-choice.js';
 import { exportArchitecture } from './export.js';
-import { importSystem } from './import.js';
 import { registerLibrary } from './library.js';
-import { registerMcpServer } from './mcp.js';
 import { newArchitecture } from './new-architecture.js';
 import { ObjectiveStatus } from './objective-status.js';
 import { Proposals } from './proposals.js';
 import { RESULTS_VIEW, ResultsPanel } from './results-panel.js';
 import { REPORT_FORMAT, Reports } from './reports.js';
 import { revealStatement } from './reveal.js';
-import { createServer } from './server.js';
+import { createServer, type Server } from './server.js';
 import { Simulations } from './simulation.js';
 import { ExpectationTests } from './tests.js';
 import { reportVisibility } from './visibility.js';
 import { suggestEdits } from './suggest-edits.js';
 
-/** Called by VS Code when the first `.arch` document or diagram opens, or a command runs. */
-export function activate(context: vscode.ExtensionContext): void {
+/** The parts of the active extension, for the features of one platform. */
+export interface Activation {
+  readonly context: vscode.ExtensionContext;
+  readonly server: Server;
+  readonly proposals: Proposals;
+  readonly output: vscode.LogOutputChannel;
+  readonly command: (id: string, run: (argument: unknown, selection: unknown) => unknown) => void;
+  readonly documentCommand: (id: string, run: (document: vscode.TextDocument, argument: unknown) => unknown) => void;
+}
+
+/** Activates the features of all platforms, when the first `.arch` document or diagram opens, or a command runs. */
+export function activateWith(context: vscode.ExtensionContext, addPlatformFeatures: (activation: Activation) => void): void {
   const output = vscode.window.createOutputChannel('Spandrel', { log: true });
-  const server = createServer(context.asAbsolutePath('dist/server.cjs'), output, () => storedEnvironment(context.workspaceState));
+  const server = createServer(context.extensionUri, output, () => storedEnvironment(context.workspaceState));
   const services = panelServices(context.extensionUri, server, output);
   const panels = new DiagramPanels(services, server);
   const results = new ResultsPanel(services);
@@ -40,7 +48,7 @@ export function activate(context: vscode.ExtensionContext): void {
   context.subscriptions.push(output, server, panels, simulations, reports, proposals, registerLibrary(server));
   context.subscriptions.push(vscode.window.registerWebviewPanelSerializer(DIAGRAM_VIEW, panels));
   context.subscriptions.push(vscode.window.registerWebviewPanelSerializer(RESULTS_VIEW, results));
-  context.subscriptions.push(registerMcpServer(context), reportVisibility(server, panels));
+  context.subscriptions.push(reportVisibility(server, panels));
   const environments = new EnvironmentChoice(server, context.workspaceState, panels, output);
   context.subscriptions.push(environments, new ExpectationTests(server, simulations, output), new ObjectiveStatus(server, output));
   context.subscriptions.push(new ChangeLens(server, output, panels.refresh.bind(panels)));
@@ -93,7 +101,7 @@ export function activate(context: vscode.ExtensionContext): void {
     if (!document) return void vscode.window.showInformationMessage('Only an .arch file can be compared.');
     const chosen = await choose(document.uri);
     if (chosen && 'commit' in chosen.base && !mayUseGit(document.uri))
-      void vscode.window.showInformationMessage('Only a saved file in a trusted workspace can be compared with a commit.');
+      void vscode.window.showInformationMessage('Only a file on a disk, in a trusted workspace, can be compared with a commit.');
     else if (chosen) await panels.compare(document.uri, chosen);
   };
   command('arch.compareWith', (resource) => compare(resource, (uri) => chooseBase(uri, server)));
@@ -118,17 +126,11 @@ export function activate(context: vscode.ExtensionContext): void {
   command(REVEAL_COMMAND, revealStatement);
   command(EDITS_COMMAND, suggestEdits);
   command('arch.new', (name, origin) => newArchitecture(name, origin, (uri) => panels.show(uri)));
-  command('arch.import', (clicked, selection) =>
-    importSystem(Array.isArray(selection) ? selection : clicked, {
-      thread: context.asAbsolutePath('dist/import-thread.cjs'),
-      proposals,
-      output,
-    }),
-  );
   command('arch.restartServer', () => server.restart());
   command('arch.showOutput', () => {
     output.show();
   });
+  addPlatformFeatures({ context, server, proposals, output, command, documentCommand });
 
   // The activation does not wait for the server.
   if (vscode.workspace.textDocuments.some((document) => document.languageId === 'arch')) void server.start();

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
-import type { LanguageClient } from 'vscode-languageclient/node';
 import type { Requests } from '../client/connection.js';
 import { VERDICTS_CHANGED, type VISIBILITY, type VisibilityParams } from '../server/confirmation-protocol.js';
+import { READ_FILE, READ_FOLDER } from '../server/file-protocol.js';
 import {
   CHANGED,
   LATENCY_COMMAND,
@@ -13,7 +13,8 @@ import {
   type DocumentParams,
   type ProgressParams,
 } from '../server/protocol.js';
-import { watchExit } from './server-exit.js';
+import { platform, type PlatformClient } from './platform.js';
+import { readWorkspaceFile, readWorkspaceFolder } from './workspace-files.js';
 
 /** Glob patterns in VS Code are case-sensitive, so both cases are listed. */
 const WATCHED_FILES =
@@ -42,61 +43,49 @@ export interface Server {
 const MAX_RESTARTS = 4;
 const RESTART_PERIOD = 3 * 60_000;
 
-/**
- * Limits each half of V8's young generation to 4 MB. With the default of 16 MB, a server with 10,000 lines uses 50 MB more memory and is no
- * faster.
- */
-const HEAP_OPTION = '--max-semi-space-size=4';
-
 /** `environment` returns the chosen environment, which each start of the server needs. */
-export function createServer(module: string, output: vscode.LogOutputChannel, environment: () => string | null): Server {
+export function createServer(extension: vscode.Uri, output: vscode.LogOutputChannel, environment: () => string | null): Server {
   const changed = new vscode.EventEmitter<ChangedParams>();
   const verdictsChanged = new vscode.EventEmitter<DocumentParams>();
   const removed = new vscode.EventEmitter<DocumentParams>();
   const progress = new vscode.EventEmitter<ProgressParams>();
   const started = new vscode.EventEmitter<void>();
   const exitTimes: number[] = [];
-  let client: Promise<LanguageClient> | undefined;
+  let client: Promise<PlatformClient> | undefined;
   let disposed = false;
   let causeOfExit: (() => Promise<string>) | undefined;
 
-  /** Loads the client library on first use, because it is most of the extension's code. */
-  async function launch(): Promise<LanguageClient> {
-    const { CloseAction, ErrorAction, LanguageClient, State, TransportKind } = await import('./language-client.js');
-    const newClient = new LanguageClient(
-      'arch',
-      'Spandrel',
-      {
-        run: { module, transport: TransportKind.ipc, options: { execArgv: [HEAP_OPTION] } },
-        debug: { module, transport: TransportKind.ipc, options: { execArgv: [HEAP_OPTION, '--nolazy', '--inspect=6009'] } },
+  async function launch(): Promise<PlatformClient> {
+    const { CloseAction, createClient, ErrorAction, State } = await platform().loadClient();
+    const newClient = createClient(extension, {
+      documentSelector: [{ language: 'arch' }],
+      outputChannel: output,
+      initializationOptions: (): ClientOptions => ({
+        listsMetrics: true,
+        explainsLatency: true,
+        revealsStatements: true,
+        suggestsEdits: true,
+        reportsVisibility: true,
+        readsFiles: true,
+        environment: environment(),
+      }),
+      markdown: { isTrusted: { enabledCommands: [METRICS_COMMAND, LATENCY_COMMAND] } },
+      synchronize: { fileEvents: vscode.workspace.createFileSystemWatcher(WATCHED_FILES) },
+      middleware: {
+        provideInlayHints: (document, range, token, next) => (inlayHintsAreOn(document) ? next(document, range, token) : []),
       },
-      {
-        documentSelector: [{ language: 'arch' }],
-        outputChannel: output,
-        initializationOptions: (): ClientOptions => ({
-          listsMetrics: true,
-          explainsLatency: true,
-          revealsStatements: true,
-          suggestsEdits: true,
-          reportsVisibility: true,
-          environment: environment(),
-        }),
-        markdown: { isTrusted: { enabledCommands: [METRICS_COMMAND, LATENCY_COMMAND] } },
-        synchronize: { fileEvents: vscode.workspace.createFileSystemWatcher(WATCHED_FILES) },
-        middleware: {
-          provideInlayHints: (document, range, token, next) => (inlayHintsAreOn(document) ? next(document, range, token) : []),
-        },
-        errorHandler: {
-          error: () => ({ action: ErrorAction.Continue }),
-          closed: () => {
-            if (disposed) return { action: CloseAction.DoNotRestart, handled: true };
-            const willRestart = recordExit();
-            void reportExit(willRestart);
-            return { action: willRestart ? CloseAction.Restart : CloseAction.DoNotRestart, handled: true };
-          },
+      errorHandler: {
+        error: () => ({ action: ErrorAction.Continue }),
+        closed: () => {
+          if (disposed) return { action: CloseAction.DoNotRestart, handled: true };
+          const willRestart = recordExit();
+          void reportExit(willRestart);
+          return { action: willRestart ? CloseAction.Restart : CloseAction.DoNotRestart, handled: true };
         },
       },
-    );
+    });
+    newClient.onRequest<unknown, unknown>(READ_FILE, readWorkspaceFile);
+    newClient.onRequest<unknown, unknown>(READ_FOLDER, readWorkspaceFolder);
     newClient.onNotification(CHANGED, (params: ChangedParams) => {
       changed.fire(params);
     });
@@ -111,7 +100,7 @@ export function createServer(module: string, output: vscode.LogOutputChannel, en
     });
     newClient.onDidChangeState(({ newState }) => {
       if (newState !== State.Running) return;
-      causeOfExit = newClient.serverProcess && watchExit(newClient.serverProcess);
+      causeOfExit = newClient.watchExit?.();
       started.fire();
     });
     await newClient.start();
@@ -140,7 +129,7 @@ export function createServer(module: string, output: vscode.LogOutputChannel, en
     if (chosen === 'Show Output') output.show();
   }
 
-  function connect(): Promise<LanguageClient> {
+  function connect(): Promise<PlatformClient> {
     client ??= launch().catch((error: unknown) => {
       client = undefined;
       throw error;

@@ -20,7 +20,8 @@ describe('the manifest', () => {
   });
 
   test('declared and registered commands are the same', () => {
-    const registered = [...read('src/extension/main.ts').matchAll(/(?:command|documentCommand)\('(arch\.\w+)'/g)].map(([, id]) => id);
+    const code = read('src/extension/main.ts') + read('src/extension/desktop.ts');
+    const registered = [...code.matchAll(/(?:command|documentCommand)\('(arch\.\w+)'/g)].map(([, id]) => id);
     expect(registered.sort()).toEqual([...commands].sort());
   });
 
@@ -35,12 +36,21 @@ describe('the manifest', () => {
 
   test('the command palette shows commands only for an architecture, except those that create one', () => {
     const hidden = contributes.menus.commandPalette.map((entry) => entry.command);
-    expect([...hidden, 'arch.new', 'arch.import'].sort()).toEqual([...commands].sort());
+    expect([...hidden, 'arch.new'].sort()).toEqual([...commands].sort());
     // The command of the Timeline needs one of its entries, so the palette never shows it.
     const isNeverShown = ({ command, when }: { command: string; when: string }): boolean =>
       command === 'arch.compareWithCommit' && when === 'false';
-    for (const { when } of contributes.menus.commandPalette.filter((entry) => !isNeverShown(entry)))
+    for (const { when } of contributes.menus.commandPalette.filter((entry) => !isNeverShown(entry) && entry.command !== 'arch.import'))
       expect(when).toMatch(/editorLangId == arch|activeWebviewPanelId == 'arch.diagram'/);
+  });
+
+  test('a browser hides the commands that need a desktop, and explains them when they run', () => {
+    const commandsOf = (file: string): unknown[] => [...read(file).matchAll(/ommand\('(arch\.\w+)'/g)].map(([, id]) => id);
+    const desktop = commandsOf('src/extension/desktop.ts');
+    expect(commandsOf('src/extension/browser.ts')).toEqual(desktop);
+    const entries = Object.values<readonly { command: string; when?: string }[]>(contributes.menus).flat();
+    for (const { command, when } of entries.filter((entry) => desktop.includes(entry.command)))
+      expect(when, command).toMatch(/^\(!isWeb \|\| remoteName\)(?: &&|$)/);
   });
 
   test('menus and key bindings refer to existing commands', () => {
