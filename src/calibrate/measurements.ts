@@ -77,6 +77,8 @@ export interface Measurements {
   readonly source: string;
   /** The format, as people name it: `k6`, `HAProxy log`. */
   readonly format: string;
+  /** `test` for the results of a load tool and for a table. `production` for the records of a server, which can also be of a test. */
+  readonly load?: 'test' | 'production';
   /** True when the source has an unknown share of the requests. Only the ratios of its rates have a meaning. */
   readonly sampled?: true;
   readonly series: readonly Series[];

@@ -1,4 +1,4 @@
-import { createReadStream } from 'node:fs';
+import { createReadStream, type Stats } from 'node:fs';
 import { readdir, realpath, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { pipeline, Readable } from 'node:stream';
@@ -14,11 +14,13 @@ export interface MeasurementOptions {
   /** The bytes of the path `-`. Without them, `-` is the name of a file. */
   readonly stdin?: AsyncIterable<Uint8Array>;
   readonly signal?: AbortSignal;
+  /** Receives the share of the bytes that was read, from 0 to 1. Pipes do not count. */
+  readonly onProgress?: (share: number) => void;
 }
 
 /** The bytes of a stream. Content in the format of gzip is unpacked. */
-async function* unpacked(open: () => AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const source = open()[Symbol.asyncIterator]();
+async function* unpacked(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const source = bytes[Symbol.asyncIterator]();
   try {
     const first = await source.next();
     if (first.done) return;
@@ -37,13 +39,15 @@ async function* unpacked(open: () => AsyncIterable<Uint8Array>): AsyncGenerator<
   }
 }
 
+interface FoundFile {
+  readonly name: string;
+  readonly optional: boolean;
+  /** Undefined for a pipe. */
+  readonly stats?: Stats;
+}
+
 /** Adds a file, or the files below a folder. `seen` has real paths, so that no request counts twice. */
-async function collect(
-  name: string,
-  optional: boolean,
-  seen: Set<string>,
-  files: MeasurementFile[],
-): Promise<MeasurementError | undefined> {
+async function collect(name: string, optional: boolean, seen: Set<string>, files: FoundFile[]): Promise<MeasurementError | undefined> {
   let inner: string[] = [];
   try {
     const stats = await stat(name);
@@ -51,8 +55,8 @@ async function collect(
     if (seen.has(real)) return undefined;
     seen.add(real);
     if (stats.isDirectory()) inner = (await readdir(name)).filter((each) => !each.startsWith('.') && each !== 'node_modules').sort();
-    else if (stats.isFile()) files.push({ name, optional, modified: stats.mtimeMs / 1000, chunks: unpacked(() => createReadStream(name)) });
-    else if (!optional) files.push({ name, chunks: unpacked(() => createReadStream(name)) });
+    else if (stats.isFile()) files.push({ name, optional, stats });
+    else if (!optional) files.push({ name, optional });
   } catch (error) {
     return { error: `${name} ${errorText(error)}` };
   }
@@ -67,17 +71,29 @@ async function collect(
 /** Reads measurements from files, folders, pipes and standard input, as streams. */
 export async function readMeasurementFiles(
   paths: readonly string[],
-  { stdin, signal }: MeasurementOptions = {},
+  { stdin, signal, onProgress }: MeasurementOptions = {},
 ): Promise<Measurements[] | MeasurementError> {
-  const files: MeasurementFile[] = [];
+  const found: FoundFile[] = [];
   const seen = new Set<string>();
-  for (const name of new Set(paths)) {
-    if (name === '-' && stdin) files.push({ name: 'standard input', chunks: unpacked(() => stdin) });
-    else {
-      const failure = await collect(name, false, seen, files);
-      if (failure) return failure;
+  for (const name of paths.filter((each) => each !== '-' || !stdin)) {
+    const failure = await collect(name, false, seen, found);
+    if (failure) return failure;
+  }
+  const size = found.reduce((sum, { stats }) => sum + (stats?.size ?? 0), 0);
+  let done = 0;
+  async function* bytesOf({ name, stats }: FoundFile): AsyncGenerator<Uint8Array> {
+    for await (const chunk of createReadStream(name) as AsyncIterable<Uint8Array>) {
+      if (stats) onProgress?.(Math.min(1, (done += chunk.length) / size));
+      yield chunk;
     }
   }
+  const files = found.map((file): MeasurementFile => ({
+    name: file.name,
+    optional: file.optional,
+    ...(file.stats && { modified: file.stats.mtimeMs / 1000 }),
+    chunks: unpacked(bytesOf(file)),
+  }));
+  if (stdin && paths.includes('-')) files.push({ name: 'standard input', chunks: unpacked(stdin) });
   if (files.length === 0 && paths.length > 0) return { error: `${paths.join(', ')} has no files` };
   return readMeasurements(files, signal);
 }

@@ -21,7 +21,7 @@ export interface Sink {
   end(): void;
 }
 
-export type Content = Omit<Measurements, 'source' | 'format'>;
+export type Content = Omit<Measurements, 'source' | 'format' | 'load'>;
 
 /** Reads the files of one source. */
 export interface Reader {
@@ -31,8 +31,8 @@ export interface Reader {
 
 export interface Format {
   readonly name: string;
-  /** True when all files of this format are one source, such as rotated logs or readings of counters. */
-  readonly joinsFiles: boolean;
+  /** Each file of a load test is a source. All files of a server are one source, such as rotated logs or readings of counters. */
+  readonly load: 'test' | 'production';
   detects(head: Head): boolean;
   reader(): Reader;
 }

@@ -50,7 +50,7 @@ async function readFile(file: MeasurementFile, sources: Source[], signal: AbortS
       if (head.lines.length === 0) throw new UnknownFormat('is empty');
       const format = FORMATS.find((each) => each.detects(head));
       if (!format) throw new UnknownFormat(`has no known format; known are ${KNOWN}`);
-      const joined = sources.find((each) => each.format === format && format.joinsFiles);
+      const joined = sources.find((each) => each.format === format && format.load === 'production');
       const source = joined ?? { format, reader: format.reader(), names: [] };
       sink = source.reader.open({ ...head, modified: file.modified });
       if (!joined) sources.push(source);
@@ -82,7 +82,13 @@ export async function readMeasurements(files: Iterable<MeasurementFile>, signal?
         index === 0 && skipped.length > 0
           ? [{ code: 'skipped-files', message: `Files without measurements are left out: ${shortList(skipped)}.` }]
           : [];
-      return { source: shortList(names.map(baseName), 3), format: format.name, ...content, notes: [...notes, ...others] };
+      return {
+        source: shortList(names.map(baseName), 3),
+        format: format.name,
+        load: format.load,
+        ...content,
+        notes: [...notes, ...others],
+      };
     });
   } catch (error) {
     if (error instanceof ReadError) return { error: `${current} ${error.message}` };

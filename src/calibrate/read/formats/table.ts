@@ -239,7 +239,7 @@ function readTable(text: string): Content {
 
 export const TABLE: Format = {
   name: 'table',
-  joinsFiles: false,
+  load: 'test',
   detects: ({ lines }) => layoutOf(lines) !== undefined,
   reader: wholeFile(readTable),
 };
