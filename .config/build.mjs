@@ -99,7 +99,7 @@ const library = { ...browser, format: 'esm', splitting: true, outExtension: { '.
 
 /** The extension, the language server, the MCP server, the markdown-it plugin and the threads, by their name in dist/. */
 const PROGRAMS = {
-  extension: 'src/extension/desktop.ts',
+  extension: 'src/extension/desktop-loader.ts',
   server: 'src/server/main.ts',
   mcp: 'src/cli/mcp/main.ts',
   'import-thread': 'src/extension/import-thread.ts',
@@ -107,6 +107,7 @@ const PROGRAMS = {
   'confirmation-thread': 'src/server/confirmation-thread.ts',
   'design-thread': 'src/server/design-thread.ts',
   'optimize-thread': 'src/server/optimize-thread.ts',
+  'markdown-thread': 'src/server/markdown-thread.ts',
   'mcp-thread': 'src/cli/mcp/thread.ts',
   'markdown-it/index': 'src/markdown-it/index.ts',
   'markdown-it/thread': 'src/markdown-it/thread.ts',
@@ -115,6 +116,7 @@ const PROGRAMS = {
 const BROWSER_PROGRAMS = {
   'browser-extension': 'src/extension/browser.ts',
   'browser-server': 'src/server/browser-main.ts',
+  'browser-markdown': 'src/server/browser-markdown.ts',
 };
 /** The modules of src/cli that the script of the command line loads. */
 const COMMAND_MODULES = ['command', 'simulation-thread'];

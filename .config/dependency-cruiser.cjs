@@ -22,7 +22,7 @@ const layers = [
   ['src/workbench'],
   ['src/server', 'src/extension', 'src/webview', 'src/cli', 'src/library', 'src/markdown-it'],
 ];
-const PROTOCOL = '^src/server/(?:[a-z]+-)?protocol\\.ts$';
+const PROTOCOL = '^src/server/[a-z-]*protocol\\.ts$';
 const at = (folders) => `^(${folders.join('|')})(/|\\.ts$)`;
 
 const upward = layers.slice(0, -1).map((layer, level) => ({

@@ -3,14 +3,14 @@ import * as vscode from 'vscode';
 import { activateWith, type Activation } from './main.js';
 import { setPlatform } from './platform.js';
 
-export function activate(context: vscode.ExtensionContext): ReturnType<typeof activateWith> {
+export function activate(context: vscode.ExtensionContext): void {
   setPlatform({
     loadClient: () => import('./browser-client.js'),
     disk: null,
     // No other holder has this name, so the lock of a closed tab ends with its lease.
     lockHolder: { machine: `browser ${crypto.randomUUID()}`, process: 0, isRunning: () => true },
   });
-  return activateWith(context, explainDesktopCommands);
+  activateWith(context, explainDesktopCommands);
 }
 
 /** Menus hide these commands. A link in the walkthrough or a key binding can still run them. */

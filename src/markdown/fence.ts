@@ -81,12 +81,13 @@ function contentOf({ picture, errors }: Shown, opening: number, source: string, 
   const image = picture
     ? `<p><img src="${escape(picture.address)}" alt="${escape(picture.alt)}" width="${picture.width}" height="${picture.height}" style="${style}"></p>\n`
     : '';
-  if (errors.length === 0) return image + (source && `<details><summary>Source</summary>\n${source}</details>\n`);
+  const code = picture && source ? `<details><summary>Source</summary>\n${source}</details>\n` : source;
+  if (errors.length === 0) return image + code;
   const lines = errors
     .slice(0, MAX_ERRORS)
     .map((error) => escape(errorLine(error, opening)).replace(/`([^`]+)`/g, '<code>$1</code>'))
     .concat(errors.length > MAX_ERRORS ? `and ${errors.length - MAX_ERRORS} more` : []);
   // Without `v-pre`, VitePress would evaluate `{{ … }}` in a message.
   const box = 'class="arch-errors" v-pre style="border-left:4px solid #e5484d;padding:4px 12px"';
-  return `<p ${box}><strong>The design cannot be drawn.</strong><br>${lines.join('<br>')}</p>\n${image}${source}`;
+  return `${image}<p ${box}><strong>The design cannot be drawn.</strong><br>${lines.join('<br>')}</p>\n${code}`;
 }

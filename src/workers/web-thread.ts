@@ -38,9 +38,9 @@ function ownAddress(): string {
   return (address ??= source ? URL.createObjectURL(new Blob([`(${String(source)})()`], { type: 'text/javascript' })) : self.location.href);
 }
 
-/** Starts the script of this worker once more, as a thread with a role. */
-export function webThread<Job, Reply>(role: string): Thread<Job, Reply> {
-  const worker = new Worker(ownAddress(), { name: NAME_PREFIX + role });
+/** Starts a thread with a role. By default it runs the script of this worker once more. */
+export function webThread<Job, Reply>(role: string, script = ownAddress()): Thread<Job, Reply> {
+  const worker = new Worker(script, { name: NAME_PREFIX + role });
   let isEnded = false;
   const listeners: ((reason: string) => void)[] = [];
   const kill = (): void => {

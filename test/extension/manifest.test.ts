@@ -13,7 +13,7 @@ const read = (file: string): string => readFileSync(path.join(root, file), 'utf8
 const commands = contributes.commands.map((each) => each.command);
 
 describe('the manifest', () => {
-  test('the extension is activated only for Arch files, its commands and its panels', () => {
+  test('the only events of activation beside those of the contributions are the panels', () => {
     expect(manifest.activationEvents).toEqual(
       ['diagram', 'results', 'scorecard', 'latency', 'recovery'].map((view) => `onWebviewPanel:arch.${view}`),
     );
@@ -66,7 +66,15 @@ describe('the manifest', () => {
   });
 
   test('every setting has a default and a description, and is used', async () => {
-    const code = ['server.ts', 'simulation.ts', 'diagram-panel.ts', 'diagram-panels.ts', 'change-lens.ts', 'copy-link.ts']
+    const code = [
+      'server.ts',
+      'simulation.ts',
+      'diagram-panel.ts',
+      'diagram-panels.ts',
+      'change-lens.ts',
+      'copy-link.ts',
+      'markdown-preview.ts',
+    ]
       .map((file) => read(`src/extension/${file}`))
       .join('\n');
     for (const [name, setting] of Object.entries(contributes.configuration.properties)) {

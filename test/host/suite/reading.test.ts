@@ -205,6 +205,20 @@ describe('reading', () => {
     await until('a comment', commented, (text) => text === '// cache pages');
   });
 
+  it('the Markdown preview draws a referenced file, and follows its changes', async () => {
+    const write = (name: string, text: string) => vscode.workspace.fs.writeFile(file(name), new TextEncoder().encode(text));
+    await write('drawn.md', '```arch file=drawn.arch\n```\n');
+    const page = await vscode.workspace.openTextDocument(file('drawn.md'));
+    for (const name of ['first', 'second']) {
+      await write('drawn.arch', `users u  app_server ${name}  u -> ${name}`);
+      await until(
+        `a picture of ${name}`,
+        () => ask<string>('markdown.api.render', page),
+        (html) => html.includes(`Connections: u to ${name}.`),
+      );
+    }
+  });
+
   it('the examples have no errors', async () => {
     for (const name of ['first.arch', 'busy_api.arch', 'three_regions.arch']) {
       const editor = await open(name);
