@@ -36,6 +36,7 @@ const host: Omit<Host, 'manual' | 'columns'> = {
     }
     return Buffer.concat(chunks);
   },
+  stdinStream: () => process.stdin,
   onInterrupt: (listener) => {
     listeners.add(listener);
     return () => {

@@ -22,6 +22,8 @@ export interface Host {
   readonly hasOutputFailed?: () => boolean;
   /** Standard input, read to its end or until `limit` bytes are exceeded. */
   stdin(limit: number): Promise<Uint8Array>;
+  /** Standard input as a stream, for measurements of any size. */
+  readonly stdinStream?: () => AsyncIterable<Uint8Array>;
   /** Calls the listener on Ctrl-C; returns a function that removes it. */
   onInterrupt(listener: () => void): () => void;
   /** Called with the absolute path of each file or folder before it is read, also when it does not exist. */

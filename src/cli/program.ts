@@ -19,6 +19,7 @@ import { addReviews } from './review/program.js';
 import type { CheckOptions } from './verbs/check.js';
 import type { ShardOptions } from './verbs/simulate-shard.js';
 import type { ImportOptions } from './verbs/import.js';
+import { addCalibrate } from './calibrate-command.js';
 import { SCRIPTS, SHELLS, type Shell } from './completion/scripts.js';
 import { addSearches, shardOption } from './search-commands.js';
 import { chosenVariant, variantOptions } from './variant-options.js';
@@ -80,6 +81,7 @@ directory, including their subfolders. \`spandrel VERB --help\` lists the exit c
   addRuns(program, runVerb);
   addExplain(program, runVerb);
   addSearches(program, runVerb);
+  addCalibrate(program, runVerb);
   addReviews(program, runVerb);
   addWriters(program, runVerb);
   addReference(program, runVerb);

@@ -1,22 +1,17 @@
-import { realpathSync } from 'node:fs';
-import path from 'node:path';
-import { isSamePath } from '../../files/real-path.js';
 import { solveArchitecture } from '../../analysis/solve.js';
-import { encodeText } from '../../files/encoding.js';
 import type { Architecture } from '../../model/index.js';
 import { answerText } from '../../optimize/answer-text.js';
 import { optimize } from '../../optimize/optimize.js';
 import { isNamedBy, variablesOf } from '../../optimize/search/variables.js';
+import { checkBeside, writeDesign } from '../design-output.js';
 import { withEditable } from '../design-text.js';
 import { didYouMean } from '../did-you-mean.js';
 import { CommandError, EXIT, type Host } from '../host.js';
-import { readInput, type Input } from '../input.js';
 import { configurationFor, loadDesign } from '../load.js';
 import { interruptible } from '../long-run.js';
 import { jsonText } from '../output/json.js';
 import type { Terminal } from '../output/terminal.js';
 import { checkOutput } from '../parts.js';
-import { save } from '../save.js';
 import { simulated, simulationPool } from '../simulation-pool.js';
 
 export interface OptimizeOptions {
@@ -77,25 +72,12 @@ export async function optimizeDesign(file: string, options: OptimizeOptions, hos
   else terminal.lines(answerText(answer, options.details === true, terminal));
   if (answer.verdict === 'unknown') return answer.gaps.some(({ cause }) => cause === 'unsolved') ? EXIT.usage : EXIT.errors;
   if (answer.verdict === 'impossible') return EXIT.expectation;
-  if (output !== undefined) await write(output, text, input, host, terminal);
+  if (output !== undefined) await writeDesign(output, text, input, host, terminal);
   else if (answer.edits.length > 0)
     terminal.note(
       `Nothing was written. ${architecture.set ? 'The edits are for the values of --set.' : 'Add -o FILE to write the design with these edits.'}`,
     );
   return EXIT.fine;
-}
-
-/** Refuses an output that would lose the files that the design reads, or replace one of them. */
-function checkBeside(output: string, input: Input, read: readonly string[], host: Host): void {
-  const file = path.resolve(host.cwd, output);
-  const others = read.filter((each) => !isSamePath(each, input.path));
-  if (others.some((each) => isSamePath(each, file))) throw new CommandError(`${input.label} reads ${output}; choose another file with -o`);
-  const [first] = others;
-  const folder = path.dirname(input.path);
-  if (first !== undefined && realpathSync(path.dirname(file)) !== realpathSync(folder))
-    throw new CommandError(
-      `${output} would not find ${path.relative(folder, first)}, which the design reads; choose a file in the folder of ${input.label}`,
-    );
 }
 
 function checkKept(patterns: readonly string[], architecture: Architecture): void {
@@ -112,13 +94,4 @@ function checkKept(patterns: readonly string[], architecture: Architecture): voi
     throw new CommandError(
       `--keep ${unknown} names no component and no size${didYouMean(unknown, [...variables.map(({ id }) => id), ...ids])}`,
     );
-}
-
-async function write(output: string, text: string, input: Input, host: Host, terminal: Terminal): Promise<void> {
-  const file = path.resolve(host.cwd, output);
-  // The search can take minutes, in which a person may edit the file.
-  if (file === input.path && (await readInput(output, host)).text !== input.text)
-    throw new CommandError(`${output} was changed during the search and is not overwritten`);
-  await save(file, output, encodeText(text, input.form));
-  terminal.note(`✓ ${output}`);
 }

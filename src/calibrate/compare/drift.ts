@@ -1,0 +1,80 @@
+// Decides which differences between measurements and a design exceed the noise.
+import type { Comparison, Verdict } from '../calibration.js';
+
+/** The chance that a check of an unchanged system reports a drift, over all its comparisons. */
+const FALSE_ALARMS = 0.01;
+
+/** A noise is itself an estimate, often from about ten batches. Student's t with these degrees of freedom allows for that. */
+const DEGREES = 8;
+
+/** A comparison with more noise than this share of its value can show only a gross drift. */
+const VAGUE = 0.5;
+
+/** The share of the requests that may fail for causes outside of a design, such as bugs. */
+const OTHER_ERRORS = 0.01;
+
+/** A comparison before its verdict. */
+export interface Pair extends Omit<Comparison, 'verdict' | 'allowed' | 'reason'> {
+  /** The possible error of the designed value, in its unit. */
+  readonly modelError?: number;
+  /** A cause of a difference that is no drift. The verdict of such a difference is unknown. */
+  readonly excuse?: string;
+  /** Set when the verdict does not depend on the noise. */
+  readonly decided?: Pick<Comparison, 'verdict' | 'reason'>;
+}
+
+export interface DriftSettings {
+  /** The share of a designed value by which a measured one may differ beyond its noise. */
+  readonly tolerance: number;
+  /** The noise of figures whose source shows none, as a share of their value. */
+  readonly noise?: number | undefined;
+}
+
+/** Judges all comparisons of a check together. Each gets an equal part of the false alarms (Bonferroni), which holds for dependent figures too. */
+export function judge(pairs: readonly Pair[], settings: DriftSettings): Comparison[] {
+  const tests = Math.max(1, pairs.filter(({ decided }) => !decided).length);
+  const factor = studentBound(FALSE_ALARMS / tests) / studentBound(0.05);
+  return pairs.map(({ modelError = 0, excuse, decided, ...given }): Comparison => {
+    if (decided) return { ...given, allowed: null, ...decided };
+    const noise = given.noise ?? (settings.noise === undefined ? null : settings.noise * given.measured);
+    const pair = { ...given, noise };
+    const { metric, measured, designed, unit } = pair;
+    if (designed === null) return { ...pair, allowed: null, verdict: 'unknown', reason: 'the solver has no value' };
+    if (noise === null) return { ...pair, allowed: null, verdict: 'unknown', reason: 'the source does not show the noise' };
+    // The noise of a time grows with its value, so a sample that is too low by chance also has too little noise.
+    const scaled = unit === 's' && measured > 0 ? noise * Math.max(1, designed / measured) ** 0.5 : noise;
+    const allowed = factor * scaled + modelError + settings.tolerance * designed + (metric === 'errors' ? OTHER_ERRORS : 0);
+    if (Math.abs(measured - designed) <= allowed) return { ...pair, allowed, verdict: 'agrees', reason: null };
+    if (excuse !== undefined) return { ...pair, allowed, verdict: 'unknown', reason: excuse };
+    return { ...pair, allowed, verdict: 'drifted', reason: null };
+  });
+}
+
+/** The verdict of a whole check. It agrees only when every comparison does, and one of them could have shown a drift. */
+export function overallVerdict(comparisons: readonly Comparison[]): Verdict {
+  if (comparisons.some(({ verdict }) => verdict === 'drifted')) return 'drifted';
+  if (comparisons.some(({ verdict }) => verdict === 'unknown')) return 'unknown';
+  return comparisons.some(({ metric, measured, noise }) => metric !== 'errors' && (noise ?? 0) <= VAGUE * measured) ? 'agrees' : 'unknown';
+}
+
+/** The value that Student's t exceeds on either side with a chance. */
+function studentBound(chance: number): number {
+  let [low, high] = [0, 1000];
+  while (high - low > 1e-6) {
+    const middle = (low + high) / 2;
+    if (1 - studentWithin(middle) > chance) low = middle;
+    else high = middle;
+  }
+  return high;
+}
+
+/** The chance of |t| below a bound, for even degrees of freedom (Abramowitz & Stegun 26.7.4). */
+function studentWithin(bound: number): number {
+  const squaredCosine = DEGREES / (DEGREES + bound ** 2);
+  let [sum, term] = [1, 1];
+  for (let power = 2; power < DEGREES; power += 2) {
+    term *= (squaredCosine * (power - 1)) / power;
+    sum += term;
+  }
+  return Math.sqrt(1 - squaredCosine) * sum;
+}

@@ -1,0 +1,195 @@
+// Compares a design with measurements, and proposes the values that explain them.
+import { groupBy, shortList, variantOf, type Component } from '../model/index.js';
+import type { DesignText } from '../optimize/design-text.js';
+import type { Calibration, Comparison, SourceSummary } from './calibration.js';
+import { asMeasured, isDistant, levelCases } from './compare/cases.js';
+import { curvesOf, type FittedDesign } from './compare/curves.js';
+import { directValues } from './compare/direct.js';
+import { judge, overallVerdict, type DriftSettings } from './compare/drift.js';
+import { metricPairs, type LevelCase } from './compare/metrics.js';
+import type { Direct } from './compare/production-load.js';
+import { canWrite, idOf, withValues, writtenOf, type NewValue } from './edits/apply.js';
+import { fit, fitSentences, type Fit } from './fit/index.js';
+import { matchSource, type MatchedSource } from './match/index.js';
+import { anchorOf, levelsOf, type MeasuredLevel } from './match/loads.js';
+import type { Measurements } from './measurements.js';
+import { originText, summaryOf } from './sources.js';
+
+export interface CalibrationSettings extends Partial<DriftSettings> {
+  /** False only compares. */
+  readonly fits?: boolean;
+  /** True when all sources are from a load test, also the logs of servers. */
+  readonly isLoadTest?: boolean | undefined;
+  /** Routes and measured names to leave out. */
+  readonly ignore?: readonly string[] | undefined;
+  /** Components, flows and properties that stay as written: `api`, `api.time` or `*.rate`. */
+  readonly keep?: readonly string[] | undefined;
+  /** Dates the values of a source without times. */
+  readonly today?: Date | undefined;
+}
+
+/** Called before each long step. It can end the calibration by throwing. */
+export type OnStep = (step: 'comparing' | 'fitting', ratio: number) => Promise<void>;
+
+export interface Calibrated {
+  readonly calibration: Calibration;
+  /** The text of the design with the edits. */
+  readonly text: string;
+}
+
+export const DEFAULT_TOLERANCE = 0.05;
+
+/** The most periods of all sources together. */
+const MAX_LEVELS = 500;
+
+export async function calibrate(
+  design: DesignText,
+  measurements: readonly Measurements[],
+  settings: CalibrationSettings = {},
+  onStep: OnStep = () => Promise.resolve(),
+): Promise<Calibrated | { readonly error: string }> {
+  const { architecture } = design;
+  const { tolerance = DEFAULT_TOLERANCE, noise, fits = true, isLoadTest = false, ignore = [], keep = [], today } = settings;
+  const sources = measurements.map((each) => {
+    const matched = matchSource(each, architecture, ignore);
+    const summary = summaryOf(each, measurements, isLoadTest);
+    const anchor = anchorOf(matched, architecture);
+    return {
+      matched,
+      summary,
+      levels: levelsOf(matched, summary, architecture, anchor),
+      direct: directValues(matched, summary, architecture, anchor),
+    };
+  });
+  const levels = sources.flatMap((each) => each.levels);
+  if (levels.length > MAX_LEVELS) return { error: `The sources have ${levels.length} load levels, and the limit is ${MAX_LEVELS}` };
+  const cases = await levelCases(design, levels);
+  if ('error' in cases) return cases;
+  const metrics = await metricPairs(cases, (ratio) => onStep('comparing', ratio));
+  const direct = sources.flatMap(({ summary, direct: own }) => own.flatMap(({ pair, values }) => (pair ? { pair, values, summary } : [])));
+  const judged = judge(
+    [...direct.map(({ pair, summary }) => ({ source: summary.source, ...pair, load: null })), ...metrics.map(({ pair }) => pair)],
+    { tolerance, noise },
+  );
+
+  const isKept = (name: string, property: string): boolean =>
+    [name, `${name}.${property}`, `*.${property}`].some((each) => keep.includes(each));
+  const steady = cases.filter(({ flaw }) => flaw === null);
+  const canEdit = ({ id }: Component, property: string): boolean =>
+    !isKept(id, property) && canWrite(design, id, property) && canWrite(design, id, 'fitted');
+  if (fits) await onStep('fitting', 0);
+  const found = fits && steady.length > 0 ? fit(architecture, steady, { canEdit }) : null;
+  const fitted = found?.outcome === 'fitted' ? fittedDesign(found) : null;
+  const summaries = sources.map(({ summary }) => summary);
+  const used = summaries.filter(({ source }) => steady.some((each) => each.source === source));
+  const values = [...neededValues(direct, judged, design, today), ...fittedValues(found, originText(used, today))];
+  const keptGroups = new Set(
+    values
+      .filter(({ of, property }) => isKept(of.name, property) && property !== 'fitted')
+      .map(({ group, ...value }) => group ?? idOf(value)),
+  );
+  const edited = await withValues(design, fits ? values.filter((value) => !keptGroups.has(value.group ?? idOf(value))) : []);
+
+  const comparisons = judged.map((comparison, index) => {
+    const observation = metrics[index - direct.length]?.observation;
+    const value = observation && fitted?.values.get(observation);
+    return value === undefined ? comparison : { ...comparison, fitted: value };
+  });
+  const hasFlows = sources.some(({ matched }) => matched.flows.size > 0);
+  const calibration: Calibration = {
+    architecture: architecture.name,
+    ...variantOf(architecture),
+    verdict: overallVerdict(comparisons),
+    tolerance,
+    sources: summaries,
+    matches: sources.flatMap(({ matched }) => matched.matches),
+    unmatched: sources.flatMap(({ matched }) => matched.unmatched),
+    unmeasured: architecture.flows
+      .map(({ name }) => name)
+      .filter((name) => hasFlows && sources.every(({ matched }) => !matched.flows.has(name))),
+    comparisons,
+    curves: curvesOf(metrics, fitted),
+    fit: found && { outcome: found.outcome, values: found.values, notes: fitSentences(found) },
+    edits: edited.edits.filter(({ property }) => property !== 'fitted'),
+    notes: [
+      ...new Set([
+        ...sources.flatMap((each) => sourceNotes(each, design, fits)),
+        ...designNotes(
+          design,
+          cases,
+          metrics.some((each) => each.isSimulated),
+          fits,
+        ),
+      ]),
+    ],
+  };
+  return { calibration, text: edited.text };
+}
+
+/** The measured values that differ from the design, or that replace an assumption. Of several sources, the last one counts. */
+function neededValues(
+  direct: readonly { readonly values: readonly NewValue[]; readonly summary: SourceSummary }[],
+  judged: readonly Comparison[],
+  { architecture }: DesignText,
+  today: Date | undefined,
+): NewValue[] {
+  const values = direct.flatMap(({ values: own, summary }, index) => {
+    const isNeeded = judged[index]?.verdict !== 'agrees' || own.some((value) => writtenOf(value, architecture)?.assumed);
+    return isNeeded ? own.map((value) => ({ ...value, evidence: `${originText([summary], today)}; ${value.evidence}` })) : [];
+  });
+  return [...new Map(values.map((value) => [idOf(value), value])).values()].filter((value) => {
+    const written = writtenOf(value, architecture);
+    return written?.assumed === true || (written?.expression?.result ?? written?.text) !== value.text;
+  });
+}
+
+function fittedValues(found: Fit | null, origin: string): NewValue[] {
+  return (found?.assignments ?? []).map(({ component, property, text, evidence }) => ({
+    of: { type: 'component', name: component.id },
+    property,
+    text,
+    evidence: evidence === '' ? '' : `${origin}; ${evidence}`,
+    group: 'the fit',
+  }));
+}
+
+function fittedDesign({ architecture, differences }: Fit): FittedDesign {
+  return {
+    architectureAt: (level) => (level.level.settings ? null : asMeasured(architecture, level)),
+    values: new Map(differences.map(({ observation, value }) => [observation, value === Infinity ? null : value])),
+  };
+}
+
+function sourceNotes(
+  {
+    matched,
+    levels,
+    direct,
+  }: { readonly matched: MatchedSource; readonly levels: readonly MeasuredLevel[]; readonly direct: readonly Direct[] },
+  { architecture }: DesignText,
+  fits: boolean,
+): string[] {
+  const { source, series } = matched.measurements;
+  const columns = Object.keys(series[0]?.periods[0]?.settings ?? {}).filter(
+    (name) => !architecture.constants?.some((each) => each.name === name),
+  );
+  return [
+    ...(fits ? direct.flatMap(({ note }) => note ?? []) : []),
+    ...(columns.length > 0 ? [`Columns of ${source} that name no constant of the design are not used: ${shortList(columns)}.`] : []),
+    ...(levels.some(({ load }) => load === null) ? [`${source} does not show the load of the users, so the designed load is used.`] : []),
+  ];
+}
+
+function designNotes({ architecture }: DesignText, cases: readonly LevelCase[], isSimulated: boolean, fits: boolean): string[] {
+  const distant = cases.length > 0 ? architecture.components.filter(isDistant).map(({ id }) => id) : [];
+  const flawed = groupBy(cases, ({ flaw }) => flaw);
+  return [
+    ...(distant.length > 0
+      ? [`The designed times are without the network distance of ${shortList(distant)}, which the sources do not contain.`]
+      : []),
+    ...(isSimulated ? ['Designed values that the solver cannot give reliably are from a simulation.'] : []),
+    ...[...flawed].flatMap(([flaw, own]) =>
+      flaw === null || !fits ? [] : `The fit leaves out ${own.length} of ${cases.length} load levels: ${flaw}.`,
+    ),
+  ];
+}

@@ -1,0 +1,121 @@
+// Gives the series of a source the names of a design.
+import { groupBy, parseRoute, routeOf, type Architecture, type Flow } from '../../model/index.js';
+import type { Match, Unmatched } from '../calibration.js';
+import type { Figure, Measurements, Period, Series } from '../measurements.js';
+import { matchComponent } from './components.js';
+import { joined, meanRate, sumOf } from './periods.js';
+import { matchRoute, measuredRoute, routeAdvice, routeText, specificity } from './routes.js';
+
+export type MatchedSeries = Pick<Series, 'periods' | 'hourlyRates'>;
+
+export interface MatchedSource {
+  readonly measurements: Measurements;
+  readonly flows: ReadonlyMap<string, MatchedSeries>;
+  readonly components: ReadonlyMap<string, MatchedSeries>;
+  /** All requests, without those of ignored routes. */
+  readonly total: MatchedSeries | null;
+  /** The rate of the routes without a flow. Null without any. */
+  readonly strayRate: Figure | null;
+  /** The calls of components of the design. `to` is null for a callee that it does not have. */
+  readonly calls: readonly { readonly from: string; readonly to: string | null; readonly callee: string }[];
+  readonly matches: readonly Match[];
+  readonly unmatched: readonly Unmatched[];
+}
+
+/** `ignored` has routes and names whose measurements are left out. */
+export function matchSource(measurements: Measurements, architecture: Architecture, ignored: readonly string[]): MatchedSource {
+  const series = measurements.series.filter((each) => !isIgnored(each, ignored));
+  const routes = matchRoutes(series, architecture.flows);
+  const components = matchComponents(series, architecture);
+  const total = series.find(({ subject }) => subject.type === 'total');
+  const hasIgnoredRoute = measurements.series.some((each) => each.subject.type === 'route' && !series.includes(each));
+  const kept = series.filter(({ subject }) => subject.type === 'route');
+  const { source } = measurements;
+  return {
+    measurements,
+    flows: routes.flows,
+    components: components.components,
+    total: total && !hasIgnoredRoute ? total : kept.length > 0 ? joinedSeries(kept) : null,
+    strayRate: routes.strayRate,
+    calls: components.calls,
+    matches: [...routes.matches, ...components.matches].map((each) => ({ source, ...each })),
+    unmatched: [...routes.unmatched, ...components.unmatched].map((each) => ({ source, ...each })),
+  };
+}
+
+type Listed = { readonly matches: readonly Omit<Match, 'source'>[]; readonly unmatched: readonly Omit<Unmatched, 'source'>[] };
+
+function isIgnored({ subject }: Series, ignored: readonly string[]): boolean {
+  if (subject.type === 'route') return ignored.some((each) => specificity(parseRoute(each), measuredRoute(subject)) > 0);
+  if (subject.type === 'call') return ignored.includes(subject.from) || ignored.includes(subject.to);
+  return subject.type === 'component' && ignored.includes(subject.name ?? subject.software ?? '');
+}
+
+function matchRoutes(series: readonly Series[], flows: readonly Flow[]): Pick<MatchedSource, 'flows' | 'strayRate'> & Listed {
+  const routes = series.flatMap((each) => {
+    if (each.subject.type !== 'route') return [];
+    const route = measuredRoute(each.subject);
+    return { series: each, route, rate: meanRate(each.periods), match: matchRoute(route, flows) };
+  });
+  const found = routes.flatMap(({ match, ...rest }) => (match.flow ? { ...rest, ...match } : []));
+  const stray = routes.flatMap(({ match, ...rest }) => (match.flow ? [] : { ...rest, ...match }));
+  const [only] = flows;
+  // The only flow of a design takes all requests, unless its `route` selects some.
+  if (only && flows.length === 1 && !routeOf(only))
+    return {
+      flows: new Map(),
+      strayRate: null,
+      matches: routes.map(({ route }) => ({ measured: routeText(route), type: 'flow', name: only.name, by: 'only flow' })),
+      unmatched: [],
+    };
+  const all = routes.reduce((sum, { rate }) => sum + (rate?.value ?? 0), 0);
+  const free = flows.filter((flow) => found.every((each) => each.flow !== flow));
+  return {
+    flows: new Map([...groupBy(found, ({ flow }) => flow.name)].map(([name, own]) => [name, joinedSeries(own.map((each) => each.series))])),
+    strayRate: stray.length > 0 ? sumOf(stray.flatMap(({ rate }) => rate ?? [])) : null,
+    matches: found.map(({ route, flow, by }) => ({ measured: routeText(route), type: 'flow', name: flow.name, by })),
+    unmatched: stray
+      .map(({ route, rate, rivals }) => ({
+        type: 'route' as const,
+        name: routeText(route),
+        share: rate && all > 0 ? rate.value / all : null,
+        advice: routeAdvice(route, free, rivals),
+      }))
+      .sort((a, b) => (b.share ?? 0) - (a.share ?? 0)),
+  };
+}
+
+function matchComponents(series: readonly Series[], architecture: Architecture): Pick<MatchedSource, 'components' | 'calls'> & Listed {
+  const matches = new Map<string, Listed['matches'][number]>();
+  const unmatched = new Map<string, Listed['unmatched'][number]>();
+  const idOf = (subject: { readonly name?: string; readonly software?: string }): string | null => {
+    const measured = subject.name ?? subject.software ?? '';
+    const match = matchComponent(subject, architecture);
+    if (match.component) matches.set(measured, { measured, type: 'component', name: match.component.id, by: match.by });
+    else unmatched.set(measured, { type: 'component', name: measured, share: null, advice: match.advice });
+    return match.component?.id ?? null;
+  };
+  const own = series.flatMap((each) => {
+    const id = each.subject.type === 'component' ? idOf(each.subject) : null;
+    return id === null ? [] : { id, series: each, isWhole: !('operation' in each.subject) };
+  });
+  const calls = series.flatMap(({ subject }) => {
+    if (subject.type !== 'call') return [];
+    const [from, to] = [idOf({ name: subject.from }), idOf({ name: subject.to })];
+    return from === null || from === to ? [] : { from, to, callee: subject.to };
+  });
+  const components = [...groupBy(own, ({ id }) => id)].map(([id, parts]) => {
+    // The series of a whole component already contains those of its operations.
+    const whole = parts.filter(({ isWhole }) => isWhole);
+    return [id, joinedSeries((whole.length > 0 ? whole : parts).map((each) => each.series))] as const;
+  });
+  return { components: new Map(components), calls, matches: [...matches.values()], unmatched: [...unmatched.values()] };
+}
+
+export function joinedSeries(series: readonly MatchedSeries[]): MatchedSeries {
+  const periods: readonly Period[] = joined(series.map((each) => each.periods));
+  const hours = series.map(({ hourlyRates }) => hourlyRates);
+  const [first] = hours;
+  if (!first || hours.includes(undefined)) return { periods };
+  return { periods, hourlyRates: first.map((_, hour) => hours.reduce((sum, rates) => sum + (rates?.[hour] ?? 0), 0)) };
+}

@@ -1,0 +1,45 @@
+import { InvalidArgumentError, Option, type Command } from 'commander';
+import { common, exits, type CommonOptions } from './options.js';
+import type { Work } from './output/terminal.js';
+import { variantOptions } from './variant-options.js';
+import type { CalibrateOptions } from './verbs/calibrate.js';
+
+function percentage(text: string): number {
+  const value = /^\d+(?:\.\d+)?%$/.test(text) ? Number.parseFloat(text) : NaN;
+  if (!(value <= 100)) throw new InvalidArgumentError('It is a percentage from 0% to 100%, such as 10%.');
+  return value / 100;
+}
+
+function collect(text: string, before: readonly string[] = []): string[] {
+  return [...before, text];
+}
+
+export function addCalibrate(program: Command, runVerb: (options: CommonOptions, work: Work) => Promise<void>): void {
+  const calibrate = common(program.command('calibrate'))
+    .description('compare a design with load tests, logs and metrics, and fit its values to them')
+    .argument('<file>', 'architecture file')
+    .argument('<from...>', 'files or folders with measurements, also compressed with gzip')
+    .addOption(
+      new Option('--check', 'only compare, and exit with 2 when the measurements have drifted').conflicts(['write', 'output', 'keep']),
+    )
+    .addOption(new Option('--write', 'write the edits into the design').conflicts('output'))
+    .option('-o, --output <file>', 'write the design with the edits to this file')
+    .option('--chart <file>', 'write latency over load as SVG')
+    .addOption(new Option('--theme <theme>', 'colours of the chart').choices(['light', 'dark']).default('light'))
+    .option('--tolerance <percent>', 'difference beyond the noise that is no drift (default: 5%)', percentage)
+    .option('--noise <percent>', 'noise of the values whose source does not show it', percentage)
+    .option('--load-test', 'the logs are from a load test: take no rates, shares or replicas from them')
+    .option('--ignore <name>', "leave out a measured route or component: '/static/*'; repeatable", collect)
+    .option('--keep <value>', "leave a value as written: api, api.time or '*.rate'; repeatable", collect)
+    .option('--details', 'print all matches and comparisons')
+    .action((file: string, from: string[], options: CommonOptions & CalibrateOptions) =>
+      runVerb(options, async (terminal, host) =>
+        (await import('./verbs/calibrate.js')).calibrateDesign(file, from, options, host, terminal),
+      ),
+    );
+  exits(variantOptions(calibrate), {
+    0: 'the measurements are compared; with --check, they agree with the design',
+    1: 'errors in the file, or nothing was compared; with --check, also a value that cannot be judged',
+    2: 'with --check, the measurements have drifted from the design',
+  });
+}

@@ -1,0 +1,148 @@
+import path from 'node:path';
+import type { Calibration } from '../../calibrate/calibration.js';
+import { calibrate } from '../../calibrate/index.js';
+import type { Measurements } from '../../calibrate/measurements.js';
+import { latencyChart, PALETTES } from '../../calibrate/print/chart.js';
+import { calibrationText } from '../../calibrate/print/text.js';
+import { readMeasurementFiles } from '../../files/measurement-files.js';
+import { isSamePath } from '../../files/real-path.js';
+import type { Architecture } from '../../model/index.js';
+import { checkBeside, writeDesign } from '../design-output.js';
+import { withEditable } from '../design-text.js';
+import { didYouMean } from '../did-you-mean.js';
+import { CommandError, EXIT, type Host } from '../host.js';
+import { loadDesign } from '../load.js';
+import { interruptible, type LongRun } from '../long-run.js';
+import { jsonText } from '../output/json.js';
+import type { Terminal } from '../output/terminal.js';
+import { checkOutput } from '../parts.js';
+import { save } from '../save.js';
+
+export interface CalibrateOptions {
+  readonly format: string;
+  readonly check?: boolean;
+  readonly write?: boolean;
+  readonly output?: string;
+  readonly chart?: string;
+  readonly theme: 'light' | 'dark';
+  readonly tolerance?: number;
+  readonly noise?: number;
+  readonly loadTest?: boolean;
+  readonly ignore?: readonly string[];
+  readonly keep?: readonly string[];
+  readonly details?: boolean;
+}
+
+/** Version of the JSON output. */
+const CALIBRATION_VERSION = 1;
+
+/** `spandrel calibrate FILE FROM…`: compares a design with measurements, and fits its values. */
+export async function calibrateDesign(
+  file: string,
+  from: readonly string[],
+  options: CalibrateOptions,
+  host: Host,
+  terminal: Terminal,
+): Promise<number> {
+  const { check = false, chart, tolerance, noise, ignore, keep = [] } = options;
+  const output = options.write ? file : options.output;
+  if (file === '-' && from.includes('-')) throw new CommandError('standard input can have the design or measurements, but not both');
+  const { architecture, input } = await loadDesign(file, host, terminal);
+  if (output === '-' || chart === '-')
+    throw new CommandError(file === '-' && options.write ? '--write needs a design in a file; use -o' : '-o and --chart need a file');
+  if (output !== undefined && architecture.set)
+    throw new CommandError('edits cannot be written with --set, because they would be for values that the file does not have');
+  await checkTargets({ output, chart }, input.path, from, host);
+  checkKept(keep, architecture);
+  const read: string[] = [];
+  const { calibration, text } = await interruptible(host, terminal, (run) =>
+    withEditable(input, { ...host, onRead: (each) => read.push(each) }, async (design) => {
+      if (output !== undefined) checkBeside(output, input, read, host);
+      const measurements = await readSources(from, host, terminal, run);
+      const settings = {
+        ...(tolerance !== undefined && { tolerance }),
+        noise,
+        ignore,
+        keep,
+        fits: !check,
+        isLoadTest: options.loadTest,
+        today: host.today,
+      };
+      const result = await calibrate(design, measurements, settings, (step, ratio) => {
+        terminal.progress(step, ratio);
+        return run.pause();
+      });
+      await run.pause();
+      if ('error' in result) throw new CommandError(result.error);
+      return result;
+    }),
+  );
+  if (options.format === 'json') terminal.raw(jsonText({ version: CALIBRATION_VERSION, ...calibration }));
+  else terminal.lines(calibrationText(calibration, options.details === true, terminal));
+  if (chart !== undefined) await saveChart(chart, calibration, options.theme, host, terminal);
+  if (calibration.comparisons.length === 0) return EXIT.errors;
+  if (check) return checked(calibration, terminal);
+  const hasEdits = text !== input.text;
+  if (output !== undefined && (hasEdits || !options.write)) await writeDesign(output, text, input, host, terminal);
+  else if (hasEdits) terminal.note('Nothing was written. Add --write to apply the edits, or -o FILE.');
+  else if (options.write) terminal.note(`${file} is unchanged.`);
+  return EXIT.fine;
+}
+
+function checked({ verdict, comparisons }: Calibration, terminal: Terminal): number {
+  if (verdict === 'unknown' && comparisons.some(({ noise }) => noise === null))
+    terminal.note('A source does not show its noise. Use one with single requests, or state the noise, such as --noise 10%.');
+  return { agrees: EXIT.fine, drifted: EXIT.expectation, unknown: EXIT.errors }[verdict];
+}
+
+async function readSources(from: readonly string[], host: Host, terminal: Terminal, { signal, pause }: LongRun): Promise<Measurements[]> {
+  const paths = from.map((name) => (name === '-' ? name : path.resolve(host.cwd, name)));
+  const stdin = from.includes('-') ? host.stdinStream?.() : undefined;
+  const onProgress = (share: number): void => {
+    terminal.progress('reading', share);
+  };
+  const read = await readMeasurementFiles(paths, { signal, onProgress, ...(stdin && { stdin }) }).catch(async (error: unknown) => {
+    // Ctrl-C ends the reading with an exception of its own.
+    await pause();
+    throw error;
+  });
+  if ('error' in read) throw new CommandError(read.error.replaceAll(host.cwd + path.sep, ''));
+  return read;
+}
+
+/** Refuses outputs that would replace a source, the design or each other. */
+async function checkTargets(
+  { output, chart }: Record<'output' | 'chart', string | undefined>,
+  design: string,
+  from: readonly string[],
+  host: Host,
+): Promise<void> {
+  if (output !== undefined) await checkOutput(output, null, host);
+  if (chart !== undefined) await checkOutput(chart, null, host);
+  if (chart !== undefined && !/\.svg$/i.test(chart)) throw new CommandError(`--chart writes SVG, and ${chart} does not end in .svg`);
+  const isSame = (one: string, other: string): boolean => isSamePath(path.resolve(host.cwd, one), path.resolve(host.cwd, other));
+  if (output !== undefined && from.some((each) => isSame(each, output)))
+    throw new CommandError(`${output} has measurements; choose another file with -o`);
+  if (chart !== undefined && [design, output ?? design, ...from].some((each) => isSame(each, chart)))
+    throw new CommandError(`${chart} is also read or written by this command; choose another file with --chart`);
+}
+
+function checkKept(patterns: readonly string[], { components, flows, catalogue }: Architecture): void {
+  const propertiesOf = (kind: string): string[] =>
+    catalogue.kinds.find(({ name }) => name === kind)?.properties.map(({ name }) => name) ?? [];
+  const owners = [
+    ...components.map(({ id, kind }) => [id, propertiesOf(kind)] as const),
+    ...flows.map(({ name }) => [name, ['share']] as const),
+  ];
+  const known = owners.flatMap(([name, properties]) => [name, ...properties.flatMap((each) => [`${name}.${each}`, `*.${each}`])]);
+  const unknown = patterns.find((each) => !known.includes(each));
+  if (unknown !== undefined) throw new CommandError(`--keep ${unknown} names no component, flow or property${didYouMean(unknown, known)}`);
+}
+
+async function saveChart(chart: string, { curves }: Calibration, theme: 'light' | 'dark', host: Host, terminal: Terminal): Promise<void> {
+  if (curves.length === 0) terminal.error(`${chart} is not written, because no matched source has latencies with their load.`);
+  else {
+    await save(path.resolve(host.cwd, chart), chart, latencyChart(curves, PALETTES[theme]));
+    terminal.note(`✓ ${chart}`);
+  }
+}
