@@ -39,6 +39,8 @@ export interface Period {
   /** The latency without the wait for calls to other components. It includes the wait for a worker or a core. */
   readonly ownTime?: Times;
   readonly utilisation?: Figure;
+  /** The busy cores of all replicas together. */
+  readonly cores?: Figure;
   readonly hitRatio?: Figure;
   readonly replicas?: number;
   /** The further columns of a table, with values as for `--set`: `backend_delay_ms` gives `{ backend_delay: '30ms' }`. */

@@ -12,7 +12,7 @@ function refuseBinary(bytes: Uint8Array): void {
   const start = String.fromCharCode(...bytes.subarray(0, 512));
   if (start.startsWith('\0\0\0\0') && /^3\.\d+\.\d/.test(start.slice(5)))
     throw new ReadError(
-      'is a binary log of Gatling 3.12 or later, whose format is not public; type the figures of its report into a table, or use the access log of the test',
+      'is a binary log of Gatling, and only the text log of older versions is read; type the figures of its report into a table, or use the access log of the test',
     );
   if (start.startsWith('PK\x03\x04'))
     throw new UnknownFormat('is a workbook or a ZIP archive; save the sheet as CSV, or unpack the archive');

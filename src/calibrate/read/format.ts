@@ -11,6 +11,8 @@ export interface Head {
 }
 
 export interface SourceFile extends Head {
+  /** The name without its folders. */
+  readonly name: string;
   /** The time of the last change, in seconds since 1970. */
   readonly modified: number | undefined;
 }

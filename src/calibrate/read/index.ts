@@ -4,6 +4,7 @@ import type { Measurements } from '../measurements.js';
 import { decoded, UnknownFormat, type Chunks } from './decode.js';
 import { ReadError, type Format, type Head, type Reader, type Sink } from './format.js';
 import { FORMATS } from './formats/index.js';
+import { isLocustList } from './formats/locust.js';
 
 export { ReadError } from './format.js';
 
@@ -29,6 +30,9 @@ interface Source {
   readonly names: string[];
 }
 
+/** A file that a pattern such as `results_*.csv` names together with the results. It is always skipped. */
+class WithoutMeasurements extends Error {}
+
 const KNOWN =
   'results of k6, JMeter, Locust, Gatling and wrk2, logs of nginx, HAProxy and ALB, Prometheus, traces, pg_stat_statements, Redis INFO, and a table with headings such as `rate`, `mean (ms)` and `p99 (ms)`';
 
@@ -49,10 +53,11 @@ async function readFile(file: MeasurementFile, sources: Source[], signal: AbortS
       const head = headOf(text);
       if (head.lines.length === 0) throw new UnknownFormat('is empty');
       const format = FORMATS.find((each) => each.detects(head));
+      if (!format && isLocustList(head)) throw new WithoutMeasurements();
       if (!format) throw new UnknownFormat(`has no known format; known are ${KNOWN}`);
       const joined = sources.find((each) => each.format === format && format.load === 'production');
       const source = joined ?? { format, reader: format.reader(), names: [] };
-      sink = source.reader.open({ ...head, modified: file.modified });
+      sink = source.reader.open({ ...head, name: baseName(file.name), modified: file.modified });
       if (!joined) sources.push(source);
       source.names.push(file.name);
     }
@@ -70,7 +75,7 @@ export async function readMeasurements(files: Iterable<MeasurementFile>, signal?
     for (const file of files) {
       current = file.name;
       await readFile(file, sources, signal).catch((error: unknown) => {
-        if (!(error instanceof UnknownFormat && file.optional)) throw error;
+        if (!(error instanceof WithoutMeasurements || (error instanceof UnknownFormat && file.optional))) throw error;
         skipped.push(baseName(file.name));
       });
     }

@@ -21,7 +21,7 @@ export const WHOLE_RUN: SourceNote = {
 
 export const COUNTER_RESET: SourceNote = {
   code: 'counter-reset',
-  message: 'Counters were reset between two readings, as by a restart. The interval with the reset is left out.',
+  message: 'Counters were reset between two readings, as by a restart. Only the requests after the reset count in that interval.',
 };
 
 export const FILE_TIMES: SourceNote = {
@@ -51,7 +51,7 @@ export function droppedNotes(count: number): SourceNote[] {
 }
 
 export function skippedNotes(lines: number): SourceNote[] {
-  const message = `${counted(lines, 'line')} in another format or with a damaged value ${lines === 1 ? 'is' : 'are'} left out. Their requests are missing in the rates.`;
+  const message = `${counted(lines, 'line')} in another format or with a damaged value ${lines === 1 ? 'is' : 'are'} left out. Any requests in them are missing in the rates.`;
   return lines > 0 ? [{ code: 'skipped-lines', message }] : [];
 }
 

@@ -88,7 +88,7 @@ const VALUES = /\s--?[a-z]|[\s(][\s([{]*["']|[\s(,&][\w.-]+=|%3F|%3A%2F|(?:^|[\s
 const REDIS_VALUES = /^(AUTH|H?M?SET(?:EX|NX)?) .*/s;
 
 /** A route without its query and its values, and without segments that identify a record or a person. Requests with the same title are one flow. */
-function routeTitle(route: string): string {
+export function routeTitle(route: string): string {
   const clean = withoutSecrets(route)
     .replace(REDIS_VALUES, '$1')
     .replace(/[?#;].*/s, '');

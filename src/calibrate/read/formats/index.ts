@@ -1,10 +1,35 @@
 import type { Format } from '../format.js';
 import { ALB_LOG } from './alb-log.js';
+import { GATLING } from './gatling.js';
 import { HAPROXY_LOG } from './haproxy-log.js';
+import { JMETER } from './jmeter.js';
 import { K6_POINTS } from './k6-points.js';
 import { K6_SUMMARY } from './k6-summary.js';
+import { LOCUST_HISTORY, LOCUST_STATS } from './locust.js';
 import { NGINX_LOG } from './nginx-log.js';
+import { PG_STAT_STATEMENTS } from './pg-stat-statements.js';
+import { PROMETHEUS_QUERY, PROMETHEUS_SCRAPE } from './prometheus.js';
+import { REDIS_INFO } from './redis-info.js';
 import { TABLE } from './table.js';
+import { TRACES } from './traces.js';
+import { WRK } from './wrk.js';
 
-/** A file has the first format that detects it. */
-export const FORMATS: readonly Format[] = [K6_POINTS, K6_SUMMARY, HAPROXY_LOG, ALB_LOG, NGINX_LOG, TABLE];
+/** A file has the first format that detects it. The table accepts the most, so it is last. */
+export const FORMATS: readonly Format[] = [
+  K6_POINTS,
+  K6_SUMMARY,
+  JMETER,
+  LOCUST_HISTORY,
+  LOCUST_STATS,
+  GATLING,
+  WRK,
+  HAPROXY_LOG,
+  ALB_LOG,
+  NGINX_LOG,
+  PROMETHEUS_QUERY,
+  TRACES,
+  PROMETHEUS_SCRAPE,
+  PG_STAT_STATEMENTS,
+  REDIS_INFO,
+  TABLE,
+];

@@ -74,7 +74,8 @@ function cutByRate<T extends Slot>(run: readonly T[]): T[][] {
   const width = sum(whole.map(({ duration }) => duration)) / whole.length;
   const roots = whole.map(({ requests, duration }) => Math.sqrt((requests * width) / duration + 3 / 8));
   const steps = Float64Array.from(roots.slice(1), (root, index) => Math.abs(root - (roots[index] ?? 0))).sort();
-  const deviation = Math.max(0.5, 1.05 * (steps[steps.length >> 1] ?? 0));
+  // The median and the lower quartile of the steps each estimate the deviation. Changes of the load raise the quartile less.
+  const deviation = Math.max(0.5, Math.min(1.05 * (steps[steps.length >> 1] ?? 0), 2.22 * (steps[steps.length >> 2] ?? 0)));
   const penalty = 4 * Math.log(roots.length + 2) * deviation ** 2;
   const best = [{ gain: 0, from: 0, total: 0 }];
   for (const root of roots) {
@@ -116,7 +117,9 @@ function warmUpLength(slots: readonly Slot[]): number {
     const mean = meanIn(rest);
     return sum(rest.map(({ time, timed }) => (time - mean * timed) ** 2)) / sum(rest.map(({ timed }) => timed)) ** 2;
   });
-  const cut = errors.indexOf(Math.min(...errors));
+  // The earliest cut that is nearly the best loses the least data.
+  const enough = 1.05 * Math.min(...errors) + 1e-18;
+  const cut = errors.findIndex((error) => error <= enough);
   if (cut <= 0) return 0;
   const rest = slots.slice(cut);
   const later = partsOf(rest, Math.floor(rest.length / cut)).map((part) => meanIn(part) || 0);

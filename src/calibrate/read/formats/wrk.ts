@@ -1,0 +1,57 @@
+import { sum } from '../../../import/data.js';
+import { ReadError, wholeFile, type Content, type Format } from '../format.js';
+import { CLOSED_LOAD, failureNotes, WHOLE_RUN } from '../notes.js';
+import { durationOf, summaryPeriod, type Summary } from './summary.js';
+
+const RUN = /^(?=Running \S+ test @)/m;
+const CORRECTED = {
+  code: 'coordinated-omission',
+  message: 'The latencies count from the time at which each request was due, as wrk2 corrects them for coordinated omission.',
+};
+
+function summaryOf(run: string): Summary {
+  const [corrected = ''] = run.split('Uncorrected Latency');
+  const count = (pattern: RegExp): number => sum(pattern.exec(run)?.slice(1).map(Number) ?? []);
+  const [, mean = '', deviation = ''] = /^ *Latency +(\d\S*) +(\d\S*)/m.exec(run) ?? [];
+  const percentile = (rank: number): number =>
+    durationOf(new RegExp(`^ *${rank}(?:\\.0+)?% +(\\S+)`, 'm').exec(corrected)?.[1] ?? '') ||
+    Number(new RegExp(`^ *([\\d.]+) +0\\.${rank}0000 `, 'm').exec(corrected)?.[1]) / 1000;
+  const rate = count(/^Requests\/sec: +([\d.]+)/m);
+  const answered = count(/^ *(\d+) requests in /m);
+  if (!(answered > 0 && rate > 0)) throw new ReadError('has a run of wrk without answered requests, or one that did not end');
+  // A timeout is also among the answered requests.
+  const lost = count(/Socket errors: connect (\d+), read (\d+), write (\d+)/);
+  return {
+    requests: answered + lost,
+    failed: lost + count(/Non-2xx or 3xx responses: (\d+)/),
+    rate: (rate * (answered + lost)) / answered,
+    times: {
+      mean: durationOf(mean),
+      deviation: durationOf(deviation),
+      p50: percentile(50),
+      p90: percentile(90),
+      p95: percentile(95),
+      p99: percentile(99),
+    },
+    isApart: false,
+    users: /Thread calibration|HdrHistogram/.test(run) ? undefined : count(/ threads and (\d+) connections/),
+  };
+}
+
+function readRuns(text: string): Content {
+  const runs = text
+    .split(RUN)
+    .filter((run) => run.startsWith('Running '))
+    .map(summaryOf);
+  const total = (key: 'failed' | 'requests'): number => sum(runs.map((run) => run[key] ?? 0));
+  return {
+    series: [{ subject: { type: 'total' }, periods: runs.map(summaryPeriod) }],
+    notes: [
+      WHOLE_RUN,
+      runs.some(({ users }) => users !== undefined) ? CLOSED_LOAD : CORRECTED,
+      ...failureNotes(total('failed'), total('requests'), false),
+    ],
+  };
+}
+
+export const WRK: Format = { name: 'wrk2', load: 'test', detects: ({ text }) => RUN.test(text), reader: wholeFile(readRuns) };
