@@ -134,6 +134,8 @@ export interface Metric {
   readonly margin?: number;
   /** Limits of a solved value that hold whatever the solver ignores. Absent where they say no more than the value. */
   readonly bounds?: { readonly low?: number; readonly high?: number };
+  /** The values that the uncertainty of fitted values allows. The upper end is null when it grows without limit. */
+  readonly fitRange?: readonly [low: number, high: number | null];
   /** A latency that includes the requests that timed out, as verdicts use it. `value` covers the answered ones. Absent without timeouts. */
   readonly withTimeouts?: Pick<Metric, 'value' | 'ci' | 'accuracy'>;
 }
@@ -153,6 +155,10 @@ export interface Expectation {
   readonly load?: 'peak' | 'mean' | 'lowest' | 'whole';
   /** Set when the `limit` is assumed, or else `values` behind the metric. `passed` is null then, and `reason` names them. */
   readonly assumed?: 'limit' | 'values';
+  /** The values that the uncertainty of fitted values allows. An expectation holds only when it holds for all of them. */
+  readonly fitRange?: Metric['fitRange'];
+  /** The fitted components behind the metric whose load is far beyond the measured one. */
+  readonly beyondMeasured?: readonly string[];
   /** One sentence with the main cause of a failure. Absent when it is not known. */
   readonly why?: string;
   /** The reason why the verdict is not known, or a remark on it. */

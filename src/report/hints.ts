@@ -27,6 +27,7 @@ export function hintOf(results: Results | null, id: string): string | null {
     metrics.p99?.value === 0 ? null : metricPart(metrics, 'p99', 'p99 '),
     // An error ratio of 0 is not shown.
     (metrics.errors?.value ?? 0) > 0.0005 ? metricPart(metrics, 'errors', 'errors ') : null,
+    results?.components[id]?.beyondMeasured ? 'far beyond the measured load' : null,
   ].filter((text) => text !== null);
   return parts.length > 0 ? parts.join(' · ') : null;
 }

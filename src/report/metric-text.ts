@@ -1,7 +1,7 @@
 import { DIMENSION_OF } from '../modelling/metrics/units.js';
 import type { ExpectationResult, MetricValue, FlowProgress, Unit } from '../modelling/metrics/results.js';
 import { formatWithin } from '../model/index.js';
-import { metricText, smallestShown } from '../modelling/metrics/value-text.js';
+import { fitRangeText, metricText, smallestShown } from '../modelling/metrics/value-text.js';
 import type { Span } from './text.js';
 
 export { metricText };
@@ -69,8 +69,9 @@ const ACCURACY: Readonly<Record<MetricValue['accuracy'], string>> = {
   simulated: 'simulated',
 };
 
-export function accuracyText({ accuracy }: Pick<MetricValue, 'accuracy'>): string {
-  return ACCURACY[accuracy];
+/** The accuracy of the engine, and the range of a fit: `exact; the fit allows 80ms to 95ms`. */
+export function accuracyText({ accuracy, fitRange, unit = '1' }: Pick<MetricValue, 'accuracy'> & Partial<MetricValue>): string {
+  return fitRange ? `${ACCURACY[accuracy]}; the fit allows ${fitRangeText(fitRange, unit)}` : ACCURACY[accuracy];
 }
 
 /** The difference of two values with its unit: `+12ms`, `−3%`. */
@@ -81,7 +82,7 @@ export function changeText(before: number, after: number, unit: Unit): string {
 
 /** The method and the accuracy of a metric: `M/M/c (Erlang C); exact`. For an undefined metric, the reason. */
 export function provenance(figure: MetricValue): string {
-  return figure.value === null ? figure.method : [figure.method, ACCURACY[figure.accuracy]].filter((part) => part !== '').join('; ');
+  return figure.value === null ? figure.method : [figure.method, accuracyText(figure)].filter((part) => part !== '').join('; ');
 }
 
 /** The outcome of an expectation: `holds`. Solved values have their accuracy: `holds; rough`. */

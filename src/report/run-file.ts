@@ -20,6 +20,7 @@ function oneOf<const W extends readonly string[]>(words: W, other: W[number]): v
 
 const Interval = v.nullable(v.tuple([number, number]));
 const Accuracy = oneOf(['exact', 'close', 'fair', 'rough', 'simulated'], 'rough');
+const FitRange = v.exactOptional(v.tuple([number, v.nullable(number)]));
 const FigureShape = v.object({
   value: v.nullable(number),
   unbounded: v.exactOptional(v.literal(true)),
@@ -29,6 +30,7 @@ const FigureShape = v.object({
   unit: oneOf(['s', '1/s', 'B', 'B/s', 'ratio', 'USD', 'USD/mo', '1'], '1'),
   accuracy: Accuracy,
   method: Text,
+  fitRange: FitRange,
   withTimeouts: v.exactOptional(v.object({ value: v.nullable(number), ci: Interval, accuracy: Accuracy })),
 });
 const MetricsShape = named(FigureShape);
@@ -66,6 +68,8 @@ const ResultsShape = v.object({
       answered: v.exactOptional(v.nullable(number)),
       load: v.exactOptional(v.picklist(['peak', 'mean', 'lowest', 'whole'])),
       assumed: v.exactOptional(v.picklist(['limit', 'values'])),
+      fitRange: FitRange,
+      beyondMeasured: v.exactOptional(v.array(Text)),
       why: v.exactOptional(Text),
       line: number,
       file: Text,

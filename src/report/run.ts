@@ -9,6 +9,7 @@ import { metricText, isExactZero, outcomeLabel, mark, markCell, outcomeText, pro
 import { constantSection } from './constants.js';
 import { largestCosts } from '../modelling/metrics/cost-items.js';
 import { missingPriceNotes } from './cost.js';
+import { fitRangeSection } from './fit-ranges.js';
 import { outageSection } from './outages.js';
 import { isMeasured, strategySection } from './recovery.js';
 import { summaryOf } from './run-summary.js';
@@ -160,6 +161,7 @@ function mainSections(results: TitledResults, hasCost = false): Section[] {
     hasCost
       ? metricSection('Components', [...components, ['total', results.whole]], [...COMPONENT_COLUMNS, 'cost'])
       : metricSection('Components', components, COMPONENT_COLUMNS),
+    fitRangeSection(flows, components),
   ];
 }
 

@@ -10,7 +10,7 @@ import {
   type Scenario,
 } from '../../model/index.js';
 import { leftOutField } from '../../modelling/scenarios/left-out.js';
-import type { CallMeasure, Estimate, Experiment, Measurements } from '../../network/index.js';
+import { lastingPeak, shapesOf, type CallMeasure, type Estimate, type Experiment, type Measurements, type Network } from '../../network/index.js';
 import { pricingOf } from '../../clouds/provider.js';
 import { hasMachineType } from '../../kinds/ignored-values.js';
 import { incompleteCost } from '../../modelling/bill.js';
@@ -44,7 +44,8 @@ import { withIgnoredValues } from './ignored-values.js';
 import { withMemberFaults } from '../../modelling/scenarios/system-faults.js';
 import { systemFigures } from '../systems/metrics.js';
 import { withUnstatedValues } from './unstated-values.js';
-import { fitUncertainty } from './fit-uncertainty.js';
+import { fitRangesOf } from './fit-ranges.js';
+import { withFitRange, withFitRanges } from './fit-uncertainty.js';
 import { withAssumedValues } from './assumed-values.js';
 
 /** The settings of a run, which the results repeat. */
@@ -60,7 +61,7 @@ export function resultsOf(compiled: Compiled, measurements: Measurements, contex
   const { architecture, network } = compiled;
   const { scenario, experiment } = context;
   const { run, engine } = measurements;
-  const fit = fitUncertainty(compiled.design, experiment, solvedMetrics);
+  const fit = fitRangesOf(compiled.design, run ? loadsOfRun(network, experiment) : [experiment.load], solvedMetrics);
   const metricsAt: MetricsAt = (found, load) => metricsIn(compiled, found, { ...context, experiment: load });
   const measured = run ? simulatedMetrics(network, measurements, experiment, metricsAt) : metricsAt(measurements, experiment);
   const results = scenario
@@ -72,16 +73,23 @@ export function resultsOf(compiled: Compiled, measurements: Measurements, contex
     const verdict = { ...evaluate(expectation, results, run?.abortedAt), engine };
     const loaded = run ? withLoad(verdict, expectation, network, run, results) : verdict;
     const stated = withUnstatedValues(withIgnoredValues(loaded, expectation, architecture), expectation, architecture);
-    const judged = withAssumedValues(fit?.judge(stated, expectation, results) ?? stated, expectation, architecture);
+    const judged = withAssumedValues(withFitRange(stated, expectation, results, fit), expectation, architecture);
     return judged.passed === false ? withCause(judged, causeOf(expectation, results, observe(expectation))) : judged;
   });
   const solvedAt = (load: Experiment): Results['expectations'] =>
     resultsOf(compiled, solve(network, load), { ...context, experiment: load }).expectations;
-  return {
-    ...(fit?.withRanges(results) ?? results),
+  const complete = {
+    ...results,
     expectations: run?.atDailyPeak && !scenario ? withSeparatePeaks(verdicts, network, solvedAt) : verdicts,
-    notes: [...new Set([...results.notes, ...missingNotes(results), ...(fit?.notes(results) ?? [])])],
+    notes: [...new Set([...results.notes, ...missingNotes(results)])],
   };
+  return withFitRanges(complete, fit);
+}
+
+/** The highest load of a run, and its written load when that is another one. */
+function loadsOfRun(network: Network, { load }: Experiment): Experiment['load'][] {
+  const peaks = shapesOf(network).map((shape) => (shape.type === 'spike' ? Math.max(1, shape.to) : lastingPeak(shape)));
+  return peaks.every((peak) => peak === 1) ? [load] : [peaks.map((peak, source) => peak * (load[source] ?? 1)), load];
 }
 
 function solvedMetrics(design: Architecture, experiment: Experiment): Results {

@@ -67,6 +67,8 @@ export interface ComponentFigures {
   readonly ownTime?: number | null;
   /** Mean number of replicas that autoscaling runs. Absent without autoscaling. */
   readonly scaledReplicas?: number;
+  /** Set when its load is far beyond that at which its values were fitted. */
+  readonly beyondMeasured?: true;
 }
 
 export interface SystemFigures {

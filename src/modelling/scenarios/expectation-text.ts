@@ -1,9 +1,9 @@
 /** The sentences about evaluated expectations, for diagnostics, reports and panels. */
-import { formatQuantity } from '../../model/index.js';
+import { formatQuantity, shortList } from '../../model/index.js';
 import type { ExpectationResult } from '../metrics/results.js';
 import { DIGITS_OF, DIMENSION_OF } from '../metrics/units.js';
 import { NOTABLE } from '../metrics/timeouts.js';
-import { metricText } from '../metrics/value-text.js';
+import { fitRangeText, metricText } from '../metrics/value-text.js';
 
 /**
  * The measured value of an expectation. It has as many digits as its accuracy allows, and more when they are needed to show on which side
@@ -39,7 +39,13 @@ const LOADS: Readonly<Record<NonNullable<ExpectationResult['load']>, string>> = 
 
 /** The load and the requests that a value covers: `at the peak load; with timeouts, 14ms without`. Null when that needs no remark. */
 export function scopeText(result: ExpectationResult): string | null {
-  const parts = [result.load && LOADS[result.load], timeoutText(result)].filter((part) => typeof part === 'string');
+  const { load, fitRange, unit, beyondMeasured } = result;
+  const parts = [
+    load && LOADS[load],
+    timeoutText(result),
+    fitRange && `the fit allows ${fitRangeText(fitRange, unit)}`,
+    beyondMeasured && `far beyond the measured load of ${shortList(beyondMeasured, 3)}`,
+  ].filter((part) => typeof part === 'string');
   return parts.length > 0 ? parts.join('; ') : null;
 }
 

@@ -70,13 +70,13 @@ export function expectationConditions(
     const result = results[index];
     // More load costs more money.
     if (!result || isBudget(expectation) || (load.type === 'headroom' && result.unit === 'USD/mo')) return [];
-    const ratio = ratioOf(expectation, result.value);
+    const ratio = Math.max(...[result.value, ...(result.fitRange ?? [])].map((value) => ratioOf(expectation, value)));
     const verdict = result.passed === null && ratio <= 1 ? ', too near to the limit for the solver' : '';
     return [
       {
         key: `${load.words} expect ${index}`,
         // The simulation judges a value that the solver does not know.
-        type: result.passed === null && !result.uncertain ? 'guard' : load.type,
+        type: result.passed === null && !result.uncertain && !result.dependsOnFit ? 'guard' : load.type,
         isMet: result.passed === true,
         ratio,
         subject: expectation.subject,

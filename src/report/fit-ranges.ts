@@ -1,0 +1,21 @@
+import type { Metrics } from '../modelling/metrics/results.js';
+import { fitRangeText } from '../modelling/metrics/value-text.js';
+import type { Section } from './sections.js';
+
+type Subjects = readonly (readonly [name: string, metrics: Metrics])[];
+
+/** The main metrics that the uncertainty of a fit changes, each with its range. */
+export function fitRangeSection(flows: Subjects, components: Subjects): Section {
+  const rowsOf = (subjects: Subjects, names: readonly string[]): string[][] =>
+    subjects.flatMap(([subject, metrics]) =>
+      names
+        .flatMap((name) => (metrics[name]?.fitRange ? [[name, fitRangeText(metrics[name].fitRange, metrics[name].unit)]] : []))
+        .map((cells, index) => [index === 0 ? subject : '', ...cells]),
+    );
+  return {
+    title: 'Uncertainty of the fit',
+    head: ['', 'Metric', 'Range'],
+    align: ['left', 'left', 'left'],
+    rows: [...rowsOf(flows, ['throughput', 'mean', 'p99', 'errors']), ...rowsOf(components, ['utilisation', 'hit_ratio'])],
+  };
+}
