@@ -2,10 +2,10 @@
 import { formatQuantity, table, type Architecture, type Component, type Expectation } from '../../model/index.js';
 import { callsIn } from '../../modelling/call-graph.js';
 import type { ExpectationResult, Metrics, Results } from '../../modelling/metrics/results.js';
-import { holds, metricOf } from '../../modelling/scenarios/expectations.js';
+import { holds, isNearLimit, metricOf } from '../../modelling/scenarios/expectations.js';
 import { MAX_ALTERNATIVES, type FitRanges } from './fit-ranges.js';
 
-const PARTIAL = 'it holds only in a part of the range of the fit';
+const PARTIAL = 'it holds only in a part of its range';
 const TOO_MANY = `the properties \`fitted\` have more than ${MAX_ALTERNATIVES} alternatives, so the range of the fit is not known`;
 /** The factor on the measured load, or on the measured utilisation, from which a prediction is far beyond the measurement. */
 const FAR = 2;
@@ -52,6 +52,8 @@ export function withFitRange(result: ExpectationResult, expectation: Expectation
     .filter((id) => (flow ? callsIn(flow).some(({ to }) => to === id) : subject === id || fitRange !== null));
   const ranged = { ...result, ...(fitRange && { fitRange }), ...(far.length > 0 && { beyondMeasured: far }) };
   const isPartial = ranges.hasTooMany || fitRange?.some((end) => !holds(end ?? Infinity, comparison, limit)) === true;
+  // The error of the solver adds to the range, and a simulation has none.
+  if (!isPartial && result.passed && fitRange?.some((end) => isNearLimit(expectation, end ?? Infinity, results))) return { ...ranged, provisional: true };
   if (!isPartial || !(result.passed === true || result.uncertain === true)) return ranged;
   const { provisional: __, uncertain: ___, ...open } = ranged;
   return { ...open, passed: null, dependsOnFit: true, reason: ranges.hasTooMany ? TOO_MANY : PARTIAL };

@@ -45,6 +45,12 @@ function isProvisional(expectation: Expectation, found: MetricValue, figures: Fi
   return crossesLimit(expectation, found.value, found.accuracy === 'rough' ? Math.max(margin, ROUGH_CHECKED) : margin);
 }
 
+/** Returns true when the possible error of the solver, around another value of the metric, includes the limit. */
+export function isNearLimit(expectation: Expectation, value: number, figures: Figures): boolean {
+  const found = metricOf(expectation, figures);
+  return found !== undefined && isProvisional(expectation, { ...found, value }, figures);
+}
+
 /** Decides an open expectation when every possible value gives the same verdict. */
 function byBounds({ comparison, limit }: Expectation, { low = 0, high = Infinity }: Bounds, open: ExpectationResult): ExpectationResult {
   const passed = holds(low, comparison, limit);
