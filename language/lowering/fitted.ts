@@ -1,22 +1,22 @@
-import { FITTED_NAMES, oneLine, type Fields, type Fitted, type Value } from '../../src/model/index.js';
+import { FITTED_NAMES, oneLine, type Fields, type Fitted, type FittedFactors } from '../../src/model/index.js';
 
 /** Reads the property `fitted`. */
 export function fittedOf(record: Fields): Fitted {
-  const { source, load, utilisation } = record;
-  const values = FITTED_NAMES.flatMap((name): Fitted['values'] => {
-    const written = record[name];
-    if (typeof written !== 'object') return [];
-    if (Array.isArray(written)) return [{ name, factors: factorsOf(written) }];
-    return Object.entries(written as Fields).map(([operation, list]) => ({ name, operation, factors: factorsOf(list) }));
-  });
+  const { source, load, utilisation, operations = {} } = record;
+  const byOperation = Object.entries(operations as Fields).flatMap(([operation, own]) =>
+    factorsIn(own as Fields).map((each) => ({ ...each, operation })),
+  );
   return {
     source: typeof source === 'string' ? oneLine(source) : '',
     ...(typeof load === 'number' && { load }),
     ...(typeof utilisation === 'number' && { utilisation }),
-    values,
+    values: [...factorsIn(record), ...byOperation],
   };
 }
 
-function factorsOf(list: Value | undefined): number[] {
-  return Array.isArray(list) ? list.map(Number) : [];
+function factorsIn(record: Fields): FittedFactors[] {
+  return FITTED_NAMES.flatMap((name) => {
+    const written = record[name];
+    return typeof written === 'object' ? [{ name, factors: Object.entries(written as Record<string, number>) }] : [];
+  });
 }

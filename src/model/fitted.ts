@@ -13,11 +13,15 @@ export interface ValueName {
 
 /** The uncertainty of the fitted values of a component: its property `fitted`. */
 export interface Fitted {
-  /** The name of the fit. Factors at the same position in components with the same source form one alternative. */
+  /** The name of the fit. Factors with the same label in components with the same source form one alternative. */
   readonly source: string;
   /** The highest measured throughput of the component. */
   readonly load?: number;
   /** Its utilisation under that load. */
   readonly utilisation?: number;
-  readonly values: readonly (Omit<ValueName, 'component'> & { readonly factors: readonly number[] })[];
+  readonly values: readonly FittedFactors[];
+}
+
+export interface FittedFactors extends Omit<ValueName, 'component'> {
+  readonly factors: readonly (readonly [label: string, factor: number])[];
 }

@@ -93,7 +93,11 @@ function scaled(time: Distribution, factor: number): Distribution {
 }
 
 function withMoments(family: Family, centre: number, scv: number): Distribution {
-  if (family === 'hyperexponential') return scv > 1 ? { call: family, mean: centre, scv } : centre;
+  if (family === 'hyperexponential') {
+    // Erlang distributions continue the family below an `scv` of 1.
+    const stages = Math.min(1000, Math.round(1 / scv));
+    return scv > 1 ? { call: family, mean: centre, scv } : stages > 1 ? { call: 'erlang', stages, mean: centre } : centre;
+  }
   const median = centre / Math.sqrt(1 + scv);
   return { call: family, median, p99: median * Math.exp(Z99 * Math.sqrt(Math.log1p(scv))) };
 }
@@ -102,16 +106,14 @@ function withMoments(family: Family, centre: number, scv: number): Distribution 
 export function alternativesIn({ components }: Architecture): NewValue[][] {
   const changes = components.flatMap((component) =>
     (component.fitted?.values ?? []).flatMap(({ name, operation, factors }) => {
-      // One list for a time by operation applies to all operations.
+      // Factors without an operation apply to all operations.
       const times = name === 'time' || name === 'scv' ? timesByOperation(component) : null;
       const operations = times && operation === undefined ? Object.keys(times) : [operation];
       return operations.flatMap((each) => {
         const of = { component: component.id, name, ...(each !== undefined && { operation: each }) };
         const current = numberOf(component, of) ?? 0;
-        const alternative = (index: number): string => `${index} ${component.fitted?.source ?? ''}`;
-        return factors.flatMap((factor, index) =>
-          factor === 1 || current === 0 || !Number.isFinite(current) ? [] : [{ ...of, value: current * factor, key: alternative(index) }],
-        );
+        if (current === 0 || !Number.isFinite(current)) return [];
+        return factors.map(([label, factor]) => ({ ...of, value: current * factor, key: JSON.stringify([component.fitted?.source, label]) }));
       });
     }),
   );

@@ -41,7 +41,12 @@ export function withFitRanges(results: Results, ranges: FitRanges | null): Resul
 }
 
 /** An expectation holds only when it holds in the whole range. One that fails stays a failure. */
-export function withFitRange(result: ExpectationResult, expectation: Expectation, results: Results, ranges: FitRanges | null): ExpectationResult {
+export function withFitRange(
+  result: ExpectationResult,
+  expectation: Expectation,
+  results: Results,
+  ranges: FitRanges | null,
+): ExpectationResult {
   if (!ranges) return result;
   const { period: _, ...always } = expectation;
   const { subject, subjectKind, comparison, limit } = expectation;
@@ -53,7 +58,8 @@ export function withFitRange(result: ExpectationResult, expectation: Expectation
   const ranged = { ...result, ...(fitRange && { fitRange }), ...(far.length > 0 && { beyondMeasured: far }) };
   const isPartial = ranges.hasTooMany || fitRange?.some((end) => !holds(end ?? Infinity, comparison, limit)) === true;
   // The error of the solver adds to the range, and a simulation has none.
-  if (!isPartial && result.passed && fitRange?.some((end) => isNearLimit(expectation, end ?? Infinity, results))) return { ...ranged, provisional: true };
+  if (!isPartial && result.passed && fitRange?.some((end) => isNearLimit(expectation, end ?? Infinity, results)))
+    return { ...ranged, provisional: true };
   if (!isPartial || !(result.passed === true || result.uncertain === true)) return ranged;
   const { provisional: __, uncertain: ___, ...open } = ranged;
   return { ...open, passed: null, dependsOnFit: true, reason: ranges.hasTooMany ? TOO_MANY : PARTIAL };

@@ -10,7 +10,15 @@ import {
   type Scenario,
 } from '../../model/index.js';
 import { leftOutField } from '../../modelling/scenarios/left-out.js';
-import { lastingPeak, shapesOf, type CallMeasure, type Estimate, type Experiment, type Measurements, type Network } from '../../network/index.js';
+import {
+  lastingPeak,
+  shapesOf,
+  type CallMeasure,
+  type Estimate,
+  type Experiment,
+  type Measurements,
+  type Network,
+} from '../../network/index.js';
 import { pricingOf } from '../../clouds/provider.js';
 import { hasMachineType } from '../../kinds/ignored-values.js';
 import { incompleteCost } from '../../modelling/bill.js';

@@ -2,9 +2,9 @@
 // in squares. For a linear model they are the columns of the Cholesky factor of the covariance, in both directions.
 import type { Candidate } from './candidates.js';
 import { lossAt, minimise, normalMatrix, solveLinear, WEAK, type Prior } from './least-squares.js';
-import { moved, positionOf, stepped, type Objective, type Point } from './objective.js';
+import { moved, positionOf, stepped, without, type Objective, type Point } from './objective.js';
 import { Z95 } from './residuals.js';
-import { BELIEF, continuous, countAt, fitCount, scoreOf } from './score.js';
+import { BELIEF, continuous, countAt, fitCount, meanOf, scoreOf } from './score.js';
 import type { Selection } from './search.js';
 
 /** The correlation with a chosen value from which an unchanged value counts. */
@@ -13,8 +13,15 @@ const MAX_UNCHANGED = 4;
 /** The largest change of a logarithm. A value that reaches it is not determined. */
 const FARTHEST = Math.log(16);
 const MAX_STEPS = 6;
+const ERLANG_STAGES = [2, 5, 1000];
 
-export function alternativesOf({ point, objective, rivals }: Selection, candidates: readonly Candidate[]): Point[] {
+export interface Uncertainty {
+  readonly alternatives: readonly Point[];
+  /** The values that were varied, also those for which no other number fits. */
+  readonly examined: readonly Candidate[];
+}
+
+export function uncertaintyOf({ point, objective, rivals }: Selection, candidates: readonly Candidate[]): Uncertainty {
   const prior: Prior = (each) => (point.has(each) ? WEAK : BELIEF)(each);
   const slots = new Set([...point.keys()].map(({ slot }) => slot));
   const open = candidates.filter(({ slot, reshapes }) => !slots.has(slot) && !reshapes);
@@ -22,18 +29,25 @@ export function alternativesOf({ point, objective, rivals }: Selection, candidat
   const counts = [...point.keys(), ...open.filter((each) => each.origin !== 'written' && isFitted(each))].filter(
     ({ isInteger }) => isInteger,
   );
-  const order = [...correlated(objective, point, open, prior), ...continuous(point)];
+  // The variance of a changed time is as uncertain as the data leaves it.
+  const variances = open.filter((each) => each.name === 'scv' && meanOf(point, each));
+  const order = [...new Set([...correlated(objective, point, open, prior), ...variances, ...continuous(point)])];
   const centre = order.reduce((all, each) => moved(all, each, positionOf(all, each)), point);
   // Šidák's correction, within 1 % up to 40 values: the intervals of all values hold together.
   const threshold = (Z95 + 0.37 * Math.log(Math.max(1, point.size))) ** 2;
   const profile = new Profile(objective, centre, prior, threshold);
   const byCount = counts.flatMap((each) => [1, -1].flatMap((side) => profile.farthestCount(each, side, order) ?? []));
   const byValue = order.flatMap((_, index) => profile.ends(order.slice(index)));
+  const even = order.flatMap((each) =>
+    each.family === 'hyperexponential' && meanOf(point, each) && positionOf(centre, each) < Math.log(2)
+      ? (profile.leastVariance(each, order) ?? [])
+      : [],
+  );
   const own = scoreOf(objective, point);
   const equal = rivals.filter(
     (rival) => [...rival.keys()].some(({ slot }) => !slots.has(slot)) && scoreOf(objective, rival) < own + threshold,
   );
-  return [...byCount, ...byValue, ...equal];
+  return { alternatives: [...byCount, ...byValue, ...even, ...equal], examined: [...counts, ...order] };
 }
 
 function curvature(objective: Objective, point: Point, values: readonly Candidate[], prior: Prior): number[][] {
@@ -96,6 +110,22 @@ class Profile {
       else bad = count;
     }
     return good === first ? null : best;
+  }
+
+  /** The time with the least variance below that of an exponential distribution that the data allows. Null when it allows none. */
+  leastVariance(candidate: Candidate, values: readonly Candidate[]): Point | null {
+    const erlang = { ...candidate, min: 0, reshapes: true };
+    const others = values.filter((each) => each !== candidate);
+    // The belief in the written shape does not count against a fit that changes the mean.
+    const prior: Prior = (each) => (each === erlang ? Infinity : this.prior(each));
+    let best: Point | null = null;
+    for (const stages of ERLANG_STAGES) {
+      const start = moved(without(best ?? this.centre, candidate), erlang, -Math.log(stages));
+      const point = minimise(this.objective, start, others, prior);
+      if (lossAt(this.objective, point, prior) - this.loss > this.threshold) break;
+      best = point;
+    }
+    return best;
   }
 
   /** The two ends of the first value, while the others follow it. */

@@ -1,5 +1,5 @@
 // The text of the fitted properties.
-import { groupBy, quantityLiteral, setField, fieldText, type Architecture, type Component, type Fitted } from '../../model/index.js';
+import { groupBy, quantityLiteral, setField, fieldText, type Architecture, type Component, type Fitted, type FittedFactors } from '../../model/index.js';
 import { timeOf, timesByOperation } from '../../modelling/fitted-values.js';
 import type { Distribution } from '../../modelling/generated/kinds.js';
 import { componentAt } from '../../modelling/view.js';
@@ -76,16 +76,17 @@ function distributionText(time: Distribution): string {
 const factorText = (factor: number): string => `${number(factor, factor > 1 && factor < 1.1 ? 4 : 3)}x`;
 
 function fittedText({ source, load, utilisation, values }: Fitted): string {
-  const listOf = ({ factors }: Fitted['values'][number]): string => `[${factors.map(factorText).join(', ')}]`;
-  const lists = [...groupBy(values, ({ name }) => name)].map(([name, own]) => {
-    const texts = own.map((each) => (each.operation === undefined ? listOf(each) : `${each.operation}: ${listOf(each)}`)).join(', ');
-    return `${name}: ${own[0]?.operation === undefined ? texts : `{ ${texts} }`}`;
-  });
+  const fieldOf = ({ name, factors }: FittedFactors): string =>
+    `${name}: { ${factors.map(([label, factor]) => `${label}: ${factorText(factor)}`).join(', ')} }`;
+  const operations = [...groupBy(values, ({ operation }) => operation)].flatMap(([operation, own]) =>
+    operation === undefined ? [] : [`${operation}: { ${own.map(fieldOf).join(', ')} }`],
+  );
   const fields = [
     `source: "${source.replace(/["\\\p{Cc}\p{Zl}\p{Zp}]/gu, ' ')}"`,
     ...(load === undefined ? [] : [`load: ${quantityLiteral(load, 'rate', 3)}`]),
     ...(utilisation === undefined ? [] : [`utilisation: ${number(100 * utilisation, 2)}%`]),
-    ...lists,
+    ...values.filter(({ operation }) => operation === undefined).map(fieldOf),
+    ...(operations.length > 0 ? [`operations: { ${operations.join(', ')} }`] : []),
   ];
   return `{ ${fields.join(', ')} }`;
 }

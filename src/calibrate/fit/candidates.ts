@@ -4,8 +4,11 @@ import { callsByCallee } from '../../modelling/call-graph.js';
 import { familyOf, numberOf, timeOf, timesByOperation, type Family } from '../../modelling/fitted-values.js';
 import { componentAt } from '../../modelling/view.js';
 
-/** The reason for a number in the design. A `guess` is marked `assumed`, or is the default time of a program, which depends on its code. */
-export type Origin = 'guess' | 'default' | 'written';
+/**
+ * The reason for a number in the design. A `guess` is marked `assumed`, or is the default of a program, which depends on its code. `fitted`
+ * is a value with the uncertainty of an earlier fit.
+ */
+export type Origin = 'guess' | 'default' | 'fitted' | 'written';
 
 export interface Candidate extends ValueName {
   /** Equal for the two families of one `scv`, of which a fit uses one. */
@@ -69,18 +72,23 @@ export function candidatesOf(
   });
 }
 
+function originOf(component: Component, name: FittedName): Origin {
+  const written = component.written.findLast((each) => each.name === propertyOf(name));
+  if (written?.assumed) return 'guess';
+  if (written) return component.fitted?.values.some((each) => each.name === name) ? 'fitted' : 'written';
+  return (component.assumesDefaults ?? PROGRAMS.some((kind) => isKind(component, kind))) ? 'guess' : 'default';
+}
+
 function candidate(component: Component, name: FittedName, more: Partial<Candidate> = {}): Candidate[] {
   const designed = numberOf(component, { name, ...more });
   if (designed === undefined || !Number.isFinite(designed)) return [];
   const [min, max] = RANGES[more.family ?? name];
-  const written = component.written.findLast((each) => each.name === propertyOf(name));
-  const isOpen = component.assumesDefaults ?? (propertyOf(name) === 'time' && PROGRAMS.some((kind) => isKind(component, kind)));
   return [
     {
       component: component.id,
       name,
       slot: `${component.id} ${name} ${more.operation ?? ''}`,
-      origin: written ? (written.assumed ? 'guess' : 'written') : isOpen ? 'guess' : 'default',
+      origin: originOf(component, name),
       designed,
       start: Math.min(max, Math.max(min, designed)),
       min,

@@ -1,7 +1,8 @@
 // Fits few values of a design to measured levels. The result depends on its input only.
 import type { Architecture, Component } from '../../model/index.js';
+import { componentAt } from '../../modelling/view.js';
 import { doubtText } from '../../network/index.js';
-import { alternativesOf } from './alternatives.js';
+import { uncertaintyOf } from './alternatives.js';
 import { assignmentsOf } from './assignments.js';
 import { candidatesOf, type Candidate } from './candidates.js';
 import { linearLoss, minimise, WEAK } from './least-squares.js';
@@ -55,7 +56,7 @@ export function fit(architecture: Architecture, cases: readonly Case[], options:
   if (trained) highest?.correctAt(trained, EVENTS / models.length);
   const tested = highest && trained ? differencesAt([highest], trained) : [];
   const test = highest && trained ? { level: highest.level, differences: tested, passed: tested.every((each) => isWithin(each)) } : null;
-  const selection = withConfirmedGuesses(search(models, trained ?? new Map()), candidates);
+  const selection = withConfirmed(search(models, trained ?? new Map()), unconfirmed(architecture, models, candidates));
 
   const { point } = selection;
   const differences = differencesAt(all, point);
@@ -65,7 +66,7 @@ export function fit(architecture: Architecture, cases: readonly Case[], options:
   const decisive = differences.filter(({ observation }) => observation.metric !== 'errors');
   if (decisive.filter(({ explained }) => !explained).length > OUTLIERS * decisive.length) return { ...common, outcome: 'unexplained' };
   if (point.size === 0) return { ...common, outcome: 'agrees' };
-  const spreads = spreadsOf(point, alternativesOf(selection, candidates));
+  const spreads = spreadsOf(point, uncertaintyOf(selection, candidates));
   const values = spreads.map((each) => fittedValue(each, point));
   const fitted = fittedDesign(architecture, point, spreads, models);
   const assignments = assignmentsOf(architecture, fitted, values);
@@ -126,10 +127,18 @@ function spread(models: readonly LevelModel[]): LevelModel[] {
 /** The change of the loss from which the data confirms a time: that of a step by a quarter, when the other values follow. */
 const CONFIRMED = 4;
 
-/** Adds the guessed times that happen to be right, so that their measurement replaces the assumption. */
-function withConfirmedGuesses(selection: Selection, candidates: readonly Candidate[]): Selection {
+/** The times that a measurement replaces even when they are right: guesses, and fitted ones that are now measured under a higher load. */
+function unconfirmed(architecture: Architecture, models: readonly LevelModel[], candidates: readonly Candidate[]): Candidate[] {
+  const isExceeded = (id: string): boolean => {
+    const { load = Infinity } = componentAt(architecture, id)?.fitted ?? {};
+    return models.some((model) => (model.solved(new Map()).results().components[id]?.metrics.throughput?.value ?? 0) > SAME_LOAD * load);
+  };
+  return candidates.filter(({ name, origin, component }) => name === 'time' && (origin === 'guess' || (origin === 'fitted' && isExceeded(component))));
+}
+
+/** Adds the `guesses` that the data determines. */
+function withConfirmed(selection: Selection, guesses: readonly Candidate[]): Selection {
   const { objective } = selection;
-  const guesses = candidates.filter(({ name, origin }) => name === 'time' && origin === 'guess');
   const point = guesses.reduce((known, guess) => {
     if (known.has(guess)) return known;
     const others = [...new Set([...continuous(known), ...guesses])].filter((each) => each !== guess);

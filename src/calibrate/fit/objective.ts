@@ -1,6 +1,7 @@
 // The loss of a set of values: the weighted distances between the design and the measurements.
 import { groupBy, type Architecture } from '../../model/index.js';
 import { withValues, type NewValue } from '../../modelling/fitted-values.js';
+import { threadsOf } from '../../modelling/primitives/machine-cores.js';
 import type { Level, Observation } from '../levels.js';
 import { propertyOf, type Candidate } from './candidates.js';
 import { corrected, correctionsOf, isRough, type Correction } from './correction.js';
@@ -24,8 +25,11 @@ export function valuesAt(point: Point): NewValue[] {
   return [...point].map(([candidate, x]) => ({ ...candidate, value: Math.exp(x) }));
 }
 
-/** The correlation of the latencies of one level. They come from the same requests, so they are not independent evidence. */
+/** The correlation of the latencies of one subject in one level, and of two subjects. They come from the same requests. */
 const CORRELATION = 0.5;
+const CROSS_CORRELATION = 0.15;
+/** In a large design, a subject shares its requests with only a part of the others. */
+const MAX_SHARED = 3;
 /** The distance in standard deviations from which the loss grows linearly, so that one outlier does not decide the fit. */
 const OUTLIER = 2;
 /** The distance of a latency at the capacity, and its growth with the logarithm of the overload. It leads a search out of the overload. */
@@ -67,12 +71,17 @@ export class LevelModel {
     });
   }
 
-  /** The utilisation of each component. It exceeds 1 in an overload. */
-  utilisations(point: Point): [component: string, utilisation: number][] {
+  /** The busy share of the servers of each component, and with the key `ID held` that of its workers and threads. It exceeds 1 in an overload. */
+  utilisations(point: Point): [key: string, utilisation: number][] {
     const { overload } = this.at(point);
-    return Object.entries(this.solved(point).results().components).map(([id, { metrics }]) => {
-      const utilisation = metrics.utilisation?.value ?? 0;
-      return [id, utilisation === 1 ? overload : utilisation];
+    const { components } = this.solved(point).results();
+    return withValues(this.design, valuesAt(point)).components.flatMap((component): [string, number][] => {
+      const { utilisation, in_flight: inFlight } = components[component.id]?.metrics ?? {};
+      const held = (threadsOf(component) ?? Infinity) * Math.max(1, Number(component.properties.replicas ?? 1));
+      return [
+        [component.id, utilisation?.value === 1 ? overload : (utilisation?.value ?? 0)],
+        [`${component.id} held`, inFlight?.unbounded ? overload : Math.min(1, (inFlight?.value ?? 0) / held)],
+      ];
     });
   }
 
@@ -121,8 +130,10 @@ export class Objective {
     private readonly inflation = 1,
   ) {
     this.weights = models.flatMap(({ observations }) => {
-      const latencies = observations.filter(({ metric }) => isLatency(metric)).length;
-      return observations.map(({ metric }) => (isLatency(metric) ? 1 / (1 + CORRELATION * (latencies - 1)) : 1));
+      const subjects = observations.flatMap(({ of, metric }) => (isLatency(metric) ? subjectOf(of) : []));
+      const shared = (own: string): number =>
+        subjects.reduce((sum, each) => sum + (each === own ? CORRELATION : CROSS_CORRELATION), -CORRELATION);
+      return observations.map(({ of, metric }) => (isLatency(metric) ? 1 / (1 + Math.min(MAX_SHARED, shared(subjectOf(of)))) : 1));
     });
     this.deviations = models.flatMap((model) => model.predictions(point).map((each) => deviationOf(each) * Math.sqrt(inflation)));
   }

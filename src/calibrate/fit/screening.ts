@@ -36,7 +36,7 @@ export function promisingStarts(whole: Objective, base: Point, candidates: reado
   const isVisible = ({ name, component, operation }: Candidate): boolean =>
     name !== 'scv' || visible.some((time) => time.component === component && time.operation === operation);
   const busy = new Map(objective.models.flatMap((model) => model.utilisations(base)).sort(([, a], [, b]) => a - b));
-  const probes = open.filter(isVisible).flatMap((candidate) => probesOf(base, candidate, busy.get(candidate.component) ?? 0));
+  const probes = open.filter(isVisible).flatMap((candidate) => probesOf(base, candidate, busy.get(keyOf(candidate)) ?? 0));
   objective.prepare(probes.flatMap(({ point, candidate, hasSlope }) => (hasSlope ? [point, stepped(point, candidate)] : [point])));
 
   const columns = free.map((each) => objective.slopes(base, each));
@@ -56,6 +56,8 @@ export function promisingStarts(whole: Objective, base: Point, candidates: reado
   const best = least(estimates, ({ gain }) => -gain, Infinity).filter(({ gain }) => gain > 0);
   return best.filter(({ candidate }, index) => best.findIndex((each) => each.candidate === candidate) === index).slice(0, TRIALS);
 }
+
+const keyOf = ({ name, component }: Candidate): string => (name === 'workers' || name === 'threads' ? `${component} held` : component);
 
 function probesOf(base: Point, candidate: Candidate, utilisation: number): (Start & { readonly hasSlope: boolean })[] {
   const { start, name, family } = candidate;

@@ -43,7 +43,7 @@ const largestFirst = (all: readonly Difference[]): Difference[] =>
 export function fitSentences({ outcome, values, inseparable, loads, test, differences, doubts }: Fit): string[] {
   if (outcome === 'no_data') return ['No measured metric depends on a value that can be fitted.'];
   const remaining = largestFirst(differences.filter(({ explained }) => !explained));
-  const unchanged = values.filter(({ changed }) => !changed);
+  const unchanged = values.filter(({ changed, name }) => !changed && name !== 'scv');
   const [worst] = largestFirst(test?.differences ?? []);
   return [
     ...(outcome === 'agrees' ? ['The design explains the measurements. No value needs a change.'] : []),
@@ -53,11 +53,11 @@ export function fitSentences({ outcome, values, inseparable, loads, test, differ
         ]
       : []),
     ...remaining.slice(0, MAX_DIFFERENCES).map((each) => `With the best values, ${differenceText(each)} at ${loadText(each.level)}.`),
-    ...(remaining.length > MAX_DIFFERENCES ? [`${counted(remaining.length - MAX_DIFFERENCES, 'smaller difference')} not listed.`] : []),
+    ...(remaining.length > MAX_DIFFERENCES ? [`Not listed: ${counted(remaining.length - MAX_DIFFERENCES, 'smaller difference')}.`] : []),
     ...inseparable.map(([one, other]) =>
       loads === 1
-        ? `One load level cannot separate ${nameText(one)} from ${nameText(other)}. Measure a second one.`
-        : `The measurements do not separate ${nameText(one)} from ${nameText(other)}. Measure a higher load, or ${other.component} itself.`,
+        ? `One load level cannot separate ${nameText(one)} from ${nameText(other)}. Measure a second load${one.component === other.component ? '' : `, or ${other.component} itself`}.`
+        : `The measurements do not separate ${nameText(one)} from ${nameText(other)}. Measure a higher load${one.component === other.component ? '' : `, or ${other.component} itself`}.`,
     ),
     ...(unchanged.length > 0
       ? [`The intervals include the uncertainty of ${shortList(unchanged.map(nameText), 4)}, which the fit leaves unchanged.`]

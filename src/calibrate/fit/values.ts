@@ -1,6 +1,7 @@
 // Turns the points of a fit into values with intervals, and into the property `fitted`.
-import { groupBy, type Architecture, type Fitted, type ValueName } from '../../model/index.js';
+import { groupBy, type Architecture, type FittedFactors, type ValueName } from '../../model/index.js';
 import { withValues } from '../../modelling/fitted-values.js';
+import type { Uncertainty } from './alternatives.js';
 import type { Candidate } from './candidates.js';
 import { valuesAt, type LevelModel, type Point } from './objective.js';
 import type { Fit, FittedValue } from './result.js';
@@ -13,34 +14,35 @@ export interface Spread {
 
 /** A smaller change of a logarithm is no part of an alternative. */
 const NEGLIGIBLE = 0.002;
+/** The same for a change of less than this share of the whole interval on its side. */
+const MINOR = 0.12;
 const WELL = 1.15;
 const ROUGHLY = 2;
 /** The correlation from which two values compensate each other. */
-const INSEPARABLE = 0.85;
+const INSEPARABLE = 0.7;
 
 const numberAt = (point: Point, { slot, start }: Candidate): number =>
   [...point].reduce((value, [each, x]) => (each.slot === slot ? Math.exp(x) : value), start);
 
 /** The chosen values, then the others that an alternative changes. */
-export function spreadsOf(point: Point, alternatives: readonly Point[]): Spread[] {
+export function spreadsOf(point: Point, { alternatives, examined }: Uncertainty): Spread[] {
   const all = [
     ...groupBy(
-      [point, ...alternatives].flatMap((each) => [...each.keys()]),
+      [...[point, ...alternatives].flatMap((each) => [...each.keys()]), ...examined],
       ({ slot }) => slot,
     ).values(),
   ].flatMap(([first]) => first ?? []);
   // The variance of a constant time has no factor.
   const values = all.filter((each) => point.has(each) || each.designed > 0);
-  const rows = alternatives
-    .map((other) =>
-      values
-        .map((each) => Math.log(numberAt(other, each) / numberAt(point, each)))
-        .map((shift) => (Math.abs(shift) < NEGLIGIBLE ? 0 : shift)),
-    )
-    .filter((row) => row.some((shift) => shift !== 0));
+  const columns = values.map((each) => {
+    const shifts = alternatives.map((other) => Math.log(numberAt(other, each) / numberAt(point, each)));
+    const least = (shift: number): number => Math.max(NEGLIGIBLE, MINOR * Math.log(reach(shifts, shift)));
+    return shifts.map((shift) => (Math.abs(shift) < least(shift) ? 0 : shift));
+  });
+  const isUsed = (_: number, index: number): boolean => columns.some((shifts) => shifts[index] !== 0);
   return values
-    .map((candidate, index) => ({ candidate, shifts: rows.map((row) => row[index] ?? 0) }))
-    .filter(({ candidate, shifts }) => point.has(candidate) || shifts.some((shift) => shift !== 0));
+    .map((candidate, index) => ({ candidate, shifts: columns[index]?.filter(isUsed) ?? [] }))
+    .filter(({ candidate, shifts }) => point.has(candidate) || shifts.some((shift) => shift !== 0) || (candidate.origin === 'fitted' && examined.includes(candidate)));
 }
 
 const nameOf = ({ component, name, operation }: ValueName): ValueName => ({
@@ -61,22 +63,31 @@ export function fittedValue({ candidate, shifts }: Spread, point: Point): Fitted
     before: candidate.designed,
     value: rounded(value),
     changed: point.has(candidate),
-    interval: [rounded(Math.max(candidate.min, value / down)), rounded(Math.min(candidate.max, value * up))],
+    interval: [
+      rounded(candidate.name === 'scv' ? value / down : Math.max(candidate.min, value / down)),
+      rounded(Math.min(candidate.max, value * up)),
+    ],
     determined: width <= WELL ? 'well' : width <= ROUGHLY ? 'roughly' : 'not',
   };
 }
 
-/** The pairs with a changed value, in which both values are uncertain and follow each other. */
+/** The pairs with a changed value that follow each other, and of which at least one is uncertain. Variances are left out. */
 export function inseparableOf(spreads: readonly Spread[], point: Point): Fit['inseparable'] {
-  const wide = spreads.filter((each) => fittedValue(each, point).determined !== 'well');
-  return wide.flatMap((one, index) =>
-    wide.slice(index + 1).flatMap((other) => {
+  const all = spreads.filter(({ candidate }) => candidate.name !== 'scv');
+  const isWide = (each: Spread): boolean => fittedValue(each, point).determined !== 'well';
+  return all.flatMap((one, index) =>
+    all.slice(index + 1).flatMap((other) => {
       const product = one.shifts.reduce((sum, shift, at) => sum + shift * (other.shifts[at] ?? 0), 0);
       const isLinked = Math.abs(product) > INSEPARABLE * Math.hypot(...one.shifts) * Math.hypot(...other.shifts);
-      return isLinked && point.has(one.candidate) ? [[nameOf(one.candidate), nameOf(other.candidate)] as const] : [];
+      return isLinked && point.has(one.candidate) && (isWide(one) || isWide(other))
+        ? [[nameOf(one.candidate), nameOf(other.candidate)] as const]
+        : [];
     }),
   );
 }
+
+/** `a` to `z`, then `a1` and so on. */
+const labelOf = (index: number): string => `${String.fromCharCode(97 + (index % 26))}${index < 26 ? '' : Math.floor(index / 26)}`;
 
 /** The design with the values of a point, and with `fitted` in each component of the `spreads`. */
 export function fittedDesign(design: Architecture, point: Point, spreads: readonly Spread[], models: readonly LevelModel[]): Architecture {
@@ -92,10 +103,15 @@ export function fittedDesign(design: Architecture, point: Point, spreads: readon
     const highest = (metric: string): number =>
       Math.max(0, ...results.map((each) => each.components[component.id]?.metrics[metric]?.value ?? 0));
     const [load, utilisation] = [highest('throughput'), Math.min(1, highest('utilisation'))];
-    const values = own.flatMap(({ candidate: { name, operation }, shifts }): Fitted['values'] => {
-      const factors = shifts.slice(0, shifts.findLastIndex((shift) => shift !== 0) + 1).map(Math.exp);
+    const values = own.flatMap(({ candidate: { name, operation }, shifts }): FittedFactors[] => {
+      const factors = shifts.flatMap((shift, index) => (shift === 0 ? [] : [[labelOf(index), Math.exp(shift)] as const]));
       return factors.length > 0 ? [{ name, ...(operation !== undefined && { operation }), factors }] : [];
     });
+    // A value about which these measurements say nothing keeps the uncertainty of its earlier fit.
+    const earlier = (component.fitted?.values ?? [])
+      .filter(({ name, operation }) => !own.some(({ candidate }) => candidate.name === name && candidate.operation === operation))
+      .map((each) => ({ ...each, factors: each.factors.map(([label, factor]) => [`old_${label.replace(/\W/g, '_')}`, factor] as const) }));
+    values.push(...earlier);
     return { ...component, fitted: { source, ...(load > 0 && { load }), ...(utilisation > 0 && { utilisation }), values } };
   });
   return { ...fitted, components };
