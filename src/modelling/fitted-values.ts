@@ -113,7 +113,11 @@ export function alternativesIn({ components }: Architecture): NewValue[][] {
         const of = { component: component.id, name, ...(each !== undefined && { operation: each }) };
         const current = numberOf(component, of) ?? 0;
         if (current === 0 || !Number.isFinite(current)) return [];
-        return factors.map(([label, factor]) => ({ ...of, value: current * factor, key: JSON.stringify([component.fitted?.source, label]) }));
+        return factors.map(([label, factor]) => ({
+          ...of,
+          value: current * factor,
+          key: JSON.stringify([component.fitted?.source, label]),
+        }));
       });
     }),
   );

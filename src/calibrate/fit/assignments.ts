@@ -1,5 +1,14 @@
 // The text of the fitted properties.
-import { groupBy, quantityLiteral, setField, fieldText, type Architecture, type Component, type Fitted, type FittedFactors } from '../../model/index.js';
+import {
+  groupBy,
+  quantityLiteral,
+  setField,
+  fieldText,
+  type Architecture,
+  type Component,
+  type Fitted,
+  type FittedFactors,
+} from '../../model/index.js';
 import { timeOf, timesByOperation } from '../../modelling/fitted-values.js';
 import type { Distribution } from '../../modelling/generated/kinds.js';
 import { componentAt } from '../../modelling/view.js';

@@ -133,7 +133,9 @@ function unconfirmed(architecture: Architecture, models: readonly LevelModel[], 
     const { load = Infinity } = componentAt(architecture, id)?.fitted ?? {};
     return models.some((model) => (model.solved(new Map()).results().components[id]?.metrics.throughput?.value ?? 0) > SAME_LOAD * load);
   };
-  return candidates.filter(({ name, origin, component }) => name === 'time' && (origin === 'guess' || (origin === 'fitted' && isExceeded(component))));
+  return candidates.filter(
+    ({ name, origin, component }) => name === 'time' && (origin === 'guess' || (origin === 'fitted' && isExceeded(component))),
+  );
 }
 
 /** Adds the `guesses` that the data determines. */

@@ -73,15 +73,19 @@ export function isWithin(prediction: Prediction, factor = TOLERANCE): boolean {
 /** The share of the requests without an answer or an error above which a queue has grown during a level. */
 const BACKLOG = 0.05;
 
-/** The observations that a steady state can explain. The latencies of an overload depend on its duration. */
-export function steadyObservations({ observations, rates }: Level): Observation[] {
-  const isOverload = observations.some(({ of, metric, figure }) => {
+export function isOverload({ observations, rates }: Level): boolean {
+  return observations.some(({ of, metric, figure }) => {
     if (metric !== 'throughput' || of.type === 'component') return false;
     const offered = Object.entries(rates).reduce((sum, [flow, rate]) => sum + (of.type === 'total' || of.name === flow ? rate : 0), 0);
     const errors = observations.find((each) => each.metric === 'errors' && isDeepEqual(each.of, of))?.figure.value ?? 0;
     return figure.value + (figure.noise ?? 0) < offered * (1 - errors - BACKLOG);
   });
-  return observations.filter(({ metric, figure: { value } }) =>
-    isLatency(metric) ? !isOverload && value > 0 : metric === 'throughput' ? value > 0 : value >= 0,
+}
+
+/** The observations that a steady state can explain. The latencies of an overload depend on its duration. */
+export function steadyObservations(level: Level): Observation[] {
+  const isSteady = !isOverload(level);
+  return level.observations.filter(({ metric, figure: { value } }) =>
+    isLatency(metric) ? isSteady && value > 0 : metric === 'throughput' ? value > 0 : value >= 0,
   );
 }

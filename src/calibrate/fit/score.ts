@@ -6,7 +6,8 @@ import { moved, positionOf, type Objective, type Point } from './objective.js';
 const DEVIATIONS: Readonly<Record<Origin, number>> = { guess: 1.2, default: 0.55, fitted: 0.55, written: 0.35 };
 
 /** The belief in a value of the design: with 95 %, a guess is right within a factor of ten, a default of three, a written value of two. */
-export const BELIEF: Prior = ({ origin, name, isInteger }) => DEVIATIONS[isInteger && origin === 'fitted' ? 'guess' : origin] * (name === 'scv' ? 2 : name === 'popularity' ? 0.5 : 1);
+export const BELIEF: Prior = ({ origin, name, isInteger }) =>
+  DEVIATIONS[isInteger && origin === 'fitted' ? 'guess' : origin] * (name === 'scv' ? 2 : name === 'popularity' ? 0.5 : 1);
 
 const PRICES: Readonly<Record<Origin, number>> = { guess: 2, default: 4, fitted: 4, written: 6 };
 /** A written number of servers is mostly a setting that its author knows. */

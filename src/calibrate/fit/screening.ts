@@ -2,6 +2,7 @@
 import type { Candidate } from './candidates.js';
 import { dot, linearLoss } from './least-squares.js';
 import { moved, stepped, type Objective, type Point } from './objective.js';
+import { isOverload } from './residuals.js';
 import { BELIEF, continuous, least, meanOf, priceOf, withCount } from './score.js';
 
 export interface Start {
@@ -13,6 +14,7 @@ export interface Start {
 const TRIALS = 3;
 /** The utilisations that a component gets in probes. A value may have no effect until its component is busy. */
 const BUSY = [0.6, 0.85];
+const OVERLOADED = [1.2, 0.85];
 /** Below this utilisation, twice or half the servers change little. */
 const IDLE = 0.2;
 /** The farthest probe of a time, in standard deviations of the belief in it. */
@@ -36,7 +38,8 @@ export function promisingStarts(whole: Objective, base: Point, candidates: reado
   const isVisible = ({ name, component, operation }: Candidate): boolean =>
     name !== 'scv' || visible.some((time) => time.component === component && time.operation === operation);
   const busy = new Map(objective.models.flatMap((model) => model.utilisations(base)).sort(([, a], [, b]) => a - b));
-  const probes = open.filter(isVisible).flatMap((candidate) => probesOf(base, candidate, busy.get(keyOf(candidate)) ?? 0));
+  const wanted = whole.models.some(({ level }) => isOverload(level)) ? OVERLOADED : BUSY;
+  const probes = open.filter(isVisible).flatMap((candidate) => probesOf(base, candidate, busy.get(keyOf(candidate)) ?? 0, wanted));
   objective.prepare(probes.flatMap(({ point, candidate, hasSlope }) => (hasSlope ? [point, stepped(point, candidate)] : [point])));
 
   const columns = free.map((each) => objective.slopes(base, each));
@@ -59,9 +62,14 @@ export function promisingStarts(whole: Objective, base: Point, candidates: reado
 
 const keyOf = ({ name, component }: Candidate): string => (name === 'workers' || name === 'threads' ? `${component} held` : component);
 
-function probesOf(base: Point, candidate: Candidate, utilisation: number): (Start & { readonly hasSlope: boolean })[] {
+function probesOf(
+  base: Point,
+  candidate: Candidate,
+  utilisation: number,
+  wanted: readonly number[],
+): (Start & { readonly hasSlope: boolean })[] {
   const { start, name, family } = candidate;
-  const factors = utilisation > 0 ? BUSY.map((wanted) => wanted / utilisation) : [];
+  const factors = utilisation > 0 ? wanted.map((each) => each / utilisation) : [];
   if (candidate.isInteger) {
     const near = utilisation > IDLE ? [2 * start, start / 2] : [];
     const counts = [...near, ...factors.map((factor) => start / factor)].map((count) => Math.max(1, Math.round(count)));

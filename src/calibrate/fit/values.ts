@@ -27,10 +27,7 @@ const numberAt = (point: Point, { slot, start }: Candidate): number =>
 /** The chosen values, then the others that an alternative changes. */
 export function spreadsOf(point: Point, { alternatives, examined }: Uncertainty): Spread[] {
   const all = [
-    ...groupBy(
-      [...[point, ...alternatives].flatMap((each) => [...each.keys()]), ...examined],
-      ({ slot }) => slot,
-    ).values(),
+    ...groupBy([...[point, ...alternatives].flatMap((each) => [...each.keys()]), ...examined], ({ slot }) => slot).values(),
   ].flatMap(([first]) => first ?? []);
   // The variance of a constant time has no factor.
   const values = all.filter((each) => point.has(each) || each.designed > 0);
@@ -42,7 +39,10 @@ export function spreadsOf(point: Point, { alternatives, examined }: Uncertainty)
   const isUsed = (_: number, index: number): boolean => columns.some((shifts) => shifts[index] !== 0);
   return values
     .map((candidate, index) => ({ candidate, shifts: columns[index]?.filter(isUsed) ?? [] }))
-    .filter(({ candidate, shifts }) => point.has(candidate) || shifts.some((shift) => shift !== 0) || (candidate.origin === 'fitted' && examined.includes(candidate)));
+    .filter(
+      ({ candidate, shifts }) =>
+        point.has(candidate) || shifts.some((shift) => shift !== 0) || (candidate.origin === 'fitted' && examined.includes(candidate)),
+    );
 }
 
 const nameOf = ({ component, name, operation }: ValueName): ValueName => ({
