@@ -103,6 +103,7 @@ const PROGRAMS = {
   server: 'src/server/main.ts',
   mcp: 'src/cli/mcp/main.ts',
   'import-thread': 'src/extension/import-thread.ts',
+  'calibrate-thread': 'src/extension/calibrate-thread.ts',
   'simulation-thread': 'src/server/simulation-thread.ts',
   'confirmation-thread': 'src/server/confirmation-thread.ts',
   'design-thread': 'src/server/design-thread.ts',

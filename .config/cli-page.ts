@@ -21,6 +21,9 @@ const GUIDES: Readonly<Record<string, string>> = {
   merge: `
 [Shards](optimize.md#shards) describes runs on several machines.
 `,
+  calibrate: `
+[Calibrate](calibrate.md) describes the matching, the check for drift, the edits and the JSON.
+`,
   import: `
 [Import](import.md) describes the formats, the evidence for calls, and updates.
 `,

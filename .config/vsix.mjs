@@ -35,6 +35,7 @@ const REQUIRED = [
   'dist/browser.cjs',
   'dist/browser-extension.cjs',
   'dist/import-thread.cjs',
+  'dist/calibrate-thread.cjs',
   'dist/server.cjs',
   'dist/browser-server.cjs',
   'dist/simulation-thread.cjs',

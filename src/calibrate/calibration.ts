@@ -77,7 +77,8 @@ export interface Comparison {
   readonly fitted?: number | null;
   /** The largest difference that is no drift. */
   readonly allowed: number | null;
-  readonly verdict: Verdict;
+  /** `noisy` is within a noise so large that it could hide twice the designed value. */
+  readonly verdict: Verdict | 'noisy';
   readonly reason: string | null;
 }
 

@@ -1,14 +1,16 @@
 // Compares a design with measurements, and proposes the values that explain them.
 import { groupBy, shortList, variantOf, type Component } from '../model/index.js';
 import type { DesignText } from '../optimize/design-text.js';
-import type { Calibration, Comparison, SourceSummary } from './calibration.js';
+import type { Calibration } from './calibration.js';
 import { asMeasured, isDistant, levelCases } from './compare/cases.js';
 import { curvesOf, type FittedDesign } from './compare/curves.js';
 import { directValues } from './compare/direct.js';
 import { judge, overallVerdict, type DriftSettings } from './compare/drift.js';
-import { metricPairs, type LevelCase } from './compare/metrics.js';
+import { metricPairs, type MetricPair } from './compare/metrics.js';
 import type { Direct } from './compare/production-load.js';
-import { canWrite, idOf, withValues, writtenOf, type NewValue } from './edits/apply.js';
+import { withValues } from './edits/apply.js';
+import { isKept } from './edits/kept.js';
+import { fittedValues, neededValues, withoutKept } from './edits/values.js';
 import { fit, fitSentences, type Fit } from './fit/index.js';
 import { matchSource, type MatchedSource } from './match/index.js';
 import { anchorOf, levelsOf, type MeasuredLevel } from './match/loads.js';
@@ -37,7 +39,7 @@ export interface Calibrated {
   readonly text: string;
 }
 
-export const DEFAULT_TOLERANCE = 0.05;
+const DEFAULT_TOLERANCE = 0.05;
 
 /** The most periods of all sources together. */
 const MAX_LEVELS = 500;
@@ -72,29 +74,26 @@ export async function calibrate(
     { tolerance, noise },
   );
 
-  const isKept = (name: string, property: string): boolean =>
-    [name, `${name}.${property}`, `*.${property}`].some((each) => keep.includes(each));
-  const steady = cases.filter(({ flaw }) => flaw === null);
-  const canEdit = ({ id }: Component, property: string): boolean =>
-    !isKept(id, property) && canWrite(design, id, property) && canWrite(design, id, 'fitted');
+  const steady = cases.filter(({ flaw, level }) => flaw === null && level.observations.some(({ metric }) => metric !== 'errors'));
+  // A value in another file is fitted too, and then named. Otherwise other values would take its part of the difference.
+  const canEdit = ({ id }: Component, property: string): boolean => !isKept(keep, id, property);
   if (fits) await onStep('fitting', 0);
   const found = fits && steady.length > 0 ? fit(architecture, steady, { canEdit }) : null;
   const fitted = found?.outcome === 'fitted' ? fittedDesign(found) : null;
   const summaries = sources.map(({ summary }) => summary);
   const used = summaries.filter(({ source }) => steady.some((each) => each.source === source));
-  const values = [...neededValues(direct, judged, design, today), ...fittedValues(found, originText(used, today))];
-  const keptGroups = new Set(
-    values
-      .filter(({ of, property }) => isKept(of.name, property) && property !== 'fitted')
-      .map(({ group, ...value }) => group ?? idOf(value)),
-  );
-  const edited = await withValues(design, fits ? values.filter((value) => !keptGroups.has(value.group ?? idOf(value))) : []);
+  const measured = withoutKept(neededValues(direct, judged, architecture, today), keep);
+  const edited = await withValues(design, fits ? [...measured, ...fittedValues(found, originText(used, today))] : []);
 
   const comparisons = judged.map((comparison, index) => {
     const observation = metrics[index - direct.length]?.observation;
     const value = observation && fitted?.values.get(observation);
     return value === undefined ? comparison : { ...comparison, fitted: value };
   });
+  const isWritten = edited.edits.some(({ property, obstacle }) => property === 'fitted' && obstacle === null);
+  const unwritten = edited.edits.flatMap(({ subject, property, obstacle }) =>
+    isWritten && property === 'fitted' && obstacle !== null ? `Predictions will lack the uncertainty of ${subject}: ${obstacle}.` : [],
+  );
   const hasFlows = sources.some(({ matched }) => matched.flows.size > 0);
   const calibration: Calibration = {
     architecture: architecture.name,
@@ -112,45 +111,10 @@ export async function calibrate(
     fit: found && { outcome: found.outcome, values: found.values, notes: fitSentences(found) },
     edits: edited.edits.filter(({ property }) => property !== 'fitted'),
     notes: [
-      ...new Set([
-        ...sources.flatMap((each) => sourceNotes(each, design, fits)),
-        ...designNotes(
-          design,
-          cases,
-          metrics.some((each) => each.isSimulated),
-          fits,
-        ),
-      ]),
+      ...new Set([...sources.flatMap((each) => sourceNotes(each, design, fits)), ...designNotes(design, metrics, fits), ...unwritten]),
     ],
   };
   return { calibration, text: edited.text };
-}
-
-/** The measured values that differ from the design, or that replace an assumption. Of several sources, the last one counts. */
-function neededValues(
-  direct: readonly { readonly values: readonly NewValue[]; readonly summary: SourceSummary }[],
-  judged: readonly Comparison[],
-  { architecture }: DesignText,
-  today: Date | undefined,
-): NewValue[] {
-  const values = direct.flatMap(({ values: own, summary }, index) => {
-    const isNeeded = judged[index]?.verdict !== 'agrees' || own.some((value) => writtenOf(value, architecture)?.assumed);
-    return isNeeded ? own.map((value) => ({ ...value, evidence: `${originText([summary], today)}; ${value.evidence}` })) : [];
-  });
-  return [...new Map(values.map((value) => [idOf(value), value])).values()].filter((value) => {
-    const written = writtenOf(value, architecture);
-    return written?.assumed === true || (written?.expression?.result ?? written?.text) !== value.text;
-  });
-}
-
-function fittedValues(found: Fit | null, origin: string): NewValue[] {
-  return (found?.assignments ?? []).map(({ component, property, text, evidence }) => ({
-    of: { type: 'component', name: component.id },
-    property,
-    text,
-    evidence: evidence === '' ? '' : `${origin}; ${evidence}`,
-    group: 'the fit',
-  }));
 }
 
 function fittedDesign({ architecture, differences }: Fit): FittedDesign {
@@ -180,7 +144,9 @@ function sourceNotes(
   ];
 }
 
-function designNotes({ architecture }: DesignText, cases: readonly LevelCase[], isSimulated: boolean, fits: boolean): string[] {
+function designNotes({ architecture }: DesignText, metrics: readonly MetricPair[], fits: boolean): string[] {
+  const cases = [...new Set(metrics.map(({ of }) => of))];
+  const isSimulated = metrics.some((each) => each.isSimulated);
   const distant = cases.length > 0 ? architecture.components.filter(isDistant).map(({ id }) => id) : [];
   const flawed = groupBy(cases, ({ flaw }) => flaw);
   return [

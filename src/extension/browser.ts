@@ -18,4 +18,5 @@ function explainDesktopCommands({ command }: Activation): void {
   const explain = (subject: string) => (): void =>
     void vscode.window.showInformationMessage(`${subject} needs VS Code on a desktop or a remote machine, or the command spandrel.`);
   command('arch.import', explain('The import'));
+  command('arch.calibrate', explain('Calibration'));
 }

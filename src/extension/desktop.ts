@@ -11,12 +11,16 @@ export function activate(context: vscode.ExtensionContext): void {
   activateWith(context, addDesktopFeatures);
 }
 
-function addDesktopFeatures({ context, command, proposals, output }: Activation): void {
+function addDesktopFeatures(activation: Activation): void {
+  const { context, command, documentCommand, proposals, output } = activation;
   command('arch.import', (clicked, selection) =>
     importSystem(Array.isArray(selection) ? selection : clicked, {
       thread: context.asAbsolutePath('dist/import-thread.cjs'),
       proposals,
       output,
     }),
+  );
+  documentCommand('arch.calibrate', async (document, argument) =>
+    (await import('./calibrate.js')).calibrateDesign(document, argument, activation),
   );
 }

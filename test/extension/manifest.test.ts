@@ -29,7 +29,7 @@ describe('the manifest', () => {
     for (const { category, title } of contributes.commands) {
       expect(category).toBe('Spandrel');
       expect(title).toMatch(
-        /^(?:Show|Explain|Run|Rerun|Stop|Open|Export to|Compare|New|Import|Restart|Toggle|Choose|Copy|Present|Find the) (?:[A-Z][\w ]*…?|with…)$/,
+        /^(?:Show|Explain|Run|Rerun|Stop|Open|Export to|Compare|New|Import|Calibrate from|Restart|Toggle|Choose|Copy|Present|Find the) (?:[A-Z][\w ]*…?|with…|k6…)$/,
       );
     }
   });

@@ -1,7 +1,10 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
+import { calibrationPage } from '../../src/calibrate/print/page.js';
+import { calibrated, production, route, SHOP } from '../calibrate/support.js';
 import { randomGraph } from '../diagram/random.js';
 import { axeViolations } from '../support/axe.js';
+import { newPage } from '../support/browser.js';
 import { node, panelTests, SHOP_GRAPH, tell, wear } from './panel.js';
 import { THEMES, type ThemeName } from './themes.js';
 import { isCampaign } from '../support/campaign.js';
@@ -154,4 +157,24 @@ describe('accessibility of the panel', () => {
     });
     expect(colours).toEqual([]);
   });
+});
+
+test('the page of a calibration has no violations, keeps measured names as text, and its button works by keyboard', async () => {
+  const timed = route('browse', 70, { latency: { mean: { value: 0.09, noise: 0.005 } } });
+  const { calibration } = await calibrated(SHOP, production(timed, route('order', 10), route('/<img src=x>', 1)));
+  const page = await newPage();
+  try {
+    await page.evaluate('window.said = []; window.acquireVsCodeApi = () => ({ postMessage: (message) => said.push(message) }); 0');
+    await page.setContent(calibrationPage(calibration, 'nonce'));
+    expect(await page.locator('img').count()).toBe(0);
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    expect(await page.evaluate('said')).toEqual(['preview']);
+    for (const theme of Object.keys(THEMES) as ThemeName[]) {
+      await wear(page, theme);
+      expect(await axeViolations(page), theme).toEqual([]);
+    }
+  } finally {
+    await page.close();
+  }
 });

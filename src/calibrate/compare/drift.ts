@@ -7,8 +7,8 @@ const FALSE_ALARMS = 0.01;
 /** A noise is itself an estimate, often from about ten batches. Student's t with these degrees of freedom allows for that. */
 const DEGREES = 8;
 
-/** A comparison with more noise than this share of its value can show only a gross drift. */
-const VAGUE = 0.5;
+/** A ratio that may differ by fewer points is not noisy, however small it is. */
+const FEW_POINTS = 0.05;
 
 /** The share of the requests that may fail for causes outside of a design, such as bugs. */
 const OTHER_ERRORS = 0.01;
@@ -41,20 +41,25 @@ export function judge(pairs: readonly Pair[], settings: DriftSettings): Comparis
     const { metric, measured, designed, unit } = pair;
     if (designed === null) return { ...pair, allowed: null, verdict: 'unknown', reason: 'the solver has no value' };
     if (noise === null) return { ...pair, allowed: null, verdict: 'unknown', reason: 'the source does not show the noise' };
-    // The noise of a time grows with its value, so a sample that is too low by chance also has too little noise.
-    const scaled = unit === 's' && measured > 0 ? noise * Math.max(1, designed / measured) ** 0.5 : noise;
-    const allowed = factor * scaled + modelError + settings.tolerance * designed + (metric === 'errors' ? OTHER_ERRORS : 0);
-    if (Math.abs(measured - designed) <= allowed) return { ...pair, allowed, verdict: 'agrees', reason: null };
+    const slack = metric === 'errors' ? OTHER_ERRORS : 0;
+    // The noise of times and of failures grows with their value, so that of a sample is not that of the designed value.
+    const scale =
+      measured > 0 && (unit === 's' || (metric === 'errors' && measured > designed + slack)) ? Math.sqrt((designed + slack) / measured) : 1;
+    const allowed = factor * scale * noise + modelError + settings.tolerance * designed + slack;
+    const isNoisy = allowed - settings.tolerance * designed > Math.max(designed, unit === 'ratio' ? FEW_POINTS : 0);
+    if (Math.abs(measured - designed) <= allowed) return { ...pair, allowed, verdict: isNoisy ? 'noisy' : 'agrees', reason: null };
     if (excuse !== undefined) return { ...pair, allowed, verdict: 'unknown', reason: excuse };
     return { ...pair, allowed, verdict: 'drifted', reason: null };
   });
 }
 
-/** The verdict of a whole check. It agrees only when every comparison does, and one of them could have shown a drift. */
+/** The verdict of a whole check. It agrees only when no comparison is unknown, and the noise does not hide all times or all other values. */
 export function overallVerdict(comparisons: readonly Comparison[]): Verdict {
   if (comparisons.some(({ verdict }) => verdict === 'drifted')) return 'drifted';
   if (comparisons.some(({ verdict }) => verdict === 'unknown')) return 'unknown';
-  return comparisons.some(({ metric, measured, noise }) => metric !== 'errors' && (noise ?? 0) <= VAGUE * measured) ? 'agrees' : 'unknown';
+  const times = comparisons.filter(({ unit }) => unit === 's');
+  const decisive = times.length > 0 ? times : comparisons.filter(({ metric }) => metric !== 'errors');
+  return decisive.some(({ verdict }) => verdict === 'agrees') ? 'agrees' : 'unknown';
 }
 
 /** The value that Student's t exceeds on either side with a chance. */

@@ -4,8 +4,8 @@ import { DAY } from '../../network/index.js';
 import { ALL_FLOWS } from '../calibration.js';
 import type { NewValue } from '../edits/apply.js';
 import { originsIn, type Origin } from '../match/designed-load.js';
-import { joinedSeries, type MatchedSeries, type MatchedSource } from '../match/index.js';
-import { meanRate, sumOf } from '../match/periods.js';
+import { FEW_STRAYS, joinedSeries, type MatchedSeries, type MatchedSource } from '../match/index.js';
+import { meanRate, shareOf, sumOf } from '../match/periods.js';
 import type { Figure } from '../measurements.js';
 import { curveLiteral, designedCurve, MAX_AMPLITUDE, meanFactor, measuredCurve } from './daily-shape.js';
 import type { Pair } from './drift.js';
@@ -18,19 +18,18 @@ export interface Direct {
   readonly note?: string;
 }
 
-/** Routes without a flow may have this share of the requests, such as those of crawlers. */
-const FEW = 0.05;
 /** A daily curve with a smaller amplitude counts as flat. */
 const FLAT = 0.1;
 const HOUR = 3600;
 
 export function productionLoad(source: MatchedSource, architecture: Architecture): Direct[] {
   const origins = originsIn(architecture);
+  if (origins.length === 0) return [];
   if (source.flows.size === 0) return [...totalLoad(source, origins), ...strayLoad(source, false)];
   const measured = origins.filter(({ flows }) => flows.some(({ flow }) => source.flows.has(flow.name)));
   // A flow with a `route` and no requests has a share of zero, unless its requests can be among those without a flow.
   const isComplete = ({ flows }: Origin): boolean =>
-    flows.every(({ flow }) => source.flows.has(flow.name) || (routeOf(flow) !== null && strayShare(source).value <= FEW));
+    flows.every(({ flow }) => source.flows.has(flow.name) || (routeOf(flow) !== null && source.strayShare.value <= FEW_STRAYS));
   return [
     ...measured.flatMap((origin) => (isComplete(origin) ? originLoad(source, origin) : flowLoads(source, origin))),
     ...strayLoad(source, origins.every(isComplete)),
@@ -99,24 +98,10 @@ function flowLoads(source: MatchedSource, origin: Origin): Direct[] {
 
 /** Many requests without a flow are a drift when every flow has its own. Otherwise they may belong to the other flows. */
 function strayLoad(source: MatchedSource, isComplete: boolean): Direct[] {
-  const { value, noise } = strayShare(source);
-  if (value - (noise ?? 0) <= FEW) return [];
+  const { value, noise } = source.strayShare;
+  if (value - (noise ?? 0) <= FEW_STRAYS) return [];
   const decided = { verdict: isComplete ? 'drifted' : 'unknown', reason: 'these requests match no flow' } as const;
   return [{ pair: { subject: 'other routes', metric: 'share', unit: 'ratio', measured: value, noise, designed: 0, decided }, values: [] }];
-}
-
-function strayShare({ strayRate, flows }: MatchedSource): Figure {
-  return strayRate
-    ? shareOf(strayRate, sumOf([...flows.values()].flatMap(({ periods }) => meanRate(periods) ?? [])))
-    : { value: 0, noise: 0 };
-}
-
-function shareOf(own: Figure, others: Figure): Figure {
-  const total = own.value + others.value;
-  if (!(total > 0)) return { value: 0, noise: null };
-  const noise =
-    own.noise === null || others.noise === null ? null : Math.hypot(own.noise * others.value, others.noise * own.value) / total ** 2;
-  return { value: own.value / total, noise };
 }
 
 function rateAndShape(series: MatchedSeries, origin: Origin): Direct[] {

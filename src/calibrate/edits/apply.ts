@@ -1,5 +1,5 @@
 // Writes calibrated values into the text of a design.
-import { applyEdits } from '../../../language/index.js';
+import { applyEdits, format } from '../../../language/index.js';
 import { groupBy, type Architecture, type Change, type Position, type WrittenProperty } from '../../model/index.js';
 import type { DesignText } from '../../optimize/design-text.js';
 import type { ValueEdit } from '../calibration.js';
@@ -14,6 +14,8 @@ export interface NewValue {
   readonly evidence: string;
   /** Values of one group are written together or not at all, such as the shares of one origin. */
   readonly group?: string;
+  /** True for a value without which the others of its group are still written. */
+  readonly isOptional?: boolean;
 }
 
 export interface EditedText {
@@ -29,7 +31,7 @@ export async function withValues(design: DesignText, values: readonly NewValue[]
     return { value, change, obstacle: obstacleOf(value, change, design) };
   });
   const blocked = groupBy(
-    planned.filter(({ obstacle }) => obstacle !== null),
+    planned.filter(({ value, obstacle }) => obstacle !== null && value.isOptional !== true),
     ({ value }) => value.group,
   );
   const outcomes = planned.map((each) => {
@@ -52,16 +54,12 @@ export async function withValues(design: DesignText, values: readonly NewValue[]
   }));
   if (!architecture) return { text: original, edits };
   const written = applied.map(({ value }) => value);
-  return { text: annotated(design.edited(changes), written, architecture), edits };
+  return { text: inFormOf(original, annotated(design.edited(changes), written, architecture)), edits };
 }
 
-/** True when a new value of a property of a component has a place in the text. */
-export function canWrite(design: DesignText, component: string, property: string): boolean {
-  const value = { of: { type: 'component', name: component }, property, text: '', evidence: '' } as const;
-  const written = writtenOf(value, design.architecture);
-  // The result of a constant has the form of a new value, and differs from its name.
-  const text = written?.expression?.result ?? written?.text ?? '1';
-  return obstacleOf(value, { change: 'set', component, property, value: text }, design) === null;
+/** A text that was in canonical form stays so. */
+function inFormOf(original: string, edited: string): string {
+  return edited !== original && format(original) === original ? (format(edited) ?? edited) : edited;
 }
 
 export function idOf({ of, property }: Pick<NewValue, 'of' | 'property'>): string {
@@ -95,7 +93,7 @@ function changeOf(value: NewValue, architecture: Architecture, text: string): Ch
 function firstInBody(text: string, { line, character }: Position, statement: string): { at: Position; text: string } | null {
   const lines = text.split(/(?<=\n)/).slice(line);
   const rest = lines.join('').slice(character);
-  const brace = [...rest.matchAll(/"(?:\\.|[^"\\\n])*"|\/\*[\s\S]*?\*\/|\/\/.*|\{(?:[ \t]*(?:\/\/.*)?(?=(\r?\n)\s*?([ \t]*)\S))?/g)].find(
+  const brace = [...rest.matchAll(/"(?:\\.|[^"\\\n])*"|\/\*[\s\S]*?\*\/|\/\/.*|\{(?:[ \t]*(?:\/\/.*)?(?=(\r?\n)\s*?([ \t]*)\S)|)/g)].find(
     ([token]) => token.startsWith('{'),
   );
   if (!brace) return null;

@@ -3,7 +3,7 @@ import { groupBy, parseRoute, routeOf, type Architecture, type Flow } from '../.
 import type { Match, Unmatched } from '../calibration.js';
 import type { Figure, Measurements, Period, Series } from '../measurements.js';
 import { matchComponent } from './components.js';
-import { joined, meanRate, sumOf } from './periods.js';
+import { joined, meanRate, shareOf, sumOf } from './periods.js';
 import { matchRoute, measuredRoute, routeAdvice, routeText, specificity } from './routes.js';
 
 export type MatchedSeries = Pick<Series, 'periods' | 'hourlyRates'>;
@@ -14,13 +14,20 @@ export interface MatchedSource {
   readonly components: ReadonlyMap<string, MatchedSeries>;
   /** All requests, without those of ignored routes. */
   readonly total: MatchedSeries | null;
-  /** The rate of the routes without a flow. Null without any. */
-  readonly strayRate: Figure | null;
+  /** The share of the requests that match no flow. */
+  readonly strayShare: Figure;
+  /** True when the series of components contain requests that the design does not send: those of ignored routes, or many without a flow. */
+  readonly hasOtherLoad: boolean;
   /** The calls of components of the design. `to` is null for a callee that it does not have. */
   readonly calls: readonly { readonly from: string; readonly to: string | null; readonly callee: string }[];
   readonly matches: readonly Match[];
   readonly unmatched: readonly Unmatched[];
 }
+
+/** Routes without a flow may have this share of the requests, such as those of crawlers. */
+export const FEW_STRAYS = 0.05;
+
+const NONE: Figure = { value: 0, noise: 0 };
 
 /** `ignored` has routes and names whose measurements are left out. */
 export function matchSource(measurements: Measurements, architecture: Architecture, ignored: readonly string[]): MatchedSource {
@@ -36,7 +43,8 @@ export function matchSource(measurements: Measurements, architecture: Architectu
     flows: routes.flows,
     components: components.components,
     total: total && !hasIgnoredRoute ? total : kept.length > 0 ? joinedSeries(kept) : null,
-    strayRate: routes.strayRate,
+    strayShare: routes.strayShare,
+    hasOtherLoad: hasIgnoredRoute || (routes.flows.size > 0 && routes.strayShare.value > FEW_STRAYS),
     calls: components.calls,
     matches: [...routes.matches, ...components.matches].map((each) => ({ source, ...each })),
     unmatched: [...routes.unmatched, ...components.unmatched].map((each) => ({ source, ...each })),
@@ -51,7 +59,7 @@ function isIgnored({ subject }: Series, ignored: readonly string[]): boolean {
   return subject.type === 'component' && ignored.includes(subject.name ?? subject.software ?? '');
 }
 
-function matchRoutes(series: readonly Series[], flows: readonly Flow[]): Pick<MatchedSource, 'flows' | 'strayRate'> & Listed {
+function matchRoutes(series: readonly Series[], flows: readonly Flow[]): Pick<MatchedSource, 'flows' | 'strayShare'> & Listed {
   const routes = series.flatMap((each) => {
     if (each.subject.type !== 'route') return [];
     const route = measuredRoute(each.subject);
@@ -64,15 +72,16 @@ function matchRoutes(series: readonly Series[], flows: readonly Flow[]): Pick<Ma
   if (only && flows.length === 1 && !routeOf(only))
     return {
       flows: new Map(),
-      strayRate: null,
+      strayShare: NONE,
       matches: routes.map(({ route }) => ({ measured: routeText(route), type: 'flow', name: only.name, by: 'only flow' })),
       unmatched: [],
     };
   const all = routes.reduce((sum, { rate }) => sum + (rate?.value ?? 0), 0);
+  const rateOf = (own: readonly { readonly rate: Figure | undefined }[]): Figure => sumOf(own.flatMap(({ rate }) => rate ?? []));
   const free = flows.filter((flow) => found.every((each) => each.flow !== flow));
   return {
     flows: new Map([...groupBy(found, ({ flow }) => flow.name)].map(([name, own]) => [name, joinedSeries(own.map((each) => each.series))])),
-    strayRate: stray.length > 0 ? sumOf(stray.flatMap(({ rate }) => rate ?? [])) : null,
+    strayShare: all > 0 && stray.length > 0 ? shareOf(rateOf(stray), rateOf(found)) : NONE,
     matches: found.map(({ route, flow, by }) => ({ measured: routeText(route), type: 'flow', name: flow.name, by })),
     unmatched: stray
       .map(({ route, rate, rivals }) => ({

@@ -7,7 +7,7 @@ import type { Level, Observation, ObservedMetric } from '../levels.js';
 import type { Figure, Period } from '../measurements.js';
 import { callsIn } from './calls.js';
 import { originsIn } from './designed-load.js';
-import type { MatchedSource } from './index.js';
+import { FEW_STRAYS, type MatchedSource } from './index.js';
 import { meanRate } from './periods.js';
 
 /** A level with the facts about its period that the fit does not need. */
@@ -58,7 +58,9 @@ export function levelsOf(
   // The total adds nothing to the series of its routes, unless they lack times.
   const hasTimes = requests.some(([, periods]) => periods.some(({ latency }) => latency));
   if (source.total && !hasTimes) requests.push([{ type: 'total' }, source.total.periods]);
-  const components = [...source.components].map(([name, { periods }]) => [{ type: 'component', name }, periods] as const);
+  const components = [...source.components].map(
+    ([name, { periods }]) => [{ type: 'component', name }, source.hasOtherLoad ? periods.map(withoutRequests) : periods] as const,
+  );
   const series = [...requests, ...components];
   const constants = new Set(architecture.constants?.map(({ name }) => name));
   const { sampled = false } = source.measurements;
@@ -89,13 +91,18 @@ export function levelsOf(
           of.type === 'component' && replicas >= 1 ? [[of.name, Math.round(replicas)]] : [],
         ),
       ),
-      flaw: flawOf(used, sampled),
+      flaw: flawOf(used, source),
     };
   }).filter(({ level }) => level.observations.length > 0);
 }
 
-function flawOf(periods: readonly Period[], sampled: boolean): string | null {
-  if (sampled) return 'sampled traces do not show the load';
+function withoutRequests({ rate: _rate, latency: _latency, errors: _errors, ...period }: Period): Period {
+  return period;
+}
+
+function flawOf(periods: readonly Period[], { measurements, flows, strayShare }: MatchedSource): string | null {
+  if (measurements.sampled) return 'sampled traces do not show the load';
+  if (flows.size > 0 && strayShare.value > FEW_STRAYS) return 'a part of the load matches no flow';
   if (periods.some(({ unsteady }) => unsteady)) return 'the period is not steady';
   const isDistorted = periods.some(({ includesFailures, errors }) => includesFailures && (errors?.value ?? 0) > FEW_FAILURES);
   return isDistorted ? 'the times include failed requests' : null;

@@ -13,6 +13,15 @@ export function sumOf(figures: readonly Figure[]): Figure {
   return weightedSum(figures.map((figure) => [figure, 1]));
 }
 
+/** The share of one rate in its sum with another. */
+export function shareOf(own: Figure, others: Figure): Figure {
+  const total = own.value + others.value;
+  if (!(total > 0)) return { value: 0, noise: null };
+  const noise =
+    own.noise === null || others.noise === null ? null : Math.hypot(own.noise * others.value, others.noise * own.value) / total ** 2;
+  return { value: own.value / total, noise };
+}
+
 /** Undefined when a part with a weight lacks its figure. */
 function meanOf(
   periods: readonly Period[],

@@ -49,9 +49,9 @@ export function routeAdvice(measured: Route, free: readonly Flow[], rivals: read
   const property = `route: ${JSON.stringify(routeText(measured))}`;
   if (rivals.length > 0) return `it fits ${shortList(rivals.map(({ name }) => name))}: write \`${property}\` in only one of them`;
   const names = free.filter((flow) => !routeOf(flow)).map(({ name }) => name);
-  const [similar] = namesOf(measured).flatMap((name) => nearest(name, names) ?? []);
-  if (similar !== undefined) return `add \`${property}\` to the flow ${similar}`;
-  return names.length > 0 ? `add \`${property}\` to its flow (${shortList(names, 3)})` : `add a flow with \`${property}\``;
+  const [similar] = names.length === 1 ? names : namesOf(measured).flatMap((name) => nearest(name, names) ?? []);
+  if (similar !== undefined) return `add \`${property}\` to its flow, probably ${similar}`;
+  return names.length > 0 ? `add \`${property}\` to its flow, one of ${shortList(names, 3)}` : `add a flow with \`${property}\``;
 }
 
 function isNamed(flow: Flow, name: string): boolean {

@@ -70,7 +70,7 @@ function panel({ source, subject, metric, unit, measured, designed, fitted }: Cu
         `<path d="M${x(0)} ${y(time)}H${x(right)}" stroke="${palette.grid}"/>${text(x(0) - 6, y(time) + 4, time === 0 ? '0' : formatQuantity(time, 'duration'), 'text-anchor="end"')}`,
     ),
     ...loads.map((load) => text(x(load), y(0) + 16, load === 0 ? '0' : loadText(load), 'text-anchor="middle"')),
-    text(x(right / 2), y(0) + 33, unit === 'rate' ? 'requests' : 'users', 'text-anchor="middle"'),
+    text(x(right / 2), y(0) + 33, unit === 'rate' ? 'total load' : 'users', 'text-anchor="middle"'),
     line(designed, palette.designed, DASHES),
     line(fitted, palette.fitted, ''),
     ...measured.map(({ load, value, noise }) => {

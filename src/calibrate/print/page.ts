@@ -14,8 +14,8 @@ const THEME: Palette = {
 };
 
 const STYLE = `
-body { padding: 8px 20px 32px; line-height: 1.45; --designed: #f0883e; --good: #73c991; }
-body.vscode-light, body.vscode-high-contrast-light { --designed: #bc4c00; --good: #1a7f37; }
+body { color: var(--vscode-foreground); background: var(--vscode-editor-background); padding: 8px 20px 32px; line-height: 1.45; --designed: #f0883e; --good: #73c991; --bad: #ff7b72; }
+body.vscode-light, body.vscode-high-contrast-light { --designed: #bc4c00; --good: #1a7f37; --bad: #cf222e; }
 h1 { font-size: 1.4em; font-weight: 600; margin: 12px 0 4px; }
 h2, summary { font-size: 1.1em; font-weight: 600; margin: 22px 0 6px; }
 summary { cursor: pointer; }
@@ -27,11 +27,11 @@ th, td { padding: 3px 14px 3px 0; text-align: left; vertical-align: top; border-
 th { font-weight: 400; }
 code { color: inherit; background: none; padding: 0; font-family: var(--vscode-editor-font-family); }
 .right { text-align: right; white-space: nowrap; }
-.name { white-space: nowrap; }
+td:has(.name) { white-space: nowrap; }
 .detail { color: var(--vscode-descriptionForeground); }
 .good { color: var(--good); }
 .warning { color: var(--designed); }
-.bad { color: var(--vscode-errorForeground); }
+.bad { color: var(--bad); }
 button { margin-top: 8px; padding: 4px 12px; font: inherit; cursor: pointer; border-radius: 2px; color: var(--vscode-button-foreground);
   background: var(--vscode-button-background); border: 1px solid var(--vscode-button-border, transparent); }
 button:hover { background: var(--vscode-button-hoverBackground); }
@@ -40,6 +40,7 @@ button:hover { background: var(--vscode-button-hoverBackground); }
 const MARK_NAMES: ReadonlyMap<string, string> = new Map([
   ['✓', 'agrees'],
   ['✗', 'differs'],
+  ['~', 'too noisy'],
   ['?', 'unknown'],
 ]);
 
@@ -49,7 +50,7 @@ export function calibrationPage(calibration: Calibration, nonce: string): string
   const [short, long] = [sectionsOf(calibration, false), sectionsOf(calibration, true)];
   const shortened = long.filter(({ heading, rows }) => rows.length !== short.find((each) => each.heading === heading)?.rows.length);
   const body = [
-    `<h1>${escaped(withVariant(calibration.architecture, calibration))}</h1>`,
+    `<h1>Calibration of ${escaped(withVariant(calibration.architecture, calibration))}</h1>`,
     `<p>${cellHtml(headline(calibration))}</p>`,
     edits.some(({ obstacle }) => obstacle === null) ? '<button id="preview">Preview Edits…</button>' : '',
     curves.length > 0 ? latencyChart(curves, THEME) : '',

@@ -1,7 +1,7 @@
 // The parts of a calibration in words, for the terminal and for the editor.
-import { counted, formatQuantity, formatWithin, shortList, type Dimension } from '../../model/index.js';
+import { counted, formatQuantity, formatWithin, groupBy, shortList, type Dimension } from '../../model/index.js';
 import type { Cell, Span } from '../../report/text.js';
-import type { Calibration, Comparison, SourceSummary, ValueEdit, Verdict } from '../calibration.js';
+import type { Calibration, Comparison, SourceSummary, ValueEdit } from '../calibration.js';
 
 export interface Section {
   readonly heading: string;
@@ -14,11 +14,14 @@ export interface Section {
 /** Without details, a table has at most this many rows. */
 const MOST = { comparisons: 30, unmatched: 8 };
 
+const MINOR: readonly Comparison['metric'][] = ['p50', 'p90', 'p95', 'errors'];
+
 const DIMENSIONS: Readonly<Record<Comparison['unit'], Dimension>> = { s: 'duration', '1/s': 'rate', ratio: 'percent', '1': 'number' };
 
-const MARKS: Readonly<Record<Verdict, Required<Span>>> = {
+const MARKS: Readonly<Record<Comparison['verdict'], Required<Span>>> = {
   agrees: { text: '✓', tone: 'good' },
   drifted: { text: '✗', tone: 'bad' },
+  noisy: { text: '~', tone: 'detail' },
   unknown: { text: '?', tone: 'warning' },
 };
 
@@ -29,10 +32,23 @@ export function headline({ verdict, comparisons }: Calibration): Required<Span> 
   const text = (): string => {
     if (comparisons.length === 0) return 'Nothing was compared: no measurement matches the design';
     if (verdict === 'drifted') return `${count} of ${all} ${count === 1 ? 'differs' : 'differ'} from the design beyond the noise`;
-    if (verdict === 'agrees') return `${all} ${count === 1 ? 'agrees' : 'agree'} with the design`;
+    if (verdict === 'agrees') {
+      const noisy =
+        count < comparisons.length
+          ? `; ${comparisons.length - count} more ${comparisons.length - count === 1 ? 'is' : 'are'} too noisy to tell`
+          : '';
+      return `${counted(count, 'measured value')} ${count === 1 ? 'agrees' : 'agree'} with the design${noisy}`;
+    }
+    const noiseless = comparisons.filter((each) => each.verdict === 'unknown' && each.noise === null && each.unit === 's' && each.designed);
+    const [widest] = noiseless.toSorted((a, b) => factorOf(b) - factorOf(a));
+    if (widest && noiseless.length * 2 >= count) return `The noise is unknown, and the largest difference is ${differenceText(widest)}`;
     return count > 0 ? `${count} of ${all} cannot be judged` : 'The measurements have too much noise to show a drift';
   };
   return { text: `${MARKS[verdict].text} ${text()}`, tone: MARKS[verdict].tone };
+}
+
+function factorOf({ measured, designed }: Comparison): number {
+  return Math.abs(Math.log(measured / (designed ?? measured)));
 }
 
 export function sectionsOf(calibration: Calibration, details: boolean): Section[] {
@@ -86,34 +102,36 @@ function unmatchedSection({ unmatched, unmeasured }: Calibration, details: boole
     ),
     align: ['left', 'right'],
     paragraphs: [
-      ...(shown.length < unmatched.length ? [`${unmatched.length - shown.length} more are in the details.`] : []),
+      ...(shown.length < unmatched.length ? [`More in the details: ${unmatched.length - shown.length}.`] : []),
       ...(unmeasured.length > 0 ? [`Flows without measurements: ${shortList(unmeasured, details ? Infinity : 10)}.`] : []),
     ],
   };
 }
 
-function comparisonSection({ comparisons, sources }: Calibration, details: boolean): Section {
-  const kept = new Set(details ? comparisons : byImportance(comparisons).slice(0, MOST.comparisons));
-  const shown = comparisons.filter((each) => kept.has(each));
+function comparisonSection({ comparisons }: Calibration, details: boolean): Section {
+  const kept = new Set(details ? comparisons : byImportance(telling(comparisons)).slice(0, MOST.comparisons));
+  const bySubject = groupBy(comparisons, ({ source, subject, load }) => JSON.stringify([source, load && subject]));
+  const shown = [...bySubject.values()].flat().filter((each) => kept.has(each));
   // A reason that many rows share is printed once.
   const reasons = shown.flatMap(({ verdict, reason, metric }) =>
     verdict === 'unknown' && reason !== null && metric !== 'call' ? reason : [],
   );
   const common = reasons.length > 2 && new Set(reasons).size === 1 ? reasons[0] : undefined;
+  const remarkOf = ({ reason }: Comparison): string => (reason === null || reason === common ? '' : reason);
   const columns: readonly (readonly [heading: string, align: 'left' | 'right', cell: (each: Comparison) => Cell, isShown?: boolean])[] = [
-    ['Source', 'left', ({ source }) => source, sources.length > 1],
-    ['Subject', 'left', ({ subject }) => ({ text: subject, tone: 'name' })],
+    ['Subject', 'left', ({ subject, verdict }) => [MARKS[verdict], { text: ` ${subject}`, tone: 'name' }]],
     ['Load', 'right', loadText, shown.some(({ load }) => load)],
     ['Metric', 'left', ({ metric }) => metric.replace('_', ' ')],
     ['Measured', 'right', measuredText],
     ['Designed', 'right', designedText],
     ['Difference', 'right', differenceText],
     ['Fitted', 'right', (each) => (each.fitted === undefined ? '' : valueText(each.fitted, each)), shown.some((each) => 'fitted' in each)],
-    ['Verdict', 'left', ({ verdict, reason }) => [MARKS[verdict], { text: reason === null || reason === common ? '' : ` ${reason}` }]],
+    ['Source', 'left', ({ source }) => source, new Set(shown.map(({ source }) => source)).size > 1],
+    ['Remark', 'left', remarkOf, shown.some((each) => remarkOf(each) !== '')],
   ];
   const used = columns.filter(([, , , isShown = true]) => isShown);
   const hidden = comparisons.filter((each) => !kept.has(each));
-  const failing = hidden.filter(({ verdict }) => verdict !== 'agrees').length;
+  const marks = [...groupBy(hidden, ({ verdict }) => MARKS[verdict].text)].map(([mark, { length }]) => `${length} ${mark}`);
   return {
     heading: 'Measured against designed',
     rows: table(
@@ -122,17 +140,30 @@ function comparisonSection({ comparisons, sources }: Calibration, details: boole
     ),
     align: used.map(([, align]) => align),
     paragraphs: [
+      ...(shown.some(({ verdict }) => verdict === 'noisy') ? ['~ means that the noise could hide twice the designed value.'] : []),
       ...(common === undefined ? [] : [`? means that ${common}.`]),
-      ...(hidden.length > 0 ? [`${hidden.length} more are in the details${failing > 0 ? `; ${failing} of them not ✓` : ', all ✓'}.`] : []),
+      ...(hidden.length > 0 ? [`More in the details: ${marks.join(', ')}.`] : []),
     ],
   };
+}
+
+/** Leaves out the minor metrics of a subject, unless they are its only ones or have a verdict of their own. */
+function telling(comparisons: readonly Comparison[]): Comparison[] {
+  return [...groupBy(comparisons, ({ source, subject, load }) => JSON.stringify([source, subject, load])).values()].flatMap((own) => {
+    const major = own.filter(({ metric, measured }) => !MINOR.includes(metric) || (metric === 'errors' && measured >= 0.01));
+    const isTold = ({ verdict, unit }: Comparison): boolean =>
+      major.some(
+        (each) => each.unit === 's' && (verdict === 'agrees' || verdict === 'noisy' || (unit === 's' && each.verdict === verdict)),
+      );
+    return own.filter((each) => major.includes(each) || !isTold(each));
+  });
 }
 
 /** Values of a whole source come first, then drifts, and among them the mean and p99 at the highest loads. */
 export function byImportance(comparisons: readonly Comparison[]): Comparison[] {
   const rank = ({ verdict, load, metric }: Comparison): number =>
-    (verdict === 'agrees' ? 10 : verdict === 'unknown' ? 5 : 0) +
-    (load === null ? 0 : ['p50', 'p90', 'p95', 'errors'].includes(metric) ? 4 : 1);
+    (verdict === 'agrees' ? 10 : verdict === 'noisy' ? 11 : verdict === 'unknown' ? 5 : 0) +
+    (load === null ? 0 : MINOR.includes(metric) ? 4 : 1);
   return comparisons.toSorted((a, b) => rank(a) - rank(b) || (b.load?.value ?? 0) - (a.load?.value ?? 0));
 }
 

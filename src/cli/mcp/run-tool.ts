@@ -42,6 +42,8 @@ function outputOf(job: ToolJob, workspace: Workspace, host: ToolHost): Promise<O
       return compare(job.input, workspace);
     case 'export':
       return exportDesign(job.input, workspace);
+    case 'calibrate':
+      return import('./tools/calibrate.js').then(({ calibrate }) => calibrate(job.input, workspace, host.onProgress));
     case 'describe':
       return describe(job.input, host.manual);
   }

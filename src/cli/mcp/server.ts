@@ -44,6 +44,11 @@ const TOOLS: Readonly<Record<ToolName, { readonly title: string; readonly descri
     description:
       'Generates Terraform, AWS CDK, Docker Compose, Kubernetes, monitoring, k6 or diagram files. With `folder` it writes them, unless an edit conflicts or a deployment would destroy data. It deploys nothing.',
   },
+  calibrate: {
+    title: 'Calibrate a design from measurements',
+    description:
+      'Compares a design with load tests, access logs, Prometheus results, traces or a table of load against latency. Returns the differences beyond the noise, and edits with measured rates and shares and fitted service times. Use it instead of copying a measured latency into `time`.',
+  },
   describe: {
     title: 'Read the Arch reference',
     description:

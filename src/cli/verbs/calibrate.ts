@@ -1,15 +1,14 @@
 import path from 'node:path';
 import type { Calibration } from '../../calibrate/calibration.js';
+import { unknownKept } from '../../calibrate/edits/kept.js';
 import { calibrate } from '../../calibrate/index.js';
 import type { Measurements } from '../../calibrate/measurements.js';
 import { latencyChart, PALETTES } from '../../calibrate/print/chart.js';
 import { calibrationText } from '../../calibrate/print/text.js';
 import { readMeasurementFiles } from '../../files/measurement-files.js';
 import { isSamePath } from '../../files/real-path.js';
-import type { Architecture } from '../../model/index.js';
 import { checkBeside, writeDesign } from '../design-output.js';
 import { withEditable } from '../design-text.js';
-import { didYouMean } from '../did-you-mean.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { loadDesign } from '../load.js';
 import { interruptible, type LongRun } from '../long-run.js';
@@ -53,7 +52,8 @@ export async function calibrateDesign(
   if (output !== undefined && architecture.set)
     throw new CommandError('edits cannot be written with --set, because they would be for values that the file does not have');
   await checkTargets({ output, chart }, input.path, from, host);
-  checkKept(keep, architecture);
+  const unknown = unknownKept(keep, architecture);
+  if (unknown !== null) throw new CommandError(`--keep ${unknown}`);
   const read: string[] = [];
   const { calibration, text } = await interruptible(host, terminal, (run) =>
     withEditable(input, { ...host, onRead: (each) => read.push(each) }, async (design) => {
@@ -125,18 +125,6 @@ async function checkTargets(
     throw new CommandError(`${output} has measurements; choose another file with -o`);
   if (chart !== undefined && [design, output ?? design, ...from].some((each) => isSame(each, chart)))
     throw new CommandError(`${chart} is also read or written by this command; choose another file with --chart`);
-}
-
-function checkKept(patterns: readonly string[], { components, flows, catalogue }: Architecture): void {
-  const propertiesOf = (kind: string): string[] =>
-    catalogue.kinds.find(({ name }) => name === kind)?.properties.map(({ name }) => name) ?? [];
-  const owners = [
-    ...components.map(({ id, kind }) => [id, propertiesOf(kind)] as const),
-    ...flows.map(({ name }) => [name, ['share']] as const),
-  ];
-  const known = owners.flatMap(([name, properties]) => [name, ...properties.flatMap((each) => [`${name}.${each}`, `*.${each}`])]);
-  const unknown = patterns.find((each) => !known.includes(each));
-  if (unknown !== undefined) throw new CommandError(`--keep ${unknown} names no component, flow or property${didYouMean(unknown, known)}`);
 }
 
 async function saveChart(chart: string, { curves }: Calibration, theme: 'light' | 'dark', host: Host, terminal: Terminal): Promise<void> {

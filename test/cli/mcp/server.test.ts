@@ -45,7 +45,7 @@ afterAll(async () => {
 
 test('every tool has valid schemas for its input and output', async () => {
   const { tools } = await mcp.client.listTools();
-  expect(tools.map(({ name }) => name)).toEqual(['check', 'what_if', 'simulate', 'explain', 'compare', 'export', 'describe']);
+  expect(tools.map(({ name }) => name)).toEqual(['check', 'what_if', 'simulate', 'explain', 'compare', 'export', 'calibrate', 'describe']);
   const ajv = new Ajv2020({ strict: true, allowUnionTypes: true });
   for (const { inputSchema, outputSchema } of tools)
     for (const schema of [inputSchema, outputSchema ?? {}]) expect(ajv.compile(schema)('a text')).toBe(false);
@@ -240,6 +240,14 @@ test('the guide, the kinds and the rules are resources', async () => {
   expect((await mcp.call('describe', { topic: 'guide' })).markdown).toMatch(/^# Spandrel/);
 });
 
+test('calibrate returns the differences, and edits that write the service time and not the latency', async () => {
+  // M/M/1 with a service time of 5 ms.
+  writeFileSync(path.join(workspace, 'load.csv'), 'rate,mean (ms)\n40,6.25\n100,10\n160,25\n');
+  const answer = await mcp.call('calibrate', { file: 'queue.arch', from: ['load.csv'] });
+  expect(answer.comparisons).toContainEqual(expect.objectContaining({ value: 'mean of default at 40/s', designed: '16.7ms' }));
+  expect(applied(QUEUE, answer.edits)).toMatch(/\/\/ calibrated a\.time: load\.csv.*time: (?:exponential\()?5ms/s);
+});
+
 describe('refusals', () => {
   test.each([
     ['check', {}, 'Pass the design as `file` or as `text`'],
@@ -254,6 +262,9 @@ describe('refusals', () => {
     ['what_if', { text: QUEUE }, 'Pass a change'],
     ['what_if', { text: QUEUE, set: [{ component: 'a', property: 'replica', value: 2 }] }, 'did you mean `replicas'],
     ['what_if', { text: QUEUE, replace: [{ old: 'a', new: 'b' }] }, 'it must occur once'],
+    ['calibrate', { text: QUEUE, from: ['linked/times.csv'] }, 'linked/times.csv is outside the workspace'],
+    ['calibrate', { text: QUEUE, from: ['.'] }, '. is not a file'],
+    ['calibrate', { text: QUEUE, from: ['queue.arch'], keep: ['a.tme'] }, 'did you mean a.time?'],
     ['describe', { topic: 'postgres' }, 'did you mean `sql_database'],
     ['describe', { topic: '../../package' }, 'There is no topic'],
   ] as const)('%s with %j says: %s', async (tool, input, message) => {

@@ -58,6 +58,18 @@ describe('Import Existing System', () => {
     await repaired;
   });
 
+  it('calibrates a design in a thread, and shows the result in a panel', async () => {
+    const [design, table] = [vscode.Uri.joinPath(folder, 'queue.arch'), vscode.Uri.joinPath(folder, 'load.csv')];
+    await vscode.workspace.fs.writeFile(design, new TextEncoder().encode('users u { rate: 9/s }\napp_server a\nu -> a\n'));
+    await vscode.workspace.fs.writeFile(table, new TextEncoder().encode('rate,mean (ms)\n40,6.25\n100,10\n'));
+    await vscode.commands.executeCommand('arch.calibrate', { uri: design.toString(), from: [table] });
+    await until(
+      'the panel',
+      () => vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs.map(({ label }) => label)),
+      (labels) => labels.includes('Calibration of queue.arch'),
+    );
+  });
+
   it('asks before it renders a Helm chart, and writes nothing when the question is closed', async () => {
     await deploy(2);
     const chart = new TextEncoder().encode('apiVersion: v2\nname: shop\nversion: 1.0.0\n');
