@@ -103,3 +103,8 @@ export function numberOf(cell: string): number {
   const isDecimal = /^(?:\d+|[1-9]\d{0,2}(?:\.\d{3})+)(?:,\d+(?:e-\d+)?)?$/i.test(digits) && !/^[1-9]\d{0,2},\d{3}$/.test(digits);
   return isDecimal ? Number(digits.replaceAll('.', '').replace(',', '.')) : NaN;
 }
+
+/** A whole number, in which a point or a comma before three digits can only separate thousands. */
+export function countOf(cell: string): number {
+  return /^[1-9]\d{0,2}(?:[.,]\d{3})+$/.test(cell) ? Number(cell.replace(/[.,]/g, '')) : numberOf(cell);
+}

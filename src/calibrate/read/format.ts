@@ -42,7 +42,7 @@ export interface Format {
 /** A longer line is cut off. */
 const MAX_LINE = 2 ** 20;
 
-/** Passes on each line that is not empty, with its number. A line ends with LF, or with CR in a file that has no LF. */
+/** Passes on each line that is not empty, with its number. A line ends with LF, CR or both. */
 export function lineSink(file: Head, onLine: (line: string, number: number) => void, onEnd?: () => void): Sink {
   const lineEnd = file.text.includes('\n') || !file.text.includes('\r') ? '\n' : '\r';
   let rest = '';
@@ -51,7 +51,10 @@ export function lineSink(file: Head, onLine: (line: string, number: number) => v
     let end = line.length;
     while (line.charCodeAt(end - 1) === 13) end--;
     number++;
-    if (end > 0) onLine(line.slice(0, end), number);
+    const text = line.slice(0, end);
+    if (text.includes('\r')) {
+      for (const part of text.split('\r')) if (part.trim() !== '') onLine(part, number);
+    } else if (text.trim() !== '') onLine(text, number);
   };
   return {
     write(text) {

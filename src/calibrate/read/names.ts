@@ -45,6 +45,7 @@ function foldedPath(path: string): string {
 export function cleanLabel(label: string): string {
   const words = label
     .slice(0, 4 * MAX_NAME)
+    .normalize()
     .replace(/[?].*|\b(?:bearer|basic) \S{12}.*/is, '')
     .split(/[\s\p{Cc}]+/u)
     .map((word) => {

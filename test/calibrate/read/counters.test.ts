@@ -66,6 +66,11 @@ describe('summaries', () => {
     expect(codesOf(result)).toEqual(['summary', 'coordinated-omission', 'failures-in-latency', 'skipped-files']);
   });
 
+  test('Locust, after a spreadsheet added separators of thousands and mixed the line ends', async () => {
+    const text = 'Type;Name;Request Count;Failure Count;Requests/s;99%\nGET;/a;1;0;1;1\r;Aggregated;1.200;0;10,5;2.000\r\n';
+    expect(periodsOf(await read(text))).toMatchObject([{ requests: 1200, rate: near(10.5), latency: { p99: near(2) } }]);
+  });
+
   test('the history of Locust gives the mean of each step, and no percentile of the run so far', async () => {
     const periods = periodsOf(await read(locustHistory()));
     expect(periods).toMatchObject([

@@ -53,6 +53,24 @@ test.each([
   expect(await errorOf(text)).toContain(message);
 });
 
+test.each([
+  ['a heading', 'latency_ms', (ms: number) => `${ms}`],
+  ['units in cells', '', (ms: number) => `${ms}ms`],
+  ['seconds', '', (ms: number) => `${ms / 1000}`],
+  ['decimal commas', 'id;Duration (s)', (ms: number) => `7;0,0${ms}`],
+])('a list of latencies with %s is one period without a rate', async (_, heading, cell) => {
+  const [period, ...others] = periodsOf(
+    await read([heading, ...Array.from({ length: 200 }, (_, index) => cell(10 + (index % 2) * 20))].join('\n')),
+  );
+  expect([period?.requests, period?.rate, period?.start, others]).toEqual([200, undefined, undefined, []]);
+  expect(period?.latency?.mean?.value).toBeCloseTo(0.02, 9);
+});
+
+test('a list of latencies with timestamps has a rate', async () => {
+  const rows = Array.from({ length: 200 }, (_, index) => `${1_772_409_600_000 + index * 100},20`);
+  expect(periodsOf(await read(['timestamp,latency_ms', ...rows].join('\n')))[0]?.rate?.value).toBeCloseTo(10, 3);
+});
+
 test('reads UTF-16 and Windows-1252', async () => {
   const text = 'users\tmean (µs)\n5\t250';
   for (const bytes of [Buffer.from(`\ufeff${text}`, 'utf16le'), Buffer.from(text, 'latin1')])

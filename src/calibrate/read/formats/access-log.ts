@@ -38,7 +38,7 @@ function logReader(parse: LineParser): Reader {
       const file = { first: Infinity, last: 0, requests: 0 };
       const onLine = (text: string): void => {
         const line = text.length > MAX_LINE ? undefined : parse(text);
-        if (line === undefined && text.trim() !== '') skipped++;
+        if (line === undefined) skipped++;
         if (!line) return;
         const { instant, latency, upstream } = line;
         timeline.arrive(instant, line.isEnd ? latency : 0);

@@ -5,6 +5,7 @@ import { HAPROXY_LOG } from './haproxy-log.js';
 import { JMETER } from './jmeter.js';
 import { K6_POINTS } from './k6-points.js';
 import { K6_SUMMARY } from './k6-summary.js';
+import { LATENCIES } from './latencies.js';
 import { LOCUST_HISTORY, LOCUST_STATS } from './locust.js';
 import { NGINX_LOG } from './nginx-log.js';
 import { PG_STAT_STATEMENTS } from './pg-stat-statements.js';
@@ -14,7 +15,7 @@ import { TABLE } from './table.js';
 import { TRACES } from './traces.js';
 import { WRK } from './wrk.js';
 
-/** A file has the first format that detects it. The table accepts the most, so it is last. */
+/** A file has the first format that detects it. Plain tables accept the most, so they are last. */
 export const FORMATS: readonly Format[] = [
   K6_POINTS,
   K6_SUMMARY,
@@ -32,4 +33,5 @@ export const FORMATS: readonly Format[] = [
   PG_STAT_STATEMENTS,
   REDIS_INFO,
   TABLE,
+  LATENCIES,
 ];

@@ -1,5 +1,5 @@
 import { counted } from '../../../model/index.js';
-import { numberOf, rowSink, separatorOf } from '../csv.js';
+import { countOf, rowSink, separatorOf } from '../csv.js';
 import { detached, ReadError, type Content, type Format, type Head, type Reader, type Sink, type SourceFile } from '../format.js';
 import { instantReader } from '../instant.js';
 import { CLOSED_LOAD, skippedNotes } from '../notes.js';
@@ -123,13 +123,13 @@ class Samples implements Reader {
 
   private add({ time, elapsed, label, success, threads, isTransaction }: Sample): void {
     const instant = this.instantAt(time);
-    const outcome = { latency: numberOf(elapsed) / 1000, failed: /^(?:false|0)$/i.test(success) };
+    const outcome = { latency: countOf(elapsed) / 1000, failed: /^(?:false|0)$/i.test(success) };
     if (!instant || !(outcome.latency >= 0) || !/^(?:true|false|[01]|)$/i.test(success)) {
       this.skipped++;
       return;
     }
     if (isTransaction) this.transactions++;
-    this.timeline.arrive(instant, 0, numberOf(threads) || NaN);
+    this.timeline.arrive(instant, 0, countOf(threads) || NaN);
     if (!isTransaction || !this.hasRequests) this.timeline.record(this.timeline.total, outcome);
     this.timeline.record(this.timeline.routes.ofLabel(label), outcome);
   }

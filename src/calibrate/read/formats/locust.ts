@@ -1,6 +1,6 @@
 import { ensure } from '../../../import/data.js';
 import type { Series, Subject } from '../../measurements.js';
-import { numberOf, rowSink, separatorOf, type Row } from '../csv.js';
+import { countOf, numberOf, rowSink, separatorOf, type Row } from '../csv.js';
 import { ReadError, type Format, type Head, type Reader } from '../format.js';
 import { instantOf } from '../instant.js';
 import { routeSubject } from '../names.js';
@@ -35,10 +35,12 @@ function statsReader(): Reader {
   const rows = new Map<string, { subject: Subject; summary: Summary }>();
   let skipped = 0;
   const onRow = (row: Row): void => {
-    const [requests = NaN, failed = NaN, rate = NaN] = ['requestcount', 'failurecount', 'requests/s'].map((key) => numberOf(row(key)));
+    // A spreadsheet's own row of totals has no name.
+    if (row('name') === '') return;
+    const [requests, failed, rate] = [countOf(row('requestcount')), countOf(row('failurecount')), numberOf(row('requests/s'))];
     if (!(requests >= failed && rate >= 0)) skipped++;
     if (!(requests > 0 && requests >= failed && rate >= 0)) return;
-    const percentiles = PERCENTILES.map(([name, share]) => [name, numberOf(row(`${share * 100}%`)) / 1000] as const);
+    const percentiles = PERCENTILES.map(([name, share]) => [name, countOf(row(`${share * 100}%`)) / 1000] as const);
     const times = { mean: numberOf(row('averageresponsetime')) / 1000, ...Object.fromEntries(percentiles) };
     const summary = { requests, failed, rate, times, isApart: false };
     const subject = subjectOf(row);
@@ -76,7 +78,7 @@ function historyReader(): Reader {
   const onRow = (row: Row): void => {
     if (++rows > MAX_ROWS) throw new ReadError(`has more than ${MAX_ROWS} rows, the limit; run Locust without \`--csv-full-history\``);
     const time = instantOf(row('timestamp'))?.time;
-    const requests = numberOf(row('totalrequestcount'));
+    const requests = countOf(row('totalrequestcount'));
     if (time === undefined || !(requests >= 0)) {
       skipped++;
       return;
@@ -87,12 +89,12 @@ function historyReader(): Reader {
     }));
     const add = (field: Field, value: number): unknown => value >= 0 && ensure(fields, field, () => []).push([time, value]);
     add('requests', requests);
-    add('failed', numberOf(row('totalfailurecount')));
+    add('failed', countOf(row('totalfailurecount')));
     // Rounding in the file must not make the sum fall, which would look like a reset.
     const [before, isSame] = [fields.get('time')?.at(-1)?.[1] ?? 0, requests >= (fields.get('requests')?.at(-2)?.[1] ?? 0)];
     add('time', Math.max(isSame ? before : 0, (requests * numberOf(row('totalaverageresponsetime'))) / 1000));
-    add('users', numberOf(row('usercount')));
-    for (const [name, share] of PERCENTILES) add(name, numberOf(row(`${share * 100}%`)) / 1000);
+    add('users', countOf(row('usercount')));
+    for (const [name, share] of PERCENTILES) add(name, countOf(row(`${share * 100}%`)) / 1000);
   };
   return {
     open: (file) => rowSink(file, HISTORY, onRow),

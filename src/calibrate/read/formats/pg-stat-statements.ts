@@ -1,6 +1,6 @@
 import { sum } from '../../../import/data.js';
 import type { Period, Series, SourceNote } from '../../measurements.js';
-import { cellsOf, headingKey, numberOf, rowSink, separatorOf, type Row } from '../csv.js';
+import { cellsOf, countOf, headingKey, numberOf, rowSink, separatorOf, type Row } from '../csv.js';
 import { figure, rateOf } from '../figures.js';
 import { lineSink, present, ReadError, type Content, type Format, type Head, type Reader, type Sink } from '../format.js';
 import { instantOf } from '../instant.js';
@@ -145,7 +145,7 @@ function reader(): Reader {
         // The time of a nested statement is part of that of its caller.
         if (!operation || /^f/i.test(row('toplevel'))) return;
         const seconds = (name: string): number => numberOf(row(`${name}exectime`) || row(`${name}time`)) / 1000;
-        const calls = numberOf(row('calls'));
+        const calls = countOf(row('calls'));
         const time = seconds('total') >= 0 ? seconds('total') : seconds('mean') * calls;
         if (!(calls >= 0 && time >= 0)) skipped++;
         if (!(calls > 0 && time >= 0)) return;

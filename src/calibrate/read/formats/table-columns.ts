@@ -54,6 +54,7 @@ export function unitOf(written: string): string | undefined {
 export function columnOf(heading: string): Column {
   const all = heading
     .slice(0, 100)
+    .normalize('NFKC')
     .replace(/([a-z]{2})([A-Z])/g, '$1 $2')
     .toLowerCase()
     .replace(/[/%]/g, ' $&')

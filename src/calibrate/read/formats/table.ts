@@ -110,7 +110,7 @@ class Table {
   }
 
   private fault({ line }: TableRow, index: number, text: string): ReadError {
-    return new ReadError(`has in line ${line}, column \`${cleanLabel(this.headings[index] ?? '')}\`, ${text}`);
+    return new ReadError(`has in line ${line}, column \`${this.headings[index]?.replace(/\s+/g, ' ').slice(0, 40) ?? ''}\`, ${text}`);
   }
 
   private numberOf(digits: string): number | undefined {
@@ -204,7 +204,7 @@ class Table {
 }
 
 function readTable(text: string): Content {
-  const lines = text.split(/\r*\n|\r/);
+  const lines = text.normalize('NFKC').split(/\r*\n|\r/);
   const { separator, convert } = layoutOf(lines.filter((line) => line.trim() !== '')) ?? { separator: ',', convert: String };
   const records: TableRow[] = [];
   const sink = recordSink({ text: '\n', lines }, separator, (cells, line) =>
@@ -216,7 +216,7 @@ function readTable(text: string): Content {
   const start = records.findIndex(({ cells }) => areHeadings(cells));
   const headings = records[start]?.cells ?? [];
   const below = records.slice(start + 1).filter(({ cells }) => cells.some((cell) => /[\p{L}\d%]/u.test(cell)) && !areHeadings(cells));
-  const units = below[0]?.cells.map((cell) => (cell === '' ? '' : unitOf(cell.replace(/[()[\]]/g, '')))) ?? [];
+  const units = below[0]?.cells.map((cell) => unitOf(cell.replace(/[()[\]]/g, '')) ?? (/\d/.test(cell) ? undefined : '')) ?? [];
   const hasUnits = units.every((unit) => unit !== undefined);
   const loads = headings.flatMap((heading, index) => (LOADS.includes(columnOf(heading).meaning) ? [index] : []));
   const hasRoutes = headings.some((heading) => columnOf(heading).meaning === 'route');
