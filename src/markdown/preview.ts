@@ -28,8 +28,8 @@ interface Page {
   unrenderedSince: number | null;
 }
 
-/** Milliseconds without an edit before a reload. VS Code updates a preview in place at most 300 ms after an edit. */
-const PAUSE = 600;
+/** Milliseconds without an edit before a reload, which can blank the preview for a moment. VS Code's own updates in place come after 300 ms. */
+const PAUSE = 1500;
 /** A page that is not rendered within these milliseconds has no preview any more. */
 const CLOSED_AFTER = 10_000;
 const MAX_PAGES = 50;
