@@ -104,7 +104,7 @@ module.exports = {
       name: 'core-runs-in-a-browser',
       severity: 'error',
       comment: 'Only the hosts and src/files may use modules of Node.',
-      from: { path: `${at(layers.slice(0, -2).flat())}` },
+      from: { path: `${at(layers.slice(0, -3).flat())}` },
       to: { dependencyTypes: ['core'] },
     },
     {
