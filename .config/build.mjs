@@ -110,6 +110,8 @@ const PROGRAMS = {
   'optimize-thread': 'src/server/optimize-thread.ts',
   'markdown-thread': 'src/server/markdown-thread.ts',
   'mcp-thread': 'src/cli/mcp/thread.ts',
+  // The command line links this one into an interactive page.
+  'modules/elk-worker': 'src/webview/elk-worker.ts',
   'markdown-it/index': 'src/markdown-it/index.ts',
   'markdown-it/thread': 'src/markdown-it/thread.ts',
 };
@@ -140,6 +142,7 @@ const BUNDLES = [
   { in: 'src/webview/results/results.tsx', out: 'dist/webview/results.js', options: browser },
   { in: 'src/webview/cheapest/cheapest.tsx', out: 'dist/webview/cheapest.js', options: browser },
   { in: 'src/webview/results/report/report.tsx', out: 'dist/webview/report.js', options: browser },
+  { in: 'src/page/main.ts', out: 'dist/webview/page.js', options: browser },
   { in: 'src/webview/elk-worker.ts', out: 'dist/webview/elk-worker.js', options: browser },
 ];
 

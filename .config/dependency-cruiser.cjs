@@ -20,6 +20,7 @@ const layers = [
   // Code shared by the hosts: file access on Node, worker threads, and the clients of the panels.
   ['src/files', 'src/workers', 'src/client'],
   ['src/workbench'],
+  ['src/page'],
   ['src/server', 'src/extension', 'src/webview', 'src/cli', 'src/library', 'src/markdown-it'],
 ];
 const PROTOCOL = '^src/server/[a-z-]*protocol\\.ts$';
@@ -117,7 +118,7 @@ module.exports = {
     {
       name: 'clients-run-in-a-browser',
       severity: 'error',
-      from: { path: '^src/(client|workbench)/' },
+      from: { path: '^src/(client|workbench|page)/' },
       to: { dependencyTypes: ['core'] },
     },
     { name: 'not-to-tests', severity: 'error', from: { path: '^(src|language)/' }, to: { path: '^test/' } },

@@ -60,6 +60,7 @@ function index(kinds: readonly KindDeclaration[], families: readonly string[]): 
     '- [The command line](cli.md): verbs, options, exit codes and JSON',
     '- [Diagrams](diagrams.md): reading, editing and saving them',
     '- [What if](what-if.md): another load, other sizes and faults in the diagram, and the bill',
+    '- [Sharing](sharing.md): an interactive page in one file',
     '- [Metrics](metrics.md): where they come from and how accurate they are',
     '- [Latency](latency.md): where the time of a flow goes, with waterfalls and traces',
     '- [Suggested edits](suggestions.md): the edits that help a failing expectation most',

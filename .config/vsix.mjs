@@ -46,6 +46,8 @@ const REQUIRED = [
   'dist/browser-markdown.cjs',
   'dist/mcp.cjs',
   'dist/mcp-thread.cjs',
+  'dist/webview/page.js',
+  'dist/webview/page.css',
   'dist/webview/panel.js',
   'dist/webview/panel.css',
   'dist/webview/results.js',

@@ -110,6 +110,8 @@ export interface DiagramOptions {
   readonly supporting?: boolean;
   readonly flow?: string;
   readonly sequence?: boolean;
+  readonly interactive?: boolean;
+  readonly run?: readonly string[];
   readonly output: string;
   readonly source: boolean;
 }

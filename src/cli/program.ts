@@ -246,6 +246,17 @@ function addWriters(program: Command, runVerb: RunVerb): void {
     )
     .option('--supporting', 'draw alerts, backups, datasets and telemetry as cards instead of marks')
     .option('--no-source', 'do not embed the architecture text in an .svg')
+    .addOption(
+      new Option(
+        '--interactive',
+        'write an .html page with levels, flows, what-if and simulations; it contains the architecture text',
+      ).conflicts(['flow', 'sequence', 'system', 'heat', 'source']),
+    )
+    .option(
+      '--run <scenarios>',
+      'with --interactive: simulate these scenarios and save their runs in the page; separate them with commas',
+      commaList,
+    )
     .option(...WATCH)
     .action((file: string, options: CommonOptions & DiagramOptions) =>
       runVerb(options, async (terminal, host) =>

@@ -54,7 +54,10 @@ export interface NamedBase {
 }
 
 /** The messages of the page that each host handles in its own way. */
-export type DiagramRequest = Extract<FromPanel, { type: 'edges' | 'present' | 'simulate' | 'explain' | 'reveal' | 'line' | 'save' }>;
+export type DiagramRequest = Extract<
+  FromPanel,
+  { type: 'edges' | 'present' | 'simulate' | 'explain' | 'reveal' | 'line' | 'save' | 'share' }
+>;
 
 /** The window around a diagram. */
 export interface DiagramHost {
@@ -223,6 +226,7 @@ export class DiagramClient {
       case 'explain':
       case 'reveal':
       case 'line':
+      case 'share':
         await this.host.handle(request);
         return;
       case 'endComparison':

@@ -48,6 +48,12 @@ const Message = v.variant('type', [
   v.strictObject({ type: v.picklist(['undo', 'redo', 'palette', 'endComparison']) }),
   v.strictObject({ type: v.literal('details'), component: v.nullable(Id) }),
   v.strictObject({
+    type: v.literal('share'),
+    picture: v.nullable(v.pipe(v.string(), v.maxLength(MAX_PICTURE_LENGTH))),
+    start: v.record(v.string(), v.unknown()),
+    edges: v.picklist(ROUTINGS),
+  }),
+  v.strictObject({
     type: v.literal('save'),
     format: v.picklist(['png', 'svg', 'html', 'drawio', 'mmd', 'd2', 'dsl']),
     data: v.pipe(v.string(), v.maxLength(MAX_PICTURE_LENGTH)),

@@ -59,6 +59,10 @@ export class ReportClient {
     this.#lines = host.trackLines();
   }
 
+  get isMeasuring(): boolean {
+    return this.#running !== null;
+  }
+
   /** Handles a message of the page. Errors are shown there. */
   receive(message: unknown): void {
     this.#handleMessage(message).catch(this.#fail.bind(this));

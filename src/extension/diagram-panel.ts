@@ -1,15 +1,15 @@
 import * as vscode from 'vscode';
 import { DiagramClient, type DiagramHost, type DiagramRequest } from '../client/diagram-client.js';
 import { randomId } from '../client/names.js';
-import { logError } from '../client/services.js';
+import { logError, messageOf } from '../client/services.js';
 import { ROUTINGS, type Routing } from '../diagram/graph/graph.js';
 import { LOCATE, type ToPanel } from '../server/protocol.js';
-import type { PanelServices } from './client-services.js';
 import { fileName, toRange } from './documents.js';
 import { diagramPage } from './page.js';
 import { showLine } from './panel-support.js';
 import { savePicture } from './picture.js';
 import { PresentationWindow } from './presentation.js';
+import { shareDesign, type ShareServices } from './share-design.js';
 import { returnFocus } from './tabs.js';
 
 /** Milliseconds of the line highlight. A selection in an editor without the focus is easy to overlook. */
@@ -33,7 +33,7 @@ export function diagramTitle(uri: vscode.Uri, isLocked: boolean): string {
   return `${isLocked ? LOCKED : 'Diagram'} ${fileName(uri)}`;
 }
 
-export interface DiagramServices extends PanelServices {
+export interface DiagramServices extends ShareServices {
   readonly endRunComparison: DiagramHost['endRunComparison'];
 }
 
@@ -50,7 +50,9 @@ export class DiagramPanel {
   ) {
     const { extension } = services;
     this.client = new DiagramClient(uri.toString(), services, {
-      post: async (message) => void (await panel.webview.postMessage(message)),
+      post: async (message) => {
+        await panel.webview.postMessage(message);
+      },
       prepare: this.#prepare.bind(this),
       handle: this.#handle.bind(this),
       runHistory: this.#runInEditor.bind(this),
@@ -157,6 +159,11 @@ export class DiagramPanel {
         return;
       case 'line':
         await showLine(request.file, request.line);
+        return;
+      case 'share':
+        await shareDesign(this.uri, request, this.services).catch((error: unknown) => {
+          this.services.dialogs.showError(`The page was not saved: ${messageOf(error)}`);
+        });
         return;
       case 'save':
         await savePicture(this.uri, request.format, request.data);

@@ -4,10 +4,10 @@ import type { LatestRun, NamedBase } from '../client/diagram-client.js';
 import { readState } from '../client/panel-messages.js';
 import { RunComparison } from '../client/run-comparison.js';
 import type { StoredRun } from '../server/protocol.js';
-import type { PanelServices } from './client-services.js';
 import { DiagramPanel, diagramTitle, type DiagramServices } from './diagram-panel.js';
 import { panelColumn } from './documents.js';
 import type { Server } from './server.js';
+import type { ShareServices } from './share-design.js';
 import { bringToFront, tabsOf } from './tabs.js';
 
 export const DIAGRAM_VIEW = 'arch.diagram';
@@ -29,7 +29,7 @@ export class DiagramPanels implements vscode.WebviewPanelSerializer, vscode.Disp
   readonly #services: DiagramServices;
   readonly #subscriptions: vscode.Disposable[];
 
-  constructor(services: PanelServices, server: Server) {
+  constructor(services: ShareServices, server: Server) {
     const endRunComparison: DiagramServices['endRunComparison'] = (cause) => {
       this.#comparison.end();
       // After an edit the results keep their baseline for the next run.

@@ -39,10 +39,10 @@ export function activateWith(context: vscode.ExtensionContext, addPlatformFeatur
   const output = vscode.window.createOutputChannel('Spandrel', { log: true });
   const server = createServer(context.extensionUri, output, () => storedEnvironment(context.workspaceState));
   const services = panelServices(context.extensionUri, server, output);
-  const panels = new DiagramPanels(services, server);
-  const results = new ResultsPanel(services);
-  const simulations = new Simulations(server, services, results.client, panels);
   const { version } = context.extension.packageJSON as { readonly version: string };
+  const results = new ResultsPanel(services);
+  const panels = new DiagramPanels({ ...services, version, runs: () => results.client.runs }, server);
+  const simulations = new Simulations(server, services, results.client, panels);
   const reports = new Reports({ ...services, version: `${version}/${REPORT_FORMAT}` });
   const proposals = new Proposals();
   context.subscriptions.push(output, server, panels, simulations, reports, proposals, registerLibrary(server));

@@ -17,13 +17,18 @@ const NAMES: Readonly<Record<Format | 'png', string>> = {
 
 /** Asks for a file and saves a picture. */
 export async function savePicture(document: vscode.Uri, format: Format | 'png', data: string): Promise<void> {
-  const name = `${fileName(document).replace(/\.arch$/i, '')}.${format}`;
-  const folder = document.scheme === 'untitled' ? vscode.workspace.workspaceFolders?.[0]?.uri : vscode.Uri.joinPath(document, '..');
-  const target = await vscode.window.showSaveDialog({
-    ...(folder ? { defaultUri: vscode.Uri.joinPath(folder, name) } : {}),
-    filters: { [NAMES[format]]: [format] },
-    title: 'Save Diagram',
-  });
+  const target = await pickBeside(document, format, NAMES[format], 'Save Diagram');
   if (!target) return;
   await save(target, pictureContent(format, data));
+}
+
+/** Asks for a file, and proposes one with the name of a document beside it. `type` names the format. */
+export function pickBeside(document: vscode.Uri, extension: string, type: string, title: string): Thenable<vscode.Uri | undefined> {
+  const name = `${fileName(document).replace(/\.arch$/i, '')}.${extension}`;
+  const folder = document.scheme === 'untitled' ? vscode.workspace.workspaceFolders?.[0]?.uri : vscode.Uri.joinPath(document, '..');
+  return vscode.window.showSaveDialog({
+    ...(folder ? { defaultUri: vscode.Uri.joinPath(folder, name) } : {}),
+    filters: { [type]: [extension] },
+    title,
+  });
 }

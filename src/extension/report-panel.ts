@@ -22,7 +22,9 @@ export function loadReport(panel: vscode.WebviewPanel, uri: vscode.Uri, about: A
     version: services.version,
     post: (state) => void panel.webview.postMessage(state),
     seed: () => vscode.workspace.getConfiguration('arch.simulation', { uri, languageId: 'arch' }).get('seed', 1),
-    openDocument: async () => void (await vscode.workspace.openTextDocument(uri)),
+    openDocument: async () => {
+      await vscode.workspace.openTextDocument(uri);
+    },
     trackLines: () => new LineTracker(),
     showComponent: (component) => showComponent(services.connection, uri.toString(), component),
     showLine,

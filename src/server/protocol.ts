@@ -2,6 +2,7 @@
  * The requests and notifications that extend the language server protocol, and the messages between the extension and its panels. This file has only types
  * and names. A notification says that something has changed; the client then requests the new state.
  */
+import type { Severities } from '../checks/severities.js';
 import type { RunPlayback } from '../diagram/graph/run-playback.js';
 import type { Difference } from '../diagram/graph/comparison.js';
 import type { DiagramGraph, Routing } from '../diagram/graph/graph.js';
@@ -77,6 +78,8 @@ export interface DesignFilesResult {
   readonly files: readonly { readonly uri: string; readonly text: string }[];
   /** The environment that the document shows. */
   readonly environment: string | null;
+  /** Null while the text has errors. The title names the environment, and the hash is that of `DESIGN_HASH`. */
+  readonly design: { readonly title: string; readonly hash: string; readonly severities: Severities } | null;
 }
 
 /** The hash of the last design without errors, as runs and reports have it. Null when there is none. */
@@ -408,6 +411,8 @@ export type FromPanel =
   | { readonly type: 'palette' }
   /** Give the whole window to the panel, or restore it. */
   | { readonly type: 'present'; readonly isOn: boolean }
+  /** Save an interactive page. `picture` is an SVG, and `start` the part of the stored state that selects it. */
+  | { readonly type: 'share'; readonly picture: string | null; readonly start: object; readonly edges: Routing }
   | { readonly type: 'save'; readonly format: Format | 'png'; readonly data: string };
 
 /** A run in the results panel, a saved file or a shared page. */

@@ -104,7 +104,7 @@ export function startServer(
   addDesignRequests(connection, language, designs, analyses, confirmation, severitySettings);
   addLibrary(connection, language, rulePage);
   addEnvironments(connection, language);
-  addDesignFiles(connection, language);
+  addDesignFiles(connection, language, designs, severitySettings);
   language.onEnvironmentChange((changed) => {
     if (changed !== 'settings' && !changed.files.some(isConfiguration)) return;
     severitySettings.reload();

@@ -28,6 +28,7 @@ import {
   save,
   search,
   session,
+  share,
   showLine,
   trafficSpeed,
   views,
@@ -74,6 +75,7 @@ export function Controls({ stage, pinning }: Props): JSX.Element {
       present: presenter.start.bind(presenter),
       copy,
       save,
+      share,
     });
     const { right, bottom } = button.getBoundingClientRect();
     menu.value = { at: { x: right, y: bottom + 2 }, sections, restoreFocus: button.focus.bind(button) };

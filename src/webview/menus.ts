@@ -1,6 +1,6 @@
 import type { Signal } from '@preact/signals';
 import { FORMATS, isFormat, isSequenceFormat, type Direction, type Format, type Routing } from '../diagram/index.js';
-import { hasEditor } from './abilities.js';
+import { canShare, hasEditor } from './abilities.js';
 import { EDITING_KEYS } from './editing.js';
 import type { MenuItem, MenuSections } from './menu.js';
 import type { Session } from './session.js';
@@ -76,6 +76,7 @@ export interface Actions {
   readonly present: () => void;
   readonly copy: () => void;
   readonly save: (format: Format | 'png') => void;
+  readonly share: () => void;
 }
 
 const DIRECTIONS: readonly (readonly [label: string, direction: Direction | null])[] = [
@@ -97,6 +98,7 @@ export function moreMenu({
   present,
   copy,
   save,
+  share,
 }: Actions): MenuSections {
   const { outline } = session;
   const isCurved = session.edges.value === 'splines';
@@ -136,6 +138,7 @@ export function moreMenu({
       action('Present', present, { shortcut: 'P' }),
       action('Copy as Image', copy),
       { label: 'Save As…', run: () => [[action('PNG (.png)', save.bind(null, 'png')), ...formats]] },
+      ...(canShare ? [action('Share…', share)] : []),
     ],
     [keyItem(['Keyboard Shortcuts', '?'], press)],
   ];

@@ -83,7 +83,7 @@ export class Outline {
     this.supporting.value = saved?.supporting === true;
     this.#isGrouped = saved?.collapsed ? saved.grouped === true : withGroups(withMarks(source)).by !== null;
     const graph = this.#setSource(source);
-    const level = saved?.collapsed ? (saved.level ?? 'components') : openingLevel(graph, isView);
+    const level = saved?.collapsed ? (saved.level ?? 'components') : (saved?.level ?? openingLevel(graph, isView));
     this.#outside = null;
     batch(() => {
       this.level.value = this.choices.value.levels.includes(level) ? level : 'components';

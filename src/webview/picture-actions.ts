@@ -9,6 +9,8 @@ interface PictureActions {
   /** Copies the diagram on the screen to the clipboard. */
   readonly copy: () => void;
   readonly save: (format: Format | 'png') => void;
+  /** Saves an interactive page that opens with this part of the diagram. */
+  readonly share: () => void;
 }
 
 /** @param errorMessage - Receives the reason of a failure. */
@@ -50,5 +52,12 @@ export function pictureActions(session: Session, host: Host, editing: Editing, e
     );
   }
 
-  return { copy, save };
+  function share(): void {
+    // The metrics of a what-if or of a run are not those of the design.
+    const shown = session.laidOut.value;
+    const picture = shown && refusalOf(shown) === null ? textPicture(shown, 'svg') : null;
+    host.send({ type: 'share', picture, start: session.savedPart, edges: session.edges.value });
+  }
+
+  return { copy, save, share };
 }

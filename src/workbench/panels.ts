@@ -109,7 +109,7 @@ export class Panels {
   explain(choice?: LatencyChoice): void {
     if (choice ?? !this.frames.peek().latency) this.#latency.choose(choice ?? { flow: null, scenario: null });
     this.show('latency', choice !== undefined);
-    this.#latency.refresh().catch(this.fail);
+    if (choice ?? !this.#latency.isMeasuring) this.#latency.refresh().catch(this.fail);
   }
 
   /** Runs a scenario, or the steady state for null. Asks for one when it is undefined. */

@@ -23,7 +23,7 @@ export function currentTheme(): Theme {
   const { theme = prefersDark.matches ? 'dark' : 'light' } = document.documentElement.dataset;
   const colours = COLOURS.map((name) => {
     const pair = getComputedStyle(document.documentElement).getPropertyValue(name).trim();
-    const [, light = pair, dark = pair] = /^light-dark\((.*),\s*(.*)\)$/.exec(pair) ?? [];
+    const [, light = pair, dark = pair] = /^light-dark\((#\w+), ?(#\w+)\)$/.exec(pair) ?? [];
     return [name, theme === 'dark' ? dark : light] as const;
   });
   return { name: theme === 'dark' ? 'vscode-dark' : 'vscode-light', colours };

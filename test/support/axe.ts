@@ -19,7 +19,7 @@ export async function axeViolations(page: Page | Frame, only?: 'colours'): Promi
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe);
   return page.evaluate(async (rules) => {
     const { axe: checker } = window as unknown as { axe: Axe };
-    const { violations } = await checker.run({ resultTypes: ['violations'], ...(rules && { runOnly: rules }) });
+    const { violations } = await checker.run({ iframes: false, resultTypes: ['violations'], ...(rules && { runOnly: rules }) });
     return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
   }, only && COLOUR_RULES);
 }

@@ -26,6 +26,7 @@ import { chosenLevel } from './diagram-level.js';
 import { jsonText } from '../output/json.js';
 import { loadSolved } from '../load.js';
 import { didYouMean } from '../did-you-mean.js';
+import { requireScenario } from '../names.js';
 import type { DiagramOptions } from '../options.js';
 import type { Terminal } from '../output/terminal.js';
 import { save } from '../save.js';
@@ -37,10 +38,15 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
   if (format !== 'png' && !isFormat(format))
     throw new CommandError(`the format of ${output} is not supported; use .png, .${Object.keys(FORMATS).join(', .')}`);
 
+  if (options.interactive && format !== 'html')
+    throw new CommandError(`--interactive writes a web page, and ${output} does not end in .html`);
+  if (options.run && !options.interactive) throw new CommandError('--run needs --interactive');
+
   const view = options.view ?? null;
-  const textFormat = format === 'png' ? 'svg' : format;
-  const { architecture, results, findings, input } = await loadSolved(file, host, terminal, (design) => {
+  const textFormat = format === 'png' || options.interactive ? 'svg' : format;
+  const solved = await loadSolved(file, host, terminal, (design) => {
     requireView(design, view, file);
+    for (const scenario of options.run ?? []) requireScenario(file, scenario, design);
     if (options.flow !== undefined) requireFlow(design, options.flow, file);
     const whole = onlyFlow(graphOf(design, { results: null, findings: [], view }), options.flow, design, null);
     const plain = atLevel(whole, chosenLevel(whole, options, file));
@@ -48,6 +54,7 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
     const refusal = isLaidOut(textFormat) ? tooLarge(plain) : null;
     if (refusal !== null) throw new CommandError(`${output} was not written: ${refusal}`);
   });
+  const { architecture, results, findings, input } = solved;
   const heat = HEATS.find((each) => each === options.heat) ?? 'utilisation';
   const whole = onlyFlow(graphOf(architecture, { results, findings, view }), options.flow, architecture, results);
   const marked = isPicture(textFormat) && !options.supporting ? withMarksFor(whole, options.system) : whole;
@@ -62,7 +69,8 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
     terminal.raw(text);
     return EXIT.fine;
   }
-  const data = format === 'png' ? await png(text) : text;
+  const page = options.interactive ? await (await import('./diagram-page.js')).diagramPage(solved, picture, options, host, terminal) : null;
+  const data = page ?? (format === 'png' ? await png(text) : text);
   await save(path.resolve(host.cwd, output), output, data);
   const isWhole = options.system === undefined && (options.level ?? 'components') === 'components';
   const { nodes, edges } = isWhole ? whole : graph;

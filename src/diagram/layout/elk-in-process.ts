@@ -1,4 +1,5 @@
-import ELK from 'elkjs/lib/elk.bundled.js';
+import ELK from 'elkjs/lib/elk-api.js';
+import engine from 'elkjs/lib/elk-worker.min.js';
 import type { Elk } from './level.js';
 
 /**
@@ -6,6 +7,6 @@ import type { Elk } from './level.js';
  * This function is not exported from the index: a bundle with the worker would otherwise contain the engine twice.
  */
 export function elkInProcess(): Elk {
-  const elk = new ELK();
+  const elk = new ELK({ workerFactory: () => new engine.Worker() });
   return { layout: (graph) => elk.layout(graph) };
 }

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Frame } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { designIn } from '../../page/design-in.js';
 import { choose } from '../../support/diagram-controls.js';
 import { wrongInThemes } from './themes.js';
 import { Workbench } from './workbench.js';
@@ -207,6 +208,20 @@ test('a run can be shared as a single page that works without requests or errors
   expect(await rows(shared)).toEqual(await rows(panel));
   await shared.getByRole('button', { name: 'utilisation' }).first().click();
   await shared.locator('th[aria-sort=descending]').waitFor();
+  expect(said).toEqual([]);
+  await shared.close();
+});
+
+test('the diagram can be shared as an interactive page with the latest run of each scenario', async () => {
+  const file = path.join(code.folder, 'interactive.html');
+  await choose(await diagram(), 'Share…');
+  await code.answer('Share as a Page', file);
+  await expect.poll(() => existsSync(file)).toBe(true);
+  const html = readFileSync(file, 'utf8');
+  expect(designIn(html).runs.map(({ results: run }) => run.scenario)).toEqual(['outage']);
+  expect(html + JSON.stringify(designIn(html))).not.toContain(path.basename(code.folder));
+  const { page: shared, said } = await code.elsewhere(pathToFileURL(file).href);
+  await shared.frameLocator('iframe').locator('.scrubber').waitFor();
   expect(said).toEqual([]);
   await shared.close();
 });
