@@ -71,6 +71,7 @@ function index(kinds: readonly KindDeclaration[], families: readonly string[]): 
     '- [Optimize](optimize.md): the cheapest design, sweeps, and runs on several machines',
     '- [Import](import.md): a design from deployment files, traces and metrics',
     '- [Calibrate](calibrate.md): the values of a design from load tests and production, and a check for drift',
+    '- [Measurements](measurements.md): the formats of load tests, logs and metrics that `calibrate` reads',
     '- [Environments](environments.md): commands, findings, reviews and exports with `--environment` and `--set`',
     '- [Design review](review.md): the effects of a change, in the terminal, in pull requests and in VS Code',
     '- [Exports](exports.md): contents and limits',

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { buildSync } from 'esbuild';
 import { haproxyLine, nginxLine, type Request } from '../calibrate/read/samples.js';
-import { randomOf } from '../calibrate/read/support.js';
+import { randomOf, START } from '../calibrate/read/support.js';
 import { args, sized } from './size.mjs';
 
 const BYTES = sized(1e9, 1e6);
@@ -23,7 +23,7 @@ const LOGS: Record<string, { line: (request: Request) => string; path: () => str
   nginx: { line: nginxLine, path: shopPath },
   haproxy: { line: haproxyLine, path: shopPath },
   // Nearly every path is new, and no segment looks like an id.
-  'distinct-paths': { line: nginxLine, path: () => `/${word(below(30))}/${word(below(30))}/${word(below(1e9))}/${word(below(1e9))}` },
+  'distinct-paths': { line: nginxLine, path: () => `/${word(below(30))}/${word(below(30))}/${word(below(1e9))}/NEW` },
   // The most routes that are read, each with a wide distribution in every bin of time.
   'many-routes': { line: haproxyLine, path: () => `/${word(below(10))}/${word(below(10))}` },
 };
@@ -38,14 +38,23 @@ readMeasurementFiles([process.argv[2]]).then((result) => {
 
 /** Writes a log with a daily rhythm and latencies over four orders of magnitude. Returns its number of lines. */
 function writeLog(file: string, { line, path: pathOf }: (typeof LOGS)[string]): number {
+  // Lines come from patterns, whose time and whose `NEW` are replaced.
+  const patterns = Array.from({ length: sized(50_000, 1000) }, () =>
+    line({ at: 0, ms: Math.ceil(10 ** (4 * random())), path: pathOf(), status: random() < 0.01 ? 503 : 200, server: below(8) }).split(
+      /(?<=\[)[^ .]+|NEW/,
+    ),
+  );
+  const words = Array.from({ length: 8000 }, (_, index) => word(index));
   const handle = openSync(file, 'w');
-  let [at, count] = [0, 0];
-  for (let size = 0; size < BYTES; count += 2000) {
-    const lines = Array.from({ length: 2000 }, () => {
-      at -= Math.log(random()) / (50 - 35 * Math.cos((2 * Math.PI * at) / 86_400));
-      return line({ at, ms: Math.ceil(10 ** (4 * random())), path: pathOf(), status: random() < 0.01 ? 503 : 200, server: below(8) });
+  let [size, count] = [0, 0];
+  for (let second = 0; size < BYTES; second++) {
+    const time = new Date((START + second) * 1000).toISOString().replace(/^2026-03-(\d\d)T(.{8}).*/, '$1/Mar/2026:$2');
+    const lines = Array.from({ length: Math.round(45 + below(10) - 35 * Math.cos((2 * Math.PI * second) / 86_400)) }, () => {
+      const [start, middle, end] = patterns[below(patterns.length)]!;
+      return `${start}${time}${middle}${end === undefined ? '' : `${words[below(8000)]}${words[below(8000)]}${end}`}\n`;
     });
-    size += writeSync(handle, `${lines.join('\n')}\n`);
+    size += writeSync(handle, lines.join(''));
+    count += lines.length;
   }
   closeSync(handle);
   return count;

@@ -47,8 +47,14 @@ export async function* decoded(chunks: Chunks): AsyncGenerator<string> {
     decoder = new TextDecoder(encodingOf(bytes.subarray(0, HEAD_SIZE)));
     return decoder.decode(bytes, { stream: true });
   };
+  // A decoder that never streams is several times faster. It takes the chunks of UTF-8 that lie between whole characters.
+  const fast = new TextDecoder('utf-8', { ignoreBOM: true });
+  let endedWhole = false;
   for await (const chunk of chunks) {
-    if (decoder) yield decoder.decode(chunk, { stream: true });
+    const startsWhole = endedWhole;
+    endedWhole = (chunk.at(-1) ?? 0x80) < 0x80;
+    if (decoder)
+      yield startsWhole && endedWhole && decoder.encoding === 'utf-8' ? fast.decode(chunk) : decoder.decode(chunk, { stream: true });
     else {
       first.push(chunk);
       size += chunk.length;

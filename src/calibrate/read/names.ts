@@ -46,7 +46,7 @@ export function cleanLabel(label: string): string {
   const words = label
     .slice(0, 4 * MAX_NAME)
     .normalize()
-    .replace(/[?].*|\b(?:bearer|basic) \S{12}.*/is, '')
+    .replace(/\?.*|\b(?:bearer|basic) \S{12}.*/is, '')
     .split(/[\s\p{Cc}]+/u)
     .map((word) => {
       if (word.includes('/')) return foldedPath(pathOf(word));

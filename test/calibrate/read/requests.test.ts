@@ -162,6 +162,11 @@ describe('load tests', () => {
     }
   });
 
+  test('a character can lie in two chunks of a file', async () => {
+    const result = await read(WRITERS.Gatling(evenly(0, 100, 30, () => ({ ms: 5, path: '/商品一覧表示画面' }))));
+    expect(namesOf(result)).toEqual(['total', 'GET /商品一覧表示画面']);
+  });
+
   test('a binary log of Gatling gets advice', async () => {
     expect(await errorOf('\0\0\0\0\x063.14.3\0\0\0\x05shop')).toContain('is a binary log of Gatling');
   });

@@ -4,7 +4,7 @@ import { accessLog, type LineParser } from './access-log.js';
 
 /** `option httplog`: date, frontend, backend/server, the timers TR/Tw/Tc/Tr/Ta in ms, status, bytes, two cookies, termination state. */
 const LINE =
-  /\[(\d\d\/\w{3}\/\d{4}:[\d:]{8})\.(\d{3})\] \S+ ([^\s/]+)\/(\S+) (-?\d+)\/(-?\d+)\/-?\d+\/-?\d+\/\+?(\d+) (-?\d+) \S+ \S+ \S+ (\S)\S{3} /;
+  /\[(\d\d\/\w{3}\/\d{4}:[\d:]{8})\.(\d{3})\] \S+ ([^\s/]+)\/(\S+) (-?\d+)\/(-?\d+)\/-?\d+\/-?\d+\/\+?(\d+) (-?\d+) \S+ \S+ \S+ (\S{4}) /;
 const REQUEST = /"([A-Z]+) ([^\s"]+)/;
 const SYSLOG_TIME = /^(?:<\d+>1? ?)?(\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-][\d:]+)) /;
 
@@ -27,7 +27,7 @@ function parser(): LineParser {
       last = second;
     }
     const [, method = '', target = ''] = REQUEST.exec(line.slice(Math.max(match.index, line.indexOf('} "')))) ?? [];
-    const failed = isFailure(Number(status)) || (state !== '-' && state !== 'L');
+    const failed = isFailure(Number(status)) || !/^[-L]/.test(state ?? '');
     const isLocal = server.startsWith('<') && queue === '-1' && !failed;
     return {
       instant: { time: second.time + Number(millis) / 1000 - (offset ?? 0), tick: 0.001, hasZone: offset !== undefined },

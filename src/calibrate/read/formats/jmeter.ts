@@ -124,7 +124,7 @@ class Samples implements Reader {
   private add({ time, elapsed, label, success, threads, isTransaction }: Sample): void {
     const instant = this.instantAt(time);
     const outcome = { latency: countOf(elapsed) / 1000, failed: /^(?:false|0)$/i.test(success) };
-    if (!instant || !(outcome.latency >= 0) || !/^(?:true|false|[01]|)$/i.test(success)) {
+    if (!instant || !(outcome.latency >= 0) || !/^(?:true|false|[01])?$/i.test(success)) {
       this.skipped++;
       return;
     }

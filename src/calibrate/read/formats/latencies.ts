@@ -65,8 +65,8 @@ function reader(): Reader {
       const content = timeline.finish();
       const series = content.series.map(({ subject, periods }) => ({
         subject,
-        periods: periods.map(({ errors: _, ...period }) =>
-          hasTimes ? period : present({ requests: period.requests, latency: period.latency, unsteady: period.unsteady }),
+        periods: periods.map(({ start, duration, rate, requests, latency, unsteady }) =>
+          present({ ...(hasTimes && { start, duration, rate }), requests, latency, unsteady }),
         ),
       }));
       const warmUp = { code: 'warm-up', message: 'The first rows are a warm-up with slower answers, and are left out.' };

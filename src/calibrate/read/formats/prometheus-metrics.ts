@@ -92,7 +92,7 @@ function subjectsOf(series: TimeSeries, isOnlyService: boolean): Subject[] {
     ...(isOnlyService ? [{ type: 'total' as const }] : []),
     ...(name === '' ? [] : [{ type: 'component' as const, name }]),
     ...(route === '' ? [] : [routeSubject(route, labelOf(series, METHOD))]),
-    ...(/^(?:|unknown|user)$/.test(caller) || name === '' ? [] : [{ type: 'call' as const, from: cleanLabel(caller), to: name }]),
+    ...(/^(?:unknown|user)?$/.test(caller) || name === '' ? [] : [{ type: 'call' as const, from: cleanLabel(caller), to: name }]),
   ];
 }
 

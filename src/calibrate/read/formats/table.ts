@@ -8,7 +8,7 @@ import { cleanLabel, routeSubject } from '../names.js';
 import { columnOf, TIMES, unitOf, type Column, type Meaning } from './table-columns.js';
 
 const MAX_ROWS = 5000;
-const EMPTY = /^(?:|[-–—?]+|n\/?a|#n\/a|null|nan|none)$/i;
+const EMPTY = /^(?:[-–—?]+|n\/?a|#n\/a|null|nan|none)?$/i;
 const LOADS: readonly (Meaning | undefined)[] = ['users', 'rate', 'throughput'];
 
 interface TableRow {
@@ -92,7 +92,7 @@ class Table {
     if (groups.some(([, rows]) => rows.length < length))
       throw new ReadError('has more rows for some routes than for others; give each route one row for each load level');
     const routes = groups.map(([name, rows]): Series => ({
-      subject: /^(?:|total|all|aggregated)$/i.test(name) ? { type: 'total' } : routeSubject(name),
+      subject: /^(?:total|all|aggregated)?$/i.test(name) ? { type: 'total' } : routeSubject(name),
       periods: rows.map((row) => this.period(row)),
     }));
     const rows = groups[0]?.[1] ?? [];
