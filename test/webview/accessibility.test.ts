@@ -164,11 +164,10 @@ test('the page of a calibration has no violations, keeps measured names as text,
   const { calibration } = await calibrated(SHOP, production(timed, route('order', 10), route('/<img src=x>', 1)));
   const page = await newPage();
   try {
-    await page.evaluate('window.said = []; window.acquireVsCodeApi = () => ({ postMessage: (message) => said.push(message) }); 0');
-    await page.setContent(calibrationPage(calibration, 'nonce'));
+    await page.addInitScript('window.said = []; window.acquireVsCodeApi = () => ({ postMessage: (message) => said.push(message) });');
+    await page.goto(`data:text/html,${encodeURIComponent(calibrationPage(calibration, 'nonce'))}`);
     expect(await page.locator('img').count()).toBe(0);
-    await page.keyboard.press('Tab');
-    await page.keyboard.press('Enter');
+    await page.getByRole('button', { name: 'Preview Edits…' }).press('Enter');
     expect(await page.evaluate('said')).toEqual(['preview']);
     for (const theme of Object.keys(THEMES) as ThemeName[]) {
       await wear(page, theme);

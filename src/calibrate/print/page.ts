@@ -7,14 +7,14 @@ import { headline, sectionsOf, type Section } from './sections.js';
 
 const THEME: Palette = {
   background: 'none',
-  text: 'var(--vscode-foreground)',
+  text: 'var(--vscode-editor-foreground)',
   grid: 'var(--vscode-panel-border)',
   designed: 'var(--designed)',
   fitted: 'var(--vscode-textLink-foreground)',
 };
 
 const STYLE = `
-body { color: var(--vscode-foreground); background: var(--vscode-editor-background); padding: 8px 20px 32px; line-height: 1.45; --designed: #f0883e; --good: #73c991; --bad: #ff7b72; }
+body { color: var(--vscode-editor-foreground); background: var(--vscode-editor-background); padding: 8px 20px 32px; line-height: 1.45; --designed: #f0883e; --good: #73c991; --bad: #ff7b72; }
 body.vscode-light, body.vscode-high-contrast-light { --designed: #bc4c00; --good: #1a7f37; --bad: #cf222e; }
 h1 { font-size: 1.4em; font-weight: 600; margin: 12px 0 4px; }
 h2, summary { font-size: 1.1em; font-weight: 600; margin: 22px 0 6px; }
@@ -32,9 +32,9 @@ td:has(.name) { white-space: nowrap; }
 .good { color: var(--good); }
 .warning { color: var(--designed); }
 .bad { color: var(--bad); }
-button { margin-top: 8px; padding: 4px 12px; font: inherit; cursor: pointer; border-radius: 2px; color: var(--vscode-button-foreground);
-  background: var(--vscode-button-background); border: 1px solid var(--vscode-button-border, transparent); }
-button:hover { background: var(--vscode-button-hoverBackground); }
+button { margin-top: 8px; padding: 4px 12px; font: inherit; cursor: pointer; border-radius: 2px; color: var(--vscode-button-foreground, #fff);
+  background: var(--vscode-button-background, #005fb8); border: 1px solid var(--vscode-button-border, transparent); }
+button:hover { background: var(--vscode-button-hoverBackground, #005fb8); }
 `;
 
 const MARK_NAMES: ReadonlyMap<string, string> = new Map([
