@@ -105,7 +105,16 @@ module.exports = {
       name: 'core-runs-in-a-browser',
       severity: 'error',
       comment: 'Only the hosts and src/files may use modules of Node.',
-      from: { path: `${at(layers.slice(0, -3).flat())}` },
+      from: {
+        path: `${at(
+          layers
+            .slice(
+              0,
+              layers.findIndex((layer) => layer.includes('src/files')),
+            )
+            .flat(),
+        )}`,
+      },
       to: { dependencyTypes: ['core'] },
     },
     {
