@@ -80,6 +80,7 @@ function index(kinds: readonly KindDeclaration[], families: readonly string[]): 
     '- [Markdown](markdown.md): diagrams in the Markdown preview and in static sites',
     '- [Library](library.md): the engine for Node and browsers',
     '- [Compatibility](compatibility.md): what later versions keep',
+    '- [The fit](fit.md): the values that `calibrate` changes, their intervals, and the ranges of predictions',
     '- [The solver](solver.md): its steps, formulas and doubts',
     '- [Accuracy](accuracy.md): both engines against published results',
     '- [Benchmarks](benchmarks.md): measured speed and quality, with their commands',

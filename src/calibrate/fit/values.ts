@@ -3,6 +3,7 @@ import { groupBy, type Architecture, type FittedFactors, type ValueName } from '
 import { withValues } from '../../modelling/fitted-values.js';
 import type { Uncertainty } from './alternatives.js';
 import type { Candidate } from './candidates.js';
+import { withLatencies } from './loads.js';
 import { valuesAt, type LevelModel, type Point } from './objective.js';
 import type { Fit, FittedValue } from './result.js';
 
@@ -91,7 +92,7 @@ const labelOf = (index: number): string => `${String.fromCharCode(97 + (index % 
 
 /** The design with the values of a point, and with `fitted` in each component of the `spreads`. */
 export function fittedDesign(design: Architecture, point: Point, spreads: readonly Spread[], models: readonly LevelModel[]): Architecture {
-  const [last] = models.slice(-1);
+  const last = withLatencies(models).at(-1);
   const dates = models.flatMap(({ level }) => level.date ?? []).sort();
   const source = [last?.level.source ?? '', ...dates.slice(-1)].join(', ');
   const results = models.map((model) => model.solved(point).results());
@@ -100,8 +101,12 @@ export function fittedDesign(design: Architecture, point: Point, spreads: readon
   const components = fitted.components.map((component) => {
     const own = byComponent.get(component.id);
     if (!own) return component;
+    // A level that observes only other components says nothing about this one.
+    const seen = results.filter((_, index) =>
+      models[index]?.observations.some(({ of }) => of.type !== 'component' || of.name === component.id),
+    );
     const highest = (metric: string): number =>
-      Math.max(0, ...results.map((each) => each.components[component.id]?.metrics[metric]?.value ?? 0));
+      Math.max(0, ...(seen.length > 0 ? seen : results).map((each) => each.components[component.id]?.metrics[metric]?.value ?? 0));
     const [load, utilisation] = [highest('throughput'), Math.min(1, highest('utilisation'))];
     const values = own.flatMap(({ candidate: { name, operation }, shifts }): FittedFactors[] => {
       const factors = shifts.flatMap((shift, index) => (shift === 0 ? [] : [[labelOf(index), Math.exp(shift)] as const]));

@@ -83,6 +83,14 @@ describe('a fit', () => {
     expect(changed(await fitted(chain('assumed 20ms', '20ms'), [level]))).toEqual(['a.time']);
   });
 
+  test('replaces an assumed time that is too short to be determined, when the data bounds it', async () => {
+    const text = (api: string, db: string): string =>
+      `users u { rate: 1/s } app_server api { concurrency: 500  time: ${api} } sql_database db { concurrency: 1  time: ${db} } flow f { u -> api -> db: read }`;
+    const result = await fitted(text('assumed 1ms', 'assumed 3ms'), await solvedLevels(text('1ms', '10ms'), 20, 80));
+    expect(changed(result)).toEqual(['api.time', 'db.time']);
+    expect(valueOf(result, 'time').determined).not.toBe('well');
+  });
+
   test('separates the time from the concurrency with several loads, and says that one load cannot', async () => {
     const levels = await solvedLevels(one('time: 40ms  concurrency: 4'), 20, 60, 85);
     const all = await fitted(one(''), levels);

@@ -53,20 +53,20 @@ export const STUDIES: readonly Study[] = [
     wrong: ['api time', 'api scv', 'api concurrency'],
   },
   {
-    name: 'reads and writes',
-    truth: (k) => store(ms(6 * k), `{ read: ${ms(3 * k)}, write: ${ms(20 * k)} }`),
-    start: store('assumed 1ms', 'assumed { read: 1ms, write: 3ms }'),
-    loads: steps({ look: 240, save: 60 }, 0.3, 0.6),
-    observed: { db: ['utilisation'] },
-    wrong: ['api time', 'db time read', 'db time write'],
-  },
-  {
     name: 'a cache before a database',
     truth: (k) => cached('zipf(1.1)', ms(12 * k)),
     start: cached('assumed zipf(0.7)', 'assumed 2ms'),
     loads: steps({ f: 450 }, 0.3, 0.7),
     observed: { c: ['hit_ratio'] },
     wrong: ['c popularity', 'db time'],
+  },
+  {
+    name: 'reads and writes',
+    truth: (k) => store(ms(6 * k), `{ read: ${ms(3 * k)}, write: ${ms(20 * k)} }`),
+    start: store('assumed 1ms', 'assumed { read: 1ms, write: 3ms }'),
+    loads: steps({ look: 240, save: 60 }, 0.3, 0.6),
+    observed: { db: ['utilisation'] },
+    wrong: ['api time', 'db time read', 'db time write'],
   },
   {
     name: 'closed users',
