@@ -13,6 +13,9 @@ const MAX_UNCHANGED = 4;
 /** The largest change of a logarithm. A value that reaches it is not determined. */
 const FARTHEST = Math.log(16);
 const MAX_STEPS = 6;
+/** The change of the logarithm of a time from which it gets another distribution, and the first variance of that. */
+const RESHAPED_FROM = 0.12;
+const RESHAPED_SCV = 0.4;
 const ERLANG_STAGES = [2, 5, 1000];
 
 export interface Uncertainty {
@@ -35,7 +38,10 @@ export function uncertaintyOf({ point, objective, rivals }: Selection, candidate
   const centre = order.reduce((all, each) => moved(all, each, positionOf(all, each)), point);
   // Šidák's correction, within 1 % up to 40 values: the intervals of all values hold together.
   const threshold = (Z95 + 0.37 * Math.log(Math.max(1, point.size))) ** 2;
-  const profile = new Profile(objective, centre, prior, threshold);
+  const shapes = candidates.filter(
+    ({ slot, family, reshapes, origin }) => family === 'lognormal' && reshapes && origin === 'guess' && !slots.has(slot),
+  );
+  const profile = new Profile(objective, centre, prior, threshold, shapes);
   const byCount = counts.flatMap((each) => [1, -1].flatMap((side) => profile.farthestCount(each, side, order) ?? []));
   const byValue = order.flatMap((_, index) => profile.ends(order.slice(index)));
   const even = order.flatMap((each) =>
@@ -88,6 +94,8 @@ class Profile {
     private readonly centre: Point,
     private readonly prior: Prior,
     private readonly threshold: number,
+    /** The lognormal variances of guessed times. The distribution of such a time is a guess too. */
+    private readonly shapes: readonly Candidate[],
   ) {
     this.loss = lossAt(objective, centre, prior);
   }
@@ -140,12 +148,26 @@ class Profile {
       const along = (distance: number): Point => {
         const shift = (index: number): number => (side * distance * (column[index] ?? 0)) / variance;
         const linear = values.reduce((all, each, index) => moved(all, each, positionOf(all, each) + shift(index)), this.centre);
-        if (this.rise(linear) < 1.2) return linear;
         const plain = moved(this.centre, first, x + side * distance);
-        return minimise(this.objective, this.rise(plain) < this.rise(linear) ? plain : linear, others, this.prior);
+        const start = this.rise(linear) < 1.2 || this.rise(linear) < this.rise(plain) ? linear : plain;
+        const found = this.rise(start) < 1.2 ? start : minimise(this.objective, start, others, this.prior);
+        return first.name === 'time' && distance > RESHAPED_FROM && this.rise(found) > 0.85 ? this.reshaped(found, others) : found;
       };
       return room > 0 ? [this.atThreshold(along, Math.sqrt(this.threshold * variance), room)] : [];
     });
+  }
+
+  /** The better of a point and its fit with other distributions for the guessed times that have moved far. */
+  private reshaped(point: Point, free: readonly Candidate[]): Point {
+    const shapes = this.shapes.filter((each) => {
+      const mean = meanOf(point, each);
+      return mean !== undefined && Math.abs(positionOf(point, mean) - positionOf(this.centre, mean)) > RESHAPED_FROM;
+    });
+    if (shapes.length === 0 || !free.some(({ name }) => name === 'time')) return point;
+    const replaced = [...point.keys()].filter(({ slot }) => shapes.some((each) => each.slot === slot));
+    const start = shapes.reduce((all, each) => moved(all, each, Math.log(RESHAPED_SCV)), without(point, ...replaced));
+    const found = minimise(this.objective, start, [...free.filter((each) => !replaced.includes(each)), ...shapes], this.prior);
+    return this.rise(found) < this.rise(point) ? found : point;
   }
 
   /** Searches a path for the threshold. When the steps run out, the result lies beyond it, so that an interval is not too narrow. */

@@ -78,8 +78,10 @@ export function inseparableOf(spreads: readonly Spread[], point: Point): Fit['in
   const isWide = (each: Spread): boolean => fittedValue(each, point).determined !== 'well';
   return all.flatMap((one, index) =>
     all.slice(index + 1).flatMap((other) => {
-      const product = one.shifts.reduce((sum, shift, at) => sum + shift * (other.shifts[at] ?? 0), 0);
-      const isLinked = Math.abs(product) > INSEPARABLE * Math.hypot(...one.shifts) * Math.hypot(...other.shifts);
+      // Two times with a fixed sum follow each other linearly, and not in their logarithms.
+      const [a, b] = [one.shifts.map(Math.expm1), other.shifts.map(Math.expm1)];
+      const product = a.reduce((sum, change, at) => sum + change * (b[at] ?? 0), 0);
+      const isLinked = Math.abs(product) > INSEPARABLE * Math.hypot(...a) * Math.hypot(...b);
       return isLinked && point.has(one.candidate) && (isWide(one) || isWide(other))
         ? [[nameOf(one.candidate), nameOf(other.candidate)] as const]
         : [];

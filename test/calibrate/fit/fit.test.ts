@@ -102,6 +102,16 @@ describe('a fit', () => {
     expect(fitSentences(single).join()).toContain('One load level cannot separate the mean time of api from the concurrency of api');
   });
 
+  test('covers every split of a sum between two assumed times', async () => {
+    const chain = (a: string, b: string): string =>
+      `users u { rate: 1/s } app_server a { concurrency: 1000  time: ${a} } app_server b { concurrency: 1000  time: ${b} } flow f { u -> a -> b }`;
+    const levels = await solvedLevels(chain('constant(5ms)', 'lognormal(median: 85ms, p99: 250ms)'), 20);
+    const result = await fitted(chain('assumed 50ms', 'assumed 40ms'), levels);
+    const [a, b] = ['a', 'b'].map((id) => result.values.find(({ component, name }) => component === id && name === 'time')!.interval);
+    expect([a![0] < 0.005, b![1] > 0.095]).toEqual([true, true]);
+    expect(result.inseparable).toHaveLength(1);
+  });
+
   test('finds the number of workers that wait for a call', async () => {
     const text = (workers: string): string =>
       `users u { rate: 1/s } app_server api { workers: ${workers}  time: 1ms } app_server b { concurrency: 1000  time: 200ms } flow f { u -> api -> b }`;

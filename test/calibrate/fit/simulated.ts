@@ -36,6 +36,8 @@ const cached = (popularity: string, db: string): string => `users u { rate: 10/s
   flow f { u -> api -> c: read on miss -> db: read }`;
 const balanced = (api: string, back: string): string => `users u { rate: 10/s } load_balancer lb { algorithm: round_robin }
   app_server api { replicas: 3  time: ${api} } app_server back { concurrency: 8  time: ${back} } flow f { u -> lb -> api -> back }`;
+const chain = (api: string, back: string): string => `users u { rate: 10/s } app_server api { concurrency: 100  time: ${api} }
+  app_server back { concurrency: 100  time: ${back} } flow f { u -> api -> back }`;
 
 export const STUDIES: readonly Study[] = [
   {
@@ -82,6 +84,14 @@ export const STUDIES: readonly Study[] = [
     loads: steps({ f: 300 }, 0.2, 0.45, 0.7),
     observed: { back: ['mean', 'p50', 'p99'] },
     wrong: ['api time', 'back time', 'back scv'],
+  },
+  {
+    name: 'two times of which only the sum shows',
+    truth: (k) => chain(ms(10 * k), `lognormal(median: ${ms(80 * k)}, p99: ${ms(240 * k)})`),
+    start: chain('assumed 10ms', 'assumed 40ms'),
+    loads: steps({ f: 100 }, 0.3, 0.6),
+    observed: { api: ['mean'] },
+    wrong: ['back time'],
   },
 ];
 
