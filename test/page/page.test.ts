@@ -60,7 +60,8 @@ describe('the file', () => {
     ).toEqual(names.sort());
     expect(Object.values(design.files).at(-1)).toContain('"cache/no-ttl":"off"');
     expect(design.files[design.uri]).toMatch(/environment production \{\s+peak = 2x\s+work = 20ms\s+\}/);
-    for (const folder of [path.basename(cwd), 'private-folder']) expect(html + JSON.stringify(design)).not.toContain(folder);
+    for (const folder of [path.basename(cwd), 'private-folder'])
+      expect((html + JSON.stringify(design)).includes(folder), folder).toBe(false);
   });
 
   test('has the licences of its packages', () => {

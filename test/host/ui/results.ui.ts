@@ -219,7 +219,7 @@ test('the diagram can be shared as an interactive page with the latest run of ea
   await expect.poll(() => existsSync(file)).toBe(true);
   const html = readFileSync(file, 'utf8');
   expect(designIn(html).runs.map(({ results: run }) => run.scenario)).toEqual(['outage']);
-  expect(html + JSON.stringify(designIn(html))).not.toContain(path.basename(code.folder));
+  expect((html + JSON.stringify(designIn(html))).includes(path.basename(path.dirname(code.folder)))).toBe(false);
   const { page: shared, said } = await code.elsewhere(pathToFileURL(file).href);
   await shared.frameLocator('iframe').locator('.scrubber').waitFor();
   expect(said).toEqual([]);
