@@ -44,8 +44,8 @@ export async function simulateDesign(text: string, size?: Partial<SimulationSett
   return results;
 }
 
-export async function compare({ name, simulation }: Experiment, { metrics }: Measurement): Promise<Row[]> {
-  const results = await simulateDesign(designOf(name), simulation);
+export async function compare({ name, simulation }: Experiment, { metrics }: Measurement, text = designOf(name)): Promise<Row[]> {
+  const results = await simulateDesign(text, simulation);
   return Object.entries(metrics).map(([metric, measured]) => {
     const { value, unit } = simulatedMetric(results, metric);
     const agrees = value !== null && Math.abs(value - measured.value) <= tolerance(measured, unit);

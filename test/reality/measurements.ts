@@ -10,6 +10,8 @@ export interface Measurement {
   readonly repetitions: number;
   /** Delay of the load generator's event loop. More than a few milliseconds show a busy machine, which adds to every latency. */
   readonly eventLoopDelay: { readonly mean: number; readonly p99: number };
+  /** The load average of the machine in the last 15 minutes. Absent in older measurements. */
+  readonly loadAverage?: number;
   readonly metrics: Readonly<Record<string, Estimate>>;
 }
 

@@ -1,18 +1,21 @@
 import { readdirSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { compareFits, type Fits } from './calibration/fits.js';
 import { compareAll, tolerance, type Row } from './compare.js';
-import { EXPERIMENTS } from './experiments/index.js';
+import { ALL } from './experiments/index.js';
 import { KNOWN_MISSES } from './known-misses.js';
 import { readMeasurements } from './measurements.js';
 import { readSection } from './section.js';
 import { table } from './table.js';
 
 const measurements = readMeasurements();
-const names = EXPERIMENTS.map(({ name }) => name);
+const names = ALL.map(({ name }) => name);
 let rows: readonly Row[] = [];
+let fits: Fits;
 
 beforeAll(async () => {
   rows = await compareAll(measurements);
+  fits = await compareFits(measurements);
 });
 
 test('designs, measurements and known misses belong to the experiments', () => {
@@ -22,14 +25,22 @@ test('designs, measurements and known misses belong to the experiments', () => {
 });
 
 describe('the simulator agrees with running software, except for the metrics in known-misses.ts', () => {
-  test.each(EXPERIMENTS.map(({ name, metrics }) => [name, Object.keys(metrics)] as const))('%s', (name, metrics) => {
-    const own = rows.filter(({ experiment }) => experiment === name);
+  test.each(ALL.map(({ name, metrics }) => [name, Object.keys(metrics)] as const))('%s', (name, metrics) => {
+    const own = [...rows, ...fits.rows].filter(({ experiment }) => experiment === name);
     expect(own.map(({ metric }) => metric)).toEqual(metrics);
     const misses = own.filter(({ agrees }) => !agrees).map(({ metric }) => metric);
     const known = KNOWN_MISSES.filter(({ experiment }) => experiment === name).flatMap((miss) => miss.metrics);
     const values = own.map(({ metric, measured, simulated }) => `${metric}: measured ${measured.value}, simulated ${simulated}`);
     expect(misses.sort(), values.join('; ')).toEqual(known.sort());
   });
+});
+
+test('the exported load test and the fit find the configured times within 10 %', () => {
+  const ratios = fits.times.filter(({ system }) => system === 'calibrate-k6').map(({ fitted, configured }) => fitted / configured);
+  expect(
+    ratios.map((ratio) => Math.abs(ratio - 1) <= 0.1),
+    ratios.join(', '),
+  ).toEqual([true, true]);
 });
 
 test.each([
@@ -44,5 +55,5 @@ test.each([
 test('docs/accuracy.md has the table (`npm run reality -- --table` writes it)', () => {
   // Another build of the simulator may give different numbers. Each of them is compared with its measurement above.
   const withoutSimulated = (text: string): string => text.replaceAll(/\| `[^`]*` \|/g, '| … |');
-  expect(withoutSimulated(readSection())).toBe(withoutSimulated(table(rows, Object.values(measurements))));
+  expect(withoutSimulated(readSection())).toBe(withoutSimulated(table(rows, fits, Object.values(measurements))));
 });

@@ -1,8 +1,10 @@
-// `npm run reality -- [--trial | --table] [NAMES]`: measures real programs, and renews measured.json and the table in docs/accuracy.md.
+// `npm run reality -- [--trial | --fit | --table] [NAMES]`: measures real programs, and renews measured.json and the table in docs/accuracy.md.
 import { existsSync } from 'node:fs';
 import { constants } from 'node:os';
 import { parseArgs } from 'node:util';
-import { EXPERIMENTS } from './experiments/index.js';
+import { build, calibrate } from './calibration/command.js';
+import { SYSTEMS } from './calibration/systems.js';
+import { ALL } from './experiments/index.js';
 import type { Experiment } from './harness/experiment.js';
 import { install } from './harness/install.js';
 import { runAll } from './harness/schedule.js';
@@ -10,14 +12,14 @@ import { readMeasurements, saveMeasurement } from './measurements.js';
 import { writeSection } from './section.js';
 
 /** Minutes after which the suite gives up, installation excluded. */
-const LIMIT = 20;
+const LIMIT = 25;
 
 /** The experiments whose names start with one of the prefixes. All of them without a prefix. */
 function select(prefixes: readonly string[]): readonly Experiment[] {
-  const unknown = prefixes.find((prefix) => !EXPERIMENTS.some(({ name }) => name.startsWith(prefix)));
+  const unknown = prefixes.find((prefix) => !ALL.some(({ name }) => name.startsWith(prefix)));
   if (unknown !== undefined)
-    throw new Error(`No experiment starts with "${unknown}". The experiments are:\n${EXPERIMENTS.map(({ name }) => name).join('\n')}`);
-  return EXPERIMENTS.filter(({ name }) => prefixes.length === 0 || prefixes.some((prefix) => name.startsWith(prefix)));
+    throw new Error(`No experiment starts with "${unknown}". The experiments are:\n${ALL.map(({ name }) => name).join('\n')}`);
+  return ALL.filter(({ name }) => prefixes.length === 0 || prefixes.some((prefix) => name.startsWith(prefix)));
 }
 
 /** Returns the exit code. */
@@ -39,17 +41,25 @@ async function measure(experiments: readonly Experiment[], trial: boolean): Prom
 
 async function writeTable(): Promise<void> {
   // These modules load the whole simulator.
-  const [{ compareAll }, { table }] = await Promise.all([import('./compare.js'), import('./table.js')]);
+  const [{ compareAll }, { compareFits }, { table }] = await Promise.all([
+    import('./compare.js'),
+    import('./calibration/fits.js'),
+    import('./table.js'),
+  ]);
   const measurements = readMeasurements();
   const rows = await compareAll(measurements);
-  writeSection(table(rows, Object.values(measurements)));
+  writeSection(table(rows, await compareFits(measurements), Object.values(measurements)));
   console.log(`${rows.filter(({ agrees }) => agrees).length} of ${rows.length} values agree; see docs/accuracy.md`);
 }
 
 try {
   const flag = { type: 'boolean', default: false } as const;
-  const { values, positionals } = parseArgs({ options: { trial: flag, table: flag }, allowPositionals: true });
-  if (!values.table) process.exitCode = await measure(select(positionals), values.trial);
+  const { values, positionals } = parseArgs({ options: { trial: flag, fit: flag, table: flag }, allowPositionals: true });
+  const selected = values.table ? [] : select(positionals);
+  const systems = SYSTEMS.filter((system) => selected.includes(system));
+  if (systems.length > 0) await build();
+  if (!values.table && !values.fit) process.exitCode = await measure(selected, values.trial);
+  if (!values.trial && !process.exitCode) for (const system of systems) await calibrate(system);
   if (!values.trial) await writeTable();
 } catch (error) {
   console.error((error as Error).message);

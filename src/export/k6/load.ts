@@ -62,7 +62,7 @@ function requestOf(flow: Flow, share: number, note: Note): Request {
   else if (/\/:[^/]|\*$/.test(path))
     note(name, 'The parameters of its path are random numbers. Set real values in `parameter` of the script.');
   if (['POST', 'PUT', 'PATCH'].includes(method)) note(name, `Its ${method} request has no body. Set \`body\` in the script.`);
-  if (calls.length > 1 || calls.some(({ options }) => options.retries || options.hedge_after !== undefined))
+  if (calls.length > 1 || calls.some(({ options }) => (options.retries ?? 0) > 0 || options.hedge_after !== undefined))
     note(name, `The test sends one request for it, without further calls or retries of ${origin}.`);
   const apdex = typeof properties.apdex === 'number' ? properties.apdex : 0.5;
   return { name, share, method, path, timeout: calls[0]?.options.timeout ?? TIMEOUT, apdex };

@@ -1,3 +1,4 @@
+import { SYSTEMS } from '../calibration/systems.js';
 import type { Experiment } from '../harness/experiment.js';
 import { APPLICATION_POOLS } from './application-pools.js';
 import { BALANCING } from './balancing.js';
@@ -24,3 +25,6 @@ export const EXPERIMENTS: readonly Experiment[] = [
   ...ELECTIONS,
   ...CONSUMERS,
 ];
+
+/** The experiments, and the systems to which a design is fitted. */
+export const ALL: readonly Experiment[] = [...EXPERIMENTS, ...SYSTEMS];

@@ -1,3 +1,4 @@
+import { loadavg } from 'node:os';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import type { Measurement } from '../measurements.js';
 import type { Experiment } from './experiment.js';
@@ -32,6 +33,7 @@ export async function measure(experiment: Experiment, lab: Lab, run: () => Promi
     versions: Object.fromEntries(software.map((each) => [each.name, install(each)])),
     repetitions,
     eventLoopDelay: { mean: delay(samples.mean), p99: delay(samples.percentile(99)) },
+    loadAverage: loadavg()[2],
     metrics: Object.fromEntries(metrics),
   };
 }

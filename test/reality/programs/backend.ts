@@ -7,9 +7,13 @@ import { startServer, type Server } from '../harness/server.js';
 const SCRIPT = fileURLToPath(new URL('backend-server.mjs', import.meta.url));
 
 export interface BackendOptions {
-  /** Mean service time in seconds. It is exponential unless `constant` is set. */
+  /** Mean service time in seconds. It is exponential unless `constant` or `variation` is set. */
   readonly time: number;
   readonly constant?: boolean;
+  /** The coefficient of variation of a lognormal service time. */
+  readonly variation?: number;
+  /** Ports of further services, by the first segment of the path. The worker is free during such a call. */
+  readonly calls?: Readonly<Record<string, number>>;
   /** Default: unlimited. */
   readonly workers?: number;
   /** Skips a queued request whose client has closed the connection. */

@@ -5,8 +5,13 @@ import { startServer, type Server } from '../harness/server.js';
 
 export const HAPROXY: Software = { name: 'HAProxy', source: 'debian', packages: ['haproxy'] };
 
-/** Starts HAProxy in front of the servers. `settings` are lines of its section `backend`. */
-export async function startHaproxy(lab: Lab, servers: readonly Server[], settings: readonly string[]): Promise<Server> {
+/** Starts HAProxy in front of the servers. `settings` are lines of its section `backend`, and `frontend` those of its section `frontend`. */
+export async function startHaproxy(
+  lab: Lab,
+  servers: readonly Server[],
+  settings: readonly string[],
+  frontend: readonly string[] = [],
+): Promise<Server> {
   const port = await lab.freePort();
   const lines = [...settings, ...servers.map((server, index) => `server s${index + 1} ${HOST}:${server.port}`)];
   const configuration = `global
@@ -21,7 +26,7 @@ defaults
   timeout server 30s
 frontend entry
   bind ${HOST}:${port}
-  default_backend api
+  ${[...frontend, 'default_backend api'].join('\n  ')}
 backend api
   ${lines.join('\n  ')}
 `;

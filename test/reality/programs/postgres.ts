@@ -73,3 +73,7 @@ export async function startSynchronousStandby(lab: Lab, primary: Server): Promis
   await administer(lab, primary, "alter system set synchronous_standby_names = '*'", 'select pg_reload_conf()');
   return standby;
 }
+
+/** Runs a statement with psql as the superuser, and writes its result to a file as CSV. */
+export const psql = (lab: Lab, { port }: Server, file: string, statement: string): Promise<void> =>
+  lab.start(tool('psql', '-h', HOST, '-p', port, '-U', 'postgres', '--csv', '--output', file, '--command', statement)).succeeded();

@@ -8,7 +8,10 @@ export const REDIS: Software = { name: 'Redis', source: 'conda-forge', packages:
 export const IOREDIS: Software = { name: 'ioredis', source: 'npm', packages: ['ioredis@5.8.2'] };
 
 export interface RedisClient extends CacheClient {
+  readonly port: number;
   flush(): Promise<unknown>;
+  /** The output of `INFO everything`. */
+  info(): Promise<string>;
 }
 
 /** Starts Redis without persistence. Stored values expire after `ttl` seconds. */
@@ -20,6 +23,7 @@ export async function startRedis(lab: Lab, settings: readonly string[], ttl?: nu
   lab.onClose(() => client.disconnect());
   const expiry = ttl === undefined ? [] : ['EX', ttl];
   return {
+    port,
     async misses(keys) {
       const values: (string | null)[] = await client.mget(keys);
       return keys.filter((_, index) => values[index] === null);
@@ -29,5 +33,6 @@ export async function startRedis(lab: Lab, settings: readonly string[], ttl?: nu
       for (const [error] of replies) if (error) throw error;
     },
     flush: () => client.flushall(),
+    info: () => client.info('everything'),
   };
 }
