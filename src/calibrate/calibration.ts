@@ -63,7 +63,7 @@ export interface Comparison {
   readonly source: string;
   /** A flow, a component, `all flows`, or a call as `a -> b`. */
   readonly subject: string;
-  readonly metric: ObservedMetric | 'rate' | 'peak_rate' | 'share' | 'replicas' | 'call';
+  readonly metric: ObservedMetric | 'rate' | 'peak_rate' | 'share' | 'replicas' | 'call' | 'service_time';
   /** The load of a period. Null for a value of the whole source. */
   readonly load: Load | null;
   readonly unit: 's' | '1/s' | 'ratio' | '1';

@@ -1,5 +1,5 @@
 // Compares a design with measurements, and proposes the values that explain them.
-import { groupBy, shortList, variantOf, type Component } from '../model/index.js';
+import { groupBy, shortList, variantOf, type Change } from '../model/index.js';
 import type { DesignText } from '../optimize/design-text.js';
 import type { Calibration } from './calibration.js';
 import { asMeasured, isDistant, levelCases } from './compare/cases.js';
@@ -8,10 +8,11 @@ import { directValues } from './compare/direct.js';
 import { judge, overallVerdict, type DriftSettings } from './compare/drift.js';
 import { metricPairs, type MetricPair } from './compare/metrics.js';
 import type { Direct } from './compare/production-load.js';
-import { withValues } from './edits/apply.js';
+import { idOf, withValues, type NewValue } from './edits/apply.js';
 import { isKept } from './edits/kept.js';
 import { fittedValues, neededValues, withoutKept } from './edits/values.js';
 import { fit, fitSentences, type Fit } from './fit/index.js';
+import { withMeasuredShares } from './match/designed-load.js';
 import { matchSource, type MatchedSource } from './match/index.js';
 import { anchorOf, levelsOf, type MeasuredLevel } from './match/loads.js';
 import type { Measurements } from './measurements.js';
@@ -52,14 +53,18 @@ export async function calibrate(
 ): Promise<Calibrated | { readonly error: string }> {
   const { architecture } = design;
   const { tolerance = DEFAULT_TOLERANCE, noise, fits = true, isLoadTest = false, ignore = [], keep = [], today } = settings;
-  const sources = measurements.map((each) => {
-    const matched = matchSource(each, architecture, ignore);
-    const summary = summaryOf(each, measurements, isLoadTest);
-    const anchor = anchorOf(matched, architecture);
+  const all = measurements.map((each) => ({
+    matched: matchSource(each, architecture, ignore),
+    summary: summaryOf(each, measurements, isLoadTest),
+  }));
+  const sources = all.map(({ matched, summary }) => {
+    const others = all.filter((each) => each.summary.load === summary.load).map((each) => each.matched);
+    const mixed = matched.flows.size > 0 ? architecture : withMeasuredShares(architecture, others);
+    const anchor = anchorOf(matched, mixed);
     return {
       matched,
       summary,
-      levels: levelsOf(matched, summary, architecture, anchor),
+      levels: levelsOf(matched, summary, mixed, anchor),
       direct: directValues(matched, summary, architecture, anchor),
     };
   });
@@ -74,16 +79,15 @@ export async function calibrate(
     { tolerance, noise },
   );
 
-  const steady = cases.filter(({ flaw, level }) => flaw === null && level.observations.some(({ metric }) => metric !== 'errors'));
-  // A value in another file is fitted too, and then named. Otherwise other values would take its part of the difference.
-  const canEdit = ({ id }: Component, property: string): boolean => !isKept(keep, id, property);
+  const measured = fits ? withoutKept(neededValues(direct, judged, architecture, today), keep) : [];
+  const steady = levels.filter(({ flaw, level }) => flaw === null && level.observations.some(({ metric }) => metric !== 'errors'));
   if (fits) await onStep('fitting', 0);
-  const found = fits && steady.length > 0 ? fit(architecture, steady, { canEdit }) : null;
+  const found = fits && steady.length > 0 ? await fitFrom(design, measured, steady, keep) : null;
   const fitted = found?.outcome === 'fitted' ? fittedDesign(found) : null;
   const summaries = sources.map(({ summary }) => summary);
   const used = summaries.filter(({ source }) => steady.some((each) => each.source === source));
-  const measured = withoutKept(neededValues(direct, judged, architecture, today), keep);
-  const edited = await withValues(design, fits ? [...measured, ...fittedValues(found, originText(used, today))] : []);
+  const values = [...measured, ...fittedValues(found, originText(used, today))];
+  const edited = await withValues(design, [...new Map(values.map((value) => [idOf(value), value])).values()]);
 
   const comparisons = judged.map((comparison, index) => {
     const observation = metrics[index - direct.length]?.observation;
@@ -115,6 +119,24 @@ export async function calibrate(
     ],
   };
   return { calibration, text: edited.text };
+}
+
+/** Fits the design that has the measured times, so that the fit changes them only when the latencies need it. */
+async function fitFrom(
+  design: DesignText,
+  measured: readonly NewValue[],
+  levels: readonly MeasuredLevel[],
+  keep: readonly string[],
+): Promise<Fit | null> {
+  const times = measured
+    .filter(({ property }) => property === 'time')
+    .map(({ of, property, text }): Change => ({ change: 'set', component: of.name, property, value: text }))
+    .filter((change) => design.canEdit([change]) && !design.losesExpression([change]));
+  const architecture = times.length > 0 ? (await design.load(times)).architecture : design.architecture;
+  const cases = architecture && (await levelCases({ ...design, architecture, load: (_, set) => design.load(times, set) }, levels));
+  if (!architecture || !Array.isArray(cases)) return null;
+  // A value in another file is fitted too, and then named. Otherwise other values would take its part of the difference.
+  return fit(architecture, cases, { canEdit: ({ id }, property) => !isKept(keep, id, property) });
 }
 
 function fittedDesign({ architecture, differences }: Fit): FittedDesign {

@@ -108,6 +108,30 @@ describe('places', () => {
   });
 });
 
+describe('the times of statements', () => {
+  const DESIGN =
+    'users u { rate: 5/s }\napp_server a { time: assumed 1ms }\nsql_database db { time: 3ms }\nflow f { u -> a -> db: read }\n';
+  const statements = (operation: string, mean: number, deviation = mean): Series => ({
+    subject: { type: 'component', software: 'postgresql', operation },
+    periods: [{ requests: 1e4, withoutQueue: { mean: { value: mean, noise: mean / 50 }, deviation: { value: deviation, noise: null } } }],
+  });
+
+  test('are the service times of a database, with their variance', async () => {
+    const source = production(statements('read', 0.02), statements('write', 0.05, 0.01));
+    const { text, calibration } = await calibrated(DESIGN, source);
+    expect(calibration.verdict).toBe('drifted');
+    expect(text).toMatch(/time: \{ read: 20ms, write: lognormal\(median: 49ms, p99: 77\.7ms\) \}/);
+    expect((await calibrated(text, source)).calibration.verdict).toBe('agrees');
+  });
+
+  test('separate the database from its caller in a fit', async () => {
+    // The latencies are those of 5 ms and 20 ms without waiting.
+    const { text } = await calibrated(DESIGN, [await read('rate,mean (ms)\n0.2,25\n'), production(statements('read', 0.02))]);
+    expect(text).toContain('time: { read: 20ms, write: 3ms }');
+    expect(text).toMatch(/app_server a \{\s+time: [45](?:\.\d+)?ms/);
+  });
+});
+
 test('no address, query string or token reaches the design, also not from the name of a file', async () => {
   const log = await read(shopLog(1, { rate: 30, time: 0.08, orders: 0.5 }));
   const source: Measurements = { ...log, source: '203.0.113.7_2001:db8::7_0123456789abcdef0123456789.log?token=s3cr3t' };

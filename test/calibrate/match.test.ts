@@ -90,6 +90,20 @@ flow f { u -> lb -> order_service -> sessions: read  order_service -> db: write 
     expect((await compared(PARTS, ...calls)).verdict).toBe(verdict);
   });
 
+  test('give the load with the shares of another source', async () => {
+    const design = `cache store\n${SHOP.replace('clients -> api', 'clients -> api -> store: read')
+      .replace('80%', '20%')
+      .replace(/20%(?=\s+route: "POST)/, '80%')}`;
+    const lookups = {
+      subject: { type: 'component', name: 'store' },
+      periods: [period(40, { hitRatio: { value: 0.9, noise: 0.01 } })],
+    } as const;
+    const { calibration } = await calibrated(design, [production(route('browse', 40), route('order', 10)), production(lookups)], {
+      fits: false,
+    });
+    expect(calibration.comparisons.at(-1)).toMatchObject({ metric: 'hit_ratio', load: { value: expect.closeTo(50) as number } });
+  });
+
   test('give the load when no source has the requests of users', async () => {
     const busy = {
       subject: { type: 'component', name: 'api' },

@@ -1,4 +1,4 @@
-// The values of a source that need no model: rates, shares, replicas and calls.
+// The values of a source that need no model: rates, shares, replicas, calls and the times of statements.
 import { isKind, shortList, type Architecture } from '../../model/index.js';
 import { componentAt } from '../../modelling/view.js';
 import type { SourceSummary } from '../calibration.js';
@@ -9,13 +9,14 @@ import type { Anchor } from '../match/loads.js';
 import { meanRate } from '../match/periods.js';
 import { designedCurve, meanFactor } from './daily-shape.js';
 import { productionLoad, type Direct } from './production-load.js';
+import { statementTimes } from './statement-times.js';
 import { observedCalls, replicaCounts } from './structure.js';
 
 export function directValues(source: MatchedSource, summary: SourceSummary, architecture: Architecture, anchor: Anchor | null): Direct[] {
-  const calls = observedCalls(source, architecture);
+  const always = [...observedCalls(source, architecture), ...statementTimes(source, architecture)];
   if (summary.load === 'test')
     return [
-      ...calls,
+      ...always,
       { pair: null, values: [], note: 'The load of a test is not that of production, so rates, shares and replicas stay as written.' },
     ];
   const load = productionLoad(source, architecture);
@@ -23,7 +24,7 @@ export function directValues(source: MatchedSource, summary: SourceSummary, arch
     ...(source.measurements.sampled ? load.filter(({ pair }) => pair?.metric === 'share') : behindCdn(load, architecture)),
     ...(anchor ? anchorRate(source, architecture, anchor) : []),
     ...replicaCounts(source, architecture),
-    ...calls,
+    ...always,
   ];
 }
 

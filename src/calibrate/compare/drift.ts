@@ -10,8 +10,8 @@ const DEGREES = 8;
 /** A ratio that may differ by fewer points is not noisy, however small it is. */
 const FEW_POINTS = 0.05;
 
-/** The share of the requests that may fail for causes outside of a design, such as bugs. */
-const OTHER_ERRORS = 0.01;
+/** The errors and the utilisation that have causes outside of a design, such as bugs and background work. */
+const BACKGROUND = 0.01;
 
 /** A comparison before its verdict. */
 export interface Pair extends Omit<Comparison, 'verdict' | 'allowed' | 'reason'> {
@@ -41,7 +41,7 @@ export function judge(pairs: readonly Pair[], settings: DriftSettings): Comparis
     const { metric, measured, designed, unit } = pair;
     if (designed === null) return { ...pair, allowed: null, verdict: 'unknown', reason: 'the solver has no value' };
     if (noise === null) return { ...pair, allowed: null, verdict: 'unknown', reason: 'the source does not show the noise' };
-    const slack = metric === 'errors' ? OTHER_ERRORS : 0;
+    const slack = metric === 'errors' || metric === 'utilisation' ? BACKGROUND : 0;
     // The noise of times and of failures grows with their value, so that of a sample is not that of the designed value.
     const scale =
       measured > 0 && (unit === 's' || (metric === 'errors' && measured > designed + slack)) ? Math.sqrt((designed + slack) / measured) : 1;

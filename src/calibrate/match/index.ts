@@ -12,6 +12,8 @@ export interface MatchedSource {
   readonly measurements: Measurements;
   readonly flows: ReadonlyMap<string, MatchedSeries>;
   readonly components: ReadonlyMap<string, MatchedSeries>;
+  /** The series of single operations, such as the reads of a database. */
+  readonly operations: readonly { readonly id: string; readonly operation: string; readonly periods: readonly Period[] }[];
   /** All requests, without those of ignored routes. */
   readonly total: MatchedSeries | null;
   /** The share of the requests that match no flow. */
@@ -42,6 +44,7 @@ export function matchSource(measurements: Measurements, architecture: Architectu
     measurements,
     flows: routes.flows,
     components: components.components,
+    operations: components.operations,
     total: total && !hasIgnoredRoute ? total : kept.length > 0 ? joinedSeries(kept) : null,
     strayShare: routes.strayShare,
     hasOtherLoad: hasIgnoredRoute || (routes.flows.size > 0 && routes.strayShare.value > FEW_STRAYS),
@@ -94,7 +97,10 @@ function matchRoutes(series: readonly Series[], flows: readonly Flow[]): Pick<Ma
   };
 }
 
-function matchComponents(series: readonly Series[], architecture: Architecture): Pick<MatchedSource, 'components' | 'calls'> & Listed {
+function matchComponents(
+  series: readonly Series[],
+  architecture: Architecture,
+): Pick<MatchedSource, 'components' | 'operations' | 'calls'> & Listed {
   const matches = new Map<string, Listed['matches'][number]>();
   const unmatched = new Map<string, Listed['unmatched'][number]>();
   const idOf = (subject: { readonly name?: string; readonly software?: string }): string | null => {
@@ -118,7 +124,10 @@ function matchComponents(series: readonly Series[], architecture: Architecture):
     const whole = parts.filter(({ isWhole }) => isWhole);
     return [id, joinedSeries((whole.length > 0 ? whole : parts).map((each) => each.series))] as const;
   });
-  return { components: new Map(components), calls, matches: [...matches.values()], unmatched: [...unmatched.values()] };
+  const operations = own.flatMap(({ id, series: { subject, periods } }) =>
+    subject.type === 'component' && subject.operation !== undefined ? { id, operation: subject.operation, periods } : [],
+  );
+  return { components: new Map(components), operations, calls, matches: [...matches.values()], unmatched: [...unmatched.values()] };
 }
 
 export function joinedSeries(series: readonly MatchedSeries[]): MatchedSeries {

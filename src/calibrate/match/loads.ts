@@ -141,6 +141,12 @@ function ratesAt(
   return rates;
 }
 
+/** Busy time is a sum over the requests. With exponential times, it has √2 times the relative noise of their number. */
+function utilisationOf({ utilisation, rate }: Period): Figure | undefined {
+  if (utilisation?.noise !== null || !rate || rate.noise === null || !(rate.value > 0)) return utilisation;
+  return { value: utilisation.value, noise: (Math.SQRT2 * utilisation.value * rate.noise) / rate.value };
+}
+
 /** With `isLoad`, the rate of the period is the input of the design, and no result to compare. */
 function observationsOf(of: Observation['of'], period: Period, isLoad: boolean): Observation[] {
   const { requests = Infinity, rate, errors, latency } = period;
@@ -150,7 +156,7 @@ function observationsOf(of: Observation['of'], period: Period, isLoad: boolean):
     ['throughput', period.throughput ?? (isLoad ? undefined : answered)],
     ...LATENCIES.map((metric) => [metric, hasTimes ? latency?.[metric] : undefined] as const),
     ['errors', requests >= FEWEST && (latency || (errors?.value ?? 0) > 0) ? errors : undefined],
-    ['utilisation', of.type === 'component' ? period.utilisation : undefined],
+    ['utilisation', of.type === 'component' ? utilisationOf(period) : undefined],
     ['hit_ratio', of.type === 'component' ? period.hitRatio : undefined],
   ];
   return figures.flatMap(([metric, figure]) => (figure ? { of, metric, figure } : []));

@@ -23,7 +23,7 @@ export function shareOf(own: Figure, others: Figure): Figure {
 }
 
 /** Undefined when a part with a weight lacks its figure. */
-function meanOf(
+export function meanOf(
   periods: readonly Period[],
   pick: (period: Period) => Figure | undefined,
   weigh: (period: Period) => number,

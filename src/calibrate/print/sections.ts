@@ -89,7 +89,7 @@ function table(head: readonly string[], rows: readonly (readonly Cell[])[]): Sec
 export function sourceLines({ source, format, load, date, periods, requests, notes }: SourceSummary): string[] {
   const size = requests === null ? '' : `${requests.toLocaleString('en-US')} request${requests === 1 ? '' : 's'} in `;
   const facts = [format, load === 'test' ? 'a load test' : 'production', `${size}${counted(periods, 'period')}`, date ?? []].flat();
-  return [`${source}: ${facts.join(', ')}`, ...notes.map(({ message }) => `${source}: ${message}`)];
+  return [`${source}: ${facts.join(', ')}`, ...notes.map(({ message }) => `- ${message}`)];
 }
 
 function unmatchedSection({ unmatched, unmeasured }: Calibration, details: boolean): Section {
