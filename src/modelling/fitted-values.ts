@@ -92,7 +92,7 @@ function scaled(time: Distribution, factor: number): Distribution {
   }
 }
 
-function withMoments(family: Family, centre: number, scv: number): Distribution {
+export function withMoments(family: Family, centre: number, scv: number): Distribution {
   if (family === 'hyperexponential') {
     // Erlang distributions continue the family below an `scv` of 1.
     const stages = Math.min(1000, Math.round(1 / scv));

@@ -108,6 +108,15 @@ describe('places', () => {
   });
 });
 
+test('latencies under load in `empirical` become a short distribution with the service time', async () => {
+  const latencies = Array.from({ length: 200 }, (_, index) => `${(-25 * Math.log((index + 0.5) / 200)).toFixed(2)}ms`);
+  const { text } = await calibrated(`users u { rate: 160/s }\napp_server a { time: empirical("a.csv") }\nu -> a\n`, await read(TABLE), {
+    imports: { 'a.csv': latencies.join('\n') },
+  });
+  expect(text).toMatch(/mean time 5(?:\.0\d)?ms/);
+  expect(text.length).toBeLessThan(600);
+});
+
 describe('the times of statements', () => {
   const DESIGN =
     'users u { rate: 5/s }\napp_server a { time: assumed 1ms }\nsql_database db { time: 3ms }\nflow f { u -> a -> db: read }\n';

@@ -1,9 +1,9 @@
 // The execution times that a database reports. They contain no waiting, so they are service times.
 import { fieldText, groupBy, isKind, quantityLiteral, setField, type Architecture, type Component } from '../../model/index.js';
-import { numberOf, timesByOperation } from '../../modelling/fitted-values.js';
-import { Z99 } from '../../modelling/primitives/service-time.js';
+import { numberOf, timesByOperation, withMoments } from '../../modelling/fitted-values.js';
 import { componentAt } from '../../modelling/view.js';
 import { writtenText } from '../../optimize/design-text.js';
+import { distributionText } from '../fit/assignments.js';
 import type { MatchedSource } from '../match/index.js';
 import { meanOf } from '../match/periods.js';
 import type { Figure, Period } from '../measurements.js';
@@ -18,6 +18,8 @@ interface Executed {
 
 /** Times whose `scv` is within this factor of 1 are written as exponential. */
 const NEAR = 1.5;
+/** The p99 of a lognormal time must be above its median, also after rounding. */
+const LEAST_SCV = 0.001;
 
 export function statementTimes({ operations }: MatchedSource, architecture: Architecture): Direct[] {
   return [...groupBy(operations, ({ id }) => id)].flatMap(([id, own]) => {
@@ -62,7 +64,7 @@ function executedIn(operation: string, periods: readonly Period[]): Executed[] {
 /** The property `time` with the measured operations. The others keep their time. */
 function timeText(component: Component, executed: readonly Executed[]): string {
   const written = writtenText(component, 'time');
-  const texts = new Map(executed.map((each) => [each.operation, distributionText(each)]));
+  const texts = new Map(executed.map((each) => [each.operation, executedText(each)]));
   if (
     written !== undefined &&
     timesByOperation(component) &&
@@ -81,10 +83,6 @@ function timeText(component: Component, executed: readonly Executed[]): string {
   return `{ ${fields.join(', ')} }`;
 }
 
-function distributionText({ mean, scv }: Executed): string {
-  const duration = (seconds: number): string => quantityLiteral(seconds, 'duration');
-  if (scv <= NEAR && scv >= 1 / NEAR) return duration(mean.value);
-  if (scv < 0.001) return `constant(${duration(mean.value)})`;
-  const median = mean.value / Math.sqrt(1 + scv);
-  return `lognormal(median: ${duration(median)}, p99: ${duration(median * Math.exp(Z99 * Math.sqrt(Math.log1p(scv))))})`;
+function executedText({ mean: { value }, scv }: Executed): string {
+  return distributionText(scv <= NEAR && scv >= 1 / NEAR ? value : withMoments('lognormal', value, Math.max(scv, LEAST_SCV)));
 }

@@ -93,12 +93,12 @@ function changeOf(value: NewValue, architecture: Architecture, text: string): Ch
 function firstInBody(text: string, { line, character }: Position, statement: string): { at: Position; text: string } | null {
   const lines = text.split(/(?<=\n)/).slice(line);
   const rest = lines.join('').slice(character);
-  const brace = [...rest.matchAll(/"(?:\\.|[^"\\\n])*"|\/\*[\s\S]*?\*\/|\/\/.*|\{(?:[ \t]*(?:\/\/.*)?(?=(\r?\n)\s*?([ \t]*)\S)|)/g)].find(
-    ([token]) => token.startsWith('{'),
-  );
+  const brace = [...rest.matchAll(/"(?:\\.|[^"\\\n])*"|\/\*[\s\S]*?\*\/|\/\/.*|\{/g)].find(([token]) => token === '{');
   if (!brace) return null;
-  const [token, lineEnd, indent = ''] = brace;
-  const before = rest.slice(0, brace.index + token.length).split('\n');
+  // In a body of several lines, the statement follows the comment on the line of the brace.
+  const [, comment = '', lineEnd, space = ''] = /^([ \t]*(?:\/\/.*)?)(\r?\n)(\s*)/.exec(rest.slice(brace.index + 1)) ?? [];
+  const indent = space.slice(space.lastIndexOf('\n') + 1);
+  const before = rest.slice(0, brace.index + 1 + comment.length).split('\n');
   const at = { line: line + before.length - 1, character: (before.length === 1 ? character : 0) + (before.at(-1)?.length ?? 0) };
   return { at, text: lineEnd === undefined ? ` ${statement} ` : `${lineEnd}${indent}${statement}` };
 }

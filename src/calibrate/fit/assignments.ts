@@ -9,13 +9,18 @@ import {
   type Fitted,
   type FittedFactors,
 } from '../../model/index.js';
-import { timeOf, timesByOperation } from '../../modelling/fitted-values.js';
+import { timeOf, timesByOperation, withMoments } from '../../modelling/fitted-values.js';
 import type { Distribution } from '../../modelling/generated/kinds.js';
+import { distributionOf } from '../../modelling/primitives/service-time.js';
 import { componentAt } from '../../modelling/view.js';
+import { mean, squaredVariation } from '../../network/index.js';
 import { writtenText } from '../../optimize/design-text.js';
 import { propertyOf } from './candidates.js';
 import type { FitAssignment, FittedValue } from './result.js';
 import { valueText } from './text.js';
+
+/** More measured values are written as a distribution with their mean and variance. */
+const MAX_LISTED = 20;
 
 const duration = (seconds: number): string => quantityLiteral(seconds, 'duration');
 const number = (value: number, digits = 3): string => String(Number(value.toPrecision(digits)));
@@ -59,7 +64,7 @@ function propertyText(before: Component, after: Component, values: readonly Fitt
     .join(', ')} }`;
 }
 
-function distributionText(time: Distribution): string {
+export function distributionText(time: Distribution): string {
   if (typeof time === 'number') return duration(time);
   switch (time.call) {
     case 'exponential':
@@ -76,8 +81,11 @@ function distributionText(time: Distribution): string {
       return `erlang(stages: ${time.stages}, mean: ${duration(time.mean)})`;
     case 'hyperexponential':
       return `hyperexponential(mean: ${duration(time.mean)}, scv: ${number(time.scv)})`;
-    case 'empirical':
-      return `empirical([${time.values.map(duration).join(', ')}])`;
+    case 'empirical': {
+      if (time.values.length <= MAX_LISTED) return `empirical([${time.values.map(duration).join(', ')}])`;
+      const measured = distributionOf(time);
+      return distributionText(withMoments('lognormal', mean(measured), squaredVariation(measured)));
+    }
   }
 }
 

@@ -54,7 +54,10 @@ export function matchSource(measurements: Measurements, architecture: Architectu
   };
 }
 
-type Listed = { readonly matches: readonly Omit<Match, 'source'>[]; readonly unmatched: readonly Omit<Unmatched, 'source'>[] };
+interface Listed {
+  readonly matches: readonly Omit<Match, 'source'>[];
+  readonly unmatched: readonly Omit<Unmatched, 'source'>[];
+}
 
 function isIgnored({ subject }: Series, ignored: readonly string[]): boolean {
   if (subject.type === 'route') return ignored.some((each) => specificity(parseRoute(each), measuredRoute(subject)) > 0);

@@ -71,7 +71,7 @@ function segmentsOf(path: string): string[] {
 
 /** `:id`, `{id}`, `${id}`, `<id>` or `[id]`. */
 function isParameter(segment: string): boolean {
-  return /^(?::|\$?\{|<|\[)/.test(segment);
+  return /^(?:[:<[{]|\$\{)/.test(segment);
 }
 
 function withoutQuery(path: string): string {

@@ -1,5 +1,5 @@
 // The parts of a calibration in words, for the terminal and for the editor.
-import { counted, formatQuantity, formatWithin, groupBy, shortList, type Dimension } from '../../model/index.js';
+import { counted, formatQuantity, formatWithin, groupBy, oneLine, shortList, type Dimension } from '../../model/index.js';
 import type { Cell, Span } from '../../report/text.js';
 import type { Calibration, Comparison, SourceSummary, ValueEdit } from '../calibration.js';
 
@@ -196,5 +196,10 @@ function differenceText({ measured, designed, unit }: Comparison): string {
 }
 
 function editRow({ subject, property, before, after, evidence, obstacle }: ValueEdit): Cell[] {
-  return [{ text: `${subject}.${property}`, tone: obstacle === null ? 'name' : 'warning' }, before ?? '–', after, evidence];
+  return [
+    { text: `${subject}.${property}`, tone: obstacle === null ? 'name' : 'warning' },
+    before === null ? '–' : oneLine(before).replace(/(?<=^.{59}).{2,}/, '…'),
+    after,
+    evidence,
+  ];
 }
