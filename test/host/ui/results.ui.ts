@@ -222,7 +222,8 @@ test('the diagram can be shared as an interactive page with the latest run of ea
   expect((html + JSON.stringify(designIn(html))).includes(path.basename(path.dirname(code.folder)))).toBe(false);
   const { page: shared, said } = await code.elsewhere(pathToFileURL(file).href);
   await shared.frameLocator('iframe').locator('.scrubber').waitFor();
-  expect(said).toEqual([]);
+  // A blob is a script that the page has unpacked.
+  expect(said.filter((line) => !line.startsWith('request: blob:'))).toEqual([]);
   await shared.close();
 });
 
