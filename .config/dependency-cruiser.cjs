@@ -21,7 +21,7 @@ const layers = [
   ['src/files', 'src/workers', 'src/client'],
   ['src/workbench'],
   ['src/page'],
-  ['src/server', 'src/extension', 'src/webview', 'src/cli', 'src/library', 'src/markdown-it'],
+  ['src/server', 'src/extension', 'src/webview', 'src/cli', 'src/site', 'src/library', 'src/markdown-it'],
 ];
 const PROTOCOL = '^src/server/[a-z-]*protocol\\.ts$';
 const at = (folders) => `^(${folders.join('|')})(/|\\.ts$)`;

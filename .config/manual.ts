@@ -59,6 +59,7 @@ function index(kinds: readonly KindDeclaration[], families: readonly string[]): 
     '- [Design rules](rules/README.md): what is checked, and why',
     '- [The command line](cli.md): verbs, options, exit codes and JSON',
     '- [Diagrams](diagrams.md): reading, editing and saving them',
+    '- [Playground](playground.md): the editor in a browser, and a design as a link',
     '- [What if](what-if.md): another load, other sizes and faults in the diagram, and the bill',
     '- [Sharing](sharing.md): an interactive page in one file',
     '- [Metrics](metrics.md): where they come from and how accurate they are',

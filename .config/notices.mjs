@@ -15,10 +15,12 @@ function packageFolder(file) {
   return path.join(root, file.slice(0, at), 'node_modules', scope, scope.startsWith('@') ? name : '');
 }
 
-/** Writes dist/THIRD_PARTY_NOTICES.txt from esbuild's metafiles. Stops at a licence that is not allowed. */
-export function writeNotices(metafiles) {
+const SEPARATOR = `\n${'-'.repeat(100)}\n\n`;
+
+/** The notice of each package in esbuild's metafiles. Stops at a licence that is not allowed. */
+function noticesOf(metafiles) {
   const folders = new Set(metafiles.flatMap(({ inputs }) => Object.keys(inputs).map(packageFolder)).filter((folder) => folder !== null));
-  const entries = [...folders].sort().map((folder) => {
+  return [...folders].sort().map((folder) => {
     const { name, version, license, homepage, repository } = JSON.parse(fs.readFileSync(path.join(folder, 'package.json'), 'utf8'));
     if (
       !String(license)
@@ -31,7 +33,15 @@ export function writeNotices(metafiles) {
     const source = (typeof repository === 'string' ? repository : repository?.url) ?? homepage ?? '';
     return `${name} ${version} (${license})\n${source.replace(/^git\+/, '')}\n\n${text}\n`;
   });
-  const line = `\n${'-'.repeat(100)}\n\n`;
+}
+
+/** Writes dist/THIRD_PARTY_NOTICES.txt. */
+export function writeNotices(metafiles) {
   const head = 'Spandrel contains the following packages, each under its own licence.\n';
-  fs.writeFileSync(path.join(root, 'dist', 'THIRD_PARTY_NOTICES.txt'), [head, ...entries, logoNotice()].join(line));
+  fs.writeFileSync(path.join(root, 'dist', 'THIRD_PARTY_NOTICES.txt'), [head, ...noticesOf(metafiles), logoNotice()].join(SEPARATOR));
+}
+
+/** Adds the packages of further bundles to the text of that file. */
+export function withNotices(text, metafiles) {
+  return [...new Set([...text.split(SEPARATOR), ...noticesOf(metafiles)])].join(SEPARATOR);
 }

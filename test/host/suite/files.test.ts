@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { afterEach, describe, it } from 'mocha';
 import * as vscode from 'vscode';
+import { readLink } from '../../../src/report/design-link.js';
 import { after, closeAll, diagnostics, file, openText, until } from './editor.js';
 
 const write = (name: string, text: string): Thenable<void> => vscode.workspace.fs.writeFile(file(name), new TextEncoder().encode(text));
@@ -26,6 +27,24 @@ const unsound = (uri: vscode.Uri): readonly vscode.Diagnostic[] =>
 
 describe('files and settings', () => {
   afterEach(closeAll);
+
+  it('Copy Link copies the design with its imports, after the address of the setting', async () => {
+    await write('linked/part.arch', 'cache pages { ttl: 5m }\n');
+    await known((await openText('linked/main.arch', 'import "./part.arch"\n')).document);
+    const settings = vscode.workspace.getConfiguration('arch.playground');
+    await settings.update('address', 'https://example.org/play/', vscode.ConfigurationTarget.Global);
+    const copied = await until(
+      'a link',
+      async () => {
+        await vscode.commands.executeCommand('arch.copyLink');
+        return vscode.env.clipboard.readText();
+      },
+      (text) => text.startsWith('https://example.org/play/#'),
+    );
+    await settings.update('address', undefined, vscode.ConfigurationTarget.Global);
+    const design = await readLink(new URL(copied).hash.slice(1));
+    assert.deepEqual('files' in design && design.files.map(({ path }) => path), ['main.arch', 'part.arch']);
+  });
 
   it('renaming a file updates its imports', async () => {
     await write('moves/old.arch', 'cache shared_cache { ttl: 5m }\n');
