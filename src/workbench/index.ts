@@ -1,5 +1,5 @@
 export { connectTo, type Port } from './connect.js';
 export type { PageEditor } from './editor.js';
-export { PANEL_ASSETS, WORKBENCH_POLICY, type PanelAsset } from './policy.js';
+export type { PanelAsset } from './policy.js';
 export { mountWorkbench, type Workbench } from './workbench.js';
 export type { WorkbenchOptions } from './panels.js';
