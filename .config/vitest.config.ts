@@ -4,7 +4,8 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { TEST_WORKERS } from './test-workers.js';
 
 /** The test files that take longest. */
-const LONG = /^(?:webview\/|site\/|diagram\/layout\/|cli\/(?:process|outage)\.|server\/(?:server|simulation)\.|package\/|kinds\/examples\.)/;
+const LONG =
+  /^(?:webview\/|site\/|diagram\/layout\/|cli\/(?:process|outage)\.|server\/(?:server|simulation)\.|package\/|kinds\/examples\.)/;
 
 /** The test files that start many programs. A start copies the page tables of the worker, which has five times the memory after some minutes. */
 const SPAWNING = /^(?:review\/(?:base|ci|diff|editor|jobs)|export\/merge|optimize\/shards|cli\/(?:interrupted-writes|completion))\./;
