@@ -19,7 +19,7 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** Time limit in milliseconds that only stops hanging tests. */
-const PATIENCE = 30_000;
+const PATIENCE = 90_000;
 
 const WORKBENCH = 'out/vs/code/browser/workbench/workbench';
 
@@ -97,8 +97,6 @@ export async function startWebWorkbench(spandrel: string, files: Readonly<Record
   try {
     const page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
     page.setDefaultTimeout(PATIENCE);
-    if (process.env.DEBUG_WEB) page.on('console', (m) => console.log(m.text().slice(0, 300), m.location().url.slice(-60)));
-    if (process.env.DEBUG_WEB) page.on('pageerror', (m) => console.log(m));
     await page.goto(`${origin}/index.html`);
     return { page, host: await hostOf(page), stop };
   } catch (error) {

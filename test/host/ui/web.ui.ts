@@ -31,7 +31,10 @@ let code: WebWorkbench;
 
 beforeAll(async () => {
   const installed = readdirSync(inject('extensionsDir')).find((name) => name.startsWith('spandrel.')) ?? '';
-  code = await startWebWorkbench(path.join(inject('extensionsDir'), installed), Object.fromEntries(Object.entries(FILES).map(([name, text]) => [`/work/${name}`, text])));
+  code = await startWebWorkbench(
+    path.join(inject('extensionsDir'), installed),
+    Object.fromEntries(Object.entries(FILES).map(([name, text]) => [`/work/${name}`, text])),
+  );
   await code.host.evaluate(async ({ vscode }, uri) => void (await vscode.window.showTextDocument(vscode.Uri.parse(uri))), KIOSK);
 });
 afterAll(() => code.stop());
@@ -49,7 +52,8 @@ function write(name: string, text: string): Promise<void> {
 
 const errors = (): Promise<string[]> =>
   code.host.evaluate(
-    ({ vscode }, uri) => vscode.languages.getDiagnostics(vscode.Uri.parse(uri)).flatMap((each) => (each.severity === 0 ? each.message : [])),
+    ({ vscode }, uri) =>
+      vscode.languages.getDiagnostics(vscode.Uri.parse(uri)).flatMap((each) => (each.severity === 0 ? each.message : [])),
     KIOSK,
   );
 
@@ -72,7 +76,10 @@ test('the palette has the commands that need no desktop', async () => {
   const rows = code.page.locator('.quick-input-list .monaco-list-row');
   const found = async (text: string): Promise<string> => {
     await code.page.locator('.quick-input-widget input').first().fill(`>Spandrel: ${text}`);
-    await rows.filter({ has: code.page.locator('.highlight', { hasText: new RegExp(text, 'i') }) }).first().waitFor();
+    await rows
+      .filter({ has: code.page.locator('.highlight', { hasText: new RegExp(text, 'i') }) })
+      .first()
+      .waitFor();
     return (await rows.allInnerTexts()).join('\n');
   };
   // Each text matches a command that is shown and one that is hidden.
