@@ -96,7 +96,7 @@ test('an export writes into the virtual file system', async () => {
     await vscode.commands.executeCommand('arch.exportCompose', { folder });
     return (await vscode.workspace.fs.readDirectory(folder)).map(([name]) => name);
   });
-  expect(names).toContain('compose.yaml');
+  expect(names).toContain('docker-compose.yml');
   expect(names).not.toContain('.spandrel.lock');
 });
 
