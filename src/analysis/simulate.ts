@@ -69,7 +69,7 @@ export async function simulateArchitectureShared(
   settings: SimulationSettings,
   onProgress: OnProgress,
   threads: number,
-  helpers: (count: number) => readonly Helper[],
+  helpers: (count: number) => readonly Helper[] | Promise<readonly Helper[]>,
 ): Promise<Results> {
   const run = prepareRun(architecture, settings);
   if (run === null) return noScenario(compile(architecture), settings);

@@ -4,4 +4,8 @@ import type { Role } from './threads.js';
 // The language server as a worker of a browser. Its threads run the same script, and evaluate only the modules of their role.
 const role = webRole() as Role | null;
 if (role === null) void import('./browser-server.js');
-else void import('./browser-thread.js').then(({ serveRole }) => serveRole(role));
+else {
+  void import('./browser-thread.js').then(({ serveRole }) => {
+    serveRole(role);
+  });
+}

@@ -349,14 +349,14 @@ export async function simulateShared(
   experiment: Experiment,
   options: SimulationOptions,
   threads: number,
-  helpers: (count: number) => readonly Helper[],
+  helpers: (count: number) => readonly Helper[] | Promise<readonly Helper[]>,
 ): Promise<Measurements> {
   const began = options.now?.() ?? 0;
   const simulation = startSimulation(network, experiment, options);
   if (!(simulation instanceof Simulation)) return simulation;
   const cancelled = errorMeasurements(network, 'The simulation was cancelled.');
   const shares = simulation.planned.events < MIN_SHARED_EVENTS ? 1 : Math.min(threads, simulation.maxThreads);
-  const others = helpers(shares - 1);
+  const others = await helpers(shares - 1);
   if (!runUntil(simulation, options, () => simulation.isMeasuring)) return cancelled;
   const parts = simulation.divide(shares).flatMap((share, index) => others[index]?.(share) ?? []);
   if (!runUntil(simulation, options, () => false)) return cancelled;

@@ -14,7 +14,7 @@ export class Cancellation {
   }
 
   cancel(): void {
-    if (!SHARES_MEMORY) return this.#withoutSharedMemory.abort();
+    if (!SHARES_MEMORY) this.#withoutSharedMemory.abort();
     Atomics.store(this.flag, 0, 1);
     Atomics.notify(this.flag, 0);
   }

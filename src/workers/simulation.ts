@@ -59,8 +59,9 @@ export function runSimulationJob(
     timed === true ? { ...settings, now: () => performance.now() } : settings,
     paced(onProgress),
     threads ?? available,
-    (count) => {
+    async (count) => {
       helpers.prepare(count);
+      await helpers.started();
       return Array.from({ length: count }, () => runShare);
     },
   );

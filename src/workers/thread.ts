@@ -2,6 +2,8 @@ import type { SizedDesign } from './thread-budget.js';
 
 /** A worker thread that runs one job at a time, seen from its owner. Node and browsers implement it differently. */
 export interface Thread<Job, Reply> {
+  /** Resolves when the thread runs or has ended. A browser starts the thread of a worker only while that worker waits. */
+  readonly started?: Promise<void>;
   post(job: Job): void;
   onReply(listener: (reply: Reply) => void): void;
   /** Calls the listener once, with the reason, when the thread ends or breaks by itself. */

@@ -6,7 +6,7 @@ interface Endpoint {
   postMessage(message: unknown): void;
   addEventListener(
     type: string,
-    listener: (event: { readonly data: never; readonly message?: string; preventDefault(): void }) => void,
+    listener: (event: { readonly data: unknown; readonly message?: string; preventDefault(): void }) => void,
   ): void;
 }
 declare const Worker: new (url: string, options: { readonly name: string }) => Endpoint & { terminate(): void };
@@ -19,6 +19,9 @@ declare const self: Endpoint & {
 };
 
 const NAME_PREFIX = 'spandrel:';
+
+/** The first message of a thread. */
+const STARTED = 'started';
 
 /** In GiB. Only Chromium tells the memory of the device. */
 const ASSUMED_MEMORY = 4;
@@ -43,8 +46,16 @@ export function webThread<Job, Reply>(role: string, script = ownAddress()): Thre
   const worker = new Worker(script, { name: NAME_PREFIX + role });
   let isEnded = false;
   const listeners: ((reason: string) => void)[] = [];
+  let onStarted: () => void;
+  const started = new Promise<void>((resolve) => {
+    onStarted = resolve;
+    worker.addEventListener('message', () => {
+      resolve();
+    });
+  });
   const kill = (): void => {
     isEnded = true;
+    onStarted();
     worker.terminate();
   };
   for (const type of ['error', 'messageerror']) {
@@ -57,12 +68,13 @@ export function webThread<Job, Reply>(role: string, script = ownAddress()): Thre
     });
   }
   return {
+    started,
     post: (job) => {
       worker.postMessage(job);
     },
     onReply: (listener) => {
       worker.addEventListener('message', ({ data }) => {
-        if (!isEnded) listener(data);
+        if (!isEnded && data !== STARTED) listener(data as Reply);
       });
     },
     onLost: (listener) => {
@@ -83,8 +95,9 @@ export const webPort: Port = {
   },
   listen: (listener) => {
     self.addEventListener('message', ({ data }) => {
-      listener(data);
+      listener(data as never);
     });
+    self.postMessage(STARTED);
   },
 };
 

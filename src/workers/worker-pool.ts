@@ -62,6 +62,11 @@ export class WorkerPool<Job, Progress, Result> {
     while (this.idle.length < count) this.idle.push(this.startThread());
   }
 
+  /** Resolves when the idle threads can work while the caller computes. */
+  async started(): Promise<void> {
+    await Promise.all(this.idle.flatMap(({ started }) => started ?? []));
+  }
+
   /** Ends all threads. Their jobs and the waiting ones are cancelled. */
   dispose(): void {
     this.isDisposed = true;

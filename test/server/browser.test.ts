@@ -1,7 +1,7 @@
 // The shipped server as a worker of Chromium. Its page has an opaque origin, no shared memory, no network and no `eval`.
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import type { Frame, Worker as PageWorker } from 'playwright-core';
+import type { Frame } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
 import { linkScript } from '../../src/model/link-script.js';
 import { NO_CHANGES, type WhatIfAnswer } from '../../src/optimize/what-if/values.js';
@@ -59,7 +59,7 @@ beforeAll(async () => {
   );
   frame = page.frames()[1] ?? page.mainFrame();
   await frame.evaluate((text) => {
-    const worker = new Worker(URL.createObjectURL(new Blob([text], { type: 'text/javascript' })));
+    const worker = new window.Worker(URL.createObjectURL(new Blob([text], { type: 'text/javascript' })));
     const client: Client = {
       send: (message) => worker.postMessage({ jsonrpc: '2.0', ...message }),
       answer: (id) =>
@@ -81,7 +81,7 @@ beforeAll(async () => {
 });
 
 test('reads imports from the files of the client, below the folder of the design only', async () => {
-  expect(await frame.evaluate(() => [origin, typeof SharedArrayBuffer])).toEqual(['null', 'undefined']);
+  expect(await frame.evaluate(() => [window.origin, typeof SharedArrayBuffer])).toEqual(['null', 'undefined']);
   const { graph, errors } = await request<DiagramResult>('arch/diagram', { view: null });
   expect(errors).toEqual([]);
   expect(graph?.nodes.map(({ id }) => id).sort()).toEqual(['api', 'customers']);
