@@ -1,10 +1,12 @@
 // The packaged extension in the web extension host.
+import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, inject, test } from 'vitest';
 import type { Results } from '../../../src/modelling/metrics/results.js';
 import { metricList } from '../../../src/report/index.js';
 import { workspace } from '../../cli/run.js';
+import { SHORT_CLI } from '../../support/built.js';
 import { startWebWorkbench, type WebWorkbench } from './web-workbench.js';
 
 const FOLDER = path.resolve(import.meta.dirname, '../../../examples');
@@ -26,7 +28,7 @@ expect utilisation(desk) < 60%
 };
 const KIOSK = 'memory:/work/kiosk.arch';
 
-const { spandrel } = workspace(FILES);
+const { cwd, spandrel } = workspace(FILES);
 let code: WebWorkbench;
 
 beforeAll(async () => {
@@ -103,13 +105,15 @@ test('an export writes into the virtual file system', async () => {
 test('a simulation has the results of the command', async () => {
   await code.host.evaluate(async ({ vscode }, uri) => void (await vscode.window.showTextDocument(vscode.Uri.parse(uri))), KIOSK);
   const results = (await run('arch.runSimulation', { scenario: null, seed: 7, replications: 2, duration: 60 })) as Results;
-  const expected = (await spandrel('simulate kiosk.arch --seed 7 --replications 2 --duration 60s --format json')).json as Results;
+  const args = 'simulate kiosk.arch --seed 7 --replications 2 --duration 60s --format json'.split(' ');
+  const expected = JSON.parse(execFileSync(process.execPath, [...SHORT_CLI, ...args], { cwd, encoding: 'utf8' })) as Results;
   expect(results.flows.buy?.p99?.value).toBeGreaterThan(0.1);
   expect(metricList(results, 'buy')).toEqual(metricList(expected, 'buy'));
   expect(metricList(results, 'desk')).toEqual(metricList(expected, 'desk'));
 });
 
 test('every example has the metrics of the command', async () => {
+  let compared = 0;
   for (const name of Object.keys(EXAMPLES)) {
     const expected = (await spandrel(['solve', name, '--no-simulate', '--format', 'json'])).json as Results;
     const subjects = [...Object.keys(expected.flows), ...Object.keys(expected.components)];
@@ -120,7 +124,8 @@ test('every example has the metrics of the command', async () => {
       },
       { uri: `memory:/work/${name}`, subjects },
     );
-    expect(found.flat().length, name).toBeGreaterThan(0);
+    compared += found.flat().length;
     expect(found, name).toEqual(subjects.map((subject) => metricList(expected, subject)));
   }
+  expect(compared).toBeGreaterThan(1000);
 });
