@@ -9,6 +9,7 @@ test('a job of millions of events gives replications to the helper threads, and 
   const settings = { scenario: null, seed: 3, duration: 8, replications: 2 };
   const shares: ShareJob['share'][] = [];
   const helpers = {
+    started: () => Promise.resolve(),
     prepare: () => undefined,
     run: async (job: ShareJob) => {
       shares.push(job.share);
