@@ -57,6 +57,8 @@ export interface Unmatched {
 export interface Load {
   readonly value: number;
   readonly unit: 'rate' | 'users';
+  /** The values of constants in this row of a table. */
+  readonly settings?: Readonly<Record<string, string>>;
 }
 
 export interface Comparison {

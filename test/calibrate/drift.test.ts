@@ -92,3 +92,14 @@ test('a simulation gives the values that the solver cannot', async () => {
   expect(comparisons.at(-1)).toMatchObject({ verdict: 'drifted', designed: expect.closeTo(0.175, 1) as number });
   expect(notes.join()).toContain('simulation');
 });
+
+test('a simulation that is too short for the steady state gives no designed value', async () => {
+  const design =
+    'users u { count: 5  think: constant(1us) }\napp_server a { concurrency: 2  time: 3ms }\napp_server b { concurrency: 2000  time: constant(1ms) }\nu -> a -> b';
+  const { comparisons } = (
+    await calibrated(design, await read('users,throughput,mean (ms),p99 (ms)\n1000,667,1500,1650\n'), { fits: false, noise: 0.01 })
+  ).calibration;
+  // Little's law: 1,000 users at the capacity of 667/s.
+  expect(comparisons.find(({ metric }) => metric === 'mean')?.designed).toBeCloseTo(1.5, 1);
+  expect(comparisons.map(({ verdict }) => verdict)).not.toContain('drifted');
+});

@@ -24,8 +24,8 @@ export interface MetricPair {
 
 /** The events of all simulations of a comparison, and the fewest for one level. */
 const EVENTS = { all: 30e6, each: 2e6 };
-/** A simulation ends when its confidence intervals are within this share of their values. */
-const PRECISE = 0.04;
+/** A simulation ends when its possible errors are within this share of their values. */
+const PRECISE = 0.08;
 /** Widens the 95 % interval of six replications to 99.9 %. */
 const WIDER = 2.7;
 /** A designed value with a larger possible error gives no verdict. */
@@ -41,17 +41,17 @@ export async function metricPairs(cases: readonly LevelCase[], pause: (ratio: nu
     const simulated = doubtful.length > 0 ? simulate(each, doubtful, Math.max(EVENTS.each, EVENTS.all / cases.length)) : null;
     for (const prediction of solved) {
       const { observation } = prediction;
-      const metric = isDoubtful(prediction) ? simulated?.(observation) : undefined;
-      const designed = (metric && simulatedValue(metric)) ?? solvedValue(prediction);
+      const run = isDoubtful(prediction) ? simulated?.(observation) : undefined;
+      const designed = run ?? solvedValue(prediction);
       // The design has no such metric, as for a percentile over several `users`.
-      if (designed.value === null && !prediction.doubt && !metric) continue;
-      pairs.push({ of: each, observation, pair: pairOf(each, observation, designed), isSimulated: metric !== undefined });
+      if (designed.value === null && !prediction.doubt) continue;
+      pairs.push({ of: each, observation, pair: pairOf(each, observation, designed), isSimulated: run !== undefined });
     }
   }
   return pairs;
 }
 
-export function subjectOf({ of }: Observation, { flows }: Architecture): string {
+function subjectOf({ of }: Observation, { flows }: Architecture): string {
   const [only] = flows;
   return of.type !== 'total' ? of.name : only && flows.length === 1 ? only.name : ALL_FLOWS;
 }
@@ -72,10 +72,20 @@ function solvedValue(prediction: Prediction): Designed {
   return { value, error: value === null || isDoubtful(prediction) ? null : value === Infinity ? 0 : margin * value };
 }
 
-function simulatedValue({ value, ci, unit }: MetricValue): Designed | null {
-  if (value === null) return null;
-  const error = ci ? (WIDER * (ci[1] - ci[0])) / 2 : null;
-  return { value, error: error !== null && (unit === 'ratio' || error <= MAX_ERROR * value) ? error : null };
+/**
+ * The value of the longer of two runs. A run that is too short for the steady state has a narrow interval around a wrong value, so the
+ * error includes the change between the runs. Undefined when the value is not reliable.
+ */
+function simulatedValue(
+  shorter: MetricValue | undefined,
+  longer: MetricValue | undefined,
+): (Designed & { isPrecise: boolean }) | undefined {
+  const { value = null, ci, unit } = longer ?? {};
+  if (value === null || !ci || typeof shorter?.value !== 'number') return undefined;
+  const [half, change] = [(ci[1] - ci[0]) / 2, Math.abs(value - shorter.value)];
+  const scale = Math.max(value, unit === 'ratio' ? 0.1 : 0);
+  const error = Math.max(WIDER * half, change);
+  return error <= MAX_ERROR * scale ? { value, error, isPrecise: error <= PRECISE * scale } : undefined;
 }
 
 function pairOf({ source, load, flaw, architecture }: LevelCase, observation: Observation, { value, error }: Designed): Pair {
@@ -106,7 +116,7 @@ function simulate(
   { architecture, level }: LevelCase,
   wanted: readonly Observation[],
   events: number,
-): ((each: Observation) => MetricValue | undefined) | null {
+): (each: Observation) => Designed | undefined {
   const loaded = atLevel(architecture, level);
   const senders = loaded.components.filter((each) => isKind(each, 'users') && each.properties.rate !== 0);
   const metricIn = ({ flows, components }: Results, { of, metric }: Observation): MetricValue | undefined => {
@@ -116,17 +126,14 @@ function simulate(
     return senders.length === 1 ? components[senders[0]?.id ?? '']?.metrics[metric === 'throughput' ? 'goodput' : metric] : undefined;
   };
   const subject = { compiled: compiledOf(loaded), scenario: null, experiment: BASELINE, notes: [], duration: null };
-  let last: Results | undefined;
+  const runs: Results[] = [];
+  const valueOf = (each: Observation): ReturnType<typeof simulatedValue> => {
+    const [shorter, longer] = runs.slice(-2).map((results) => metricIn(results, each));
+    return simulatedValue(shorter, longer);
+  };
   for (const { results } of runsOf(subject, { seed: 1, events, spent: 0, signal: undefined, onProgress: undefined })) {
-    last = results;
-    const metrics = wanted.flatMap((each) => metricIn(results, each) ?? []);
-    if (
-      metrics.every(
-        ({ value, ci, unit }) => value !== null && ci && ci[1] - ci[0] <= 2 * PRECISE * Math.max(value, unit === 'ratio' ? 0.1 : 0),
-      )
-    )
-      break;
+    runs.push(results);
+    if (wanted.every((each) => metricIn(results, each) === undefined || valueOf(each)?.isPrecise)) break;
   }
-  const results = last;
-  return results ? (each) => metricIn(results, each) : null;
+  return valueOf;
 }

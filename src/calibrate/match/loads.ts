@@ -74,6 +74,8 @@ export function levelsOf(
       const isLoad = of.type === 'component' ? of.name === anchor?.id || (users === undefined && !rates) : users === undefined;
       return observationsOf(of, period, isLoad);
     });
+    const constantValues = settings.length > 0 && { settings: Object.fromEntries(settings) };
+    const load: Load | null = users === undefined ? rates && { value: rate, unit: 'rate' } : { value: users, unit: 'users' };
     const used = periods.map(({ period }) => period);
     return {
       level: {
@@ -81,11 +83,11 @@ export function levelsOf(
         ...(summary.date !== null && { date: summary.date }),
         rates: rates ?? {},
         ...(users !== undefined && { users }),
-        ...(settings.length > 0 && { settings: Object.fromEntries(settings) }),
+        ...constantValues,
         observations: rates && rate === 0 ? [] : observations,
       },
       source: summary.source,
-      load: users === undefined ? rates && { value: rate, unit: 'rate' } : { value: users, unit: 'users' },
+      load: load && { ...load, ...constantValues },
       replicas: new Map(
         periods.flatMap(({ of, period: { replicas = 0 } }) =>
           of.type === 'component' && replicas >= 1 ? [[of.name, Math.round(replicas)]] : [],

@@ -116,7 +116,8 @@ function comparisonSection({ comparisons }: Calibration, details: boolean): Sect
   const reasons = shown.flatMap(({ verdict, reason, metric }) =>
     verdict === 'unknown' && reason !== null && metric !== 'call' ? reason : [],
   );
-  const common = reasons.length > 2 && new Set(reasons).size === 1 ? reasons[0] : undefined;
+  const [common] =
+    [...groupBy(reasons, (reason) => reason).values()].sort((a, b) => b.length - a.length).find(({ length }) => length > 2) ?? [];
   const remarkOf = ({ reason }: Comparison): string => (reason === null || reason === common ? '' : reason);
   const columns: readonly (readonly [heading: string, align: 'left' | 'right', cell: (each: Comparison) => Cell, isShown?: boolean])[] = [
     ['Subject', 'left', ({ subject, verdict }) => [MARKS[verdict], { text: ` ${subject}`, tone: 'name' }]],
@@ -141,7 +142,7 @@ function comparisonSection({ comparisons }: Calibration, details: boolean): Sect
     align: used.map(([, align]) => align),
     paragraphs: [
       ...(shown.some(({ verdict }) => verdict === 'noisy') ? ['~ means that the noise could hide twice the designed value.'] : []),
-      ...(common === undefined ? [] : [`? means that ${common}.`]),
+      ...(common === undefined ? [] : [`? ${reasons.every((each) => each === common) ? '' : 'without a remark '}means that ${common}.`]),
       ...(hidden.length > 0 ? [`More in the details: ${marks.join(', ')}.`] : []),
     ],
   };
@@ -169,7 +170,8 @@ export function byImportance(comparisons: readonly Comparison[]): Comparison[] {
 
 export function loadText({ load }: Comparison): string {
   if (!load) return '';
-  return load.unit === 'rate' ? formatQuantity(load.value, 'rate', 3) : counted(load.value, 'user');
+  const amount = load.unit === 'rate' ? formatQuantity(load.value, 'rate', 3) : counted(load.value, 'user');
+  return [amount, ...Object.entries(load.settings ?? {}).map((setting) => setting.join(' '))].join(', ');
 }
 
 function valueText(value: number | null, { unit, metric }: Comparison): string {
