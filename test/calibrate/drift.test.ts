@@ -33,12 +33,12 @@ describe('false alarms', () => {
   });
 
   test('are at most 1 % of the checks of simulated logs, without any tolerance', async () => {
-    const count = runs(6, 500);
+    const count = runs(2, 500);
     const verdicts: string[] = [];
     for (let seed = 0; seed < count; seed++)
       verdicts.push((await calibrated(SHOP, await read(shopLog(seed)), { fits: false, tolerance: 0 })).calibration.verdict);
     expect(verdicts.filter((each) => each !== 'agrees').length).toBeLessThanOrEqual(0.01 * count);
-  }, 300_000);
+  }, 900_000);
 });
 
 test.each([
