@@ -3,7 +3,7 @@ import type { DecodedText } from './encoding.js';
 import { errorText } from './error-text.js';
 import { decodeFile, decodeReferencedFile, MAX_SIZE, sizeLimitOf, type Unreadable } from './file-content.js';
 
-export { decodeFile, MAX_SIZE, TOO_LARGE, type Unreadable } from './file-content.js';
+export { decodeFile, MAX_SIZE, type Unreadable } from './file-content.js';
 
 export interface ReadOptions {
   /** Also reads pipes and devices. Opening a pipe waits for its writer. */
