@@ -16,7 +16,7 @@ describe('the range of a fit', () => {
     expect(low).toBeCloseTo(0.009 / (1 - 0.45), 6);
     expect(high).toBeCloseTo(0.011 / (1 - 0.55), 6);
     expect(results.flows.f?.throughput?.fitRange).toBeUndefined();
-    expect(runText(results)).toMatch(/Uncertainty of the fit[^]*mean +16\.4ms to 24\.4ms/);
+    expect(runText(results)).toMatch(/Uncertainty of the fit.*mean +16\.4ms to 24\.4ms/s);
   });
 
   test('has no upper end when an alternative is overloaded', async () => {

@@ -4,7 +4,7 @@ import { componentAt } from '../../modelling/view.js';
 import type { Candidate } from './candidates.js';
 import { linearLoss, minimise, WEAK } from './least-squares.js';
 import { SAME_LOAD } from './loads.js';
-import { moved, positionOf, type LevelModel } from './objective.js';
+import { positionOf, type LevelModel } from './objective.js';
 import { continuous } from './score.js';
 import type { Selection } from './search.js';
 
@@ -38,6 +38,6 @@ export function withConfirmed(selection: Selection, guesses: readonly Candidate[
   if (bounded.length === 0) return selection;
   const determined = bounded.filter((each) => isExcluded(each, DETERMINED));
   // The search for intervals needs the values that are not at their optimum first.
-  const added = bounded.reduce((all, each) => moved(all, each, positionOf(point, each)), new Map() as Selection['point']);
+  const added = bounded.map((each) => [each, positionOf(point, each)] as const);
   return { ...selection, point: minimise(objective, new Map([...added, ...point]), [...determined, ...continuous(point)]) };
 }

@@ -52,15 +52,19 @@ export function fit(architecture: Architecture, cases: readonly Case[], options:
   if (trained) highest?.correctAt(trained, EVENTS / models.length);
   const tested = highest && trained ? differencesAt([highest], trained) : [];
   const test = highest && trained ? { level: highest.level, differences: tested, passed: tested.every((each) => isWithin(each)) } : null;
-  const selection = withConfirmed(search(models, trained ?? new Map()), unconfirmed(architecture, models, candidates));
+  const explains = ({ point: found }: Selection): boolean => isExplanation(differencesAt(all, found));
+  const first = search(models, trained ?? new Map());
+  // A value that was freed early can hold the part of another one. A second search frees all guessed times at once.
+  const guesses = candidates.filter(({ name, origin }) => name === 'time' && origin === 'guess');
+  const isStuck = guesses.length > 1 && !explains(first);
+  const second = isStuck ? search(models, new Map(guesses.map((each) => [each, Math.log(each.start)]))) : null;
+  const selection = withConfirmed(second && explains(second) ? second : first, unconfirmed(architecture, models, candidates));
 
   const { point } = selection;
   const differences = differencesAt(all, point);
   const doubts = [...new Set(differences.flatMap(({ doubt }) => (doubt ? doubtText(doubt) : [])))];
   const common = { ...nothing, differences, doubts };
-  // Errors often have causes outside of any design.
-  const decisive = differences.filter(({ observation }) => observation.metric !== 'errors');
-  if (decisive.filter(({ explained }) => !explained).length > OUTLIERS * decisive.length) return { ...common, outcome: 'unexplained' };
+  if (!isExplanation(differences)) return { ...common, outcome: 'unexplained' };
   if (point.size === 0) return { ...common, outcome: 'agrees' };
   const rank = ({ candidate }: Spread): number =>
     candidates.findIndex(({ slot }) => slot === candidate.slot) - (point.has(candidate) ? candidates.length : 0);
@@ -91,6 +95,12 @@ function selectionFor(models: readonly LevelModel[], context: SearchContext, sta
       break;
   }
   return selection;
+}
+
+/** Errors do not count, because they often have causes outside of any design. */
+function isExplanation(differences: readonly Difference[]): boolean {
+  const decisive = differences.filter(({ observation }) => observation.metric !== 'errors');
+  return decisive.filter(({ explained }) => !explained).length <= OUTLIERS * decisive.length;
 }
 
 function differencesAt(models: readonly LevelModel[], point: Point): Difference[] {

@@ -63,7 +63,7 @@ const TOLERANCE = 1.2;
 
 export function isExplained(prediction: Prediction): boolean {
   const { metric } = prediction.observation;
-  return isWithin(prediction, metric === 'errors' || /^p9/.test(metric) ? TAIL_TOLERANCE : TOLERANCE);
+  return isWithin(prediction, metric === 'errors' || metric.startsWith('p9') ? TAIL_TOLERANCE : TOLERANCE);
 }
 
 export function isWithin(prediction: Prediction, factor = TOLERANCE): boolean {

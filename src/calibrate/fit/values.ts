@@ -15,7 +15,7 @@ export interface Spread {
 
 /** A smaller change of a logarithm is no part of an alternative. */
 const NEGLIGIBLE = 0.002;
-/** The same for a change of less than this share of the whole interval on its side. */
+/** The same for a change of less than this share of its interval, and of a well determined one, beside a larger change. */
 const MINOR = 0.12;
 const WELL = 1.15;
 const ROUGHLY = 2;
@@ -32,11 +32,14 @@ export function spreadsOf(point: Point, { alternatives, examined }: Uncertainty)
   ].flatMap(([first]) => first ?? []);
   // The variance of a constant time has no factor.
   const values = all.filter((each) => point.has(each) || each.designed > 0);
-  const columns = values.map((each) => {
-    const shifts = alternatives.map((other) => Math.log(numberAt(other, each) / numberAt(point, each)));
-    const least = (shift: number): number => Math.max(NEGLIGIBLE, MINOR * Math.log(reach(shifts, shift)));
-    return shifts.map((shift) => (Math.abs(shift) < least(shift) ? 0 : shift));
-  });
+  const exact = values.map((each) => alternatives.map((other) => Math.log(numberAt(other, each) / numberAt(point, each))));
+  const isMinor = (shifts: readonly number[], shift = 0): boolean =>
+    Math.abs(shift) <= MINOR * Math.log(Math.min(WELL, reach(shifts, shift)));
+  // An alternative with only minor changes can be all the uncertainty of a sum whose parts are not determined.
+  const hasMajor = alternatives.map((_, index) => exact.some((shifts) => !isMinor(shifts, shifts[index])));
+  const columns = exact.map((shifts) =>
+    shifts.map((shift, index) => (Math.abs(shift) < NEGLIGIBLE || (hasMajor[index] && isMinor(shifts, shift)) ? 0 : shift)),
+  );
   const isUsed = (_: number, index: number): boolean => columns.some((shifts) => shifts[index] !== 0);
   return values
     .map((candidate, index) => ({ candidate, shifts: columns[index]?.filter(isUsed) ?? [] }))

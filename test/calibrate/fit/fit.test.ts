@@ -110,6 +110,8 @@ describe('a fit', () => {
     const [a, b] = ['a', 'b'].map((id) => result.values.find(({ component, name }) => component === id && name === 'time')!.interval);
     expect([a![0] < 0.005, b![1] > 0.095]).toEqual([true, true]);
     expect(result.inseparable).toHaveLength(1);
+    const { value, fitRange } = solveArchitecture(result.architecture).flows.f!.mean!;
+    expect([fitRange![0] < 0.99 * value!, fitRange![1]! > 1.01 * value!]).toEqual([true, true]);
   });
 
   test('finds the number of workers that wait for a call', async () => {
