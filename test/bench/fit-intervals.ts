@@ -18,7 +18,7 @@ for (let seed = first; seed < first + count; seed++) {
 for (const { study, runs, covered, predicted, widths } of rows.filter((row) => row.runs > 0)) {
   const median = widths.sort((a, b) => a - b)[Math.floor(widths.length / 2)] ?? 0;
   console.log(
-    `${study.name}: values ${covered} of ${runs}, predictions ${predicted} of ${runs}, median interval of a time ±${(100 * median).toFixed(1)} %`,
+    `${study.name}: values ${covered} of ${runs}, predictions ${predicted} of ${runs}, median interval of a time ${median < 1 ? `±${(100 * median).toFixed(1)} %` : `a factor of ${(1 + median).toFixed(0)}`}`,
   );
 }
 const total = (name: 'covered' | 'predicted'): number => rows.reduce((sum, row) => sum + row[name], 0);

@@ -12,6 +12,9 @@ const readPage = (): string => readFileSync(PAGE, 'utf8').replaceAll('\r\n', '\n
 /** The section of docs/accuracy.md that belongs to this suite. `npm run validity` writes the rest of the page. */
 export const readSection = (): string => SECTION.exec(readPage())![0];
 
+/** The section about fits, whose figures are copied from their benchmarks. */
+export const readFitSection = (): string => /^## Fitted designs\n.*?(?=\n## )/ms.exec(readPage())![0];
+
 export function writeSection(text: string): void {
   const page = readPage().replace(SECTION, () => text);
   writeFileSync(PAGE, page);

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { readSection } from '../reality/section.js';
+import { readFitSection, readSection } from '../reality/section.js';
 import { isWithinLimit, type EngineDifference } from './engine-difference.js';
 import { compareSolver, partsOf, describeComparison } from './compare.js';
 import { MODELS, RUNS, type Coverage } from './coverage.js';
@@ -77,7 +77,8 @@ const facts = (text: string): string => text.replaceAll(/(?:,[^,\n]*){4}$/gm, ''
 test('docs/accuracy.md and docs/accuracy.csv are up to date (`npm run validity` writes them)', () => {
   const solved = new Map(results.map((fact) => [fact.id, compareSolver(fact)]));
   const found = { solved, simulated, apart, covered };
-  for (const [file, text, comparable] of [[PAGE, page(found, readSection()), frame] as const, [DATA, data(found), facts] as const]) {
+  const kept = `${readSection()}\n${readFitSection()}`;
+  for (const [file, text, comparable] of [[PAGE, page(found, kept), frame] as const, [DATA, data(found), facts] as const]) {
     if (process.env.VALIDITY === 'write') writeFileSync(file, text);
     const written = existsSync(file) ? readFileSync(file, 'utf8') : '';
     // Another build of the simulator may give different numbers. Each of them is compared with the expected number above.
