@@ -61,7 +61,7 @@ function calibration({ rows, times }: Fits): string[] {
     ...head('System', 'Metric', `Measured at ${percent(PREDICTED)}`, 'Simulated', 'Agrees'),
     ...rows.map(tableRow),
     '',
-    'The systems were measured twice, and the table has the second run, which was not used to develop the fit. In the first run, 13 of 14 values agreed: p99(order) of calibrate-postgres was 506 ± 67 ms, and its simulation 24 % higher.',
+    'The systems were measured twice, and the table has the second run, which was not used to develop the fit. In the first run, 13 of 14 values agreed: p99(order) of calibrate-postgres was 506 ± 67 ms, and its simulation 22 % higher.',
     '',
     'The designs state the real numbers of replicas, workers and connections. `test/reality/calibration/fitted/` has the results of the fit. A fitted time also contains the delays of timers, proxies and the busy machine. The log of calibrate-gunicorn shows only the sum of its two times. The fit says so, and changes one of them.',
     '',
