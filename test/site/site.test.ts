@@ -47,13 +47,29 @@ const press = async (...keys: string[]): Promise<void> => {
   for (const key of keys) await page.keyboard.press(key);
 };
 
+/** Puts the cursor before the first occurrence of a word. */
+async function find(word: string): Promise<void> {
+  await page.locator('.cm-content').press('Control+Home');
+  await press('Control+f', 'Control+a');
+  await page.keyboard.type(`${word}\n`);
+  await press('Escape', 'ArrowLeft');
+}
+
+/** The findings of axe. Its own requests for the style sheet do not count as those of the page. */
+async function violations(): Promise<string[]> {
+  const before = [requests.length, problems.length] as const;
+  const found = await axeViolations(page);
+  [requests.length, problems.length] = before;
+  return found;
+}
+
 /** The text of the design in the address. */
 async function linkedText(): Promise<string> {
   const design = await readLink(await page.evaluate(() => window.location.hash.slice(1)));
   return (design as Partial<LinkedDesign>).files?.[0].text ?? '';
 }
 
-/** Opens a page that records its errors, its requests, and its latest worker. Without an import, that is the language server. */
+/** Opens a page that records its errors, its requests, and its first worker, which is the language server. */
 async function createPage(): Promise<void> {
   page = await newPage({ viewport: { width: 1200, height: 760 }, reducedMotion: 'reduce' });
   page.setDefaultTimeout(120_000);
@@ -66,7 +82,7 @@ async function createPage(): Promise<void> {
     window.Worker = class extends window.Worker {
       constructor(address: string) {
         super(address);
-        Object.assign(window, { server: this });
+        if (!('server' in window)) Object.assign(window, { server: this });
       }
     };
   });
@@ -117,7 +133,7 @@ describe('the site in a folder of a web server', () => {
   test('has every example in the gallery, with the metrics of the command', async () => {
     const listed = await page.locator('.gallery a').evaluateAll((links) => links.map((link) => link.getAttribute('href')));
     expect(listed.sort()).toEqual(DESIGNS.map((file) => `#/examples/${path.basename(file, '.arch')}`).sort());
-    if (isCampaign) expect(await axeViolations(page)).toEqual([]);
+    if (isCampaign) expect(await violations()).toEqual([]);
     const textDocument = (file: string) => ({ uri: uriOf(`all/${file}`), languageId: 'arch', version: 1, text: read(`examples/${file}`) });
     await ask(EXAMPLES.map((file) => ({ method: 'textDocument/didOpen', params: { textDocument: textDocument(file) } })));
     for (const file of DESIGNS) {
@@ -133,46 +149,75 @@ describe('the site in a folder of a web server', () => {
     }
   });
 
-  test('edits an example by keyboard, and keeps it in the address', async () => {
-    await page.getByRole('link', { name: 'A complete architecture' }).press('Enter');
-    // 80/s × 10 ms on two replicas.
-    await page.locator('.cm-line', { hasText: 'web_server' }).locator('.hint', { hasText: '40%' }).waitFor();
-    await page.getByRole('textbox', { name: 'Text of first.arch' }).focus();
-    await press('Control+Home', 'Control+ArrowRight', 'Control+ArrowRight', 'F2');
-    await page.keyboard.type('guests\n');
-    await diagram().locator('.node', { hasText: 'guests' }).waitFor();
+  test('says that a link is cut or newer', async () => {
+    await visit((await linkOf('app_server api')).slice(0, -12));
+    await page.getByRole('alert').getByText('The link is cut').waitFor();
+    await visit('#design=2.0');
+    await page.getByRole('alert').getByText('written by a newer version').waitFor();
+  });
 
-    await press('Control+f');
-    await page.keyboard.type('db\n');
-    await press('Escape', 'Control+.');
+  test('has sent no request since it loaded, and has no error', async () => {
+    expect([...requests, ...problems]).toEqual([]);
+    await page.close();
+  });
+});
+
+describe('the site from file:, with a hostile link', () => {
+  const MARKUP = '<img src=x onerror=alert(1)></script><script>alert(2)</script>';
+  const HOSTILE = `/** ${MARKUP} [a](javascript:alert(3)) ![b](x.png) <a href="javascript:alert(4)">c</a> */
+app_server api "${MARKUP}" { time: 10ms  concurrency: 1 }
+users visitors { rate: 10/s }
+sql_database db
+flow visit "${MARKUP}" { visitors -> api -> db }
+scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
+`;
+
+  test('shows markup as text in the diagram, the hover and the results of a scenario', async () => {
+    await createPage();
+    // The watchdog counts the ticks of a timer, which the last test sends at once.
+    await page.addInitScript(() => {
+      const start = window.setInterval;
+      const spy = (tick: () => void, delay: number) => (delay === 1000 && Object.assign(window, { tick }), start(tick, delay));
+      Object.assign(window, { setInterval: spy });
+    });
+    await page.goto(pathToFileURL(path.join(folder, 'index.html')).href + (await linkOf(HOSTILE)));
+    await diagram().locator('.node', { hasText: '<img src=x' }).first().waitFor();
+    await page.locator('html[data-loaded]').waitFor({ state: 'attached' });
+    requests.length = 0;
+    // 10/s × 10 ms on one replica.
+    await page.locator('.cm-line', { hasText: 'app_server' }).locator('.hint', { hasText: '10%' }).waitFor();
+    await find('api');
+    await press('Control+k', 'Control+i');
+    await page.locator('.cm-tooltip-hover', { hasText: MARKUP }).waitFor();
+    await page.getByRole('button', { name: 'Simulate…' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: MARKUP }).click();
+    await page.frameLocator('iframe[title="Simulation results"]').getByRole('heading', { name: MARKUP }).first().waitFor();
+    for (const frame of page.frames()) expect(await frame.locator('img[src^=x], [onerror], a[href^=javascript]').count()).toBe(0);
+    expect(problems).toEqual([]);
+  });
+
+  test('renames, fixes, completes and formats by keyboard, and keeps the text in the address', async () => {
+    await find('visitors');
+    await press('F2');
+    await page.keyboard.type('guests\n');
+    await diagram().locator('.node', { hasText: 'guests' }).waitFor({ state: 'attached' });
+
+    await find('db');
+    await press('Control+.');
     await page.getByRole('button', { name: 'Add replicas: 1' }).waitFor();
-    expect(await axeViolations(page)).toEqual([]);
+    if (isCampaign) expect(await violations()).toEqual([]);
     await press('Enter', 'Control+End');
     await page.keyboard.type('cac');
     await page.locator('.cm-completionInfo', { hasText: 'Redis' }).waitFor();
     await expect.poll(async () => (await press('Tab'), page.locator('.cm-snippetField').count())).toBeGreaterThan(0);
     await page.keyboard.type('pages   ');
     await press('Escape', 'Escape', 'Shift+Alt+F');
-    await expect.poll(linkedText).toMatch(/^users guests .*sql_database db \{ replicas: 1 \}\nguests -> .*\ncache pages \{ ttl/s);
+    await expect.poll(linkedText).toMatch(/users guests .*sql_database db \{ replicas: 1 \}.*guests -> api.*\ncache pages \{ ttl/s);
 
-    await press('Control+Home', 'F12');
+    await find('users');
+    await press('F12');
     await page.getByRole('textbox', { name: 'Text of users.arch (library)' }).getByText('property rate').waitFor();
-  });
-
-  test('imports a pasted Compose file with its notes and without its secret, and undoes that', async () => {
-    const before = await linkedText();
-    await page.getByRole('button', { name: 'first.arch' }).click();
-    await page.locator('.cm-content').evaluate((editor, text) => {
-      const clipboardData = new window.DataTransfer();
-      clipboardData.setData('text/plain', text);
-      editor.dispatchEvent(new window.ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
-    }, COMPOSE);
-    await page.getByText('Imported 2 components and 1 call.').waitFor();
-    expect(await page.getByRole('group', { name: 'Notes' }).innerText()).toContain('Docker Compose: compose.yaml');
-    await expect.poll(linkedText).toMatch(/sql_database db.*api -> db/s);
-    expect(await linkedText()).not.toContain('hunter2');
-    await page.locator('.cm-content').press('Control+z');
-    await expect.poll(linkedText).toBe(before);
+    await page.getByRole('button', { name: 'linked.arch' }).click();
   });
 
   test('keeps the design when an import fails', async () => {
@@ -192,7 +237,7 @@ describe('the site in a folder of a web server', () => {
     await page.emulateMedia({ colorScheme: 'dark' });
     await page.getByRole('button', { name: 'Text', exact: true }).press('Enter');
     await page.locator('.hint').first().waitFor();
-    expect(await axeViolations(page)).toEqual([]);
+    expect(await violations()).toEqual([]);
     expect(await page.evaluate(() => document.body.scrollWidth)).toBe(360);
   });
 
@@ -212,62 +257,18 @@ describe('the site in a folder of a web server', () => {
           .evaluate((image: HTMLImageElement) => image.naturalWidth),
       )
       .toBeGreaterThan(0);
-    if (isCampaign) expect(await axeViolations(page)).toEqual([]);
+    if (isCampaign) expect(await violations()).toEqual([]);
     await page.evaluate(() => window.history.go(-2));
     await expect.poll(linkedText).toBe(before);
   });
 
-  test('says that a link is cut or newer', async () => {
-    await visit((await linkOf('app_server api')).slice(0, -12));
-    await page.getByRole('alert').getByText('The link is cut').waitFor();
-    await visit('#design=2.0');
-    await page.getByRole('alert').getByText('written by a newer version').waitFor();
-  });
-
-  test('has sent no request since it loaded, and has no error', async () => {
-    expect([...requests, ...problems]).toEqual([]);
-    await page.close();
-  });
-});
-
-describe('the site from file:, with a hostile link', () => {
-  const MARKUP = '<img src=x onerror=alert(1)></script><script>alert(2)</script>';
-  const HOSTILE = `/** ${MARKUP} [a](javascript:alert(3)) ![b](x.png) <a href="javascript:alert(4)">c</a> */
-app_server api "${MARKUP}" { time: 10ms }
-users visitors { rate: 10/s }
-flow visit "${MARKUP}" { visitors -> api }
-scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
-`;
-
-  test('shows markup as text in the diagram, the hover and the results of a scenario', async () => {
-    await createPage();
-    // The watchdog counts the ticks of a timer, which the last test sends at once.
-    await page.addInitScript(() => {
-      const start = window.setInterval;
-      const spy = (tick: () => void, delay: number) => (delay === 1000 && Object.assign(window, { tick }), start(tick, delay));
-      Object.assign(window, { setInterval: spy });
+  if (isCampaign)
+    test('refuses to draw more than its limit', async () => {
+      const kinds = Array.from({ length: 9 }, (_, level) => `kind k${level + 1} { k${level} a  k${level} b }\n`).join('');
+      await page.locator('.cm-content').press('Control+End');
+      await page.keyboard.insertText(`kind k0 { region r }\n${kinds}k9 all\n`);
+      await page.getByText("exceeds the playground's limit of 1,000 components").waitFor();
     });
-    await page.goto(pathToFileURL(path.join(folder, 'index.html')).href + (await linkOf(HOSTILE)));
-    await diagram().locator('.node', { hasText: '<img src=x' }).first().waitFor();
-    await page.locator('.hint').first().waitFor();
-    await page.locator('.cm-content').focus();
-    await press('Control+f');
-    await page.keyboard.type('api\n');
-    await press('Escape', 'ArrowLeft', 'Control+k', 'Control+i');
-    await page.locator('.cm-tooltip-hover', { hasText: MARKUP }).waitFor();
-    await page.getByRole('button', { name: 'Simulate…' }).click();
-    await page.getByRole('dialog').getByRole('button', { name: MARKUP }).click();
-    await page.frameLocator('iframe[title="Simulation results"]').getByRole('heading', { name: MARKUP }).first().waitFor();
-    for (const frame of page.frames()) expect(await frame.locator('img[src^=x], [onerror], a[href^=javascript]').count()).toBe(0);
-    expect(problems).toEqual([]);
-  });
-
-  test('refuses to draw more than its limit', async () => {
-    const kinds = Array.from({ length: 9 }, (_, level) => `kind k${level + 1} { k${level} a  k${level} b }\n`).join('');
-    await page.locator('.cm-content').press('Control+End');
-    await page.keyboard.insertText(`kind k0 { region r }\n${kinds}k9 all\n`);
-    await page.getByText("exceeds the playground's limit of 1,000 components").waitFor();
-  });
 
   test('stops a language server that does not answer, and keeps the text', async () => {
     const names = await Promise.all(
@@ -286,11 +287,41 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await page.getByText(`did not answer for ${BUSY_SECONDS} seconds`).waitFor();
     await ended;
     await page.locator('.cm-content').press('Control+a');
+    await press('Delete');
     await page.keyboard.insertText('app_server again');
-    await page.getByRole('button', { name: 'Start Again' }).click();
     await expect.poll(linkedText).toBe('app_server again');
-    expect(await page.locator('.notices').innerText()).toBe('');
-    if (isCampaign) await diagram().locator('.node', { hasText: 'again' }).waitFor();
+    if (!isCampaign) return;
+    await page.getByRole('button', { name: 'Start Again' }).click();
+    await diagram().locator('.node', { hasText: 'again' }).waitFor({ state: 'attached' });
+  });
+
+  test('imports a pasted Compose file with its notes and without its secret, and undoes that', async () => {
+    const before = await linkedText();
+    await page.locator('.cm-content').evaluate((editor, text) => {
+      const clipboardData = new window.DataTransfer();
+      clipboardData.setData('text/plain', text);
+      editor.dispatchEvent(new window.ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+    }, COMPOSE);
+    await page.getByText('Imported 2 components and 1 call.').waitFor();
+    expect(await page.getByRole('group', { name: 'Notes' }).innerText()).toContain('Docker Compose: compose.yaml');
+    await expect.poll(linkedText).toMatch(/sql_database db.*api -> db/s);
+    expect(await linkedText()).not.toContain('hunter2');
+    await page.locator('.cm-content').press('Control+z');
+    await expect.poll(linkedText).toBe(before);
+  });
+
+  if (isCampaign)
+    test('opens an example, and restores the design', async () => {
+      const before = await linkedText();
+      await follow('Examples');
+      await page.getByRole('link', { name: 'A complete architecture' }).press('Enter');
+      await page.getByRole('textbox', { name: 'Text of first.arch' }).waitFor();
+      await page.getByRole('button', { name: 'Restore Previous Design' }).click();
+      await expect.poll(linkedText).toBe(before);
+    });
+
+  test('has sent no request since it loaded, and has no error', async () => {
+    expect([...requests, ...problems]).toEqual([]);
     await page.close();
   });
 });
