@@ -174,10 +174,13 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
 
   test('shows markup as text in the diagram, the hover and the results of a scenario', async () => {
     await createPage();
-    // The watchdog counts the ticks of a timer, which the last test sends at once.
+    // The first timer of a second is the server's watchdog. Its test sends the ticks at once.
     await page.addInitScript(() => {
       const start = window.setInterval;
-      const spy = (tick: () => void, delay: number) => (delay === 1000 && Object.assign(window, { tick }), start(tick, delay));
+      const spy = (tick: () => void, delay: number) => (
+        delay === 1000 && !('tick' in window) && Object.assign(window, { tick }),
+        start(tick, delay)
+      );
       Object.assign(window, { setInterval: spy });
     });
     await page.goto(pathToFileURL(path.join(folder, 'index.html')).href + (await linkOf(HOSTILE)));
