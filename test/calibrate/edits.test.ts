@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { format } from '../../language/index.js';
+import { commentsIn, withComments } from '../../src/calibrate/edits/comments.js';
 import type { Measurements, Series } from '../../src/calibrate/measurements.js';
 import { read, START } from './read/support.js';
 import { calibrated, period, production, route, SHOP, shopLog } from './support.js';
@@ -8,6 +9,38 @@ const GROWN = production(route('browse', 42), route('order', 28));
 const NOTE = 'access.log, 2026-03-02;';
 /** M/M/1 with a service time of 5 ms. */
 const TABLE = 'rate,mean (ms)\n40,6.25\n100,10\n160,25\n';
+
+describe('the comments of a user', () => {
+  const renewed = (old: string): string =>
+    withComments(`  // calibrated a.b: ${old}\r\n  b: 1\r\n`, [{ key: 'a.b', text: 'new', displaced: [], line: 1 }]);
+  const NEW = '  // calibrated a.b: new\r\n  b: 1\r\n';
+
+  test.each([
+    'mean of 10m',
+    'mean of the day',
+    'mean of 1h 30m, scaled to the day by `shape`',
+    'of 42,000 requests',
+    'busiest hour 90/s; times in UTC',
+    'counted',
+    'read mean time 5ms (4ms to 6ms, well determined), scv 2 (no other number fits)',
+  ])('stay when they follow "%s"', (evidence) => {
+    expect(renewed(`${NOTE} ${evidence}`)).toBe(NEW);
+    for (const separator of [' ', '; ', ', ', ' // ', ' -- '])
+      expect(renewed(`${NOTE} ${evidence}${separator}ask Ana (ops); 2 runs`)).toBe(`  // ask Ana (ops); 2 runs\r\n${NEW}`);
+  });
+
+  test('stay inside a reworded comment', () => {
+    expect(renewed('a.log, 2026-03-02 (sale); counted')).toBe(`  // formerly calibrated a.b: a.log, 2026-03-02 (sale); counted\r\n${NEW}`);
+  });
+
+  test('stay through a second fit, also inside a replaced value', async () => {
+    const design = 'users u { rate: 9/s }\napp_server s {\n  time: exponential( // guess\n 1ms)\n}\nflow f { u -> s }\n';
+    const first = (await calibrated(design, await read(TABLE))).text;
+    const remarked = first.replace('determined)', 'determined) cold cache').replace('fitted: {', 'fitted: { /* by Ana */');
+    const { text } = await calibrated(remarked, await read('rate,mean (ms)\n20,12.5\n50,20\n80,50\n'));
+    expect(commentsIn(text)).toEqual(['// guess', '// cold cache', expect.stringContaining('mean time 10ms'), '/* by Ana */']);
+  });
+});
 
 describe('rates and shares', () => {
   test('are written with their source, and a second calibration replaces the comments', async () => {

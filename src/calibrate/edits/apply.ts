@@ -3,7 +3,7 @@ import { applyEdits, format } from '../../../language/index.js';
 import { groupBy, type Architecture, type Change, type Position, type WrittenProperty } from '../../model/index.js';
 import type { DesignText } from '../../optimize/design-text.js';
 import type { ValueEdit } from '../calibration.js';
-import { withComments } from './comments.js';
+import { commentsIn, withComments } from './comments.js';
 
 /** A new value of a property. */
 export interface NewValue {
@@ -54,7 +54,7 @@ export async function withValues(design: DesignText, values: readonly NewValue[]
   }));
   if (!architecture) return { text: original, edits };
   const written = applied.map(({ value }) => value);
-  return { text: inFormOf(original, annotated(design.edited(changes), written, architecture)), edits };
+  return { text: inFormOf(original, annotated(design.edited(changes), written, design.architecture, architecture)), edits };
 }
 
 /** A text that was in canonical form stays so. */
@@ -120,7 +120,7 @@ function obstacleOf(value: NewValue, change: Change | null, design: DesignText):
 }
 
 /** Adds the comments, and removes `assumed` from values that got their number through a constant. */
-function annotated(text: string, values: readonly NewValue[], architecture: Architecture): string {
+function annotated(text: string, values: readonly NewValue[], before: Architecture, architecture: Architecture): string {
   const { environment, constants = [], file } = architecture;
   const placed = values.flatMap((value) => {
     const written = writtenOf(value, architecture);
@@ -134,7 +134,10 @@ function annotated(text: string, values: readonly NewValue[], architecture: Arch
   const comments = placed.flatMap(({ value, written }) => {
     const source = constants.find(({ name }) => name === written.text)?.source ?? written.source;
     const key = environment === undefined ? idOf(value) : `${idOf(value)} in ${environment}`;
-    return source.file === file && value.evidence !== '' ? { key, text: value.evidence, line: source.start.line } : [];
+    const old = writtenOf(value, before);
+    const remaining = commentsIn(written.text);
+    const displaced = commentsIn(old?.environment === environment ? (old?.text ?? '') : '').filter((each) => !remaining.includes(each));
+    return source.file === file ? { key, text: value.evidence, displaced, line: source.start.line } : [];
   });
   return withComments(applyEdits(text, marks), comments);
 }

@@ -4,7 +4,10 @@ import { plain } from '../../report/text.js';
 export interface SourceComment {
   /** The value, such as `api.time` or `api.time in staging`. It identifies the comment in a later calibration. */
   readonly key: string;
+  /** Empty for a value without a source. */
   readonly text: string;
+  /** The comments that stood inside the replaced value. */
+  readonly displaced: readonly string[];
   /** The line of the value, from 0. */
   readonly line: number;
 }
@@ -19,7 +22,26 @@ export function publicName(source: string): string {
     );
 }
 
-/** Puts each comment above the line of its value, and removes that of an earlier calibration. */
+const NUMBER = String.raw`\d[\d,.]*[^\s,;()]*`;
+const FITTED = String.raw`(?:\w+ ){1,3}${NUMBER} \((?:\S+ to \S+, (?:well|roughly|not) determined|no other number fits)\)`;
+/** The forms of the evidence that a calibration writes. Text in another form counts as the user's, and stays. */
+const EVIDENCE = [
+  String.raw`${FITTED}(?:, ${FITTED})*(?:; it stays assumed)?`,
+  String.raw`mean(?! time)(?: of (?:the day|\d+d \d+h|\d+h \d+m|\d+m \d+s|[\d.]+[a-zµ]+))?(?:, scaled to the day by \x60shape\x60)?`,
+  String.raw`of [\d,]+ requests`,
+  String.raw`busiest hour ${NUMBER}; times in UTC`,
+  'share of the measured rate',
+  'execution of statements',
+  'counted',
+];
+const GENERATED = new RegExp(String.raw`^ (?:[^;]*?, (?:read )?\d{4}-\d\d-\d\d|[^;\s]+(?:, [^;\s]+)*); (?:${EVIDENCE.join('|')})(?!\w)`);
+
+/** The comments in a text. */
+export function commentsIn(text: string): string[] {
+  return (text.match(/"(?:\\.|[^"\\\n])*"|\/\*[\s\S]*?\*\/|\/\/.*/g) ?? []).filter((token) => !token.startsWith('"'));
+}
+
+/** Puts each comment above the line of its value. That of an earlier calibration is removed, except for the text that a user added. */
 export function withComments(text: string, comments: readonly SourceComment[]): string {
   const lines = text.split(/(?<=\n)/);
   const lineEnd = text.includes('\r\n') ? '\r\n' : '\n';
@@ -29,10 +51,23 @@ export function withComments(text: string, comments: readonly SourceComment[]): 
     const indent = /^[ \t]*/.exec(lines[comment.line] ?? '')?.[0] ?? '';
     // The line can begin inside a block comment.
     const content = plain(comment.text).replaceAll('*/', '* /');
-    above.set(line, `${above.get(line) ?? ''}${indent}${opening(comment)} ${content}${lineEnd}`);
+    const added = [...comment.displaced, ...(content === '' ? [] : [`${opening(comment)} ${content}`])];
+    above.set(line, (above.get(line) ?? '') + added.map((each) => `${indent}${each}${lineEnd}`).join(''));
   }
-  const isOutdated = (line: string): boolean => comments.some((comment) => line.trimStart().startsWith(opening(comment)));
-  return lines.map((line, index) => (above.get(index) ?? '') + (isOutdated(line) ? '' : line)).join('');
+  const kept = (line: string): string => {
+    const newer = comments.find((comment) => comment.text !== '' && line.trimStart().startsWith(opening(comment)));
+    return newer ? remarkIn(line, opening(newer)) : line;
+  };
+  return lines.map((line, index) => (above.get(index) ?? '') + kept(line)).join('');
+}
+
+/** The line of an outdated comment with only the user's text. Empty without any. A comment that the user has reworded stays whole. */
+function remarkIn(line: string, start: string): string {
+  const indent = line.slice(0, line.indexOf(start));
+  const content = line.slice(indent.length + start.length);
+  if (!GENERATED.test(content)) return `${indent}// formerly${line.slice(indent.length + '//'.length)}`;
+  const remark = content.replace(GENERATED, '').replace(/^[ \t]*(?:(?:[,;.]|\/\/|[-–—]+)[ \t]+)?/, '');
+  return remark.trim() === '' ? '' : `${indent}// ${remark}`;
 }
 
 function opening({ key }: SourceComment): string {
