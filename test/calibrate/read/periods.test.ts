@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Measurements } from '../../../src/calibrate/measurements.js';
+import type { Measurements, Period } from '../../../src/calibrate/measurements.js';
 import { Sketch } from '../../../src/calibrate/read/periods/sketch.js';
 import { Timeline } from '../../../src/calibrate/read/periods/timeline.js';
 import { runs } from '../../support/campaign.js';
@@ -75,6 +75,43 @@ describe('periods', () => {
   test('of an overload are not steady', () => {
     const result = record(40, () => 120, queue(1));
     expect([periodsOf(result)[0]?.unsteady, codesOf(result)]).toEqual([true, ['unsteady']]);
+  });
+
+  /** Steps of 60 s against a capacity of 100/s, as a tool records them that has the end of each request in whole seconds. */
+  const stepped = (rates: readonly number[], seed: number): readonly Period[] => {
+    const [random, latencyAt, timeline] = [randomOf(seed), queue(seed * 7919), new Timeline({ resolution: 0 })];
+    for (let at = 0; at < 60 * rates.length; at -= Math.log(random()) / rates[Math.floor(at / 60)]!) {
+      const latency = latencyAt(at);
+      timeline.arrive({ time: START + Math.floor(at + latency), tick: 1, hasZone: true }, latency);
+      timeline.record(timeline.total, { latency, failed: false });
+    }
+    return timeline.finish().series[0]!.periods;
+  };
+
+  test.each([
+    [[30, 60, 120], 2],
+    [[30, 200, 150, 120], 1],
+    [[30, 130, 50], 2],
+  ])('of the steps %j are steady only without a backlog', (rates, count) => {
+    for (let seed = 1; seed <= runs(5, 100); seed++) {
+      const steady = stepped(rates, seed).filter(({ unsteady }) => !unsteady);
+      expect(steady.map(({ latency }) => latency!.mean!.value < 0.05)).toEqual(Array.from({ length: count }, () => true));
+    }
+  });
+
+  test('of a ramp into an overload are not steady above the capacity', () => {
+    const periods = periodsOf(record(300, (at) => 5 * 1.012 ** at, queue(1)));
+    const above = periods.filter(({ rate }) => rate!.value > 110);
+    expect(new Set(above.map(({ unsteady }) => unsteady))).toEqual(new Set([true]));
+    expect(periods[0]?.unsteady).toBeUndefined();
+  });
+
+  test('at 90% utilisation are steady', () => {
+    const count = runs(20, 500);
+    const marked = Array.from({ length: count }, (_, seed) => stepped([60, 90], seed + 1))
+      .flat()
+      .filter(({ unsteady }) => unsteady);
+    expect(marked.length).toBeLessThanOrEqual(0.05 * count);
   });
 
   test('of three days are load levels that have the mean rate', () => {

@@ -126,25 +126,65 @@ function warmUpLength(slots: readonly Slot[]): number {
   return meanIn(slots.slice(0, cut)) > 2 * Math.max(...later) ? cut : 0;
 }
 
-/** True when the mean latency rises or falls through all fifths of a span, by more than a half. */
-function hasTrend(slots: readonly Slot[]): boolean {
-  if (slots.length < 10 || requestsIn(slots) < 100) return false;
-  const means = partsOf(slots, 5).map(meanIn);
+/** The direction in which the mean latency moves through all fifths of a span, by a half more than the rate varies. */
+function trendOf(slots: readonly Slot[]): 'rising' | 'falling' | null {
+  if (slots.length < 10 || requestsIn(slots) < 100) return null;
+  // A load level can join distant times, between which no queue lasts.
+  if ((slots.at(-1)?.start ?? 0) - (slots[0]?.start ?? 0) > 2 * sum(slots.map(({ duration }) => duration))) return null;
+  const fifths = partsOf(slots, 5);
+  const means = fifths.map(meanIn);
+  const rates = fifths.map(rateIn);
+  const factor = (1.5 * Math.max(...rates)) / Math.min(...rates);
+  const [first = 0, last = 0] = [means[0], means[4]];
   const rises = (values: readonly number[]): boolean =>
-    values.slice(1).every((value, index) => value > (values[index] ?? 0)) && (values[4] ?? 0) > 1.5 * (values[0] ?? 0);
-  return rises(means) || rises(means.toReversed());
+    values.slice(1).every((value, index) => value > (values[index] ?? 0)) && (values[4] ?? 0) > factor * (values[0] ?? 0);
+  if (rises(means) || (last > 2 * first && neverEmpties(slots))) return 'rising';
+  return rises(means.toReversed()) ? 'falling' : null;
 }
 
-/** Leaves out the warm-up of the first span, and marks spans with a trend. */
-export function settled<T extends Slot>(spans: readonly Span<T>[], notes: SourceNote[]): Span<T>[] {
+/** True when no slot of the second half comes near the lowest latency of the first fifth. A stable queue empties again and again. */
+function neverEmpties(slots: readonly Slot[]): boolean {
+  const late = slots.slice(slots.length >> 1);
+  const early = slots.slice(0, Math.round(slots.length / 5));
+  return requestsIn(slots) >= 20 * slots.length && lowestIn(late) > 5 * lowestIn(early);
+}
+
+function lowestIn(slots: readonly Slot[]): number {
+  return Math.min(...slots.map((slot) => meanIn([slot]) || Infinity));
+}
+
+/** True when a span begins after another, within the duration of that one. */
+function follows(earlier: readonly Slot[], later: readonly Slot[]): boolean {
+  const gap = (later[0]?.start ?? 0) - (earlier.at(-1)?.start ?? 0);
+  return gap >= 0 && gap <= sum(earlier.map(({ duration }) => duration));
+}
+
+/**
+ * Leaves out the warm-up of the first span, and marks spans with a trend. The backlog of an overload lasts into the next spans, until
+ * the latency is below twice that before the overload.
+ */
+export function settled<T extends Slot>(spans: readonly Span<T>[], notes: SourceNote[], hasWarmUp = true): Span<T>[] {
+  let usual: number | undefined;
+  let hasBacklog = false;
   const result = spans.map((span, index): Span<T> => {
-    const cut = index === 0 ? warmUpLength(span.slots) : 0;
+    hasBacklog &&= follows(spans[index - 1]?.slots ?? [], span.slots);
+    const drained = hasBacklog ? span.slots.findIndex((slot) => meanIn([slot]) <= 2 * (usual ?? 0)) : 0;
+    const rest = span.slots.slice(drained);
+    if (drained < 0 || (drained > 0 && !isLong(rest))) return { ...span, unsteady: true };
+    const cut = drained + (drained > 0 || (index === 0 && hasWarmUp) ? warmUpLength(rest) : 0);
     const slots = span.slots.slice(cut);
     if (cut > 0) {
       const seconds = Number(sum(span.slots.slice(0, cut).map(({ duration }) => duration)).toPrecision(3));
-      notes.push({ code: 'warm-up', message: `The first ${seconds} s are a warm-up with slower answers, and are left out.` });
+      const message = hasBacklog
+        ? `The first ${seconds} s of a period have the backlog of an overload, and are left out.`
+        : `The first ${seconds} s are a warm-up with slower answers, and are left out.`;
+      notes.push({ code: 'warm-up', message });
     }
-    return hasTrend(slots) ? { ...span, slots, unsteady: true } : { ...span, slots };
+    const trend = trendOf(slots);
+    // The users of a closed load bound its queue.
+    hasBacklog = trend === 'rising' && span.users === undefined;
+    usual = trend ? (usual ?? lowestIn(slots)) : meanIn(slots) || usual;
+    return trend ? { ...span, slots, unsteady: true } : { ...span, slots };
   });
   const count = result.filter(({ unsteady }) => unsteady).length;
   const message = `The latency keeps rising or falling in ${counted(count, 'period')}, as with an overload or a long warm-up. Such a period is not a steady state.`;
@@ -200,5 +240,9 @@ export function steadySpans<T extends Slot>(runs: readonly (readonly T[])[], not
     code: 'levels',
     message: `The rate varies. Times with a similar rate are joined to ${counted(levels.length, 'load level')}.`,
   });
-  return levels.map((slots) => ({ slots: slots.toSorted((a, b) => a.start - b.start) }));
+  return settled(
+    levels.map((slots) => ({ slots: slots.toSorted((a, b) => a.start - b.start) })),
+    notes,
+    false,
+  );
 }

@@ -18,6 +18,8 @@ const MAX_STEPS = 50;
 const MAX_SERVER_NAMES = 20_000;
 /** A longer latency is a damaged value, in seconds. */
 const MAX_LATENCY = 7 * 86_400;
+/** The fractions of its multiples are spread evenly. */
+const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
 
 export interface Outcome {
   /** In seconds. NaN when the source does not have it. */
@@ -59,8 +61,11 @@ export class Timeline {
     if (!hasZone) this.hasZones = false;
     if (this.bins.steps.size >= MAX_STEPS && !this.bins.steps.has(step))
       throw new ReadError(`has more than ${MAX_STEPS} steps of load, the limit`);
-    // A clock of whole seconds cuts off half a second on average.
-    const arrival = time + (tick >= 1 ? 0.5 : 0) - (before > 0 && before < MAX_LATENCY ? before : 0);
+    const latency = before > 0 && before < MAX_LATENCY ? before : 0;
+    // A clock of whole seconds cuts off half a second on average. Slow requests are spread over their second: with one offset for all,
+    // a growing latency puts the answers of one or of two seconds into a bin, which looks like changes of the rate.
+    const cutOff = latency > 0.5 ? (this.total.requests * GOLDEN_RATIO) % 1 : 0.5;
+    const arrival = time + (tick >= 1 ? cutOff : 0) - latency;
     const bin = this.bins.at(arrival, step);
     if (users < bin.fewestUsers) bin.fewestUsers = users;
     if (users > bin.mostUsers) bin.mostUsers = users;
