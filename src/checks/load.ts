@@ -8,6 +8,7 @@ import { PACE } from '../kinds/storage/behaviour.js';
 import { BANDWIDTH } from '../kinds/messaging/message_queue/bandwidth.js';
 import { withField } from '../modelling/record-text.js';
 import { TARGET_UTILISATION } from '../modelling/target-utilisation.js';
+import { withDoubt } from './capacity-doubts.js';
 import { saturatedPools } from './saturated-pools.js';
 import { redundancyOf } from '../kinds/edge/load_balancer/settings.js';
 import { saturatedReplicas } from './saturated-replicas.js';
@@ -32,7 +33,7 @@ export const loadRules: readonly Rule[] = [
       severity: 'error',
       solved: true,
       title: 'The load exceeds the capacity of the component',
-      doc: 'When requests arrive faster than all servers together can serve them, the queue grows without end and there is no steady state. The same holds for `workers`, `threads`, the connections of a `connection_pool` and the locks of `hot_rows`: a request holds one until it is answered, calls included. It also holds for one replica that gets more than its share, by `sticky`, `ip_hash`, `weights` or long-lived connections; its fix changes the balancer. Otherwise the fix sets the number that keeps utilisation at or below 70%.',
+      doc: 'When requests arrive faster than all servers together can serve them, the queue grows without end and there is no steady state. The same holds for `workers`, `threads`, the connections of a `connection_pool` and the locks of `hot_rows`: a request holds one until it is answered, calls included. It also holds for one replica that gets more than its share, by `sticky`, `ip_hash`, `weights` or long-lived connections; its fix changes the balancer. Otherwise the fix sets the number that keeps utilisation at or below 70%. There is no fix when `component/time-under-load` doubts the service time.',
       sources: [
         {
           text: 'Kleinrock, “Queueing Systems, Volume 1: Theory”, Wiley 1975, chapter 3: a queue has a steady state only while less is offered than its servers can do',
@@ -52,14 +53,18 @@ export const loadRules: readonly Rule[] = [
         const [offered, served] = [formatQuantity(rate, 'rate'), formatQuantity(capacity, 'rate')];
         found(
           component,
-          offered === served
-            ? `${stationName(loaded)} is fully busy at ${offered} with ${capacityText(loaded)}, so its queue never shrinks`
-            : `${stationName(loaded)} gets ${offered} and can serve ${served} with ${capacityText(loaded)}: ${loadText(load)} its capacity`,
-          ...capacityFixes(loaded, context.architecture),
+          ...withDoubt(
+            { component, load },
+            offered === served
+              ? `${stationName(loaded)} is fully busy at ${offered} with ${capacityText(loaded)}, so its queue never shrinks`
+              : `${stationName(loaded)} gets ${offered} and can serve ${served} with ${capacityText(loaded)}: ${loadText(load)} its capacity`,
+            capacityFixes(loaded, context.architecture),
+            context,
+          ),
         );
       }
       for (const { component, place, message, fixes } of [...saturatedPools(context), ...saturatedReplicas(context)])
-        if (!isQueueConsumer(component, context)) found(place, message, ...fixes);
+        if (!isQueueConsumer(component, context)) found(place, ...withDoubt({ component }, message, fixes, context));
     },
   ),
   wholeRule(
@@ -82,8 +87,12 @@ export const loadRules: readonly Rule[] = [
         if (loaded.load <= HIGH || loaded.load >= 1) continue;
         found(
           loaded.component,
-          `${stationName(loaded)} is ${formatQuantity(loaded.load, 'percent')} busy`,
-          ...capacityFixes(loaded, context.architecture),
+          ...withDoubt(
+            { component: loaded.component, load: loaded.load },
+            `${stationName(loaded)} is ${formatQuantity(loaded.load, 'percent')} busy`,
+            capacityFixes(loaded, context.architecture),
+            context,
+          ),
         );
       }
     },

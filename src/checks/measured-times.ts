@@ -1,5 +1,5 @@
-import { formatQuantity, isKind, memoiseByObject, type Call, type Value } from '../model/index.js';
-import { at, rule, type Rule } from '../modelling/rule.js';
+import { formatQuantity, isKind, memoiseByObject, type Call, type Component, type Value } from '../model/index.js';
+import { at, rule, type Rule, type RuleContext } from '../modelling/rule.js';
 import { hasSerialCorrelation } from './serial-correlation.js';
 
 /** The calls of `empirical` in a service time, which can have one for each operation. */
@@ -9,6 +9,19 @@ function measuredIn(time: Value | undefined): Call[] {
 }
 
 const isCorrelated = memoiseByObject(hasSerialCorrelation);
+
+/** The signs that the measured `time` of a component includes waiting. */
+export function signsOfWaiting(component: Component, context: RuleContext): string[] {
+  // The time of an external service includes its own queues.
+  if (isKind(component, 'external_service')) return [];
+  return measuredIn(component.properties.time).flatMap(({ values, in_flight: inFlight }) => {
+    const stations = context.compiled.network.stations.filter(({ owner }) => owner === component.id);
+    const servers = stations.reduce((sum, station) => sum + station.replicas * station.servers, 0);
+    if (typeof inFlight === 'number' && servers > 0 && inFlight > 1.1 * servers)
+      return [`${formatQuantity(inFlight, 'number', 2)} requests were in flight on average, and it serves ${servers} at once`];
+    return isCorrelated(values as readonly number[]) ? ['long values follow each other, as they do behind a queue'] : [];
+  });
+}
 
 export const measuredTimeRules: readonly Rule[] = [
   rule(
@@ -22,15 +35,7 @@ export const measuredTimeRules: readonly Rule[] = [
       solved: true,
     },
     ({ component }, found, context) => {
-      // The time of an external service includes its own queues.
-      if (isKind(component, 'external_service')) return;
-      const evidence = measuredIn(component.properties.time).flatMap(({ values, in_flight: inFlight }) => {
-        const stations = context.compiled.network.stations.filter(({ owner }) => owner === component.id);
-        const servers = stations.reduce((sum, station) => sum + station.replicas * station.servers, 0);
-        if (typeof inFlight === 'number' && servers > 0 && inFlight > 1.1 * servers)
-          return [`${formatQuantity(inFlight, 'number', 2)} requests were in flight on average, and it serves ${servers} at once`];
-        return isCorrelated(values as readonly number[]) ? ['long values follow each other, as they do behind a queue'] : [];
-      });
+      const evidence = signsOfWaiting(component, context);
       if (evidence[0] === undefined) return;
       found(
         at({ component }, 'time'),

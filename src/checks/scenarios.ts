@@ -2,6 +2,7 @@ import { disruptionsOf, experimentOf } from '../analysis/scenarios/experiment.js
 import { see, wholeRule, type Rule, type RuleContext } from '../modelling/rule.js';
 import { formatQuantity, property, type Component, type Scenario } from '../model/index.js';
 import { atDailyPeak, sourceRates, visits, type Effect, type Network, type Station } from '../network/index.js';
+import { withDoubt } from './capacity-doubts.js';
 import { capacityText, loadText, capacityFixes, stationName, type Loaded } from './load.js';
 
 export const scenarioRules: readonly Rule[] = [
@@ -47,10 +48,14 @@ export const scenarioRules: readonly Rule[] = [
           reported.add(component.id);
           found(
             scenario.nameSource,
-            `in ${scenario.name}${moment === 0 ? '' : `, from ${formatQuantity(moment, 'duration')} on`}, ${stationName(loaded)} gets ${formatQuantity(rate, 'rate')} and can serve ${formatQuantity(rate / load, 'rate')} with ${capacityText(loaded)}: ${loadText(load)} its capacity`,
-            ...(property(component, 'scaling') === undefined
-              ? capacityFixes({ ...loaded, station: { ...station, replicas: allReplicas } }, context.architecture)
-              : []),
+            ...withDoubt(
+              loaded,
+              `in ${scenario.name}${moment === 0 ? '' : `, from ${formatQuantity(moment, 'duration')} on`}, ${stationName(loaded)} gets ${formatQuantity(rate, 'rate')} and can serve ${formatQuantity(rate / load, 'rate')} with ${capacityText(loaded)}: ${loadText(load)} its capacity`,
+              property(component, 'scaling') === undefined
+                ? capacityFixes({ ...loaded, station: { ...station, replicas: allReplicas } }, context.architecture)
+                : [],
+              context,
+            ),
             see(component, `${component.name} is overloaded`),
           );
         }

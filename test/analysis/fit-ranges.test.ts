@@ -77,6 +77,15 @@ describe('a prediction beyond twice the measured load', () => {
     expect(hintOf(results, 'api')).toContain('far beyond the measured load');
   });
 
+  test('is named in an overload, whose throughput stays near the measured load', async () => {
+    const text = queue(300, 'expect mean(f) < 1s').replace('40/s, utilisation: 40%', '70/s, utilisation: 70%');
+    const results = await solved(text);
+    expect(results.notes.join()).toContain('api runs at 300/s and 100% utilisation, far beyond the 70/s');
+    expect(results.expectations[0]).toMatchObject({ passed: false, beyondMeasured: ['api'] });
+    expect((await simulated(text, { duration: 5 })).components.api?.beyondMeasured).toBe(true);
+    expect((await solved(text.replace('300/s', '120/s'))).components.api?.beyondMeasured).toBeUndefined();
+  });
+
   test('begins there', async () => {
     expect((await solved(queue(75))).components.api?.beyondMeasured).toBeUndefined();
   });

@@ -67,6 +67,26 @@ describe('`empirical` with a file', () => {
   });
 });
 
+describe('a finding about capacity', () => {
+  const check = async (rate: number, body: string, more = ''): Promise<string> => {
+    const text = `users u { rate: ${rate}/s } app_server it { ${body} } flow f { u -> it } ${more}`;
+    const csv = `latency_ms\n${queueLatencies(4, 0.8, 1000, 1).join('\n')}`;
+    return (await workspace({ 'a.arch': text, 'times.csv': csv }).spandrel('check a.arch')).out.replaceAll(/\s+/g, ' ');
+  };
+
+  test('names a time that includes waiting, and proposes no capacity', async () => {
+    const out = await check(10_000, 'time: empirical("times.csv")');
+    expect(out).toMatch(/its capacity\. Its `time` seems to include waiting[^.]*`spandrel calibrate`[^.]* load\/overload (?!fix)/);
+  });
+
+  test('names a load far beyond the fit, also in a scenario', async () => {
+    const body = 'time: 10ms  fitted: { load: 70/s, utilisation: 70% }';
+    expect(await check(300, body)).toMatch(/far beyond the 70\/s and 70% utilisation[^.]* load\/overload fix: \w+ `replicas: 5`/);
+    expect(await check(60, body, 'scenario sale { load: u * 5 }')).toMatch(/far beyond[^.]* scenario\/overload/);
+    expect(await check(120, body)).toContain('its capacity load/overload');
+  });
+});
+
 test('timestamps are read in each unit, and other numbers are not timestamps', () => {
   const cells = ['1734700000', '1734700000000', '1734700000000000', '2024-12-20T13:06:40Z', '12.5', '', 'home 1'];
   expect(cells.map(secondsOf)).toEqual([...Array.from({ length: 4 }, () => 1_734_700_000), NaN, NaN, NaN]);

@@ -11,16 +11,21 @@ const TOO_MANY = `the properties \`fitted\` have more than ${MAX_ALTERNATIVES} a
 const FAR = 2;
 /** Below this utilisation, waits are too short for the factor to matter. */
 const BUSY = 0.5;
+/** Above this utilisation, or below this share of successes, the throughput can be less than the load. */
+const FULL = 0.95;
+
+/** The rate of the requests that arrive at a component. */
+export type Arrivals = (id: string) => number;
 
 /** The results with the range of each metric, and with a note for each component far beyond its measured load. */
-export function withFitRanges(results: Results, ranges: FitRanges | null): Results {
+export function withFitRanges(results: Results, ranges: FitRanges | null, arrivals: Arrivals): Results {
   if (!ranges) return results;
   const ranged = (metrics: Metrics, find: (other: Results) => Metrics | undefined): Metrics =>
     mapped(metrics, (metric, name) => {
       const fitRange = ranges.around(metric.value, (other) => find(other)?.[name]);
       return fitRange ? { ...metric, fitRange } : metric;
     });
-  const far = farBeyond(ranges.design, results);
+  const far = farBeyond(ranges.design, results, arrivals);
   return {
     ...results,
     flows: mapped(results.flows, (metrics, flow) => ranged(metrics, ({ flows }) => flows[flow])),
@@ -34,7 +39,7 @@ export function withFitRanges(results: Results, ranges: FitRanges | null): Resul
       ...results.notes,
       ...far.map(
         ({ id, fitted }) =>
-          `${id} runs at ${loadText(loadOf(id, results))}, far beyond the ${loadText(fitted ?? {})} at which it was fitted. The metrics lack every limit that the measurement did not reach.`,
+          `${id} runs at ${loadText(loadOf(id, results, arrivals))}, far beyond the ${loadText(fitted ?? {})} at which it was fitted. The metrics lack every limit that the measurement did not reach.`,
       ),
     ],
   };
@@ -46,13 +51,14 @@ export function withFitRange(
   expectation: Expectation,
   results: Results,
   ranges: FitRanges | null,
+  arrivals: Arrivals,
 ): ExpectationResult {
   if (!ranges) return result;
   const { period: _, ...always } = expectation;
   const { subject, subjectKind, comparison, limit } = expectation;
   const fitRange = ranges.around(result.value, (other) => metricOf(always, other));
   const flow = subjectKind === 'flow' ? ranges.design.flows.find(({ name }) => name === subject) : undefined;
-  const far = farBeyond(ranges.design, results)
+  const far = farBeyond(ranges.design, results, arrivals)
     .map(({ id }) => id)
     .filter((id) => (flow ? callsIn(flow).some(({ to }) => to === id) : subject === id || fitRange !== null));
   const ranged = { ...result, ...(fitRange && { fitRange }), ...(far.length > 0 && { beyondMeasured: far }) };
@@ -70,20 +76,22 @@ interface Load {
   readonly utilisation?: number | undefined;
 }
 
-function farBeyond({ components }: Architecture, results: Results): Component[] {
-  return components.filter(({ id, fitted }) => {
-    if (!fitted) return false;
-    const { load = 0, utilisation = 0 } = loadOf(id, results);
-    return load > FAR * (fitted.load ?? Infinity) || utilisation > Math.max(BUSY, FAR * (fitted.utilisation ?? Infinity));
-  });
+export function isFarBeyond(measured: Load, { load = 0, utilisation = 0 }: Load): boolean {
+  return load > FAR * (measured.load ?? Infinity) || utilisation > Math.max(BUSY, FAR * (measured.utilisation ?? Infinity));
 }
 
-function loadOf(id: string, { components }: Results): Load {
-  const { throughput, utilisation } = components[id]?.metrics ?? {};
-  return { load: throughput?.value ?? undefined, utilisation: utilisation?.value ?? undefined };
+function farBeyond({ components }: Architecture, results: Results, arrivals: Arrivals): Component[] {
+  return components.filter(({ id, fitted }) => fitted && isFarBeyond(fitted, loadOf(id, results, arrivals)));
 }
 
-function loadText({ load, utilisation }: Load): string {
+function loadOf(id: string, { components }: Results, arrivals: Arrivals): Load {
+  const { throughput, utilisation, errors } = components[id]?.metrics ?? {};
+  const isLimited = (utilisation?.value ?? 0) > FULL || 1 - (errors?.value ?? 0) < FULL;
+  const served = throughput?.value ?? undefined;
+  return { load: isLimited ? Math.max(served ?? 0, arrivals(id)) : served, utilisation: utilisation?.value ?? undefined };
+}
+
+export function loadText({ load, utilisation }: Load): string {
   return [
     ...(load === undefined ? [] : [formatQuantity(load, 'rate', 3)]),
     ...(utilisation === undefined ? [] : [`${formatQuantity(utilisation, 'percent', 2)} utilisation`]),

@@ -77,11 +77,12 @@ export function resultsOf(compiled: Compiled, measurements: Measurements, contex
     : measured;
   const { expectations } = scenario ?? architecture;
   const observe = observer(compiled, measurements, experiment, results.faults);
+  const arrivals = (id: string): number => measurements.owners[compiled.roles.get(id)?.get('owner') ?? -1]?.arrivalRate.value ?? 0;
   const verdicts = expectations.map((expectation) => {
     const verdict = { ...evaluate(expectation, results, run?.abortedAt), engine };
     const loaded = run ? withLoad(verdict, expectation, network, run, results) : verdict;
     const stated = withUnstatedValues(withIgnoredValues(loaded, expectation, architecture), expectation, architecture);
-    const judged = withAssumedValues(withFitRange(stated, expectation, results, fit), expectation, architecture);
+    const judged = withAssumedValues(withFitRange(stated, expectation, results, fit, arrivals), expectation, architecture);
     return judged.passed === false ? withCause(judged, causeOf(expectation, results, observe(expectation))) : judged;
   });
   const solvedAt = (load: Experiment): Results['expectations'] =>
@@ -91,7 +92,7 @@ export function resultsOf(compiled: Compiled, measurements: Measurements, contex
     expectations: run?.atDailyPeak && !scenario ? withSeparatePeaks(verdicts, network, solvedAt) : verdicts,
     notes: [...new Set([...results.notes, ...missingNotes(results)])],
   };
-  return withFitRanges(complete, fit);
+  return withFitRanges(complete, fit, arrivals);
 }
 
 /** The highest load of a run, and its written load when that is another one. */
