@@ -22,7 +22,7 @@ export function publicName(source: string): string {
     );
 }
 
-const NUMBER = String.raw`\d[\d,.]*[^\s,;()]*`;
+const NUMBER = String.raw`\d[^\s;()]*`;
 const FITTED = String.raw`(?:\w+ ){1,3}${NUMBER} \((?:\S+ to \S+, (?:well|roughly|not) determined|no other number fits)\)`;
 /** The forms of the evidence that a calibration writes. Text in another form counts as the user's, and stays. */
 const EVIDENCE = [
