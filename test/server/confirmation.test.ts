@@ -3,6 +3,7 @@ import type { CodeAction } from 'vscode-languageserver';
 import { applyEdits } from '../../language/index.js';
 import { summaryOfObjectives } from '../../src/extension/objective-text.js';
 import type { Architecture } from '../../src/model/index.js';
+import { NO_CHANGES, type WhatIfAnswer } from '../../src/optimize/what-if/values.js';
 import { VISIBILITY, type VisibilityParams } from '../../src/server/confirmation-protocol.js';
 import type { ConfirmationProgress } from '../../src/server/confirmation/job.js';
 import { IDLE_TIME, PAUSE } from '../../src/server/confirmation/scheduler.js';
@@ -111,6 +112,17 @@ describe('in an editor that reports its visible designs', () => {
       '✗ 1 expectation fails',
       '✓ 1 expectation holds',
     ]);
+  });
+
+  test('a what-if compares its solved values with the solved ones of the file', async () => {
+    await server.write(uri, STEADY);
+    await simulated();
+    const before = async (load: number) => {
+      const params = { uri, values: { ...NO_CHANGES, load }, revision: null, refines: false };
+      return (await server.connection.sendRequest<WhatIfAnswer>(protocol.WHAT_IF, params)).outcome?.file.objectives[0];
+    };
+    expect(await before(1)).toMatchObject({ accuracy: 'simulated' });
+    expect(await before(1.5)).toMatchObject({ value: '50%', accuracy: 'solved, exact' });
   });
 
   test('a quick fix that breaks a scenario says so, and the same edit by hand does not', async () => {

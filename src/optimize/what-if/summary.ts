@@ -26,13 +26,18 @@ export function measuredObjectives(architecture: Architecture, results: Pick<Res
       ...objective,
       value: hasValue ? outcomeText(result) : null,
       accuracy: hasValue ? accuracyOf(result) : '',
+      isSolved: hasValue && !isSimulated(result),
       remark: result?.why ?? result?.reason ?? null,
     };
   });
 }
 
-function accuracyOf({ engine, accuracy = 'exact' }: ExpectationResult): string {
-  return engine === 'simulator' || accuracy === 'simulated' ? 'simulated' : `solved, ${accuracyText({ accuracy })}`;
+function isSimulated({ engine, accuracy }: ExpectationResult): boolean {
+  return engine === 'simulator' || accuracy === 'simulated';
+}
+
+function accuracyOf(result: ExpectationResult): string {
+  return isSimulated(result) ? 'simulated' : `solved, ${accuracyText({ accuracy: result.accuracy ?? 'exact' })}`;
 }
 
 /** The monthly cost of a design. A question mark follows an amount that rests on assumptions. */

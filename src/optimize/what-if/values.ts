@@ -90,6 +90,7 @@ export interface MeasuredObjective extends Objective {
   readonly value: string | null;
   /** The engine and the accuracy of the value: `solved, within 10 %`. */
   readonly accuracy: string;
+  readonly isSolved?: boolean;
   /** The cause of a failure, or the reason for an unknown verdict. */
   readonly remark: string | null;
 }

@@ -1,5 +1,6 @@
 import { counted } from '../../model/index.js';
 import type { Solved } from '../../optimize/what-if/evaluation.js';
+import { measuredObjectives } from '../../optimize/what-if/summary.js';
 import { countChanges, FAULT_DURATION, type Outcome, type Summary, type WhatIf } from '../../optimize/what-if/values.js';
 import type { BackgroundSettings } from '../confirmation/settings.js';
 import type { WhatIfSession } from './session.js';
@@ -26,7 +27,16 @@ export async function outcomeOf(
   const needsLimit = limit === null && session.controls.hasLoad;
   // The limit takes a few solutions, and a simulation of the verdicts many seconds.
   const pending = needsLimit && shown.pending !== 'sample' ? 'limit' : shown.pending;
-  return { ...shown, file, limit, pending: pending ?? (session.lacksPositions(values) ? 'positions' : null) };
+  const before = comparable(session, file, shown.changed);
+  return { ...shown, file: before, limit, pending: pending ?? (session.lacksPositions(values) ? 'positions' : null) };
+}
+
+/** The file with solved values where the what-if has them. The noise of a simulation would otherwise appear as an effect of the change. */
+function comparable({ architecture, solved }: WhatIfSession, file: Summary, changed: Summary): Summary {
+  const objectives = measuredObjectives(architecture, solved).map(({ value, accuracy, isSolved }, index) =>
+    isSolved && changed.objectives[index]?.isSolved ? { value, accuracy, isSolved } : {},
+  );
+  return { ...file, objectives: file.objectives.map((objective, index) => ({ ...objective, ...objectives[index] })) };
 }
 
 function withoutFaults(session: WhatIfSession, values: WhatIf, solved: Solved, { background, seed }: BackgroundSettings): Shown {
@@ -47,7 +57,7 @@ function withFaults(session: WhatIfSession, values: WhatIf, solved: Solved, seed
     const place = expectations.indexOf(index);
     if (place < 0) return objective;
     const { verdict = 'unknown', value = null, accuracy = '', remark = null } = run?.objectives[place] ?? {};
-    return { ...objective, verdict, value, accuracy, remark: run === full ? remark : null };
+    return { ...objective, verdict, value, accuracy, isSolved: false, remark: run === full ? remark : null };
   });
   const changed = { ...solved.summary, objectives };
   if (!run) {
