@@ -16,10 +16,12 @@ export function readExamples() {
   return [...files].map((file) => {
     const [name, folder, text] = [path.basename(file, '.arch'), path.dirname(file), read(file)];
     const others = folder === '.' ? [] : fs.readdirSync(path.join(FOLDER, folder)).filter((each) => each !== `${name}.arch`);
+    const title = /^architecture \w+ "(.*)"/m.exec(text)?.[1];
     return {
       name,
-      title: /^architecture \w+ "(.*)"/m.exec(text)?.[1] ?? `${name}.arch`,
-      description: descriptionOf(file),
+      // A design without a title has its description as the title, and its first comment below it.
+      title: title ?? descriptionOf(file),
+      description: title === undefined ? (/^\/\/ (.*?)\.?$/m.exec(text)?.[1] ?? '') : descriptionOf(file),
       files: [`${name}.arch`, ...others.sort()].map((each) => ({ path: each, text: read(path.join(folder, each)) })),
     };
   });

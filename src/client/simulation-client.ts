@@ -162,6 +162,8 @@ export class SimulationClient {
     let shownAt = -Infinity;
     return this.host.withProgress(title, cancellation.abort.bind(cancellation), async (report) => {
       const runTime = new RunTime();
+      // The first progress of the server can take seconds.
+      this.results.showProgress({ title, ratio: 0, flows: [], titles });
       const listener = connection.onProgress(({ run, ratio, flows = [] }) => {
         if (run !== params.run) return;
         const percent = Math.floor(ratio * 100);

@@ -4,7 +4,7 @@ import { Design } from './design.js';
 import { Gallery } from './gallery.js';
 import { Header } from './header.js';
 import { Manual } from './manual/manual.js';
-import { followAddress, go, linkError, page, session, storeDesign } from './navigation.js';
+import { followAddress, go, keepDesign, linkError, page, session, storeDesign } from './navigation.js';
 import { notice, showError } from './notice.js';
 import { isDragging, watchDropsAndPastes } from './opening.js';
 import { loadPart } from './parts.js';
@@ -80,6 +80,7 @@ window.addEventListener('popstate', () => void followAddress().catch(showError))
 // The user may leave for the address bar or another tab within the delay after an edit.
 window.addEventListener('blur', storeDesign);
 window.addEventListener('beforeunload', storeDesign);
+window.addEventListener('pagehide', keepDesign);
 watchDropsAndPastes();
 document.body.replaceChildren();
 render(<Site />, document.body);

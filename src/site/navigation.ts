@@ -1,10 +1,13 @@
 /**
  * The address and the history of the page. The fragment of a design is its link. Each entry of the history also has the design as its
  * state, so Back and a reload restore a design that is too large for a link, and the design behind a page of the manual.
+ * The entries of one design share an id, so a move between them changes only the page.
  */
 import { signal } from '@preact/signals';
+import { randomId } from '../client/names.js';
 import { LINK_PREFIX, readLink, writeLink, type LinkedDesign } from '../report/design-link.js';
 import { exampleAddress, MANUAL_INDEX, START_EXAMPLE } from './data.js';
+import { keep, keptAs, type Kept } from './kept.js';
 import { notice, showError, type Notice } from './notice.js';
 import { SITE } from './parts.js';
 import { Session } from './session.js';
@@ -30,10 +33,14 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 let changes = 0;
 /** The name of the open design while it is an unchanged example. */
 let openExample: string | null = null;
+/** The id of the open design. It stays the same through all edits. */
+let openId = '';
 
 interface Found {
   readonly design: LinkedDesign;
   readonly example: string | null;
+  /** Set for a design that this tab has opened before. */
+  readonly id?: string | undefined;
 }
 
 function exampleNamed(name: string | undefined): Found | undefined {
@@ -50,23 +57,40 @@ function readingPage(fragment: string): Page | null {
   return matched === undefined ? null : { section: 'manual', page: name, heading };
 }
 
+/** The design of the current entry, with the edits that were made in other entries. */
 function stored(): Found | undefined {
-  const { design, example } = (history.state ?? {}) as { readonly design?: LinkedDesign; readonly example?: string };
-  return design ? { design, example: null } : exampleNamed(example);
+  const { id, ...own } = (history.state ?? {}) as Kept & { readonly id?: string };
+  const { design, example } = (id === undefined ? null : keptAs(id)) ?? own;
+  const found = design ? { design, example: null } : exampleNamed(example);
+  return found && { ...found, id };
+}
+
+const keptOf = (design: LinkedDesign): Kept => (openExample === null ? { design } : { example: openExample });
+
+/** Keeps the open design for a reload and for its other entries. */
+export function keepDesign(): void {
+  if (session.value) keep(openId, keptOf(session.value.design()));
+}
+
+/** Shows a page. An error of the page before it is closed, unless it offers an action. */
+function show(next: Page): void {
+  if (next.section !== page.value.section && notice.value?.isError && !notice.value.action) notice.value = null;
+  page.value = next;
 }
 
 /** Writes the open design into the current entry of the history: the state at once, and then the link. */
 async function write(): Promise<void> {
   clearTimeout(timer);
+  keepDesign();
   const design = session.value?.design();
   if (!design || page.value.section === 'error') return;
-  history.replaceState(openExample === null ? { design } : { example: openExample }, '');
+  history.replaceState({ id: openId, ...keptOf(design) }, '');
   if (openExample !== null || page.value.section !== 'design') return;
   const change = ++changes;
   const link = await writeLink(design);
   if (change !== changes) return;
   linkError.value = 'error' in link ? link.error : null;
-  history.replaceState({ design }, '', 'error' in link ? UNLINKED : `#${link.fragment}`);
+  history.replaceState({ id: openId, design }, '', 'error' in link ? UNLINKED : `#${link.fragment}`);
 }
 
 export function storeDesign(): void {
@@ -80,7 +104,10 @@ function push(fragment: string): void {
   history.pushState(null, '', fragment);
 }
 
-function start({ design, example }: Found, undo?: () => void): void {
+function start({ design, example, id = randomId() }: Found, undo?: () => void): void {
+  // On a touch screen, the focus would open the keyboard.
+  if (session.value && !matchMedia('(pointer: coarse)').matches) requestAnimationFrame(focusEditor);
+  openId = id;
   openExample = example;
   linkError.value = null;
   session.value?.dispose();
@@ -96,16 +123,21 @@ function start({ design, example }: Found, undo?: () => void): void {
     },
     restart: () => {
       notice.value = null;
-      start({ design: session.value?.design() ?? design, example: openExample });
+      start({ design: session.value?.design() ?? design, example: openExample, id });
     },
   });
 }
 
+/** The element with the focus often ends with the replaced design, and Undo needs the focus in the editor. */
+function focusEditor(): void {
+  if (page.value.section === 'design') session.value?.editors.shown.value.view.focus();
+}
+
 /** Replaces the open design. The notice offers to restore a design of the user. */
-function replace(found: Found, message: Notice | null): void {
+function replace(found: Found, message: Notice | null, shown: Page = { section: 'design' }): void {
   const replaced = message && openExample === null ? session.value?.design() : undefined;
   const undo = replaced && openDesign.bind(null, replaced, null);
-  page.value = { section: 'design' };
+  page.value = shown;
   notice.value =
     message && (undo ?? message.notes) ? { ...message, action: undo && { label: 'Restore Previous Design', run: undo } } : null;
   start(found, undo);
@@ -124,7 +156,7 @@ export function go(fragment: string): void {
   if (!reading && !example && page.value.section === 'design') return;
   push(reading || example ? fragment : openExample === null ? UNLINKED : exampleAddress(openExample));
   if (example && example.example !== openExample) replace(example, { text: `Opened ${example.design.files[0].path}.` });
-  else page.value = reading ?? { section: 'design' };
+  else show(reading ?? { section: 'design' });
   storeDesign();
 }
 
@@ -135,18 +167,25 @@ async function linkedAt(fragment: string): Promise<Found | { readonly error: str
   return 'error' in design ? design : { design, example: null };
 }
 
+const restored = ({ design }: Found): Notice => ({ text: `Opened ${design.files[0].path} from the history.` });
+
 /** Shows the page of the current address, after a load or a move in the history. */
 export async function followAddress(): Promise<void> {
   clearTimeout(timer);
+  keepDesign();
   const change = ++changes;
-  const found = readingPage(location.hash) ?? stored() ?? exampleAt(location.hash) ?? (await linkedAt(location.hash));
+  const entry = stored();
+  const found = readingPage(location.hash) ?? entry ?? exampleAt(location.hash) ?? (await linkedAt(location.hash));
   if (change !== changes) return;
   if (!('design' in found)) {
-    page.value = 'section' in found ? found : { section: 'error', error: found.error };
-    const behind = stored() ?? exampleNamed(START_EXAMPLE);
-    if (!session.value && behind) start(behind);
-  } else if (JSON.stringify(found.design) === JSON.stringify(session.value?.design())) {
-    page.value = { section: 'design' };
+    const shown: Page = 'section' in found ? found : { section: 'error', error: found.error };
+    const behind = entry ?? (session.value ? undefined : exampleNamed(START_EXAMPLE));
+    if (behind && behind.id !== openId) replace(behind, restored(behind), shown);
+    else show(shown);
+  } else if (found.id === openId) show({ section: 'design' });
+  else if (found.id !== undefined) replace(found, restored(found));
+  else if (JSON.stringify(found.design) === JSON.stringify(session.value?.design())) {
+    show({ section: 'design' });
     openExample = found.example;
   } else replace(found, { text: `Opened ${found.design.files[0].path} from the address.` });
   // The link of an entry can be older than its state.

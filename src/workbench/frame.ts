@@ -49,7 +49,18 @@ export class Frame {
     else this.options.receive(data.message);
   }
 
+  /** Lets the page handle files that are dragged over the frame. In a sandbox, the page has no access to the frame's document. */
+  #forwardFiles(): void {
+    const forward = (event: DragEvent): void => {
+      const { type, dataTransfer } = event;
+      if (!dataTransfer?.types.includes('Files')) return;
+      if (!this.element.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }))) event.preventDefault();
+    };
+    for (const type of ['dragover', 'drop'] as const) this.element.contentDocument?.addEventListener(type, forward);
+  }
+
   async #load(): Promise<void> {
+    this.#forwardFiles();
     const { bundle, state, asset } = this.options;
     this.post({ theme: currentTheme() });
     const [script, style, worker] = await Promise.all([

@@ -133,6 +133,8 @@ describe('the site in a folder of a web server', () => {
   test('has every example in the gallery, with the metrics of the command', async () => {
     const listed = await page.locator('.gallery a').evaluateAll((links) => links.map((link) => link.getAttribute('href')));
     expect(listed.sort()).toEqual(DESIGNS.map((file) => `#/examples/${path.basename(file, '.arch')}`).sort());
+    const texts = await page.locator('.gallery a :is(h2, p)').allTextContents();
+    expect(texts.filter((text, index) => texts.indexOf(text) !== index || /^$|\.arch$/.test(text))).toEqual([]);
     if (isCampaign) expect(await violations()).toEqual([]);
     const textDocument = (file: string) => ({ uri: uriOf(`all/${file}`), languageId: 'arch', version: 1, text: read(`examples/${file}`) });
     await ask(EXAMPLES.map((file) => ({ method: 'textDocument/didOpen', params: { textDocument: textDocument(file) } })));
@@ -223,14 +225,15 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await page.getByRole('button', { name: 'linked.arch' }).click();
   });
 
-  test('keeps the design when an import fails', async () => {
+  test('keeps the design when the import of a file that is dropped on the diagram fails', async () => {
     const before = await linkedText();
-    const dataTransfer = await page.evaluateHandle(() => {
-      const data = new window.DataTransfer();
-      data.items.add(new File(['services: ['], 'compose.yaml'));
-      return data;
-    });
-    await page.dispatchEvent('main', 'drop', { dataTransfer });
+    await diagram()
+      .locator('body')
+      .evaluate((body) => {
+        const dataTransfer = new window.DataTransfer();
+        dataTransfer.items.add(new File(['services: ['], 'compose.yaml'));
+        body.dispatchEvent(new window.DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+      });
     await page.getByText(/^Nothing was imported: compose\.yaml/).waitFor();
     expect(await linkedText()).toBe(before);
   });
@@ -248,6 +251,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     const before = await linkedText();
     await follow('Manual');
     await page.getByRole('searchbox').fill('tutorial terraform');
+    expect(await page.locator('.notices').innerText()).toBe('');
     await page
       .locator('.hits a', { hasText: /^Tutorial/ })
       .first()
@@ -263,6 +267,19 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     if (isCampaign) expect(await violations()).toEqual([]);
     await page.evaluate(() => window.history.go(-2));
     await expect.poll(linkedText).toBe(before);
+  });
+
+  test('keeps an edit when Back leads to an earlier entry of the design', async () => {
+    const before = await linkedText();
+    await follow('Manual');
+    await follow('Design');
+    await page.locator('.cm-content').press('Control+End');
+    await page.keyboard.insertText('// later\n');
+    await page.goBack();
+    await page.getByRole('searchbox').waitFor();
+    await page.goBack();
+    await expect.poll(linkedText).toBe(`${before}// later\n`);
+    expect(await page.locator('.notices').innerText()).toBe('');
   });
 
   if (isCampaign)
@@ -309,7 +326,8 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     expect(await page.getByRole('group', { name: 'Notes' }).innerText()).toContain('Docker Compose: compose.yaml');
     await expect.poll(linkedText).toMatch(/sql_database db.*api -> db/s);
     expect(await linkedText()).not.toContain('hunter2');
-    await page.locator('.cm-content').press('Control+z');
+    await page.locator('.cm-content:focus').waitFor();
+    await press('Control+z');
     await expect.poll(linkedText).toBe(before);
   });
 
@@ -323,8 +341,29 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
       await expect.poll(linkedText).toBe(before);
     });
 
-  test('has sent no request since it loaded, and has no error', async () => {
+  test('restores the design when Back leads from an example to the gallery', async () => {
+    const before = await linkedText();
+    await follow('Examples');
+    await page.getByRole('link', { name: 'A complete architecture' }).press('Enter');
+    await page.getByRole('textbox', { name: 'Text of first.arch' }).waitFor();
+    await page.goBack();
+    await page.locator('.gallery').waitFor();
+    await follow('Design');
+    await expect.poll(linkedText).toBe(before);
+  });
+
+  test('has sent no request since it loaded, and has no error', () => {
     expect([...requests, ...problems]).toEqual([]);
+  });
+
+  test('keeps an edit that a reload follows at once', async () => {
+    const before = await linkedText();
+    await page.locator('.cm-content').press('Control+End');
+    // The timer that stores an edit never ends, however slow the machine is.
+    await page.evaluate('window.setTimeout = () => 0');
+    await page.keyboard.insertText(' // last');
+    await page.reload();
+    await expect.poll(linkedText).toBe(`${before} // last`);
     await page.close();
   });
 });

@@ -1,5 +1,5 @@
 import { LSPPlugin } from '@codemirror/lsp-client';
-import { closeHoverTooltips, getDialog, showDialog, type EditorView } from '@codemirror/view';
+import { closeHoverTooltips, EditorView, getDialog, showDialog } from '@codemirror/view';
 import type { CodeAction, CodeActionParams } from 'vscode-languageserver';
 import type { WorkspaceEdit } from './positions.js';
 
@@ -61,6 +61,8 @@ export async function offerFixes(view: EditorView, files: Files): Promise<void> 
       if (edit) files.apply(edit);
     });
   }
+  // The list takes its height from the text.
+  if (form.isConnected) view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head, { yMargin: 24 }) });
   if (document.activeElement === form) form.querySelector<HTMLElement>('button:enabled')?.focus();
 }
 

@@ -15,6 +15,7 @@ import type { Extension } from '@codemirror/state';
 import { drawSelection, EditorView, highlightSpecialChars, keymap, lineNumbers, type Command } from '@codemirror/view';
 import { SITE } from '../parts.js';
 import type { ArchClient } from './client.js';
+import { placeHelp } from './completion-help.js';
 import { hovers } from './hover.js';
 import { arch, COLOURS } from './language.js';
 
@@ -41,7 +42,7 @@ export function textEditor(name: string): Extension {
 export function languageFeatures(client: ArchClient, uri: string, offerFixes: Command): Extension {
   return [
     client.plugin(uri, 'arch'),
-    autocompletion({ override: [client.completions], icons: false }),
+    autocompletion({ override: [client.completions], icons: false, positionInfo: placeHelp }),
     hovers(),
     signatureHelp(),
     keymap.of([
