@@ -8,6 +8,8 @@ export interface Observation {
   readonly of: { readonly type: 'flow' | 'component'; readonly name: string } | { readonly type: 'total' };
   readonly metric: ObservedMetric;
   readonly figure: Figure;
+  /** True for `errors` that were answered too fast to have taken service. */
+  readonly isFast?: true;
 }
 
 /** A measured load, and the metrics under it, with the names of the design. */

@@ -32,6 +32,8 @@ export interface Period {
   readonly throughput?: Figure;
   /** The share of the requests that failed, from 0 to 1. */
   readonly errors?: Figure;
+  /** The mean latency of the failed requests. */
+  readonly failureTime?: number;
   /** From the request to the answer, with all waiting and all calls. */
   readonly latency?: Times;
   /** The latency without the wait in front of the subject, where the source has the two apart. */

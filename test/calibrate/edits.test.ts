@@ -170,7 +170,7 @@ describe('the times of statements', () => {
     // The latencies are those of 5 ms and 20 ms without waiting.
     const { text } = await calibrated(DESIGN, [await read('rate,mean (ms)\n0.2,25\n'), production(statements('read', 0.02))]);
     expect(text).toContain('time: { read: 20ms, write: 3ms }');
-    expect(text).toMatch(/app_server a \{\s+time: [45](?:\.\d+)?ms/);
+    expect(text).toMatch(/app_server a \{\s+time: assumed [45](?:\.\d+)?ms/);
   });
 });
 
@@ -180,4 +180,35 @@ test('no address, query string or token reaches the design, also not from the na
   const { text, calibration } = await calibrated(SHOP, source);
   expect(calibration.edits.map(({ property }) => property)).toEqual(['rate', 'share', 'share', 'time']);
   expect(text).not.toMatch(/203\.|db8|abcdef|token|s3cr3t|ada|\?/);
+});
+
+test('requests that fail at once are no load in the fit', async () => {
+  const log = await read(shopLog(1, { rate: 110, failures: 0.3, requests: 12_000 }));
+  const { fit } = (await calibrated(SHOP.replace('40ms', 'assumed 10ms'), log)).calibration;
+  const [low, high] = fit!.values.find(({ name }) => name === 'time')!.interval;
+  expect([low > 0.036, low < 0.04, high > 0.04]).toEqual([true, true, true]);
+  expect(fit?.notes.join()).toContain('too fast to have taken service');
+});
+
+const lasting = (mean: number): { latency: { mean: { value: number; noise: number } } } => ({
+  latency: { mean: { value: mean, noise: 0.02 * mean } },
+});
+
+test('times that are not determined stay assumed', async () => {
+  const start = `users u { rate: 1/s }
+app_server a { concurrency: 1000  time: assumed 10ms }
+app_server b { concurrency: 1000  time: assumed 5ms }
+flow f { u -> a -> b }
+`;
+  const { text } = await calibrated(start, production(route('f', 1, lasting(0.04))));
+  expect(text).toContain('it stays assumed');
+  expect(text.match(/ time: assumed \d/g)).toHaveLength(2);
+});
+
+test('flows with different latencies on one server get the advice of separate times, which then fit', async () => {
+  const source = production(route('browse', 4, lasting(0.02)), route('order', 1, lasting(0.085)));
+  const shared = (await calibrated(SHOP, source)).calibration.fit;
+  expect(shared?.notes.join()).toContain('browse and order share one time of api, but order takes longer');
+  const advised = SHOP.replace('40ms', 'assumed { read: 10ms, write: 10ms }').replace(/(orders"\s+clients -> api)/, '$1: write');
+  expect((await calibrated(advised, source)).calibration.fit?.outcome).toBe('fitted');
 });

@@ -53,10 +53,12 @@ interface Traffic {
   readonly time?: number;
   readonly orders?: number;
   readonly requests?: number;
+  /** The share of the requests that fail at once, without service. */
+  readonly failures?: number;
 }
 
 /** The log of nginx for `SHOP`: a simulated queue with four servers, Poisson arrivals and exponential times. */
-export function shopLog(seed: number, { rate = 50, time = 0.04, orders = 0.2, requests = 3000 }: Traffic = {}): string {
+export function shopLog(seed: number, { rate = 50, time = 0.04, orders = 0.2, requests = 3000, failures = 0 }: Traffic = {}): string {
   const draw = new Drawing(seed * 7919 + 1);
   const exponential = (mean: number): number => -mean * Math.log(1 - draw.between(0, 1));
   const free = [0, 0, 0, 0];
@@ -64,12 +66,13 @@ export function shopLog(seed: number, { rate = 50, time = 0.04, orders = 0.2, re
   const lines = Array.from({ length: requests }, () => {
     now += exponential(1 / rate);
     const server = free.indexOf(Math.min(...free));
-    const end = (free[server] = Math.max(now, free[server]!) + exponential(time));
+    const fails = failures > 0 && draw.chance(failures);
+    const end = fails ? now + 0.001 : (free[server] = Math.max(now, free[server]!) + exponential(time));
     const request = draw.chance(orders) ? 'POST /orders?token=s3cr3t' : `GET /products/${draw.whole(1, 9999)}?user=ada`;
     const clock = new Date((START + end) * 1000).toISOString().slice(11, 19);
     return {
       end,
-      text: `203.0.113.7 - - [02/Mar/2026:${clock} +0000] "${request} HTTP/1.1" 200 12 "-" "-" rt=${(end - now).toFixed(3)}\n`,
+      text: `203.0.113.7 - - [02/Mar/2026:${clock} +0000] "${request} HTTP/1.1" ${fails ? 503 : 200} 12 "-" "-" rt=${(end - now).toFixed(3)}\n`,
     };
   });
   return lines

@@ -12,6 +12,8 @@ export interface NewValue {
   readonly text: string;
   /** The source, the date and the accuracy, for the comment. Empty for a value without one. */
   readonly evidence: string;
+  /** True for a value that is written with `assumed`. */
+  readonly isAssumed?: boolean;
   /** Values of one group are written together or not at all, such as the shares of one origin. */
   readonly group?: string;
   /** True for a value without which the others of its group are still written. */
@@ -119,16 +121,16 @@ function obstacleOf(value: NewValue, change: Change | null, design: DesignText):
   return `it would replace \`${written?.text ?? ''}\`, a calculation or a constant with other uses`;
 }
 
-/** Adds the comments, and removes `assumed` from values that got their number through a constant. */
+/** Adds the comments, and sets or removes `assumed`. A value that got its number through a constant still has its old mark. */
 function annotated(text: string, values: readonly NewValue[], before: Architecture, architecture: Architecture): string {
   const { environment, constants = [], file } = architecture;
   const placed = values.flatMap((value) => {
     const written = writtenOf(value, architecture);
     return written ? { value, written } : [];
   });
-  const marks = placed.flatMap(({ written: { assumed, name, source, valueSource } }) =>
-    assumed && source.file === file && source.start.line === valueSource.start.line
-      ? { range: { start: source.start, end: valueSource.start }, newText: `${name}: ` }
+  const marks = placed.flatMap(({ value: { isAssumed = false }, written: { assumed = false, name, source, valueSource } }) =>
+    assumed !== isAssumed && source.file === file && source.start.line === valueSource.start.line
+      ? { range: { start: source.start, end: valueSource.start }, newText: `${name}: ${isAssumed ? 'assumed ' : ''}` }
       : [],
   );
   const comments = placed.flatMap(({ value, written }) => {

@@ -25,11 +25,12 @@ export function neededValues(
 }
 
 export function fittedValues(found: Fit | null, origin: string): NewValue[] {
-  return (found?.assignments ?? []).map(({ component, property, text, evidence }) => ({
+  return (found?.assignments ?? []).map(({ component, property, text, evidence, isAssumed }) => ({
     of: { type: 'component', name: component.id },
     property,
     text,
     evidence: evidence === '' ? '' : `${origin}; ${evidence}`,
+    isAssumed,
     group: 'the fit',
     isOptional: property === 'fitted',
   }));

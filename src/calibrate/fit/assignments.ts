@@ -30,22 +30,31 @@ export function assignmentsOf(before: Architecture, fitted: Architecture, values
   return [...groupBy(values, ({ component }) => component)].flatMap(([id, own]) => {
     const [component, after] = [componentAt(before, id), componentAt(fitted, id)];
     if (!component || !after?.fitted) return [];
-    const assignment = (property: string, text: string, evidence: string): FitAssignment => ({
+    const assignment = (property: string, text: string, evidence: string, isAssumed = false): FitAssignment => ({
       component,
       property,
       text,
       before: writtenText(component, property) ?? null,
-      evidence,
+      isAssumed,
+      evidence: isAssumed ? `${evidence}; it stays assumed` : evidence,
     });
     const changed = groupBy(
       own.filter((each) => each.changed),
       ({ name }) => propertyOf(name),
     );
     return [
-      ...[...changed].map(([property, list]) => assignment(property, propertyText(component, after, list), list.map(valueText).join(', '))),
+      ...[...changed].map(([property, list]) =>
+        assignment(property, propertyText(component, after, list), list.map(valueText).join(', '), staysAssumed(component, property, own)),
+      ),
       assignment('fitted', fittedText(after.fitted), ''),
     ];
   });
+}
+
+/** One mark covers the times of all operations. A variance does not count. */
+function staysAssumed({ written, assumesDefaults }: Component, property: string, values: readonly FittedValue[]): boolean {
+  const own = written.findLast(({ name }) => name === property);
+  return (own ? own.assumed : assumesDefaults) === true && values.some(({ name, determined }) => name === property && determined === 'not');
 }
 
 function propertyText(before: Component, after: Component, values: readonly FittedValue[]): string {

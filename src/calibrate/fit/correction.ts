@@ -5,6 +5,7 @@ import type { Architecture } from '../../model/index.js';
 import type { Estimate } from '../../network/index.js';
 import { simulate } from '../../simulator/index.js';
 import { solve } from '../../solver/index.js';
+import { withSeparateQueues } from './balancing.js';
 import { predictionsIn, type Prediction } from './predict.js';
 import { DEVIATIONS_IN_MARGIN } from './residuals.js';
 
@@ -24,8 +25,13 @@ export const isRough = ({ accuracy, doubt, observation }: Prediction): boolean =
   observation.metric !== 'errors' && (accuracy === 'rough' || doubt !== undefined);
 
 /** The correction of each prediction for a result of `atLevel`, from a run of about `events`. Null for one that the run does not improve. */
-export function correctionsOf(architecture: Architecture, solved: readonly Prediction[], events: number): (Correction | null)[] {
-  const compiled = compile(architecture);
+export function correctionsOf(
+  architecture: Architecture,
+  solved: readonly Prediction[],
+  events: number,
+  separate: readonly string[],
+): (Correction | null)[] {
+  const compiled = withSeparateQueues(compile(architecture), separate);
   const { flows, stations } = solve(compiled.network, BASELINE);
   const rateOf = (all: readonly { readonly arrivalRate: Estimate }[]): number =>
     all.reduce((sum, { arrivalRate }) => sum + (arrivalRate.value ?? 0), 0);

@@ -43,20 +43,22 @@ export class LevelModel {
   /** The number of solved points. */
   solves = 0;
   private readonly design: Architecture;
+  private readonly separate: readonly string[];
   private readonly known = new Map<string, { readonly predictions: readonly Prediction[]; readonly overload: number }>();
   private corrections: readonly (Correction | null)[] = [];
 
-  constructor({ architecture, level }: Case) {
+  constructor({ architecture, level, served = level, separate = [] }: Case) {
+    this.separate = separate;
     this.level = level;
-    this.design = atLevel(architecture, level);
+    this.design = atLevel(architecture, served);
     // An observation without a metric in the design has no prediction at any point.
-    const { predictions } = solvedFor(this.design, steadyObservations(level));
+    const { predictions } = solvedFor(this.design, steadyObservations(served));
     this.observations = predictions.flatMap(({ observation, value }) => (value === null ? [] : [observation]));
   }
 
-  solved(point: Point): Solved {
+  solved(point: Point, separate = this.separate): Solved {
     this.solves++;
-    return solvedFor(withValues(this.design, valuesAt(point)), this.observations);
+    return solvedFor(withValues(this.design, valuesAt(point)), this.observations, separate);
   }
 
   predictions(point: Point): Prediction[] {
@@ -96,7 +98,7 @@ export class LevelModel {
   /** Replaces the corrections by those at a point. */
   correctAt(point: Point, events: number): void {
     this.corrections = this.isRoughAt(point)
-      ? correctionsOf(withValues(this.design, valuesAt(point)), this.at(point).predictions, events)
+      ? correctionsOf(withValues(this.design, valuesAt(point)), this.at(point).predictions, events, this.separate)
       : [];
   }
 

@@ -13,6 +13,7 @@ import type { Accuracy, CallMeasure, Doubt, Estimate, Measurements } from '../..
 import type { DesignText } from '../../optimize/design-text.js';
 import { solve } from '../../solver/index.js';
 import type { Level, Observation, ObservedMetric } from '../levels.js';
+import { withSeparateQueues } from './balancing.js';
 
 export interface Prediction {
   readonly observation: Observation;
@@ -29,6 +30,10 @@ export interface Prediction {
 export interface Case {
   readonly level: Level;
   readonly architecture: Architecture;
+  /** The level without the failures that the design does not explain. */
+  readonly served?: Level;
+  /** The components whose replicas get separate queues. */
+  readonly separate?: readonly string[];
 }
 
 /** Reads the design once for each different `settings`. Returns the message of the first error that settings cause. */
@@ -122,8 +127,8 @@ export interface Solved {
 }
 
 /** Solves a result of `atLevel`. */
-export function solvedFor(architecture: Architecture, observations: readonly Observation[]): Solved {
-  const compiled = compiledOf(architecture);
+export function solvedFor(architecture: Architecture, observations: readonly Observation[], separate: readonly string[] = []): Solved {
+  const compiled = withSeparateQueues(compiledOf(architecture), separate);
   return predictionsIn(compiled, solve(compiled.network, BASELINE), observations);
 }
 

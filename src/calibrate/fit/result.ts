@@ -23,8 +23,27 @@ export interface Fit {
   readonly differences: readonly Difference[];
   /** The features that the solver ignores and that matter for an observation. Such observations have little weight. */
   readonly doubts: readonly string[];
+  /** The failed requests that the design does not explain. */
+  readonly failures: Failures | null;
+  /** The components without a load balancer whose replicas may have separate queues, where that would change the latencies. */
+  readonly unbalanced: readonly string[];
+  /** With `unexplained`, two flows that need separate times. */
+  readonly sharedTime: SharedTime | null;
   /** The design after the assignments. */
   readonly architecture: Architecture;
+}
+
+export interface Failures {
+  /** The highest share of the requests of a flow. */
+  readonly share: number;
+  /** True when they took no service. Otherwise their work is not known. */
+  readonly areFast: boolean;
+}
+
+export interface SharedTime {
+  readonly component: string;
+  /** The flow for which the time is too long, and the one for which it is too short. */
+  readonly flows: readonly [string, string];
 }
 
 export interface FittedValue extends ValueName {
@@ -42,6 +61,8 @@ export interface FittedValue extends ValueName {
 export interface FitAssignment extends Assignment {
   /** The written text of the property. Null for a default. */
   readonly before: string | null;
+  /** True for an assumed property that the data does not determine. It keeps its mark. */
+  readonly isAssumed: boolean;
   /** The values with their intervals, in one line. Empty for `fitted`. */
   readonly evidence: string;
 }

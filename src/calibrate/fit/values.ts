@@ -3,14 +3,17 @@ import { groupBy, type Architecture, type FittedFactors, type ValueName } from '
 import { withValues } from '../../modelling/fitted-values.js';
 import type { Uncertainty } from './alternatives.js';
 import type { Candidate } from './candidates.js';
+import { ceilingOf } from './ceiling.js';
 import { withLatencies } from './loads.js';
-import { valuesAt, type LevelModel, type Point } from './objective.js';
+import { positionOf, valuesAt, type LevelModel, type Point } from './objective.js';
 import type { Fit, FittedValue } from './result.js';
 
 /** A value with the logarithm of its factor in each alternative. */
 export interface Spread {
   readonly candidate: Candidate;
   readonly shifts: readonly number[];
+  /** The highest number that the measurements allow, where the shifts together exceed it. */
+  readonly ceiling?: number;
 }
 
 /** A smaller change of a logarithm is no part of an alternative. */
@@ -57,22 +60,52 @@ const nameOf = ({ component, name, operation }: ValueName): ValueName => ({
 
 const reach = (shifts: readonly number[], side: number): number => Math.exp(Math.hypot(...shifts.filter((shift) => shift * side > 0)));
 
-export function fittedValue({ candidate, shifts }: Spread, point: Point): FittedValue {
+export function fittedValue({ candidate, shifts, ceiling = Infinity }: Spread, point: Point): FittedValue {
   const rounded = (value: number): number => (candidate.isInteger ? Math.round(value) : value);
   const value = numberAt(point, candidate);
-  const [down, up] = [reach(shifts, -1), reach(shifts, 1)];
+  const [down, up] = [reach(shifts, -1), Math.min(ceiling / value, reach(shifts, 1))];
   const width = Math.max(down, up);
   return {
     ...nameOf(candidate),
     before: candidate.designed,
     value: rounded(value),
-    changed: point.has(candidate),
+    // A value that is not determined and keeps its number needs no edit.
+    changed:
+      point.has(candidate) && (width <= ROUGHLY || candidate.reshapes || positionOf(point, candidate) !== Math.log(candidate.designed)),
     interval: [
       rounded(candidate.name === 'scv' ? value / down : Math.max(candidate.min, value / down)),
       rounded(Math.min(candidate.max, value * up)),
     ],
     determined: width <= WELL ? 'well' : width <= ROUGHLY ? 'roughly' : 'not',
   };
+}
+
+/** Limits the times that are not determined to what the latencies allow. A hit ratio would change their part of a latency. */
+export function withCeilings(
+  spreads: readonly Spread[],
+  point: Point,
+  candidates: readonly Candidate[],
+  models: readonly LevelModel[],
+): Spread[] {
+  const hasHitRatio = spreads.some(({ candidate: { name } }) => ['popularity', 'keys', 'objects'].includes(name));
+  return spreads.map((spread) => {
+    const { candidate, shifts } = spread;
+    const { value, interval, determined } = fittedValue(spread, point);
+    if (candidate.name !== 'time' || determined !== 'not' || hasHitRatio) return spread;
+    const ceiling = ceilingOf(candidate, interval[1], point, candidates, models);
+    return { candidate, ceiling, shifts: shifts.map((shift) => Math.min(shift, Math.log(ceiling / value))) };
+  });
+}
+
+/** The point of another fit, with each value at the end of its interval that is farther from `point`. Wide intervals count as 15 %. */
+export function farEnd(other: Point, spreads: readonly Spread[], point: Point): Point {
+  return new Map(
+    [...other].map(([candidate, x]) => {
+      const side = Math.sign(x - Math.log(numberAt(point, candidate)));
+      const { shifts = [] } = spreads.find((each) => each.candidate === candidate) ?? {};
+      return [candidate, candidate.isInteger ? x : x + side * Math.log(Math.min(WELL, reach(shifts, side)))];
+    }),
+  );
 }
 
 /** The pairs with a changed value that follow each other, and of which at least one is uncertain. Variances are left out. */

@@ -20,7 +20,7 @@ export function passesOn(component: Component | null): boolean {
 }
 
 /** All calls of some steps, those nearest to the users first. */
-export function callsIn(steps: readonly FlowStep[]): { readonly from: string; readonly to: string }[] {
+export function callsIn(steps: readonly FlowStep[]): Extract<FlowStep, { readonly step: 'call' }>[] {
   const all = [...steps];
   for (const step of all) {
     if (step.step === 'call') all.push(...step.then, ...(step.onMiss ?? []), ...(step.onFailure ?? []));

@@ -32,6 +32,8 @@ export interface Anchor {
 const FEWEST = 20;
 /** A larger share of failed requests among the latencies distorts them. */
 const FEW_FAILURES = 0.01;
+/** A failure within this share of the mean latency of an answer took no service. */
+const FAST_FAILURE = 0.05;
 const LATENCIES = ['mean', 'p50', 'p90', 'p95', 'p99'] as const;
 
 /** The measured component that is nearest to the users. */
@@ -151,7 +153,8 @@ function utilisationOf({ utilisation, rate }: Period): Figure | undefined {
 
 /** With `isLoad`, the rate of the period is the input of the design, and no result to compare. */
 function observationsOf(of: Observation['of'], period: Period, isLoad: boolean): Observation[] {
-  const { requests = Infinity, rate, errors, latency } = period;
+  const { requests = Infinity, rate, errors, latency, failureTime = Infinity } = period;
+  const isFast = failureTime <= FAST_FAILURE * (latency?.mean?.value ?? 0);
   const answered = rate && { value: rate.value * (1 - (errors?.value ?? 0)), noise: rate.noise };
   const hasTimes = requests * (1 - (errors?.value ?? 0)) >= FEWEST;
   const figures: (readonly [ObservedMetric, Figure | undefined])[] = [
@@ -161,5 +164,5 @@ function observationsOf(of: Observation['of'], period: Period, isLoad: boolean):
     ['utilisation', of.type === 'component' ? utilisationOf(period) : undefined],
     ['hit_ratio', of.type === 'component' ? period.hitRatio : undefined],
   ];
-  return figures.flatMap(([metric, figure]) => (figure ? { of, metric, figure } : []));
+  return figures.flatMap(([metric, figure]) => (figure ? { of, metric, figure, ...(metric === 'errors' && isFast && { isFast }) } : []));
 }

@@ -62,6 +62,11 @@ function joinedPeriod(parts: readonly Period[]): Period {
   const { start, duration, users, settings } = first ?? parts[0] ?? {};
   const rates = parts.flatMap(({ rate }) => rate ?? []);
   const errors = meanOf(parts, (part) => part.errors, arrived);
+  const failureTime = meanOf(
+    parts,
+    (part) => (part.failureTime === undefined ? undefined : { value: part.failureTime, noise: null }),
+    (part) => arrived(part) - answered(part),
+  );
   const times = (pick: (period: Period) => Times | undefined): Times | undefined => {
     const mean = meanOf(parts, (part) => pick(part)?.mean, answered);
     return mean && { mean };
@@ -77,6 +82,7 @@ function joinedPeriod(parts: readonly Period[]): Period {
     ...(parts.some(({ unsteady }) => unsteady) && { unsteady: true }),
     ...(parts.some(({ includesFailures }) => includesFailures) && { includesFailures: true }),
     ...(errors && { errors }),
+    ...(failureTime && { failureTime: failureTime.value }),
     ...(latency && { latency }),
     ...(withoutQueue && { withoutQueue }),
   };

@@ -83,12 +83,12 @@ describe('a fit', () => {
     expect(changed(await fitted(chain('assumed 20ms', '20ms'), [level]))).toEqual(['a.time']);
   });
 
-  test('replaces an assumed time that is too short to be determined, when the data bounds it', async () => {
+  test('replaces an assumed time that is too short to be well determined, when the data bounds it', async () => {
     const text = (api: string, db: string): string =>
       `users u { rate: 1/s } app_server api { concurrency: 500  time: ${api} } sql_database db { concurrency: 1  time: ${db} } flow f { u -> api -> db: read }`;
     const result = await fitted(text('assumed 1ms', 'assumed 3ms'), await solvedLevels(text('1ms', '10ms'), 20, 80));
     expect(changed(result)).toEqual(['api.time', 'db.time']);
-    expect(valueOf(result, 'time').determined).not.toBe('well');
+    expect(valueOf(result, 'time').determined).toBe('roughly');
   });
 
   test('separates the time from the concurrency with several loads, and says that one load cannot', async () => {
@@ -109,6 +109,7 @@ describe('a fit', () => {
     const result = await fitted(chain('assumed 50ms', 'assumed 40ms'), levels);
     const [a, b] = ['a', 'b'].map((id) => result.values.find(({ component, name }) => component === id && name === 'time')!.interval);
     expect([a![0] < 0.005, b![1] > 0.095]).toEqual([true, true]);
+    expect(Math.max(a![1], b![1])).toBeLessThan(1.06 * levels[0]!.observations[0]!.figure.value);
     expect(result.inseparable).toHaveLength(1);
     const { value, fitRange } = solveArchitecture(result.architecture).flows.f!.mean!;
     expect([fitRange![0] < 0.99 * value!, fitRange![1]! > 1.01 * value!]).toEqual([true, true]);
@@ -136,6 +137,51 @@ describe('a fit', () => {
     const { test: held } = await fitted(one('time: assumed 3ms  concurrency: 1'), [queue(20), levelOf(80, { mean: 0.08 })]);
     expect(held?.differences[0]?.value).toBeCloseTo(0.05, 3);
     expect(held?.passed).toBe(false);
+  });
+});
+
+describe('failures in a fit', () => {
+  const start = one('time: assumed 3ms  concurrency: 1');
+  const failing = (level: Level, share: number, rate: number, isFast = false): Level => ({
+    ...level,
+    rates: { f: rate },
+    observations: [...level.observations, { ...levelOf(0, { errors: share }).observations[0]!, ...(isFast && { isFast }) }],
+  });
+
+  test.each([60, 80])('of unknown work leave the true time in the interval, when %d of 80 requests are served', async (served) => {
+    const { observations } = levelOf(0, { mean: 1 / (100 - served) });
+    const result = await fitted(start, [failing({ ...queue(served), observations }, 0.25, 80)]);
+    const [low, high] = valueOf(result, 'time').interval;
+    expect([low < 0.00995, high > 0.01005]).toEqual([true, true]);
+    expect(fitSentences(result).join()).toContain('Their work is not known');
+  });
+
+  test('stay in the load when the design rejects them', async () => {
+    const text = (time: string): string => one(`time: ${time}  concurrency: 1  queue: 2`);
+    const [mean, errors] = predict(await design(text('10ms')), levelOf(90, { mean: 1, errors: 1 })).map(({ value }) => value!);
+    const result = await fitted(text('assumed 3ms'), [failing(levelOf(90, { mean: mean! }), errors!, 90, true)]);
+    expect(result.failures).toBeNull();
+    expect(valueOf(result, 'time').value).toBeCloseTo(0.01, 3);
+  });
+
+  test('do not fail the test level', async () => {
+    expect((await fitted(start, [queue(20), failing(queue(40), 0.009, 40)])).test?.passed).toBe(true);
+  });
+});
+
+describe('the balancing in a fit', () => {
+  const start = one('replicas: 2  concurrency: 1  time: assumed 3ms');
+
+  test('is named and covered when the replicas have no load balancer', async () => {
+    // A random choice makes each replica an M/M/1 queue with half of the load.
+    const result = await fitted(start, [{ ...queue(70), rates: { f: 140 } }]);
+    const [low, high] = valueOf(result, 'time').interval;
+    expect([low < 0.01, high > 0.011]).toEqual([true, true]);
+    expect(fitSentences(result).join()).toContain('`load_balancer lb { algorithm: random }` and `-> lb -> api`');
+  });
+
+  test('is not named without waiting', async () => {
+    expect((await fitted(start, [queue(1)])).unbalanced).toEqual([]);
   });
 });
 

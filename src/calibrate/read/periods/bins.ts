@@ -30,6 +30,8 @@ export class Track {
 export class Cell {
   requests = 0;
   failed = 0;
+  /** The sum of the latencies of the failed requests. NaN when one has none. */
+  failedTime = 0;
   readonly latency: Sketch;
   /** A part of the latency. */
   inner: Sketch | undefined;
@@ -48,6 +50,7 @@ export class Cell {
   merge(other: Cell): void {
     this.requests += other.requests;
     this.failed += other.failed;
+    this.failedTime += other.failedTime;
     this.latency.merge(other.latency);
     if (other.inner) (this.inner ??= new Sketch(this.exactUpTo)).merge(other.inner);
     for (const server of other.servers ?? []) this.addServer(server);

@@ -82,6 +82,7 @@ export class Timeline {
     cell.requests++;
     if (failed) {
       cell.failed++;
+      cell.failedTime += latency >= 0 ? latency : NaN;
       return;
     }
     if (latency >= 0 && latency < MAX_LATENCY) cell.latency.add(latency);
@@ -193,6 +194,7 @@ export class Timeline {
     const durations = rated.map(({ duration }) => duration);
     const seconds = sum(durations);
     const noise = ratioNoise(arrivals, durations) ?? rateOf(sum(arrivals), seconds)?.noise ?? 0;
+    const failureTime = sum(batches.map(({ failedTime }) => failedTime)) / sum(batches.map(({ failed }) => failed));
     const { resolution, inner = 'withoutQueue' } = this.options;
     return present({
       start: slots[0]?.start,
@@ -207,6 +209,7 @@ export class Timeline {
         batches.map(({ failed }) => failed),
         counts,
       ),
+      failureTime: Number.isFinite(failureTime) ? failureTime : undefined,
       latency: timesOf(
         batches.map(({ latency }) => latency),
         resolution,
