@@ -197,7 +197,7 @@ test('the MCP server is listed, starts on demand and stops with the window', asy
     await choose('Spandrel');
     await code.entry('Show Output').waitFor();
     await choose('Show Output');
-    await code.page.locator('.panel .view-line', { hasText: /Discovered\s7\stools/ }).waitFor({ timeout: 5_000 });
+    await code.page.locator('.panel .view-line', { hasText: /Discovered\s8\stools/ }).waitFor({ timeout: 5_000 });
     return true;
   };
   await expect.poll(() => showsTools().catch(() => false), { timeout: 90_000 }).toBe(true);
