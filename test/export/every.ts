@@ -159,8 +159,8 @@ function componentsOf({ kinds }: Catalogue): Component[] {
     .map((kind) => ({
       kind,
       values: kind.properties.flatMap(({ name, type }) => {
-        // The system of a component reaches no exporter.
-        if (name === 'system') return [];
+        // The system of a component and the uncertainty of its fit reach no exporter.
+        if (name === 'system' || name === 'fitted') return [];
         const values = SPECIAL[`${kind.name}.${name}`] ?? valuesOf(type);
         return values.length === 0 ? [] : [[name, values] as const];
       }),
