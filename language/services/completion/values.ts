@@ -144,7 +144,8 @@ export class ValueOffers {
       // Fields after the last one with a default are optional.
       const all = fieldsOf(record);
       const usual = all.slice(0, all.findLastIndex((field) => field.default !== undefined) + 1);
-      const fields = (usual.length > 0 ? usual : all).map(
+      const sampled = all.filter((field) => this.samples.field(field) !== '');
+      const fields = ([usual, sampled].find(({ length }) => length > 0) ?? all).map(
         (field, index) => `${field.name ?? ''}: ${placeholder(index + 1, this.samples.field(field))}`,
       );
       offers.push({ label: '{ … }', kind, snippet: `{ ${fields.join(', ')} }`, detail: record.$cstNode?.text ?? '', rank: 3 });
