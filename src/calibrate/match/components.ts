@@ -65,16 +65,16 @@ function withName(name: string, all: readonly Component[]): readonly Component[]
 
 function withSoftware(software: string, all: readonly Component[]): readonly Component[] {
   const engineOf = (text: string): string => ENGINES.get(plainName(text)) ?? plainName(text);
-  const engine = engineOf(software);
-  if (engine === '') return [];
+  const measured = engineOf(software);
+  if (measured === '') return [];
   const running = all.filter(
     ({ properties, about }) =>
-      properties.engine === engine ||
+      properties.engine === measured ||
       (about?.technology ?? '')
         .split(/[\s,/]+/)
         .map(engineOf)
-        .includes(engine),
+        .includes(measured),
   );
-  const titled = all.filter(({ name, title }) => engineOf(title ?? name) === engine);
+  const titled = all.filter(({ name, title }) => engineOf(title ?? name) === measured);
   return titled.length === 1 ? titled : running;
 }
