@@ -1,4 +1,4 @@
-import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
+import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap, completionStatus } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { lintKeymap } from '@codemirror/lint';
@@ -46,7 +46,8 @@ export function languageFeatures(client: ArchClient, uri: string, offerFixes: Co
     hovers(),
     signatureHelp(),
     keymap.of([
-      { key: 'Tab', run: acceptCompletion },
+      // A list that has just opened, or is being updated, accepts nothing. The focus must then stay in the text.
+      { key: 'Tab', run: (view) => acceptCompletion(view) || completionStatus(view.state) !== null },
       { key: 'Mod-.', run: offerFixes },
       ...formatKeymap,
       ...renameKeymap,
