@@ -79,7 +79,8 @@ document.addEventListener('click', (event) => {
 window.addEventListener('popstate', () => void followAddress().catch(showError));
 // The user may leave for the address bar or another tab within the delay after an edit.
 window.addEventListener('blur', storeDesign);
-window.addEventListener('beforeunload', storeDesign);
+// A change of the history during a reload can lose the state of its entry.
+window.addEventListener('beforeunload', keepDesign);
 window.addEventListener('pagehide', keepDesign);
 watchDropsAndPastes();
 document.body.replaceChildren();

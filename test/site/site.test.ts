@@ -162,6 +162,24 @@ describe('the site in a folder of a web server', () => {
     expect([...requests, ...problems]).toEqual([]);
     await page.close();
   });
+
+  test('keeps an edit that a reload follows at once', async () => {
+    const before = 'app_server again';
+    const site = await serveSite(folder);
+    await createPage();
+    await page.goto(site.address + (await linkOf(before)));
+    await page.locator('html[data-loaded]').waitFor({ state: 'attached' });
+    await page.locator('.cm-line').first().click();
+    await press('Control+End');
+    // The timer that stores an edit never ends, however slow the machine is.
+    await page.evaluate('window.setTimeout = () => 0');
+    await page.keyboard.insertText(' // last');
+    // The editor highlights the comment once it has read the input.
+    await page.locator('.cm-line span', { hasText: '// last' }).waitFor();
+    await page.reload();
+    await expect.poll(linkedText).toBe(`${before} // last`);
+    await page.close();
+  });
 });
 
 describe('the site from file:, with a hostile link', () => {
@@ -352,18 +370,8 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await expect.poll(linkedText).toBe(before);
   });
 
-  test('has sent no request since it loaded, and has no error', () => {
+  test('has sent no request since it loaded, and has no error', async () => {
     expect([...requests, ...problems]).toEqual([]);
-  });
-
-  test('keeps an edit that a reload follows at once', async () => {
-    const before = await linkedText();
-    await page.locator('.cm-content').press('Control+End');
-    // The timer that stores an edit never ends, however slow the machine is.
-    await page.evaluate('window.setTimeout = () => 0');
-    await page.keyboard.insertText(' // last');
-    await page.reload();
-    await expect.poll(linkedText).toBe(`${before} // last`);
     await page.close();
   });
 });
