@@ -26,7 +26,7 @@ export default defineConfig({
   test: {
     include: ['test/**/*.test.ts'],
     setupFiles: ['test/support/derived.ts', 'test/support/pages.ts'],
-    exclude: ['test/host/**', 'test/oracle/**', 'test/bench/**', 'node_modules/**'],
+    exclude: ['test/host/**', 'test/oracle/**', 'test/bench/**', 'test/compatibility/*/project/**', 'node_modules/**'],
     // These limits only stop hanging tests: a busy machine takes ten times as long as an idle one.
     testTimeout: 600_000,
     hookTimeout: 600_000,

@@ -25,6 +25,7 @@ const FigureShape = v.object({
   value: v.nullable(number),
   unbounded: v.exactOptional(v.literal(true)),
   atLeast: v.exactOptional(number),
+  allRoles: v.exactOptional(number),
   lacks: v.exactOptional(v.picklist(['simulation', 'price'])),
   ci: Interval,
   unit: oneOf(['s', '1/s', 'B', 'B/s', 'ratio', 'USD', 'USD/mo', '1'], '1'),

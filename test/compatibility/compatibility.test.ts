@@ -6,7 +6,7 @@ import { readRunFile } from '../../src/report/index.js';
 import { workspace } from '../cli/run.js';
 import { withoutThreads } from '../optimize/threads.js';
 import { RELEASES, type Surface } from './releases.js';
-import { exitCodesOf, fieldsOf, optionsOf, OUTPUTS } from './surface.mjs';
+import { exitCodesOf, EXPORT_TARGETS, fieldsOf, optionsOf, OUTPUTS } from './surface.mjs';
 
 describe.each(RELEASES)('What worked with $release', ({ recorded, surface }) => {
   const { cwd, spandrel } = workspace();
@@ -51,7 +51,7 @@ describe.each(RELEASES)('What worked with $release', ({ recorded, surface }) => 
       expect([exit, text]).toEqual([0, readFileSync(path.join(recorded, 'project/site.arch'), 'utf8')]);
     });
 
-    const exports = ['terraform', 'compose', 'kubernetes'].filter((target) => existsSync(path.join(cwd, target)));
+    const exports = EXPORT_TARGETS.filter((target) => existsSync(path.join(cwd, target)));
     test.each(exports)('an export to %s is updated, and no file of it is taken for one that a person changed', async (target) => {
       const { exit, err } = await spandrel(`export ${target} site.arch -o ${target}`);
       expect([exit, err]).toEqual([0, expect.not.stringMatching(/changed|edited/)]);

@@ -8,7 +8,17 @@ import os from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parse } from 'yaml';
-import { actionInputs, exitCodesOf, fieldsOf, librarySurface, mcpSurface, optionsOf, OUTPUTS, verbsOf } from './surface.mjs';
+import {
+  actionInputs,
+  exitCodesOf,
+  EXPORT_TARGETS,
+  fieldsOf,
+  librarySurface,
+  mcpSurface,
+  optionsOf,
+  OUTPUTS,
+  verbsOf,
+} from './surface.mjs';
 
 const here = import.meta.dirname;
 const checkout = path.resolve(process.argv[2] ?? path.join(here, '../..'));
@@ -35,8 +45,8 @@ fs.mkdirSync(designs, { recursive: true });
 fs.mkdirSync(project);
 
 // Designs: every example, and every example of the manual.
-for (const name of fs.readdirSync(path.join(checkout, 'examples')).filter((each) => each.endsWith('.arch')))
-  fs.copyFileSync(path.join(checkout, 'examples', name), path.join(designs, name));
+for (const name of fs.readdirSync(path.join(checkout, 'examples'), { recursive: true }).filter((each) => each.endsWith('.arch')))
+  fs.cpSync(path.join(checkout, 'examples', name), path.join(designs, name));
 const manual = fs.readFileSync(path.join(checkout, 'docs/language.md'), 'utf8').matchAll(/^```arch\n([\s\S]*?)^```/gm);
 for (const [index, [, text]] of [...manual].entries()) fs.writeFileSync(path.join(designs, `manual_${index + 1}.arch`), text);
 
@@ -48,9 +58,7 @@ spandrel('check', 'first.arch', '--baseline', 'known.json', '--update-baseline')
 const run = ['simulate', 'site.arch', '--scenario', 'store_lost', '--duration', '90s', '--replications', '2', '--format', 'json'];
 fs.writeFileSync(path.join(project, 'run.json'), spandrel(...run));
 spandrel('diagram', 'site.arch', '-o', 'site.svg');
-spandrel('export', 'terraform', 'site.arch', '-o', 'terraform');
-spandrel('export', 'compose', 'site.arch', '-o', 'compose');
-spandrel('export', 'kubernetes', 'site.arch', '-o', 'kubernetes');
+for (const target of EXPORT_TARGETS) spandrel('export', target, 'site.arch', '-o', target);
 
 const write = (name, text) => fs.writeFileSync(path.join(project, name), text);
 const small = `users visitors { rate: 20/s }
@@ -85,6 +93,24 @@ write(
 `,
 );
 spandrel('import', 'compose.yaml', '-o', 'imported.arch');
+// Ten minutes of requests, whose latencies are the quantiles of an exponential distribution with a mean of 50 ms.
+const logLine = (_, second) => {
+  const clock = new Date(second * 1000).toISOString().slice(11, 19);
+  const latency = -0.05 * Math.log((((second * 371) % 600) + 0.5) / 600);
+  return `192.0.2.1 - - [01/Jun/2026:${clock} +0000] "GET /visit HTTP/1.1" 200 1 "-" "-" rt=${latency.toFixed(3)}\n`;
+};
+write('access.log', Array.from({ length: 600 }, logLine).join(''));
+write(
+  'measured.arch',
+  `let load = 1/s
+users visitors { rate: load }
+system site { app_server api { replicas: 2  time: 20ms } }
+flow visit { visitors -> api }
+environment peak { load = 95/s }
+expect p99(visit) < 400ms
+`,
+);
+spandrel('calibrate', 'measured.arch', 'access.log', '-o', 'calibrated.arch');
 for (const shard of [1, 2]) {
   const share = (name) => ['--shard', `${shard}/2`, '-o', `${name}-${shard}.json`];
   spandrel('sweep', 'small.arch', '--vary', 'api.replicas=1..3', ...share('sweep'));

@@ -14,10 +14,10 @@ describe.each(WITH_RECORDS)('Files of $release', ({ recorded }) => {
   const { cwd, spandrel } = workspace();
   cpSync(path.join(recorded, 'project'), cwd, { recursive: true });
   const read = (name: string) => readFileSync(path.join(cwd, name), 'utf8');
-  const edit = (name: string, from: string, to: string) => writeFileSync(path.join(cwd, name), read(name).replace(from, to));
+  const edit = (name: string, from: string | RegExp, to: string) => writeFileSync(path.join(cwd, name), read(name).replace(from, to));
 
   test('an import record names the sources, and tells edits from changes of the sources', async () => {
-    edit('imported.arch', 'rate: 10/s', 'rate: 75/s');
+    edit('imported.arch', /rate: (?:assumed )?10\/s/, 'rate: 75/s');
     edit('compose.yaml', 'image: example/api', 'image: example/api\n    deploy: { replicas: 3 }');
     const { exit } = await spandrel('import --update imported.arch');
     expect(exit).toBe(0);

@@ -15,6 +15,7 @@ export interface McpSurface {
   readonly resources: readonly string[];
 }
 export const OUTPUTS: Readonly<Record<string, readonly string[]>>;
+export const EXPORT_TARGETS: readonly string[];
 export function optionsOf(help: string): Record<string, CommandOption>;
 export function fieldsOf(value: unknown): Record<string, string>;
 export function verbsOf(help: string): string[];

@@ -26,7 +26,17 @@ export const OUTPUTS = {
   'import --update': ['import', '--update', 'imported.arch', '--dry-run'],
   'merge of a sweep': ['merge', 'sweep-1.json', 'sweep-2.json'],
   'merge of a simulation': ['merge', 'simulation-1.json', 'simulation-2.json'],
+  'solve --environment': ['solve', 'measured.arch', '--environment', 'peak'],
+  'solve --confirm': ['solve', 'measured.arch', '--set', 'load=5/s', '--confirm'],
+  'solve of a calibrated design': ['solve', 'calibrated.arch'],
+  explain: ['explain', 'measured.arch', '--environment', 'peak', '--duration', '20s', '--replications', '2'],
+  calibrate: ['calibrate', 'measured.arch', 'access.log'],
+  'calibrate --check': ['calibrate', 'calibrated.arch', 'access.log', '--check'],
+  'diagram --flow': ['diagram', 'small.arch', '--flow', 'visit', '--sequence', '-o', 'sequence.svg'],
 };
+
+/** The exports of the stored project, each in the folder of its name. */
+export const EXPORT_TARGETS = ['terraform', 'cdk', 'compose', 'kubernetes', 'monitoring', 'k6', 'mermaid', 'd2', 'structurizr'];
 
 /** The verbs in the help text of the program. */
 export function verbsOf(help) {
@@ -125,7 +135,7 @@ export async function mcpSurface(program, cwd) {
 }
 
 /** The fields that each function of the library returns, when it is called with every option. */
-export async function librarySurface({ load, check, solve, simulate, draw }) {
+export async function librarySurface({ load, check, solve, simulate, draw, verdicts, explain, suggest }) {
   const text = `import "store.arch"
 users u { rate: 5/s }  app_server a
 flow f { u -> a -> d }
@@ -134,7 +144,14 @@ scenario s { at 1s: fail a for 1s }
 view v { include: [a] }
 `;
   const design = await load(text, { name: 'shop.arch', files: { 'store.arch': 'sql_database d\n' } });
+  const overloaded = await load(
+    'let n = 2  users u { rate: 5/s }  app_server a { replicas: n  time: 10ms }  u -> a  expect utilisation(a) < 70%  environment e { u { rate: 90/s } }',
+    { environment: 'e', set: { n: '1' } },
+  );
   const returned = {
+    verdicts: verdicts(overloaded, { simulate: 'all', seed: 1, events: 1e6 }),
+    explain: explain(design, { scenario: 's', seed: 1, duration: 5, replications: 2, warmup: 0 }),
+    suggest: await suggest(overloaded, { seed: 1, events: 1e6 }),
     load: { sound: design, broken: await load('app_server a { replicas: many }') },
     check: check(design),
     solve: solve(design),

@@ -1,0 +1,101 @@
+import { Stack } from 'aws-cdk-lib';
+import * as iam from 'aws-cdk-lib/aws-iam';
+import type * as kms from 'aws-cdk-lib/aws-kms';
+import type * as secretsmanager from 'aws-cdk-lib/aws-secretsmanager';
+import { Construct } from 'constructs';
+
+/** Actions that a caller may perform on a resource. */
+export interface Grant {
+  readonly on: Managed;
+  readonly actions: string[];
+}
+
+/** Databases that a caller may log in to with IAM tokens, and its database user. */
+export interface Logins {
+  readonly user: string;
+  readonly databases: { readonly resourceIds: string[] }[];
+}
+
+/** Allows a role to log in as a database user. Create this user in the databases and grant it what it needs. */
+export function allowLogin(role: iam.Role, { user, databases }: Logins): void {
+  const { region, account } = Stack.of(role);
+  const users = 'arn:aws:rds-db:' + region + ':' + account + ':dbuser:';
+  const resources = databases.flatMap(({ resourceIds }) => resourceIds.map((id) => users + id + '/' + user));
+  role.addToPolicy(new iam.PolicyStatement({ actions: ['rds-db:connect'], resources }));
+}
+
+/** Base class of managed services. Callers get the addresses from environment variables, and the permissions from `grant`. */
+export abstract class Managed extends Construct {
+  /** Environment variables for callers, by the suffix of their names. */
+  protected readonly links: Record<string, string> = {};
+  protected readonly secrets: Record<string, secretsmanager.ISecret> = {};
+  /** ARNs that grants refer to. */
+  protected readonly arns: string[] = [];
+  /** Acknowledged cdk-nag findings for ARNs with wildcards: the reason by the ARN in the finding. */
+  protected readonly wildcards: Record<string, string> = {};
+  /** ARNs for backups and for jobs that read it. */
+  readonly resources: string[] = [];
+  /** True if its contents have ARNs of their own, like the objects of a bucket. */
+  readonly holdsObjects: boolean = false;
+  /** KMS key that callers also need. */
+  protected key?: kms.IKey;
+  /** Role that callers pass to a service with an action, such as the role of a job that they start. */
+  protected passedRole?: { readonly role: iam.IRole; readonly to: string; readonly action: string };
+
+  linksAs(prefix: string): Record<string, string> {
+    return Object.fromEntries(Object.entries(this.links).map(([name, value]) => [prefix + '_' + name, value]));
+  }
+
+  secretsAs(prefix: string): Record<string, secretsmanager.ISecret> {
+    return Object.fromEntries(Object.entries(this.secrets).map(([name, secret]) => [prefix + '_' + name, secret]));
+  }
+
+  /** Adds permissions to a role. Returns the cdk-nag findings to acknowledge on it. */
+  static grant(role: iam.Role, grants: Grant[]): { id: string; reason: string }[] {
+    for (const { on, actions } of grants) {
+      if (actions.length === 0 || on.arns.length === 0) continue;
+      role.addToPolicy(new iam.PolicyStatement({ actions, resources: on.arns }));
+      if (on.key) {
+        role.addToPolicy(
+          new iam.PolicyStatement({ actions: ['kms:Decrypt', 'kms:GenerateDataKey'], resources: [on.key.keyArn] }),
+        );
+      }
+      if (on.passedRole && actions.includes(on.passedRole.action)) {
+        role.addToPolicy(
+          new iam.PolicyStatement({
+            actions: ['iam:PassRole'],
+            resources: [on.passedRole.role.roleArn],
+            conditions: { StringEquals: { 'iam:PassedToService': on.passedRole.to } },
+          }),
+        );
+      }
+    }
+    return grants.flatMap(({ on }) =>
+      Object.entries(on.wildcards).map(([name, reason]) => ({
+        id: 'AwsSolutions-IAM5[Resource::' + name + ']',
+        reason,
+      })),
+    );
+  }
+
+  /** Exports a value to other stacks under a fixed name. */
+  protected exported(name: string, value: string): { token: string; name: string } {
+    const stack = Stack.of(this);
+    const exportName = stack.stackName + '-' + this.node.id + name;
+    return { token: stack.exportValue(value, { name: exportName }), name: exportName };
+  }
+
+  /** Includes everything below an ARN in grants, such as the objects of a bucket. */
+  protected grantBelow(name: string, arn: string, end: string, reason: string): void {
+    const { token, name: exportName } = this.exported(name, arn);
+    this.arns.push(token + end);
+    this.wildcards[exportName + end] = reason;
+  }
+
+  /** Includes resources of this account and region in grants, by a name with wildcards. */
+  protected grantNamed(service: string, path: string, reason: string): void {
+    const { region, account } = Stack.of(this);
+    this.arns.push('arn:aws:' + service + ':' + region + ':' + account + ':' + path);
+    this.wildcards['arn:aws:' + service + ':' + region + ':<AWS::AccountId>:' + path] = reason;
+  }
+}

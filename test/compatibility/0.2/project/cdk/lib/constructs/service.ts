@@ -1,0 +1,216 @@
+import { CfnOutput, Duration, RemovalPolicy, Validations } from 'aws-cdk-lib';
+import type * as ec2 from 'aws-cdk-lib/aws-ec2';
+import * as ecs from 'aws-cdk-lib/aws-ecs';
+import * as iam from 'aws-cdk-lib/aws-iam';
+import type * as kms from 'aws-cdk-lib/aws-kms';
+import * as logs from 'aws-cdk-lib/aws-logs';
+import * as secretsmanager from 'aws-cdk-lib/aws-secretsmanager';
+import { Construct } from 'constructs';
+import { allowLogin, type Grant, type Logins, Managed } from './managed';
+
+export interface ServiceProps {
+  readonly cluster: ecs.ICluster;
+  readonly name: string;
+  readonly image: string;
+  readonly cpuArchitecture: ecs.CpuArchitecture;
+  readonly port: number;
+  /** Health check command. It must fail when the task is unhealthy. Without it, ECS checks nothing. */
+  readonly healthCommand?: string;
+  readonly cpu: number;
+  readonly memory: number;
+  /** Capacity provider of its EC2 instances. Without it, the service runs on Fargate. */
+  readonly capacityProvider?: string;
+  /** Number of tasks. Undefined with scaling, because each deployment would reset the number. */
+  readonly desiredCount?: number;
+  readonly scaling?: {
+    readonly min: number;
+    readonly max: number;
+    /** CPU utilisation in percent. Undefined when only other policies count. */
+    readonly target?: number;
+    readonly cooldown: Duration;
+  };
+  readonly availabilityZones: string[];
+  readonly securityGroups: ec2.ISecurityGroup[];
+  readonly stopTimeout: Duration;
+  /** Health check grace period after the start of a task. */
+  readonly grace?: Duration;
+  /** True if other services call it by its name. */
+  readonly discoverable: boolean;
+  /** True if it calls other services by their names. */
+  readonly discovers: boolean;
+  readonly environment: Record<string, string>;
+  readonly secrets: Record<string, secretsmanager.ISecret>;
+  /** Permissions on managed services. */
+  readonly grants?: Grant[];
+  readonly logins?: Logins;
+  /** Mounted file systems. */
+  readonly mounts?: {
+    readonly name: string;
+    readonly files: { readonly fileSystemId: string; readonly accessPointId: string };
+    readonly path: string;
+  }[];
+  readonly dataKey: kms.IKey;
+  readonly logsKey: kms.IKey;
+  readonly logRetention: logs.RetentionDays;
+}
+
+/** An ECS service. Its task role has the permissions that the flows of the design need. */
+export class Service extends Construct {
+  readonly service: ecs.FargateService;
+  readonly taskRole: iam.Role;
+  /** Undefined without autoscaling. */
+  readonly tasks?: ecs.ScalableTaskCount;
+
+  constructor(scope: Construct, id: string, props: ServiceProps) {
+    super(scope, id);
+    const logGroup = new logs.LogGroup(this, 'Logs', {
+      retention: props.logRetention,
+      encryptionKey: props.logsKey,
+      removalPolicy: RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE,
+    });
+    const assumedBy = new iam.ServicePrincipal('ecs-tasks.amazonaws.com');
+    this.taskRole = new iam.Role(this, 'TaskRole', { assumedBy });
+    const executionRole = new iam.Role(this, 'ExecutionRole', { assumedBy });
+    executionRole.addToPolicy(new iam.PolicyStatement({ actions: ['ecr:GetAuthorizationToken'], resources: ['*'] }));
+    // Only images in ECR need permissions.
+    const [, account, registry, repository] =
+      /^(\d{12})\.dkr\.ecr\.([a-z0-9-]+)\.amazonaws\.com\/([^:@]+)/.exec(props.image) ?? [];
+    if (repository) {
+      executionRole.addToPolicy(
+        new iam.PolicyStatement({
+          actions: ['ecr:BatchCheckLayerAvailability', 'ecr:BatchGetImage', 'ecr:GetDownloadUrlForLayer'],
+          resources: ['arn:aws:ecr:' + registry + ':' + account + ':repository/' + repository],
+        }),
+      );
+    }
+    // Imported by their ARNs: the secret constructs would add this role to the policy of their key, which is in another stack.
+    const secrets = Object.fromEntries(
+      Object.entries(props.secrets).map(([name, secret]) => [
+        name,
+        ecs.Secret.fromSecretsManager(secretsmanager.Secret.fromSecretCompleteArn(this, name, secret.secretArn)),
+      ]),
+    );
+    if (Object.keys(secrets).length > 0) props.dataKey.grantDecrypt(executionRole);
+    const task = new ecs.TaskDefinition(this, 'Task', {
+      compatibility: props.capacityProvider ? ecs.Compatibility.MANAGED_INSTANCES : ecs.Compatibility.FARGATE,
+      networkMode: ecs.NetworkMode.AWS_VPC,
+      cpu: String(props.cpu),
+      memoryMiB: String(props.memory),
+      executionRole,
+      taskRole: this.taskRole,
+      runtimePlatform: {
+        cpuArchitecture: props.cpuArchitecture,
+        operatingSystemFamily: ecs.OperatingSystemFamily.LINUX,
+      },
+      volumes: [
+        { name: 'tmp' },
+        ...(props.mounts ?? []).map(({ name, files }) => ({
+          name,
+          efsVolumeConfiguration: {
+            fileSystemId: files.fileSystemId,
+            transitEncryption: 'ENABLED',
+            authorizationConfig: { iam: 'ENABLED', accessPointId: files.accessPointId },
+          },
+        })),
+      ],
+    });
+    const container = task.addContainer(props.name, {
+      image: ecs.ContainerImage.fromRegistry(props.image),
+      readonlyRootFilesystem: true,
+      stopTimeout: props.stopTimeout,
+      healthCheck: props.healthCommand
+        ? {
+            command: ['CMD-SHELL', props.healthCommand],
+            interval: Duration.seconds(30),
+            timeout: Duration.seconds(5),
+            retries: 3,
+            startPeriod: Duration.seconds(60),
+          }
+        : undefined,
+      portMappings: [{ name: 'http', containerPort: props.port, appProtocol: ecs.AppProtocol.http }],
+      environment: { PORT: String(props.port), ...props.environment },
+      secrets,
+      logging: ecs.LogDrivers.awsLogs({ logGroup, streamPrefix: props.name }),
+    });
+    container.addMountPoints({ sourceVolume: 'tmp', containerPath: '/tmp', readOnly: false });
+    for (const { name, path } of props.mounts ?? []) {
+      container.addMountPoints({ sourceVolume: name, containerPath: path, readOnly: false });
+    }
+    if (props.logins) allowLogin(this.taskRole, props.logins);
+    const acknowledged = Managed.grant(this.taskRole, props.grants ?? []);
+    if (acknowledged.length > 0) Validations.of(this.taskRole).acknowledge(...acknowledged);
+
+    this.service = new ecs.FargateService(this, 'Service', {
+      cluster: props.cluster,
+      taskDefinition: task,
+      desiredCount: props.desiredCount,
+      minHealthyPercent: 100,
+      maxHealthyPercent: 200,
+      circuitBreaker: { enable: true, rollback: true },
+      availabilityZoneRebalancing:
+        props.availabilityZones.length > 1 && !props.capacityProvider
+          ? ecs.AvailabilityZoneRebalancing.ENABLED
+          : ecs.AvailabilityZoneRebalancing.DISABLED,
+      vpcSubnets: { subnetGroupName: 'private', availabilityZones: props.availabilityZones },
+      securityGroups: props.securityGroups,
+      assignPublicIp: false,
+      enableExecuteCommand: false,
+      enableECSManagedTags: true,
+      propagateTags: ecs.PropagatedTagSource.SERVICE,
+      ...(props.capacityProvider && {
+        capacityProviderStrategies: [{ capacityProvider: props.capacityProvider, weight: 1 }],
+      }),
+      ...(props.grace && { healthCheckGracePeriod: props.grace }),
+      ...((props.discoverable || props.discovers) && {
+        serviceConnectConfiguration: {
+          services: props.discoverable
+            ? [
+                {
+                  portMappingName: 'http',
+                  discoveryName: props.name,
+                  dnsName: props.name,
+                  port: props.port,
+                  // Callers set their own timeouts. Without this setting, the proxy has a timeout of 15 s.
+                  idleTimeout: Duration.seconds(300),
+                  perRequestTimeout: Duration.seconds(0),
+                },
+              ]
+            : [],
+        },
+      }),
+    });
+    new CfnOutput(this, 'TaskRoleName', {
+      value: this.taskRole.roleName,
+      description: 'Task role of the service. Attach further permissions to it.',
+    });
+    const namespace = props.cluster.defaultCloudMapNamespace;
+    // The first deployment would fail if tasks started before the role can read the image and the secrets.
+    this.service.node.addDependency(executionRole, this.taskRole);
+    if (namespace && (props.discoverable || props.discovers)) this.service.node.addDependency(namespace);
+    if (props.scaling) {
+      const { min, max, target, cooldown } = props.scaling;
+      this.tasks = this.service.autoScaleTaskCount({ minCapacity: min, maxCapacity: max });
+      if (target !== undefined) {
+        this.tasks.scaleOnCpuUtilization('Cpu', {
+          targetUtilizationPercent: target,
+          scaleInCooldown: cooldown,
+          scaleOutCooldown: cooldown.toSeconds() < 60 ? cooldown : Duration.minutes(1),
+        });
+      }
+    }
+    Validations.of(executionRole).acknowledge({
+      id: 'AwsSolutions-IAM5[Resource::*]',
+      reason: 'ECR authorization tokens apply to the whole registry.',
+    });
+    Validations.of(task).acknowledge(
+      {
+        id: 'AwsSolutions-ECS2',
+        reason: 'Environment variables have only addresses. Secrets come from Secrets Manager.',
+      },
+      {
+        id: 'Annotation::@aws-cdk/aws-ecs:ecrImageRequiresPolicy',
+        reason: 'The execution role may pull from the repository of the image.',
+      },
+    );
+  }
+}

@@ -1,0 +1,59 @@
+apiVersion: postgresql.cnpg.io/v1
+kind: Cluster
+metadata:
+  name: store
+  labels:
+    app.kubernetes.io/name: store
+    app.kubernetes.io/component: sql_database
+  annotations:
+    kubernetes.io/description: site.arch:22
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+spec:
+  instances: 2
+  imageName: ghcr.io/cloudnative-pg/postgresql:17-standard-trixie
+  storage:
+    size: 100Gi
+  resources:
+    requests:
+      cpu: 1000m
+      memory: 2048Mi
+    limits:
+      memory: 2048Mi
+  topologySpreadConstraints:
+    - maxSkew: 1
+      topologyKey: topology.kubernetes.io/zone
+      whenUnsatisfiable: ScheduleAnyway
+      labelSelector:
+        matchLabels:
+          cnpg.io/cluster: store
+    - maxSkew: 1
+      topologyKey: kubernetes.io/hostname
+      whenUnsatisfiable: ScheduleAnyway
+      labelSelector:
+        matchLabels:
+          cnpg.io/cluster: store
+  enablePDB: true
+  postgresql:
+    synchronous:
+      method: any
+      number: 1
+  backup:
+    volumeSnapshot:
+      online: true
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: ScheduledBackup
+metadata:
+  name: store
+  labels:
+    app.kubernetes.io/name: store
+    app.kubernetes.io/component: sql_database
+  annotations:
+    kubernetes.io/description: site.arch:22
+spec:
+  cluster:
+    name: store
+  method: volumeSnapshot
+  schedule: 0 0 3 * * *
+  backupOwnerReference: none
