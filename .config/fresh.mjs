@@ -4,13 +4,19 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { root, say, step, Stop } from './say.mjs';
 
-const MINIMUM_NODE = [20, 10];
+/** The least minor version of each line of Node. Lines after the last listed one are accepted. */
+const NODE_FOR = {
+  build: { least: { 20: 10 }, text: 'Spandrel needs Node 20.10 or later' },
+  // These are the versions that Vitest, the linter and knip all support.
+  tests: { least: { 20: 19, 22: 13, 24: 0 }, text: 'The tests need Node 20.19+, 22.13+, or 24 and later' },
+};
 
-/** Stops with a message when the Node version is too old. */
-export function checkNode() {
-  const [major, minor] = process.versions.node.split('.').map(Number);
-  if (major > MINIMUM_NODE[0] || (major === MINIMUM_NODE[0] && minor >= MINIMUM_NODE[1])) return;
-  throw new Stop(`Spandrel needs Node ${MINIMUM_NODE.join('.')} or newer; this is ${process.versions.node}.`);
+/** Stops with a message when the Node version does not serve the purpose. */
+export function checkNode(purpose = 'build', version = process.versions.node) {
+  const { least, text } = NODE_FOR[purpose];
+  const [major, minor] = version.split('.').map(Number);
+  if (minor >= least[major] || major > Math.max(...Object.keys(least))) return;
+  throw new Stop(`${text}; this is ${version}.`);
 }
 
 const readJson = (file) => JSON.parse(fs.readFileSync(file, 'utf8'));
@@ -48,7 +54,8 @@ export function filesBelow(places, { skip = ['generated', 'node_modules', 'dist'
 /** Hash of the names and contents of files. */
 export function fingerprint(files) {
   const hash = createHash('sha256');
-  for (const file of files) hash.update(path.relative(root, file)).update('\0').update(fs.readFileSync(file)).update('\0');
+  for (const file of files)
+    hash.update(path.relative(root, file).replaceAll(path.sep, '/')).update('\0').update(fs.readFileSync(file)).update('\0');
   return hash.digest('hex');
 }
 

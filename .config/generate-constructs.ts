@@ -1,10 +1,11 @@
 // Turns the CDK library (src/export/cdk/library) into a module of texts, which the export copies into projects. The library's files are real
 // TypeScript: the proof checks their types against aws-cdk-lib. Run by `npm run generate`; the output is not committed.
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { format } from 'oxfmt';
 import * as constants from '../src/export/cdk/library/constants.js';
+import { sourceText } from './source-text.js';
 
 const library = path.join(path.dirname(fileURLToPath(import.meta.url)), '../src/export/cdk/library');
 const CONSTANTS_IMPORT = /^import \{([^}]*)\} from '\.\.?\/constants';\n/m;
@@ -28,7 +29,7 @@ async function exportedText(file: string, text: string): Promise<string> {
 async function textsIn(folder: string): Promise<string> {
   const files = readdirSync(path.join(library, folder)).filter((file) => file.endsWith('.ts') && file !== 'constants.ts');
   const entries = files.sort().map(async (file) => {
-    const text = await exportedText(file, readFileSync(path.join(library, folder, file), 'utf8'));
+    const text = await exportedText(file, sourceText(path.join(library, folder, file)));
     return `  ${JSON.stringify(path.basename(file, '.ts'))}: ${JSON.stringify(text)},\n`;
   });
   return `{\n${(await Promise.all(entries)).join('')}}`;

@@ -1,12 +1,11 @@
 // Embeds the examples that `spandrel new` and the editor offer as templates. Part of `npm run generate`.
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { sourceText } from './source-text.js';
 
 const examples = new URL('../examples/', import.meta.url);
 const single = ['assistant', 'estimate', 'messaging', 'recovery', 'shop', 'web_application'].map((name) => `${name}.arch`);
 const files = [...single, ...readdirSync(new URL('marketplace', examples)).map((name) => `marketplace/${name}`)];
-const entries = files
-  .filter((file) => file.endsWith('.arch'))
-  .map((file) => [file, readFileSync(new URL(file, examples), 'utf8').replaceAll('\r\n', '\n')]);
+const entries = files.filter((file) => file.endsWith('.arch')).map((file) => [file, sourceText(new URL(file, examples))]);
 
 const folder = new URL('../src/files/generated/', import.meta.url);
 mkdirSync(folder, { recursive: true });

@@ -1,8 +1,9 @@
 // Converts the icons of the kinds (src/kinds/**/icon.svg) to a module of shapes. The diagram draws shapes and never parses SVG text, so
 // only the few tags and attributes of a monochrome 24×24 icon are allowed.
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { sourceText } from './source-text.js';
 
 const ATTRIBUTES: ReadonlyMap<string, readonly string[]> = new Map([
   ['path', ['d']],
@@ -21,7 +22,7 @@ const icons = readdirSync(kinds, { recursive: true, encoding: 'utf8' })
   .map((file) => [file === 'icon.svg' ? 'component' : path.basename(path.dirname(file)), shapesOf(file)]);
 
 function shapesOf(file: string): unknown[] {
-  const lines = readFileSync(path.join(kinds, file), 'utf8').trim().split('\n');
+  const lines = sourceText(path.join(kinds, file)).trim().split('\n');
   if (lines[0] !== FRAME || lines.at(-1) !== '</svg>') throw new Error(`${file}: an icon starts with ${FRAME}`);
   return lines.slice(1, -1).map((line) => {
     const [, tag = '', text = ''] = /^\s*<([a-z]+)((?: [a-z]+="[^"]*")*)\/>$/.exec(line) ?? [];
@@ -45,4 +46,4 @@ export interface IconShape {
 /** Icons by kind, as shapes on a 24×24 grid. */
 export const ICONS: ReadonlyMap<string, readonly IconShape[]> = new Map<string, readonly IconShape[]>(${JSON.stringify(icons, null, 2)});
 `;
-if (!existsSync(target) || readFileSync(target, 'utf8') !== text) writeFileSync(target, text);
+if (!existsSync(target) || sourceText(target) !== text) writeFileSync(target, text);

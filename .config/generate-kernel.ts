@@ -10,6 +10,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { builtInPlace, withFixedParts } from './fixed-parts.js';
 import { foldAddresses } from './fold-addresses.js';
+import { sourceText } from './source-text.js';
 
 const root = path.join(path.dirname(fileURLToPath(import.meta.url)), '..');
 const src = path.join(root, 'src');
@@ -41,14 +42,15 @@ function rewritten(text: string): string {
 
 const sources = new Map<string, string>();
 const texts = new Map<string, string>();
-for (const file of readdirSync(kernel, { recursive: true, encoding: 'utf8' }).sort()) {
-  if (file.endsWith('.ts')) texts.set(path.basename(file, '.ts'), readFileSync(path.join(kernel, file), 'utf8'));
+for (const file of readdirSync(kernel, { recursive: true, encoding: 'utf8' })
+  .map((name) => name.replaceAll(path.sep, '/'))
+  .sort()) {
+  if (file.endsWith('.ts')) texts.set(path.basename(file, '.ts'), sourceText(path.join(kernel, file)));
 }
 for (const [file, text] of withFixedParts(texts)) sources.set(`${file}.ts`, rewritten(text));
 for (const name of ['index', 'integers', 'native', 'tables'])
-  sources.set(`${name}.ts`, readFileSync(path.join(kernel, 'assembly', `${name}.as`), 'utf8'));
-for (const name of ['hash32', 'replicas-wanted'])
-  sources.set(`${name}.ts`, rewritten(readFileSync(path.join(src, 'network', `${name}.ts`), 'utf8')));
+  sources.set(`${name}.ts`, sourceText(path.join(kernel, 'assembly', `${name}.as`)));
+for (const name of ['hash32', 'replicas-wanted']) sources.set(`${name}.ts`, rewritten(sourceText(path.join(src, 'network', `${name}.ts`))));
 
 const target = path.join(src, 'simulator/generated/kernel.ts');
 /**
@@ -62,7 +64,7 @@ const FEATURES = ['bulk-memory', 'nontrapping-float-to-int', 'sign-ext', 'mutabl
 const OPTIMISATIONS = [...FEATURES, '--low-memory-unused'];
 /** Common subexpressions of addresses are not shared before folding, because their constants could no longer be folded. */
 const BEFORE_FOLDING = ['-O3', '--skip-pass=local-cse'];
-const { version } = JSON.parse(readFileSync(path.join(assemblyscript, 'package.json'), 'utf8')) as { version: string };
+const { version } = JSON.parse(sourceText(path.join(assemblyscript, 'package.json'))) as { version: string };
 const mark = createHash('sha256')
   .update(JSON.stringify([[...sources], OPTIONS, OPTIMISATIONS, BEFORE_FOLDING, version]))
   .digest('hex');
@@ -78,7 +80,7 @@ function compiled(): Uint8Array {
       if (status !== 0) throw new Error(`The kernel does not compile to WebAssembly:\n${stderr}`);
     };
     const change = (from: string, to: string, by: (text: string) => string): void => {
-      writeFileSync(path.join(folder, to), by(readFileSync(path.join(folder, from), 'utf8')));
+      writeFileSync(path.join(folder, to), by(sourceText(path.join(folder, from))));
     };
     run(path.join(assemblyscript, 'bin/asc.js'), 'index.ts', ...OPTIONS, '--debug', '-t', 'kernel.wat');
     change('kernel.wat', 'placed.wat', builtInPlace);
@@ -92,7 +94,7 @@ function compiled(): Uint8Array {
 }
 
 // Compiling takes seconds, so it is skipped while the sources are unchanged.
-if (!existsSync(target) || !readFileSync(target, 'utf8').startsWith(head)) {
+if (!existsSync(target) || !sourceText(target).startsWith(head)) {
   mkdirSync(path.dirname(target), { recursive: true });
   writeFileSync(target, `${head}export const KERNEL = '${Buffer.from(compiled()).toString('base64')}';\n`);
 }

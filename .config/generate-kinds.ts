@@ -1,6 +1,6 @@
 // Generates modules from the standard library: its text, and a TypeScript type per kind, so that a misspelt property is a compile error.
 // Part of `npm run generate`; the output is not committed.
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createDefaultCoreModule, createDefaultSharedCoreModule, EmptyFileSystem, inject, type LangiumCoreServices } from 'langium';
@@ -13,6 +13,7 @@ import { parseEntries } from '../language/vocabulary/vocabulary.js';
 import { serializeTree } from '../language/workspace/serialized-tree.js';
 import './generate-icons.js';
 import './generate-logos.mjs';
+import { sourceText } from './source-text.js';
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
 const kinds = path.join(root, 'src/kinds');
@@ -41,7 +42,7 @@ const files = readdirSync(kinds, { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.arch'))
   .map((file) => file.split(path.sep).join('/'))
   .sort((a, b) => familyIndex(a) - familyIndex(b) || a.split('/').length - b.split('/').length || a.localeCompare(b));
-const texts = files.map((file) => ({ path: file, text: readFileSync(path.join(kinds, file), 'utf8') }));
+const texts = files.map((file) => ({ path: file, text: sourceText(path.join(kinds, file)) }));
 
 const shared = inject(createDefaultSharedCoreModule(EmptyFileSystem), ArchGeneratedSharedModule);
 const services = inject(createDefaultCoreModule({ shared }), ArchGeneratedModule, {
@@ -59,7 +60,7 @@ for (const { path: file, text } of texts) {
   const errors = [...lexerErrors, ...parserErrors];
   if (errors.length > 0) throw new Error(`${file}: ${errors.map((error) => error.message).join('; ')}`);
   const words = path.join(kinds, file.replace(/\.arch$/, '.words'));
-  library.push({ path: file, text, tree: serializeTree(value), words: existsSync(words) ? readFileSync(words, 'utf8') : '' });
+  library.push({ path: file, text, tree: serializeTree(value), words: existsSync(words) ? sourceText(words) : '' });
   for (const element of value.elements) {
     if (element.$type === 'KindDeclaration' && element.name) {
       declared.set(element.name, element);
@@ -185,7 +186,7 @@ writeFileSync(
 const isComponentKind = (kind: KindDeclaration): boolean => lineage(kind).some(({ name }) => name === 'component');
 const registrations = texts.flatMap(({ path: file }) => {
   const index = path.posix.join(path.posix.dirname(file), 'index.ts');
-  const source = existsSync(path.join(kinds, index)) ? readFileSync(path.join(kinds, index), 'utf8') : '';
+  const source = existsSync(path.join(kinds, index)) ? sourceText(path.join(kinds, index)) : '';
   return [...declared]
     .filter(([kind, declaration]) => origins.get(kind) === file && isComponentKind(declaration))
     .map(([kind]) => {

@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { endTree, invocation, OWN_GROUP } from './processes.mjs';
 
 /** Root folder of the checkout. */
 export const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
@@ -32,8 +33,7 @@ export async function main(run) {
  */
 export function run(command, args, { cwd = root, env = process.env, show = false, timeout = 0 } = {}) {
   return new Promise((resolve) => {
-    const windows = process.platform === 'win32';
-    const child = spawn(command, args, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'], shell: windows, detached: !windows && timeout > 0 });
+    const child = spawn(...invocation(command, args, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'], ...(timeout > 0 && OWN_GROUP) }));
     let output = '';
     let hasTimedOut = false;
     const collect = (stream) => (text) => {
@@ -42,13 +42,7 @@ export function run(command, args, { cwd = root, env = process.env, show = false
     };
     child.stdout.setEncoding('utf8').on('data', collect(process.stdout));
     child.stderr.setEncoding('utf8').on('data', collect(process.stderr));
-    const terminate = (signal) => {
-      try {
-        if (child.pid !== undefined) process.kill(windows ? child.pid : -child.pid, signal);
-      } catch {
-        // The process has already exited.
-      }
-    };
+    const terminate = (signal) => endTree(child, signal);
     const timer =
       timeout > 0 &&
       setTimeout(() => {

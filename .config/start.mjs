@@ -3,18 +3,22 @@
 //   --desktop      uses the installed desktop VS Code instead of a local server
 //   --no-browser   only prints the address
 //   --port N       uses this port (or range A-B) instead of the first free one from 8600
+//   --copy FOLDER  works on a copy of the examples in this folder, which also holds the settings of VS Code
+import fs from 'node:fs';
 import path from 'node:path';
 import { spawn } from 'node:child_process';
 import { checkNode, ensureBuilt, ensurePackages } from './fresh.mjs';
 import { ensureHost } from './host/install.mjs';
 import { main, root, run, say, Stop } from './say.mjs';
 
-const examples = path.join(root, 'examples');
-
 function option(name) {
   const at = process.argv.indexOf(`--${name}`);
   return at < 0 ? undefined : (process.argv[at + 1] ?? '');
 }
+
+const copy = option('copy');
+const home = path.resolve(copy || root, '.vscode-test', 'start');
+const examples = path.resolve(copy || root, 'examples');
 
 /** Runs a command on examples/shop.arch and prints its output. Findings and failed expectations do not stop the script. */
 async function show(verb) {
@@ -44,8 +48,7 @@ const SETTINGS = {
 };
 
 async function serve() {
-  const { startServer, isNoise, linkExtension } = await import('./host/server.mjs');
-  const home = path.join(root, '.vscode-test', 'start');
+  const { startServer, folderUrl, isNoise, linkExtension } = await import('./host/server.mjs');
   const extensionsDir = path.join(home, 'extensions');
   linkExtension(extensionsDir);
   const log = [];
@@ -54,13 +57,12 @@ async function serve() {
     extensionsDir,
     port: option('port') ?? '8600-8699',
     settings: SETTINGS,
-    args: ['--default-folder', examples],
     onLog: (line) => {
       if (!isNoise(line)) log.push(line);
       if (log.length > 200) log.shift();
     },
   });
-  const address = `http://127.0.0.1:${String(server.port)}/?tkn=${server.token}`;
+  const address = folderUrl(server, examples);
   say(`\nVS Code shows the examples at\n\n  ${address}\n`);
   say('Ctrl-C ends it.');
   if (!process.argv.includes('--no-browser')) openBrowser(address);
@@ -84,10 +86,10 @@ async function serve() {
 /** Opens the address in a browser when there is a display. */
 function openBrowser(address) {
   const { platform, env } = process;
-  const opener = platform === 'darwin' ? ['open'] : platform === 'win32' ? ['cmd', '/c', 'start', ''] : ['xdg-open'];
+  const opener = platform === 'darwin' ? ['open'] : platform === 'win32' ? ['rundll32', 'url.dll,FileProtocolHandler'] : ['xdg-open'];
   if (platform === 'linux' && !env.DISPLAY && !env.WAYLAND_DISPLAY) return;
   const [command, ...args] = opener;
-  const child = spawn(command, [...args, address.replaceAll('&', platform === 'win32' ? '^&' : '&')], { stdio: 'ignore', detached: true });
+  const child = spawn(command, [...args, address], { stdio: 'ignore', detached: true });
   child.on('error', () => say('(No browser could be opened; open the address yourself.)'));
   child.unref();
 }
@@ -96,6 +98,7 @@ await main(async () => {
   checkNode();
   await ensurePackages();
   await ensureBuilt();
+  if (copy) fs.cpSync(path.join(root, 'examples'), examples, { recursive: true, force: false });
   await show('check');
   await show('solve');
   say('\nMore metrics and the itemised bill: npx spandrel solve examples/shop.arch --details');

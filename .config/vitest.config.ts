@@ -22,7 +22,7 @@ class CheapestOrder extends BaseSequencer {
 }
 
 export default defineConfig({
-  root: new URL('..', import.meta.url).pathname,
+  root: path.resolve(import.meta.dirname, '..'),
   test: {
     include: ['test/**/*.test.ts'],
     setupFiles: ['test/support/derived.ts', 'test/support/pages.ts'],

@@ -1,8 +1,9 @@
+import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 
 // Tests of a served VS Code in a browser. Two run in parallel, each with its own server, because they mostly wait.
 export default defineConfig({
-  root: new URL('..', import.meta.url).pathname,
+  root: path.resolve(import.meta.dirname, '..'),
   test: {
     include: ['test/host/ui/**/*.ui.ts'],
     globalSetup: ['test/host/ui/packaged.ts'],

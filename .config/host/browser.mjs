@@ -1,15 +1,12 @@
 // Finds or installs a Chromium-based browser for the tests.
 import fs from 'node:fs';
-import { run, say, step } from '../say.mjs';
+import path from 'node:path';
+import { run, say } from '../say.mjs';
 
 const KNOWN = {
-  linux: [
-    '/usr/bin/chromium',
-    '/usr/bin/chromium-browser',
-    '/usr/bin/google-chrome',
-    '/usr/bin/google-chrome-stable',
-    '/usr/bin/microsoft-edge',
-  ],
+  linux: ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'microsoft-edge'].flatMap((name) =>
+    ['/usr/bin', ...(process.env.PATH ?? '').split(path.delimiter)].map((folder) => path.join(folder, name)),
+  ),
   darwin: [
     '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
     '/Applications/Chromium.app/Contents/MacOS/Chromium',
@@ -50,9 +47,10 @@ export async function ensureBrowser() {
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
   const install = [...before, 'install', '-y', '--no-install-recommends'];
   if (!found) {
-    say('There is no Chromium on this machine.');
-    await step('Updating the package lists (apt-get update)', command, [...before, 'update'], { env });
-    await step('Installing Chromium (apt-get install chromium)', command, [...install, 'chromium'], { env });
+    say('Installing Chromium (apt-get install chromium) …');
+    await run(command, [...before, 'update'], { env });
+    const { code, output } = await run(command, [...install, 'chromium'], { env });
+    if (code !== 0) say(output.trimEnd());
   }
   // Only Debian has this package. Without it the tests are slower.
   await run(command, [...install, 'chromium-headless-shell'], { env });

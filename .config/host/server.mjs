@@ -3,7 +3,9 @@ import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { root } from '../say.mjs';
+import { pathToFileURL } from 'node:url';
+import { endTree, OWN_GROUP } from '../processes.mjs';
+import { root, Stop } from '../say.mjs';
 import { hostNode, serverMain } from './install.mjs';
 
 /** Settings for a workbench without notifications and telemetry. An existing settings.json in the user data folder takes precedence. */
@@ -65,16 +67,10 @@ export async function startServer({
       ...(development ? ['--enable-smoke-test-driver'] : []),
       ...args,
     ],
-    { env, stdio: ['ignore', 'pipe', 'pipe'], detached: process.platform !== 'win32' },
+    { env, stdio: ['ignore', 'pipe', 'pipe'], ...OWN_GROUP },
   );
   let stopped = false;
-  const kill = (signal) => {
-    try {
-      process.kill(process.platform === 'win32' ? child.pid : -child.pid, signal);
-    } catch {
-      // The process has already exited.
-    }
-  };
+  const kill = (signal) => endTree(child, signal);
   const atExit = () => kill('SIGKILL');
   process.once('exit', atExit);
   const exited = new Promise((resolve) => {
@@ -85,18 +81,20 @@ export async function startServer({
   });
   const listening = await new Promise((resolve, reject) => {
     let rest = '';
+    const firstLines = [];
     const readLines = (text) => {
       const lines = (rest + text).split('\n');
       rest = lines.pop();
       for (const line of lines) {
         const found = /Extension host agent listening on (\d+)/.exec(line);
         if (found) resolve(Number(found[1]));
+        if (firstLines.length < 200 && !isNoise(line)) firstLines.push(line);
         onLog(line);
       }
     };
     child.stdout.setEncoding('utf8').on('data', readLines);
     child.stderr.setEncoding('utf8').on('data', readLines);
-    void exited.then((message) => reject(new Error(message)));
+    void exited.then((message) => reject(new Stop([message, ...firstLines].join('\n'))));
     child.once('error', reject);
   });
   return {
@@ -123,9 +121,23 @@ export function linkExtension(extensionsDir) {
   fs.symlinkSync(root, path.join(extensionsDir, `${publisher}.${name}-${version}`), 'junction');
 }
 
+/** A path as VS Code has it in a URI: `/c:/My%20Designs` for `C:\My Designs`. */
+const uriPath = (file) => pathToFileURL(file).pathname.replace(/^\/[A-Z]:/, (drive) => drive.toLowerCase());
+
+/** The URI of a file in the window of a server. */
+export const remoteUri = (port, file) => `vscode-remote://127.0.0.1:${String(port)}${uriPath(file)}`;
+
+/**
+ * Address of the workbench with a folder. The server's option `--default-folder` is no substitute: it gives the folder another authority than
+ * the extension's files, so that a file from the explorer has no underlines.
+ */
+export function folderUrl({ port, token }, folder) {
+  return `http://127.0.0.1:${String(port)}/?folder=${uriPath(folder).replace(/[&+]/g, encodeURIComponent)}&tkn=${token}`;
+}
+
 /** Address of the workbench with a folder or a workspace, and optionally extensions under development and their tests. */
 export function workbenchUrl({ port, token }, { folder, workspace, developmentPaths = [], testsPath, payload = [] } = {}) {
-  const uri = (file) => (/^[a-z-]+:\/\//.test(file) ? file : `vscode-remote://127.0.0.1:${String(port)}${encodeURI(path.resolve(file))}`);
+  const uri = (file) => (/^[a-z-]+:\/\//.test(file) ? file : remoteUri(port, file));
   const entries = [
     ['skipWelcome', 'true'],
     ['skipReleaseNotes', 'true'],
@@ -134,8 +146,8 @@ export function workbenchUrl({ port, token }, { folder, workspace, developmentPa
     ...payload,
   ];
   const query = new URLSearchParams();
-  if (workspace) query.set('workspace', path.resolve(workspace));
-  else if (folder) query.set('folder', path.resolve(folder));
+  if (workspace) query.set('workspace', decodeURIComponent(uriPath(workspace)));
+  else if (folder) query.set('folder', decodeURIComponent(uriPath(folder)));
   else query.set('ew', 'true');
   query.set('payload', JSON.stringify(entries));
   query.set('tkn', token);

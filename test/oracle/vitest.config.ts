@@ -1,9 +1,10 @@
+import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { TEST_WORKERS } from '../../.config/test-workers.js';
 
 /** The tests of exports with Terraform and the CDK. One worker runs both tools at once, because each needs a core and a gigabyte. */
 export default defineConfig({
-  root: new URL('../..', import.meta.url).pathname,
+  root: path.resolve(import.meta.dirname, '../..'),
   test: {
     include: ['test/oracle/*.test.ts'],
     // The limits only stop a hanging test: a busy machine takes ten times as long as an idle one.
