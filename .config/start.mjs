@@ -3,7 +3,7 @@
 //   --desktop      uses the installed desktop VS Code instead of a local server
 //   --no-browser   only prints the address
 //   --port N       uses this port (or range A-B) instead of the first free one from 8600
-//   --copy FOLDER  works on a copy of the examples in this folder, which also holds the settings of VS Code
+//   --home FOLDER  holds the copy of the examples and the settings of VS Code, instead of .vscode-test/start
 import fs from 'node:fs';
 import path from 'node:path';
 import { spawn } from 'node:child_process';
@@ -16,9 +16,9 @@ function option(name) {
   return at < 0 ? undefined : (process.argv[at + 1] ?? '');
 }
 
-const copy = option('copy');
-const home = path.resolve(copy || root, '.vscode-test', 'start');
-const examples = path.resolve(copy || root, 'examples');
+const home = path.resolve(option('home') || path.join(root, '.vscode-test', 'start'));
+/** VS Code gets a copy, because the opening page asks for edits and exports, and the tests read the originals. */
+const examples = path.join(home, 'examples');
 
 /** Runs a command on examples/shop.arch and prints its output. Findings and failed expectations do not stop the script. */
 async function show(verb) {
@@ -98,10 +98,11 @@ await main(async () => {
   checkNode();
   await ensurePackages();
   await ensureBuilt();
-  if (copy) fs.cpSync(path.join(root, 'examples'), examples, { recursive: true, force: false });
+  fs.cpSync(path.join(root, 'examples'), examples, { recursive: true, force: false });
   await show('check');
   await show('solve');
   say('\nMore metrics and the itemised bill: npx spandrel solve examples/shop.arch --details');
+  say(`\nYour copy of the examples is in ${examples}. Edits stay; a deleted file is copied again.`);
   if (process.argv.includes('--desktop')) return openDesktop();
   await ensureHost();
   return serve();

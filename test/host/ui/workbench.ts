@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Browser, Frame, FrameLocator, Locator, Page } from 'playwright-core';
 import { expect, inject } from 'vitest';
 import { launchTestBrowser } from '../../../.config/host/browser.mjs';
-import { startServer, workbenchUrl, type VsCodeServer } from '../../../.config/host/server.mjs';
+import { remoteUri, startServer, workbenchUrl, type VsCodeServer } from '../../../.config/host/server.mjs';
 import { builtInExtensions, TEST_NODE_ARGS, TEST_SETTINGS } from '../../../.config/host/test-profile.mjs';
 
 const root = path.resolve(import.meta.dirname, '../../..');
@@ -61,7 +61,7 @@ export class Workbench {
 
   /** Starts a server whose workspace has copies of the given examples. */
   static async start(...examples: readonly string[]): Promise<Workbench> {
-    const temporary = mkdtempSync(path.join(os.tmpdir(), 'spandrel-ui-'));
+    const temporary = mkdtempSync(path.join(os.tmpdir(), 'spandrel ui-'));
     const folder = path.join(temporary, 'workspace');
     mkdirSync(folder);
     for (const name of examples) cpSync(path.join(root, 'examples', name), path.join(folder, name));
@@ -73,6 +73,11 @@ export class Workbench {
       settings: TEST_SETTINGS,
       nodeArgs: TEST_NODE_ARGS,
     });
+    return Workbench.on(server, folder, temporary);
+  }
+
+  /** Starts a browser for a running server. `stop` ends both, and removes the folder `temporary`. */
+  static async on(server: VsCodeServer, folder: string, temporary: string): Promise<Workbench> {
     const browser = await launchTestBrowser();
     const page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
     return new Workbench(server, browser, page, folder, temporary);
@@ -81,7 +86,7 @@ export class Workbench {
   async stop(): Promise<void> {
     await this.browser.close();
     await this.server.stop();
-    rmSync(this.temporary, { recursive: true, force: true });
+    rmSync(this.temporary, { recursive: true, force: true, maxRetries: 5 });
   }
 
   /** Opens a file of the workspace as the only editor. */
@@ -96,10 +101,7 @@ export class Workbench {
   }
 
   async #load(file: string): Promise<void> {
-    const openFile: readonly [string, string] = [
-      'openFile',
-      `vscode-remote://127.0.0.1:${this.server.port}${path.join(this.folder, file)}`,
-    ];
+    const openFile: readonly [string, string] = ['openFile', remoteUri(this.server.port, path.join(this.folder, file))];
     await this.page.goto(workbenchUrl(this.server, { folder: this.folder, payload: [openFile] }));
     await this.page.locator('.tab', { hasText: file }).first().waitFor();
   }
@@ -157,7 +159,7 @@ export class Workbench {
   async openBeside(file: string): Promise<void> {
     // Quick Open closes when another element takes the focus, which happens while a window is starting.
     const chosen = async (): Promise<boolean> => {
-      await this.page.keyboard.press('Control+p');
+      await this.page.keyboard.press('ControlOrMeta+p');
       await this.page.locator('.quick-input-widget input').first().fill(path.join(this.folder, file), SOON);
       await this.entry(path.basename(file)).first().click(SOON);
       return true;
@@ -192,7 +194,7 @@ export class Workbench {
   /** Replaces the complete text by typing. */
   async type(text: string): Promise<void> {
     await this.clickText('');
-    await this.page.keyboard.press('Control+a');
+    await this.page.keyboard.press('ControlOrMeta+a');
     await this.page.keyboard.insertText(text);
   }
 
