@@ -35,6 +35,8 @@ export function packagesAreInstalled(folder = root) {
 export async function ensurePackages() {
   if (packagesAreInstalled()) return;
   await step('Installing the npm packages of package-lock.json (npm ci)', 'npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error']);
+  // npm 10 can exit with 0 when it has no network.
+  if (!packagesAreInstalled()) throw new Stop('npm did not install all packages. Run `npm ci` to see why.');
 }
 
 /** Lists all files in the given files and folders, sorted. Folders named in `skip` are omitted at any depth. */

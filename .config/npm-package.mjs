@@ -70,8 +70,9 @@ export async function ensureNpmPackage() {
     const since = Date.now();
     fs.mkdirSync(path.dirname(tgz), { recursive: true });
     const folder = fs.mkdtempSync(path.join(path.dirname(tgz), 'npm-'));
-    // The scripts are skipped, because `prepare` would only build dist/, which is up to date.
-    const { code, output } = await run('npm', ['pack', '--json', '--loglevel=error', '--ignore-scripts', `--pack-destination=${folder}`]);
+    // The scripts are skipped, because `prepare` would only build dist/, which is up to date. npm 10 runs it anyway.
+    const quiet = ['--ignore-scripts', '--foreground-scripts=false'];
+    const { code, output } = await run('npm', ['pack', '--json', '--loglevel=error', ...quiet, `--pack-destination=${folder}`]);
     if (code === 0) {
       const [{ filename, files: packed }] = JSON.parse(output);
       record = { from: now, names: packed.map((file) => file.path) };

@@ -1,19 +1,21 @@
 #!/usr/bin/env node
 // `npm test`: brings what the tests need, runs everything, and ends with a line `N passed, N failed`.
 //   npm test -- unit host   runs these steps alone (and what they need)
+//   npm test -- --strict    fails when this machine lacks something that a test needs
 import fs from 'node:fs';
 import path from 'node:path';
 import { checkNode, ensureBuilt, ensureGenerated, ensurePackages } from './fresh.mjs';
-import { ensureBrowser, NO_BROWSER } from './host/browser.mjs';
-import { ensureHost } from './host/install.mjs';
+import { ensureBrowser } from './host/browser.mjs';
+import { ensureHost, hostIsAvailable } from './host/install.mjs';
 import { main, root, run, say, seconds, step as runSetUp, Stop } from './say.mjs';
+import { countsText, countVitest, summaryOf } from './test-counts.mjs';
 
 const results = path.join(root, 'out', 'test');
 const report = (name) => path.join(results, `${name}.json`);
 const flakyReport = (name) => path.join(results, `${name}.flaky.json`);
 const vitest = (config, name) => [
-  'npx',
-  'vitest',
+  process.execPath,
+  'node_modules/vitest/vitest.mjs',
   'run',
   '-c',
   config,
@@ -48,13 +50,20 @@ const STEPS = [
     command: vitest('.config/vitest.config.ts', 'unit'),
     count: countVitest,
     minutes: 40,
+  },
+  {
+    name: 'browser',
+    title: 'Panels and pages in a browser',
+    command: vitest('.config/vitest.config.ts', 'browser'),
+    count: countVitest,
+    minutes: 30,
     needs: ['browser'],
   },
   {
     name: 'host',
     title: 'In a real VS Code',
     command: script('host'),
-    count: countMocha,
+    count: (counts) => counts,
     minutes: 20,
     needs: ['browser', 'host'],
   },
@@ -67,18 +76,6 @@ const STEPS = [
 
 function readReport(name) {
   return fs.existsSync(report(name)) ? JSON.parse(fs.readFileSync(report(name), 'utf8')) : null;
-}
-
-/** Vitest's JSON report. A test that was skipped has proved nothing, and counts as failed. */
-function countVitest(name) {
-  const found = readReport(name);
-  return found && { passed: found.numPassedTests, failed: found.numTotalTests - found.numPassedTests };
-}
-
-/** The report that the suite in VS Code writes. */
-function countMocha(name) {
-  const found = readReport(name);
-  return found && { passed: found.passed, failed: found.failed };
 }
 
 /**
@@ -96,12 +93,17 @@ async function flakyTests(name, runFiles) {
   });
 }
 
-async function runStep({ name, title, command, count, secondRun, minutes }) {
+async function runStep({ name, title, command, count, secondRun, minutes, lacks }) {
+  if (lacks) {
+    say(`skipped ${title} (${name}): needs ${lacks}`);
+    return { name, passed: 0, failed: 0, skipped: [lacks], flaky: [], time: '' };
+  }
   for (const file of [report(name), flakyReport(name)]) fs.rmSync(file, { force: true });
   const since = Date.now();
   const [program, ...args] = command;
   const env = {
     ...process.env,
+    SPANDREL_STEP: name,
     SPANDREL_REPORT: report(name),
     SPANDREL_FLAKY: flakyReport(name),
     NO_COLOR: '1',
@@ -111,7 +113,9 @@ async function runStep({ name, title, command, count, secondRun, minutes }) {
   };
   const runFiles = (files) => run(program, [...args, ...files], { env, timeout: minutes * 60_000 });
   const { code, output } = await runFiles([]);
-  const counted = count?.(name);
+  const written = readReport(name);
+  const counted = written && count(written);
+  const skipped = counted?.skipped ?? [];
   let { passed, failed } = counted ?? { passed: code === 0 ? 1 : 0, failed: code === 0 ? 0 : 1 };
   // A step can fail without a failing test: a file that does not load, a process that ends too early.
   if (code !== 0 && failed === 0) failed = 1;
@@ -119,10 +123,10 @@ async function runStep({ name, title, command, count, secondRun, minutes }) {
   const recovered = failed > 0 && secondRun ? await flakyTests(name, runFiles) : null;
   if (recovered) [passed, failed] = [passed + (counted?.failed ?? 0), 0];
   say(
-    `${failed > 0 ? 'FAILED' : 'passed'}  ${title} (${name})${counted ? `: ${String(passed)} passed, ${String(failed)} failed` : ''}, ${seconds(since)}`,
+    `${failed > 0 ? 'FAILED' : 'passed'}  ${title} (${name})${counted ? `: ${countsText({ passed, failed, skipped })}` : ''}, ${seconds(since)}`,
   );
   const flaky = recovered ?? (fs.existsSync(flakyReport(name)) ? JSON.parse(fs.readFileSync(flakyReport(name), 'utf8')) : []);
-  return { name, passed, failed, flaky, time: seconds(since) };
+  return { name, passed, failed, skipped, flaky, time: seconds(since) };
 }
 
 /** Runs the steps that need the checkout alone, then the others side by side. */
@@ -139,24 +143,25 @@ async function runSteps(steps) {
 
 /** Installs the programs that the steps need. They do not depend on the packages of the project. */
 async function install(needs) {
-  if (needs.has('host')) await ensureHost();
+  if (needs.has('host') && hostIsAvailable) await ensureHost();
   if (needs.has('tools')) await runSetUp('Installing the tools that check the exports', process.execPath, ['test/oracle/install.mjs']);
 }
 
 await main(async () => {
   const since = Date.now();
-  checkNode();
-  const wanted = process.argv.slice(2);
+  checkNode('tests');
+  const wanted = process.argv.slice(2).filter((word) => word !== '--strict');
   const unknown = wanted.filter((name) => !STEPS.some((step) => step.name === name));
   if (unknown.length > 0) throw new Stop(`There is no step ${unknown.join(', ')}; there are ${STEPS.map((step) => step.name).join(', ')}.`);
   const steps = STEPS.filter(({ name }) => wanted.length === 0 || wanted.includes(name));
   const needs = new Set(steps.flatMap((step) => step.needs ?? []));
 
+  const lacking = new Map(hostIsAvailable ? [] : [['host', 'Node 24 for VS Code']]);
   let installed = since;
   const project = async () => {
     await ensurePackages();
     installed = Date.now();
-    if (needs.has('browser') && !(await ensureBrowser())) throw new Stop(NO_BROWSER);
+    if (needs.has('browser') && !(await ensureBrowser())) lacking.set('browser', 'Chromium, Chrome or Edge (or CHROMIUM_PATH)');
     await ensureGenerated();
     await ensureBuilt();
   };
@@ -164,19 +169,17 @@ await main(async () => {
   for (const { status, reason } of await Promise.allSettled([project(), install(needs)])) if (status === 'rejected') throw reason;
   fs.mkdirSync(results, { recursive: true });
 
-  const done = await runSteps(steps);
+  const done = await runSteps(steps.map((step) => ({ ...step, lacks: step.needs?.map((need) => lacking.get(need)).find(Boolean) })));
   say('');
-  for (const { name, passed, failed, time } of done) {
-    say(
-      `${failed > 0 ? 'FAILED' : 'passed'}  ${name.padEnd(8)} ${String(passed).padStart(5)} passed  ${String(failed).padStart(3)} failed  ${time.padStart(8)}`,
-    );
+  for (const step of done) {
+    const outcome = step.failed > 0 ? 'FAILED' : step.passed > 0 ? 'passed' : 'skipped';
+    say(`${outcome.padEnd(8)}${step.name.padEnd(8)} ${step.time.padStart(8)}  ${countsText(step)}`);
   }
   const flaky = done.flatMap((step) => step.flaky);
   if (flaky.length > 0) say(`\nFlaky tests, which passed only when they were run again: ${String(flaky.length)}`);
   for (const { name, error } of flaky) say(`  ${name}\n    ${error.split('\n')[0]}`);
-  const sum = (key) => done.reduce((total, step) => total + step[key], 0);
-  const failed = sum('failed');
   say(`\nIn all ${seconds(since)}; ${seconds(installed)} without \`npm ci\`.`);
-  say(`${String(sum('passed'))} passed, ${String(failed)} failed`);
-  return failed > 0 ? 1 : 0;
+  const { lines, code } = summaryOf(done, { strict: process.argv.includes('--strict') });
+  say(lines.join('\n'));
+  return code;
 });

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { testFiles } from './test-files.mjs';
 import { TEST_WORKERS } from './test-workers.js';
 
 /** The test files that take longest. */
@@ -24,9 +25,8 @@ class CheapestOrder extends BaseSequencer {
 export default defineConfig({
   root: path.resolve(import.meta.dirname, '..'),
   test: {
-    include: ['test/**/*.test.ts'],
+    include: testFiles(process.env.SPANDREL_STEP),
     setupFiles: ['test/support/derived.ts', 'test/support/pages.ts'],
-    exclude: ['test/host/**', 'test/oracle/**', 'test/bench/**', 'test/compatibility/*/project/**', 'node_modules/**'],
     // These limits only stop hanging tests: a busy machine takes ten times as long as an idle one.
     testTimeout: 600_000,
     hookTimeout: 600_000,

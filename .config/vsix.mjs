@@ -123,6 +123,9 @@ function shownPage(file) {
   return text;
 }
 
+/** The Marketplace loads pictures only over https. vsce turns this path into an address in the `repository` of package.json. */
+const withPicture = (page) => page.replace(/^## /m, '![A design with its metrics and its diagram](media/screenshot.png)\n\n## ');
+
 /** Copies the files of the package into a folder. */
 function copyFiles(stage, files) {
   for (const file of files) {
@@ -132,7 +135,7 @@ function copyFiles(stage, files) {
   const manifest = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'));
   for (const field of NPM_FIELDS) delete manifest[field];
   fs.writeFileSync(path.join(stage, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
-  fs.writeFileSync(path.join(stage, 'README.md'), shownPage(PAGE));
+  fs.writeFileSync(path.join(stage, 'README.md'), manifest.repository ? withPicture(shownPage(PAGE)) : shownPage(PAGE));
   fs.writeFileSync(path.join(stage, 'CHANGELOG.md'), shownPage('CHANGELOG.md'));
 }
 
@@ -159,7 +162,7 @@ export async function ensureVsix() {
     copyFiles(stage, files);
     // The package has no public repository, and all dependencies are bundled.
     const vsce = path.join(root, 'node_modules', '@vscode', 'vsce', 'vsce');
-    const args = [vsce, 'package', '--no-dependencies', '--allow-missing-repository', '--no-rewrite-relative-links', '-o', made];
+    const args = [vsce, 'package', '--no-dependencies', '--allow-missing-repository', '-o', made];
     const { code, output } = await run(process.execPath, args, { cwd: stage, timeout: 3 * 60_000 });
     if (code === 0) {
       fs.renameSync(made, vsix);

@@ -1,12 +1,13 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { interrupt } from '../bench/interrupted-writes.mjs';
 import { build, SHORT_CLI } from '../support/built.js';
 import { ROOT } from '../support/bundle.js';
 import { workspace } from './run.js';
 import { runs } from '../support/campaign.js';
+import { needs, POSIX } from '../support/platform.js';
 
 beforeAll(build);
 
@@ -15,7 +16,8 @@ test.each(['format', 'fix', 'export'] as const)('a kill during %s loses no data'
   expect((await interrupt(SHORT_CLI, name, { times: runs(1, 2), seed: 7 })).problems).toEqual([]);
 });
 
-describe.skipIf(process.platform === 'win32')('a write to a full disk', () => {
+describe('a write to a full disk', () => {
+  beforeEach(() => needs(POSIX));
   const SHOP = readFileSync(path.join(ROOT, 'examples/shop.arch'), 'utf8');
   // The file size limit of the shell, in blocks of 512 or 1,024 bytes, simulates a full disk.
   const limited = (blocks: number, cwd: string, args: string): { readonly exit: number | null; readonly err: string } => {

@@ -6,6 +6,7 @@ import { build, CLI, SHORT_CLI } from '../support/built.js';
 import { ROOT } from '../support/bundle.js';
 import { withoutThreads } from '../optimize/threads.js';
 import { workspace } from './run.js';
+import { FULL_DEVICE, needs, POSIX } from '../support/platform.js';
 
 const QUEUE = 'users u { rate: 80/s }\napp_server a { time: exponential(10ms) }\nu -> a\n';
 const LOST = `${QUEUE}scenario lost "It dies" {\n  at 20s: fail a for 10s\n  duration: 60s\n  expect availability(default) >= 99%\n}\nexpect utilisation(a) < 90%\n`;
@@ -200,6 +201,7 @@ describe('the process', () => {
   });
 
   test('rejects a device without an end', () => {
+    needs(POSIX);
     expect(spandrel('check /dev/zero')).toMatchObject({
       exit: 64,
       err: 'spandrel: /dev/zero is larger than 5 MiB, the most that is read\n',
@@ -207,6 +209,7 @@ describe('the process', () => {
   });
 
   test('prints no error when the reader closes the pipe early', () => {
+    needs(POSIX);
     const { stderr, status } = spawnSync('sh', ['-c', `"${process.execPath}" "${CLI}" kinds --format json | head -c 10`], {
       cwd,
       encoding: 'utf8',
@@ -215,6 +218,7 @@ describe('the process', () => {
   });
 
   test('keeps its exit code when the reader closes the pipe early', () => {
+    needs(POSIX);
     const lines = 'cache c { ttl: 250mz }\n'.repeat(3000);
     const script = `{ "${process.execPath}" "${CLI}" check - ; echo $? >&3; } 3>&2 2>/dev/null | head -1`;
     const { stderr } = spawnSync('sh', ['-c', script], { cwd, input: lines, encoding: 'utf8' });
@@ -222,6 +226,7 @@ describe('the process', () => {
   });
 
   test('keeps its results and exit code when standard error is closed', () => {
+    needs(POSIX);
     const shell = (pipeline: string): { stdout: string; status: number | null } =>
       spawnSync('sh', ['-c', pipeline.replace('spandrel', `"${process.execPath}" "${CLI}"`)], { cwd, encoding: 'utf8' });
     expect(shell('{ spandrel check queue.arch 2>&1 >/dev/null; echo $? >&3; } 3>&1 | true').stdout).toBe('');
@@ -235,23 +240,24 @@ describe('the process', () => {
     return [status, stderr];
   };
 
-  test
-    .runIf(existsSync('/dev/full'))
-    .each(['--help', 'solve queue.arch', 'solve queue.arch --watch', 'sweep queue.arch --vary a.replicas=1,2'])(
+  test.each(['--help', 'solve queue.arch', 'solve queue.arch --watch', 'sweep queue.arch --vary a.replicas=1,2'])(
     'reports a full disk for the output of %s',
     (args) => {
+      needs(FULL_DEVICE);
       expect(inShell(`spandrel ${args} > /dev/full`)).toEqual([64, 'spandrel: the output does not fit: the disk is full\n']);
     },
   );
 
   test('reports output of which only a part fits into its file', () => {
+    needs(POSIX);
     expect(inShell('ulimit -f 1; spandrel --help > help.txt')).toEqual([
       64,
       'spandrel: the output does not fit: the limit for the size of a file is reached\n',
     ]);
   });
 
-  test.runIf(existsSync('/dev/full'))('keeps its exit code when messages cannot be written', () => {
+  test('keeps its exit code when messages cannot be written', () => {
+    needs(FULL_DEVICE);
     expect(inShell('spandrel no-such-verb 2> /dev/full')).toEqual([64, '']);
   });
 

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { MAX_SIZE } from '../../src/files/read.js';
 import { workspace } from './run.js';
+import { needs, POSIX } from '../support/platform.js';
 
 interface Report {
   readonly findings: readonly {
@@ -79,7 +80,8 @@ describe('an import that cannot be read', () => {
     ).toEqual(['../../a.arch', '../../none', './link.arch', './folder'].map((each) => `\`${each}\` ${reason}`));
   });
 
-  test.skipIf(process.platform === 'win32')('may be a pipe, as a file or in a folder', async () => {
+  test('may be a pipe, as a file or in a folder', async () => {
+    needs(POSIX);
     const files = { 'design/main.arch': 'import "./parts/pipe.arch"\nimport "./parts"\n', 'design/parts/a.arch': '' };
     const pipe = (cwd: string): unknown => execFileSync('mkfifo', [path.join(cwd, 'design', 'parts', 'pipe.arch')]);
     expect(await messages(files, pipe)).toEqual([

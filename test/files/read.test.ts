@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { MAX_SIZE, readTextFile } from '../../src/files/read.js';
+import { needs, POSIX } from '../support/platform.js';
 
 let folder: string;
 const at = (name: string): string => path.join(folder, name);
@@ -37,12 +38,14 @@ it('gives the reason when a file cannot be read', async () => {
   expect(await readTextFile(at('binary/a.arch'))).toEqual({ error: 'is not in a directory', missing: false });
 });
 
-it.skipIf(process.platform === 'win32')('does not wait for the writer of a pipe', async () => {
+it('does not wait for the writer of a pipe', async () => {
+  needs(POSIX);
   execFileSync('mkfifo', [at('pipe.arch')]);
   expect(await readTextFile(at('pipe.arch'))).toEqual({ error: 'is not a regular file', missing: false });
 });
 
-it.skipIf(process.platform === 'win32')('reports missing permissions', async () => {
+it('reports missing permissions', async () => {
+  needs(POSIX);
   await writeFile(at('closed.arch'), '');
   await chmod(at('closed.arch'), 0o000);
   await chmod(folder, 0o755);

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Runs the suite in a real VS Code through @vscode/test-electron. By default this is the browser-based VS Code of .config/host; with
+// Runs the suite in a real VS Code. By default this is the browser-based VS Code of .config/host; with
 // VSCODE_DOWNLOAD=1 a downloaded desktop VS Code; with VSCODE_EXECUTABLE another installation. An argument selects tests by name.
 import fs from 'node:fs';
 import os from 'node:os';
@@ -8,7 +8,7 @@ import { runTests, TestRunFailedError } from '@vscode/test-electron';
 import * as esbuild from 'esbuild';
 import { QUIET_SETTINGS } from '../../.config/host/server.mjs';
 import { TEST_SETTINGS } from '../../.config/host/test-profile.mjs';
-import { root } from '../../.config/say.mjs';
+import { root, run } from '../../.config/say.mjs';
 
 const out = path.join(root, 'out', 'host');
 await esbuild.build({
@@ -31,20 +31,20 @@ const settings = path.join(temporary, 'user-data', 'User', 'settings.json');
 fs.mkdirSync(path.dirname(settings), { recursive: true });
 fs.writeFileSync(settings, JSON.stringify({ ...QUIET_SETTINGS, ...TEST_SETTINGS, 'files.autoSave': 'off' }));
 
-const download = process.env.VSCODE_DOWNLOAD === '1';
-const executable = process.env.VSCODE_EXECUTABLE ?? path.join(root, '.config/host/code.mjs');
+const extensionTestsPath = path.join(out, 'index.cjs');
+const launchArgs = [workspace, '--disable-extensions', `--user-data-dir=${path.join(temporary, 'user-data')}`];
+process.env.SPANDREL_REPORT ??= path.join(out, 'report.json');
+process.env.SPANDREL_FLAKY ??= path.join(out, 'flaky.json');
+process.env.SPANDREL_GREP = process.argv[2] ?? '';
+const { VSCODE_DOWNLOAD, VSCODE_EXECUTABLE } = process.env;
 try {
-  await runTests({
-    ...(download ? {} : { vscodeExecutablePath: executable }),
-    extensionDevelopmentPath: root,
-    extensionTestsPath: path.join(out, 'index.cjs'),
-    launchArgs: [workspace, '--disable-extensions', `--user-data-dir=${path.join(temporary, 'user-data')}`],
-    extensionTestsEnv: {
-      SPANDREL_REPORT: process.env.SPANDREL_REPORT ?? path.join(out, 'report.json'),
-      SPANDREL_FLAKY: process.env.SPANDREL_FLAKY ?? path.join(out, 'flaky.json'),
-      SPANDREL_GREP: process.argv[2] ?? '',
-    },
-  });
+  if (VSCODE_DOWNLOAD === '1' || VSCODE_EXECUTABLE)
+    await runTests({ vscodeExecutablePath: VSCODE_EXECUTABLE, extensionDevelopmentPath: root, extensionTestsPath, launchArgs });
+  else {
+    // `runTests` cannot start a script on Windows.
+    const args = [...launchArgs, `--extensionDevelopmentPath=${root}`, `--extensionTestsPath=${extensionTestsPath}`];
+    process.exitCode = (await run(process.execPath, ['.config/host/code.mjs', ...args], { show: true })).code;
+  }
 } catch (error) {
   if (!(error instanceof TestRunFailedError)) console.error(error);
   process.exitCode = 1;

@@ -6,7 +6,8 @@ import { isCampaign } from '../support/campaign.js';
 import { checkTypes, synthesise, writeProject } from './cdk/check.js';
 import { COMBINATIONS } from './edits/design.js';
 import { checkTerraform } from './terraform/check.js';
-import { hasTerraform } from './terraform/run.js';
+import { TERRAFORM } from './terraform/run.js';
+import { has } from '../support/platform.js';
 
 const architecture = await design(COMBINATIONS);
 
@@ -18,7 +19,7 @@ const forwarding = (actions: string[][]): string[] =>
     .map(String)
     .sort();
 
-if (await hasTerraform()) {
+if (has(TERRAFORM)) {
   test('Terraform authenticates each route, isolates failing records, shares the Keyspaces endpoint and logs to us-east-1', async () => {
     const { plan: applied, resources } = await checkTerraform(exportArchitecture(architecture, 'terraform').files, 'build');
     expect(applied).toMatchObject({ code: 0, stderr: '' });

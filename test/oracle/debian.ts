@@ -1,5 +1,6 @@
 /** Tools from Debian packages that npm does not have. They are used from the path if installed, and otherwise unpacked next to the tests. */
 import { existsSync, mkdirSync, readdirSync } from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { run, type Ran } from './terraform/run.js';
@@ -41,7 +42,7 @@ async function unpack(name: string, packages: readonly string[]): Promise<string
 
 /** The environment in which programs find the unpacked libraries. */
 function around(folder: string): NodeJS.ProcessEnv {
-  return { ...process.env, LD_LIBRARY_PATH: path.join(folder, 'usr/lib/x86_64-linux-gnu') };
+  return { ...process.env, LD_LIBRARY_PATH: path.join(folder, `usr/lib/${os.machine()}-linux-gnu`) };
 }
 
 async function works(tools: Tools): Promise<boolean> {

@@ -8,7 +8,7 @@ import { NAMES } from './designs.js';
 import { toProve } from './proven.js';
 import { checkFormat, checkTerraform } from './terraform/check.js';
 import { policyFindings } from './terraform/policy.js';
-import { hasTerraform } from './terraform/run.js';
+import { TERRAFORM } from './terraform/run.js';
 import { awsSchema } from './terraform/schema.js';
 import { staticProblems } from './terraform/static-check.js';
 import { example } from '../export/design.js';
@@ -16,8 +16,8 @@ import { isCampaign } from '../support/campaign.js';
 import { exportArchitecture } from '../../src/export/index.js';
 import { plan as planOf } from '../../src/clouds/aws/planner/plan.js';
 import { checkTypes, synthesise, writeProject } from './cdk/check.js';
+import { has } from '../support/platform.js';
 
-const terraformIsHere = await hasTerraform();
 const elsewhere: readonly string[] = NAMES;
 const names = readdirSync('examples')
   .filter((file) => file.endsWith('.arch'))
@@ -32,7 +32,7 @@ const files = new Map(
   await Promise.all(names.map(async (name) => [name, exportArchitecture(await example(`${name}.arch`), 'terraform').files] as const)),
 );
 
-if (terraformIsHere) {
+if (has(TERRAFORM)) {
   test('all are formatted', async () => {
     expect(await checkFormat(files)).toMatchObject({ code: 0, stdout: '' });
   });
@@ -42,7 +42,7 @@ test.concurrent.each(toProve('examples', files, names.slice(0, 1)))('%s', async 
   const module = files.get(name)!;
   expect(module.length).toBeGreaterThan(0);
   expect(await staticProblems(module, awsSchema())).toEqual([]);
-  if (!terraformIsHere || !isCampaign) return;
+  if (!TERRAFORM.isMet || !isCampaign) return;
   const { validate, plan, again, test: own, resources } = await checkTerraform(module);
   expect(validate).toMatchObject({ valid: true, diagnostics: [] });
   expect(plan).toMatchObject({ code: 0, stderr: '' });

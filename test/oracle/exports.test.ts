@@ -8,20 +8,14 @@ import { toProve } from './proven.js';
 import { checkFormat, checkTerraform, type TerraformResult } from './terraform/check.js';
 import { terraformFacts } from './terraform/facts.js';
 import { policyFindings } from './terraform/policy.js';
-import { hasTerraform, terraformRun, type Ran } from './terraform/run.js';
+import { TERRAFORM, terraformRun, type Ran } from './terraform/run.js';
 import { awsSchema } from './terraform/schema.js';
 import { staticProblems } from './terraform/static-check.js';
 import { block, list } from '../../src/export/terraform/hcl.js';
 import { printFile } from '../../src/export/terraform/print.js';
 import type { Party } from '../../src/clouds/aws/resources/plan.js';
 import { HOSTILE } from '../export/hostile.js';
-
-const terraformIsHere = await hasTerraform();
-if (!terraformIsHere && !process.env.CI) {
-  process.stderr.write(
-    'There is no terraform here: the Terraform exports are parsed and held against the schema, but neither validated nor planned, and not compared with the CDK’s.\n',
-  );
-}
+import { has } from '../support/platform.js';
 
 interface Proof {
   readonly design: Design;
@@ -59,9 +53,9 @@ beforeAll(async ({}, suite) => {
   const all = (await designs()).filter(({ name }) => names.has(name));
   if (all.length === 0) return;
   const projects = all.map((design) => writeProject(design.name, design.cdk, design.plan));
-  if (terraformIsHere) format = await checkFormat(new Map(all.map((design) => [design.name, design.terraform])));
+  if (TERRAFORM.isMet) format = await checkFormat(new Map(all.map((design) => [design.name, design.terraform])));
   const checked = new Map<Design, Proof['terraform']>();
-  const waiting = terraformIsHere ? [...all] : [];
+  const waiting = TERRAFORM.isMet ? [...all] : [];
   const checkAll = async (): Promise<void> => {
     for (let design = waiting.shift(); design; design = waiting.shift())
       checked.set(design, await checkTerraform(design.terraform).catch((error: unknown) => new Error(String(error))));
@@ -83,10 +77,6 @@ const terraform = (name: string): TerraformResult => {
   if (result instanceof Error) throw result;
   return result;
 };
-
-test('CI has Terraform', () => {
-  expect(terraformIsHere || !process.env.CI).toBe(true);
-});
 
 describe.each(NAMES)('%s', (name) => {
   test('Terraform: matches the HCL syntax and the provider schema', async () => {
@@ -118,7 +108,7 @@ describe.each(NAMES)('%s', (name) => {
   });
 });
 
-if (terraformIsHere) {
+if (has(TERRAFORM)) {
   describe.each(NAMES)('%s', (name) => {
     test('Terraform: is formatted', () => {
       expect(format.stdout.split('\n').filter((line) => line.includes(`${name}/`))).toEqual([]);
@@ -180,7 +170,7 @@ if (terraformIsHere) {
   });
 }
 
-if (terraformIsHere) {
+if (has(TERRAFORM)) {
   describe('The resources of the shop', () => {
     test('match its databases, cache and services', () => {
       const { databases, caches, services, budgets } = terraformFacts(terraform('shop').resources);
@@ -231,7 +221,7 @@ if (terraformIsHere) {
   });
 }
 
-if (terraformIsHere) {
+if (has(TERRAFORM)) {
   describe('Texts that look like code', () => {
     test('are unchanged in the resources', () => {
       const described = (resources: TerraformResult['resources']): unknown[] =>

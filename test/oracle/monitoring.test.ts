@@ -7,17 +7,9 @@ import { debianTools } from './debian.js';
 import { containerDesigns } from './container-designs.js';
 import { exportArchitecture, type ExportFile, type ExportTarget } from '../../src/export/index.js';
 import type { Architecture } from '../../src/model/index.js';
+import { has } from '../support/platform.js';
 
 const tools = await debianTools();
-if (!tools && !process.env.CI) {
-  process.stderr.write(
-    'There are no promtool, amtool and haproxy here, and no Debian to get them from: rules, routes and balancers are not held against them.\n',
-  );
-}
-
-test('CI has the tools', () => {
-  expect(tools !== null || !process.env.CI).toBe(true);
-});
 
 const root = mkdtempSync(path.join(os.tmpdir(), 'monitoring-'));
 const architectures = new Map((await containerDesigns()).map(({ name, architecture }) => [name, architecture] as const));
@@ -34,7 +26,7 @@ function written(name: string, architecture: Architecture, target: ExportTarget,
   return folder;
 }
 
-if (tools) {
+if (has({ what: 'promtool, amtool and haproxy', isMet: tools !== null })) {
   describe.each([...architectures])('%s', (name, architecture) => {
     let folder: string;
     beforeAll(() => {

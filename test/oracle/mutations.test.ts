@@ -8,12 +8,13 @@ import { designs, type Design } from './designs.js';
 import { checkFormat, checkTerraform } from './terraform/check.js';
 import { terraformFacts } from './terraform/facts.js';
 import { policyFindings } from './terraform/policy.js';
-import { hasTerraform, type Ran } from './terraform/run.js';
+import { TERRAFORM, type Ran } from './terraform/run.js';
 import { awsSchema } from './terraform/schema.js';
 import { staticProblems } from './terraform/static-check.js';
 import { isCampaign } from '../support/campaign.js';
+import { has } from '../support/platform.js';
 
-const runsTerraform = isCampaign && (await hasTerraform());
+const runsTerraform = isCampaign && has(TERRAFORM);
 const all = new Map((await designs()).map((design) => [design.name, design]));
 const shop = all.get('shop')!;
 

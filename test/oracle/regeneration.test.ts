@@ -5,7 +5,8 @@ import { expect, test } from 'vitest';
 import { exportArchitecture, reconcile } from '../../src/export/index.js';
 import { design } from '../export/design.js';
 import { filledIn } from './terraform/check.js';
-import { hasTerraform, terraformRun } from './terraform/run.js';
+import { TERRAFORM, terraformRun } from './terraform/run.js';
+import { has } from '../support/platform.js';
 
 const BEFORE = `
   region east "us-east-1" { zones: 2 }
@@ -19,12 +20,6 @@ const BEFORE = `
 
 const RENAMED = BEFORE.replaceAll('orders', 'purchases').replaceAll('files', 'pictures').replaceAll('sessions', 'logins');
 const MORE = `region west "eu-west-1" { zones: 2 }\n${RENAMED.replace('zones: 2', 'zones: 3')}\nsql_database copies { in: west }`;
-
-const terraformIsHere = await hasTerraform();
-
-test('CI has Terraform', () => {
-  expect(terraformIsHere || !process.env.CI).toBe(true);
-});
 
 /** The action of a plan for each resource that it changes. */
 async function changes(after: string, from: string | null): Promise<ReadonlyMap<string, string>> {
@@ -54,7 +49,7 @@ async function changes(after: string, from: string | null): Promise<ReadonlyMap<
   }
 }
 
-if (terraformIsHere) {
+if (has(TERRAFORM)) {
   test('renamed components are moved, without created or deleted resources', async () => {
     const done = await changes(RENAMED, 'manifest');
     expect([...done].filter(([, action]) => action !== 'update')).toEqual([]);

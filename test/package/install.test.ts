@@ -6,6 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ensureBuilt } from '../../.config/fresh.mjs';
 import { ensureNpmPackage, tgz } from '../../.config/package.mjs';
+import { invocation } from '../../.config/processes.mjs';
 
 // Installs the package in an empty project outside the checkout and uses it there. `npm run verify:git-install` does the same with a git URL.
 
@@ -25,13 +26,14 @@ let files: readonly string[] = [];
 /** Runs a program in the project, without the settings that `npm run` gives its scripts. */
 function run(command: string, args: readonly string[], minutes = 5): Ended {
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_|^INIT_CWD$|^NODE_ENV$/i.test(name)));
-  const { status, stdout, stderr } = spawnSync(command, args, {
-    cwd: project,
-    env: { ...env, NO_COLOR: '1' },
-    encoding: 'utf8',
-    shell: process.platform === 'win32',
-    timeout: minutes * MINUTE,
-  });
+  const { status, stdout, stderr } = spawnSync(
+    ...invocation(command, args, {
+      cwd: project,
+      env: { ...env, NO_COLOR: '1' },
+      encoding: 'utf8',
+      timeout: minutes * MINUTE,
+    }),
+  );
   return { code: status, stdout, stderr };
 }
 

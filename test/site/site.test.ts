@@ -19,6 +19,7 @@ import { build } from '../support/built.js';
 import { ROOT } from '../support/bundle.js';
 import { isCampaign } from '../support/campaign.js';
 import { serveSite } from './serve.mjs';
+import { END_OF_TEXT, START_OF_TEXT } from '../support/keys.js';
 
 const { cwd: folder, spandrel } = workspace();
 const EXAMPLES = readdirSync(path.join(ROOT, 'examples'), { recursive: true, encoding: 'utf8' })
@@ -49,8 +50,8 @@ const press = async (...keys: string[]): Promise<void> => {
 
 /** Puts the cursor before the first occurrence of a word. */
 async function find(word: string): Promise<void> {
-  await page.locator('.cm-content').press('Control+Home');
-  await press('Control+f', 'Control+a');
+  await page.locator('.cm-content').press(START_OF_TEXT);
+  await press('ControlOrMeta+f', 'ControlOrMeta+a');
   await page.keyboard.type(`${word}\n`);
   await press('Escape', 'ArrowLeft');
 }
@@ -170,7 +171,7 @@ describe('the site in a folder of a web server', () => {
     await page.goto(site.address + (await linkOf(before)));
     await page.locator('html[data-loaded]').waitFor({ state: 'attached' });
     await page.locator('.cm-line').first().click();
-    await press('Control+End');
+    await press(END_OF_TEXT);
     // The timer that stores an edit never ends, however slow the machine is.
     await page.evaluate('window.setTimeout = () => 0');
     await page.keyboard.insertText(' // last');
@@ -210,7 +211,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     // 10/s × 10 ms on one replica.
     await page.locator('.cm-line', { hasText: 'app_server' }).locator('.hint', { hasText: '10%' }).waitFor();
     await find('api');
-    await press('Control+k', 'Control+i');
+    await press('ControlOrMeta+k', 'ControlOrMeta+i');
     await page.locator('.cm-tooltip-hover', { hasText: MARKUP }).waitFor();
     await page.getByRole('button', { name: 'Simulate…' }).click();
     await page.getByRole('dialog').getByRole('button', { name: MARKUP }).click();
@@ -226,10 +227,10 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await diagram().locator('.node', { hasText: 'guests' }).waitFor({ state: 'attached' });
 
     await find('db');
-    await press('Control+.');
+    await press('ControlOrMeta+.');
     await page.getByRole('button', { name: 'Add replicas: 1' }).waitFor();
     if (isCampaign) expect(await violations()).toEqual([]);
-    await press('Enter', 'Control+End');
+    await press('Enter', END_OF_TEXT);
     await page.keyboard.type('cac');
     await page.locator('.cm-completionInfo', { hasText: 'Redis' }).waitFor();
     await expect.poll(async () => (await press('Tab'), page.locator('.cm-snippetField').count())).toBeGreaterThan(0);
@@ -291,7 +292,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     const before = await linkedText();
     await follow('Manual');
     await follow('Design');
-    await page.locator('.cm-content').press('Control+End');
+    await page.locator('.cm-content').press(END_OF_TEXT);
     await page.keyboard.insertText('// later\n');
     await page.goBack();
     await page.getByRole('searchbox').waitFor();
@@ -303,7 +304,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
   if (isCampaign)
     test('refuses to draw more than its limit', async () => {
       const kinds = Array.from({ length: 9 }, (_, level) => `kind k${level + 1} { k${level} a  k${level} b }\n`).join('');
-      await page.locator('.cm-content').press('Control+End');
+      await page.locator('.cm-content').press(END_OF_TEXT);
       await page.keyboard.insertText(`kind k0 { region r }\n${kinds}k9 all\n`);
       await page.getByText("exceeds the playground's limit of 1,000 components").waitFor();
     });
@@ -324,7 +325,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await page.evaluate(`for (let second = 0; second <= ${BUSY_SECONDS}; second++) tick()`);
     await page.getByText(`did not answer for ${BUSY_SECONDS} seconds`).waitFor();
     await ended;
-    await page.locator('.cm-content').press('Control+a');
+    await page.locator('.cm-content').press('ControlOrMeta+a');
     await press('Delete');
     await page.keyboard.insertText('app_server again');
     await expect.poll(linkedText).toBe('app_server again');
@@ -345,7 +346,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await expect.poll(linkedText).toMatch(/sql_database db.*api -> db/s);
     expect(await linkedText()).not.toContain('hunter2');
     await page.locator('.cm-content:focus').waitFor();
-    await press('Control+z');
+    await press('ControlOrMeta+z');
     await expect.poll(linkedText).toBe(before);
   });
 

@@ -8,6 +8,7 @@ import { SHOP, SHOP_RESULTS } from '../diagram/shop.js';
 import { axeViolations } from '../support/axe.js';
 import { choose } from '../support/diagram-controls.js';
 import { heard, node, panelTests, tell } from './panel.js';
+import { REDO } from '../support/keys.js';
 
 const SHOP_GRAPH = graphOf(SHOP, { results: SHOP_RESULTS, findings: [], view: null });
 const { open, draw } = panelTests();
@@ -165,7 +166,7 @@ describe('changing a component', () => {
   test('deletes it, and supports undo and redo', async () => {
     const page = await shop();
     await node(page, 'Storefront').focus();
-    for (const key of ['Delete', 'Control+z', 'Control+Shift+z', 'Control+y']) await page.keyboard.press(key);
+    for (const key of ['Delete', 'ControlOrMeta+z', 'ControlOrMeta+Shift+z', REDO]) await page.keyboard.press(key);
     expect(await heard(page)).toEqual([
       { type: 'edit', change: { edit: 'delete', component: 'web' } },
       { type: 'undo' },
@@ -197,7 +198,7 @@ describe('changing a component', () => {
     await replicas.press('Escape');
     expect(await replicas.inputValue()).toBe('20');
     // A field without typed text passes undo on to the source.
-    await replicas.press('Control+z');
+    await replicas.press('ControlOrMeta+z');
     expect(await heard(page)).toEqual([{ type: 'undo' }]);
     await replicas.press('Tab');
     expect(await edits(page)).toEqual([]);

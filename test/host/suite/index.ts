@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Mocha from 'mocha';
+import { skipped } from './skips.js';
 
 /** Called by VS Code in its extension host. Rejects when a test failed. */
 export async function run(): Promise<void> {
@@ -11,7 +12,6 @@ export async function run(): Promise<void> {
     slow: 10_000,
     retries: 1,
     forbidOnly: true,
-    forbidPending: true,
     grep: process.env.SPANDREL_GREP ?? '',
   });
   // Loading a file registers its suites with the current Mocha instance.
@@ -31,11 +31,13 @@ export async function run(): Promise<void> {
     let passed = 0;
     const errors = new Map<string, string>();
     const flaky: { name: string; error: string }[] = [];
-    const runner = mocha.run((failures) => {
+    const runner = mocha.run((failed) => {
+      // A skip without a reason is a failure.
+      const failures = failed + runner.stats.pending - skipped.length;
       const report = process.env.SPANDREL_REPORT;
       if (report) {
         mkdirSync(path.dirname(report), { recursive: true });
-        writeFileSync(report, JSON.stringify({ passed, failed: failures }));
+        writeFileSync(report, JSON.stringify({ passed, failed: failures, skipped }));
       }
       if (process.env.SPANDREL_FLAKY) writeFileSync(process.env.SPANDREL_FLAKY, JSON.stringify(flaky));
       if (failures > 0) reject(new Error(`${failures} tests failed.`));

@@ -4,6 +4,7 @@ import { randomFillSync } from 'node:crypto';
 import { afterEach, describe, it } from 'mocha';
 import * as vscode from 'vscode';
 import { closeAll, diagnostics, file, hover, after, open, openText, until } from './editor.js';
+import { skipWithout } from './skips.js';
 
 /** Checks that the server still responds for a valid file. */
 async function answers(): Promise<void> {
@@ -59,7 +60,8 @@ describe('bad input', function () {
     await vscode.workspace.fs.delete(file('huge.arch'));
   });
 
-  it('a server that exits is restarted with the current text', async () => {
+  it('a server that exits is restarted with the current text', async function () {
+    if (process.platform === 'win32') skipWithout('ps', this);
     const editor = await openText('again.arch', 'users u { rate: 1/s }\n');
     await until('a server', servers, (found) => found.length > 0);
     await editor.edit((edit) => {

@@ -7,6 +7,7 @@ import { axeViolations } from '../../support/axe.js';
 import { choose, filter } from '../../support/diagram-controls.js';
 import { drawingIn } from './drawing.js';
 import { middle, Workbench } from './workbench.js';
+import { REDO } from '../../support/keys.js';
 
 let code: Workbench;
 
@@ -34,7 +35,7 @@ test('dragging a kind from the palette into a place adds it there in the source'
   await kind.dragTo(ground, { targetPosition: { x: 20, y: height - 6 } });
   await node('new_cache').click();
   await code.text.locator('.view-line', { hasText: /cache.new_cache.*in:.virginia/ }).waitFor();
-  await press('Control+z');
+  await press('ControlOrMeta+z');
   await node('new_cache').waitFor({ state: 'detached' });
 });
 
@@ -48,7 +49,7 @@ test('while the file has errors, the last valid diagram is shown with a notice',
   await code.page.keyboard.type(' {{{');
   await stale().waitFor();
   await expect.poll(() => code.panel.locator('g.node').count()).toBeGreaterThan(3);
-  for (let undone = 0; undone < 5; undone++) await code.page.keyboard.press('Control+z');
+  for (let undone = 0; undone < 5; undone++) await code.page.keyboard.press('ControlOrMeta+z');
   await stale().waitFor({ state: 'hidden' });
 });
 
@@ -79,7 +80,7 @@ test('adding, titling and connecting a component in the diagram changes the sour
   await code.page.keyboard.press('Delete');
   await expect.poll(lines).not.toMatch(/new_cache/);
   await node('web').focus();
-  await code.page.keyboard.press('Control+z');
+  await code.page.keyboard.press('ControlOrMeta+z');
   await says(/web -> new_cache/);
   await node('Pages').waitFor();
 });
@@ -100,10 +101,10 @@ test('a property can be edited in the details panel, opened from the context men
   }
   await node('web').click();
   for (const [key, count] of [
-    ['Control+z', 8],
-    ['Control+z', 7],
-    ['Control+y', 8],
-    ['Control+z', 7],
+    ['ControlOrMeta+z', 8],
+    ['ControlOrMeta+z', 7],
+    [REDO, 8],
+    ['ControlOrMeta+z', 7],
   ] as const) {
     await press(key);
     await says(`replicas: ${count}`);
@@ -123,7 +124,7 @@ test('Apply writes a what-if as one undo step', async () => {
   await code.panel.getByRole('button', { name: 'Apply' }).click();
   await says(/rate: 800\/s[\s\S]*replicas: 8/);
   await code.panel.getByText('What-if: no changes').waitFor();
-  await press('Control+z');
+  await press('ControlOrMeta+z');
   await expect.poll(lines).toBe(before);
   await code.panel.getByRole('button', { name: 'Close What If' }).click();
 });
@@ -137,7 +138,7 @@ test('dragging a card pins it in the source, and one undo removes the pin', asyn
   await says(/arranges: components[\s\S]*pin\(db, right: \d+, down: \d+\)/);
   await expect.poll(() => node('db').getAttribute('transform')).not.toBe(position);
   await node('db').focus();
-  await press('Control+z');
+  await press('ControlOrMeta+z');
   await expect.poll(lines).not.toMatch(/arranges/);
   await expect.poll(() => node('db').getAttribute('transform')).toBe(position);
 });
@@ -171,7 +172,7 @@ test('dragging from one component to another connects them', async () => {
   await code.page.mouse.up();
   await says(/visitors -> web/);
   await node('web').focus();
-  await code.page.keyboard.press('Control+z');
+  await code.page.keyboard.press('ControlOrMeta+z');
   await expect.poll(lines).not.toMatch(/visitors -> web/);
 });
 
@@ -183,7 +184,7 @@ test('a reloaded window restores the diagram with its edge routing, also from a 
   await choose(code.panel, 'Curved Lines');
   await expectCurved();
   await code.clickText('users');
-  await code.page.keyboard.press('Control+s');
+  await code.page.keyboard.press('ControlOrMeta+s');
   // The title of the tab can appear before or after the panel.
   const saved = (): string => readFileSync(path.join(code.folder, 'first.arch'), 'utf8');
   await expect.poll(saved, { timeout: 30_000 }).toMatch(/replicas: 7[\s\S]*"Pages"/);

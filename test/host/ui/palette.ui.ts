@@ -4,6 +4,8 @@ import path from 'node:path';
 import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Workbench } from './workbench.js';
+import { needs, POSIX } from '../../support/platform.js';
+import { END_OF_TEXT } from '../../support/keys.js';
 
 let code: Workbench;
 
@@ -51,10 +53,10 @@ test('the command palette runs a scenario, and the results link to the source', 
   // The run is outdated after an edit, and current again when the new line is deleted.
   expect(await outdated.count()).toBe(0);
   await code.toText('failover.arch');
-  await code.page.keyboard.press('Control+End');
+  await code.page.keyboard.press(END_OF_TEXT);
   await code.page.keyboard.insertText('cache added');
   await outdated.waitFor();
-  await code.page.keyboard.press('Control+Shift+K');
+  await code.page.keyboard.press('ControlOrMeta+Shift+K');
   await outdated.waitFor({ state: 'detached' });
   await slider.focus();
   await code.page.keyboard.press('F1');
@@ -165,6 +167,7 @@ function mcpServers(): number {
 
 // This test closes the window, so it comes last.
 test('the MCP server is listed, starts on demand and stops with the window', async () => {
+  needs(POSIX);
   // The chat features of VS Code must not reach their services.
   await code.page.route(
     ({ hostname }) => hostname !== '127.0.0.1',

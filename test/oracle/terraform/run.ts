@@ -1,5 +1,5 @@
 /** Runs Terraform with an exported module, attached to the provider of these tests. */
-import { execFile } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -72,10 +72,8 @@ export function run(command: string, args: readonly string[], cwd: string, env: 
   });
 }
 
-/** Returns true if Terraform is installed. */
-export async function hasTerraform(): Promise<boolean> {
-  return (
-    (await run('terraform', ['version'], os.tmpdir(), { ...process.env, CHECKPOINT_DISABLE: '1', TF_CLI_CONFIG_FILE: '/dev/null' }))
-      .code === 0
-  );
-}
+/** The provider of these tests listens on a Unix socket. */
+export const TERRAFORM = {
+  what: 'Terraform on Linux or macOS',
+  isMet: process.platform !== 'win32' && spawnSync('terraform', ['version'], { env: ENVIRONMENT }).status === 0,
+};

@@ -1,0 +1,1 @@
+export function testFiles(step: string | undefined): string[];

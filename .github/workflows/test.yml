@@ -1,0 +1,45 @@
+name: Test
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          # Linux has every tool, so no test may be skipped there.
+          - { os: ubuntu-24.04, node: '20.19', options: --strict }
+          - { os: macos-latest, node: '22' }
+          - { os: windows-latest, node: '24' }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 90
+    steps:
+      - run: git config --global core.autocrlf true
+        if: runner.os == 'Windows'
+      - uses: actions/checkout@v4
+        with:
+          path: my projects/spandrel
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: ${{ matrix.node }}
+      - uses: hashicorp/setup-terraform@v3
+        if: runner.os != 'Windows'
+        with:
+          terraform_version: '~1.11'
+          terraform_wrapper: false
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends prometheus prometheus-alertmanager haproxy
+        if: runner.os == 'Linux'
+      - run: npm test -- ${{ matrix.options }}
+        working-directory: my projects/spandrel
