@@ -9,7 +9,7 @@ import { main, root, say, step, Stop } from '../say.mjs';
 const CODE_SERVER = '4.139.1'; // Contains VS Code 1.139.1.
 // That version of VS Code needs Node 24. The packages of the platforms do not all have the same releases.
 const NODE = '24.18.0 - 24.21.0';
-const REVISION = 1; // Increase this number when the steps below change.
+const REVISION = 2; // Increase this number when the steps below change.
 
 export const hostFolder = process.env.VSCODE_HOST_DIR ?? path.join(root, '.vscode-test', 'host');
 /** The npm packages with Node 24. */
@@ -67,6 +67,9 @@ export async function ensureHost() {
   for (const part of ['extensions/copilot', 'node_modules/@github', 'node_modules/@microsoft/mxc-sdk', 'node_modules/@devcontainers']) {
     fs.rmSync(path.join(vscode, part), { recursive: true, force: true });
   }
+  // On Windows, the server ends at its start without this native module. It reads optional values with it, such as an id for telemetry.
+  const registry = path.join(vscode, 'node_modules/@vscode/windows-registry/dist/index.js');
+  if (process.platform === 'win32') fs.writeFileSync(registry, 'exports.GetStringRegKey = exports.GetDWORDRegKey = () => undefined;\n');
   fs.writeFileSync(stampFile, stamp);
 }
 

@@ -113,12 +113,21 @@ export async function startServer({
   };
 }
 
+/** Links a folder. A file system without links, such as exFAT, gets a copy of these parts of it. */
+export function linkFolder(folder, link, parts = ['.']) {
+  try {
+    fs.symlinkSync(folder, link, 'junction');
+  } catch {
+    for (const part of parts) fs.cpSync(path.join(folder, part), path.join(link, part), { recursive: true });
+  }
+}
+
 /** Links this checkout into a folder of installed extensions, so that every new window uses the latest build. */
 export function linkExtension(extensionsDir) {
   const { publisher, name, version } = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'));
   fs.rmSync(extensionsDir, { recursive: true, force: true });
   fs.mkdirSync(extensionsDir, { recursive: true });
-  fs.symlinkSync(root, path.join(extensionsDir, `${publisher}.${name}-${version}`), 'junction');
+  linkFolder(root, path.join(extensionsDir, `${publisher}.${name}-${version}`), ['package.json', 'dist', 'docs', 'media', 'syntaxes']);
 }
 
 /** A path as VS Code has it in a URI: `/c:/My%20Designs` for `C:\My Designs`. */

@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { serverMain } from './install.mjs';
+import { linkFolder } from './server.mjs';
 
 /** A browser without a graphics card draws animations, shadows and round corners on the processor. */
 export const TEST_SETTINGS = {
@@ -48,6 +49,6 @@ const BUILT_IN = ['theme-defaults', 'markdown-basics', 'markdown-language-featur
 /** Links these extensions into a new folder, and returns the arguments of a server that has no others. */
 export function builtInExtensions(folder) {
   fs.mkdirSync(folder, { recursive: true });
-  for (const name of BUILT_IN) fs.symlinkSync(path.join(serverMain, '../../extensions', name), path.join(folder, name), 'junction');
+  for (const name of BUILT_IN) linkFolder(path.join(serverMain, '../../extensions', name), path.join(folder, name));
   return ['--builtin-extensions-dir', folder];
 }
