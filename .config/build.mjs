@@ -155,8 +155,7 @@ const INPUTS = [
   'tsconfig.json',
   'package.json',
   'package-lock.json',
-  '.config/build.mjs',
-  '.config/browser-programs.mjs',
+  '.config',
 ];
 const stampFile = path.join(root, 'dist', '.inputs');
 const inputs = () => fingerprint(filesBelow(INPUTS));

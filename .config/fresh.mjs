@@ -61,82 +61,9 @@ export function fingerprint(files) {
   return hash.digest('hex');
 }
 
-const stamps = path.join(root, 'node_modules', '.cache', 'spandrel');
-
-/**
- * Runs `make` unless its outputs exist and were made from the same inputs. `inputs` are files and folders; `outputs` must exist afterwards.
- * The inputs are hashed before `make` runs, so that a change during the run is detected the next time.
- */
-export async function ensureMade(name, { inputs, outputs, skip }, make) {
-  const stampFile = path.join(stamps, name);
-  const now = fingerprint(filesBelow(inputs, { skip }));
-  const missing = () => outputs.filter((file) => !fs.existsSync(path.join(root, file)));
-  if (missing().length === 0 && fs.existsSync(stampFile) && fs.readFileSync(stampFile, 'utf8') === now) return false;
-  fs.rmSync(stampFile, { force: true });
-  await make();
-  if (missing().length > 0) throw new Stop(`${name}: ${missing().join(', ')} was not written.`);
-  fs.mkdirSync(stamps, { recursive: true });
-  fs.writeFileSync(stampFile, now);
-  return true;
-}
-
-/**
- * Runs `npm run generate` when the grammar, the standard library or the simulator kernel changed. It generates the parser, the types of the
- * kinds and the WebAssembly module.
- */
-export async function ensureGenerated() {
-  const library = filesBelow(['src/kinds'])
-    .filter((file) => file.endsWith('.arch') || file.endsWith('.svg') || file.endsWith('index.ts'))
-    .map((file) => path.relative(root, file));
-  const made = await ensureMade(
-    'generate',
-    {
-      inputs: [
-        ...library,
-        'language/grammar',
-        'language/parser',
-        'language/references',
-        'language/services',
-        'language/types',
-        'language/workspace/serialized-tree.ts',
-        'langium-config.json',
-        '.config/generate-kinds.ts',
-        '.config/generate-icons.ts',
-        '.config/generate-logos.mjs',
-        '.config/logos.mjs',
-        '.config/generate-snippets.ts',
-        'src/simulator/kernel',
-        'src/network/hash32.ts',
-        'src/network/replicas-wanted.ts',
-        '.config/generate-kernel.ts',
-        '.config/fold-addresses.ts',
-        'src/export/cdk/library',
-        'src/export/grafana-permissions.ts',
-        'src/clouds/aws/resources/plan.ts',
-        'src/clouds/aws/planner/security-defaults.ts',
-        '.config/generate-constructs.ts',
-        'examples',
-        '.config/generate-examples.ts',
-        'node_modules/assemblyscript/package.json',
-        'node_modules/langium-cli/package.json',
-      ],
-      outputs: [
-        'language/generated/ast.ts',
-        'language/generated/grammar.ts',
-        'src/modelling/generated/kinds.ts',
-        'src/modelling/generated/library.ts',
-        'src/modelling/generated/icons.ts',
-        'src/modelling/generated/logos.ts',
-        'src/kinds/generated/definitions.ts',
-        'syntaxes/generated/arch.code-snippets',
-        'src/simulator/generated/kernel.ts',
-        'src/export/cdk/generated/library.ts',
-        'src/files/generated/examples.ts',
-      ],
-    },
-    () => step('Generating the parser, the kinds and the compiled kernel (npm run generate)', 'npm', ['run', '--silent', 'generate']),
-  );
-  if (!made) say('The generated parser, kinds and kernel are up to date.');
+/** Runs the generators whose files have changed. */
+export function ensureGenerated() {
+  return step('Updating the generated code (npm run generate)', process.execPath, ['.config/generate.mjs']);
 }
 
 /** Builds dist/ when a source changed. */

@@ -2,8 +2,7 @@
 // src/simulator/kernel/native.ts); `rewritten` lists the exceptions. The module is stored as text in src/simulator/generated/, so that every
 // bundle contains it.
 import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -64,11 +63,7 @@ const FEATURES = ['bulk-memory', 'nontrapping-float-to-int', 'sign-ext', 'mutabl
 const OPTIMISATIONS = [...FEATURES, '--low-memory-unused'];
 /** Common subexpressions of addresses are not shared before folding, because their constants could no longer be folded. */
 const BEFORE_FOLDING = ['-O3', '--skip-pass=local-cse'];
-const { version } = JSON.parse(sourceText(path.join(assemblyscript, 'package.json'))) as { version: string };
-const mark = createHash('sha256')
-  .update(JSON.stringify([[...sources], OPTIONS, OPTIMISATIONS, BEFORE_FOLDING, version]))
-  .digest('hex');
-const head = `// Generated from src/simulator/kernel by .config/generate-kernel.ts: a WebAssembly module in base 64.\n// ${mark}\n`;
+const head = `// Generated from src/simulator/kernel by .config/generate-kernel.ts: a WebAssembly module in base 64.\n`;
 
 /** Compiles the module. */
 function compiled(): Uint8Array {
@@ -93,8 +88,5 @@ function compiled(): Uint8Array {
   }
 }
 
-// Compiling takes seconds, so it is skipped while the sources are unchanged.
-if (!existsSync(target) || !sourceText(target).startsWith(head)) {
-  mkdirSync(path.dirname(target), { recursive: true });
-  writeFileSync(target, `${head}export const KERNEL = '${Buffer.from(compiled()).toString('base64')}';\n`);
-}
+mkdirSync(path.dirname(target), { recursive: true });
+writeFileSync(target, `${head}export const KERNEL = '${Buffer.from(compiled()).toString('base64')}';\n`);

@@ -1,17 +1,22 @@
 #!/usr/bin/env node
-// `npm run generate`: writes the folders `generated/`. The kernel needs none of the other files, so it is compiled at the same time.
-import { main, run, say, Stop } from './say.mjs';
+// `npm run generate`: brings the folders `generated/` up to date.
+import { runIfOutdated } from './generator.mjs';
+import { main } from './say.mjs';
 
-const script = (name) => ['--import', 'tsx', `.config/generate-${name}.ts`];
-const PARSER = ['--import', './.config/group-by.mjs', 'node_modules/langium-cli/bin/langium.js', 'generate'];
-const CHAINS = [[PARSER, ...['kinds', 'snippets', 'constructs', 'examples'].map(script)], [script('kernel')]];
+/** The kernel needs none of the other files, so it is compiled at the same time. */
+const CHAINS = [
+  [
+    '.config/generate-parser.mjs',
+    '.config/generate-kinds.ts',
+    '.config/generate-snippets.ts',
+    '.config/generate-constructs.ts',
+    '.config/generate-examples.ts',
+  ],
+  ['.config/generate-kernel.ts'],
+];
 
-async function runInOrder(commands) {
-  for (const args of commands) {
-    const { code, output } = await run(process.execPath, args, { timeout: 30 * 60_000 });
-    if (code !== 0) throw new Stop(output.trimEnd());
-    if (output.trim() !== '') say(output.trimEnd());
-  }
+async function runInOrder(scripts) {
+  for (const script of scripts) await runIfOutdated(script);
 }
 
 await main(async () => {

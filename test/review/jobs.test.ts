@@ -118,7 +118,7 @@ describe('action.yml', () => {
   /** The source of an action whose program prints its folder and its arguments, and an npm that logs its folder and builds it. */
   function unbuilt() {
     const source = workspace({ 'src/cli.js': 'console.log([process.cwd(), ...process.argv.slice(2)].join("|"))' }).cwd;
-    for (const file of ['source-hash.mjs', 'fresh.mjs', 'say.mjs'])
+    for (const file of ['source-hash.mjs', 'fresh.mjs', 'say.mjs', 'processes.mjs'])
       cpSync(path.join(ROOT, '.config', file), path.join(source, '.config', file));
     const log = path.join(workspace({ log: '' }).cwd, 'log');
     const npm = programs({ npm: `[ "$1" = ci ] || { cp -R src dist; echo "$PWD" >> "${log}"; }` });
