@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { isFailedExpectation } from '../checks/index.js';
 import { readTextFile } from '../files/read.js';
 import { newerFormat, withoutNumbers } from '../model/index.js';
-import { CommandError } from './host.js';
+import { CommandError, type Host } from './host.js';
 import { jsonText, type ReportedFinding } from './output/json.js';
 import { save } from './save.js';
 
@@ -72,8 +72,8 @@ export async function readBaseline(file: string, label: string): Promise<Baselin
   return { entries: read.output.findings };
 }
 
-export async function writeBaseline(file: string, label: string, { entries }: Baseline): Promise<void> {
-  await save(file, label, jsonText({ version: VERSION, findings: entries }));
+export async function writeBaseline(file: string, { entries }: Baseline, host: Host): Promise<void> {
+  await save(file, jsonText({ version: VERSION, findings: entries }), host);
 }
 
 /**

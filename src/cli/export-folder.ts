@@ -2,12 +2,13 @@ import { lstat, mkdir, readFile, realpath, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { ExportFolder } from '../export/index.js';
 import { comparableText } from '../files/encoding.js';
-import { createFile, replaceFile } from '../files/write.js';
+import { refuseInput, writeOutput } from '../files/output.js';
+import { createFile } from '../files/write.js';
 import { CommandError, EXIT } from './host.js';
 import { errorText } from '../files/error-text.js';
 
 /** A folder on the disk for an export. */
-export function exportFolder(folder: string): ExportFolder {
+export function exportFolder(folder: string, inputs: Iterable<string> = []): ExportFolder {
   const put = async (name: string, work: (file: string) => Promise<void>): Promise<void> => {
     const file = path.join(folder, name);
     try {
@@ -19,8 +20,8 @@ export function exportFolder(folder: string): ExportFolder {
     }
   };
   return {
-    read: (name) => present(folder, name),
-    write: (name, text) => put(name, (file) => replaceFile(file, text)),
+    read: (name) => present(folder, name, inputs),
+    write: (name, text) => put(name, (file) => writeOutput(file, text, inputs)),
     create: async (name, text) => {
       try {
         await put(name, (file) => createFile(file, text));
@@ -35,13 +36,15 @@ export function exportFolder(folder: string): ExportFolder {
 }
 
 /** The text of a file in the folder, or null when there is none. Rejects a link to a place outside the folder. */
-async function present(folder: string, name: string): Promise<string | null> {
+async function present(folder: string, name: string, inputs: Iterable<string>): Promise<string | null> {
   const file = path.join(folder, name);
   try {
     const real = await realpath(file);
     const root = await realpath(folder);
     if (!real.startsWith(root + path.sep))
       throw new CommandError(`${name} is a link to a place outside the folder; nothing was written`, EXIT.conflict);
+    // An export reads its files before it writes or removes one.
+    await refuseInput(file, inputs);
     return comparableText(await readFile(real));
   } catch (error) {
     if (error instanceof CommandError) throw error;

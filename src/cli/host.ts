@@ -28,6 +28,18 @@ export interface Host {
   onInterrupt(listener: () => void): () => void;
   /** Called with the absolute path of each file or folder before it is read, also when it does not exist. */
   readonly onRead?: (path: string) => void;
+  /** The paths that `onRead` has received so far. `withInputs` adds them for each run of a verb. */
+  readonly inputs?: Iterable<string>;
+}
+
+/** A host that records its reads, so that no output replaces one of these files. */
+export function withInputs(host: Host): Host {
+  const inputs = new Set<string>();
+  const onRead = (path: string): void => {
+    inputs.add(path);
+    host.onRead?.(path);
+  };
+  return { ...host, inputs, onRead };
 }
 
 /** Times in milliseconds. */

@@ -7,7 +7,7 @@ import { variantOf, type Architecture } from '../model/index.js';
 import { orderedParts, partText, readPart, type NamedPart, type Part, type Shard } from '../optimize/shards/part.js';
 import { CommandError, type Host } from './host.js';
 import type { Terminal } from './output/terminal.js';
-import { save } from './save.js';
+import { checkOutput, save } from './save.js';
 import { VERSION } from './version.js';
 
 /** Maximum size of a part file in bytes. */
@@ -17,20 +17,10 @@ function digest(text: string): string {
   return createHash('sha256').update(text).digest('hex');
 }
 
-/** Refuses an output file before the work for it starts: one in a folder that does not exist, or the design itself. */
-export async function checkOutput(output: string, design: string | null, host: Host): Promise<void> {
-  const file = path.resolve(host.cwd, output);
-  const [folder, target, source] = await Promise.all([path.dirname(file), file, design ?? ''].map((each) => stat(each).catch(() => null)));
-  if (!folder?.isDirectory()) throw new CommandError(`${output} cannot be written: its folder does not exist`);
-  if (target?.isDirectory()) throw new CommandError(`${output} is a directory`);
-  if (target && target.dev === source?.dev && target.ino === source.ino)
-    throw new CommandError(`${output} is the design; choose another file with -o`);
-}
-
 /** The file for the part of a shard. */
-export async function partFile(output: string | undefined, design: string, host: Host): Promise<string> {
+export async function partFile(output: string | undefined, host: Host): Promise<string> {
   if (output === undefined) throw new CommandError('--shard writes a part; name its file with -o');
-  await checkOutput(output, design, host);
+  await checkOutput(output, host);
   return output;
 }
 
@@ -50,7 +40,7 @@ export async function savePart<Job, Result>(
   const text = partText({ spandrel: VERSION, design, ...part, job: part.shard.index === 1 ? job : null }, digest);
   if (Buffer.byteLength(text) > MAX_PART)
     throw new CommandError(`the part is larger than ${MAX_PART / 2 ** 20} MiB, the limit; use more shards`);
-  await save(path.resolve(host.cwd, output), output, text);
+  await save(output, text, host);
   terminal.note(`✓ ${output}: shard ${part.shard.index}/${part.shard.count}`);
 }
 

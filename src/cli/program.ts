@@ -1,5 +1,5 @@
 import { Argument, Command, CommanderError, Option } from 'commander';
-import { CommandError, EXIT, type Host } from './host.js';
+import { CommandError, EXIT, withInputs, type Host } from './host.js';
 import {
   common,
   duration,
@@ -34,7 +34,7 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
   const program = programFor(host, async (options, work) => {
     const settings = { quiet: options.quiet === true, color: options.color };
     const variant = chosenVariant(options);
-    const inVariant: Work = (terminal, own) => work(terminal, { ...own, variant });
+    const inVariant: Work = (terminal, own) => work(terminal, withInputs({ ...own, variant }));
     if (options.watch === true) exit = await (await import('./watch.js')).watch(host, settings, inVariant);
     else exit = (await inVariant(openTerminal(host, settings), host)) ?? EXIT.fine;
   });

@@ -53,6 +53,7 @@ export interface Requests {
   readonly 'arch/flow': readonly [FlowParams, FlowDetail | null];
   readonly 'arch/source': readonly [DocumentParams, string | null];
   readonly 'arch/designFiles': readonly [DocumentParams, DesignFilesResult];
+  readonly 'arch/designInputs': readonly [DocumentParams, readonly string[]];
   readonly 'arch/designHash': readonly [DocumentParams, string | null];
   readonly 'arch/componentAt': readonly [ComponentAtParams, ComponentAtResult];
   readonly 'arch/locate': readonly [LocateParams, LocateResult];

@@ -33,7 +33,7 @@ export type { Badge, DiagramEdge, DiagramGraph, DiagramNode, FlowCall, Level, Di
 export { around, centre, overlap } from './layout/geometry.js';
 export type { Box, Geometry, LaidOut, Notice, Orientation, Point, Route } from './layout/geometry.js';
 export { zoomOf } from './layout/fit.js';
-export { pixelRatio } from './drawing/pixel-ratio.js';
+export { pixelRatio, tooManyPixels } from './drawing/pixel-ratio.js';
 export { FULL_DETAIL_ZOOM, type Size } from './layout/sizes.js';
 export { inRows, layout, MAX_NODES, structureOf, tooLarge } from './layout/layout.js';
 export { withSplines } from './layout/splines.js';

@@ -4,9 +4,10 @@ import { randomId } from '../client/names.js';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { resizesText, savingsText } from '../optimize/answer-text.js';
 import type { FromCheapest, Optimization, ToCheapest } from '../server/protocol.js';
+import type { PanelServices } from './client-services.js';
 import { fileName, panelColumn, toRange } from './documents.js';
 import { cheapestPage } from './page.js';
-import { save } from './save.js';
+import { inputsOf, save } from './save.js';
 
 const Message: v.GenericSchema<FromCheapest> = v.variant('type', [
   v.strictObject({ type: v.picklist(['ready', 'preview']) }),
@@ -17,7 +18,7 @@ const Message: v.GenericSchema<FromCheapest> = v.variant('type', [
 const panels = new Map<string, (optimization: Optimization) => void>();
 
 /** Shows the answer of a search. It replaces an earlier answer for the same design. */
-export function showCheapest({ uri }: vscode.TextDocument, first: Optimization, extension: vscode.Uri): void {
+export function showCheapest({ uri }: vscode.TextDocument, first: Optimization, { extension, connection }: PanelServices): void {
   const open = panels.get(uri.toString());
   if (open) {
     open(first);
@@ -48,7 +49,7 @@ export function showCheapest({ uri }: vscode.TextDocument, first: Optimization, 
   });
   panel.onDidDispose(() => panels.delete(uri.toString()));
   const handle = async (message: FromCheapest): Promise<void> => {
-    if (message.type === 'open') await openDesign(uri, optimization, message.design, column);
+    if (message.type === 'open') await openDesign(uri, optimization, message.design, column, connection);
     else if (message.type === 'preview') await previewEdits(uri, optimization, column);
     else await send();
   };
@@ -74,6 +75,7 @@ async function openDesign(
   { text, designs, answer, readsFiles }: Optimization,
   index: number,
   viewColumn: vscode.ViewColumn,
+  connection: PanelServices['connection'],
 ): Promise<void> {
   const replacements = designs[index];
   if (!replacements) return;
@@ -90,7 +92,8 @@ async function openDesign(
     defaultUri: vscode.Uri.joinPath(source, '..', name),
   });
   if (!file) return;
-  await save(file, content);
+  // The edited design may replace the design itself.
+  await save(file, content, (await inputsOf(source, connection)).slice(1));
   await vscode.window.showTextDocument(file, options);
 }
 

@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { randomId } from '../client/names.js';
 import { OPTIMIZE, SIZES, type OptimizeResult } from '../server/protocol.js';
 import { showCheapest } from './cheapest-panel.js';
+import type { PanelServices } from './client-services.js';
 import { fileName } from './documents.js';
 import type { Server } from './server.js';
 
@@ -16,7 +17,7 @@ const HEADROOMS = [
 ];
 
 /** Asks which sizes may change and how much headroom the design needs, searches, and shows the answer. */
-export async function findCheapest(document: vscode.TextDocument, server: Server, extension: vscode.Uri): Promise<void> {
+export async function findCheapest(document: vscode.TextDocument, server: Server, services: PanelServices): Promise<void> {
   const keep = await keptSizes(document, server);
   if (!keep) return;
   const headroom = await vscode.window.showQuickPick(
@@ -24,7 +25,7 @@ export async function findCheapest(document: vscode.TextDocument, server: Server
     { title: TITLE, placeHolder: 'Load at which the expectations must still hold' },
   );
   const result = headroom && (await search(document, server, headroom.factor, keep));
-  if (result?.ok) showCheapest(document, result, extension);
+  if (result?.ok) showCheapest(document, result, services);
   else if (result) void vscode.window.showErrorMessage(result.error);
 }
 

@@ -1,13 +1,14 @@
 // The extension on Node. `desktop-loader.ts` starts it, and only these two files reach the code that needs a process or a disk.
 import type * as vscode from 'vscode';
 import { LOCK_HOLDER } from '../files/lock-holder.js';
-import { createFile, replaceFile } from '../files/write.js';
+import { writeOutput } from '../files/output.js';
+import { createFile } from '../files/write.js';
 import { importSystem } from './import.js';
 import { activateWith, type Activation } from './main.js';
 import { setPlatform } from './platform.js';
 
 export function activate(context: vscode.ExtensionContext): void {
-  setPlatform({ loadClient: () => import('./desktop-client.js'), disk: { replaceFile, createFile }, lockHolder: LOCK_HOLDER });
+  setPlatform({ loadClient: () => import('./desktop-client.js'), disk: { writeOutput, createFile }, lockHolder: LOCK_HOLDER });
   activateWith(context, addDesktopFeatures);
 }
 

@@ -166,7 +166,9 @@ export class DiagramPanel {
         });
         return;
       case 'save':
-        await savePicture(this.uri, request.format, request.data);
+        await savePicture(this.uri, request.format, request.data, this.services.connection).catch((error: unknown) => {
+          this.services.dialogs.showError(`The picture was not saved: ${messageOf(error)}`);
+        });
     }
   }
 

@@ -4,7 +4,7 @@ import { comparableText } from '../files/encoding.js';
 import { platform } from './platform.js';
 import { isMissing, save } from './save.js';
 
-/** File access of an export through the workspace file system. */
+/** File access of an export through the workspace file system. It follows no link, and no exported file has the extension of an input. */
 export function exportFolder(folder: vscode.Uri): ExportFolder {
   const uriOf = (path: string): vscode.Uri => vscode.Uri.joinPath(folder, path);
   const parentOf = (path: string): vscode.Uri => vscode.Uri.joinPath(uriOf(path), '..');
@@ -12,14 +12,14 @@ export function exportFolder(folder: vscode.Uri): ExportFolder {
     read: (path) => readExisting(folder, path),
     write: async (path, text) => {
       await vscode.workspace.fs.createDirectory(parentOf(path));
-      await save(uriOf(path), text);
+      await save(uriOf(path), text, []);
     },
     create: async (path, text) => {
       await vscode.workspace.fs.createDirectory(parentOf(path));
       if ((await typeOf(uriOf(path))) !== null) return false;
       const { disk } = platform();
       if (!disk || folder.scheme !== 'file') {
-        await save(uriOf(path), text);
+        await save(uriOf(path), text, []);
         return true;
       }
       return disk.createFile(uriOf(path).fsPath, text).then(

@@ -41,7 +41,7 @@ export async function importSystem(selection: unknown, context: ImportContext): 
   }
   context.output.appendLine(`Import of ${design}: ${proposal.summary.join('\n')}`);
   const file = vscode.Uri.file(path.join(folder, design));
-  const record = { path: path.join(folder, proposal.record.path), name: proposal.record.path, text: proposal.record.text };
+  const record = { ...proposal.record, path: path.join(folder, proposal.record.path), name: proposal.record.path };
   if (!document) await createWithRecord({ path: file.fsPath, name: design, text: proposal.text }, record);
   else if (await confirm(document, proposal, context)) await updateWithRecord(() => apply(document, version, proposal), record);
   else return;

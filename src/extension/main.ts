@@ -107,7 +107,7 @@ export function activateWith(context: vscode.ExtensionContext, addPlatformFeatur
   command('arch.compareWith', (resource) => compare(resource, (uri) => chooseBase(uri, server)));
   command('arch.compareWithLastCommit', (resource) => compare(resource, () => LAST_COMMIT));
   command('arch.compareWithCommit', (item, resource) => compare(resource, () => commitOf(item)));
-  documentCommand('arch.findCheapest', (document) => findCheapest(document, server, context.extensionUri));
+  documentCommand('arch.findCheapest', (document) => findCheapest(document, server, services));
   documentCommand('arch.exportTerraform', (document, argument) => exportArchitecture(document, 'terraform', argument, server, proposals));
   documentCommand('arch.exportCdk', (document, argument) => exportArchitecture(document, 'cdk', argument, server, proposals));
   documentCommand('arch.exportCompose', (document, argument) => exportArchitecture(document, 'compose', argument, server, proposals));

@@ -63,6 +63,11 @@ async function createFolder(template: Template): Promise<vscode.Uri | undefined>
     return undefined;
   }
   await fs.createDirectory(folder);
-  for (const [name, text] of filesOf(template)) await fs.writeFile(vscode.Uri.joinPath(folder, name), new TextEncoder().encode(text));
+  try {
+    for (const [name, text] of filesOf(template)) await fs.writeFile(vscode.Uri.joinPath(folder, name), new TextEncoder().encode(text));
+  } catch (error) {
+    await fs.delete(folder, { recursive: true, useTrash: false });
+    throw error;
+  }
   return vscode.Uri.joinPath(folder, `${template.name}.arch`);
 }

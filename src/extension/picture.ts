@@ -1,8 +1,9 @@
 import * as vscode from 'vscode';
+import type { Connection } from '../client/connection.js';
 import { pictureContent } from '../client/picture.js';
 import type { Format } from '../diagram/index.js';
 import { fileName } from './documents.js';
-import { save } from './save.js';
+import { inputsOf, save } from './save.js';
 
 /** Names of the formats in the save dialog. */
 const NAMES: Readonly<Record<Format | 'png', string>> = {
@@ -16,10 +17,10 @@ const NAMES: Readonly<Record<Format | 'png', string>> = {
 };
 
 /** Asks for a file and saves a picture. */
-export async function savePicture(document: vscode.Uri, format: Format | 'png', data: string): Promise<void> {
+export async function savePicture(document: vscode.Uri, format: Format | 'png', data: string, connection: Connection): Promise<void> {
   const target = await pickBeside(document, format, NAMES[format], 'Save Diagram');
   if (!target) return;
-  await save(target, pictureContent(format, data));
+  await save(target, pictureContent(format, data), await inputsOf(document, connection));
 }
 
 /** Asks for a file, and proposes one with the name of a document beside it. `type` names the format. */

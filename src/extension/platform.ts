@@ -21,7 +21,7 @@ export interface Platform {
   readonly loadClient: () => Promise<ClientLibrary>;
   /** Writes to the paths of `file:` URIs. Null in a browser, where VS Code provides that scheme like any other, and Git is not available. */
   readonly disk: {
-    readonly replaceFile: (path: string, content: string | Uint8Array) => Promise<void>;
+    readonly writeOutput: (path: string, content: string | Uint8Array, inputs: readonly string[]) => Promise<void>;
     readonly createFile: (path: string, content: string) => Promise<void>;
   } | null;
   readonly lockHolder: Holder;

@@ -4,6 +4,7 @@ import type { PanelServices } from './client-services.js';
 import { LineTracker } from './line-tracker.js';
 import { reportPage } from './page.js';
 import { pickTarget, setUpPanel, showComponent, showLine } from './panel-support.js';
+import { inputsOf } from './save.js';
 import { saveSharedPage } from './share.js';
 
 export interface ReportServices extends PanelServices {
@@ -31,7 +32,13 @@ export function loadReport(panel: vscode.WebviewPanel, uri: vscode.Uri, about: A
     copy: async (markdown) => vscode.env.clipboard.writeText(markdown),
     share: async (name, data) => {
       const target = await pickTarget(name, 'html', { 'Web page': ['html'] }, 'Share Report');
-      if (target) await saveSharedPage(services.extension, target, { title: panel.title, panel: 'report', data });
+      if (target)
+        await saveSharedPage(
+          services.extension,
+          target,
+          { title: panel.title, panel: 'report', data },
+          await inputsOf(uri, services.connection),
+        );
     },
   });
   panel.onDidDispose(client.close.bind(client));

@@ -10,9 +10,10 @@ import { fileName } from './documents.js';
 import { resultsPage } from './page.js';
 import { pickTarget, setUpPanel, showComponent, showLine } from './panel-support.js';
 import { placeResults, untilDiagramShows } from './results-column.js';
-import { save } from './save.js';
+import { inputsOf, save } from './save.js';
 import { saveSharedPage } from './share.js';
 import { bringToFront, returnFocus, tabsOf } from './tabs.js';
+import { messageOf } from '../client/services.js';
 
 export const RESULTS_VIEW = 'arch.results';
 
@@ -120,10 +121,11 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
         await showLine(request.file, request.line);
         return;
       case 'save':
-        if (shown) await this.#save(shown);
-        return;
       case 'share':
-        if (shown) await this.#share(shown);
+        if (shown)
+          await (request.type === 'save' ? this.#save(shown) : this.#share(shown)).catch((error: unknown) => {
+            this.services.dialogs.showError(`The results were not saved: ${messageOf(error)}`);
+          });
         return;
       case 'copy':
         if (shown) await vscode.env.clipboard.writeText(runReport(shown.results));
@@ -151,11 +153,18 @@ export class ResultsPanel implements vscode.WebviewPanelSerializer {
 
   async #save(run: StoredRun): Promise<void> {
     const target = await pickTarget(run.title, 'json', { 'Simulation results': ['json'] }, 'Save Simulation Results');
-    if (target) await save(target, runFileText(run));
+    if (target) await save(target, runFileText(run), await this.#inputsOf(run));
   }
 
-  async #share({ results, title }: StoredRun): Promise<void> {
+  async #share(run: StoredRun): Promise<void> {
+    const { results, title } = run;
     const target = await pickTarget(title, 'html', { 'Web page': ['html'] }, 'Share Simulation Results');
-    if (target) await saveSharedPage(this.services.extension, target, { title, panel: 'results', data: results });
+    if (target)
+      await saveSharedPage(this.services.extension, target, { title, panel: 'results', data: results }, await this.#inputsOf(run));
+  }
+
+  /** The files of the design of a run, or the file from which the run was opened. */
+  async #inputsOf({ id, uri }: StoredRun): Promise<vscode.Uri[]> {
+    return uri === '' ? [vscode.Uri.parse(id).with({ fragment: '' })] : inputsOf(vscode.Uri.parse(uri), this.services.connection);
   }
 }

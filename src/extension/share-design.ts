@@ -4,7 +4,7 @@ import { DESIGN_FILES, type FromPanel, type StoredRun } from '../server/protocol
 import type { PanelServices } from './client-services.js';
 import { fileName } from './documents.js';
 import { pickBeside } from './picture.js';
-import { save } from './save.js';
+import { inputsOf, save } from './save.js';
 
 export interface ShareServices extends PanelServices {
   /** The version of the extension. */
@@ -31,5 +31,6 @@ export async function shareDesign(
   await save(
     target,
     await interactivePage({ design: { ...source, ...design, uri: uri.toString(), runs: current, start, edges }, picture, version }, read),
+    await inputsOf(uri, connection),
   );
 }

@@ -8,9 +8,10 @@ export async function saveSharedPage(
   extension: vscode.Uri,
   target: vscode.Uri,
   page: Pick<SharedPage, 'title' | 'panel' | 'data'>,
+  inputs: readonly vscode.Uri[],
 ): Promise<void> {
   const read = async (name: string): Promise<string> =>
     new TextDecoder().decode(await vscode.workspace.fs.readFile(vscode.Uri.joinPath(extension, 'dist', 'webview', name)));
   const [script, style] = [await read(`${page.panel}.js`), await read(`${page.panel}.css`)];
-  await save(target, sharePage({ ...page, script, style, scriptHash: await hashOf(script), styleHash: await hashOf(style) }));
+  await save(target, sharePage({ ...page, script, style, scriptHash: await hashOf(script), styleHash: await hashOf(style) }), inputs);
 }

@@ -1,5 +1,17 @@
-/** Describes an error of the operating system. The text continues a sentence that begins with the name of the file. */
+/** An output that would replace a file that was read for it. The arguments are file names. */
+export class OutputIsInput extends Error {
+  readonly reason: string;
+
+  constructor(output: string, input: string) {
+    const reason = `is ${output === input ? 'an input' : `the same file as the input ${input}`} and is not overwritten`;
+    super(`${output} ${reason}. Choose another file.`);
+    this.reason = reason;
+  }
+}
+
+/** Describes a failed read or write. The text continues a sentence that begins with the name of the file. */
 export function errorText(error: unknown): string {
+  if (error instanceof OutputIsInput) return error.reason;
   const code = error instanceof Error && 'code' in error ? String(error.code) : '';
   switch (code) {
     case 'ENOENT':

@@ -32,7 +32,7 @@ export interface ImportProposal extends Updated {
   /** True when a request with `render` can give more. */
   readonly canRender: boolean;
   /** The file beside the design that the next update needs. It has the sources and the unedited result. */
-  readonly record: { readonly path: string; readonly text: string };
+  readonly record: { readonly path: string; readonly text: string; readonly inputs: readonly string[] };
 }
 
 export interface ImportRefusal {
@@ -103,7 +103,11 @@ export function proposeImport({ folder, paths, stdin, design, existing, render }
       imported,
       canRender: contents.canRender === true,
       summary: [...summaryOf(imported, updated.text === imported.text ? design : undefined), ...conflicts],
-      record: { path: recordPath, text: recordText(stored, (source) => (source === STDIN ? '-' : moved(source, folder, home))) },
+      record: {
+        path: recordPath,
+        text: recordText(stored, (source) => (source === STDIN ? '-' : moved(source, folder, home))),
+        inputs: [design, ...files, ...referenced].map((file) => path.resolve(folder, file)),
+      },
     };
   } catch (error) {
     if (error instanceof ImportError) return { error: error.message, canRender: contents.canRender === true };

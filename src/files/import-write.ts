@@ -1,12 +1,18 @@
 import { rm } from 'node:fs/promises';
 import { errorText } from './error-text.js';
-import { createFile, replaceFile } from './write.js';
+import { writeOutput } from './output.js';
+import { createFile } from './write.js';
 
 /** A file to write. `name` is its name in a message. */
-export interface Output {
+interface Output {
   readonly path: string;
   readonly name: string;
   readonly text: string;
+}
+
+export interface RecordOutput extends Output {
+  /** The paths of the design and its sources. */
+  readonly inputs: readonly string[];
 }
 
 /** A file that could not be written. Its cause is the error of the operating system. */
@@ -21,10 +27,10 @@ export class WriteError extends Error {
 }
 
 /** Writes a new design and its record, or neither. */
-export async function createWithRecord(design: Output, record: Output): Promise<void> {
+export async function createWithRecord(design: Output, record: RecordOutput): Promise<void> {
   await createFile(design.path, design.text).catch((error: unknown) => Promise.reject(new WriteError(design, error)));
   try {
-    await replaceFile(record.path, record.text);
+    await writeOutput(record.path, record.text, record.inputs);
   } catch (error) {
     await rm(design.path, { force: true });
     throw new WriteError(record, error);
@@ -35,10 +41,10 @@ export async function createWithRecord(design: Output, record: Output): Promise<
  * Changes a design with `apply` and replaces its record, or does neither. The record is on the disk first, and gets its name last: after a
  * kill between the two, the next update finds the changes already applied. In the other order it would take the old values for edits.
  */
-export async function updateWithRecord(apply: () => Promise<void>, record: Output): Promise<void> {
+export async function updateWithRecord(apply: () => Promise<void>, record: RecordOutput): Promise<void> {
   let failure: { readonly error: unknown } | undefined;
   try {
-    await replaceFile(record.path, record.text, () =>
+    await writeOutput(record.path, record.text, record.inputs, () =>
       apply().catch((error: unknown) => {
         failure = { error };
         throw error;

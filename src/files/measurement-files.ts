@@ -16,6 +16,8 @@ export interface MeasurementOptions {
   readonly signal?: AbortSignal;
   /** Receives the share of the bytes that was read, from 0 to 1. Pipes do not count. */
   readonly onProgress?: (share: number) => void;
+  /** Receives the path of each named file, and of each file with measurements in a named folder. */
+  readonly onRead?: ((path: string) => void) | undefined;
 }
 
 /** The bytes of a stream. Content in the format of gzip is unpacked. */
@@ -71,11 +73,12 @@ async function collect(name: string, optional: boolean, seen: Set<string>, files
 /** Reads measurements from files, folders, pipes and standard input, as streams. */
 export async function readMeasurementFiles(
   paths: readonly string[],
-  { stdin, signal, onProgress }: MeasurementOptions = {},
+  { stdin, signal, onProgress, onRead }: MeasurementOptions = {},
 ): Promise<Measurements[] | MeasurementError> {
   const found: FoundFile[] = [];
   const seen = new Set<string>();
   for (const name of paths.filter((each) => each !== '-' || !stdin)) {
+    onRead?.(name);
     const failure = await collect(name, false, seen, found);
     if (failure) return failure;
   }
@@ -90,6 +93,7 @@ export async function readMeasurementFiles(
   const files = found.map((file): MeasurementFile => ({
     name: file.name,
     optional: file.optional,
+    onDetected: () => onRead?.(file.name),
     ...(file.stats && { modified: file.stats.mtimeMs / 1000 }),
     chunks: unpacked(bytesOf(file)),
   }));

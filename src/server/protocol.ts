@@ -82,6 +82,9 @@ export interface DesignFilesResult {
   readonly design: { readonly title: string; readonly hash: string; readonly severities: Severities } | null;
 }
 
+/** The URIs of the other files that are read for a document: imports, measured values, icons and configuration. No output replaces them. */
+export const DESIGN_INPUTS = 'arch/designInputs';
+
 /** The hash of the last design without errors, as runs and reports have it. Null when there is none. */
 export const DESIGN_HASH = 'arch/designHash';
 

@@ -1,4 +1,13 @@
-import { FORMATS, pixelRatio, SEQUENCE_FORMATS, tooLong, type FlowDetail, type Format, type LaidOut } from '../diagram/index.js';
+import {
+  FORMATS,
+  pixelRatio,
+  SEQUENCE_FORMATS,
+  tooLong,
+  tooManyPixels,
+  type FlowDetail,
+  type Format,
+  type LaidOut,
+} from '../diagram/index.js';
 import { currentTheme } from './theme.js';
 
 /** Maximum side length that browsers can paint. */
@@ -40,6 +49,8 @@ async function rasterise(shown: Shown): Promise<HTMLCanvasElement> {
     const image = new Image();
     image.src = address;
     await image.decode();
+    const refusal = tooManyPixels(image);
+    if (refusal !== null) throw new Error(refusal);
     const scale = Math.min(pixelRatio(image), MAX_SIDE / Math.max(image.width, image.height));
     const canvas = document.createElement('canvas');
     canvas.width = Math.round(image.naturalWidth * scale);

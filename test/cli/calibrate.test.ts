@@ -67,7 +67,7 @@ test('nothing compared is a failure, and writes nothing', async () => {
 test.each([
   ['none.log', 'spandrel: none.log does not exist'],
   ['queue.arch', 'queue.arch has no known format'],
-  ['same.log -o same.log', 'same.log has measurements'],
+  ['same.log -o same.log', 'same.log is an input and is not overwritten'],
   ['same.log --chart shop.arch', 'does not end in .svg'],
   ['same.log --check --write', 'cannot be used with'],
   ['same.log --keep api.tme', 'did you mean api.time?'],

@@ -38,6 +38,12 @@ describe.skipIf(process.platform === 'win32')('a write to a full disk', () => {
     expect(readdirSync(cwd).sort()).toEqual(['old.arch', 'old.json', 'old.svg', 'shop.arch']);
   });
 
+  test('a template with several files leaves no folder', () => {
+    const { cwd } = workspace();
+    expect(limited(0, cwd, 'new marketplace').err).toContain('marketplace does not fit');
+    expect(readdirSync(cwd)).toEqual([]);
+  });
+
   test('a second export completes an interrupted one, also after a change of the design', async () => {
     const { cwd, spandrel } = workspace({ 'shop.arch': SHOP });
     expect(limited(8, cwd, 'export terraform shop.arch -o tf').exit).toBe(64);

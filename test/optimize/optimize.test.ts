@@ -371,7 +371,7 @@ describe('the command line', () => {
 
   test.each([
     ['other/cheaper.arch', 'other/cheaper.arch would not find slow.arch, which the design reads'],
-    ['slow.arch', 'uses.arch reads slow.arch; choose another file'],
+    ['slow.arch', 'slow.arch is an input and is not overwritten; choose another file'],
   ])('a design with an import is not written to %s', async (output, message) => {
     const { exit, err } = await spandrel(`optimize uses.arch -o ${output}`);
     expect([exit, err]).toEqual([64, expect.stringContaining(message)]);

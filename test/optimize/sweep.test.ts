@@ -66,7 +66,7 @@ describe('sweep', () => {
     ['--vary a.replicas=1 --vary b.replicas=1 --vary a.queue=1 --format svg', 'a heat map shows one or two properties'],
     ['--vary a.replicas=1 --shard 1/2', 'name its file with -o'],
     ['--vary a.replicas=1 --shard 0/2 -o p.json', 'such as 3/16'],
-    ['--vary a.replicas=1 -o q.arch', 'q.arch is the design'],
+    ['--vary a.replicas=1 -o q.arch', 'q.arch is an input and is not overwritten'],
     ['--vary a.replicas=1 -o nowhere/p.csv', 'its folder does not exist'],
   ])('%s is refused', async (args, message) => {
     const { exit, err } = await spandrel(`sweep q.arch ${args}`);

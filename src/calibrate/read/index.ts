@@ -17,6 +17,8 @@ export interface MeasurementFile {
   readonly modified?: number;
   /** True for a file that was found in a folder. It is skipped if it has no known format. */
   readonly optional?: boolean;
+  /** Called when the file has a known format. */
+  readonly onDetected?: () => void;
 }
 
 export interface MeasurementError {
@@ -60,6 +62,7 @@ async function readFile(file: MeasurementFile, sources: Source[], signal: AbortS
       sink = source.reader.open({ ...head, name: baseName(file.name), modified: file.modified });
       if (!joined) sources.push(source);
       source.names.push(file.name);
+      file.onDetected?.();
     }
     sink.write(text);
   }

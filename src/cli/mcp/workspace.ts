@@ -25,6 +25,8 @@ const MAX_PATH = 4096;
 /** The folders that the server may read and write. Relative paths start at the first one. */
 export class Workspace {
   readonly disk: DesignDisk;
+  /** The paths that this call of a tool has read. */
+  readonly inputs = new Set<string>();
   private readonly base: string;
   private readonly outside: string;
 
@@ -34,7 +36,7 @@ export class Workspace {
       folders.length > 0
         ? `is outside the workspace (${folders.join(', ')})`
         : 'is not available, because the server has no workspace folder';
-    this.disk = diskWithin(folders, { error: this.outside });
+    this.disk = diskWithin(folders, { error: this.outside }, (file) => this.inputs.add(file));
   }
 
   /** The design that the input of a tool names or contains. */
@@ -45,6 +47,7 @@ export class Workspace {
     if (!absolute.endsWith('.arch')) throw new CommandError(`${file ?? ''} is not an .arch file`);
     const read: DecodedText | Unreadable = text === undefined ? await readTextFile(real) : decodeFile(Buffer.from(text));
     if ('error' in read) throw new CommandError(`${text === undefined ? (file ?? '') : 'The text'} ${read.error}`);
+    this.inputs.add(real);
     const uri = uriOfPath(absolute);
     const set = normalSettings(Object.entries(constants).map(([name, value]) => ({ name, text: String(value) })));
     return { uri, variant: variantOf({ ...(environment !== undefined && { environment }), set }), texts: new Map([[uri, read.text]]) };

@@ -7,15 +7,15 @@ import { latencyChart, PALETTES } from '../../calibrate/print/chart.js';
 import { calibrationText } from '../../calibrate/print/text.js';
 import { readMeasurementFiles } from '../../files/measurement-files.js';
 import { isSamePath } from '../../files/real-path.js';
-import { checkBeside, writeDesign } from '../design-output.js';
+import { checkBeside, checkDesignOutput, writeDesign } from '../design-output.js';
 import { withEditable } from '../design-text.js';
 import { CommandError, EXIT, type Host } from '../host.js';
+import type { Input } from '../input.js';
 import { loadDesign } from '../load.js';
 import { interruptible, type LongRun } from '../long-run.js';
 import { jsonText } from '../output/json.js';
 import type { Terminal } from '../output/terminal.js';
-import { checkOutput } from '../parts.js';
-import { save } from '../save.js';
+import { checkOutput, save } from '../save.js';
 
 export interface CalibrateOptions {
   readonly format: string;
@@ -51,14 +51,15 @@ export async function calibrateDesign(
     throw new CommandError(file === '-' && options.write ? '--write needs a design in a file; use -o' : '-o and --chart need a file');
   if (output !== undefined && architecture.set)
     throw new CommandError('edits cannot be written with --set, because they would be for values that the file does not have');
-  await checkTargets({ output, chart }, input.path, from, host);
+  await checkTargets({ output, chart }, input, host);
+  if (output !== undefined) checkBeside(output, input, host);
   const unknown = unknownKept(keep, architecture);
   if (unknown !== null) throw new CommandError(`--keep ${unknown}`);
-  const read: string[] = [];
   const { calibration, text } = await interruptible(host, terminal, (run) =>
-    withEditable(input, { ...host, onRead: (each) => read.push(each) }, async (design) => {
-      if (output !== undefined) checkBeside(output, input, read, host);
+    withEditable(input, host, async (design) => {
       const measurements = await readSources(from, host, terminal, run);
+      // The measurements are now among the inputs.
+      await checkTargets({ output, chart }, input, host);
       const settings = {
         ...(tolerance !== undefined && { tolerance }),
         noise,
@@ -101,36 +102,30 @@ async function readSources(from: readonly string[], host: Host, terminal: Termin
   const onProgress = (share: number): void => {
     terminal.progress('reading', share);
   };
-  const read = await readMeasurementFiles(paths, { signal, onProgress, ...(stdin && { stdin }) }).catch(async (error: unknown) => {
-    // Ctrl-C ends the reading with an exception of its own.
-    await pause();
-    throw error;
-  });
+  const read = await readMeasurementFiles(paths, { signal, onProgress, onRead: host.onRead, ...(stdin && { stdin }) }).catch(
+    async (error: unknown) => {
+      // Ctrl-C ends the reading with an exception of its own.
+      await pause();
+      throw error;
+    },
+  );
   if ('error' in read) throw new CommandError(read.error.replaceAll(host.cwd + path.sep, ''));
   return read;
 }
 
-/** Refuses outputs that would replace a source, the design or each other. */
-async function checkTargets(
-  { output, chart }: Record<'output' | 'chart', string | undefined>,
-  design: string,
-  from: readonly string[],
-  host: Host,
-): Promise<void> {
-  if (output !== undefined) await checkOutput(output, null, host);
-  if (chart !== undefined) await checkOutput(chart, null, host);
+/** Refuses outputs that cannot be saved, or that would replace each other. */
+async function checkTargets({ output, chart }: Record<'output' | 'chart', string | undefined>, design: Input, host: Host): Promise<void> {
+  if (output !== undefined) await checkDesignOutput(output, design, host);
+  if (chart !== undefined) await checkOutput(chart, host);
   if (chart !== undefined && !/\.svg$/i.test(chart)) throw new CommandError(`--chart writes SVG, and ${chart} does not end in .svg`);
-  const isSame = (one: string, other: string): boolean => isSamePath(path.resolve(host.cwd, one), path.resolve(host.cwd, other));
-  if (output !== undefined && from.some((each) => isSame(each, output)))
-    throw new CommandError(`${output} has measurements; choose another file with -o`);
-  if (chart !== undefined && [design, output ?? design, ...from].some((each) => isSame(each, chart)))
-    throw new CommandError(`${chart} is also read or written by this command; choose another file with --chart`);
+  if (chart !== undefined && output !== undefined && isSamePath(path.resolve(host.cwd, chart), path.resolve(host.cwd, output)))
+    throw new CommandError(`-o and --chart both name ${chart}; choose two files`);
 }
 
 async function saveChart(chart: string, { curves }: Calibration, theme: 'light' | 'dark', host: Host, terminal: Terminal): Promise<void> {
   if (curves.length === 0) terminal.error(`${chart} is not written, because no matched source has latencies with their load.`);
   else {
-    await save(path.resolve(host.cwd, chart), chart, latencyChart(curves, PALETTES[theme]));
+    await save(chart, latencyChart(curves, PALETTES[theme]), host);
     terminal.note(`✓ ${chart}`);
   }
 }

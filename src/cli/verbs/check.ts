@@ -1,6 +1,5 @@
 import path from 'node:path';
 import { RULES } from '../../checks/index.js';
-import { encodeText } from '../../files/encoding.js';
 import { variantOf, withVariant, type Finding, type Fix, type Severity } from '../../model/index.js';
 import { baselineOf, compareWith, readBaseline, writeBaseline, type Compared } from '../baseline.js';
 import type { ReportedRegression } from '../fix-regressions.js';
@@ -13,7 +12,7 @@ import { loadAndFix, type FixedFile } from '../load-fixes.js';
 import { fromRepositoryRoot } from '../output/repository-paths.js';
 import { sarif, type SarifFinding } from '../output/sarif.js';
 import type { Terminal } from '../output/terminal.js';
-import { save } from '../save.js';
+import { rewrite } from '../save.js';
 import { environmentsField, withEnvironments } from '../variants.js';
 
 export interface CheckOptions {
@@ -140,7 +139,7 @@ async function fix(files: readonly string[], options: CheckOptions, host: Host, 
     const notFixed = skippedFixes.map((each) => ({ ...repairOf(each), reason: each.reason }));
     done.push({ file: input.label, before: input.text, after: text, repairs, notFixed, regressions });
     if (text === input.text) continue;
-    if (!dryRun) await save(input.path, input.label, encodeText(text, input.form));
+    if (!dryRun) await rewrite(input, text);
     if (format === 'text') {
       if (dryRun) {
         const { unifiedDiff } = await import('../output/unified-diff.js');
@@ -186,7 +185,7 @@ async function compare(
   const acceptable = findings.filter(({ code, severity }) => severity !== 'error' || rules.has(code));
   const errors = findings.filter((finding) => !acceptable.includes(finding));
   if (updateBaseline) {
-    await writeBaseline(file, label, baselineOf(acceptable, file, host.cwd));
+    await writeBaseline(label, baselineOf(acceptable, file, host.cwd), host);
     terminal.note(`${label}: ${plural(acceptable.length, 'finding')} written`);
     return { added: errors, known: acceptable, resolved: [] };
   }

@@ -14,7 +14,6 @@ import {
   isPicture,
   layout,
   LIGHT,
-  pixelRatio,
   withSplines,
   tooLarge,
   withSource,
@@ -29,6 +28,7 @@ import { didYouMean } from '../did-you-mean.js';
 import { requireScenario } from '../names.js';
 import type { DiagramOptions } from '../options.js';
 import type { Terminal } from '../output/terminal.js';
+import { png } from '../png.js';
 import { save } from '../save.js';
 
 /** `spandrel diagram FILE -o x.svg`: writes the diagram to a file. */
@@ -70,8 +70,8 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
     return EXIT.fine;
   }
   const page = options.interactive ? await (await import('./diagram-page.js')).diagramPage(solved, picture, options, host, terminal) : null;
-  const data = page ?? (format === 'png' ? await png(text) : text);
-  await save(path.resolve(host.cwd, output), output, data);
+  const data = page ?? (format === 'png' ? await png(text, output) : text);
+  await save(output, data, host);
   const isWhole = options.system === undefined && (options.level ?? 'components') === 'components';
   const { nodes, edges } = isWhole ? whole : graph;
   const marks = isWhole && graph.hidden ? ` (${graph.hidden.length} as marks; --supporting draws their cards)` : '';
@@ -92,19 +92,3 @@ function requireView({ views }: Architecture, view: string | null, file: string)
   const known = names.length > 0 ? `it has ${names.join(', ')}` : 'it has none';
   throw new CommandError(`${file} has no view ${view}${didYouMean(view, names) || `; ${known}`}`);
 }
-
-/** Converts a diagram to PNG. The rasteriser is an optional package with a binary. */
-export async function png(svg: string): Promise<Uint8Array> {
-  const resvg = await import('@resvg/resvg-js').catch(() => null);
-  if (!resvg) throw new CommandError('PNG needs the package @resvg/resvg-js, which is not installed; install it or write an .svg');
-  // The rasteriser does not know the default `sans-serif` font of a system. Without a name it uses the first font that it finds.
-  const family = FONTS.get(process.platform) ?? 'DejaVu Sans';
-  const font = { loadSystemFonts: true, defaultFontFamily: family, sansSerifFamily: family };
-  const value = pixelRatio(new resvg.Resvg(svg, { font: { loadSystemFonts: false } }));
-  return new resvg.Resvg(svg, { fitTo: { mode: 'zoom', value }, font }).render().asPng();
-}
-
-const FONTS: ReadonlyMap<string, string> = new Map([
-  ['darwin', 'Helvetica'],
-  ['win32', 'Arial'],
-]);

@@ -6,6 +6,7 @@ import { jsonText } from '../output/json.js';
 import type { Terminal } from '../output/terminal.js';
 import { changesOfFiles, changesSince, type FileChange } from '../review/changes.js';
 import { commentOf, exitOf, policyOf, reviewAll, type Reviewed, type ReviewSettings } from '../review/reviews.js';
+import { png } from '../png.js';
 import { save } from '../save.js';
 import type { VariantOptions } from '../variant-options.js';
 
@@ -82,6 +83,6 @@ async function savePicture(graph: DiagramGraph | null, file: string, host: Host,
   }
   const format = path.extname(file).toLowerCase();
   const text = format === '.mmd' ? (await import('../../diagram/notation/mermaid.js')).toMermaid(graph) : await svgOf(graph);
-  await save(path.resolve(host.cwd, file), file, format === '.png' ? await (await import('./diagram.js')).png(text) : text);
+  await save(file, format === '.png' ? await png(text, file) : text, host);
   terminal.note(`✓ ${file}`);
 }

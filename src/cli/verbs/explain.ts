@@ -11,7 +11,8 @@ import { requireFlow, requireScenario } from '../names.js';
 import type { ExplainOptions } from '../options.js';
 import { jsonText } from '../output/json.js';
 import type { Terminal } from '../output/terminal.js';
-import { save } from '../save.js';
+import { png } from '../png.js';
+import { checkOutput, save } from '../save.js';
 import { printSuggestion, suggested } from '../suggestions.js';
 
 /** `spandrel explain FILE [FLOW]`: prints the split of the latency, waterfalls of single requests, and edits for failing expectations. */
@@ -28,13 +29,14 @@ export async function explain(
   const design = await loadDesign(file, host, terminal);
   requireScenario(file, scenario, design.architecture);
   requireFlow(file, flow, design.architecture);
+  if (output !== undefined) await checkOutput(output, host);
   const all = await explained(design, { scenario, seed, duration, ...(replications !== undefined && { replications }) }, host, terminal);
   const explanation = { ...all, flows: all.flows.filter((each) => (flow ?? each.flow) === each.flow) };
   const traces = explanation.flows.length > 1 && options.details !== true ? (['slow'] as const) : TRACE_NAMES;
 
   if (output !== undefined) {
     const picture = await svgOf(explanation, traces, options);
-    await save(path.resolve(host.cwd, output), output, extension === '.png' ? await (await import('./diagram.js')).png(picture) : picture);
+    await save(output, extension === '.png' ? await png(picture, output) : picture, host);
   }
   const triesEdits = options.edits && (options.format === 'json' || (options.format === 'text' && output === undefined));
   const { suggestions = [], notes = [] } = triesEdits ? await suggested(design.input, { scenario, seed, flow }, host, terminal) : {};

@@ -35,12 +35,17 @@ export async function exportTo(target: string, file: string, options: ExportOpti
     if (options.format !== 'json') printWarnings(exported, terminal);
     return exported;
   };
-  const { exported, comparison } = await exportInto(exportFolder(path.resolve(host.cwd, options.output)), LOCK_HOLDER, makeAndWarn, {
-    force: options.force === true,
-    markers: options.conflictMarkers === true,
-    source: path.basename(file === '-' ? 'stdin.arch' : file),
-    mayWrite: (comparison, exported) => mayWrite(comparison, exported, options),
-  }).catch((error: unknown) => {
+  const { exported, comparison } = await exportInto(
+    exportFolder(path.resolve(host.cwd, options.output), host.inputs),
+    LOCK_HOLDER,
+    makeAndWarn,
+    {
+      force: options.force === true,
+      markers: options.conflictMarkers === true,
+      source: path.basename(file === '-' ? 'stdin.arch' : file),
+      mayWrite: (comparison, exported) => mayWrite(comparison, exported, options),
+    },
+  ).catch((error: unknown) => {
     throw error instanceof ExportRefused ? new CommandError(`${options.output}: ${error.message}`) : error;
   });
   const isWritten = mayWrite(comparison, exported, options);

@@ -1,10 +1,9 @@
-import { encodeText } from '../../files/encoding.js';
 import { canonical } from '../canonical.js';
 import { EXIT, type Host } from '../host.js';
 import { readInput } from '../input.js';
 import { jsonText } from '../output/json.js';
 import type { Terminal } from '../output/terminal.js';
-import { save } from '../save.js';
+import { rewrite } from '../save.js';
 
 export interface FormatOptions {
   readonly format: string;
@@ -28,7 +27,7 @@ export async function format(files: readonly string[], options: FormatOptions, h
     if (options.check === true) continue;
     if (input.label === '<stdin>') {
       if (options.format === 'text') terminal.raw(text);
-    } else if (changed) await save(input.path, input.label, encodeText(text, input.form));
+    } else if (changed) await rewrite(input, text);
   }
 
   if (options.format === 'json') terminal.raw(jsonText({ files: outcomes }));

@@ -1,13 +1,12 @@
 import path from 'node:path';
-import { encodeText } from '../../files/encoding.js';
 import { proposeImport, updateCommand, type ImportProposal } from '../../files/import-design.js';
-import { createWithRecord, updateWithRecord, WriteError, type Output } from '../../files/import-write.js';
+import { createWithRecord, updateWithRecord, WriteError, type RecordOutput } from '../../files/import-write.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { readInput, type Input } from '../input.js';
 import { jsonText } from '../output/json.js';
 import type { Terminal } from '../output/terminal.js';
 import { unifiedDiff } from '../output/unified-diff.js';
-import { save } from '../save.js';
+import { rewrite } from '../save.js';
 
 export interface ImportOptions {
   readonly format: string;
@@ -64,16 +63,16 @@ async function create(design: string, paths: readonly string[], proposal: Import
   }
 }
 
-function recordOf({ record }: ImportProposal, host: Host): Output {
-  return { path: path.resolve(host.cwd, record.path), name: record.path, text: record.text };
+function recordOf({ record }: ImportProposal, host: Host): RecordOutput {
+  return { ...record, path: path.resolve(host.cwd, record.path), name: record.path };
 }
 
-async function write({ path: file, label, form, text: before }: Input, proposal: ImportProposal, host: Host): Promise<void> {
+async function write(design: Input, proposal: ImportProposal, host: Host): Promise<void> {
   const { text } = proposal;
   try {
     await updateWithRecord(
       async () => {
-        if (text !== before.replaceAll('\r\n', '\n')) await save(file, label, encodeText(text, form));
+        if (text !== design.text.replaceAll('\r\n', '\n')) await rewrite(design, text);
       },
       recordOf(proposal, host),
     );

@@ -1,4 +1,4 @@
-import { mkdir } from 'node:fs/promises';
+import { mkdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { SOURCE_VERSION, sourceOf } from '../../diagram/index.js';
 import { filesOf, type Template } from '../../files/templates.js';
@@ -49,11 +49,16 @@ export async function newFile(name: string | undefined, options: NewOptions, hos
   return EXIT.fine;
 }
 
-/** Creates the file of a template, or a new folder with its files. */
+/** Creates the file of a template, or a new folder with all its files. A failure leaves nothing. */
 async function create(template: Template, target: string): Promise<void> {
   if (!template.imports) return createFile(target, template.text);
   await mkdir(target);
-  for (const [name, text] of filesOf(template)) await createFile(path.join(target, name), text);
+  try {
+    for (const [name, text] of filesOf(template)) await createFile(path.join(target, name), text);
+  } catch (error) {
+    await rm(target, { recursive: true, force: true });
+    throw error;
+  }
 }
 
 function isDiagram(name: string): boolean {

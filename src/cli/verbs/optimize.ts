@@ -3,7 +3,7 @@ import type { Architecture } from '../../model/index.js';
 import { answerText } from '../../optimize/answer-text.js';
 import { optimize } from '../../optimize/optimize.js';
 import { isNamedBy, variablesOf } from '../../optimize/search/variables.js';
-import { checkBeside, writeDesign } from '../design-output.js';
+import { checkBeside, checkDesignOutput, writeDesign } from '../design-output.js';
 import { withEditable } from '../design-text.js';
 import { didYouMean } from '../did-you-mean.js';
 import { CommandError, EXIT, type Host } from '../host.js';
@@ -11,7 +11,6 @@ import { configurationFor, loadDesign } from '../load.js';
 import { interruptible } from '../long-run.js';
 import { jsonText } from '../output/json.js';
 import type { Terminal } from '../output/terminal.js';
-import { checkOutput } from '../parts.js';
 import { simulated, simulationPool } from '../simulation-pool.js';
 
 export interface OptimizeOptions {
@@ -33,14 +32,15 @@ export async function optimizeDesign(file: string, options: OptimizeOptions, hos
   if (output === '-') throw new CommandError('-o needs a file, because the edits go to standard output');
   if (output !== undefined && architecture.set)
     throw new CommandError('-o cannot be used with --set, because the sizes would be for values that the file does not have');
-  if (output !== undefined) await checkOutput(output, null, host);
+  if (output !== undefined) {
+    await checkDesignOutput(output, input, host);
+    checkBeside(output, input, host);
+  }
   checkKept(keep, architecture);
   const { severities } = await configurationFor(input, host);
   const pool = simulationPool();
-  const read: string[] = [];
   const { answer, text } = await interruptible(host, terminal, ({ signal, pause }) =>
-    withEditable(input, { ...host, onRead: (each) => read.push(each) }, async (design) => {
-      if (output !== undefined) checkBeside(output, input, read, host);
+    withEditable(input, host, async (design) => {
       let runs = 0;
       const optimized = await optimize(
         design,

@@ -1,5 +1,4 @@
 import path from 'node:path';
-import { renderSequence } from '../../diagram/flow/draw-sequence.js';
 import { flowDetailOf, isSequenceFormat, LIGHT, SEQUENCE_FORMATS, sequenceWithHidden, tooLong, withSource } from '../../diagram/index.js';
 import { counted, variantOf } from '../../model/index.js';
 import { CommandError, EXIT, type Host } from '../host.js';
@@ -7,12 +6,9 @@ import { loadSolved } from '../load.js';
 import type { DiagramOptions } from '../options.js';
 import { jsonText } from '../output/json.js';
 import type { Terminal } from '../output/terminal.js';
+import { png } from '../png.js';
 import { save } from '../save.js';
 import { requireFlow } from './diagram-flow.js';
-import { png } from './diagram.js';
-
-/** Largest area of a sequence in a PNG, in millions of pixels at 100 %. The rasteriser needs 16 bytes for each. */
-const MAX_MEGAPIXELS = 25;
 
 /** `spandrel diagram FILE --flow NAME --sequence -o x.svg`: writes the sequence diagram of a flow to a file. */
 export async function sequence(file: string, options: DiagramOptions, host: Host, terminal: Terminal): Promise<number> {
@@ -28,18 +24,13 @@ export async function sequence(file: string, options: DiagramOptions, host: Host
   const detail = sequenceWithHidden(solved, { metrics: !options.metrics, findings: !options.findings });
   const refusal = textFormat === 'svg' ? tooLong(detail) : null;
   if (refusal !== null) throw new CommandError(`${output} was not written: ${refusal}`);
-  if (format === 'png') {
-    const { width, height } = renderSequence(detail, LIGHT).attributes;
-    if (Number(width) * Number(height) > MAX_MEGAPIXELS * 1e6)
-      throw new CommandError(`${output} was not written: a PNG holds at most ${MAX_MEGAPIXELS} million pixels; write an .svg`);
-  }
   const picture = SEQUENCE_FORMATS[textFormat](detail, LIGHT);
   const text = format === 'svg' && options.source ? withSource(picture, { name: path.basename(input.path), text: input.text }) : picture;
   if (output === '-') {
     terminal.raw(text);
     return EXIT.fine;
   }
-  await save(path.resolve(host.cwd, output), output, format === 'png' ? await png(text) : text);
+  await save(output, format === 'png' ? await png(text, output) : text, host);
   const [nodes, edges] = [detail.participants.length, detail.rows.filter(({ row }) => row === 'call').length];
   if (options.format === 'json') terminal.raw(jsonText({ file: output, ...variantOf(architecture), nodes, edges, notice: null }));
   else terminal.note(`✓ ${output}: ${counted(nodes, 'component')}, ${counted(edges, 'call')}`);

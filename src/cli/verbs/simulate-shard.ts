@@ -40,8 +40,8 @@ export async function simulateShard(
 ): Promise<number> {
   const { shard } = options;
   if (!shard) throw new CommandError('-o names the part of a --shard; the results go to standard output');
-  const { architecture, findings, label, input } = await loadSolved(file, host, terminal);
-  const output = await partFile(options.output, input.path, host);
+  const { architecture, findings, label } = await loadSolved(file, host, terminal);
+  const output = await partFile(options.output, host);
   const { scenario, all, seed, replications, duration, warmup } = options;
   const scenarios = scenariosOf(file, architecture, options);
   const units = scenarios.length * replications;

@@ -1,4 +1,3 @@
-import path from 'node:path';
 import type { PublicExplanation } from '../../analysis/explain/lines.js';
 import { counted } from '../../model/index.js';
 import { otlpTraces } from '../../report/explanation/otlp.js';
@@ -22,11 +21,7 @@ export async function writeTraces(
   for (const scenario of scenarios)
     explanations.push(await explained(design, { scenario, seed, duration: duration ?? null, warmup }, host, terminal));
   // One line, because the OpenTelemetry Collector reads such files as JSON Lines.
-  await save(
-    path.resolve(host.cwd, file),
-    file,
-    `${JSON.stringify(otlpTraces(explanations, design.architecture, host.today ?? new Date()))}\n`,
-  );
+  await save(file, `${JSON.stringify(otlpTraces(explanations, design.architecture, host.today ?? new Date()))}\n`, host);
   const traces = explanations.flatMap(({ flows }) => flows.flatMap((flow) => Object.values(flow.traces).filter(Boolean)));
   terminal.note(`✓ ${file}: ${counted(traces.length, 'trace')}`);
 }

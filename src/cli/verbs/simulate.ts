@@ -16,11 +16,16 @@ import { resultsPage } from '../output/results-page.js';
 import type { SimulationJob, SimulationPool, SimulationProgress } from '../../workers/simulation.js';
 import { notSimulated, simulated, simulationPool } from '../simulation-pool.js';
 import type { Terminal } from '../output/terminal.js';
+import { checkOutput } from '../save.js';
 
 /** `spandrel simulate FILE`: simulates the design, request by request. */
 export async function simulate(file: string, options: SimulateOptions, host: Host, terminal: Terminal): Promise<number> {
   let design: Promise<SolvedDesign> | undefined;
   const load = (): Promise<SolvedDesign> => (design ??= loadSolved(file, host, terminal));
+  if (options.traces !== undefined) {
+    await load();
+    await checkOutput(options.traces, host);
+  }
   const exit = await simulateAndPrint({ file, load }, options, host, terminal);
   if (options.traces === undefined) return exit;
   const loaded = await load();

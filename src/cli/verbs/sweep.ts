@@ -1,4 +1,3 @@
-import path from 'node:path';
 import { solveArchitecture } from '../../analysis/solve.js';
 import type { Architecture } from '../../model/index.js';
 import type { Results } from '../../modelling/metrics/results.js';
@@ -16,8 +15,8 @@ import { loadDesign } from '../load.js';
 import { interruptible, type LongRun } from '../long-run.js';
 import { jsonText } from '../output/json.js';
 import type { Terminal } from '../output/terminal.js';
-import { checkOutput, partFile, savePart } from '../parts.js';
-import { save } from '../save.js';
+import { partFile, savePart } from '../parts.js';
+import { checkOutput, save } from '../save.js';
 import { simulated, simulationPool } from '../simulation-pool.js';
 
 export interface SweepOptions {
@@ -42,8 +41,8 @@ export async function sweep(file: string, options: SweepOptions, host: Host, ter
   const output = options.output === '-' ? undefined : options.output;
   const { architecture, input } = await loadDesign(file, host, terminal);
   const simulation = simulationOf(file, options, architecture);
-  const part = shard && { shard, file: await partFile(output, input.path, host) };
-  if (output !== undefined) await checkOutput(output, input.path, host);
+  const part = shard && { shard, file: await partFile(output, host) };
+  if (output !== undefined) await checkOutput(output, host);
   const { head, points } = await interruptible(host, terminal, (run) =>
     withEditable(input, host, async (design) => {
       const plan = await planSweep(design, vary, metric, simulation);
@@ -71,7 +70,7 @@ export async function sweep(file: string, options: SweepOptions, host: Host, ter
     );
   } else if (output === undefined) terminal.raw(sweepOutput({ ...head, points }, format, terminal));
   else {
-    await save(path.resolve(host.cwd, output), output, sweepOutput({ ...head, points }, format, {}));
+    await save(output, sweepOutput({ ...head, points }, format, {}), host);
     terminal.note(`✓ ${output}`);
   }
   return EXIT.fine;

@@ -115,7 +115,7 @@ async function write(
 
 /** The folder of an export, in which no path leaves the workspace through a link. */
 function confined(folder: string, workspace: Workspace): ExportFolder {
-  const files = exportFolder(folder);
+  const files = exportFolder(folder, workspace.inputs);
   const checked = async (name: string): Promise<string> => {
     await workspace.inside(path.join(folder, name), name);
     return name;
