@@ -21,6 +21,7 @@ import {
   type Range,
 } from 'vscode-languageserver';
 import type { Architecture, DesignEdit, Environment, Finding, Position } from '../../src/model/index.js';
+import type { SharedFiles } from '../../src/model/shared-files.js';
 import { isComponent, isPath } from '../generated/ast.js';
 import { isDataFile, dataFilesOf } from '../workspace/data-files.js';
 import { isLibrary } from '../workspace/library.js';
@@ -34,6 +35,7 @@ import { checkEnvironmentsInPauses } from './environment-checks.js';
 import { addRequests } from './language-server.js';
 import { shownDesignOf, type ShownDesign } from './shown-design.js';
 import { subjectOf } from './subjects.js';
+import { sharedFilesOf } from './shared-files.js';
 
 export type { ShownDesign };
 
@@ -80,6 +82,8 @@ export interface LanguageHost {
   texts(uri: string): ReadonlyMap<string, string>;
   /** The URIs of the measured values and the icons that a file refers to. */
   dataFiles(uri: string): readonly string[];
+  /** The files of a design for a page or a link. */
+  sharedFiles(uri: string): SharedFiles;
   /** The environments of a file, and the one that its architecture has. */
   environments(uri: string): { readonly environments: readonly Environment[]; readonly shown: string | null };
   /** Chooses the environment of all files that have it, and builds those again whose architecture changes. */
@@ -226,6 +230,7 @@ export function hostLanguage(services: ArchLanguageServices): LanguageHost {
       const document = find(uri) as ArchDocument | undefined;
       return document ? dataFilesOf(document).map((each) => each.toString()) : [];
     },
+    sharedFiles: (uri) => sharedFilesOf(uri, services),
     environments: (uri) => {
       const { architectures } = services.arch;
       const document = find(uri) as ArchDocument | undefined;

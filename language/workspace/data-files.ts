@@ -6,6 +6,7 @@ import { imageData } from './image-content.js';
 import { importPath, resolveRelative, type ArchDocument } from './imports.js';
 import { valuesIn, type Values } from './measured-values.js';
 import { isReadFailure, type ReadFailure } from './read-failure.js';
+import { usedColumns } from './used-columns.js';
 
 /** The path of a file of measured values, optionally with a column: `times.csv`, `results.csv#elapsed`. */
 export const DATA_FILE = /^([^#]*\.csv)(?:#(.+))?$/i;
@@ -36,6 +37,8 @@ export class DataFiles {
   private readonly texts = new Map<string, string | ReadFailure>();
   /** The results of `imageData`, by URI. */
   private readonly images = new Map<string, string | ReadFailure>();
+  /** The dimensions in which values were read, by the URI with the column. */
+  private readonly dimensions = new Map<string, Set<Dimension>>();
   /** Files of measured values near a document that refers to a missing one. */
   private readonly nearbyFiles = new Map<string, readonly URI[]>();
 
@@ -74,6 +77,8 @@ export class DataFiles {
     const uri = resolveRelative(document, path);
     if (!uri)
       return { code: 'file-path', message: `\`${path}\` is not a relative path such as \`./times.csv\`; separate directories with \`/\`` };
+    const use = uri.toString() + written.slice(path.length);
+    this.dimensions.set(use, (this.dimensions.get(use) ?? new Set<Dimension>()).add(dimension));
     const text = this.texts.get(uri.toString());
     if (text === undefined) {
       const suggestion = this.suggestPath(document.uri, path);
@@ -83,6 +88,15 @@ export class DataFiles {
     if (typeof text === 'object') return { code: 'missing-file', message: `\`${path}\` ${text.error}` };
     const values = valuesIn(text, dimension, column);
     return 'error' in values ? { code: 'broken-file', message: `\`${UriUtils.basename(uri)}\`${values.error}` } : values;
+  }
+
+  /** The part of a file that `valuesOf` has read for some references to it. */
+  usedPartOf(file: string, references: readonly DataPath[]): ReturnType<typeof usedColumns> {
+    const text = this.texts.get(file);
+    const uses = [...new Set(references.map(({ column }) => column))].flatMap((suffix) =>
+      [...(this.dimensions.get(file + suffix) ?? [])].map((dimension) => ({ dimension, column: suffix.slice(1) || undefined })),
+    );
+    return typeof text === 'string' ? usedColumns(text, uses) : null;
   }
 
   /** The image that a text refers to. */

@@ -1,5 +1,5 @@
 import { parseQuantity, type Dimension } from '../../src/model/index.js';
-import { recordOverlap, secondsOf, TIME_HEADING } from './overlap.js';
+import { overlapOf, recordOverlap, secondsOf, TIME_HEADING } from './overlap.js';
 import { areHeadings, chooseColumn, unitOfWord, type TableError } from './value-columns.js';
 
 /** Maximum number of values in a file. More values do not describe the distribution better. */
@@ -11,6 +11,15 @@ const MAX_DURATION = 1e9;
 /** Values in base units. */
 export interface Values {
   readonly values: readonly number[];
+}
+
+/** The values with the cells that they come from. */
+export interface Table extends Values {
+  readonly headings: readonly string[] | null;
+  /** The cells of each row with a value, by the number of its line. */
+  readonly rows: ReadonlyMap<number, readonly string[]>;
+  /** The column of the values, and that of their times if these give an overlap. */
+  readonly columns: readonly number[];
 }
 
 /** A row of a table that is neither empty nor a comment. A quoted cell can continue it in the next lines. */
@@ -26,6 +35,12 @@ interface Line {
  * skipped, and so is a row whose value is empty. An error continues a sentence that begins with the name of the file.
  */
 export function valuesIn(text: string, dimension: Dimension, named?: string): Values | TableError {
+  const table = tableIn(text, dimension, named);
+  return 'error' in table ? table : { values: table.values };
+}
+
+/** Like `valuesIn`, with the cells. */
+export function tableIn(text: string, dimension: Dimension, named?: string): Table | TableError {
   const [first, ...rest] = linesOf(text);
   if (!first) return { error: ' contains no values' };
   const declared = /^"?sep=(.)/i.exec(first.text)?.[1];
@@ -53,6 +68,7 @@ export function valuesIn(text: string, dimension: Dimension, named?: string): Va
   if ('error' in column) return column;
 
   const values: number[] = [];
+  const rows = new Map<number, readonly string[]>();
   const times: number[] = [];
   const timeColumn = (headings ?? []).findIndex((each, index) => index !== column.index && TIME_HEADING.test(each));
   const width = cellsIn(heading, separator).length;
@@ -73,6 +89,7 @@ export function valuesIn(text: string, dimension: Dimension, named?: string): Va
       return { error: `, line ${line.number}: \`${cell.slice(0, 40)}\` is a timestamp, not a duration` };
     }
     values.push(value);
+    rows.set(line.number, cells);
     if (timeColumn >= 0) times.push(secondsOf(cells[timeColumn] ?? ''));
     last = line;
     if (values.length > MAX_VALUES) return { error: ` contains more than ${MAX_VALUES} values: use a sample` };
@@ -84,7 +101,8 @@ export function valuesIn(text: string, dimension: Dimension, named?: string): Va
     return { error: ` has no unit for \`${headings?.[column.index] ?? ''}\`; add it to the heading, as in \`latency_ms\`` };
   }
   if (dimension === 'duration' && times.length > 0) recordOverlap(values, times);
-  return values.length > 0 ? { values } : { error: ' contains no values' };
+  const columns = overlapOf(values) === undefined ? [column.index] : [column.index, timeColumn];
+  return values.length > 0 ? { values, headings, rows, columns } : { error: ' contains no values' };
 }
 
 function shown(cell: string): string {

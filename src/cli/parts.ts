@@ -34,7 +34,11 @@ export async function savePart<Job, Result>(
 ): Promise<void> {
   // The machines of a run may have the design in different folders, and with different line ends.
   const portable = (key: string, value: unknown): unknown =>
-    key === 'file' ? undefined : typeof value === 'string' ? value.replace(/\r\n?/g, '\n') : value;
+    key === 'file' || (key === 'icon' && typeof value === 'string')
+      ? undefined
+      : typeof value === 'string'
+        ? value.replace(/\r\n?/g, '\n')
+        : value;
   const hash = digest(JSON.stringify(architecture, portable));
   const design = { name: architecture.name, hash, ...variantOf(architecture) };
   const text = partText({ spandrel: VERSION, design, ...part, job: part.shard.index === 1 ? job : null }, digest);

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { counted } from '../model/counted.js';
+import { contentsText } from '../model/shared-files.js';
 import { linkedFiles, siteAddress, writeLink } from '../report/design-link.js';
 import { DESIGN_FILES } from '../server/protocol.js';
 import type { Server } from './server.js';
@@ -19,7 +19,7 @@ export async function copyLink(document: vscode.TextDocument, server: Server): P
     });
     return;
   }
-  const { files, environment } = await server.request(DESIGN_FILES, { uri: document.uri.toString() });
+  const { files, contents, environment } = await server.request(DESIGN_FILES, { uri: document.uri.toString() });
   const [design, ...others] = linkedFiles(files);
   const link = design
     ? await writeLink({ files: [design, ...others], environment })
@@ -27,6 +27,6 @@ export async function copyLink(document: vscode.TextDocument, server: Server): P
   if ('error' in link) return void vscode.window.showErrorMessage(`No link was copied. ${link.error}`);
   await vscode.env.clipboard.writeText(`${site}#${link.fragment}`);
   void vscode.window.showInformationMessage(
-    `Copied a link to ${site}. It contains ${counted(files.length, 'file')}, which everyone with the link can read.`,
+    `Copied a link to ${site}. ${contentsText('It', contents)} Everyone with the link can read it.`,
   );
 }

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { contentsText } from '../model/shared-files.js';
 import { interactivePage } from '../page/write.js';
 import { DESIGN_FILES, type FromPanel, type StoredRun } from '../server/protocol.js';
 import type { PanelServices } from './client-services.js';
@@ -19,7 +20,7 @@ export async function shareDesign(
   { picture, start, edges }: FromPanel & { readonly type: 'share' },
   { extension, version, connection, runs }: ShareServices,
 ): Promise<void> {
-  const { design, ...source } = await connection.request(DESIGN_FILES, { uri: uri.toString() });
+  const { design, contents, ...source } = await connection.request(DESIGN_FILES, { uri: uri.toString() });
   if (!design) throw new Error(`${fileName(uri)} has errors.`);
   const target = await pickBeside(uri, 'html', 'Interactive page', 'Share as a Page That Contains the Text of the Design');
   if (!target) return;
@@ -33,4 +34,5 @@ export async function shareDesign(
     await interactivePage({ design: { ...source, ...design, uri: uri.toString(), runs: current, start, edges }, picture, version }, read),
     await inputsOf(uri, connection),
   );
+  void vscode.window.showInformationMessage(contentsText(fileName(target), contents));
 }

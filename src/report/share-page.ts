@@ -46,9 +46,9 @@ export async function hashOf(text: string): Promise<string> {
   return `sha256-${btoa(String.fromCharCode(...new Uint8Array(digest)))}`;
 }
 
-/** Reduces the URI of a file to its name, so that a shared page does not reveal the folders of its author. */
-function withoutFolders(key: string, value: unknown): unknown {
-  return key === 'file' && typeof value === 'string' ? value.slice(value.lastIndexOf('/') + 1) : value;
+/** Reduces the URI or the path of a file to its name, so that a shared page or a saved run does not reveal the folders of its author. */
+export function withoutFolders(key: string, value: unknown): unknown {
+  return key === 'file' && typeof value === 'string' ? value.replace(/^.*[/\\]/s, '') : value;
 }
 
 /** Escapes user text for HTML, also within attributes. */

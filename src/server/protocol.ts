@@ -17,6 +17,7 @@ import type { Replacement } from '../optimize/design-text.js';
 import type { WhatIf, WhatIfAnswer, WhatIfRequest } from '../optimize/what-if/values.js';
 import type { DesignSnapshot, TitledResults, TitleList } from '../report/index.js';
 import type { MeasuredReport } from './report-protocol.js';
+import type { SharedFiles } from '../model/shared-files.js';
 
 export interface DocumentParams {
   readonly uri: string;
@@ -72,10 +73,9 @@ export interface FlowParams extends DocumentParams {
 /** The text that belongs to the diagram. Null when there is no diagram, or a partial one. */
 export const SOURCE = 'arch/source';
 
-/** The current text of a document, followed by the files that it imports or reads. The text of an image is a `data:` URI. */
+/** The current text of a document, followed by its imports, its accepted icons and the used columns of its measured values. */
 export const DESIGN_FILES = 'arch/designFiles';
-export interface DesignFilesResult {
-  readonly files: readonly { readonly uri: string; readonly text: string }[];
+export interface DesignFilesResult extends SharedFiles {
   /** The environment that the document shows. */
   readonly environment: string | null;
   /** Null while the text has errors. The title names the environment, and the hash is that of `DESIGN_HASH`. */

@@ -2,6 +2,7 @@ import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import icon from '../../media/icon.svg';
+import { contentsText } from '../model/shared-files.js';
 import { copyLink, page, session, UNLINKED } from './navigation.js';
 import { notice, showError } from './notice.js';
 import { openFiles } from './opening.js';
@@ -20,9 +21,12 @@ export function Header(): JSX.Element {
   const isCopied = useSignal(false);
   const copy = async (): Promise<void> => {
     if (!session.value) return;
-    isCopied.value = await copyLink(session.value.design());
+    const { design, contents } = await session.value.shared();
+    isCopied.value = await copyLink(design);
     if (isCopied.value) setTimeout(() => (isCopied.value = false), CONFIRMATION_TIME);
-    else notice.value = { text: 'The browser did not allow the copy. The address of this page is the link.' };
+    const outcome = isCopied.value ? 'Copied the link.' : 'The browser did not allow the copy. The address of this page is the link.';
+    // An offer to restore a design or to start the analysis again stays.
+    notice.value = { text: `${outcome} ${contentsText('It', contents)}`, action: notice.value?.action };
   };
   const open = ({ currentTarget: input }: { readonly currentTarget: HTMLInputElement }): void => {
     openFiles([...(input.files ?? [])]).catch(showError);

@@ -82,12 +82,13 @@ function show(next: Page): void {
 async function write(): Promise<void> {
   clearTimeout(timer);
   keepDesign();
-  const design = session.value?.design();
-  if (!design || page.value.section === 'error') return;
+  const open = session.value;
+  if (!open || page.value.section === 'error') return;
+  const design = open.design();
   history.replaceState({ id: openId, ...keptOf(design) }, '');
   if (openExample !== null || page.value.section !== 'design') return;
   const change = ++changes;
-  const link = await writeLink(design);
+  const link = await writeLink((await open.shared()).design);
   if (change !== changes) return;
   linkError.value = 'error' in link ? link.error : null;
   history.replaceState({ id: openId, design }, '', 'error' in link ? UNLINKED : `#${link.fragment}`);

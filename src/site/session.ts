@@ -1,9 +1,10 @@
 import { signal } from '@preact/signals';
 import type { Connection, Requests } from '../client/connection.js';
-import type { LinkedDesign } from '../report/design-link.js';
+import type { Contents } from '../model/shared-files.js';
+import type { LinkedDesign, LinkedFile } from '../report/design-link.js';
 import { VISIBILITY, type VisibilityParams } from '../server/confirmation-protocol.js';
 import { CHOOSE_ENVIRONMENT, ENVIRONMENTS } from '../server/environment-protocol.js';
-import { DIAGRAM, type DiagramResult, type Titled } from '../server/protocol.js';
+import { DESIGN_FILES, DIAGRAM, type DiagramResult, type Titled } from '../server/protocol.js';
 import { connectTo, mountWorkbench } from '../workbench/index.js';
 import { DIAGRAM_ASSETS, START_DIAGRAM, START_EXAMPLE, uriOf } from './data.js';
 import { Editors } from './editor/editors.js';
@@ -37,6 +38,11 @@ export class Session {
   /** The reason why the diagram is not drawn. */
   #limit: string | null = null;
   #isDisposed = false;
+  #onStopped: (nothing: null) => void = () => undefined;
+  /** Resolves when the server has failed. Its requests then get no answer. */
+  readonly #stopped = new Promise<null>((resolve) => {
+    this.#onStopped = resolve;
+  });
 
   /** `example` is the name of the design if it is an unchanged example. */
   constructor(
@@ -59,6 +65,7 @@ export class Session {
     this.#server = new Server({
       refreshHints: this.editors.refreshHints.bind(this.editors),
       stopped: (reason) => {
+        this.#onStopped(null);
         notice.value = {
           text: `${reason} You can still edit the text.`,
           isError: true,
@@ -76,6 +83,23 @@ export class Session {
 
   design(): LinkedDesign {
     return { files: this.editors.files(), environment: this.environment.value };
+  }
+
+  /** The design for a link: the text of each tab, and the icons and columns that the server has accepted. */
+  async shared(): Promise<{ readonly design: LinkedDesign; readonly contents: Partial<Contents> }> {
+    const { files, environment } = this.design();
+    const [main, ...others] = files;
+    const isText = ({ path }: LinkedFile): boolean => /\.arch$/i.test(path);
+    const used = others.every(isText) ? null : await Promise.race([this.#request(DESIGN_FILES, { uri: this.#uri }), this.#stopped]);
+    const kept: LinkedFile[] = [];
+    const leftOut: string[] = [];
+    for (const file of others) {
+      const text = isText(file) ? file.text : used?.files.find(({ uri }) => uri === uriOf(file.path))?.text;
+      if (text === undefined) leftOut.push(file.path);
+      else kept.push({ path: file.path, text });
+    }
+    const texts = files.filter(isText).map(({ path }) => path);
+    return { design: { files: [main, ...kept], environment }, contents: { ...used?.contents, texts, leftOut } };
   }
 
   mount(root: HTMLElement): void {

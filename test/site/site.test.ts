@@ -370,6 +370,19 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await expect.poll(linkedText).toBe(before);
   });
 
+  test('puts only accepted icons and used columns into the link, and lists them', async () => {
+    const text = 'app_server api { icon: "logo.png"  time: empirical("times.csv") }';
+    const files = { 'own.arch': text, 'logo.png': 'secret', 'times.csv': 'latency_ms,URL\n4,secret\n', 'other.csv': 'secret' };
+    await page
+      .locator('input[type=file]')
+      .setInputFiles(Object.entries(files).map(([name, content]) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(content) })));
+    await page.getByText('Opened own.arch').waitFor();
+    await page.getByRole('button', { name: 'Copy Link' }).click();
+    await page.getByText('the column latency_ms of times.csv. It leaves out logo.png and other.csv.').waitFor();
+    await expect.poll(linkedText).toBe(text);
+    expect(await readLink(new URL(page.url()).hash.slice(1))).toMatchObject({ files: [{ text }, { text: 'latency_ms\n4\n' }] });
+  });
+
   test('has sent no request since it loaded, and has no error', async () => {
     expect([...requests, ...problems]).toEqual([]);
     await page.close();

@@ -1,10 +1,12 @@
 import { applyEdits } from '../../../language/fixes.js';
 import { withArchitecture, type Disk } from '../../../language/index.js';
 import { editValues } from '../../../language/services/edits/value-edits.js';
+import { sharedFilesOf } from '../../../language/services/shared-files.js';
 import { titleOf } from '../../client/names.js';
 import { DEFAULT_SETTINGS } from '../../client/simulation-client.js';
 import { withVariant, type Architecture } from '../../model/index.js';
 import { linkScript } from '../../model/link-script.js';
+import type { Contents, SharedFiles } from '../../model/shared-files.js';
 import type { SharedDesign } from '../../page/design.js';
 import { interactivePage } from '../../page/write.js';
 import { titlesOf } from '../../report/index.js';
@@ -25,20 +27,21 @@ export async function diagramPage(
   options: DiagramOptions,
   host: Host,
   terminal: Terminal,
-): Promise<string> {
+): Promise<{ readonly text: string; readonly contents: Contents }> {
   const { architecture, input } = solved;
   const { view = null, level, supporting = false, metrics, findings, edges, run = [] } = options;
+  const { files, contents } = await filesOf(solved, host);
   const design: SharedDesign = {
     title: withVariant(architecture.title, architecture),
     uri: uriOf(input),
-    files: await filesOf(solved, host),
+    files,
     environment: architecture.environment ?? null,
     severities: (await configurationFor(input, host)).severities,
     runs: await runsOf(architecture, run, host, terminal),
     start: { shown: view, level, supporting, hidden: { metrics: !metrics, findings: !findings } },
     edges,
   };
-  return interactivePage({ design, picture, version: VERSION }, readBundle);
+  return { text: await interactivePage({ design, picture, version: VERSION }, readBundle), contents };
 }
 
 /** The npm package has the layout engine only among the modules of the command line. */
@@ -46,27 +49,25 @@ function readBundle(path: string): Promise<string> {
   return path === 'webview/elk-worker.js' ? linkScript('modules/elk-worker.cjs', readDist) : readDist(path);
 }
 
-/** The files that a design reads. The values of `--set` are written into them, so that a what-if can change them. */
-async function filesOf({ architecture, input }: SolvedDesign, host: Host): Promise<SharedDesign['files']> {
-  const files = new Map([[uriOf(input), input.text]]);
+/** The files of the page. The values of `--set` are written into them, so that a what-if can change them. */
+async function filesOf({ architecture, input }: SolvedDesign, host: Host): Promise<SharedFiles> {
   const disk = diskFor(input.path, host);
-  const recording: Disk = {
-    list: disk.list,
-    read: async (uri) => {
-      const text = await disk.read(uri);
-      if (typeof text === 'string') files.set(uri, text);
-      return text;
-    },
-  };
   const { environment, set = [], constants = [] } = architecture;
   const values = constants.flatMap(({ name, text }) => (set.some((each) => each.name === name) ? [[name, text] as const] : []));
   const services = languageServices();
   const source = sourceOf(input, environment === undefined ? {} : { environment });
-  const written = await withArchitecture(services, source, recording, (unset) =>
+  const written = await withArchitecture(services, source, disk, (unset) =>
     editValues({ changes: [], constants: values }, unset.architecture ?? architecture, services.shared.workspace.LangiumDocuments),
   );
   if (!written.ok) throw new CommandError(written.error);
-  return [...files].map(([uri, text]) => ({ uri, text: applyEdits(text, written.edit.changes?.[uri] ?? []) }));
+  const edited = (uri: string, text: string): string => applyEdits(text, written.edit.changes?.[uri] ?? []);
+  const read: Disk['read'] = async (uri) => {
+    const text = await disk.read(uri);
+    return typeof text === 'string' ? edited(uri, text) : text;
+  };
+  return withArchitecture(services, { ...source, text: edited(source.uri, source.text) }, { ...disk, read }, () =>
+    sharedFilesOf(source.uri, services),
+  );
 }
 
 /** Simulates scenarios as the editor does, with the traffic that the slider plays. */

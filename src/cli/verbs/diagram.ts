@@ -16,11 +16,12 @@ import {
   LIGHT,
   withSplines,
   tooLarge,
-  withSource,
 } from '../../diagram/index.js';
 import { variantOf, type Architecture } from '../../model/index.js';
+import { contentsText } from '../../model/shared-files.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { requireFlow } from './diagram-flow.js';
+import { svgWithSource } from './diagram-source.js';
 import { chosenLevel } from './diagram-level.js';
 import { jsonText } from '../output/json.js';
 import { loadSolved } from '../load.js';
@@ -63,14 +64,15 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
   const laidOut = await layout(graph, elkInProcess());
   const drawn = options.edges === 'splines' ? { ...laidOut, geometry: withSplines(laidOut) } : laidOut;
   const picture = FORMATS[textFormat].write(drawn, LIGHT);
-  const text = format === 'svg' && options.source ? withSource(picture, { name: path.basename(input.path), text: input.text }) : picture;
+  const { text, note } = format === 'svg' && options.source ? svgWithSource(picture, input) : { text: picture, note: null };
 
   if (output === '-') {
     terminal.raw(text);
+    if (note !== null) terminal.note(note);
     return EXIT.fine;
   }
   const page = options.interactive ? await (await import('./diagram-page.js')).diagramPage(solved, picture, options, host, terminal) : null;
-  const data = page ?? (format === 'png' ? await png(text, output) : text);
+  const data = page?.text ?? (format === 'png' ? await png(text, output) : text);
   await save(output, data, host);
   const isWhole = options.system === undefined && (options.level ?? 'components') === 'components';
   const { nodes, edges } = isWhole ? whole : graph;
@@ -83,6 +85,8 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
     const count = nodes.filter(({ system, container }) => (isWhole ? !system : !container)).length;
     terminal.note(`✓ ${output}: ${count} ${isWhole ? 'components' : 'cards'}${marks}, ${edges.length} connections`);
   }
+  if (note !== null) terminal.note(note);
+  if (page) terminal.note(contentsText('The page', page.contents));
   return EXIT.fine;
 }
 

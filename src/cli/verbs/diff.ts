@@ -9,6 +9,7 @@ import { commentOf, exitOf, policyOf, reviewAll, type Reviewed, type ReviewSetti
 import { png } from '../png.js';
 import { save } from '../save.js';
 import type { VariantOptions } from '../variant-options.js';
+import { isDocument, portableLabel, portableName } from '../portable-names.js';
 
 export interface DiffOptions extends ReviewSettings, VariantOptions {
   readonly format: string;
@@ -29,7 +30,12 @@ export async function diff(names: readonly string[], options: DiffOptions, host:
   const files = new Set(changes.map(({ file }) => file)).size;
   if (picture !== undefined && files > 1)
     throw new CommandError(`--picture shows one design, and ${files} changed; name one of them, or use --format html`);
-  const all = await reviewAll(changes, options, host, terminal);
+  const all = await reviewAll(
+    isDocument(options.format) ? changes.map((each) => portableChange(each, host)) : changes,
+    options,
+    host,
+    terminal,
+  );
   await print(all, options, terminal);
   if (picture !== undefined) await savePicture(all[0]?.graph() ?? null, picture, host, terminal);
   return exitOf(all, policy, terminal);
@@ -47,6 +53,16 @@ async function changesOf(names: readonly string[], { base, environment = [], set
   if (before === undefined || after === undefined || names.length > 2)
     throw new CommandError('diff needs two files, or a commit: --base HEAD compares with the last one');
   return changesOfFiles([before, after], from && { ...host.variant, ...from }, host);
+}
+
+function portableChange(change: FileChange, host: Host): FileChange {
+  const { file, renamedFrom, label } = change;
+  return {
+    ...change,
+    file: portableName(file, host),
+    renamedFrom: renamedFrom && portableName(renamedFrom, host),
+    label: portableLabel(label, host),
+  };
 }
 
 async function print(all: readonly Reviewed[], { format, base = '' }: DiffOptions, terminal: Terminal): Promise<void> {

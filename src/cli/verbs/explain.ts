@@ -14,6 +14,7 @@ import type { Terminal } from '../output/terminal.js';
 import { png } from '../png.js';
 import { checkOutput, save } from '../save.js';
 import { printSuggestion, suggested } from '../suggestions.js';
+import { isDocument, portableLabel } from '../portable-names.js';
 
 /** `spandrel explain FILE [FLOW]`: prints the split of the latency, waterfalls of single requests, and edits for failing expectations. */
 export async function explain(
@@ -30,7 +31,13 @@ export async function explain(
   requireScenario(file, scenario, design.architecture);
   requireFlow(file, flow, design.architecture);
   if (output !== undefined) await checkOutput(output, host);
-  const all = await explained(design, { scenario, seed, duration, ...(replications !== undefined && { replications }) }, host, terminal);
+  const label = output !== undefined || isDocument(options.format) ? portableLabel(design.label, host) : design.label;
+  const all = await explained(
+    { ...design, label },
+    { scenario, seed, duration, ...(replications !== undefined && { replications }) },
+    host,
+    terminal,
+  );
   const explanation = { ...all, flows: all.flows.filter((each) => (flow ?? each.flow) === each.flow) };
   const traces = explanation.flows.length > 1 && options.details !== true ? (['slow'] as const) : TRACE_NAMES;
 

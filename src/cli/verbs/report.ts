@@ -15,6 +15,7 @@ import type { ReportOptions } from '../options.js';
 import { printFailures } from '../output/expectations.js';
 import { simulated, simulationPool } from '../simulation-pool.js';
 import type { Terminal } from '../output/terminal.js';
+import { isDocument, portableLabel } from '../portable-names.js';
 
 /**
  * `spandrel report FILE`: prints a scorecard. The exit code depends on the solved expectations, as in `spandrel solve`. Failures under injected faults are
@@ -44,7 +45,12 @@ export async function report(file: string, { format, seed, fail }: ReportOptions
         terminal.progress(`measuring ${architecture.name}`, ratio);
       },
     });
-    write({ ...card, notes: [...card.notes, ...oldPriceNotes(results, host.today)] }, format, label, terminal);
+    write(
+      { ...card, notes: [...card.notes, ...oldPriceNotes(results, host.today)] },
+      format,
+      isDocument(format) ? portableLabel(label, host) : label,
+      terminal,
+    );
     if (results.error !== undefined) return EXIT.usage;
     if (card.gaps.some(({ cause }) => cause === 'not-simulated')) return EXIT.errors;
     return printFailures(results.expectations, terminal) && fail ? EXIT.expectation : EXIT.fine;

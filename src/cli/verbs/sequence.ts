@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { flowDetailOf, isSequenceFormat, LIGHT, SEQUENCE_FORMATS, sequenceWithHidden, tooLong, withSource } from '../../diagram/index.js';
+import { flowDetailOf, isSequenceFormat, LIGHT, SEQUENCE_FORMATS, sequenceWithHidden, tooLong } from '../../diagram/index.js';
 import { counted, variantOf } from '../../model/index.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { loadSolved } from '../load.js';
@@ -9,6 +9,7 @@ import type { Terminal } from '../output/terminal.js';
 import { png } from '../png.js';
 import { save } from '../save.js';
 import { requireFlow } from './diagram-flow.js';
+import { svgWithSource } from './diagram-source.js';
 
 /** `spandrel diagram FILE --flow NAME --sequence -o x.svg`: writes the sequence diagram of a flow to a file. */
 export async function sequence(file: string, options: DiagramOptions, host: Host, terminal: Terminal): Promise<number> {
@@ -25,14 +26,16 @@ export async function sequence(file: string, options: DiagramOptions, host: Host
   const refusal = textFormat === 'svg' ? tooLong(detail) : null;
   if (refusal !== null) throw new CommandError(`${output} was not written: ${refusal}`);
   const picture = SEQUENCE_FORMATS[textFormat](detail, LIGHT);
-  const text = format === 'svg' && options.source ? withSource(picture, { name: path.basename(input.path), text: input.text }) : picture;
+  const { text, note } = format === 'svg' && options.source ? svgWithSource(picture, input) : { text: picture, note: null };
   if (output === '-') {
     terminal.raw(text);
+    if (note !== null) terminal.note(note);
     return EXIT.fine;
   }
   await save(output, format === 'png' ? await png(text, output) : text, host);
   const [nodes, edges] = [detail.participants.length, detail.rows.filter(({ row }) => row === 'call').length];
   if (options.format === 'json') terminal.raw(jsonText({ file: output, ...variantOf(architecture), nodes, edges, notice: null }));
   else terminal.note(`✓ ${output}: ${counted(nodes, 'component')}, ${counted(edges, 'call')}`);
+  if (note !== null) terminal.note(note);
   return EXIT.fine;
 }

@@ -15,6 +15,7 @@ import { partFile, savePart } from '../parts.js';
 import { notSimulated } from '../simulation-pool.js';
 import { POOL_SIZE, startThread } from '../simulation-thread.js';
 import { scenariosOf } from './simulate.js';
+import { portableLabel } from '../portable-names.js';
 
 export interface ShardOptions {
   readonly shard?: Shard;
@@ -78,7 +79,7 @@ export async function simulateShard(
     ...(duration === undefined ? {} : { duration }),
   };
   const flags = Object.fromEntries(Object.entries(chosen).map(([name, value]) => [`--${name}`, value === true ? 'set' : String(value)]));
-  const job: ShardedSimulation = { ...withNames({ architecture, findings }, label), options: chosen };
+  const job: ShardedSimulation = { ...withNames({ architecture, findings }, portableLabel(label, host)), options: chosen };
   await savePart(output, architecture, { verb: 'simulate', shard, options: flags, job, result }, host, terminal);
   return EXIT.fine;
 }
@@ -86,6 +87,6 @@ export async function simulateShard(
 /** A copy in which the URIs of files are replaced by their names. */
 function withNames<T>(data: T, label: Label): T {
   const named = (key: string, value: unknown): unknown =>
-    key === 'file' && typeof value === 'string' && value.startsWith('file:') ? label(value) : value;
+    (key === 'file' || key === 'icon') && typeof value === 'string' && value.startsWith('file:') ? label(value) : value;
   return decode(JSON.stringify(JSON.parse(encode(data), named))) as T;
 }

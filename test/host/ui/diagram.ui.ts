@@ -227,6 +227,22 @@ test('the diagram can be saved in every format, and the SVG is the same as from 
   expect(code.complaints).toEqual([]);
 });
 
+test('a picture does not replace an icon of the design', async () => {
+  const [file, icon] = [path.join(code.folder, 'logo.svg'), '<svg xmlns="http://www.w3.org/2000/svg"></svg>'];
+  writeFileSync(file, icon);
+  writeFileSync(path.join(code.folder, 'icon.arch'), 'web_server branded { icon: "logo.svg" }\n');
+  await code.open('icon.arch');
+  await code.command('Spandrel: Show Diagram to the Side');
+  await node('branded').waitFor();
+  await choose(code.panel, 'Save As…', '(.svg)');
+  await code.answer('Save Diagram', file);
+  await code.page.getByText('already exists').first().waitFor();
+  await code.page.keyboard.press('Enter');
+  await code.page.locator('.notification-toast', { hasText: 'logo.svg is an input and is not overwritten' }).waitFor();
+  expect(readFileSync(file, 'utf8')).toBe(icon);
+  await code.command('Notifications: Clear All Notifications');
+});
+
 test('a hostile title is shown as text', async () => {
   const title = '<img src=x onerror=alert(1)>${7*7}';
   const others = Array.from({ length: 12 }, (_, at) => `web_server w${at}\n`).join('');
