@@ -12,11 +12,14 @@ export interface SourceComment {
   readonly line: number;
 }
 
+/** Extensions of measurements. Any other ending of a name can be the domain of an e-mail address. */
+const EXTENSIONS = /(?:\.(?:log|csv|jtl|txt|jsonl?|gz|\d)){1,3}$/i;
+
 /** The name of a file without the parts that can be private: the query string of a download, e-mail and IP addresses, and long random words. */
 export function publicName(source: string): string {
   return plain(source)
     .replace(/(?:\?|%3F)[^\s,]*/gi, '')
-    .replace(/[^\s,]+(?:@|%40)[^\s,]+?(?=(?:\.(?:log|csv|jtl|txt|\w*jsonl?|gz|\d+))*(?:[\s,]|$))/gi, '…')
+    .replace(/[^\s,]+/g, (word) => (/@|%40/.test(word) ? `…${EXTENSIONS.exec(word)?.[0] ?? ''}` : word))
     .replace(
       /(?<!\d)\d{1,3}(?:\.\d{1,3}){3}(?!\d)|(?:[\da-f]{0,4}:){3,7}[\da-f]{1,4}|[\da-f]{1,4}::[\da-f:]*|(?=[a-z]*\d)[\da-z]{24,}/gi,
       '…',

@@ -116,8 +116,8 @@ async function readSources(from: readonly string[], host: Host, terminal: Termin
 /** Refuses outputs that cannot be saved, or that would replace each other. */
 async function checkTargets({ output, chart }: Record<'output' | 'chart', string | undefined>, design: Input, host: Host): Promise<void> {
   if (output !== undefined) await checkDesignOutput(output, design, host);
-  if (chart !== undefined) await checkOutput(chart, host);
   if (chart !== undefined && !/\.svg$/i.test(chart)) throw new CommandError(`--chart writes SVG, and ${chart} does not end in .svg`);
+  if (chart !== undefined) await checkOutput(chart, host);
   if (chart !== undefined && output !== undefined && isSamePath(path.resolve(host.cwd, chart), path.resolve(host.cwd, output)))
     throw new CommandError(`-o and --chart both name ${chart}; choose two files`);
 }

@@ -235,9 +235,11 @@ test('a picture does not replace an icon of the design', async () => {
   await code.command('Spandrel: Show Diagram to the Side');
   await node('branded').waitFor();
   await choose(code.panel, 'Save As…', '(.svg)');
-  await code.answer('Save Diagram', file);
-  await code.page.getByText('already exists').first().waitFor();
-  await code.page.keyboard.press('Enter');
+  const confirm = async (): Promise<void> => {
+    await code.page.locator('.quick-input-widget', { hasText: 'already exists' }).waitFor();
+    await code.page.keyboard.press('Enter');
+  };
+  await Promise.all([code.answer('Save Diagram', file), confirm()]);
   await code.page.locator('.notification-toast', { hasText: 'logo.svg is an input and is not overwritten' }).waitFor();
   expect(readFileSync(file, 'utf8')).toBe(icon);
   await code.command('Notifications: Clear All Notifications');
