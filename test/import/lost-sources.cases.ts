@@ -144,7 +144,7 @@ describe('a design and its record', () => {
   test('a record is not updated without its design', async () => {
     const { cwd } = workspace({ record: 'old' });
     const error = Object.assign(new Error('read-only'), { code: 'EACCES' });
-    const record = { path: path.join(cwd, 'record'), name: 'record', text: 'new' };
+    const record = { path: path.join(cwd, 'record'), name: 'record', text: 'new', inputs: [] };
     await expect(updateWithRecord(() => Promise.reject(error), record)).rejects.toBe(error);
     expect([readdirSync(cwd), readFileSync(record.path, 'utf8')]).toEqual([['record'], 'old']);
   });
