@@ -14,14 +14,14 @@ import {
   isPicture,
   layout,
   LIGHT,
-  pixelRatio,
   withSplines,
   tooLarge,
-  withSource,
 } from '../../diagram/index.js';
 import { variantOf, type Architecture } from '../../model/index.js';
+import { contentsText } from '../../model/shared-files.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { requireFlow } from './diagram-flow.js';
+import { svgWithSource } from './diagram-source.js';
 import { chosenLevel } from './diagram-level.js';
 import { jsonText } from '../output/json.js';
 import { loadSolved } from '../load.js';
@@ -29,6 +29,7 @@ import { didYouMean } from '../did-you-mean.js';
 import { requireScenario } from '../names.js';
 import type { DiagramOptions } from '../options.js';
 import type { Terminal } from '../output/terminal.js';
+import { png } from '../png.js';
 import { save } from '../save.js';
 
 /** `spandrel diagram FILE -o x.svg`: writes the diagram to a file. */
@@ -63,15 +64,16 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
   const laidOut = await layout(graph, elkInProcess());
   const drawn = options.edges === 'splines' ? { ...laidOut, geometry: withSplines(laidOut) } : laidOut;
   const picture = FORMATS[textFormat].write(drawn, LIGHT);
-  const text = format === 'svg' && options.source ? withSource(picture, { name: path.basename(input.path), text: input.text }) : picture;
+  const { text, note } = format === 'svg' && options.source ? svgWithSource(picture, input) : { text: picture, note: null };
 
   if (output === '-') {
     terminal.raw(text);
+    if (note !== null) terminal.note(note);
     return EXIT.fine;
   }
   const page = options.interactive ? await (await import('./diagram-page.js')).diagramPage(solved, picture, options, host, terminal) : null;
-  const data = page ?? (format === 'png' ? await png(text) : text);
-  await save(path.resolve(host.cwd, output), output, data);
+  const data = page?.text ?? (format === 'png' ? await png(text, output) : text);
+  await save(output, data, host);
   const isWhole = options.system === undefined && (options.level ?? 'components') === 'components';
   const { nodes, edges } = isWhole ? whole : graph;
   const marks = isWhole && graph.hidden ? ` (${graph.hidden.length} as marks; --supporting draws their cards)` : '';
@@ -83,6 +85,8 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
     const count = nodes.filter(({ system, container }) => (isWhole ? !system : !container)).length;
     terminal.note(`✓ ${output}: ${count} ${isWhole ? 'components' : 'cards'}${marks}, ${edges.length} connections`);
   }
+  if (note !== null) terminal.note(note);
+  if (page) terminal.note(contentsText('The page', page.contents));
   return EXIT.fine;
 }
 
@@ -92,19 +96,3 @@ function requireView({ views }: Architecture, view: string | null, file: string)
   const known = names.length > 0 ? `it has ${names.join(', ')}` : 'it has none';
   throw new CommandError(`${file} has no view ${view}${didYouMean(view, names) || `; ${known}`}`);
 }
-
-/** Converts a diagram to PNG. The rasteriser is an optional package with a binary. */
-export async function png(svg: string): Promise<Uint8Array> {
-  const resvg = await import('@resvg/resvg-js').catch(() => null);
-  if (!resvg) throw new CommandError('PNG needs the package @resvg/resvg-js, which is not installed; install it or write an .svg');
-  // The rasteriser does not know the default `sans-serif` font of a system. Without a name it uses the first font that it finds.
-  const family = FONTS.get(process.platform) ?? 'DejaVu Sans';
-  const font = { loadSystemFonts: true, defaultFontFamily: family, sansSerifFamily: family };
-  const value = pixelRatio(new resvg.Resvg(svg, { font: { loadSystemFonts: false } }));
-  return new resvg.Resvg(svg, { fitTo: { mode: 'zoom', value }, font }).render().asPng();
-}
-
-const FONTS: ReadonlyMap<string, string> = new Map([
-  ['darwin', 'Helvetica'],
-  ['win32', 'Arial'],
-]);
