@@ -5,7 +5,6 @@ import { watchDesign } from './design-watch.js';
 import { fileNameOf } from './names.js';
 import { readResultsMessage } from './results-messages.js';
 import { logError, type Services } from './services.js';
-import { withoutFolders } from '../report/share-page.js';
 
 /** Maximum number of runs for comparisons. The oldest are dropped. */
 export const MAX_RUNS = 20;
@@ -149,7 +148,7 @@ export class ResultsClient {
 
 /** The content of a file with the results of a run. */
 export function runFileText({ results }: StoredRun): string {
-  return `${JSON.stringify({ version: RUN_VERSION, ...results }, withoutFolders, 2)}\n`;
+  return `${JSON.stringify({ version: RUN_VERSION, ...results }, null, 2)}\n`;
 }
 
 /** True for runs of one file, and for those of copies and saved runs whose architecture has the same name. */

@@ -46,7 +46,7 @@ export async function hashOf(text: string): Promise<string> {
   return `sha256-${btoa(String.fromCharCode(...new Uint8Array(digest)))}`;
 }
 
-/** Reduces the URI or the path of a file to its name, so that a shared page or a saved run does not reveal the folders of its author. */
+/** Reduces the URI or the path of a file to its name, so that a shared page does not reveal the folders of its author. */
 export function withoutFolders(key: string, value: unknown): unknown {
   return key === 'file' && typeof value === 'string' ? value.replace(/^.*[/\\]/s, '') : value;
 }
