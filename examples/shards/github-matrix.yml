@@ -38,6 +38,6 @@ jobs:
       - run: npm ci
       - uses: actions/download-artifact@v4
         with: { pattern: part-*, merge-multiple: true }
-      # The exit code is 2 when an expectation fails.
+      # The exit code is 2 when an expectation fails or is not known.
       - name: Merge
-        run: npx --no spandrel merge part-*.json
+        run: npx --no spandrel merge part-*.json --strict

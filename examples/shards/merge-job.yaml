@@ -1,4 +1,5 @@
 # Joins the parts of sweep-job.yaml. The log of its pod is the CSV.
+# With --strict, the Job fails unless every expectation holds in every design. The CSV is complete in both cases.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -17,7 +18,7 @@ spec:
           # The image of the shards: a merge refuses parts of another version.
           image: registry.example.com/spandrel:0.1.0
           workingDir: /data
-          command: [sh, -c, 'exec spandrel merge parts/part-*.json --format csv']
+          command: [sh, -c, 'exec spandrel merge parts/part-*.json --format csv --strict --quiet']
           resources:
             requests: { cpu: 500m, memory: 512Mi }
             limits: { memory: 2Gi }

@@ -4,7 +4,7 @@
 #   kubectl apply -f sweep-job.yaml
 #   kubectl wait --for=condition=complete --timeout=2h job/spandrel-sweep
 #   kubectl apply -f merge-job.yaml
-#   kubectl wait --for=condition=complete job/spandrel-merge
+#   kubectl wait --for=jsonpath='{.status.conditions[0].status}'=True job/spandrel-merge   # complete or failed
 #   kubectl logs job/spandrel-merge > sweep.csv
 apiVersion: v1
 kind: PersistentVolumeClaim

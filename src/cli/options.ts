@@ -56,6 +56,11 @@ export function warmup(text: string): number | 'auto' {
   return /^0[a-z]*$/.test(text) ? 0 : duration(text);
 }
 
+/** A shard has no verdicts, so `merge` takes the option for it. */
+export function strictOption(): Option {
+  return new Option('--strict', 'exit with 2 unless every expectation holds; for CI').conflicts(['fail', 'shard']);
+}
+
 export interface SolveOptions {
   readonly format: string;
   readonly details?: boolean;
@@ -70,6 +75,7 @@ export interface SimulateOptions {
   readonly format: string;
   readonly details?: boolean;
   readonly fail: boolean;
+  readonly strict?: boolean;
   readonly scenario?: string;
   readonly all?: boolean;
   readonly duration?: number;

@@ -4,8 +4,9 @@ import {
   common,
   duration,
   exits,
-  warmup,
   integer,
+  strictOption,
+  warmup,
   type CommonOptions,
   type DiagramOptions,
   type ExplainOptions,
@@ -164,6 +165,7 @@ function addRuns(program: Command, runVerb: RunVerb): void {
     .option('-o, --output <file>', 'with --shard: file for the part')
     .option(...details)
     .option(...noFail)
+    .addOption(strictOption())
     .action((file: string, options: CommonOptions & SimulateOptions & ShardOptions) =>
       runVerb(options, async (terminal, host) =>
         options.shard || options.output !== undefined
@@ -174,7 +176,7 @@ function addRuns(program: Command, runVerb: RunVerb): void {
   exits(variantOptions(simulate), {
     0: 'no expectation fails',
     1: 'errors in the file, or the simulation failed',
-    2: 'an expectation fails',
+    2: 'an expectation fails, or with --strict is not known',
   });
 
   const report = common(program.command('report'), ['text', 'json', 'markdown', 'html'])

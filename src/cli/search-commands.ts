@@ -1,6 +1,6 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { Shard } from '../optimize/shards/part.js';
-import { common, duration, exits, integer, type CommonOptions } from './options.js';
+import { common, duration, exits, integer, strictOption, type CommonOptions } from './options.js';
 import type { Work } from './output/terminal.js';
 import { variantOptions } from './variant-options.js';
 import type { MergeOptions } from './verbs/merge.js';
@@ -75,22 +75,28 @@ export function addSearches(program: Command, runVerb: (options: CommonOptions, 
     .option('--replications <number>', 'independent runs of each simulation', integer(1, 1000), 6)
     .addOption(shardOption())
     .option('-o, --output <file>', 'file to write instead of standard output')
+    .addOption(strictOption())
     .action((file: string, options: CommonOptions & SweepOptions) =>
       runVerb(options, async (terminal, host) => (await import('./verbs/sweep.js')).sweep(file, options, host, terminal)),
     );
-  exits(variantOptions(sweep), { 0: 'every design has been measured; failed expectations do not count', 1: 'errors in the file' });
+  exits(variantOptions(sweep), {
+    0: 'every design has been measured; expectations count only with --strict',
+    1: 'errors in the file',
+    2: 'with --strict: an expectation fails or is not known, or a design has no results',
+  });
 
   const merge = common(program.command('merge'), ['text', 'json', 'csv', 'svg', 'junit', 'html'])
     .description('join the parts of `simulate --shard` or `sweep --shard` into the output of one machine')
     .argument('<part...>', 'the files of all shards')
     .option('--details', 'as for `spandrel simulate`')
     .option('--no-fail', 'exit with 0 when an expectation of a simulation fails')
+    .addOption(strictOption())
     .action((parts: string[], options: CommonOptions & MergeOptions) =>
       runVerb(options, async (terminal, host) => (await import('./verbs/merge.js')).merge(parts, options, host, terminal)),
     );
   exits(merge, {
     0: 'the parts are merged',
     1: 'the simulation failed',
-    2: 'an expectation of the simulation fails',
+    2: 'an expectation of the simulation fails, or --strict is not met',
   });
 }

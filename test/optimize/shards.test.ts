@@ -95,7 +95,7 @@ test('the Indexed Job gives the bytes of one machine, after a pod was killed and
   expect(sh(command[2], pod(1)).exit).toBe(0);
   const merged = await run(merge);
   expect(merged.out.trimEnd().split('\n')).toHaveLength(9);
-  expect(merged).toEqual(await run(`${unsharded(command[2])} --format csv`, pod(0)));
+  expect(merged).toEqual(await run(`${unsharded(command[2])} --format csv --strict --quiet`, pod(0)));
 });
 
 interface Workflow {
@@ -122,5 +122,5 @@ test('the CI matrix gives the bytes and the exit code of one machine, from shard
   // The machine of the merge does not have the design.
   const merged = await machine(parts).run(`${merge} --format json`);
   expect(merged.exit).toBe(2);
-  expect(merged).toEqual(await machine(files).run(`${unsharded(simulate)} --format json`));
+  expect(merged).toEqual(await machine(files).run(`${unsharded(simulate)} --strict --format json`));
 });

@@ -3,18 +3,19 @@ import { removePrototypes } from '../../model/index.js';
 import type { Part } from '../../optimize/shards/part.js';
 import { joinedResults } from '../../optimize/shards/simulation.js';
 import type { Point, SweepHead } from '../../optimize/sweep/sweep.js';
-import { CommandError, EXIT, type Host } from '../host.js';
+import { CommandError, type Host } from '../host.js';
 import type { Terminal } from '../output/terminal.js';
 import { loadParts } from '../parts.js';
 import { VERSION } from '../version.js';
 import type { ShardedSimulation, ShardReplications } from './simulate-shard.js';
 import { simulateAndPrint } from './simulate.js';
-import { checkFormat, sweepOutput } from './sweep.js';
+import { checkFormat, sweepExit, sweepOutput } from './sweep.js';
 
 export interface MergeOptions {
   readonly format: string;
   readonly details?: boolean;
   readonly fail: boolean;
+  readonly strict?: boolean;
 }
 
 /** `spandrel merge PART…`: prints what the verb of the parts prints on one machine. */
@@ -33,7 +34,7 @@ export async function merge(files: readonly string[], options: MergeOptions, hos
     (_, index) => swept[index % swept.length]?.result[Math.floor(index / swept.length)] ?? [],
   ).flat();
   terminal.raw(sweepOutput({ ...head, points }, options.format, terminal));
-  return EXIT.fine;
+  return sweepExit(points, options, terminal);
 }
 
 function jobOf<Job>([first]: readonly Part<Job>[]): Job {

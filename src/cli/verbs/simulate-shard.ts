@@ -25,7 +25,7 @@ export interface ShardOptions {
 export interface ShardedSimulation {
   readonly architecture: Architecture;
   readonly findings: readonly Finding[];
-  readonly options: Omit<SimulateOptions, 'format' | 'details' | 'fail'>;
+  readonly options: Omit<SimulateOptions, 'format' | 'details' | 'fail' | 'strict'>;
 }
 
 /** The replications of a shard for each scenario, by thread. */

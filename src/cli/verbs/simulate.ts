@@ -61,12 +61,14 @@ export async function simulateAndPrint(
     const done = await simulateAll(source, options, simulations, interrupt.signal, terminal);
     if (options.format === 'html') terminal.raw(await resultsPage(done.runs.map((run) => ({ ...run, titles: done.titles }))));
     else print(done, options, terminal);
+    const isStrict = options.strict === true;
     const hasFailed = printFailures(
       done.runs.flatMap(({ expectations }) => expectations),
       terminal,
+      isStrict,
     );
     // An aborted run cannot show that its expectations hold.
-    const open = done.runs.flatMap((run) => (run.expectations.length > 0 ? (runGapOf(run) ?? []) : []));
+    const open = done.runs.flatMap((run) => (isStrict || run.expectations.length > 0 ? (runGapOf(run) ?? []) : []));
     for (const gap of open) terminal.note(`✗ ${runGapText(gap)}`);
     return (hasFailed || open.length > 0) && options.fail ? EXIT.expectation : EXIT.fine;
   } finally {
@@ -138,9 +140,13 @@ async function simulateAll(
   };
 }
 
-function print({ findings, label, runs, strategies }: Simulated, { format, all, details }: SimulateOptions, terminal: Terminal): void {
+function print(
+  { findings, label, runs, strategies }: Simulated,
+  { format, all, details, strict }: SimulateOptions,
+  terminal: Terminal,
+): void {
   const [first] = runs;
-  if (format === 'junit') terminal.raw(junit(runs));
+  if (format === 'junit') terminal.raw(junit(runs, strict));
   else if (format === 'json') terminal.raw(all === true || !first ? allResultsJson(runs, strategies) : resultsJson(first));
   else {
     for (const [index, run] of runs.entries()) {

@@ -14,6 +14,7 @@ import { didYouMean } from '../did-you-mean.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { loadDesign } from '../load.js';
 import { interruptible, type LongRun } from '../long-run.js';
+import { plural } from '../output/findings.js';
 import { jsonText } from '../output/json.js';
 import type { Terminal } from '../output/terminal.js';
 import { checkOutput, partFile, savePart } from '../parts.js';
@@ -31,6 +32,7 @@ export interface SweepOptions {
   readonly replications: number;
   readonly shard?: Shard;
   readonly output?: string;
+  readonly strict?: boolean;
 }
 
 /** Version of the JSON output. */
@@ -74,7 +76,19 @@ export async function sweep(file: string, options: SweepOptions, host: Host, ter
     await save(path.resolve(host.cwd, output), output, sweepOutput({ ...head, points }, format, {}));
     terminal.note(`✓ ${output}`);
   }
-  return EXIT.fine;
+  return sweepExit(points, options, terminal);
+}
+
+/** The exit code of a sweep. With `strict`, it prints the numbers of the designs that do not pass. */
+export function sweepExit(points: readonly Point[], { strict }: Pick<SweepOptions, 'strict'>, terminal: Terminal): number {
+  if (strict !== true) return EXIT.fine;
+  const problems = [
+    { text: 'without results', designs: points.filter(({ error }) => error !== null) },
+    { text: 'with an expectation that fails', designs: points.filter(({ failed }) => failed.length > 0) },
+    { text: 'with an expectation that is not known', designs: points.filter(({ unknown }) => unknown.length > 0) },
+  ].filter(({ designs }) => designs.length > 0);
+  for (const { text, designs } of problems) terminal.note(`✗ ${plural(designs.length, 'design')} ${text}`);
+  return problems.length > 0 ? EXIT.expectation : EXIT.fine;
 }
 
 function simulationOf(file: string, options: SweepOptions, architecture: Architecture): SweepSimulation | null {
