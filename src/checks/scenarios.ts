@@ -12,7 +12,7 @@ export const scenarioRules: readonly Rule[] = [
       severity: 'warning',
       solved: true,
       title: 'A fault has no effect',
-      doc: 'The fault is not simulated for this component, or names a part that does not exist. The scenario runs as if the line were missing.',
+      doc: 'The fault is not simulated for this component, or names a part that does not exist. The scenario runs as if the line were missing, and the expectations that the fault could affect are not known.',
       sources: [{ text: 'The Arch language: scenarios and expectations', url: 'language.md#scenarios-and-expectations' }],
     },
     (found, { architecture, compiled }) => {

@@ -10,10 +10,10 @@ import {
   type Expectation,
   type Flow,
   type Span,
-  type Value,
   type WrittenProperty,
 } from '../model/index.js';
 import { callsIn } from './call-graph.js';
+import { connectedGroups } from './connected-groups.js';
 
 export interface Assumption {
   /** `defaults` stands for all unstated properties of a file. */
@@ -82,27 +82,11 @@ function ranked(assumptions: readonly Assumption[]): Assumption[] {
 }
 
 const groupsOf = memoiseByObject((architecture: Architecture) => {
-  const { components, flows, connections, assumedDefaults = [] } = architecture;
-  const parents = new Map(components.map(({ id }) => [id, id]));
-  const rootOf = (id: string): string => {
-    let root = id;
-    for (let parent = parents.get(root); parent !== undefined && parent !== root; parent = parents.get(root)) {
-      parents.set(root, parents.get(parent) ?? parent);
-      root = parent;
-    }
-    return root;
-  };
-  // A region would connect everything, so its own assumptions count for all components.
+  const { components, flows, assumedDefaults = [] } = architecture;
+  const rootOf = connectedGroups(architecture);
+  // The assumptions of a region count for all components.
   const regions = new Set(components.filter((each) => isKind(each, 'region')).map(({ id }) => id));
-  const join = (one: string, other: Value | null | undefined): void => {
-    if (typeof other === 'object' && other !== null) for (const each of Object.values(other) as Value[]) join(one, each);
-    else if (typeof other === 'string' && parents.has(other) && !regions.has(other)) parents.set(rootOf(other), rootOf(one));
-  };
   const calls = flows.flatMap((flow) => callsIn(flow));
-  for (const { from, to } of [...calls, ...connections]) join(from, to);
-  for (const { id, parent, container, written, properties } of components)
-    join(id, [parent ?? '', container ?? '', ...written.flatMap(({ name }) => properties[name] ?? [])]);
-
   const callsTo = groupBy(calls, ({ to }) => to);
   const busiest = components.toSorted((a, b) => (callsTo.get(b.id)?.length ?? 0) - (callsTo.get(a.id)?.length ?? 0));
   const defaults = assumedDefaults.map((source): Assumption => ({ type: 'defaults', subject: source.file, source }));

@@ -4,6 +4,7 @@ import type {
   CallMeasure,
   Demand,
   Disruption,
+  Effect,
   Estimate,
   Limiter,
   Log,
@@ -61,6 +62,8 @@ export interface Behaviour<K extends KindName = KindName> {
    * components.
    */
   derivedDisruptions?(view: View<K>, disruptions: readonly Disruption[], net: NetworkBuilder): readonly Disruption[];
+  /** Names a reaction of the real component to a fault that the model lacks. `isHit` is true for the components that the fault disrupts. */
+  missingReaction?(view: View<K>, isHit: (component: string) => boolean, architecture: Architecture): string | null;
   /** The steps of the reaction behind `derivedDisruptions`, for the story of a fault. */
   reactions?(view: View<K>, disruptions: readonly Disruption[], net: NetworkBuilder): readonly TimedHappening[];
   /** The kind's own metrics, by the names in its `.arch` file. The metrics that all kinds have are added elsewhere. */
@@ -185,6 +188,10 @@ export interface Measured {
   callsOf(component: string): CallMeasure | undefined;
   /** The outages of a station in the scenario, in the order of its events. */
   outages(station: number): readonly Outage[];
+  /** True when the scenario has one of these effects on the machines, the data or the incoming calls of a component. */
+  isDisrupted(component: string, effects: readonly Effect['effect'][]): boolean;
+  /** True when a read of a store can miss an acknowledged write, also without a fault. */
+  mayReadStale(component: string): boolean;
   /** The simulated scenario. Null for the design without one. */
   readonly scenario: Scenario | null;
   /** Monthly cost of the components by id, for components that are measured after all others. */

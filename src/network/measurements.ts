@@ -64,8 +64,8 @@ export interface Estimate {
   readonly doubt?: Doubt;
   /** The overloaded components at which the requests of a solved latency wait. Absent when there is none. */
   readonly overloaded?: readonly string[];
-  /** The cause of a null value that a simulation or a price would give. */
-  readonly lacks?: 'simulation' | 'price';
+  /** The cause of a null value that a simulation, a price or a mechanism that is not modelled would give. */
+  readonly lacks?: 'simulation' | 'price' | 'mechanism';
   /** Ratio by which a solved value may be too low, when the solver has a closer estimate than the limit of `accuracy`. */
   readonly margin?: number;
   /** Limits of a solved value that hold whatever the solver ignores. Absent where they say no more than the value. */

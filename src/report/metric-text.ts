@@ -38,7 +38,7 @@ export function measured({ value, unbounded, atLeast, lacks, ci, unit, accuracy 
   const half = value === null || !ci ? 0 : (ci[1] - ci[0]) / 2;
   if (unbounded) return { value: metricText(Infinity, unit), half: null };
   if (atLeast !== undefined) return { value: `at least ${metricText(atLeast, unit, accuracy)}`, half: null };
-  if (value === null && lacks === 'price') return { value: 'not known', half: null };
+  if (value === null && (lacks === 'price' || lacks === 'mechanism')) return { value: 'not known', half: null };
   // No event or nothing else was seen, and the interval has the values that are still likely.
   if (ci && unit === 'ratio' && half >= smallestShown(unit)) {
     if (value === 0 && ci[0] === 0) return { value: `< ${metricText(ci[1], unit, 'rough')}`, half: null };

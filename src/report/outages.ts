@@ -2,6 +2,7 @@ import { formatQuantity, type Period } from '../model/index.js';
 import type { Fault, Results } from '../modelling/metrics/results.js';
 import type { Section } from './sections.js';
 import { nameText, type TitledResults } from './titles.js';
+import { omissionsFor } from '../modelling/scenarios/omissions.js';
 
 const timeText = (seconds: number): string => formatQuantity(seconds, 'duration');
 
@@ -19,7 +20,7 @@ export function recoveryText({ until }: Pick<Period, 'until'>): string {
 export function outageSection(results: TitledResults): Section {
   const rows = Object.entries(results.outages ?? {}).flatMap(([flow, outages]): Section['rows'] => {
     const name = nameText(results.titles?.flows, flow);
-    if (outages.length === 0) return [[name, '', 'no outage', '']];
+    if (outages.length === 0) return [[name, '', omissionsFor(flow, results).length > 0 ? 'not known' : 'no outage', '']];
     return outages.map((outage) => {
       const { from, until } = outage;
       const cause = `${causeOfOutage(outage, results)?.text ?? 'a fault'} at ${timeText(from)}`;

@@ -231,8 +231,8 @@ function leftOutSection({ leftOut = [] }: Results): Section {
 
 /** The faults, and the alert that reported each of them. Empty when no alert can. */
 function faultSection({ faults }: Results): Section {
-  const rows = faults.flatMap(({ text, at, detected }) => {
-    if (detected === undefined) return [];
+  const rows = faults.flatMap(({ text, at, detected, notSimulated }) => {
+    if (detected === undefined || (notSimulated && !detected)) return [];
     return [[text, metricText(at, 's'), detected ? `after ${metricText(detected.after, 's')}` : 'undetected', detected?.alert ?? '']];
   });
   return { title: 'Faults', head: ['', 'At', 'Alert', 'By'], align: ['left', 'right', 'right', 'left'], rows };

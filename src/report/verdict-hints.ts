@@ -59,6 +59,7 @@ function outcomeOf(result: ExpectationResult): string {
 
 /** The engine of a verdict in a few words, because VS Code cuts long hints. Null when there is nothing to say. */
 export function originText(result: ExpectationResult, { type }: SimulationState): string | null {
+  if (result.lacksFault) return 'fault not simulated';
   const confirmation = confirmationOf(result);
   if (confirmation === 'confirmed') return 'confirmed';
   if (confirmation === 'overruled') return solvedText(result);
@@ -111,7 +112,10 @@ export function runHint({ expectations, simulation }: ShownVerdicts): Hint | nul
     label: isTooLarge ? `${count} · too large for the background, run in full` : count,
     tooltip: [
       `${isFull ? 'Last simulation' : 'Background simulation'}, seed ${simulation.seed}:`,
-      ...expectations.map((each) => `${mark(each)} ${each.text}: ${each.value === null && each.reason ? each.reason : outcomeText(each)}`),
+      ...expectations.map(
+        (each) =>
+          `${mark(each)} ${each.text}: ${(each.value === null || each.lacksFault) && each.reason ? each.reason : outcomeText(each)}`,
+      ),
     ].join('\n'),
   };
 }

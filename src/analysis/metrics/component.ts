@@ -18,6 +18,8 @@ import { stationsByRole, type Servers } from './roles.js';
 import { declarationOf } from '../../modelling/metrics/units.js';
 import type { Metrics, Results } from '../../modelling/metrics/results.js';
 import { courseOf } from '../scenarios/course.js';
+import { effectsOn } from '../scenarios/effects-on.js';
+import { mayReadStale } from './stale-stores.js';
 
 /** The measurements of a run, with the values that the metrics of all components need. */
 export interface Run {
@@ -97,6 +99,8 @@ export function measuredOf(
     },
     callsOf: (id) => measurements.owners[compiled.roles.get(id)?.get(ownerRole()) ?? -1],
     outages: (station) => outagesOf(station, experiment),
+    isDisrupted: (id, effects) => effectsOn(id, experiment.disruptions, compiled).some((each) => effects.includes(each)),
+    mayReadStale: (id) => mayReadStale(id, compiled.architecture),
     scenario,
     costs,
     timeSeries: (name) => {

@@ -55,6 +55,8 @@ import { withUnstatedValues } from './unstated-values.js';
 import { fitRangesOf } from './fit-ranges.js';
 import { withFitRange, withFitRanges } from './fit-uncertainty.js';
 import { withAssumedValues } from './assumed-values.js';
+import { withOmittedFaults } from './omitted-faults.js';
+import { withUnsimulatedFaults } from '../scenarios/unsimulated.js';
 
 /** The settings of a run, which the results repeat. */
 export interface RunContext {
@@ -71,7 +73,8 @@ export function resultsOf(compiled: Compiled, measurements: Measurements, contex
   const { run, engine } = measurements;
   const fit = fitRangesOf(compiled.design, run ? loadsOfRun(network, experiment) : [experiment.load], solvedMetrics);
   const metricsAt: MetricsAt = (found, load) => metricsIn(compiled, found, { ...context, experiment: load });
-  const measured = run ? simulatedMetrics(network, measurements, experiment, metricsAt) : metricsAt(measurements, experiment);
+  const metrics = run ? simulatedMetrics(network, measurements, experiment, metricsAt) : metricsAt(measurements, experiment);
+  const measured = scenario ? withUnsimulatedFaults(metrics, compiled, scenario) : metrics;
   const results = scenario
     ? withStories(withRecoveries(measured, compiled, measurements, scenario, experiment), compiled, measurements, scenario, experiment)
     : measured;
@@ -82,7 +85,8 @@ export function resultsOf(compiled: Compiled, measurements: Measurements, contex
     const verdict = { ...evaluate(expectation, results, run?.abortedAt), engine };
     const loaded = run ? withLoad(verdict, expectation, network, run, results) : verdict;
     const stated = withUnstatedValues(withIgnoredValues(loaded, expectation, architecture), expectation, architecture);
-    const judged = withAssumedValues(withFitRange(stated, expectation, results, fit, arrivals), expectation, architecture);
+    const fitted = withFitRange(stated, expectation, results, fit, arrivals);
+    const judged = withAssumedValues(withOmittedFaults(fitted, expectation, results), expectation, architecture);
     return judged.passed === false ? withCause(judged, causeOf(expectation, results, observe(expectation))) : judged;
   });
   const solvedAt = (load: Experiment): Results['expectations'] =>

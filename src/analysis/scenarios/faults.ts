@@ -71,7 +71,7 @@ export function commonFault(event: FaultEvent, compiled: CompiledDesign): readon
 }
 
 /** The components that a target stands for: all components of a region or a system, or a component with its parts. */
-function membersOf(target: Target, architecture: Architecture): readonly Component[] {
+export function membersOf(target: Target, architecture: Architecture): readonly Component[] {
   const system = systemAt(architecture, target.component);
   if (system) return system.members.flatMap((id) => componentAt(architecture, id) ?? []);
   const component = componentAt(architecture, target.component);

@@ -1,7 +1,7 @@
 // The verdicts of a design after a run that the user has asked for.
 import type { ExpectationResult, Results } from '../../modelling/metrics/results.js';
 import { withCause } from '../causes/index.js';
-import { answerOf } from './judge.js';
+import { answerOf, onlyRepeats } from './judge.js';
 import { needsTraces } from './wanted.js';
 
 /** Replaces the verdicts `before` by those of a simulation without a scenario. An expectation that the run does not decide keeps its verdict. */
@@ -12,6 +12,7 @@ export function verdictsAfterRun(before: readonly ExpectationResult[], { expecta
     if (!own || (earlier.engine === 'solver' && earlier.unbounded && !earlier.provisional && own.passed !== earlier.passed)) return earlier;
     // A run at the daily peak takes its cost from the solver.
     if (own.engine === 'solver') return earlier;
+    if (earlier.engine === 'solver' && onlyRepeats(own, earlier)) return earlier;
     // An aborted run is an overload, after which no pass stands.
     const liftsPass = run?.abortedAt !== undefined || own.dependsOnFit === true;
     if (own.passed === null && earlier.passed !== null && !(earlier.passed && liftsPass)) return earlier;

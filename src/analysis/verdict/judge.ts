@@ -40,9 +40,10 @@ export function judge(question: Question, run: Run, shorter: Run | null): Judgem
   const { expectation, index, solved } = question;
   const own = run.results.expectations[index];
   if (!own) return null;
-  if (own.assumed) return { result: own, gap: null, isOpen: false };
+  if (own.assumed || own.lacksFault) return { result: own, gap: null, isOpen: false };
   // A run at the daily peak takes its cost from the solver.
   if (own.engine === 'solver') return { result: solved ?? own, gap: null, isOpen: false };
+  if (solved && onlyRepeats(own, solved)) return { result: solved, gap: null, isOpen: false };
   const evidence = evidenceOf(expectation, run, shorter);
   const { gap } = evidence;
   const isShort = run.size < 1;
@@ -75,6 +76,11 @@ export function judge(question: Question, run: Run, shorter: Run | null): Judgem
   const isWeak = gap === 'no-interval' && !(solved.passed && solved.provisional);
   const stands = isBlind || isWeak || (gap === 'aborted' && !solved.passed) || (gap !== null && includes(evidence, solved.value));
   return { result: stands ? solved : simulated, gap, isOpen: gap !== 'aborted' && isShort };
+}
+
+/** True when a run has the solver's verdict from a value that it has not measured: a constant, or a formula over the design. */
+export function onlyRepeats({ accuracy, passed }: ExpectationResult, solved: ExpectationResult): boolean {
+  return accuracy !== undefined && accuracy !== 'simulated' && passed === solved.passed;
 }
 
 function includes({ interval }: Evidence, value: number | null): boolean {

@@ -32,7 +32,7 @@ export const traceStore: Behaviour<'trace_store'> = {
     );
     return {
       spans,
-      dropped_spans: senders.length === 0 ? known(0, 'no component sends spans') : known(dropped(measured), 'dropped by collectors'),
+      dropped_spans: senders.length === 0 ? known(0, 'no component sends spans') : dropped(measured),
       failures_traced: failuresTraced(measured, sent, spans, discarded),
       ...storedTelemetry(bytes, view.compressed_to, view.retention),
       ...utilisationByQueries(view, measured),
@@ -41,10 +41,10 @@ export const traceStore: Behaviour<'trace_store'> = {
 };
 
 /** Spans per second that all collectors drop. */
-function dropped(measured: Measured): number {
-  return viewsOf(measured.architecture, 'otel_collector').reduce(
-    (sum, view) => sum + (handling(view.component, measured).droppedSpans.value ?? 0),
-    0,
+function dropped(measured: Measured): Estimate {
+  return total(
+    'dropped by collectors',
+    viewsOf(measured.architecture, 'otel_collector').map(({ component }) => handling(component, measured).droppedSpans),
   );
 }
 
@@ -58,7 +58,7 @@ function failuresTraced(measured: Measured, sent: Estimate, kept: Estimate, disc
   const all = weights.reduce((sum, weight) => sum + weight, 0);
   const share =
     senders.reduce((sum, { headShare, decidedLate }, index) => sum + (weights[index] ?? 0) * (decidedLate ? 1 : headShare), 0) / all;
-  return derive('share of the sampled traces × share of the spans that are not dropped', [sent], (rate) =>
-    rate > 0 ? share * Math.max(0, 1 - dropped(measured) / rate) : 0,
+  return derive('share of the sampled traces × share of the spans that are not dropped', [sent, dropped(measured)], (rate, lost) =>
+    rate > 0 ? share * Math.max(0, 1 - lost / rate) : 0,
   );
 }

@@ -1,7 +1,7 @@
 import { isKind, type Component } from '../../model/index.js';
 import { mean, type Estimate } from '../../network/index.js';
 import type { Measured } from '../../modelling/behaviour.js';
-import { derive, known, total } from '../../modelling/metrics/estimate.js';
+import { derive, known, notModelled, total } from '../../modelling/metrics/estimate.js';
 import { outages } from '../../modelling/scenarios/outages.js';
 import { serviceTime } from '../../modelling/primitives/service-time.js';
 import { componentAt, viewOf } from '../../modelling/view.js';
@@ -88,11 +88,12 @@ export function handling(component: Component, measured: Measured, seen: readonl
     blocks ? 0 : 1 - (1 - a) * (1 - b) * (1 - c),
   );
   const remaining = (rate: Estimate): Estimate => derive('items that are not dropped', [rate, lost], (each, share) => each * (1 - share));
+  const uncounted = blocks ? null : uncountedLoss(component, measured);
   const decides = isKind(component, 'otel_collector');
   return {
     in: incoming,
-    droppedLines: derive('lines × share that is dropped', [incoming.lines, lost], (rate, share) => rate * share),
-    droppedSpans: derive('spans × share that is dropped', [incoming.spans, lost], (rate, share) => rate * share),
+    droppedLines: uncounted ?? derive('lines × share that is dropped', [incoming.lines, lost], (rate, share) => rate * share),
+    droppedSpans: uncounted ?? derive('spans × share that is dropped', [incoming.spans, lost], (rate, share) => rate * share),
     out: {
       lines: remaining(incoming.lines),
       spans: remaining(
@@ -155,6 +156,16 @@ function collectorBufferTime(component: Component, items: Estimate): Estimate {
 function shipperBufferTime(component: Component, lines: Estimate): Estimate {
   const { buffer, line_size: size, replicas } = viewOf<'log_shipper'>(component);
   return derive('buffer / bytes per second', [lines], (rate) => (rate > 0 ? (buffer * Math.max(1, replicas)) / (rate * size) : Infinity));
+}
+
+/** The unknown loss in a fault of a collector or of its receivers that `unavailableShare` does not count. Null without such a fault. */
+function uncountedLoss(component: Component, measured: Measured): Estimate | null {
+  const disrupted = [component.id, ...exportsOf(component)].find(
+    (id) =>
+      measured.isDisrupted(id, ['slow', 'pause', 'away', 'cut', 'errors', 'throttle']) ||
+      (measured.isDisrupted(id, ['down']) && outages(id, measured.scenario).times.length === 0),
+  );
+  return disrupted === undefined ? null : notModelled(`the loss of telemetry in faults other than \`fail ${disrupted}\``);
 }
 
 /** The share of the run in which telemetry is lost, because a receiver is unavailable for longer than the buffer lasts, or because the collector fails. */

@@ -13,6 +13,12 @@ export function unknown(reason: string): Estimate {
   return { value: null, ci: null, accuracy: 'exact', method: reason };
 }
 
+/** A metric that depends on a mechanism which neither engine has. `modelled` is the part without that mechanism: a lower bound. */
+export function notModelled(mechanism: string, modelled?: Estimate): Estimate {
+  const missing: Estimate = { ...unknown(`the model lacks ${mechanism}`), lacks: 'mechanism' };
+  return modelled?.value ? { ...missing, atLeast: modelled.value, accuracy: 'rough' } : missing;
+}
+
 /**
  * Computes an estimate from others. Its interval is the formula applied to the ends of their intervals: exact for one input and a monotone
  * formula, too wide for several inputs. When an input is null, the result is null for the same reason.

@@ -106,15 +106,15 @@ export interface MetricValue {
   readonly ignores?: string;
   /** The overloaded components at which the requests of a solved latency wait. Absent when there is none. */
   readonly overloaded?: readonly string[];
-  /** The cause of a null value that a simulation or a price would give. */
-  readonly lacks?: 'simulation' | 'price';
+  /** The cause of a null value that a simulation, a price or a mechanism that is not modelled would give. */
+  readonly lacks?: 'simulation' | 'price' | 'mechanism';
   /** Ratio by which a solved value may be too low, when the solver has a closer estimate than the limit of `accuracy`. */
   readonly margin?: number;
   /** Limits of a solved value that hold whatever the solver ignores. Absent where they say no more than the value. */
   readonly bounds?: Bounds;
   /** The values that the uncertainty of fitted values allows. Absent when no fit affects the metric. */
   readonly fitRange?: FitRange;
-  /** The known part of a sum whose value is null: of a cost with a missing price, or of a recovery time with an unknown step. */
+  /** The known part of a sum whose value is null: of a cost with a missing price, a recovery time with an unknown step, or stale reads. */
   readonly atLeast?: number;
   /** The mean over all servers, beside a utilisation that is that of the busiest of several roles. */
   readonly allRoles?: number;
@@ -145,6 +145,8 @@ export interface Fault {
    * design, or no simulation.
    */
   readonly detected?: { readonly alert: string; readonly after: number } | null;
+  /** Set when the run lacks the fault or one of its effects. `subjects` are the components, flows and systems that it could affect. */
+  readonly notSimulated?: { readonly reason: string; readonly subjects: readonly string[] };
 }
 
 export interface ExpectationResult {
@@ -188,6 +190,8 @@ export interface ExpectationResult {
   }[];
   /** Set when the `limit` is assumed, or else `values` behind the metric. `passed` is null then, and `reason` names them. */
   readonly assumed?: 'limit' | 'values';
+  /** Set when a fault that could change the verdict is not simulated. `passed` is null then, and `value` is that without the fault. */
+  readonly lacksFault?: true;
   /** The values that the uncertainty of fitted values allows. */
   readonly fitRange?: FitRange;
   /** Set when the expectation holds only in a part of `fitRange`. `passed` is null then. */

@@ -11,7 +11,7 @@ import type {
 } from '../../network/index.js';
 import { mean } from '../../network/moments.js';
 import type { Measured, NetworkBuilder, Visit } from '../behaviour.js';
-import { derive, known, total, unknown, weighted } from '../metrics/estimate.js';
+import { derive, known, notModelled, total, unknown, weighted } from '../metrics/estimate.js';
 import { recordsOf } from '../metrics/records.js';
 import { CROSS_ZONE_RTT } from '../../network/geography.js';
 import { breakdowns, disruption, slow, stationFault } from './server.js';
@@ -20,6 +20,7 @@ import { majorityOf, needsQuorum } from './random-quorum.js';
 import { chooseReader, type Readers } from './reader-failover.js';
 import { choose, sequence, spawn } from './steps.js';
 import { viewOf } from '../view.js';
+import { withOwnWrites } from '../data-calls.js';
 
 /**
  * A store with leader-based replication: the common properties of the databases whose writes go to one machine and are replicated to
@@ -279,7 +280,6 @@ export function leaderMetrics(leader: Leader, measured: Measured): Readonly<Reco
   if (!set) return {};
   const copy = measured.measurements.replicaSets[measured.index(COPY) ?? -1];
   const withoutReplicas = unknown('it has no replicas');
-  const failover = known(leader.failover.detect + leader.failover.promote, 'detection + promotion');
   return {
     primary_utilisation: utilisation(measured, 'primary:'),
     replica_utilisation: leader.followers > 0 ? utilisation(measured, 'replicas:') : withoutReplicas,
@@ -290,11 +290,20 @@ export function leaderMetrics(leader: Leader, measured: Measured): Readonly<Reco
         : withoutReplicas,
     lost_writes: set.lostWrites,
     stale_reads: copy ? staleShare(leader, copy, measured) : staleReads(leader, set, measured),
-    failover_time:
-      leader.followers === 0 ? unknown('no replica can take over') : set.failoverTime.value === null ? failover : set.failoverTime,
-    rpo: copy ? unknown('the source database stores all writes') : recoveryPoint(leader),
+    failover_time: failoverTime(leader, set, measured),
+    rpo: copy ? unknown('the source database stores all writes') : recoveryPoint(leader, measured),
     shard_imbalance: known(leader.shards.length * Math.max(...leader.shards), 'load of the hottest shard / mean'),
   };
+}
+
+/** The measured time of a failover. Without one it is the configured time, unless the run contradicts that. */
+function failoverTime({ id, followers, failover }: Leader, set: ReplicaSetMeasure, measured: Measured): Estimate {
+  if (followers === 0) return unknown('no replica can take over');
+  if (set.failoverTime.value !== null) return set.failoverTime;
+  const planned = failover.detect + failover.promote;
+  const outages = measured.indices('primary:').flatMap((station) => measured.outages(station));
+  if (outages.some(({ from, to }) => to - from > planned)) return unknown('no replica took over in the run');
+  return measured.isDisrupted(id, ['pause']) ? notModelled('a failover from a paused machine') : known(planned, 'detection + promotion');
 }
 
 /** Adds the time for which a write waits at the machines that apply it. By Little's law, it also counts the writes that still wait. */
@@ -313,13 +322,15 @@ const INVISIBLE = 1e-3;
 function staleReads(leader: Leader, set: ReplicaSetMeasure, measured: Measured): Estimate {
   const isAtPrimary = leader.readFrom === 'primary' || (leader.readFrom === 'primary_preferred' && set.staleReads.value === null);
   if (leader.followers === 0 || isAtPrimary) return known(0, 'reads go to the primary');
-  if (leader.acknowledgements >= leader.followers) return known(0, 'a commit waits for every replica');
+  if (leader.acknowledgements >= leader.followers)
+    return withOwnWrites(known(0, 'a commit waits for every replica'), leader.id, measured.architecture);
   return staleShare(leader, set, measured);
 }
 
 /** The share of stale reads. It depends on the number of records, and is unknown without it. */
 function staleShare(leader: Leader, { staleReads: share }: ReplicaSetMeasure, { architecture }: Measured): Estimate {
-  return recordsOf(architecture, leader.holds) ? share : unknown('no dataset with a number of records');
+  const independent = recordsOf(architecture, leader.holds) ? share : unknown('no dataset with a number of records');
+  return withOwnWrites(independent, leader.id, architecture);
 }
 
 function utilisation(measured: Measured, prefix: string): Estimate {
@@ -334,14 +345,17 @@ function utilisation(measured: Measured, prefix: string): Estimate {
 }
 
 /** Recovery point: the seconds of writes that are lost with a leader. */
-function recoveryPoint(leader: Leader): Estimate {
+function recoveryPoint(leader: Leader, measured: Measured): Estimate {
   if (leader.followers === 0) {
     return leader.backup
       ? known(BACKUP_AGE, 'no replica: restored from a backup that is at most five minutes old')
       : known(Infinity, 'no replica and no backup: all data is lost');
   }
   if (leader.acknowledgements > 0) return known(0, 'a commit waits for a replica');
-  return derive('mean replication lag', [known(mean(leader.lag), 'as written')], (value) => value);
+  const usual = known(mean(leader.lag), 'mean replication lag');
+  return measured.isDisrupted(leader.id, ['pause_replication', 'pause'])
+    ? notModelled('the recovery point during a pause; `replication_lag` and `lost_writes` are simulated', usual)
+    : usual;
 }
 
 /** Load share of each shard. The first shard has `skew` times the mean, the others split the rest evenly. */

@@ -4,6 +4,7 @@ import type { Metrics, MetricValue, Results, Unit } from '../../modelling/metric
 import { runGapOf, runGapSentences } from '../../modelling/metrics/run-gap.js';
 import { changesOf, writtenText, type DesignText } from '../design-text.js';
 import { axisOf, hint, MAX_POINTS, type Axis } from './axes.js';
+import { omissionsFor } from '../../modelling/scenarios/omissions.js';
 
 /** A metric of a flow, a component, a system or of the whole design: `p99(browse)`, `cost()`. */
 export interface Column {
@@ -33,7 +34,7 @@ export interface SweepSimulation {
 export interface Point {
   /** The value of each axis. */
   readonly values: readonly string[];
-  /** The value of each column. Null when the design has an error, or its run was aborted. */
+  /** The value of each column. Null when the design has an error, its run was aborted, or lacks a fault that could change the value. */
   readonly metrics: readonly (Omit<MetricValue, 'method'> | null)[];
   readonly held: number;
   /** The expectations that fail, and those that the engine cannot decide. */
@@ -168,7 +169,7 @@ function pointOf(values: readonly string[], columns: readonly Column[], outcome:
   if (gap) return { ...empty, unknown: having(null), error: runGapSentences(gap) };
   const metrics = columns.map(({ subject, metric }) => {
     const found = metricsOf(outcome, subject)?.[metric];
-    if (!found) return null;
+    if (!found || omissionsFor(subject, outcome).length > 0) return null;
     const { value, unbounded, atLeast, ci, unit, accuracy } = found;
     return { value, ...(unbounded ? { unbounded } : {}), ...(atLeast === undefined ? {} : { atLeast }), ci, unit, accuracy };
   });

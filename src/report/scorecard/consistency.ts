@@ -8,6 +8,9 @@ import { verdictOf, type Verdict } from '../verdict.js';
 import { heldBack, measured, scored, type FaultTrial, type HeldBack, type Scorecard, type ScoreLine, type StoreLine } from './card.js';
 import { compareLosses, lossesOf, type FaultRun } from './fault-outcome.js';
 import { countOfWrites, lossOf, lossSentence, lossText, totalLoss } from './wording.js';
+import { unfollowedWrite } from './unfollowed-writes.js';
+import { changesOf } from '../../modelling/data-calls.js';
+import { viewAt } from '../../modelling/view.js';
 
 /** Share of stale reads from which a store needs a review (our estimate). */
 const NOTABLY_STALE = 0.01;
@@ -22,7 +25,8 @@ export function storesOf(architecture: Architecture, run: Results, faults: reado
         isStateful(architecture, component) ||
         isKind(component, 'message_queue') ||
         run.components[component.id]?.metrics.stale_reads?.value != null ||
-        worstLoss(component.id)?.value,
+        worstLoss(component.id)?.value ||
+        [run.components[component.id]?.metrics.stale_reads, worstLoss(component.id)].some(isNotModelled),
     )
     .map(({ id, kind }) => ({
       component: id,
@@ -30,6 +34,10 @@ export function storesOf(architecture: Architecture, run: Results, faults: reado
       staleReads: run.components[id]?.metrics.stale_reads ?? null,
       lostWrites: worstLoss(id),
     }));
+}
+
+function isNotModelled(metric: MetricValue | null | undefined): metric is MetricValue {
+  return metric?.lacks === 'mechanism';
 }
 
 /** `run` is the simulation without faults. */
@@ -45,17 +53,24 @@ export function consistency(
     (most, each) => ((totalLoss(each) ?? -1) > ((most && totalLoss(most)) ?? -1) ? each : most),
     undefined,
   );
+  // A store without a value can be the worst one.
+  const openReads = stores.map(({ staleReads }) => staleReads).find(isNotModelled);
+  const openLoss = worst && totalLoss(worst) ? undefined : stores.map(({ lostWrites }) => lostWrites).find(isNotModelled);
   const nowhere = 'no store has such requests';
   return {
     aspect: 'consistency',
-    verdict: rate(stores, worst, tried, gapOf(architecture, run, stores, faults)),
+    verdict: rate(architecture, stores, worst, tried, gapOf(architecture, run, stores, faults)),
     figures: [
-      scored('stale reads of the worst store', measured(largest(stale), 'ratio', stale.length > 0 ? 'counted without faults' : nowhere)),
+      scored(
+        'stale reads of the worst store',
+        openReads ?? measured(largest(stale), 'ratio', stale.length > 0 ? 'counted without faults' : nowhere),
+      ),
       scored(
         'acknowledged writes lost at worst',
         worst && totalLoss(worst) === Infinity
           ? (worst.losses[0]?.lostWrites ?? measured(null, '1', nowhere))
-          : measured(worst?.lostWrites ?? null, '1', worst ? 'counted over all stores, with one thing failing at a time' : nowhere),
+          : (openLoss ??
+              measured(worst?.lostWrites ?? null, '1', worst ? 'counted over all stores, with one thing failing at a time' : nowhere)),
       ),
       scored(
         'stores that are consistent in a partition (CP)',
@@ -82,14 +97,16 @@ function gapOf(architecture: Architecture, run: Results, stores: readonly StoreL
   const isRead = (id: string): boolean =>
     Boolean(run.components[id]?.metrics.throughput?.value) &&
     (callsByCallee(architecture).get(id) ?? []).some(({ call }) => call.operation === 'read');
-  const unread = stores.find(({ component, staleReads }) => staleReads?.value === null && isRead(component));
+  const unread = stores.find(({ component, staleReads }) => (staleReads?.value === null && isRead(component)) || isNotModelled(staleReads));
   if (unread) return `The stale reads of \`${unread.component}\` are not known: ${unread.staleReads?.method ?? ''}.`;
   const open = faults.find(({ problem, losses }) => problem !== undefined || losses.length > 0);
-  return open && `The writes that \`${open.fault}\` loses are not known: ${open.problem ?? open.losses[0]?.lostWrites.method ?? ''}.`;
+  if (!open) return unfollowedWrite(architecture);
+  return `The writes that \`${open.fault}\` loses are not known: ${open.problem ?? open.losses[0]?.lostWrites.method ?? ''}.`;
 }
 
 /** `worst` is the fault with the largest known loss. */
 function rate(
+  architecture: Architecture,
   stores: readonly StoreLine[],
   worst: FaultTrial | undefined,
   partitions: readonly PartitionOutcome[],
@@ -101,11 +118,21 @@ function rate(
     return verdictOf('warning', headline, `The worst single fault, \`${worst.fault}\`, loses ${lossSentence(worst) ?? ''}.`);
   }
   const [stale] = stores
-    .flatMap(({ component, staleReads }) => (staleReads?.value == null ? [] : [{ component, value: staleReads.value }]))
+    .flatMap(({ component, staleReads }) => {
+      const value = staleReads?.value ?? staleReads?.atLeast;
+      return value === undefined ? [] : [{ component, value, bound: staleReads?.value === null ? ' or more' : '' }];
+    })
     .sort((a, b) => b.value - a.value);
+  // The store behind a cache still has its writes.
+  const losing = partitions.find(
+    ({ component, lostWrites }) =>
+      lostWrites > 0 && changesOf(component, architecture).length > 0 && !viewAt(architecture, component, 'cache'),
+  );
+  if (losing && (stale?.value ?? 0) < NOTABLY_STALE)
+    return verdictOf('warning', 'a partition loses writes', `A network partition makes \`${losing.component}\` lose acknowledged writes.`);
   const noLoss = gap === undefined && lost === 0 ? ', and no single fault lost a write' : '';
   if (stale && stale.value > 0 && (stale.value >= NOTABLY_STALE || gap === undefined)) {
-    const share = metricText(stale.value, 'ratio', 'fair');
+    const share = `${metricText(stale.value, 'ratio', 'fair')}${stale.bound}`;
     const sentence = `${share} of the reads of \`${stale.component}\` are stale${noLoss}.`;
     return verdictOf(stale.value < NOTABLY_STALE ? 'good' : 'warning', `${share} stale reads`, sentence);
   }

@@ -6,6 +6,7 @@ import { runGapOf } from '../../modelling/metrics/run-gap.js';
 import { healthCheckOf } from '../../kinds/edge/load_balancer/settings.js';
 import { componentAt, viewOf } from '../../modelling/view.js';
 import { isKind, property, type Architecture, type Component, type FaultEvent, type Scenario } from '../../model/index.js';
+import { omissionsFor } from '../../modelling/scenarios/omissions.js';
 
 /** A scenario name that cannot occur in a design, because it is not valid in the language. */
 const TRIAL = '(trial)';
@@ -190,5 +191,6 @@ export function rateOf(solved: Results): number {
 /** The reason why the metrics of a run prove nothing. Null for a complete run. */
 export function problemOf(run: Results): string | null {
   const gap = runGapOf(run);
-  return gap && (gap.cause === 'aborted' ? 'the run was aborted, because too much work had accumulated' : 'the run could not be simulated');
+  if (!gap) return omissionsFor(null, run)[0] ?? null;
+  return gap.cause === 'aborted' ? 'the run was aborted, because too much work had accumulated' : 'the run could not be simulated';
 }

@@ -32,6 +32,7 @@ import { declareLocks, hasLocks, locked } from './row-locks.js';
 import { connected, declareSessions, hasSessions, inSession, needsSessions, poolWait, transactionFailures } from './sessions.js';
 import { transactionsOn } from '../../../modelling/transactions.js';
 import { engineOf } from './engines/index.js';
+import { retainedLog } from './change-feed.js';
 
 type Database = View<'sql_database'>;
 
@@ -78,6 +79,7 @@ export const sqlDatabase: Behaviour<'sql_database'> = {
     ...readerFailover(sqlLeader(view), disruptions, net),
   ],
   reactions: promotionEvents,
+  missingReaction: retainedLog,
 
   measure: (view, measured) => {
     const leader = sqlLeader(view);

@@ -1,10 +1,12 @@
 import { keyGroups, mean, type Estimate } from '../../../network/index.js';
 import type { Measured, View } from '../../../modelling/behaviour.js';
-import { derive, known, rough, unknown } from '../../../modelling/metrics/estimate.js';
+import { derive, known, notModelled, rough, unknown } from '../../../modelling/metrics/estimate.js';
 import { atLeast } from '../../../modelling/metrics/k-of-n.js';
 import { recordsOf } from '../../../modelling/metrics/records.js';
 import { distributionOf } from '../../../modelling/primitives/service-time.js';
 import { hiddenWrites } from './clock-skew.js';
+import { withOwnWrites } from '../../../modelling/data-calls.js';
+import { MAIN } from '../../../modelling/primitives/server.js';
 
 type Ring = View<'wide_column_database'>;
 
@@ -34,7 +36,7 @@ export function quorumMetrics(
   return {
     stale_reads: overlaps(quorum)
       ? known(0, `R + W > N: ${quorum.read} + ${quorum.write} > ${quorum.copies}`)
-      : seen(view, quorum, writes, measured).old,
+      : withOwnWrites(seen(view, quorum, writes, measured).old, view.id, measured.architecture),
     repairs: view.read_repair
       ? derive(
           'reads × share with different replicas',
@@ -43,9 +45,26 @@ export function quorumMetrics(
         )
       : known(0, 'read repair is off'),
     hints: hints(view, quorum, writes, measured),
-    lost_writes: hiddenWrites(view, writes, measured),
-    quorum_unavailable: unavailable(view, quorum, reads, writes),
+    lost_writes: lostWrites(view, quorum, writes, measured),
+    quorum_unavailable:
+      failedNodes(view, measured) > quorum.copies - Math.max(quorum.read, quorum.write)
+        ? notModelled('this share for the faults of a scenario; `unavailable` is simulated')
+        : unavailable(view, quorum, reads, writes),
   };
+}
+
+/** The largest number of nodes that the scenario stops at the same time. */
+function failedNodes({ replicas: nodes }: Ring, measured: Measured): number {
+  const outages = measured.outages(measured.index(MAIN) ?? -1);
+  const downAt = (time: number): number =>
+    outages.reduce((sum, { from, to, replicas }) => sum + (from <= time && time < to ? (replicas?.length ?? nodes) : 0), 0);
+  return Math.max(0, ...outages.map(({ from }) => downAt(from)));
+}
+
+function lostWrites(view: Ring, { write }: Quorum, writes: Estimate, measured: Measured): Estimate {
+  const hidden = hiddenWrites(view, writes, measured);
+  const isAtRisk = writes.value !== 0 && failedNodes(view, measured) >= Math.max(1, write);
+  return isAtRisk ? notModelled('the loss of writes that only the failed nodes have acknowledged', hidden) : hidden;
 }
 
 function overlaps({ copies, read, write }: Quorum): boolean {
@@ -95,14 +114,14 @@ function seen(
   };
 }
 
-/** Writes that nodes missed while they were unavailable, for at most three hours each. Only failures of single nodes in the scenario count. */
-function hints(view: Ring, { copies }: Quorum, writes: Estimate, { scenario }: Measured): Estimate {
+/** Writes that nodes missed while they were unavailable, for at most three hours each. When all nodes fail, none stores hints. */
+function hints(view: Ring, { copies }: Quorum, writes: Estimate, measured: Measured): Estimate {
   if (!view.hinted_handoff) return known(0, 'hinted handoff is off');
   const nodes = Math.max(1, Math.round(view.replicas));
-  const seconds = (scenario?.events ?? []).reduce((sum, { fault, target, duration }) => {
-    if (fault !== 'fail' || target.component !== view.id || target.part !== 'replica') return sum;
-    return sum + Math.min(duration ?? HINT_WINDOW, HINT_WINDOW);
-  }, 0);
+  const seconds = measured
+    .outages(measured.index(MAIN) ?? -1)
+    .reduce((sum, { from, to, replicas }) => sum + (replicas?.length ?? 0) * Math.min(to - from, HINT_WINDOW), 0);
+  if (measured.isDisrupted(view.id, ['away', 'pause'])) return notModelled('hints for a node that restarts or is paused');
   if (seconds === 0) return known(0, 'no node fails');
   return rough(derive('writes × replicas / nodes × time without a node', [writes], (rate) => ((rate * copies) / nodes) * seconds));
 }

@@ -66,7 +66,7 @@ export const loadBalancer: Behaviour<'load_balancer'> = {
       limited,
       unauthorized_rejected: rejectionMetrics(validationOf(view), limited, measured).unauthorized_rejected,
       active_connections: measured.calls()?.inFlight ?? unused,
-      takeover_time: takeoverTime(view),
+      takeover_time: takeoverTime(view, measured),
       ...guardMetrics(view, measured),
       healthy_backends:
         routers.length > 0
@@ -128,7 +128,9 @@ function onward(view: Balancer, visit: Visit, net: NetworkBuilder): Step {
   return shares === null ? sequence(...steps) : choose(steps.map((step, i) => ({ weight: shares[i] ?? 0, step })));
 }
 
-function takeoverTime(view: Balancer): Estimate {
+function takeoverTime(view: Balancer, measured: Measured): Estimate {
+  const outages = measured.outages(measured.index(MAIN) ?? -1);
+  if (outages.some(({ replicas }) => replicas === null)) return unknown('all its replicas fail, so none takes over');
   switch (redundancyOf(view)) {
     case 'active_passive':
       return view.replicas > 1 ? known(view.takeover, '`takeover`') : unknown('it has no standby');

@@ -1,7 +1,7 @@
 import type { Estimate, Step } from '../../../network/index.js';
 import type { Behaviour, Measured, View } from '../../../modelling/behaviour.js';
 import { withDefaultTimeout } from '../../../modelling/default-timeout.js';
-import { derive, known, unknown } from '../../../modelling/metrics/estimate.js';
+import { derive, known, notModelled, unknown } from '../../../modelling/metrics/estimate.js';
 import { addResponseCache, cacheHitRatio, throughCache } from '../../../modelling/response-cache.js';
 import { concurrencyOf } from '../../../modelling/primitives/machine-cores.js';
 import { rejectionStep, rejectionMetrics } from '../../../modelling/primitives/request-validation.js';
@@ -51,7 +51,8 @@ function lostSessions(view: View<'web_server'>, measured: Measured): Estimate {
   const station = measured.index(MAIN);
   const outages = station === null ? [] : measured.outages(station);
   const kept = outages.reduce((rest, { replicas }) => rest * (replicas ? 1 - replicas.length / Math.max(1, view.replicas) : 0), 1);
-  return known(1 - Math.max(0, kept), 'failed replicas / replicas');
+  const failed = known(1 - Math.max(0, kept), 'failed replicas / replicas');
+  return measured.isDisrupted(view.id, ['away']) ? notModelled('the loss of sessions in a restart', failed) : failed;
 }
 
 /** Share of the requests that begin with a signature: the first of each connection, unless it resumes a session. */

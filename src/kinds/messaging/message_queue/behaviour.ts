@@ -297,7 +297,7 @@ function slopeOf(view: Queue, measured: Measured, partitioning: Partitioning): E
   const index = measured.index(LOG) ?? -1;
   const published = measured.measurements.logs?.[index]?.published;
   const all = readers(measured);
-  if (!published || all.length === 0) return known(0, 'it has no consumers');
+  if (!published || all.length === 0) return NO_CONSUMERS;
   const offered = measured.published[index];
   const slopes = all.map((consumer) => {
     const work = offered?.work[measured.index(groupRole(consumer.id)) ?? -1] ?? 0;

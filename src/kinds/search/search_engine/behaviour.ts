@@ -1,6 +1,6 @@
 import type { Estimate, Step } from '../../../network/index.js';
 import type { Behaviour, Measured, NetworkBuilder, View, Visit } from '../../../modelling/behaviour.js';
-import { derive, known, unknown } from '../../../modelling/metrics/estimate.js';
+import { derive, known, notModelled, unknown } from '../../../modelling/metrics/estimate.js';
 import { datasetSize, storageUse } from '../../../modelling/metrics/storage-use.js';
 import { concurrencyOf } from '../../../modelling/primitives/machine-cores.js';
 import { addStation, MAIN, stationFault } from '../../../modelling/primitives/server.js';
@@ -88,6 +88,10 @@ function queueOf(view: Engine, { architecture }: NetworkBuilder): number | null 
 
 /** Time in each health status of Elasticsearch, from the nodes that a scenario makes fail. */
 function health(view: Engine, measured: Measured, size: number): Readonly<Record<'yellow_time' | 'red_time', Estimate>> {
+  if (measured.isDisrupted(view.id, ['away', 'pause'])) {
+    const missing = notModelled('the health status while a node restarts or is paused');
+    return { yellow_time: missing, red_time: missing };
+  }
   const station = measured.index(MAIN);
   const outages = station === null ? [] : measured.outages(station);
   if (outages.length === 0) return { yellow_time: known(0, 'no node is lost'), red_time: known(0, 'no node is lost') };

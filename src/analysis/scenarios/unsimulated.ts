@@ -1,0 +1,62 @@
+// Finds the faults of a scenario that a run leaves out, and the subjects that they could affect.
+import { behaviourOf } from '../../kinds/registry.js';
+import { isKind, type Architecture, type FaultEvent, type Scenario, type Target } from '../../model/index.js';
+import type { CompiledDesign } from '../../modelling/compiled-design.js';
+import { connectedGroups } from '../../modelling/connected-groups.js';
+import type { Fault, Results } from '../../modelling/metrics/results.js';
+import { componentAt, viewOf } from '../../modelling/view.js';
+import { effectsOn } from './effects-on.js';
+import { disruptionsOf, faultText } from './experiment.js';
+import { membersOf } from './faults.js';
+import { skew } from './resource-faults.js';
+
+const GLOBAL_KINDS = ['alert', 'disaster_recovery', 'network_link'];
+
+/** Marks the faults that a run has not simulated, or only in part. */
+export function withUnsimulatedFaults(results: Results, compiled: CompiledDesign, { events }: Scenario): Results {
+  const { run } = results;
+  if (!run) return results;
+  const end = run.abortedAt === undefined ? run.simulatedSeconds : Infinity;
+  const faults = results.faults.map((fault, index): Fault => {
+    const event = events[index];
+    const reason = event && omissionOf(event, compiled, end);
+    return reason ? { ...fault, notSimulated: { reason, subjects: subjectsOf(event, compiled.architecture) } } : fault;
+  });
+  return { ...results, faults, notes: [...results.notes, ...faults.flatMap(({ notSimulated }) => notSimulated?.reason ?? [])] };
+}
+
+/** The reason why a run of `end` seconds lacks an effect of a fault. Null when it lacks none. */
+function omissionOf(event: FaultEvent, compiled: CompiledDesign, end: number): string | null {
+  const { architecture } = compiled;
+  const outcome = disruptionsOf(event, compiled);
+  if (typeof outcome === 'string') return isHarmless(event, architecture) ? null : outcome;
+  if (event.at >= end) return `${faultText(event)} has no effect: the run ends before it`;
+  const isHit = (id: string): boolean => effectsOn(id, outcome, compiled).length > 0;
+  const [missing] = architecture.components.flatMap(
+    (each) => behaviourOf(each)?.missingReaction?.(viewOf(each), isHit, architecture) ?? [],
+  );
+  return missing === undefined ? null : `${faultText(event)} is simulated only in part: ${missing}`;
+}
+
+/** True for a wrong clock in a component that is known not to use it. */
+function isHarmless({ fault, target }: FaultEvent, architecture: Architecture): boolean {
+  const component = componentAt(architecture, target.component);
+  return fault === 'skew' && component !== null && skew(component) !== null;
+}
+
+/** The components, flows and systems that are connected to each end of a fault. Delays spread to callers, and load to callees. */
+function subjectsOf({ target, other }: FaultEvent, architecture: Architecture): string[] {
+  const groupOf = connectedGroups(architecture);
+  const { components, flows, systems = [] } = architecture;
+  // Alerts, recovery plans and network links concern components that they do not name.
+  const global = new Set(components.filter((each) => GLOBAL_KINDS.some((kind) => isKind(each, kind))).map(({ id }) => id));
+  const groupsAt = (end: Target): ReadonlySet<string> =>
+    new Set([end.component, ...membersOf(end, architecture).map(({ id }) => id)].map(groupOf));
+  const ends = (other ? [target, other] : [target]).filter(({ component }) => !global.has(component)).map(groupsAt);
+  const isReached = (id: string): boolean => ends.every((groups) => groups.has(groupOf(id)));
+  return [
+    ...components.flatMap(({ id }) => (isReached(id) || global.has(id) ? id : [])),
+    ...flows.flatMap(({ name, origin }) => (isReached(origin) ? name : [])),
+    ...systems.flatMap(({ id, members }) => (members.some(isReached) ? id : [])),
+  ];
+}

@@ -1,0 +1,87 @@
+import { describe, expect, test } from 'vitest';
+import { verdictsOf } from '../../src/analysis/verdict/index.js';
+import type { Results } from '../../src/modelling/metrics/results.js';
+import { outageSection } from '../../src/report/outages.js';
+import { design, simulated } from '../kinds/design.js';
+import { measureScorecard } from '../webview/measured-scorecard.js';
+
+const SHOP = `region east "us-east-1" {
+  app_server api { replicas: 3  memory: 512MiB }
+  sql_database db { replicas: 1  replication: sync  storage: 100GB  holds: orders }
+  cache pages { engine: memcached  ttl: 1m  keys: 10 }
+  app_server blog
+}
+dataset orders { objects: 1k }
+users buyers { rate: 50/s }
+users readers { rate: 50/s }
+flow order { buyers -> api -> db: write { timeout: 1s } }
+flow look { buyers -> api -> pages: read }
+flow news { readers -> blog }`;
+
+const scenario = (lines: string, text = SHOP): string => `${text}\nscenario x { duration: 20s\n${lines} }`;
+const run = (lines: string, text = SHOP): Promise<Results> => simulated(scenario(lines, text), { scenario: 'x' });
+const verdicts = ({ expectations }: Results): (boolean | null)[] => expectations.map(({ passed }) => passed);
+const AVAILABLE = 'expect availability(order) >= 99%';
+
+describe('a fault that is not simulated', () => {
+  test.each([
+    'fill db to 100%',
+    'stress api.memory to 100%',
+    'partition east.zone(1) from east.zone(2)',
+    'corrupt orders',
+    'deploy db',
+    'skew api by 1h',
+    'lose 50% of db -> api',
+  ])('`%s` passes nothing, and needs no longer run', async (fault) => {
+    const results = verdictsOf(await design(scenario(`at 10s: ${fault}\n${AVAILABLE}`)), { simulate: 'all', scenario: 'x' });
+    expect(results.expectations).toMatchObject([{ passed: null, lacksFault: true, reason: expect.stringContaining('has no effect') }]);
+    expect(results.confirmation?.replications).toBe(3);
+  });
+
+  test('reaches flows that share a server, and no others', async () => {
+    const results = await run('at 5s: slow db by 2x  at 10s: fill db to 100%  expect p99(look) < 1s  expect p99(news) < 1s');
+    expect(verdicts(results)).toEqual([null, true]);
+    expect(outageSection(results).rows.map((row) => row[2])).toEqual(['not known', 'not known', 'no outage']);
+  });
+
+  test('leaves the time before it, and a failure that it cannot lift', async () => {
+    const lines = ['p99(order) < 1s until 10s', 'p99(order) < 1ms', 'errors(order) > 10%', 'availability(order) < 90%'];
+    const results = await run(`at 10s: fill db to 100%\n${lines.map((each) => `expect ${each}`).join('\n')}`);
+    expect(verdicts(results)).toEqual([true, false, null, null]);
+  });
+
+  test('is also one that starts after the end of the run', async () => {
+    const results = await simulated(scenario(`at 15s: fail db  ${AVAILABLE}`), { scenario: 'x', duration: 10 });
+    expect(results.expectations).toMatchObject([{ passed: null, reason: expect.stringContaining('the run ends before it') }]);
+  });
+
+  test.each(['skew pages by 5s', 'partition api from blog'])('is not `%s`, which changes nothing', async (fault) => {
+    expect(verdicts(await run(`at 10s: ${fault}  ${AVAILABLE}`))).toEqual([true]);
+  });
+});
+
+describe('the reader of a change feed', () => {
+  const FEED = `dataset orders { size: 99GB  record_size: 100KB  growth: 1MB/d }
+users buyers { rate: 10/s }
+app_server api { replicas: 2 }
+sql_database db { holds: orders  storage: 100GB  replicas: 1  backup: on }
+worker connector { time: 1ms  idempotent: on }
+app_server sink
+flow order { buyers -> api -> db: write ~> connector -> sink }`;
+
+  test.each([
+    ['fail connector', null],
+    ['pause sink', null],
+    ['partition db from connector', null],
+    ['slow api by 2x', true],
+  ])('`%s` gives the verdict %s', async (fault, passed) => {
+    expect(verdicts(await run(`at 5s: ${fault}  ${AVAILABLE}`, FEED))).toEqual([passed]);
+  });
+
+  test('gets no tick in the scorecard', async () => {
+    const { faults } = await measureScorecard(await design(FEED));
+    const trial = faults.find(({ component }) => component === 'connector');
+    expect(trial?.problem).toContain('can fill its disk');
+    expect(trial?.objectives.map(({ holds }) => holds)).not.toContain(true);
+  });
+});
