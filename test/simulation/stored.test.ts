@@ -13,7 +13,7 @@ const PINNED = {
   random: {
     judged: 20_592,
     outside: 19,
-    labels: { exact: 32_103, close: 4683, fair: 9929, rough: 26_674 },
+    labels: { exact: 32_102, close: 4683, fair: 9929, rough: 26_674 },
     sumOfMargins: 2954,
     verdicts: { holds: 841, fails: 201, unknown: 443 },
     falsePasses: 0,
@@ -22,7 +22,7 @@ const PINNED = {
   examples: {
     judged: 2495,
     outside: 22,
-    labels: { exact: 3514, close: 866, fair: 599, rough: 158 },
+    labels: { exact: 3511, close: 866, fair: 599, rough: 158 },
     sumOfMargins: 29,
     verdicts: { holds: 79, fails: 0, unknown: 0 },
     falsePasses: 0,

@@ -48,12 +48,14 @@ export async function suggestEdits(
     const report = (ratio: number): void | Promise<void> => onProgress?.((done + ratio) / searched.length);
     suggestions.push(await suggestionFor(design, index, result, { scenario, seed, events, onProgress: report }));
   }
-  const open = results.expectations.filter(({ passed }) => passed === null).map(({ text }) => text);
+  const open = results.expectations.filter(({ passed, lacksFault }) => passed === null && !lacksFault).map(({ text }) => text);
+  const unsimulated = results.expectations.filter(({ lacksFault }) => lacksFault).map(({ text }) => text);
   const notes = [
     ...(failing.length > searched.length
       ? [`Edits were tried for the first ${searched.length} of ${failing.length} failing expectations.`]
       : []),
     ...(open.length > 0 ? [`No edits were tried for ${listed(open)}: a short run gives no verdict.`] : []),
+    ...(unsimulated.length > 0 ? [`No edits were tried for ${listed(unsimulated)}: a fault is not simulated.`] : []),
   ];
   return { suggestions, notes };
 }

@@ -25,7 +25,7 @@ export function storesOf(architecture: Architecture, run: Results, faults: reado
         isStateful(architecture, component) ||
         isKind(component, 'message_queue') ||
         run.components[component.id]?.metrics.stale_reads?.value != null ||
-        worstLoss(component.id)?.value ||
+        (worstLoss(component.id)?.value ?? 0) > 0 ||
         [run.components[component.id]?.metrics.stale_reads, worstLoss(component.id)].some(isNotModelled),
     )
     .map(({ id, kind }) => ({
