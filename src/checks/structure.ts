@@ -1,6 +1,6 @@
 import { regionRules } from './regions.js';
 import { regionOf } from '../modelling/primitives/network-distance.js';
-import { datasetOf, familyOf } from '../modelling/declarations.js';
+import { datasetOf, familyOf, storesData } from '../modelling/declarations.js';
 import { selector } from '../modelling/selector.js';
 import { machinesOf } from '../analysis/machines.js';
 import { requiredComponents } from '../modelling/topology.js';
@@ -19,7 +19,7 @@ export const structureRules: readonly Rule[] = [
       solved: true,
       title: 'The component is a single point of failure',
       standard: 'AWS Well-Architected REL11-BP02 (Fail over to healthy resources)',
-      doc: 'Every request of a flow needs this component, which runs on one machine: when the machine fails, the flow fails. Two replicas, in two zones, survive the loss of either. Databases and load balancers have their own rules. Flows of a schedule are ignored, because they can be started again.',
+      doc: 'Every request of a flow needs this component, which runs on one machine: when the machine fails, the flow fails. The same holds for a consumer of a queue, whose messages are then not processed. Two replicas, in two zones, survive the loss of either. Databases and load balancers have their own rules. Flows of a schedule are ignored, because they can be started again.',
       fixable: true,
       safe: false,
     },
@@ -28,11 +28,16 @@ export const structureRules: readonly Rule[] = [
       const { architecture } = context;
       if (!hasAvailabilityObjective(architecture) && !hasOtherReplicas(architecture, placed.component)) return;
       const flows = flowsThatNeed(placed.id, architecture);
-      if (flows.length === 0) return;
+      const fix = setProperty(placed.component, 'replicas', '2');
+      if (flows.length === 0) {
+        const queue = context.callers(placed.id).find((each) => isKind(each, 'message_queue') && context.callers(each.id).length > 0);
+        if (queue) found(placed.component, `the messages of ${queue.name} need ${placed.name}, which runs on a single machine`, fix);
+        return;
+      }
       const requests = flows.length === architecture.flows.length ? 'every request' : `every request of ${namesOf(flows)}`;
       // With assumed defaults, the share of the requests that make a call is not known.
       const need = placed.component.assumesDefaults ? flowsUse(flows) : `${requests} needs`;
-      found(placed.component, `${need} ${placed.name}, which runs on a single machine`, setProperty(placed.component, 'replicas', '2'));
+      found(placed.component, `${need} ${placed.name}, which runs on a single machine`, fix);
     },
   ),
   rule(
@@ -108,7 +113,7 @@ export const structureRules: readonly Rule[] = [
       safe: false,
     },
     (placed, found, { architecture, callers }) => {
-      if (!STORES.includes(familyOf(architecture, placed.component)) || regionOf(architecture, placed.component)) return;
+      if (!storesData(architecture, placed.component) || regionOf(architecture, placed.component)) return;
       const callerRegions = callers(placed.id).map((caller) => regionOf(architecture, caller));
       const [callerRegion] = callerRegions;
       // With callers in several regions, the region of the store is ambiguous.
@@ -122,9 +127,6 @@ export const structureRules: readonly Rule[] = [
   ),
   ...regionRules,
 ];
-
-/** Families of kinds that store data. */
-const STORES: readonly string[] = ['data', 'storage', 'messaging', 'search'];
 
 /** The flows whose every request needs a component, without those that a schedule starts. */
 function flowsThatNeed(id: string, architecture: Architecture): readonly Flow[] {

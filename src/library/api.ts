@@ -138,6 +138,8 @@ export interface Metric {
   readonly fitRange?: readonly [low: number, high: number | null];
   /** A latency that includes the requests that timed out, as verdicts use it. `value` covers the answered ones. Absent without timeouts. */
   readonly withTimeouts?: Pick<Metric, 'value' | 'ci' | 'accuracy'>;
+  /** The least value of a simulated latency with the requests that still wait at the end, and their ratio. Absent when they do not raise it. */
+  readonly withUnfinished?: { readonly value: number; readonly ratio: number };
 }
 
 export interface Expectation {

@@ -50,3 +50,8 @@ export const PERSONAL: ReadonlyMap<string, string> = new Map([
   ['payment', 'payment data'],
   ['health', 'health data'],
 ]);
+
+/** True for databases, caches, storage, queues and search engines. */
+export function storesData(architecture: Architecture, component: Component): boolean {
+  return ['data', 'storage', 'messaging', 'search'].includes(familyOf(architecture, component));
+}

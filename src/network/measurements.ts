@@ -76,6 +76,8 @@ export interface Estimate {
   readonly allRoles?: number;
   /** A latency over the answered calls and those that timed out, each with the time that its caller waited. Absent when none timed out. */
   readonly withTimeouts?: Pick<Estimate, 'value' | 'ci' | 'accuracy'>;
+  /** The least value of a simulated latency with the requests that still wait at the end, and their ratio. Absent when they do not raise it. */
+  readonly withUnfinished?: { readonly value: number; readonly ratio: number };
 }
 
 export interface LatencyMeasure {
@@ -245,6 +247,8 @@ export interface Timeline {
   readonly instances?: readonly (readonly number[])[];
   /** Consumer lag in messages, by log and group. Absent when the network has no logs. */
   readonly lags?: readonly (readonly (readonly number[])[])[];
+  /** By log: the messages that were published in each step. */
+  readonly published?: readonly (readonly number[])[];
   /** Only for a network with `siteGroups`. */
   readonly traffic?: TrafficCourse;
 }

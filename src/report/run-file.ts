@@ -32,6 +32,7 @@ const FigureShape = v.object({
   method: Text,
   fitRange: FitRange,
   withTimeouts: v.exactOptional(v.object({ value: v.nullable(number), ci: Interval, accuracy: Accuracy })),
+  withUnfinished: v.exactOptional(v.object({ value: number, ratio: number })),
 });
 const MetricsShape = named(FigureShape);
 

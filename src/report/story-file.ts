@@ -27,7 +27,7 @@ const ObstacleShape: v.GenericSchema<unknown, Obstacle> = v.union([
   shape(['no_primary', 'breaker_open'], component),
   shape(['no_health_check', 'health_checks', 'dns_ttl'], between),
   shape(['late_failover'], { ...component, at: number }),
-  shape(['overload'], { ...component, waiting: number }),
+  shape(['overload', 'lagging'], { ...component, waiting: number }),
   shape(['draining'], { ...component, waiting: number, seconds: number }),
   shape(['retries', 'timeouts'], { ...component, ratio: number }),
   shape(['cold_cache'], { ...component, hitRatio: number, usual: number }),

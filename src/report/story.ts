@@ -163,6 +163,8 @@ function obstacleText(cause: Obstacle, results: TitledResults): string {
       return `Clients call ${target} until the TTL of ${component} has passed`;
     case 'overload':
       return `${component} stays overloaded`;
+    case 'lagging':
+      return `The consumers of ${component} are still behind`;
     case 'draining':
       return `The backlog of ${component} shrinks, and needs about ${formatQuantity(cause.seconds, 'duration', 2)} more`;
     case 'retries':

@@ -32,6 +32,7 @@ interface Exports {
   start(): void;
   run(until: number, budget: number): number;
   restart(): void;
+  recordUnfinished(): void;
   now(): number;
   eventCount(): number;
   live(): number;
@@ -52,6 +53,7 @@ interface Exports {
   /** Each returns the address of a histogram, which the next four functions read. */
   latencies(row: number): number;
   timeouts(row: number): number;
+  ages(row: number): number;
   recentLatencies(flow: number): number;
   groupLatencies(log: number, group: number): number;
   binsAt(counts: number): number;
@@ -269,6 +271,14 @@ class CompiledKernel implements Engine {
 
   latencies(row: number): Histogram | null {
     return copyOf(this.histogram(this.exports.latencies(row)));
+  }
+
+  recordUnfinished(): void {
+    this.exports.recordUnfinished();
+  }
+
+  ages(row: number): Histogram | null {
+    return copyOf(this.histogram(this.exports.ages(row)));
   }
 
   timeouts(row: number): Histogram | null {

@@ -31,6 +31,8 @@ export interface Engine {
   run(until: number, budget: number): boolean;
   /** Resets the measurements and keeps the state. */
   restart(): void;
+  /** Adds the ages of unfinished calls and messages to the measurements. Call it once, at the end of the run. */
+  recordUnfinished(): void;
   /** Value of a flow or, after all flows, of an owner. */
   outcome(row: number, column: number): number;
   /** Value of a call step since the start. */
@@ -52,6 +54,8 @@ export interface Engine {
   latencies(row: number): Histogram | null;
   /** Waits of the calls of a flow or an owner that timed out. Null when none did. */
   timeouts(row: number): Histogram | null;
+  /** Ages of the unfinished calls of a flow or an owner. Null without any. */
+  ages(row: number): Histogram | null;
   /** Quantile of the latencies of a flow since the previous call of this function. */
   recentQuantile(flow: number, ratio: number): number | null;
   /** Seconds until the messages of a log were handled by a group. Null when none was handled. */

@@ -24,6 +24,10 @@ export class PlainKernel extends Kernel implements Engine {
     return copyOf(histogramOf(this.tally.at(row).timeoutCounts()));
   }
 
+  ages(row: number): Histogram | null {
+    return copyOf(histogramOf(this.tally.at(row).ageCounts()));
+  }
+
   groupLatencies(log: number, group: number): Histogram | null {
     const counts = this.logs[log]?.consumers.counts(group);
     return counts ? copyOf(histogramOf(counts)) : null;

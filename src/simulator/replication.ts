@@ -1,6 +1,7 @@
 /* eslint-disable @typescript-eslint/no-non-null-assertion -- Flows and stations are numbered by the network. */
 import type { Engine, EngineFactory } from './engine.js';
 import { LAG } from './kernel/logs/consumers.js';
+import { PUBLISHED } from './kernel/logs/partitions.js';
 import { SERVING } from './kernel/scaler.js';
 import { BUSY_AREA, STOPPED, WAITING_AREA } from './kernel/station-totals.js';
 import { ANSWERED, AREA, FAILED, INSIDE } from './kernel/tally.js';
@@ -27,6 +28,8 @@ export interface ReplicationTimeline {
   readonly instances: number[][];
   /** By log, group and step: consumer lag in messages at the end of the step. */
   readonly lags: number[][][];
+  /** By log and step: published messages. Absent in the shards of earlier releases. */
+  readonly published?: number[][];
   /** Mean number of requests in flight, by step. */
   readonly inFlight: number[];
   readonly traffic?: TrafficCourse;
@@ -50,6 +53,7 @@ export class Replication {
   private readonly flowArea: Float64Array;
   private readonly busyArea: Float64Array;
   private readonly waitingArea: Float64Array;
+  private readonly published: Float64Array;
   private inFlightArea = 0;
   private steps = 0;
   /** Time of the next recording. */
@@ -68,7 +72,7 @@ export class Replication {
     contents: readonly Contents[],
     engines: EngineFactory,
   ) {
-    const { flows, stations, siteGroups } = model.network;
+    const { flows, stations, siteGroups, logs = [] } = model.network;
     this.end = warmup + duration;
     this.cut = warmup === 0;
     this.answered = new Float64Array(flows.length);
@@ -76,6 +80,7 @@ export class Replication {
     this.flowArea = new Float64Array(flows.length);
     this.busyArea = new Float64Array(stations.length);
     this.waitingArea = new Float64Array(stations.length);
+    this.published = new Float64Array(logs.length);
     this.before = new Float64Array(model.thresholds.length);
     this.traffic = siteGroups && index !== PILOT ? new TrafficRecorder(model, siteGroups) : null;
     this.course = {
@@ -87,7 +92,8 @@ export class Replication {
       queueLength: stations.map(() => []),
       stopped: stations.map(() => []),
       instances: (model.network.scalers ?? []).map(() => []),
-      lags: (model.network.logs ?? []).map((log) => log.groups.map(() => [])),
+      lags: logs.map((log) => log.groups.map(() => [])),
+      published: logs.map(() => []),
       inFlight: [],
       ...(this.traffic && { traffic: this.traffic.course }),
     };
@@ -150,6 +156,7 @@ export class Replication {
       this.busyArea[station]! -= busyArea;
       this.waitingArea[station]! -= waitingArea;
     }
+    for (const log of this.published.keys()) this.published[log]! -= kernel.log(log, PUBLISHED);
     this.traffic?.beforeRestart(kernel);
     kernel.restart();
   }
@@ -194,6 +201,10 @@ export class Replication {
     const { stations } = this.model.network;
     for (const [log, groups] of course.lags.entries())
       for (const [group, lags] of groups.entries()) lags.push(kernel.group(log, group, LAG));
+    for (const [log, before] of this.published.entries()) {
+      this.published[log] = kernel.log(log, PUBLISHED);
+      course.published?.[log]!.push(this.published[log] - before);
+    }
     const scaled: number[] = [];
     for (const [scaler, instances] of course.instances.entries()) {
       const serving = kernel.scaler(scaler, SERVING);

@@ -3,6 +3,7 @@ import type { Metrics, Results } from '../../modelling/metrics/results.js';
 import { metricValue } from '../../modelling/metrics/units.js';
 import { APDEX_THRESHOLD, type Experiment, type Measurements } from '../../network/index.js';
 import type { Compiled } from '../compile.js';
+import { lagCoursesOf } from '../scenarios/consumer-lag.js';
 import { courseOf } from '../scenarios/course.js';
 import { outagesOf, recoveryTime } from '../scenarios/recovery.js';
 
@@ -19,11 +20,13 @@ export function withRecoveries(
 ): Results {
   const { architecture, network } = compiled;
   const faults = scenario.events.map(({ at }) => at).filter((at) => at < (measurements.run?.simulatedSeconds ?? 0));
+  const consumers = lagCoursesOf(compiled, measurements, experiment);
   const outages = table<readonly Period[]>();
   const flows = table<Metrics>();
   for (const [index, { name }] of architecture.flows.entries()) {
     const course = faults.length > 0 ? courseOf(index, compiled, measurements, experiment) : null;
-    if (course) outages[name] = outagesOf(course, faults, network.flows[index]?.apdexThreshold ?? APDEX_THRESHOLD);
+    const patience = network.flows[index]?.apdexThreshold ?? APDEX_THRESHOLD;
+    if (course) outages[name] = outagesOf(course, faults, patience, consumers[index]);
     flows[name] = Object.assign(table(), results.flows[name], { [RECOVERY_TIME]: metricValue(recoveryTime(outages[name]), 's') });
   }
   return { ...results, flows, ...(Object.keys(outages).length > 0 && { outages }) };

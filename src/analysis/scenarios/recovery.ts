@@ -3,24 +3,25 @@ import type { Period } from '../../model/index.js';
 import { unknown } from '../../modelling/metrics/estimate.js';
 import { errorTest, SIGMAS, sum, type Course } from '../../modelling/scenarios/error-test.js';
 import type { Estimate } from '../../network/index.js';
+import { lagTest, SLOWER, type LagCourse } from './consumer-lag.js';
 
-/** Factor on the usual response time that is still normal service, apart from the Apdex threshold. */
-const SLOWER = 2;
 /** A flow has recovered when it works for these seconds, or for this ratio of a short run, and answers this number of requests. */
 const CALM = { seconds: 10, ratio: 0.1, answers: 10 };
 
 /**
  * The outages after faults that start at some times. Faults that start before the flow has recovered belong to one outage. `until` is null
- * when the run ends first. `patience` is the Apdex threshold in seconds.
+ * when the run ends first. `patience` is the Apdex threshold in seconds. The flow is also down while one of its `consumers` is behind.
  */
-export function outagesOf(course: Course, faults: readonly number[], patience: number): Period[] {
+export function outagesOf(course: Course, faults: readonly number[], patience: number, consumers: readonly LagCourse[] = []): Period[] {
   const { step, answers, replications } = course;
   const steps = answers.length;
   const starts = [...new Set(faults)].filter((time) => time < steps * step).sort((a, b) => a - b);
   // A step includes its end, and so the requests that a fault at that time breaks off.
   const indexOf = (time: number | undefined): number => (time === undefined ? steps : Math.max(0, Math.ceil(time / step) - 1));
   const before = indexOf(starts[0]);
-  const [lastFailing, isStalled] = [errorTest(course, before), stallTest(course, before, patience)];
+  const lastFailing = errorTest(course, before);
+  const areBehind = consumers.map((each) => lagTest(each, step, replications, before, patience));
+  const isStalled = stallTest(course, before, patience).map((stalls, at) => stalls || areBehind.some((isBehind) => isBehind[at]));
   const calm = calmSeconds(steps * step);
   const outages: Period[] = [];
   let open: { from: number; end: number } | null = null;

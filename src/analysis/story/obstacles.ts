@@ -1,6 +1,7 @@
 // The reasons why a flow is still down at the end of a run.
 import type { Obstacle, TimedHappening } from '../../modelling/metrics/story.js';
 import { children, type Call, type Disruption, type Effect, type Network, type Step } from '../../network/index.js';
+import { deliveriesOf, type LagCourse } from '../scenarios/consumer-lag.js';
 import { calmSeconds } from '../scenarios/recovery.js';
 import { added, ratioOf, sumOf, type Observed, type Series, type Window } from './series.js';
 import { BACKLOG, isCold, RETRIES, usualHitRatio } from './symptoms.js';
@@ -38,8 +39,8 @@ interface Scope extends Evidence {
   readonly routers: ReadonlySet<number>;
 }
 
-/** The faults come first, then missing reactions, and then an overload with the loops that feed it. */
-export function obstaclesOf(flow: number, evidence: Evidence): Obstacle[] {
+/** The faults come first, then missing reactions, an overload with the loops that feed it, and the consumers that are `behind`. */
+export function obstaclesOf(flow: number, evidence: Evidence, behind: readonly LagCourse[]): Obstacle[] {
   const { network, window } = evidence;
   const steps = awaitedSteps(network.flows[flow]?.body);
   const served = steps.filter((step) => step.do === 'serve');
@@ -53,12 +54,29 @@ export function obstaclesOf(flow: number, evidence: Evidence): Obstacle[] {
     routers: new Set(served.flatMap(({ router }) => router ?? [])),
   };
   const overload = overloadOf(scope);
+  const background = behind.flatMap((each) => handlingSteps(network.flows[flow]?.body, each));
+  const consumers = background.flatMap((step) => (step.do === 'call' ? (network.owners[step.owner] ?? []) : []));
   return [
-    ...faultsAtEnd(scope),
+    ...faultsAtEnd({ ...scope, components: new Set([...scope.components, ...consumers]) }),
     ...missingReactions(scope),
     ...(overload ? [overload] : []),
     ...(overload?.type === 'overload' ? loops(scope, overload.component) : []),
+    ...lagsOf(scope, behind),
   ];
+}
+
+/** The steps with which a consumer group handles the messages of a flow. */
+function handlingSteps(body: Step | undefined, { log, group }: LagCourse): Step[] {
+  return deliveriesOf(body).flatMap((each) => (each.log === log && each.group === group ? awaitedSteps(each.body) : []));
+}
+
+/** For each queue, its group with the largest lag. */
+function lagsOf(scope: Scope, behind: readonly LagCourse[]): Obstacle[] {
+  const last = ({ lag }: LagCourse): number => lag[scope.window.end - 1] ?? 0;
+  return (scope.network.logs ?? []).flatMap(({ owner: component }, index): Obstacle[] => {
+    const [worst] = behind.filter(({ log }) => log === index).sort((a, b) => last(b) - last(a));
+    return worst ? [drainingOf(component, worst.lag, scope) ?? { type: 'lagging', component, waiting: Math.round(last(worst)) }] : [];
+  });
 }
 
 function awaitedSteps(body: Step | undefined): Step[] {
@@ -131,7 +149,7 @@ function meanOf({ runs }: Scope, read: (run: Observed) => Series | undefined): S
 /** The saturated component with the largest backlog. Without one, the largest backlog is at a pool or at the remaining replicas. */
 function overloadOf(scope: Scope): Extract<Obstacle, { type: 'overload' | 'draining' }> | null {
   const { network, window, first, components, stations } = scope;
-  const { end, step } = window;
+  const { end } = window;
   const recent = (series: Series): number => sumOf(series, first, end) / Math.max(1, end - first);
   const saturated = new Set(
     [...stations].flatMap((station) =>
@@ -146,10 +164,16 @@ function overloadOf(scope: Scope): Extract<Obstacle, { type: 'overload' | 'drain
     .sort((a, b) => Number(saturated.has(b.component)) - Number(saturated.has(a.component)) || recent(b.series) - recent(a.series));
   if (!worst) return null;
   const { component, series } = worst;
+  return drainingOf(component, series, scope) ?? { type: 'overload', component, waiting: Math.round(series[end - 1] ?? 0) };
+}
+
+/** Null for a backlog that does not shrink. */
+function drainingOf(component: string, series: Series, { window, first }: Scope): Extract<Obstacle, { type: 'draining' }> | null {
+  const { end, step } = window;
   const [before, waiting] = [series[first - 1] ?? 0, series[end - 1] ?? 0];
   // A full queue with a limit only fluctuates, so the backlog must also be below its maximum.
   const isDraining = before - waiting > Math.sqrt(before) && Math.max(...series) - waiting > 2 * Math.sqrt(before) + BACKLOG;
-  if (!isDraining) return { type: 'overload', component, waiting: Math.round(waiting) };
+  if (!isDraining) return null;
   return { type: 'draining', component, waiting: Math.round(waiting), seconds: (waiting / (before - waiting)) * (end - first) * step };
 }
 

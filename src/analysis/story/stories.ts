@@ -7,6 +7,7 @@ import { MAIN } from '../../modelling/primitives/server.js';
 import { viewOf } from '../../modelling/view.js';
 import { APDEX_THRESHOLD, type Disruption, type Experiment, type FaultRun, type Measurements } from '../../network/index.js';
 import type { Compiled } from '../compile.js';
+import { lagCoursesOf, lagTest, type LagCourse } from '../scenarios/consumer-lag.js';
 import { courseOf } from '../scenarios/course.js';
 import { disruptionsOf } from '../scenarios/experiment.js';
 import { outagesOf } from '../scenarios/recovery.js';
@@ -38,6 +39,7 @@ export function withStories(
     (component) => behaviourOf(component)?.reactions?.(viewOf(component), disruptions, compiled.builder) ?? [],
   );
   const runs = faultRuns.map((each) => observe(each, compiled, results, step));
+  const consumers = lagCoursesOf(compiled, measurements, experiment);
   const starts = groups.map(([first]) => first?.at ?? 0);
   const indexOf = (time: number): number => Math.min(steps, Math.floor(time / step));
   const stories = groups.map((own, index): Story => {
@@ -60,7 +62,7 @@ export function withStories(
       ...faultEvents(own, results).filter(({ at }) => at < seconds),
       ...announced.filter(({ at }) => at >= from && at < until),
       ...merged(measured).filter((event) => !isOfDeadComponent(event, disruptions, compiled)),
-      ...flowEvents(results, compiled, { network: compiled.network, runs, window, faults, announced }, solvedErrors),
+      ...flowEvents(results, compiled, { network: compiled.network, runs, window, faults, announced }, solvedErrors, consumers),
     ];
     // The sort is stable: at the same time, a fault precedes its effects.
     return { faults: own.map((fault) => fault.index), events: events.sort((a, b) => a.at - b.at) };
@@ -173,6 +175,7 @@ function flowEvents(
   { architecture, network }: Compiled,
   evidence: Evidence,
   solvedErrorsOf: (flow: number) => number,
+  consumersByFlow: readonly (readonly LagCourse[])[],
 ): StoryEvent[] {
   const { runs, window } = evidence;
   const starts = faults.map(({ at }) => at);
@@ -182,17 +185,20 @@ function flowEvents(
       .map(({ from, until }): StoryEvent => {
         const patience = network.flows[index]?.apdexThreshold ?? APDEX_THRESHOLD;
         const solvedErrors = solvedErrorsOf(index);
+        const consumers = consumersByFlow[index] ?? [];
         // By replication: the end of its outage, null without an end, and undefined without an outage.
         const ends = runs.map(({ run }) => {
           const course = run.flows[index];
-          const own = course ? outagesOf({ ...course, step: window.step, replications: 1, solvedErrors }, starts, patience) : [];
+          const lags = consumers.map((each) => ({ ...each, lag: run.lags[each.log]?.[each.group] ?? [] }));
+          const own = course ? outagesOf({ ...course, step: window.step, replications: 1, solvedErrors }, starts, patience, lags) : [];
           return own.findLast((each) => each.from < (until ?? Infinity) && (each.until ?? Infinity) > from)?.until;
         });
         if (until !== null) return { type: 'flow_recovered', flow, at: until, ...rangeOf([until, ...ends.filter((end) => end != null)]) };
         const down = runs.filter((_, replication) => ends[replication] === null);
         // A single replication of a rare flow may have too few requests to show an outage, or a recovery.
         const recovered = ends.filter((end) => end != null).length;
-        const causes = obstaclesOf(index, { ...evidence, runs: down.length > 0 ? down : runs });
+        const behind = consumers.filter((each) => lagTest(each, window.step, runs.length, window.usual, patience)[window.end - 1]);
+        const causes = obstaclesOf(index, { ...evidence, runs: down.length > 0 ? down : runs }, behind);
         return {
           type: 'flow_not_recovered',
           flow,

@@ -20,12 +20,14 @@ export function unknown(reason: string): Estimate {
 export function derive(method: string, inputs: readonly Estimate[], formula: (...values: number[]) => number): Estimate {
   const missing = inputs.find((input) => input.value === null);
   if (missing) {
-    const { bounds: _, withTimeouts: __, ...unbounded } = missing;
+    const { bounds: _, withTimeouts: __, withUnfinished: ___, ...unbounded } = missing;
     return { ...unbounded, ci: null };
   }
   const value = formula(...inputs.map((input) => input.value ?? NaN));
   if (Number.isNaN(value)) return unknown(inputs.find((input) => input.value === Infinity)?.method ?? 'not defined: nothing arrived');
-  const derived = { value, ci: interval(inputs, formula), accuracy: worst(inputs.map((input) => input.accuracy)), method };
+  const ended = { value, ci: interval(inputs, formula), accuracy: worst(inputs.map((input) => input.accuracy)), method };
+  const all = inputs.length === 1 ? inputs[0]?.withUnfinished : undefined;
+  const derived = all && formula(all.value) > value ? { ...ended, withUnfinished: { ...all, value: formula(all.value) } } : ended;
   const doubt = inputs.reduce<Doubt | undefined>((found, input) => bothDoubts(found, input.doubt), undefined);
   return doubt ? { ...derived, doubt } : derived;
 }

@@ -123,6 +123,8 @@ export interface MetricValue {
    * the answered requests only. Absent when none timed out.
    */
   readonly withTimeouts?: Pick<MetricValue, 'value' | 'ci' | 'accuracy'>;
+  /** The least value of a simulated latency with the requests that still wait at the end, and their ratio. Absent when they do not raise it. */
+  readonly withUnfinished?: { readonly value: number; readonly ratio: number };
 }
 
 /** The upper end is null for a value that can grow without end. */

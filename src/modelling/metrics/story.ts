@@ -66,6 +66,8 @@ export type Obstacle =
   /** A component is saturated. With `draining`, its backlog shrinks and is gone after about `seconds` more. */
   | { readonly type: 'overload'; readonly component: string; readonly waiting: number }
   | { readonly type: 'draining'; readonly component: string; readonly waiting: number; readonly seconds: number }
+  /** The consumers of a queue are behind by `waiting` messages, and its lag does not shrink visibly. */
+  | { readonly type: 'lagging'; readonly component: string; readonly waiting: number }
   /** The share of the calls of a component that are retries, or that time out. */
   | { readonly type: 'retries' | 'timeouts'; readonly component: string; readonly ratio: number }
   | { readonly type: 'cold_cache'; readonly component: string; readonly hitRatio: number; readonly usual: number };

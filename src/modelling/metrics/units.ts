@@ -31,17 +31,18 @@ export const DIMENSION_OF: Readonly<Record<Unit, Dimension>> = {
 export const DIGITS_OF: Readonly<Record<MetricValue['accuracy'], number>> = { exact: 4, close: 3, fair: 3, rough: 2, simulated: 4 };
 
 export function metricValue(estimate: Estimate, unit: Unit): MetricValue {
-  const { value, ci, accuracy, method, doubt, overloaded, lacks, bounds, withTimeouts } = estimate;
+  const { value, ci, accuracy, method, doubt, overloaded, lacks, bounds, withTimeouts, withUnfinished } = estimate;
   const plain: MetricValue =
     value === Infinity ? { value: null, unbounded: true, ci: null, unit, accuracy, method } : { value, ci, unit, accuracy, method };
   const metric =
-    (bounds ?? overloaded ?? lacks ?? withTimeouts)
+    (bounds ?? overloaded ?? lacks ?? withTimeouts ?? withUnfinished)
       ? {
           ...plain,
           ...(bounds && { bounds }),
           ...(overloaded && { overloaded }),
           ...(lacks && { lacks }),
           ...(withTimeouts && { withTimeouts }),
+          ...(withUnfinished && { withUnfinished }),
         }
       : plain;
   if (estimate.atLeast !== undefined) return { ...metric, atLeast: estimate.atLeast };

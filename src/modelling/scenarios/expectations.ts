@@ -1,7 +1,6 @@
 import { metricText } from '../metrics/value-text.js';
 import { formatQuantity, type Comparison, type Expectation } from '../../model/index.js';
 import { effectOf, type Accuracy, type Bounds, type Doubt } from '../../network/index.js';
-import { withBacklog } from './backlog.js';
 import type { ExpectationResult, MetricValue, Results } from '../metrics/results.js';
 
 type Figures = Pick<Results, 'flows' | 'components' | 'systems' | 'whole' | 'peak' | 'periods' | 'run'>;
@@ -165,17 +164,15 @@ export function metricOf(expectation: Expectation, figures: Figures): MetricValu
   const found = measuredBy(expectation, figures);
   if (!found) return undefined;
   const ended = countsTimeouts(expectation, found) ? { ...found, ...found.withTimeouts } : found;
-  return brokenByBacklog(expectation, ended, figures) ?? ended;
+  return brokenByBacklog(expectation, ended) ?? ended;
 }
 
 /** A bound of a simulated latency whose limit only the requests that still wait break. Null otherwise. */
-function brokenByBacklog(expectation: Expectation, ended: MetricValue, figures: Figures): MetricValue | null {
-  const { metric, comparison, limit, period } = expectation;
-  const { run } = figures;
-  if (!run || !comparison.startsWith('<') || (ended.value !== null && !holds(ended.value, comparison, limit))) return null;
-  const seconds = (period?.until ?? run.simulatedSeconds) - (period?.from ?? run.warmupSeconds);
-  const bound = withBacklog(metric, ended, seconds, (name) => measuredBy({ ...expectation, metric: name }, figures)?.value ?? 0);
-  return (bound?.value ?? 0) > limit ? bound : null;
+function brokenByBacklog({ comparison, limit }: Expectation, ended: MetricValue): MetricValue | null {
+  const { withUnfinished: all, value, unit, accuracy } = ended;
+  if (!all || all.value <= limit || !comparison.startsWith('<') || (value !== null && !holds(value, comparison, limit))) return null;
+  const method = `${formatQuantity(all.ratio, 'percent', 2)} of the requests still wait at the end of the run`;
+  return { value: all.value, atLeast: all.value, ci: null, unit, accuracy, method };
 }
 
 /** Returns true for a latency that includes timeouts in a verdict. Timeouts without any answer can break a limit, and never meet it. */

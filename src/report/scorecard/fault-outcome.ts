@@ -1,12 +1,14 @@
 /** The outcome of one simulated fault: its objectives, its outage and its lost writes. */
 import { faultsOf } from '../../analysis/scenarios/experiment.js';
-import { isKind, type Expectation } from '../../model/index.js';
+import { isKind, type Architecture, type Expectation } from '../../model/index.js';
 import type { MetricValue, Results, StrategyFigures } from '../../modelling/metrics/results.js';
 import { holds, metricOf } from '../../modelling/scenarios/expectations.js';
 import { PERCENTILES } from '../../network/index.js';
+import { laggingFlows } from './backlog.js';
 import type { FaultTrial } from './card.js';
 import type { Objective } from './objectives.js';
 import { isServed, isUsualLoss, servedAfter, unservedIn } from './outage.js';
+import { isStoreObjective } from './store-objectives.js';
 import { BEFORE, courseFrom, meanOf, problemOf, type Trial } from './trials.js';
 import { lossOf } from './wording.js';
 
@@ -20,10 +22,10 @@ export interface FaultRun {
   readonly plans: readonly StrategyFigures[];
 }
 
-/** The objectives of flows that fail without a fault. */
-export function leftOutOf(objectives: readonly Objective[]): string[] {
-  return objectives.flatMap(({ expectation: { text, subjectKind }, result }) =>
-    subjectKind === 'flow' && result.passed === false ? text : [],
+/** The objectives of flows, queues and stores that fail without a fault. */
+export function leftOutOf(objectives: readonly Objective[], architecture: Architecture): string[] {
+  return objectives.flatMap(({ expectation, result }) =>
+    (expectation.subjectKind === 'flow' || isStoreObjective(expectation, architecture)) && result.passed === false ? expectation.text : [],
   );
 }
 
@@ -43,18 +45,27 @@ export function outcomeOf(fault: FaultRun, solved: Results, leftOut: readonly st
   const { architecture } = trial;
   const from = BEFORE + reaction;
   const problem = problemOf(run);
-  const objectives = architecture.flows.flatMap(({ name }) => {
+  const lagging = laggingFlows(run, solved, from);
+  const ofFlows = architecture.flows.flatMap(({ name }) => {
     const expected = architecture.expectations.filter(
       ({ text, subject, subjectKind, metric }) =>
         subjectKind === 'flow' && subject === name && metric !== 'throughput' && !leftOut.includes(text),
     );
-    if (expected.length === 0) return [{ text: `${name} is served`, flow: name, holds: isServed(name, run, solved, from) }];
-    return expected.map((each) => {
+    const lags = lagging.includes(name);
+    const served = { text: `${name} is served`, flow: name, holds: !lags && isServed(name, run, solved, from) };
+    const stated = expected.map((each) => {
       const outcome = holdsAfter(each, name, run, solved, from);
       const isChance = outcome === false && doubtful.includes(each.text) && isServed(name, run, solved, from) !== false;
       return { text: each.text, holds: isChance ? null : outcome };
     });
+    return lags || stated.length === 0 ? [...stated, served] : stated;
   });
+  const ofStores = (architecture.scenarios[0]?.expectations ?? []).flatMap((each, index) => {
+    if (!isStoreObjective(each, architecture) || leftOut.includes(each.text)) return [];
+    const passed = run.expectations[index]?.passed ?? null;
+    return { text: each.text, holds: passed === false && doubtful.includes(each.text) ? null : passed };
+  });
+  const objectives = [...ofFlows, ...ofStores];
   const stores = [...lossesOf(fault)].map(([component, lostWrites]) => ({ component, lostWrites }));
   const counts = stores.flatMap(({ lostWrites }) => lostWrites.value ?? []);
   const [slowest] = plans.toSorted((a, b) => (b.rto.value ?? Number.MAX_VALUE) - (a.rto.value ?? Number.MAX_VALUE));
@@ -63,7 +74,7 @@ export function outcomeOf(fault: FaultRun, solved: Results, leftOut: readonly st
     component: trial.event.target.component,
     // A run that ended early can break an objective, but cannot show that it holds.
     objectives: objectives.map((each) => (problem !== null && each.holds ? { ...each, holds: null } : each)),
-    servedAfter: problem === null ? servedAfter(architecture, run, solved) : null,
+    servedAfter: problem === null && lagging.length === 0 ? servedAfter(architecture, run, solved) : null,
     lostWrites: counts.length > 0 ? counts.reduce((sum, each) => sum + each, 0) : null,
     losses: stores.filter(({ lostWrites }) => lostWrites.value !== 0).sort((a, b) => compareLosses(a.lostWrites, b.lostWrites)),
     ...(slowest && { recovery: { plan: slowest.plan, rto: slowest.rto } }),

@@ -7,7 +7,7 @@ import { leftOutText, recoveryText, survives, totalLoss } from './wording.js';
 
 /** The failures of a design before any fault. */
 interface Baseline {
-  /** The objectives of flows that fail. */
+  /** The objectives of flows, queues and stores that fail. */
   readonly leftOut: readonly string[];
   readonly isOverloaded: boolean;
 }

@@ -21,6 +21,7 @@ import { faultTolerance } from './faults.js';
 import { objectivesOf } from './objectives.js';
 import { scalability } from './scalability.js';
 import { attackOn, attackSeconds, security } from './security.js';
+import { storeExpectations } from './store-objectives.js';
 import { BEFORE, lengthOf, problemOf, reactionOf, runOf, singleFaults, trialOf, VERDICT, type Reaction, type Run } from './trials.js';
 import { systemSummaryOf } from '../systems.js';
 import { unlessAssumed, withoutAssumedPasses } from './assumed.js';
@@ -58,7 +59,8 @@ export async function scorecardOf(occasion: ScorecardInput): Promise<Scorecard> 
   const solved = isDaily ? solveAtLoad(architecture, 1, dailyPeak) : written;
   const faults = singleFaults(architecture).map((event) => {
     const reaction = reactionOf(architecture, solved, event);
-    return { reaction, trial: trialOf(architecture, event, [], BEFORE + reaction.seconds + lengthOf(solved, VERDICT)) };
+    const from = BEFORE + reaction.seconds;
+    return { reaction, trial: trialOf(architecture, event, [], from + lengthOf(solved, VERDICT), storeExpectations(architecture, from)) };
   });
   const [first, ...others] = attackOn(architecture);
   const seconds = attackSeconds(solved);
@@ -68,7 +70,7 @@ export async function scorecardOf(occasion: ScorecardInput): Promise<Scorecard> 
 
   const run = runs[0] ?? solved;
   const objectives = objectivesOf(architecture, written, run);
-  const [leftOut, doubtful] = [leftOutOf(objectives), doubtfulOf(objectives, run)];
+  const [leftOut, doubtful] = [leftOutOf(objectives, architecture), doubtfulOf(objectives, run)];
   const failed = faults.flatMap(({ reaction, trial }, index) => {
     const its = runs[1 + index];
     if (!its) return [];
@@ -123,7 +125,7 @@ function judgement(reactions: readonly Reaction[]): string[] {
   const times = reactions.map(({ seconds }) => seconds);
   const [least, most] = [Math.min(...times), Math.max(...times)].map((time) => metricText(time, 's'));
   return [
-    `Each fault happens after ${BEFORE}s and is permanent. Objectives are evaluated from ${least === most ? '' : `${least ?? ''} to `}${most ?? ''} after it, the time of the slowest failover, takeover or health check that responds to it${reactions.every(({ scales }) => scales) ? '' : '. At this load, the run does not wait for autoscaling'}.`,
+    `Each fault happens after ${BEFORE}s and is permanent. Objectives are evaluated from ${least === most ? '' : `${least ?? ''} to `}${most ?? ''} after it, the time of the slowest failover, takeover, rebalance or health check that responds to it${reactions.every(({ scales }) => scales) ? '' : '. At this load, the run does not wait for autoscaling'}.`,
   ];
 }
 

@@ -1,11 +1,20 @@
 import { callGraph } from '../../modelling/call-graph.js';
 import { compiledOf } from '../../analysis/compile.js';
-import { disruptionsOf } from '../../analysis/scenarios/experiment.js';
+import { BASELINE, disruptionsOf } from '../../analysis/scenarios/experiment.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { runGapOf } from '../../modelling/metrics/run-gap.js';
 import { healthCheckOf } from '../../kinds/edge/load_balancer/settings.js';
 import { componentAt, viewOf } from '../../modelling/view.js';
-import { isKind, property, type Architecture, type Component, type FaultEvent, type Scenario } from '../../model/index.js';
+import {
+  isKind,
+  property,
+  type Architecture,
+  type Component,
+  type Expectation,
+  type FaultEvent,
+  type Scenario,
+} from '../../model/index.js';
+import { sourceRates, visits } from '../../network/index.js';
 
 /** A scenario name that cannot occur in a design, because it is not valid in the language. */
 const TRIAL = '(trial)';
@@ -13,7 +22,7 @@ const TRIAL = '(trial)';
 /** Seconds before a fault. Stores are full from the start, and queues fill within a moment. */
 export const BEFORE = 2;
 
-/** A design with one scenario, whose fault lasts to the end. It is run for its metrics, not for its expectations. */
+/** A design with one scenario, whose fault lasts to the end. */
 export interface Trial {
   readonly architecture: Architecture;
   readonly scenario: string;
@@ -21,14 +30,20 @@ export interface Trial {
   readonly duration: number;
 }
 
-export function trialOf(architecture: Architecture, event: FaultEvent, others: readonly FaultEvent[], duration: number): Trial {
+export function trialOf(
+  architecture: Architecture,
+  event: FaultEvent,
+  others: readonly FaultEvent[],
+  duration: number,
+  expectations: readonly Expectation[] = architecture.expectations,
+): Trial {
   const scenario: Scenario = {
     name: TRIAL,
     title: null,
     properties: Object.assign(Object.create(null) as Record<string, never>, { duration }),
     load: [],
     events: [event, ...others],
-    expectations: architecture.expectations,
+    expectations,
     source: event.source,
     nameSource: event.source,
   };
@@ -93,11 +108,11 @@ export interface Reaction {
 }
 
 /**
- * The slowest takeover, DNS failover or health check that the fault involves: over all components when a region fails, otherwise over the
+ * The slowest takeover, DNS failover, rebalance or health check that the fault involves: over all components when a region fails, otherwise over the
  * component and its callers. The slowest autoscaler is added when the load is low enough to simulate that time.
  */
 export function reactionOf(architecture: Architecture, solved: Results, event: FaultEvent): Reaction {
-  const takes = Math.min(PATIENCE.seconds, Math.max(0, ...takeovers(architecture, solved, event)) + 5);
+  const takes = Math.min(PATIENCE.seconds, Math.max(0, ...takeovers(architecture, solved, event), ...handovers(architecture, event)) + 5);
   const scaling = Math.max(0, ...architecture.components.map(scalingDelay));
   const all = takes + scaling;
   const scales = scaling > 0 && all <= PATIENCE.seconds && all * rateOf(solved) <= PATIENCE.requests;
@@ -110,6 +125,26 @@ function takeovers(architecture: Architecture, solved: Results, { target }: Faul
   if (!lost || isKind(lost, 'region')) return components.flatMap((each) => [takeoverOf(each, solved), noticedBy(each, solved)]);
   const callers = new Set(callGraph(architecture).callers(lost.id));
   return [takeoverOf(lost, solved), ...components.flatMap((each) => (callers.has(each.id) ? noticedBy(each, solved) : []))];
+}
+
+/** Multiple of the usual time of a message after which missing consumers show in the lag. */
+const MESSAGE_TIMES = 3;
+
+/** For each consumer group that loses a machine: seconds until its other consumers have taken over, and have processed messages. */
+function handovers(architecture: Architecture, event: FaultEvent): readonly number[] {
+  const compiled = compiledOf(architecture);
+  const disruptions = disruptionsOf(event, compiled);
+  const effects = typeof disruptions === 'string' ? [] : disruptions.flatMap((each) => each.effects);
+  const { network } = compiled;
+  if (!network.logs?.length) return [];
+  const offered = visits(network, sourceRates(network, BASELINE), () => 0);
+  return network.logs.flatMap(({ groups, competing }, log) =>
+    groups.flatMap(({ station, missedAfter = 0, rebalance }, group) => {
+      const { rate = 0, work = [] } = offered.logs[log] ?? {};
+      if (rate === 0 || !effects.some((effect) => effect.effect === 'down' && effect.station === station)) return [];
+      return (competing ? 0 : missedAfter + rebalance) + (MESSAGE_TIMES * (work[group] ?? 0)) / rate;
+    }),
+  );
 }
 
 /** Seconds until another machine of the component takes over. */

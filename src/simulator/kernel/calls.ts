@@ -95,6 +95,12 @@ export class Call {
     for (let index = 0; index < this.boundaries; index++) this.entered[index]!.leave(now);
   }
 
+  /** Records a try that is in flight at the end of the run, for the owner and the boundaries. */
+  recordAge(age: number): void {
+    this.row.recordAge(age);
+    for (let index = 0; index < this.boundaries; index++) this.entered[index]!.recordAge(age);
+  }
+
   /** `failure` is a cause plus 1, or 0 for an answer. */
   endInside(failure: i32, seconds: number): void {
     for (let index = 0; index < this.boundaries; index++) {

@@ -34,6 +34,7 @@ import { Cache } from './store.js';
 import { Tally } from './tally.js';
 import { Tasks } from './tasks.js';
 import { Timers } from './timers.js';
+import { recordUnfinishedTasks } from './unfinished.js';
 
 /** The parts of a kernel, built from its image, and access to their measurements. */
 export class Parts {
@@ -182,6 +183,11 @@ export class Parts {
     for (let index = 0; index < this.caches.length; index++) this.caches[index]!.restart(now);
     for (let index = 0; index < this.buckets.length; index++) this.buckets[index]!.restart();
     for (let index = 0; index < this.sets.length; index++) this.sets[index]!.restart();
+  }
+
+  recordUnfinished(): void {
+    recordUnfinishedTasks(this.tasks, this.tally, this.calls, this.stations.totals, this.now);
+    for (let index = 0; index < this.logs.length; index++) this.logs[index]!.consumers.recordUnfinished();
   }
 
   /** Number of active tasks: requests in flight and everything that they wait for. */

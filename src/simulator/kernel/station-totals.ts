@@ -10,6 +10,9 @@ export const WAITING_AREA = 1;
 export const ARRIVED = 2;
 export const STARTED = 3;
 export const WAITED = 4;
+/** Number of requests that wait at the end of the run, and the sum of their waits so far. */
+export const STILL_WAITING = 5;
+export const WAITED_SO_FAR = 6;
 /** The busy time of the busiest queue of the station, as a multiple of the mean. */
 export const IMBALANCE = 8;
 /** Not a total: the number of replicas that are out of service now. */
@@ -21,6 +24,8 @@ export const REPLAY_WAIT = 10;
 export class StationTotals {
   /** Service time of each queue's servers. */
   readonly given: Reals;
+  private readonly stillWaiting: Reals;
+  private readonly waitedSoFar: Reals;
 
   constructor(
     /** Index of each station's first queue, with the total number of queues as the last entry. */
@@ -32,6 +37,14 @@ export class StationTotals {
     private readonly clock: Reals,
   ) {
     this.given = newReals(queues.length);
+    this.stillWaiting = newReals(first.length);
+    this.waitedSoFar = newReals(first.length);
+  }
+
+  /** Records a request that waits at the end of the run. */
+  recordWaiting(station: i32, seconds: number): void {
+    this.stillWaiting[station]!++;
+    this.waitedSoFar[station]! += seconds;
   }
 
   /** Resets the measurements and keeps the current requests. */
@@ -63,6 +76,10 @@ export class StationTotals {
         return counted(sums.started);
       case WAITED:
         return sums.waited;
+      case STILL_WAITING:
+        return this.stillWaiting[station]!;
+      case WAITED_SO_FAR:
+        return this.waitedSoFar[station]!;
       default:
         return this.imbalance(station);
     }

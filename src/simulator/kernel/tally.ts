@@ -20,6 +20,10 @@ export const TIMEOUT_SECONDS = 11;
 export const SHORTEST_TIMEOUT = 12;
 /** Number of failed tries that their callers or routers repeat. */
 export const RETRIES = 13;
+/** Sum of the ages of the unfinished calls. */
+export const AGE_SECONDS = 14;
+/** Bin of the slowest call that was answered or timed out, also before the restart. −1 without one. */
+export const SLOWEST_BIN = 15;
 
 /** Number of bins between a threshold and four times its value. */
 const FOUR_TIMES = 2 << MANTISSA;
@@ -53,6 +57,10 @@ export class Row {
   private timeoutSeconds: number = 0;
   private shortestTimeout: number = Infinity;
   private retries: number = 0;
+  /** Ages of the unfinished calls. Null until the end of the run. */
+  private ages: Counts | null = null;
+  private ageSeconds: number = 0;
+  private slowestBefore: number = -1;
 
   constructor(
     private readonly threshold: number,
@@ -114,8 +122,29 @@ export class Row {
     return counts;
   }
 
+  /** Records a call that is in flight at the end of the run. */
+  recordAge(age: number): void {
+    this.ageSeconds += age;
+    this.ageCounts().count(binOf(age));
+  }
+
+  ageCounts(): Counts {
+    const known = this.ages;
+    if (known !== null) return known;
+    const counts = new Counts();
+    this.ages = counts;
+    return counts;
+  }
+
+  private slowestBin(): number {
+    const timeouts = this.timeouts;
+    const answered = Math.max(this.slowestBefore, this.counts().highest);
+    return timeouts === null ? answered : Math.max(answered, timeouts.highest);
+  }
+
   /** Resets the counts and keeps the calls in flight. */
   restart(now: number): void {
+    this.slowestBefore = this.slowestBin();
     this.inside = this.get(INSIDE, now);
     this.area = -this.inside * now;
     this.arrivals = 0;
@@ -156,6 +185,10 @@ export class Row {
         return this.shortestTimeout;
       case RETRIES:
         return this.retries;
+      case AGE_SECONDS:
+        return this.ageSeconds;
+      case SLOWEST_BIN:
+        return this.slowestBin();
       default:
         return this.failed[column - FAILED]!;
     }

@@ -48,8 +48,13 @@ export function quantileOf({ first, bins, total }: Histogram, ratio: number): nu
   return null;
 }
 
+/** Number of values in the bins that begin at or above a value. */
+export function countAbove({ first, bins }: Histogram, value: number): number {
+  return bins.reduce((sum, count, index) => (count > 0 && edge(first + index) >= value ? sum + count : sum), 0);
+}
+
 /** Lower bound of a bin. */
-function edge(bin: number): number {
+export function edge(bin: number): number {
   const octave = bin >> MANTISSA;
   const part = bin & ((1 << MANTISSA) - 1);
   return 2 ** (LOWEST + octave) * (1 + part / (1 << MANTISSA));

@@ -2,6 +2,7 @@ import type { GroupMeasure, Log, LogMeasure } from '../../network/index.js';
 import type { Engine } from '../engine.js';
 import { estimate, latencyMeasure } from './estimates.js';
 import type { Histogram } from './histogram.js';
+import { meanWithAges } from './unfinished.js';
 import * as consumer from '../kernel/logs/consumers.js';
 import { LOST_MESSAGES, MISSING_AREA, PARTITION_IMBALANCE, PUBLISHED } from '../kernel/logs/partitions.js';
 
@@ -28,8 +29,7 @@ interface GroupSample {
   readonly rebalances: number;
 }
 
-export function logSample({ groups }: Log, index: number, kernel: Engine, seconds: number): LogSample {
-  const ratio = (part: number, whole: number): number | null => (whole > 0 ? part / whole : null);
+export function logSample({ groups, retention }: Log, index: number, kernel: Engine, seconds: number): LogSample {
   return {
     published: kernel.log(index, PUBLISHED) / seconds,
     lost: kernel.log(index, LOST_MESSAGES),
@@ -37,12 +37,16 @@ export function logSample({ groups }: Log, index: number, kernel: Engine, second
     imbalance: kernel.log(index, PARTITION_IMBALANCE),
     groups: groups.map((_, group) => {
       const of = (column: number): number => kernel.group(index, group, column);
+      const expired = of(consumer.EXPIRED);
+      const expiredAges = expired > 0 ? expired * (retention ?? 0) : 0;
+      const unstarted = [of(consumer.UNSTARTED_AGES) + expiredAges, of(consumer.UNSTARTED) + expired] as const;
+      const unhandled = [of(consumer.UNHANDLED_AGES) + expiredAges, of(consumer.UNHANDLED) + expired] as const;
       return {
         consumed: of(consumer.HANDLED) / seconds,
         lag: of(consumer.LAG_AREA) / seconds,
         growth: of(consumer.LAG_CHANGE) / seconds,
-        wait: ratio(of(consumer.GROUP_WAITED), of(consumer.GROUP_STARTED)),
-        mean: ratio(of(consumer.LATENCY_SUM), of(consumer.HANDLED)),
+        wait: meanWithAges([of(consumer.GROUP_WAITED), of(consumer.GROUP_STARTED)], unstarted),
+        mean: meanWithAges([of(consumer.LATENCY_SUM), of(consumer.HANDLED)], unhandled),
         latencies: kernel.groupLatencies(index, group),
         duplicates: of(consumer.DUPLICATES),
         deadLetters: of(consumer.DEAD),

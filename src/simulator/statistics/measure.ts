@@ -16,6 +16,7 @@ import type { Model } from '../program/model.js';
 import type { CallSample, Sample } from './sample.js';
 import { average } from './statistics.js';
 import { latencyWithTimeouts } from './timeouts.js';
+import { withUnfinished } from './unfinished.js';
 
 /** Estimates over all replications: means with 95% confidence intervals. */
 export function measurementsOf(
@@ -177,7 +178,7 @@ function callMeasure(samples: readonly (CallSample | undefined)[], periods = Inf
       known.map((sample) => sample.inFlight),
       periods,
     ),
-    latency: latencyWithTimeouts(known, periods),
+    latency: withUnfinished(latencyWithTimeouts(known, periods), known, periods),
     errors: errors as Record<Cause, Estimate>,
     availability: outcome((sample) => sample.availability),
     apdex: ratioEstimate(
@@ -246,6 +247,9 @@ function timelineOf(samples: readonly Sample[], step: number): Timeline | null {
     }),
     ...(first.course.instances.length > 0
       ? { instances: first.course.instances.map((_, scaler) => averaged((sample) => sample.course.instances[scaler])) }
+      : {}),
+    ...(first.course.published?.length
+      ? { published: first.course.published.map((_, log) => averaged((sample) => sample.course.published?.[log])) }
       : {}),
     ...(first.course.lags.length > 0
       ? { lags: first.course.lags.map((groups, log) => groups.map((_, group) => averaged((sample) => sample.course.lags[log]?.[group]))) }

@@ -2,7 +2,8 @@ import { CAUSES, maxReplicas, type Reactions } from '../../network/index.js';
 import { guardSample, type GuardSample } from './guard-measure.js';
 import type { Histogram } from './histogram.js';
 import { logSample, type LogSample } from './log-measure.js';
-import { timeoutSample, type TimeoutSample } from './timeouts.js';
+import { timeoutSample, type TimeoutSample, type Waits } from './timeouts.js';
+import { hangingCalls, meanWithAges, unfinishedSample } from './unfinished.js';
 import type { Interval } from '../primitives/intervals.js';
 import type { Model } from '../program/model.js';
 import type { ReplicationTimeline, Replication } from '../replication.js';
@@ -11,7 +12,7 @@ import { COMMITS, CONFLICTS, COPY_AGE, FAILING, FAILOVERS, LOST, READS, STALE } 
 import { HEALTHY_AREA, ROUTED, ROUTED_IMBALANCE } from '../kernel/routing.js';
 import { lagOf } from './replication-lag.js';
 import { CHANGES, MAX_SERVING, SERVING_AREA, SCALING_LAG_SECONDS, SCALING_LAG_COUNT } from '../kernel/scaler.js';
-import { ARRIVED, BUSY_AREA, IMBALANCE, STARTED, WAITED, WAITING_AREA } from '../kernel/station-totals.js';
+import { ARRIVED, BUSY_AREA, IMBALANCE, STARTED, STILL_WAITING, WAITED, WAITED_SO_FAR, WAITING_AREA } from '../kernel/station-totals.js';
 import { ENTRIES_AREA, EVICTIONS, EXPIRATIONS, HITS, LOOKUPS } from '../kernel/store.js';
 import { ANSWERED, ARRIVALS, AREA, FAILED, INSIDE, LATENCY, SATISFIED, TOLERATED } from '../kernel/tally.js';
 
@@ -64,6 +65,8 @@ export interface CallSample {
   readonly latencies: Histogram | null;
   /** Absent when no call timed out. */
   readonly timeouts?: TimeoutSample;
+  /** The calls in flight at the end. Null without any, and absent in the shards of earlier releases. */
+  readonly unfinished?: Waits | null;
   /** Number of requests whose outcome is known. */
   readonly outcomes: number;
   /** Ratios of failures by cause, in the order of `CAUSES`. */
@@ -78,6 +81,7 @@ const BACKLOG_RATIO = 0.05;
 export function sampleOf(model: Model, replication: Replication): Sample {
   const { kernel, from, course } = replication;
   const { network } = model;
+  kernel.recordUnfinished();
   const seconds = Math.max(Number.MIN_VALUE, kernel.now - from);
   const ratio = (part: number, whole: number): number | null => (whole > 0 ? part / whole : null);
   const scaled = (network.scalers ?? []).map((_, index): ScalerSample => {
@@ -107,7 +111,7 @@ export function sampleOf(model: Model, replication: Replication): Sample {
         arrivalRate: of(ARRIVED) / seconds,
         utilisation: Math.min(1, of(BUSY_AREA) / seconds / (instances[station] ?? Math.max(1, replicas)) / servers),
         queueLength: of(WAITING_AREA) / seconds,
-        wait: ratio(of(WAITED), of(STARTED)),
+        wait: meanWithAges([of(WAITED), of(STARTED)], [of(WAITED_SO_FAR), of(STILL_WAITING)]),
         imbalance: of(IMBALANCE),
       };
     }),
@@ -183,14 +187,17 @@ function notLate({ kernel, model, before }: Replication, row: number): number {
 }
 
 function callSample(replication: Replication, row: number, seconds: number): CallSample {
-  const { kernel, before } = replication;
+  const { kernel, model, before } = replication;
   const get = (column: number): number => kernel.outcome(row, column);
   const arrivals = get(ARRIVALS);
   const answered = get(ANSWERED);
   const failed = CAUSES.map((_, cause) => get(FAILED + cause));
   const ended = answered + failed.reduce((sum, each) => sum + each, 0);
   const grown = Math.max(0, get(INSIDE) - (before[row] ?? 0) - notLate(replication, row));
-  const all = ended + (grown > BACKLOG_RATIO * arrivals && grown > 100 ? Math.max(0, Math.min(grown, arrivals - ended)) : 0);
+  const backlog = grown > BACKLOG_RATIO * arrivals && grown > 100 ? Math.max(0, Math.min(grown, arrivals - ended)) : 0;
+  const unfinished = unfinishedSample(kernel, row);
+  const hanging = unfinished ? hangingCalls(kernel, row, unfinished.waits, model.thresholds[row] ?? 0) : 0;
+  const all = ended + Math.max(backlog, hanging);
   const ratio = (part: number): number | null => (all > 0 ? part / all : null);
   const timeouts = timeoutSample(kernel, row);
   return {
@@ -200,6 +207,7 @@ function callSample(replication: Replication, row: number, seconds: number): Cal
     mean: answered > 0 ? get(LATENCY) / answered : null,
     latencies: kernel.latencies(row),
     ...(timeouts && { timeouts }),
+    unfinished,
     outcomes: all,
     errors: failed.map(ratio),
     availability: ratio(answered),

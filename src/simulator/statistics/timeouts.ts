@@ -6,14 +6,18 @@ import { SHORTEST_TIMEOUT, TIMEOUT_SECONDS } from '../kernel/tally.js';
 import { latencyMeasure } from './estimates.js';
 import { sumOf, type Histogram } from './histogram.js';
 
-/** The calls of one replication that timed out. Times are in seconds. */
-export interface TimeoutSample {
+/** The times that callers have waited without an answer, and their sum. */
+export interface Waits {
   readonly waits: Histogram;
   readonly seconds: number;
+}
+
+/** The calls of one replication that timed out. Times are in seconds. */
+export interface TimeoutSample extends Waits {
   readonly shortest: number;
 }
 
-interface Latencies {
+export interface Latencies {
   readonly mean: number | null;
   readonly latencies: Histogram | null;
   readonly timeouts?: TimeoutSample;
@@ -36,7 +40,7 @@ export function latencyWithTimeouts(samples: readonly Latencies[], periods: numb
   const answered = latencyMeasure(samples, periods);
   const timeouts = samples.flatMap((sample) => sample.timeouts ?? []);
   if (timeouts.length === 0) return answered;
-  const merged = samples.map(mergedSample);
+  const merged = samples.map((sample) => withWaits(sample, sample.timeouts));
   const all = latencyMeasure(merged, periods);
   const ratio =
     timeouts.reduce((sum, { waits }) => sum + waits.total, 0) / merged.reduce((sum, each) => sum + (each.latencies?.total ?? 0), 0);
@@ -44,11 +48,12 @@ export function latencyWithTimeouts(samples: readonly Latencies[], periods: numb
   return withTimeouts(answered, (name) => (name !== 'mean' && ratio > 1 - PERCENTILES[name] ? atLeast(all[name], shortest) : all[name]));
 }
 
-function mergedSample(sample: Latencies): Latencies {
-  const { mean, latencies, timeouts } = sample;
-  if (!timeouts) return sample;
-  const all = latencies ? sumOf([latencies, timeouts.waits]) : timeouts.waits;
-  return { mean: ((mean ?? 0) * (latencies?.total ?? 0) + timeouts.seconds) / all.total, latencies: all };
+/** Counts waits as latencies. */
+export function withWaits(sample: Latencies, added: Waits | null | undefined): Latencies {
+  const { mean, latencies } = sample;
+  if (!added) return sample;
+  const all = latencies ? sumOf([latencies, added.waits]) : added.waits;
+  return { mean: ((mean ?? 0) * (latencies?.total ?? 0) + added.seconds) / all.total, latencies: all };
 }
 
 /** A percentile among the timeouts. It equals the timeout within the width of a bin, because a limit is often the timeout itself. */

@@ -176,6 +176,14 @@ export function timeouts(row: i32): Counts {
   return kernel.tally.at(row).timeoutCounts();
 }
 
+export function recordUnfinished(): void {
+  kernel.recordUnfinished();
+}
+
+export function ages(row: i32): Counts {
+  return kernel.tally.at(row).ageCounts();
+}
+
 export function recentLatencies(flow: i32): Counts {
   return kernel.tally.at(flow).recent;
 }

@@ -6,7 +6,7 @@ import type { Ready } from '../ready.js';
 import type { Tasks } from '../tasks.js';
 import { CONSUMERS_DETECTED, GROUP_IS_READY } from '../timers.js';
 import type { Timers } from '../timers.js';
-import { AT_LEAST_ONCE, AT_MOST_ONCE, Consumers, DROPPED, DUPLICATES, HANDLED, REBALANCES } from './consumers.js';
+import { AT_LEAST_ONCE, AT_MOST_ONCE, Consumers, DROPPED, DUPLICATES, EXPIRED, HANDLED, REBALANCES } from './consumers.js';
 import { Fifo } from './fifo.js';
 import type { Partitions } from './partitions.js';
 
@@ -134,6 +134,21 @@ export class AssignedConsumers extends Consumers {
     }
   }
 
+  recordUnfinished(): void {
+    const count = this.partitions.count;
+    for (let at = 0; at < this.position.length; at++) {
+      const first = this.highest[at]! > this.committed[at]! ? this.highest[at]! : this.committed[at]!;
+      this.recordAgesFrom(truncated(at / count), at % count, first, this.offsetInProgress(this.reader[at]!, at % count));
+    }
+  }
+
+  /** The message of a partition that a consumer works on. −1 without such a message, and for the consumer −1. */
+  private offsetInProgress(consumer: i32, partition: i32): i32 {
+    if (consumer < 0) return -1;
+    const batch = this.batches[consumer]!;
+    return batch.size > 0 && truncated(batch.at(PARTITION)) === partition ? truncated(batch.at(OFFSET)) : -1;
+  }
+
   protected expire(group: i32): number {
     let oldest: number = Infinity;
     for (let partition = 0; partition < this.partitions.count; partition++) oldest = Math.min(oldest, this.skip(group, partition));
@@ -220,6 +235,7 @@ export class AssignedConsumers extends Consumers {
         if (!this.hasExpired(published)) return published;
         if (offset >= this.highest[at]!) {
           this.count(group, DROPPED);
+          this.count(group, EXPIRED);
           if (this.reader[at]! >= 0) this.expiredBehind[at]!++;
         }
       }
@@ -279,7 +295,10 @@ export class AssignedConsumers extends Consumers {
   /** Sets the next message of a partition. All from there on count as lag. @inline */
   private seek(group: i32, at: i32, offset: i32): void {
     // Messages that expired behind a batch are skipped again.
-    if (offset < this.position[at]!) this.uncount(group, DROPPED, this.expiredBehind[at]!);
+    if (offset < this.position[at]!) {
+      this.uncount(group, DROPPED, this.expiredBehind[at]!);
+      this.uncount(group, EXPIRED, this.expiredBehind[at]!);
+    }
     this.expiredBehind[at] = 0;
     if (offset !== this.done[at]!) this.countRead(group, offset - this.done[at]!);
     this.done[at] = offset;

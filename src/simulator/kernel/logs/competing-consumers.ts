@@ -6,10 +6,10 @@ import type { Ready } from '../ready.js';
 import type { Tasks } from '../tasks.js';
 import { CONSUMERS_DETECTED } from '../timers.js';
 import type { Timers } from '../timers.js';
-import { AT_MOST_ONCE, Consumers, DEAD, DROPPED, DUPLICATES, HANDLED } from './consumers.js';
+import { AT_MOST_ONCE, Consumers, DEAD, DROPPED, DUPLICATES, EXPIRED, HANDLED } from './consumers.js';
 import { Fifo } from './fifo.js';
 import type { Partitions } from './partitions.js';
-import { BODY, IS_REMOVED, ReceivedMessages, RECEIVER, RECEIVES, STARTS, SUCCESSES } from './received-messages.js';
+import { BODY, GROUP, IS_REMOVED, ReceivedMessages, RECEIVER, RECEIVES, STARTS, SUCCESSES } from './received-messages.js';
 
 /**
  * Competing consumers: any consumer can get any message, and acknowledges each on its own. A change of the members stops no other consumer.
@@ -91,6 +91,15 @@ export abstract class CompetingConsumers extends Consumers {
       this.returned[group]!.push(stranded.shift());
     }
     this.groupReady(group);
+  }
+
+  recordUnfinished(): void {
+    const messages = this.messages;
+    for (let message = 0; message < messages.bound; message++)
+      if (messages.get(message, IS_REMOVED) === 0 && messages.get(message, SUCCESSES) === 0)
+        this.recordAge(messages.get(message, GROUP), messages.published(message), messages.get(message, STARTS) > 0);
+    const count = this.partitions.count;
+    for (let at = 0; at < this.position.length; at++) this.recordAgesFrom(truncated(at / count), at % count, this.position[at]!, -1);
   }
 
   protected expire(group: i32): number {
@@ -198,7 +207,11 @@ export abstract class CompetingConsumers extends Consumers {
     const published = this.skipWaiting(group);
     if (published === Infinity) return -1;
     const partition = truncated(this.waiting[group]!.first());
-    const message = this.messages.add(this.bodyAt(group, partition, this.position[group * this.partitions.count + partition]!), published);
+    const message = this.messages.add(
+      group,
+      this.bodyAt(group, partition, this.position[group * this.partitions.count + partition]!),
+      published,
+    );
     this.advance(group);
     return message;
   }
@@ -221,6 +234,7 @@ export abstract class CompetingConsumers extends Consumers {
         const published = partitions.time(partition, offset);
         if (!this.hasExpired(published)) return published;
         this.count(group, DROPPED);
+        this.count(group, EXPIRED);
       }
       this.countRead(group, 1);
       this.advance(group);

@@ -25,10 +25,17 @@ export const REBALANCES = 4;
 export const GROUP_WAITED = 5;
 export const GROUP_STARTED = 6;
 export const LATENCY_SUM = 7;
-const COLUMNS = 8;
-export const LAG_AREA = 8;
-export const LAG = 9;
-export const LAG_CHANGE = 10;
+/** Messages at the end of the run without an attempt, and without a success, each with the sum of their ages. */
+export const UNSTARTED = 8;
+export const UNSTARTED_AGES = 9;
+export const UNHANDLED = 10;
+export const UNHANDLED_AGES = 11;
+/** The dropped messages that expired before their first delivery. */
+export const EXPIRED = 12;
+const COLUMNS = 13;
+export const LAG_AREA = 13;
+export const LAG = 14;
+export const LAG_CHANGE = 15;
 
 /** Most searches for expired messages within one retention time. */
 const SWEEPS: number = 1000;
@@ -165,6 +172,9 @@ export abstract class Consumers {
 
   /** Handles the acknowledgements of a group that have missed their deadline. */
   abstract overdue(group: i32): void;
+
+  /** Records the ages of the messages that are not handled at the end of the run. */
+  abstract recordUnfinished(): void;
 
   /** Removes the expired messages of a group. Returns the time of publication of its oldest unread message, or Infinity. */
   protected abstract expire(group: i32): number;
@@ -313,6 +323,24 @@ export abstract class Consumers {
     const latency = this.clock[NOW]! - published;
     this.cells[group * COLUMNS + LATENCY_SUM]! += latency;
     this.latencies[group]!.count(binOf(latency));
+  }
+
+  /** Records a message that is not handled at the end of the run. */
+  protected recordAge(group: i32, published: number, isStarted: boolean): void {
+    const age = this.clock[NOW]! - published;
+    this.count(group, UNHANDLED);
+    this.cells[group * COLUMNS + UNHANDLED_AGES]! += age;
+    if (isStarted) return;
+    this.count(group, UNSTARTED);
+    this.cells[group * COLUMNS + UNSTARTED_AGES]! += age;
+  }
+
+  /** Records the messages of a partition from an offset on. `started` is the offset of the one in progress, or −1. */
+  protected recordAgesFrom(group: i32, partition: i32, first: i32, started: i32): void {
+    for (let offset = first; offset < this.partitions.visible[partition]!; offset++) {
+      const published = this.partitions.time(partition, offset);
+      if (this.bodyAt(group, partition, offset) >= 0 && !this.hasExpired(published)) this.recordAge(group, published, offset === started);
+    }
   }
 
   private lag(group: i32): number {

@@ -11,9 +11,10 @@ export const STARTS = 3;
 export const SUCCESSES = 4;
 /** 1 once the broker has removed it. */
 export const IS_REMOVED = 5;
+export const GROUP = 6;
 /** Number of lists and consumers that refer to it, plus 1 until the broker removes it. A free record has the next free one here. */
-const REFERENCES = 6;
-const FIELDS = 7;
+const REFERENCES = 7;
+const FIELDS = 8;
 
 /** The messages that competing consumers have received at least once. Several consumers can hold the same message. */
 export class ReceivedMessages {
@@ -23,7 +24,7 @@ export class ReceivedMessages {
   private fresh: i32 = 0;
 
   /** Returns a new message, with the references of the broker and of the caller. */
-  add(body: i32, published: number): i32 {
+  add(group: i32, body: i32, published: number): i32 {
     let message: i32 = this.free;
     if (message >= 0) this.free = this.get(message, REFERENCES);
     else message = this.fresh++;
@@ -35,6 +36,7 @@ export class ReceivedMessages {
     this.set(message, STARTS, 0);
     this.set(message, SUCCESSES, 0);
     this.set(message, IS_REMOVED, 0);
+    this.set(message, GROUP, group);
     this.set(message, BODY, body);
     this.set(message, REFERENCES, 2);
     this.times[message] = published;
@@ -56,6 +58,11 @@ export class ReceivedMessages {
     const value = this.get(message, field) + 1;
     this.set(message, field, value);
     return value;
+  }
+
+  /** Upper bound of the indices of messages. A free record counts as removed. */
+  get bound(): i32 {
+    return this.fresh;
   }
 
   published(message: i32): number {

@@ -1,0 +1,20 @@
+import type { CallTable } from './calls.js';
+import type { StationTotals } from './station-totals.js';
+import type { Tally } from './tally.js';
+import { BEGAN, CAME, ENTRY, HANDLING, KIND, PARENT, PLACE, REQUEST, STRIDE, TIMES } from './tasks.js';
+import type { Tasks } from './tasks.js';
+
+/** Records the ages of the requests and calls in flight, and the waits so far at stations. A call that was given up has its outcome already. */
+export function recordUnfinishedTasks(tasks: Tasks, tally: Tally, calls: CallTable, stations: StationTotals, now: number): void {
+  const ints = tasks.ints;
+  for (let task = 0; task < tasks.bound; task++) {
+    const at = task * STRIDE;
+    const kind = ints[at + KIND]!;
+    if (kind < 0) continue;
+    const age = now - tasks.times[task * TIMES + BEGAN]!;
+    if (kind === REQUEST) tally.at(ints[at + ENTRY]!).recordAge(age);
+    else if (kind === HANDLING && ints[at + PARENT]! >= 0) calls.at(ints[at + ENTRY]!).recordAge(age);
+    const place = ints[at + PLACE]!;
+    if (place < 0) stations.recordWaiting(-place - 1, now - tasks.times[task * TIMES + CAME]!);
+  }
+}

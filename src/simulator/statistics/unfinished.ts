@@ -1,0 +1,77 @@
+// Work that is unfinished at the end of a measurement has no time yet. Its age is a lower bound.
+import type { Estimate, LatencyMeasure } from '../../network/index.js';
+import type { Engine } from '../engine.js';
+import { binOf, Counts } from '../kernel/histogram.js';
+import { AGE_SECONDS, SLOWEST_BIN } from '../kernel/tally.js';
+import { latencyMeasure } from './estimates.js';
+import { countAbove, edge, type Histogram } from './histogram.js';
+import { withWaits, type Latencies, type Waits } from './timeouts.js';
+
+/** Factor by which ages must raise a time to count. Every healthy run ends with work in progress, whose ages would bias its times. */
+const VISIBLE = 1.01;
+
+/** The sum of some times, and their number. */
+type Times = readonly [seconds: number, count: number];
+
+/** The mean time of finished work, or that with the ages of unfinished work when it is higher. Null without any work. */
+export function meanWithAges([seconds, finished]: Times, [ages, unfinished]: Times): number | null {
+  if (finished === 0) return unfinished > 0 ? ages / unfinished : null;
+  const all = (seconds + ages) / (finished + unfinished);
+  return all > (VISIBLE * seconds) / finished ? all : seconds / finished;
+}
+
+/** The ages of the calls in flight of a flow or an owner. Null without any. */
+export function unfinishedSample(kernel: Engine, row: number): Waits | null {
+  const seconds = kernel.outcome(row, AGE_SECONDS);
+  const waits = seconds > 0 ? kernel.ages(row) : null;
+  return waits && { waits, seconds };
+}
+
+/** Numbers of calls, with a factor on the slowest ended call, that a long tail does not explain. */
+const HANGS = [
+  { calls: 5, factor: 1.5 },
+  { calls: 1, factor: 10 },
+];
+
+/** Number of calls that hang: they are older than every call that has ended, and some by far, plus `patience` seconds. */
+export function hangingCalls(kernel: Engine, row: number, ages: Histogram, patience: number): number {
+  const bin = kernel.outcome(row, SLOWEST_BIN);
+  if (bin < 0) return 0;
+  const slowest = edge(bin + 1);
+  return HANGS.some(({ calls, factor }) => countAbove(ages, factor * slowest + patience) >= calls) ? countAbove(ages, slowest) : 0;
+}
+
+/** The calls of one replication. */
+interface Calls extends Latencies {
+  readonly unfinished?: Waits | null;
+  readonly arrivalRate: number;
+  readonly outcomes: number;
+  readonly errors: readonly (number | null)[];
+  readonly availability: number | null;
+}
+
+/** The shards of earlier releases have only the number of unanswered calls. At best, these were the last arrivals. */
+function agesOf({ unfinished, arrivalRate, outcomes, errors, availability }: Calls): Waits | null {
+  if (unfinished !== undefined) return unfinished;
+  const total = Math.round(outcomes * errors.reduce<number>((rest, ratio) => rest - (ratio ?? 0), 1 - (availability ?? 1)));
+  if (total <= 0) return null;
+  const counts = new Counts();
+  for (let call = 0; call < total; call++) counts.count(binOf((call + 0.5) / arrivalRate));
+  return { waits: { first: 0, bins: counts.bins, total }, seconds: total ** 2 / 2 / arrivalRate };
+}
+
+/** Adds a lower bound to each latency that the calls in flight raise. */
+export function withUnfinished(ended: LatencyMeasure, samples: readonly Calls[], periods: number): LatencyMeasure {
+  const ages = samples.map(agesOf);
+  const unfinished = ages.reduce((sum, each) => sum + (each?.waits.total ?? 0), 0);
+  if (unfinished === 0) return ended;
+  const merged = samples.map((sample, index) => withWaits(withWaits(sample, sample.timeouts), ages[index]));
+  const ratio = unfinished / merged.reduce((sum, { latencies }) => sum + (latencies?.total ?? 0), 0);
+  const all = latencyMeasure(merged, periods);
+  const of = (name: keyof LatencyMeasure): Estimate => {
+    const own = ended[name];
+    const value = all[name].value ?? 0;
+    return value > VISIBLE * ((own.withTimeouts ?? own).value ?? 0) ? { ...own, withUnfinished: { value, ratio } } : own;
+  };
+  return { mean: of('mean'), p50: of('p50'), p90: of('p90'), p95: of('p95'), p99: of('p99'), p999: of('p999') };
+}
