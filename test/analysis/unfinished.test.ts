@@ -100,6 +100,7 @@ describe.each(ENGINES)('unprocessed messages of %s', (engine) => {
     };
     expect(await outcome(1, 'expect lag_time(q) < 5s')).toEqual([false, false]);
     expect(await outcome(1, 'expect p50(f) < 1s')).toEqual([true, false]);
+    expect(await outcome(2, 'expect p50(f) < 1s')).toEqual([true, true]);
     expect(await outcome(2, 'expect lag_time(q) < 5s')).toEqual([true, true]);
   });
 });

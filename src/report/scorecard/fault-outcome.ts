@@ -1,4 +1,6 @@
 /** The outcome of one simulated fault: its objectives, its outage and its lost writes. */
+import { compiledOf } from '../../analysis/compile.js';
+import { deliveriesOf } from '../../analysis/scenarios/consumer-lag.js';
 import { faultsOf } from '../../analysis/scenarios/experiment.js';
 import { isKind, type Architecture, type Expectation } from '../../model/index.js';
 import type { MetricValue, Results, StrategyFigures } from '../../modelling/metrics/results.js';
@@ -46,19 +48,20 @@ export function outcomeOf(fault: FaultRun, solved: Results, leftOut: readonly st
   const from = BEFORE + reaction;
   const problem = problemOf(run);
   const lagging = laggingFlows(run, solved, from);
-  const ofFlows = architecture.flows.flatMap(({ name }) => {
+  const ofFlows = architecture.flows.flatMap(({ name }, index) => {
     const expected = architecture.expectations.filter(
       ({ text, subject, subjectKind, metric }) =>
         subjectKind === 'flow' && subject === name && metric !== 'throughput' && !leftOut.includes(text),
     );
-    const lags = lagging.includes(name);
-    const served = { text: `${name} is served`, flow: name, holds: !lags && isServed(name, run, solved, from) };
+    const keepsUp = !lagging.includes(name);
+    if (expected.length === 0) return [{ text: `${name} is served`, flow: name, holds: keepsUp && isServed(name, run, solved, from) }];
     const stated = expected.map((each) => {
       const outcome = holdsAfter(each, name, run, solved, from);
       const isChance = outcome === false && doubtful.includes(each.text) && isServed(name, run, solved, from) !== false;
       return { text: each.text, holds: isChance ? null : outcome };
     });
-    return lags || stated.length === 0 ? [...stated, served] : stated;
+    const hasConsumers = deliveriesOf(compiledOf(architecture).network.flows[index]?.body).length > 0;
+    return hasConsumers ? [...stated, { text: `the consumers of ${name} keep up`, flow: name, holds: keepsUp }] : stated;
   });
   const ofStores = (architecture.scenarios[0]?.expectations ?? []).flatMap((each, index) => {
     if (!isStoreObjective(each, architecture) || leftOut.includes(each.text)) return [];
