@@ -190,9 +190,9 @@ export const CASES: readonly Case[] = [
   ),
   quiet(
     'reliability/spof',
-    'with a queue that keeps the messages',
-    `${ENTRY} web_server w { replicas: 2 } app_server s flow f { u -> w -> s }`,
+    'with a second consumer of a queue',
     `${ENTRY} web_server w { replicas: 2 } app_server s message_queue q flow f { u -> w -> q  q -> s }`,
+    `${ENTRY} web_server w { replicas: 2 } app_server s { replicas: 2 } message_queue q flow f { u -> w -> q  q -> s }`,
   ),
   quiet(
     'reliability/spof',
