@@ -77,6 +77,7 @@ function index(kinds: readonly KindDeclaration[], families: readonly string[]): 
     '- [Design review](review.md): the effects of a change, in the terminal, in pull requests and in VS Code',
     '- [Exports](exports.md): contents and limits',
     '- [Coding agents](agents.md): the MCP server and the skill',
+    '- [Platforms](platforms.md): versions of Node and VS Code, and the systems that were tried',
     '- [Troubleshooting](troubleshooting.md): symptoms, causes and solutions',
     '- [Markdown](markdown.md): diagrams in the Markdown preview and in static sites',
     '- [Library](library.md): the engine for Node and browsers',
