@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { specificity } from '../../src/calibrate/match/routes.js';
 import { exportArchitecture } from '../../src/export/index.js';
+import { parseRoute } from '../../src/model/index.js';
 import { design } from './design.js';
 import { archString, HOSTILE } from './hostile.js';
 import { loadScript } from './k6-runtime.js';
@@ -147,8 +149,23 @@ describe('the script refuses to run', () => {
   });
 });
 
+test.each([
+  ...[':id', '{id}', '${id}', '<int:id>', '[id]', '{id:[0-9]+}'].map((form) => [`/orders/${form}/lines`, '/orders/N/lines']),
+  ['/files/*?all', '/files/N?all'],
+  ['/files/*/a*', '/files/*/a*'],
+  ['/search?in=/:all&q=*', '/search?in=/:all&q=*'],
+])('the route %s is sent as %s, which a calibration matches with it', async (route, expected) => {
+  const { load, notes } = await exported(`users u { rate: 20/s } app_server a {} flow f { route: "${route}"  u -> a }`);
+  const { run, sent } = load({ STEPS: '100', WARMUP: '0', DURATION: '1' });
+  await run('step_100');
+  const path = sent[0].url.slice(BASE_URL.length - 1);
+  expect(path.replace(/\d+/, 'N')).toBe(expected);
+  expect(specificity(parseRoute(route), parseRoute(path))).toBeGreaterThan(0);
+  expect(notes.join().includes('random numbers')).toBe(expected !== route);
+});
+
 test('the text of a route stays text', async () => {
-  const paths = HOSTILE.filter((text) => text.length < 300).map((text) => `/${text.replaceAll('/:', '/')}.`);
+  const paths = HOSTILE.filter((text) => text.length < 300).map((text) => `/x${text.replaceAll('/', '/x')}.`);
   const flows = paths.map((path, index) => `flow f${index} { route: ${archString(path)}  __proto__ -> a }`);
   const { load, readme, routes } = await exported(`users __proto__ { rate: ${15 * paths.length}/s } app_server a {} ${flows.join('\n')}`);
   const { run, sent } = load({ STEPS: '100', WARMUP: '0', DURATION: '1' });

@@ -1,5 +1,5 @@
 // Finds the flow of a measured route.
-import { nearest, parseRoute, routeOf, shortList, type Flow, type Route } from '../../model/index.js';
+import { nearest, parsePath, parseRoute, routeOf, shortList, type Flow, type PathSegment, type Route } from '../../model/index.js';
 import { plainName } from './names.js';
 
 export type RouteMatch =
@@ -10,7 +10,7 @@ export type RouteMatch =
 /** The route of a series. A load test often has the method in the label. */
 export function measuredRoute({ name, method }: { readonly name: string; readonly method?: string }): Route {
   const route = parseRoute(name);
-  return { method: route.method ?? method?.toUpperCase() ?? null, path: withoutQuery(route.path) };
+  return { method: route.method ?? method?.toUpperCase() ?? null, path: parsePath(route.path).bare };
 }
 
 export function routeText({ method, path }: Route): string {
@@ -36,12 +36,12 @@ export function matchRoute(measured: Route, flows: readonly Flow[]): RouteMatch 
 export function specificity(pattern: Route | null, measured: Route): number {
   if (!pattern || (pattern.method !== null && measured.method !== null && pattern.method !== measured.method)) return 0;
   const method = pattern.method !== null && measured.method !== null ? 2 : 1;
-  const [wanted, given] = [segmentsOf(withoutQuery(pattern.path)), segmentsOf(measured.path)];
-  const isOpen = wanted.at(-1) === '*';
+  const [wanted, given] = [segmentsOf(pattern.path), segmentsOf(measured.path)];
+  const isOpen = wanted.at(-1)?.type === 'rest';
   const fixed = isOpen ? wanted.slice(0, -1) : wanted;
   if (isOpen ? given.length < fixed.length : given.length !== fixed.length) return 0;
-  if (!fixed.every((segment, index) => isParameter(segment) || segment === given[index])) return 0;
-  return fixed.reduce((sum, segment) => sum + (isParameter(segment) ? 10 : 1000), method + (isOpen ? 0 : 4));
+  if (!fixed.every(({ type, text }, index) => type === 'parameter' || text === given[index]?.text)) return 0;
+  return fixed.reduce((sum, { type }) => sum + (type === 'parameter' ? 10 : 1000), method + (isOpen ? 0 : 4));
 }
 
 /** The edit that would match a route. `free` are the flows that have no measurements. */
@@ -60,20 +60,11 @@ function isNamed(flow: Flow, name: string): boolean {
 
 /** The names that a flow of a route may have, the most specific first: `getapiorders`, `getorders`, `apiorders`, `orders`. */
 function namesOf({ method, path }: Route): string[] {
-  const words = segmentsOf(path).filter((segment) => !isParameter(segment));
+  const words = segmentsOf(path).flatMap(({ type, text }) => (type === 'parameter' ? [] : text));
   const names = [words.join(''), words.at(-1) ?? ''].filter((name) => plainName(name) !== '');
   return [...(method === null ? [] : names.map((name) => method + name)), ...names].map(plainName);
 }
 
-function segmentsOf(path: string): string[] {
-  return path.split('/').filter((segment) => segment !== '');
-}
-
-/** `:id`, `{id}`, `${id}`, `<id>` or `[id]`. */
-function isParameter(segment: string): boolean {
-  return /^(?:[:<[{]|\$\{)/.test(segment);
-}
-
-function withoutQuery(path: string): string {
-  return path.replace(/\?.*/s, '');
+function segmentsOf(path: string): PathSegment[] {
+  return parsePath(path).segments.filter(({ text }) => text !== '');
 }

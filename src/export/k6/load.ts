@@ -1,5 +1,5 @@
 import { loadOf } from '../../kinds/edge/users/behaviour.js';
-import { formatQuantity, routeOf, type Architecture, type Flow } from '../../model/index.js';
+import { formatQuantity, parsePath, routeOf, type Architecture, type Flow } from '../../model/index.js';
 import { callsOf } from '../../modelling/call-graph.js';
 import { flowShares } from '../../modelling/primitives/traffic-source.js';
 import { viewsOf } from '../../modelling/view.js';
@@ -13,7 +13,7 @@ export interface Request {
   readonly name: string;
   readonly share: number;
   readonly method: string;
-  /** Null for a flow whose `route` has no path. */
+  /** Each parameter has the form `:id`. Null for a flow whose `route` has no path. */
   readonly path: string | null;
   readonly timeout: number;
   readonly apdex: number;
@@ -55,11 +55,13 @@ export function usersOf(architecture: Architecture, note: Note): Users[] {
 function requestOf(flow: Flow, share: number, note: Note): Request {
   const { name, origin, properties } = flow;
   const route = routeOf(flow);
-  const path = route?.path.startsWith('/') ? route.path : null;
+  const { segments, query } = parsePath(route?.path ?? '');
+  const template = segments.map((segment) => (segment.type === 'parameter' ? `:${segment.name}` : segment.text)).join('/');
+  const path = template.startsWith('/') ? template + query : null;
   const method = route?.method ?? 'GET';
   const calls = [...callsOf(flow.steps)].filter(({ from }) => from === origin);
   if (path === null) note(name, 'The test needs its path: add a `route` such as `"GET /orders/:id"`.');
-  else if (/\/:[^/]|\*$/.test(path))
+  else if (segments.some(({ type }) => type !== 'literal'))
     note(name, 'The parameters of its path are random numbers. Set real values in `parameter` of the script.');
   if (['POST', 'PUT', 'PATCH'].includes(method)) note(name, `Its ${method} request has no body. Set \`body\` in the script.`);
   if (calls.length > 1 || calls.some(({ options }) => (options.retries ?? 0) > 0 || options.hedge_after !== undefined))

@@ -159,7 +159,7 @@ async function send(users) {
   const elapsed = (Date.now() - exec.scenario.startTime) / 1000;
   if (!SENT.includes(flow) || elapsed >= WARMUP + DURATION) return;
   const tags = { name: flow.name, flow: flow.name, users: users.name, step: elapsed < WARMUP ? 'warmup' : __ENV.STEP };
-  const path = flow.path.replace(/\/:([^/?]+)|\*$/g, (_, name) => (name ? '/' : '') + parameter(flow.name, name || '*'));
+  const path = flow.path.replace(/\/:([^/?]+)|\/\*(?=\/*(?:\?|$))|(\?.*)/g, (_, name, query) => query || '/' + parameter(flow.name, name || '*'));
   const body = typeof flow.body === 'function' ? flow.body() : flow.body;
   const response = await http.asyncRequest(flow.method, BASE_URL + path, body, { headers: HEADERS, timeout: 1000 * flow.timeout, tags });
   if (tags.step === '100') record(flow, response, tags);
