@@ -112,3 +112,23 @@ describe('spandrel explain', () => {
     expect(out).toMatch(/flow order .*\n(?:.*\n)*?.*web -> db: write/);
   });
 });
+
+test('traces follow the semantic conventions, and the importer reads their engines', async () => {
+  const own = workspace({
+    'a.arch': `users u { rate: 5/s }  app_server web  app_server inner
+      sql_database a { engine: sqlserver }  key_value_store b { engine: dynamodb }  message_queue c { engine: sqs }
+      flow order { route: "POST /orders/{id}?x=1"  u -> web  web -> inner  web -> a  web -> b  web -> c }`,
+  });
+  await withoutThreads(() => own.spandrel('simulate a.arch --duration 30s --replications 1 --traces traces.json'));
+  const text = JSON.stringify(JSON.parse(readFileSync(path.join(own.cwd, 'traces.json'), 'utf8')));
+  const valuesOf = (key: string): string[] =>
+    text
+      .split(`"${key}","value":{"stringValue":"`)
+      .slice(1)
+      .map((rest) => rest.slice(0, rest.indexOf('"')));
+  expect(new Set(valuesOf('db.system.name'))).toEqual(new Set(['microsoft.sql_server', 'aws.dynamodb']));
+  expect(new Set(valuesOf('messaging.system'))).toEqual(new Set(['aws_sqs']));
+  expect(valuesOf('http.route')).toEqual(valuesOf('spandrel.trace').map(() => '/orders/{id}'));
+  const { out } = await own.spandrel('import traces.json');
+  for (const part of ['engine: sqlserver', 'engine: dynamodb', 'engine: sqs', 'flow order']) expect(out).toContain(part);
+});

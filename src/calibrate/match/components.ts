@@ -1,4 +1,5 @@
 // Finds the component of a measured name or software.
+import { TELEMETRY_NAMES } from '../../kinds/telemetry-names.js';
 import { isKind, nearest, shortList, type Architecture, type Component } from '../../model/index.js';
 import { calleesIn, passesOn } from './calls.js';
 import { plainName } from './names.js';
@@ -20,7 +21,7 @@ const UPSTREAM = 'upstream';
 
 /** Other names of engines. */
 const ENGINES: ReadonlyMap<string, string> = new Map([
-  ['postgresql', 'postgres'],
+  ...[...TELEMETRY_NAMES].map(([engine, name]) => [plainName(name), engine] as const),
   ['valkey', 'redis'],
   ['mariadb', 'mysql'],
 ]);

@@ -1,4 +1,5 @@
-import { contentHash, isKind, property, type Architecture, type Component } from '../../model/index.js';
+import { contentHash, isKind, parsePath, property, routeOf, type Architecture, type Component, type Flow } from '../../model/index.js';
+import { TELEMETRY_NAMES } from '../../kinds/telemetry-names.js';
 import { TIME_KINDS, TRACE_NAMES, type TraceSegment, type TraceSpan } from '../../analysis/explain/explanation.js';
 import { useLabel } from '../../analysis/explain/labels.js';
 import type { Line, PublicExplanation } from '../../analysis/explain/lines.js';
@@ -25,6 +26,7 @@ export function otlpTraces(explanations: readonly PublicExplanation[], architect
     const traceId = contentHash([0, key]) + contentHash([1, key]);
     const began = BigInt(now.getTime()) * 1_000_000n + BigInt(Math.round((at - last) * 1e9));
     const time = (seconds: number): string => String(began + BigInt(Math.round(seconds * 1e9)));
+    const http = httpFields(architecture.flows.find((each) => each.name === flow));
     let count = 0;
 
     const add = (service: string, span: TraceSpan<Line>, parentSpanId: string | null, fields: SpanFields): string => {
@@ -71,7 +73,13 @@ export function otlpTraces(explanations: readonly PublicExplanation[], architect
       const server =
         peer || start === Infinity
           ? client
-          : add(component, span, client, { name: operation ?? flow, kind: SERVER, start, segments: segments.slice(sent.length) });
+          : add(component, span, client, {
+              name: operation ?? flow,
+              kind: SERVER,
+              start,
+              segments: segments.slice(sent.length),
+              ...(caller === root.component && http),
+            });
       // After a miss, the caller of a cache makes the next calls itself.
       for (const child of span.children) addCall(child, child.caller === caller ? parent : server);
     };
@@ -111,8 +119,9 @@ function isSource(component: Component | undefined): boolean {
 function peerOf(component: Component | undefined, operation: string | null): Attributes | null {
   if (!component) return null;
   const engine = property(component, 'engine');
-  const system = typeof engine === 'string' ? (SYSTEMS.get(engine) ?? engine) : component.kind;
-  if (isKind(component, 'message_queue')) return { 'messaging.system': system, 'messaging.destination.name': component.id };
+  const system = typeof engine === 'string' ? (TELEMETRY_NAMES.get(engine) ?? engine) : component.kind;
+  if (isKind(component, 'message_queue'))
+    return { 'messaging.system': system, 'messaging.operation.name': operation ?? 'send', 'messaging.destination.name': component.id };
   const isDatabase = component.lineage.some((kind) => DATABASES.has(kind));
   return isDatabase ? { 'db.system.name': system, 'db.operation.name': operation } : null;
 }
@@ -128,8 +137,14 @@ const DATABASES: ReadonlySet<string> = new Set([
   'wide_column_database',
 ]);
 
-/** Engines that the semantic conventions name differently. */
-const SYSTEMS: ReadonlyMap<string, string> = new Map([['postgres', 'postgresql']]);
+/** The fields of the span that receives the request of a flow. Null without a path. A route without a method is a GET, as in a load test. */
+function httpFields(flow: Flow | undefined): Pick<SpanFields, 'name' | 'attributes'> | null {
+  const route = flow && routeOf(flow);
+  if (!route?.path.startsWith('/')) return null;
+  const method = route.method ?? 'GET';
+  const { bare } = parsePath(route.path);
+  return { name: `${method} ${bare}`, attributes: { 'http.request.method': method, 'http.route': bare } };
+}
 
 function secondsByKind(segments: readonly TraceSegment[]): Attributes {
   return Object.fromEntries(
