@@ -17,6 +17,8 @@ export interface Calibration extends Variant {
   /** The flows without measurements, when others have some. */
   readonly unmeasured: readonly string[];
   readonly comparisons: readonly Comparison[];
+  /** Input and objectives that were not compared. With any, the verdict is not `agrees`. */
+  readonly gaps: readonly string[];
   readonly curves: readonly Curve[];
   /** Null when no fit was tried. */
   readonly fit: FitSummary | null;

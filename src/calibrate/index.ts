@@ -7,11 +7,14 @@ import { curvesOf, type FittedDesign } from './compare/curves.js';
 import { directValues } from './compare/direct.js';
 import { judge, overallVerdict, type DriftSettings } from './compare/drift.js';
 import { metricPairs, type MetricPair } from './compare/metrics.js';
+import { errorBudget, objectiveGaps, objectivesOf, type Objective } from './compare/objectives.js';
 import type { Direct } from './compare/production-load.js';
+import { sourceGaps } from './compare/source-gaps.js';
 import { idOf, withValues, type NewValue } from './edits/apply.js';
 import { isKept } from './edits/kept.js';
 import { fittedValues, neededValues, withoutKept } from './edits/values.js';
 import { fit, fitSentences, type Fit } from './fit/index.js';
+import { incidentPairs, silenceGaps } from './incidents/index.js';
 import { withMeasuredShares } from './match/designed-load.js';
 import { matchSource, type MatchedSource } from './match/index.js';
 import { anchorOf, levelsOf, type MeasuredLevel } from './match/loads.js';
@@ -23,7 +26,7 @@ export interface CalibrationSettings extends Partial<DriftSettings> {
   readonly fits?: boolean;
   /** True when all sources are from a load test, also the logs of servers. */
   readonly isLoadTest?: boolean | undefined;
-  /** Routes and measured names to leave out. */
+  /** Routes, measured names and objectives to leave out. */
   readonly ignore?: readonly string[] | undefined;
   /** Components, flows and properties that stay as written: `api`, `api.time` or `*.rate`. */
   readonly keep?: readonly string[] | undefined;
@@ -66,16 +69,26 @@ export async function calibrate(
       summary,
       levels: levelsOf(matched, summary, mixed, anchor),
       direct: directValues(matched, summary, architecture, anchor),
+      silences: silenceGaps(matched, summary, architecture, anchor),
     };
   });
   const levels = sources.flatMap((each) => each.levels);
   if (levels.length > MAX_LEVELS) return { error: `The sources have ${levels.length} load levels, and the limit is ${MAX_LEVELS}` };
   const cases = await levelCases(design, levels);
   if ('error' in cases) return cases;
-  const metrics = await metricPairs(cases, (ratio) => onStep('comparing', ratio));
+  const objectives = objectivesOf(architecture, ignore);
+  const metrics = await metricPairs(cases, objectives, (ratio) => onStep('comparing', ratio));
   const direct = sources.flatMap(({ summary, direct: own }) => own.flatMap(({ pair, values }) => (pair ? { pair, values, summary } : [])));
+  const incidents = sources.flatMap(({ matched, summary, levels: own }) => {
+    const compared = metrics.filter(({ of }) => own.some(({ level }) => level === of.level));
+    return incidentPairs(matched, summary, compared, tolerance);
+  });
   const judged = judge(
-    [...direct.map(({ pair, summary }) => ({ source: summary.source, ...pair, load: null })), ...metrics.map(({ pair }) => pair)],
+    [
+      ...direct.map(({ pair, summary }) => ({ source: summary.source, ...pair, load: null })),
+      ...metrics.map(({ pair }) => pair),
+      ...incidents,
+    ],
     { tolerance, noise },
   );
 
@@ -99,10 +112,14 @@ export async function calibrate(
     isWritten && property === 'fitted' && obstacle !== null ? `Predictions will lack the uncertainty of ${subject}: ${obstacle}.` : [],
   );
   const hasFlows = sources.some(({ matched }) => matched.flows.size > 0);
+  const gaps = [
+    ...sources.flatMap(({ summary, silences }) => [...sourceGaps(summary, comparisons, errorBudget(objectives)), ...silences]),
+    ...objectiveGaps(objectives, comparisons),
+  ];
   const calibration: Calibration = {
     architecture: architecture.name,
     ...variantOf(architecture),
-    verdict: overallVerdict(comparisons),
+    verdict: overallVerdict(comparisons, gaps),
     tolerance,
     sources: summaries,
     matches: sources.flatMap(({ matched }) => matched.matches),
@@ -111,11 +128,16 @@ export async function calibrate(
       .map(({ name }) => name)
       .filter((name) => hasFlows && sources.every(({ matched }) => !matched.flows.has(name))),
     comparisons,
+    gaps,
     curves: curvesOf(metrics, fitted),
     fit: found && { outcome: found.outcome, values: found.values, notes: fitSentences(found) },
     edits: edited.edits.filter(({ property }) => property !== 'fitted'),
     notes: [
-      ...new Set([...sources.flatMap((each) => sourceNotes(each, design, fits)), ...designNotes(design, metrics, fits), ...unwritten]),
+      ...new Set([
+        ...sources.flatMap((each) => sourceNotes(each, design, fits)),
+        ...designNotes(design, metrics, objectives, fits),
+        ...unwritten,
+      ]),
     ],
   };
   return { calibration, text: edited.text };
@@ -166,12 +188,21 @@ function sourceNotes(
   ];
 }
 
-function designNotes({ architecture }: DesignText, metrics: readonly MetricPair[], fits: boolean): string[] {
+function designNotes(
+  { architecture }: DesignText,
+  metrics: readonly MetricPair[],
+  objectives: readonly Objective[],
+  fits: boolean,
+): string[] {
   const cases = [...new Set(metrics.map(({ of }) => of))];
   const isSimulated = metrics.some((each) => each.isSimulated);
   const distant = cases.length > 0 ? architecture.components.filter(isDistant).map(({ id }) => id) : [];
   const flawed = groupBy(cases, ({ flaw }) => flaw);
+  const unchecked = architecture.expectations
+    .filter((each) => objectives.every(({ expectation }) => expectation !== each))
+    .map(({ text }) => `\`${text}\``);
   return [
+    ...(unchecked.length > 0 ? [`The verdict does not cover ${shortList(unchecked)}.`] : []),
     ...(distant.length > 0
       ? [`The designed times are without the network distance of ${shortList(distant)}, which the sources do not contain.`]
       : []),

@@ -62,17 +62,38 @@ export type Subject =
   | { readonly type: 'component'; readonly name?: string; readonly software?: string; readonly operation?: string }
   | { readonly type: 'call'; readonly from: string; readonly to: string };
 
+/** The requests of a subject in a short time. */
+export interface Interval {
+  readonly start: number;
+  readonly duration: number;
+  readonly requests: number;
+  readonly failed: number;
+  /** The number of requests that have a latency, and the sum of their latencies. */
+  readonly timed: number;
+  readonly time: number;
+  /** The index of its period. Null outside of all, as in a warm-up or a ramp. */
+  readonly period: number | null;
+}
+
 export interface Series {
   readonly subject: Subject;
   readonly periods: readonly Period[];
   /** The mean rate in each hour of the day, from 0:00 in UTC. Only for a source that covers a day. */
   readonly hourlyRates?: readonly number[];
+  /** The whole recording in the order of time. All series of a source have the same times. Absent without timestamps. */
+  readonly intervals?: readonly Interval[];
 }
 
 /** A fact about a source that changes the meaning of its figures, such as a dropped warm-up or a counter that was reset. */
 export interface SourceNote {
   readonly code: string;
   readonly message: string;
+  /** The share of the lines that were not read, or only in part. */
+  readonly unread?: number;
+  /** The share of the requests that were read, and are in no period. */
+  readonly unsteady?: number;
+  /** The files of a folder that were not read, and may have measurements. */
+  readonly files?: readonly string[];
 }
 
 /** The content of one source. All its series have the same periods, in the same order. */

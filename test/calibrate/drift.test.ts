@@ -14,6 +14,7 @@ const verdictOf = (...pairs: Partial<Pair>[]) =>
       pairs.map((each) => ({ ...PAIR, ...each })),
       { tolerance: 0.05 },
     ),
+    [],
   );
 
 describe('false alarms', () => {
@@ -25,7 +26,7 @@ describe('false alarms', () => {
         const batches = Array.from({ length: 10 }, () => -Math.log([1, 2, 3, 4, 5].reduce((all) => all * draw.between(0, 1), 1)) / 5);
         return { ...PAIR, measured: average(batches), noise: halfWidth(batches) };
       });
-      return { pairs, verdict: overallVerdict(judge(pairs, { tolerance: 0 })) };
+      return { pairs, verdict: overallVerdict(judge(pairs, { tolerance: 0 }), []) };
     });
     const share = (test: (night: (typeof nights)[number]) => boolean): number => nights.filter(test).length / nights.length;
     expect(share(({ pairs }) => pairs.some(({ measured, noise }) => Math.abs(measured - 1) > noise!))).toBeGreaterThan(0.95);

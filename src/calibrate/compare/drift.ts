@@ -11,12 +11,14 @@ const DEGREES = 8;
 const FEW_POINTS = 0.05;
 
 /** The errors and the utilisation that have causes outside of a design, such as bugs and background work. */
-const BACKGROUND = 0.01;
+export const BACKGROUND = 0.01;
 
 /** A comparison before its verdict. */
 export interface Pair extends Omit<Comparison, 'verdict' | 'allowed' | 'reason'> {
   /** The possible error of the designed value, in its unit. */
   readonly modelError?: number;
+  /** The share of failed requests that the objectives of the subject allow. */
+  readonly budget?: number;
   /** A cause of a difference that is no drift. The verdict of such a difference is unknown. */
   readonly excuse?: string;
   /** Set when the verdict does not depend on the noise. */
@@ -34,14 +36,14 @@ export interface DriftSettings {
 export function judge(pairs: readonly Pair[], settings: DriftSettings): Comparison[] {
   const tests = Math.max(1, pairs.filter(({ decided }) => !decided).length);
   const factor = studentBound(FALSE_ALARMS / tests) / studentBound(0.05);
-  return pairs.map(({ modelError = 0, excuse, decided, ...given }): Comparison => {
+  return pairs.map(({ modelError = 0, budget = Infinity, excuse, decided, ...given }): Comparison => {
     if (decided) return { ...given, allowed: null, ...decided };
     const noise = given.noise ?? (settings.noise === undefined ? null : settings.noise * given.measured);
     const pair = { ...given, noise };
     const { metric, measured, designed, unit } = pair;
     if (designed === null) return { ...pair, allowed: null, verdict: 'unknown', reason: 'the solver has no value' };
     if (noise === null) return { ...pair, allowed: null, verdict: 'unknown', reason: 'the source does not show the noise' };
-    const slack = metric === 'errors' || metric === 'utilisation' ? BACKGROUND : 0;
+    const slack = metric === 'errors' || metric === 'utilisation' ? Math.min(BACKGROUND, budget) : 0;
     // The noise of times and of failures grows with their value, so that of a sample is not that of the designed value.
     const scale =
       measured > 0 && (unit === 's' || (metric === 'errors' && measured > designed + slack)) ? Math.sqrt((designed + slack) / measured) : 1;
@@ -53,10 +55,10 @@ export function judge(pairs: readonly Pair[], settings: DriftSettings): Comparis
   });
 }
 
-/** The verdict of a whole check. It agrees only when no comparison is unknown, and the noise does not hide all times or all other values. */
-export function overallVerdict(comparisons: readonly Comparison[]): Verdict {
+/** The verdict of a whole check. It agrees only without gaps and unknown comparisons, when the noise does not hide all times or all other values. */
+export function overallVerdict(comparisons: readonly Comparison[], gaps: readonly string[]): Verdict {
   if (comparisons.some(({ verdict }) => verdict === 'drifted')) return 'drifted';
-  if (comparisons.some(({ verdict }) => verdict === 'unknown')) return 'unknown';
+  if (gaps.length > 0 || comparisons.some(({ verdict }) => verdict === 'unknown')) return 'unknown';
   const times = comparisons.filter(({ unit }) => unit === 's');
   const decisive = times.length > 0 ? times : comparisons.filter(({ metric }) => metric !== 'errors');
   return decisive.some(({ verdict }) => verdict === 'agrees') ? 'agrees' : 'unknown';

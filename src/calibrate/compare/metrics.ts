@@ -9,6 +9,7 @@ import { atLevel, predict, type Prediction } from '../fit/index.js';
 import type { Observation } from '../levels.js';
 import type { MeasuredLevel } from '../match/loads.js';
 import type { Pair } from './drift.js';
+import { errorBudget, type Objective } from './objectives.js';
 
 export interface LevelCase extends MeasuredLevel {
   /** The design as it ran: with the settings and the replicas of the level. */
@@ -32,7 +33,11 @@ const WIDER = 2.7;
 const MAX_ERROR = 0.5;
 
 /** Where the solver has no reliable value, a simulation gives it. `pause` is called before each level. */
-export async function metricPairs(cases: readonly LevelCase[], pause: (ratio: number) => Promise<void>): Promise<MetricPair[]> {
+export async function metricPairs(
+  cases: readonly LevelCase[],
+  objectives: readonly Objective[],
+  pause: (ratio: number) => Promise<void>,
+): Promise<MetricPair[]> {
   const pairs: MetricPair[] = [];
   for (const [index, each] of cases.entries()) {
     await pause(index / cases.length);
@@ -45,7 +50,9 @@ export async function metricPairs(cases: readonly LevelCase[], pause: (ratio: nu
       const designed = run ?? solvedValue(prediction);
       // The design has no such metric, as for a percentile over several `users`.
       if (designed.value === null && !prediction.doubt) continue;
-      pairs.push({ of: each, observation, pair: pairOf(each, observation, designed), isSimulated: run !== undefined });
+      const pair = pairOf(each, observation, designed);
+      const budget = pair.metric === 'errors' ? errorBudget(objectives, pair.subject) : Infinity;
+      pairs.push({ of: each, observation, pair: { ...pair, budget }, isSimulated: run !== undefined });
     }
   }
   return pairs;

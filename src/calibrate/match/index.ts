@@ -3,10 +3,10 @@ import { groupBy, parseRoute, routeOf, type Architecture, type Flow } from '../.
 import type { Match, Unmatched } from '../calibration.js';
 import type { Figure, Measurements, Period, Series } from '../measurements.js';
 import { matchComponent } from './components.js';
-import { joined, meanRate, shareOf, sumOf } from './periods.js';
+import { joined, joinedIntervals, meanRate, shareOf, sumOf } from './periods.js';
 import { matchRoute, measuredRoute, routeAdvice, routeText, specificity } from './routes.js';
 
-export type MatchedSeries = Pick<Series, 'periods' | 'hourlyRates'>;
+export type MatchedSeries = Pick<Series, 'periods' | 'hourlyRates' | 'intervals'>;
 
 export interface MatchedSource {
   readonly measurements: Measurements;
@@ -135,8 +135,9 @@ function matchComponents(
 
 export function joinedSeries(series: readonly MatchedSeries[]): MatchedSeries {
   const periods: readonly Period[] = joined(series.map((each) => each.periods));
+  const intervals = joinedIntervals(series.map((each) => each.intervals ?? []));
   const hours = series.map(({ hourlyRates }) => hourlyRates);
   const [first] = hours;
-  if (!first || hours.includes(undefined)) return { periods };
-  return { periods, hourlyRates: first.map((_, hour) => hours.reduce((sum, rates) => sum + (rates?.[hour] ?? 0), 0)) };
+  if (!first || hours.includes(undefined)) return { periods, intervals };
+  return { periods, intervals, hourlyRates: first.map((_, hour) => hours.reduce((sum, rates) => sum + (rates?.[hour] ?? 0), 0)) };
 }

@@ -14,6 +14,8 @@ import { meanRate } from './periods.js';
 export interface MeasuredLevel {
   readonly level: Level;
   readonly source: string;
+  /** The index of its period in the source. */
+  readonly period: number;
   /** Null when the source does not show its load. The level has the designed one then. */
   readonly load: Load | null;
   /** The measured replicas by component. */
@@ -89,6 +91,7 @@ export function levelsOf(
         observations: rates && rate === 0 ? [] : observations,
       },
       source: summary.source,
+      period: index,
       load: load && { ...load, ...constantValues },
       replicas: new Map(
         periods.flatMap(({ of, period: { replicas = 0 } }) =>
@@ -160,7 +163,7 @@ function observationsOf(of: Observation['of'], period: Period, isLoad: boolean):
   const figures: (readonly [ObservedMetric, Figure | undefined])[] = [
     ['throughput', period.throughput ?? (isLoad ? undefined : answered)],
     ...LATENCIES.map((metric) => [metric, hasTimes ? latency?.[metric] : undefined] as const),
-    ['errors', requests >= FEWEST && (latency || (errors?.value ?? 0) > 0) ? errors : undefined],
+    ['errors', requests >= FEWEST ? errors : undefined],
     ['utilisation', of.type === 'component' ? utilisationOf(period) : undefined],
     ['hit_ratio', of.type === 'component' ? period.hitRatio : undefined],
   ];

@@ -1,5 +1,5 @@
 // Sums and means of measured figures.
-import type { Figure, Period, Times } from '../measurements.js';
+import type { Figure, Interval, Period, Times } from '../measurements.js';
 
 /** The weighted sum of independent figures. Its noise is unknown when that of a part is. */
 export function weightedSum(parts: readonly (readonly [figure: Figure, weight: number])[]): Figure {
@@ -51,6 +51,13 @@ export function meanRate(periods: readonly Period[]): Figure | undefined {
 export function joined(series: readonly (readonly Period[])[]): readonly Period[] {
   const [first = []] = series;
   return series.length === 1 ? first : first.map((_, index) => joinedPeriod(series.flatMap((periods) => periods[index] ?? [])));
+}
+
+export function joinedIntervals(series: readonly (readonly Interval[])[]): Interval[] {
+  return (series[0] ?? []).map((interval, index) => {
+    const total = (field: keyof Interval): number => series.reduce((sum, intervals) => sum + (intervals[index]?.[field] ?? 0), 0);
+    return { ...interval, requests: total('requests'), failed: total('failed'), timed: total('timed'), time: total('time') };
+  });
 }
 
 function joinedPeriod(parts: readonly Period[]): Period {

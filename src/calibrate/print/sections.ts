@@ -26,7 +26,7 @@ const MARKS: Readonly<Record<Comparison['verdict'], Required<Span>>> = {
 };
 
 /** The verdict in one sentence. */
-export function headline({ verdict, comparisons }: Calibration): Required<Span> {
+export function headline({ verdict, comparisons, gaps }: Calibration): Required<Span> {
   const count = comparisons.filter((each) => each.verdict === verdict).length;
   const all = counted(comparisons.length, 'measured value');
   const text = (): string => {
@@ -39,6 +39,7 @@ export function headline({ verdict, comparisons }: Calibration): Required<Span> 
           : '';
       return `${counted(count, 'measured value')} ${count === 1 ? 'agrees' : 'agree'} with the design${noisy}`;
     }
+    if (count === 0 && gaps.length > 0) return `The check is incomplete: it has ${counted(gaps.length, 'gap')}`;
     const noiseless = comparisons.filter((each) => each.verdict === 'unknown' && each.noise === null && each.unit === 's' && each.designed);
     const [widest] = noiseless.toSorted((a, b) => factorOf(b) - factorOf(a));
     if (widest && noiseless.length * 2 >= count) return `The noise is unknown, and the largest difference is ${differenceText(widest)}`;
@@ -52,8 +53,9 @@ function factorOf({ measured, designed }: Comparison): number {
 }
 
 export function sectionsOf(calibration: Calibration, details: boolean): Section[] {
-  const { sources, matches, fit, edits, notes } = calibration;
+  const { sources, matches, gaps, fit, edits, notes } = calibration;
   const all: Section[] = [
+    { heading: 'Gaps', rows: [], align: [], paragraphs: gaps },
     { heading: 'Sources', rows: [], align: [], paragraphs: sources.flatMap(sourceLines) },
     {
       heading: 'Matched',

@@ -33,6 +33,8 @@ interface Source {
 /** A file that a pattern such as `results_*.csv` names together with the results. It is always skipped. */
 class WithoutMeasurements extends Error {}
 
+class EmptyFile extends UnknownFormat {}
+
 const KNOWN =
   'results of k6, JMeter, Locust, Gatling and wrk2, logs of nginx, HAProxy and ALB, Prometheus, traces, pg_stat_statements, Redis INFO, and a table with headings such as `rate`, `mean (ms)` and `p99 (ms)`';
 
@@ -51,7 +53,7 @@ async function readFile(file: MeasurementFile, sources: Source[], signal: AbortS
     signal?.throwIfAborted();
     if (!sink) {
       const head = headOf(text);
-      if (head.lines.length === 0) throw new UnknownFormat('is empty');
+      if (head.lines.length === 0) throw new EmptyFile('is empty');
       const format = FORMATS.find((each) => each.detects(head));
       if (!format && isLocustList(head)) throw new WithoutMeasurements();
       if (!format) throw new UnknownFormat(`has no known format; known are ${KNOWN}`);
@@ -70,6 +72,7 @@ async function readFile(file: MeasurementFile, sources: Source[], signal: AbortS
 export async function readMeasurements(files: Iterable<MeasurementFile>, signal?: AbortSignal): Promise<Measurements[] | MeasurementError> {
   const sources: Source[] = [];
   const skipped: string[] = [];
+  const unread: string[] = [];
   let current = '';
   try {
     for (const file of files) {
@@ -77,6 +80,7 @@ export async function readMeasurements(files: Iterable<MeasurementFile>, signal?
       await readFile(file, sources, signal).catch((error: unknown) => {
         if (!(error instanceof WithoutMeasurements || (error instanceof UnknownFormat && file.optional))) throw error;
         skipped.push(baseName(file.name));
+        if (error instanceof UnknownFormat && !(error instanceof EmptyFile)) unread.push(baseName(file.name));
       });
     }
     if (sources.length === 0) return { error: `${shortList(skipped) || 'The input'}: no file has a known format; known are ${KNOWN}` };
@@ -85,7 +89,7 @@ export async function readMeasurements(files: Iterable<MeasurementFile>, signal?
       const { notes, ...content } = reader.finish();
       const others =
         index === 0 && skipped.length > 0
-          ? [{ code: 'skipped-files', message: `Files without measurements are left out: ${shortList(skipped)}.` }]
+          ? [{ code: 'skipped-files', message: `Files without measurements are left out: ${shortList(skipped)}.`, files: unread }]
           : [];
       return {
         source: shortList(names.map(baseName), 3),

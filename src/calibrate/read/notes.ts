@@ -50,9 +50,10 @@ export function droppedNotes(count: number): SourceNote[] {
   return count > 0 ? [{ code: 'coordinated-omission', message }] : [];
 }
 
-export function skippedNotes(lines: number): SourceNote[] {
+/** `read` is the number of the other lines. */
+export function skippedNotes(lines: number, read: number): SourceNote[] {
   const message = `${counted(lines, 'line')} in another format or with a damaged value ${lines === 1 ? 'is' : 'are'} left out. Any requests in them are missing in the rates.`;
-  return lines > 0 ? [{ code: 'skipped-lines', message }] : [];
+  return lines > 0 ? [{ code: 'skipped-lines', message, unread: lines / (lines + read) }] : [];
 }
 
 /** True for an HTTP status that shows a fault or an overload. 499 is nginx's and 460 is ALB's status for a client that gave up. */

@@ -90,7 +90,7 @@ export async function calibrateDesign(
 }
 
 function checked({ verdict, comparisons }: Calibration, terminal: Terminal): number {
-  if (verdict === 'unknown' && comparisons.some(({ noise }) => noise === null))
+  if (verdict === 'unknown' && comparisons.some((each) => each.verdict === 'unknown' && each.noise === null))
     terminal.note('A source does not show its noise. Use one with single requests, or state the noise, such as --noise 10%.');
   return { agrees: EXIT.fine, drifted: EXIT.expectation, unknown: EXIT.errors }[verdict];
 }

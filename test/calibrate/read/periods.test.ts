@@ -69,7 +69,9 @@ describe('periods', () => {
       (at) => (at < 10 ? 0.2 : 0.02),
     );
     expect(periodsOf(result)[0]?.latency?.mean?.value).toBeCloseTo(0.02, 6);
-    expect(result.notes).toEqual([{ code: 'warm-up', message: expect.stringMatching(/^The first 10(?:\.\d)? s /) }]);
+    expect(result.notes).toEqual([
+      { code: 'warm-up', message: expect.stringMatching(/^The first 10(?:\.\d)? s /), unsteady: expect.closeTo(0.1, 1) },
+    ]);
   });
 
   test('of an overload are not steady', () => {

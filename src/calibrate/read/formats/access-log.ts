@@ -59,12 +59,13 @@ function logReader(parse: LineParser): Reader {
     },
     finish() {
       const { series, notes } = timeline.finish();
-      const own = [...assumptions, ...skippedNotes(skipped)];
+      const own = [...assumptions, ...skippedNotes(skipped, timeline.total.requests)];
       const hasTimes = series[0]?.periods.some(({ latency }) => latency) === true;
       if (untimed > 0 && hasTimes)
         own.push({
           code: 'two-formats',
           message: `The log has two formats: ${counted(untimed, 'request')} without a duration count only in the rates.`,
+          unread: untimed / (skipped + timeline.total.requests),
         });
       else if (untimed > 0)
         own.push({

@@ -31,7 +31,7 @@ function reader(): Reader {
       // The users of an open load leave after a few requests.
       const { series, notes } = timeline.finish({ isClosed: timeline.total.requests >= 10 * started });
       const isClosed = series[0]?.periods.some(({ users }) => users !== undefined) === true;
-      return { series, notes: [...notes, ...(isClosed ? [CLOSED_LOAD] : []), ...skippedNotes(skipped)] };
+      return { series, notes: [...notes, ...(isClosed ? [CLOSED_LOAD] : []), ...skippedNotes(skipped, timeline.total.requests)] };
     },
   };
 }

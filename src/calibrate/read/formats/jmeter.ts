@@ -57,7 +57,7 @@ class Samples implements Reader {
         ...notes,
         ...parents.map((message) => ({ code: 'parent-samples', message })),
         isClosed ? CLOSED_LOAD : unknown,
-        ...skippedNotes(this.skipped),
+        ...skippedNotes(this.skipped, this.timeline.total.requests),
       ],
     };
   }

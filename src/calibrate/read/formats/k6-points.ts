@@ -53,7 +53,7 @@ class Points implements Reader {
         ...notes,
         ...(isClosed ? [CLOSED_LOAD] : []),
         ...droppedNotes(this.dropped),
-        ...skippedNotes(this.skipped),
+        ...skippedNotes(this.skipped, this.timeline.total.requests),
       ],
     };
   }

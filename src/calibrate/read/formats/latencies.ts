@@ -63,15 +63,16 @@ function reader(): Reader {
     },
     finish() {
       const content = timeline.finish();
-      const series = content.series.map(({ subject, periods }) => ({
+      const series = content.series.map(({ subject, periods, intervals }) => ({
         subject,
+        ...(hasTimes && present({ intervals })),
         periods: periods.map(({ start, duration, rate, requests, latency, unsteady }) =>
           present({ ...(hasTimes && { start, duration, rate }), requests, latency, unsteady }),
         ),
       }));
       const warmUp = { code: 'warm-up', message: 'The first rows are a warm-up with slower answers, and are left out.' };
       const own = content.notes.map((note) => (note.code === 'warm-up' && !hasTimes ? warmUp : note));
-      return { series, notes: [...own, ...notes, ...skippedNotes(skipped)] };
+      return { series, notes: [...own, ...notes, ...skippedNotes(skipped, timeline.total.requests)] };
     },
   };
 }

@@ -65,7 +65,7 @@ function statsReader(): Reader {
           ...(ranked.length > MAX_ROUTES + 1
             ? [{ code: 'other-routes', message: `Only the ${MAX_ROUTES} most frequent routes are read.` }]
             : []),
-          ...skippedNotes(skipped),
+          ...skippedNotes(skipped, rows.size),
         ],
       };
     },
@@ -117,7 +117,7 @@ function historyReader(): Reader {
         }),
       );
       const { series, notes } = contentOf(readings);
-      return { series, notes: [...notes, CLOSED_LOAD, ...skippedNotes(skipped)] };
+      return { series, notes: [...notes, CLOSED_LOAD, ...skippedNotes(skipped, rows - skipped)] };
     },
   };
 }

@@ -109,7 +109,7 @@ const EXECUTION: SourceNote = {
   message: 'The times are those of executing statements, without the commit, the network and the wait for a connection.',
 };
 
-function contentOf(snapshots: readonly Snapshot[], skipped: number): Content {
+function contentOf(snapshots: readonly Snapshot[], skipped: readonly SourceNote[]): Content {
   const total = ({ statements }: Snapshot): number => sum([...statements.values()].map(({ calls }) => calls));
   const sorted = snapshots.toSorted((a, b) => Math.round((a.time ?? 0) - (b.time ?? 0)) || total(a) - total(b));
   const notes = new Set(sorted.length === 1 ? [ONE_READING] : []);
@@ -129,7 +129,7 @@ function contentOf(snapshots: readonly Snapshot[], skipped: number): Content {
       : [];
   });
   if (series.length === 0) throw new ReadError('has no calls of statements that read or write');
-  return { series, notes: [...notes, EXECUTION, ...skippedNotes(skipped)] };
+  return { series, notes: [...notes, EXECUTION, ...skipped] };
 }
 
 function reader(): Reader {
@@ -160,7 +160,7 @@ function reader(): Reader {
       const layout = LAYOUTS.find((each) => separatorOf(file, each) !== undefined) ?? [];
       return separatorOf(file, layout) === '|' ? alignedSink(file, layout, onRow) : rowSink(file, layout, onRow);
     },
-    finish: () => contentOf(snapshots, skipped),
+    finish: () => contentOf(snapshots, skippedNotes(skipped, rows - skipped)),
   };
 }
 

@@ -1,13 +1,13 @@
 // Turns readings of counters and gauges into periods with a steady load.
 import { ensure, sum } from '../../../import/data.js';
-import type { Figure, Period, Series, SourceNote, Subject, Times } from '../../measurements.js';
+import type { Figure, Interval, Period, Series, SourceNote, Subject, Times } from '../../measurements.js';
 import { figure, rateOf } from '../figures.js';
 import { present, ReadError, type Content } from '../format.js';
 import { COUNTER_RESET, failureNotes } from '../notes.js';
 import { hourOf, recordedHours } from './hourly.js';
 import { BATCHES, batchedShare, hasTail, partsOf, PERCENTILES, rankInterval, ratioNoise } from './noise.js';
 import { MAX_ROUTES } from './routes.js';
-import { steadySpans, type Slot, type Span } from './steady-spans.js';
+import { intervalsOf, steadySpans, type Recording, type Slot, type Span } from './steady-spans.js';
 
 const MAX_SLOTS = 600;
 const MAX_SUBJECTS = 1000;
@@ -111,6 +111,19 @@ class Metrics {
     return all.sort((a, b) => rank(b) - rank(a) || b.total('requests') - a.total('requests'))[0];
   }
 
+  intervals(recording: Recording<GridSlot>): Interval[] {
+    const [counter, timer] = [this.with('requests'), this.with('time')];
+    return intervalsOf(recording, ({ index, duration }) => {
+      const amount = (metric: Metric | undefined, field: Field): number => ((metric?.sums.get(field)?.[index] ?? 0) || 0) * duration;
+      return {
+        requests: amount(counter, 'requests'),
+        failed: amount(counter, 'failed'),
+        timed: amount(timer, 'timed'),
+        time: amount(timer, 'time'),
+      };
+    });
+  }
+
   period({ slots, users, unsteady }: Span<GridSlot>, only: ReadingOptions['only']): Period {
     const batches = partsOf(slots, BATCHES);
     const over = (value: (index: number) => number): number[] =>
@@ -182,7 +195,7 @@ function bucketPercentile(buckets: readonly { bound: number; counts: number[] }[
   return figure(value, Math.max(value - (buckets[indexOf(low) - 1]?.bound ?? 0), highest - value));
 }
 
-function spansOf(lead: Metrics | undefined, grid: readonly number[], notes: SourceNote[]): Span<GridSlot>[] {
+function recordingOf(lead: Metrics | undefined, grid: readonly number[], notes: SourceNote[]): Recording<GridSlot> {
   const [counter, timer] = [lead?.with('requests'), lead?.with('time')];
   const slots = grid.slice(1).map((end, index): GridSlot => {
     const start = grid[index] ?? 0;
@@ -199,11 +212,13 @@ function spansOf(lead: Metrics | undefined, grid: readonly number[], notes: Sour
     };
   });
   const known = slots.filter(({ requests }) => requests >= 0);
-  if (known.length === 0) return [{ slots }];
+  if (known.length === 0) return { slots, spans: [{ slots }] };
   // A few readings are taken between the steps of a test.
-  return known.length < 10 && known.every(({ requests, duration }) => requests >= 30 && duration >= 10)
-    ? known.map((slot) => ({ slots: [slot], users: slot.users }))
-    : steadySpans([known], notes);
+  const spans =
+    known.length < 10 && known.every(({ requests, duration }) => requests >= 30 && duration >= 10)
+      ? known.map((slot) => ({ slots: [slot], users: slot.users }))
+      : steadySpans([known], notes);
+  return { slots, spans };
 }
 
 function hourlyRates(metrics: Metrics, grid: readonly number[]): number[] | undefined {
@@ -260,7 +275,7 @@ export function contentOf(readings: readonly Reading[], options: ReadingOptions 
     .map(({ metrics }) => metrics);
   const rare = new Set(ranked.filter(({ subject }) => subject.type === 'route').slice(MAX_ROUTES));
   if (rare.size > 0) notes.push({ code: 'other-routes', message: `Only the ${MAX_ROUTES} most frequent routes are read.` });
-  const spans = spansOf(
+  const recording = recordingOf(
     ranked.find((metrics) => metrics.with('requests')),
     grid,
     notes,
@@ -269,8 +284,8 @@ export function contentOf(readings: readonly Reading[], options: ReadingOptions 
     .filter((metrics) => !rare.has(metrics))
     .map((metrics): Series => ({
       subject: metrics.subject,
-      periods: spans.map((span) => metrics.period(span, only)),
-      ...present({ hourlyRates: only ? undefined : hourlyRates(metrics, grid) }),
+      periods: recording.spans.map((span) => metrics.period(span, only)),
+      ...(!only && present({ hourlyRates: hourlyRates(metrics, grid), intervals: metrics.intervals(recording) })),
     }));
   const periods = series[0]?.periods ?? [];
   const failed = sum(periods.map(({ errors, requests = 0 }) => (errors?.value ?? 0) * requests));

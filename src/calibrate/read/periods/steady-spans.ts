@@ -1,7 +1,7 @@
 // Finds the spans of time with a steady load.
 import { sum } from '../../../import/data.js';
 import { counted } from '../../../model/index.js';
-import type { SourceNote } from '../../measurements.js';
+import type { Interval, SourceNote } from '../../measurements.js';
 import { percent } from '../figures.js';
 import { partsOf } from './noise.js';
 
@@ -23,6 +23,20 @@ export interface Span<T extends Slot> {
   readonly slots: readonly T[];
   readonly users?: number | undefined;
   readonly unsteady?: true;
+}
+
+/** All slots of a recording in the order of time, and its spans. */
+export interface Recording<T extends Slot> {
+  readonly slots: readonly T[];
+  readonly spans: readonly Span<T>[];
+}
+
+export function intervalsOf<T extends Slot>(
+  { slots, spans }: Recording<T>,
+  countsOf: (slot: T) => Pick<Interval, 'requests' | 'failed' | 'timed' | 'time'>,
+): Interval[] {
+  const periods = new Map(spans.flatMap((span, period) => span.slots.map((slot) => [slot, period] as const)));
+  return slots.map((slot) => ({ start: slot.start, duration: slot.duration, period: periods.get(slot) ?? null, ...countsOf(slot) }));
 }
 
 export const MAX_PERIODS = 12;
@@ -166,6 +180,7 @@ function follows(earlier: readonly Slot[], later: readonly Slot[]): boolean {
 export function settled<T extends Slot>(spans: readonly Span<T>[], notes: SourceNote[], hasWarmUp = true): Span<T>[] {
   let usual: number | undefined;
   let hasBacklog = false;
+  const total = requestsIn(spans.flatMap(({ slots }) => slots));
   const result = spans.map((span, index): Span<T> => {
     hasBacklog &&= follows(spans[index - 1]?.slots ?? [], span.slots);
     const drained = hasBacklog ? span.slots.findIndex((slot) => meanIn([slot]) <= 2 * (usual ?? 0)) : 0;
@@ -177,8 +192,8 @@ export function settled<T extends Slot>(spans: readonly Span<T>[], notes: Source
       const seconds = Number(sum(span.slots.slice(0, cut).map(({ duration }) => duration)).toPrecision(3));
       const message = hasBacklog
         ? `The first ${seconds} s of a period have the backlog of an overload, and are left out.`
-        : `The first ${seconds} s are a warm-up with slower answers, and are left out.`;
-      notes.push({ code: 'warm-up', message });
+        : `The first ${seconds} s have slower answers, as in a warm-up, and are in no period.`;
+      notes.push({ code: 'warm-up', message, unsteady: requestsIn(span.slots.slice(0, cut)) / total });
     }
     const trend = trendOf(slots);
     // The users of a closed load bound its queue.
@@ -199,7 +214,11 @@ export function steadySpans<T extends Slot>(runs: readonly (readonly T[])[], not
   const noteRest = (parts: readonly (readonly T[])[]): void => {
     const rest = 1 - shareOf(parts);
     if (rest > 0.02)
-      notes.push({ code: 'ramp', message: `${percent(rest)} of the requests are outside of a steady load, and are left out.` });
+      notes.push({
+        code: 'ramp',
+        message: `${percent(rest)} of the requests are outside of a steady load, and are left out.`,
+        unsteady: rest,
+      });
   };
   const closed = runs.flatMap(plateaus);
   if (shareOf(closed) >= 0.5) {

@@ -11,7 +11,7 @@ import { hourOf, recordedHours } from './hourly.js';
 import { BATCHES, batchedShare, partsOf, ratioNoise, timesOf } from './noise.js';
 import { Routes } from './routes.js';
 import { Sketch } from './sketch.js';
-import { settled, steadySpans, type Slot, type Span } from './steady-spans.js';
+import { intervalsOf, settled, steadySpans, type Recording, type Slot, type Span } from './steady-spans.js';
 
 const MAX_COMPONENTS = 100;
 const MAX_STEPS = 50;
@@ -105,11 +105,15 @@ export class Timeline {
   finish({ isClosed = true, weight = 1 } = {}): Content {
     if (this.total.requests === 0) throw new ReadError('has no complete request');
     const notes: SourceNote[] = [];
-    const spans = this.spans(isClosed, notes);
+    const recording = this.recording(isClosed, notes);
     const hours = recordedHours(this.bins.sorted(''));
     const series = [this.total, ...this.routes.finish(notes), ...this.components.values()].map((track): Series => ({
       subject: track.subject,
-      periods: spans.map((span) => this.period(track, span, weight)),
+      periods: recording.spans.map((span) => this.period(track, span, weight)),
+      intervals: intervalsOf(recording, ({ bin }) => {
+        const { requests = 0, failed = 0, latency } = (bin && track.cells.get(bin)) ?? {};
+        return { requests, failed, timed: latency?.count ?? 0, time: latency?.sum ?? 0 };
+      }),
       ...(hours && { hourlyRates: hours.map((seconds, hour) => ((track.hours[hour] ?? 0) * weight) / seconds) }),
     }));
     notes.push(...failureNotes(sum([...this.total.cells.values()].map(({ failed }) => failed)), this.total.requests, true));
@@ -121,7 +125,7 @@ export class Timeline {
     return { series, notes };
   }
 
-  private spans(isClosed: boolean, notes: SourceNote[]): Span<BinSlot>[] {
+  private recording(isClosed: boolean, notes: SourceNote[]): Recording<BinSlot> {
     while (this.bins.width < this.tick) this.bins.widen();
     const steps = [...this.bins.steps.keys()].filter((step) => step !== '');
     for (;;) {
@@ -132,12 +136,9 @@ export class Timeline {
         this.bins.widen();
         continue;
       }
-      const slots = runs.map((run) => this.slots(run, isClosed));
-      if (steps.length === 0) return steadySpans(slots, notes);
-      return settled(
-        slots.sort((a, b) => (a[0]?.start ?? 0) - (b[0]?.start ?? 0)).map((each) => ({ slots: each })),
-        notes,
-      );
+      const slots = runs.map((run) => this.slots(run, isClosed)).sort((a, b) => (a[0]?.start ?? 0) - (b[0]?.start ?? 0));
+      const stepped = slots.map((each) => ({ slots: each }));
+      return { slots: slots.flat(), spans: steps.length === 0 ? steadySpans(slots, notes) : settled(stepped, notes) };
     }
   }
 

@@ -51,6 +51,7 @@ export async function calibrate(
       })),
       unmatched: section(2, calibration.unmatched, ({ name, advice }) => `${name}: ${advice}`),
       notes: rows(3, [
+        ...calibration.gaps,
         ...withSet,
         ...obstacles,
         ...(calibration.fit?.notes ?? []),

@@ -1,0 +1,33 @@
+// The parts of a source that a check has not used, or cannot judge.
+import { sum } from '../../import/data.js';
+import type { Comparison, SourceSummary } from '../calibration.js';
+import { percent } from '../read/figures.js';
+
+/** The share of a source that may be unreadable. */
+const FEW_UNREAD = 0.01;
+/** The share of production that may be outside of the load levels. It is still searched for incidents. */
+const FEW_UNSTEADY = 0.1;
+/** A time above this multiple of the designed one does not pass as noise. */
+const FAR = 3;
+
+/** Unread lines may all be failures, so their share must also be within the `budget` of errors. */
+export function sourceGaps({ source, load, notes }: SourceSummary, comparisons: readonly Comparison[], budget: number): string[] {
+  const unread = Math.min(1, sum(notes.map((note) => note.unread ?? 0)));
+  const unsteady = sum(notes.map((note) => note.unsteady ?? 0));
+  const allowed = Math.min(FEW_UNREAD, budget);
+  const own = comparisons.filter((each) => each.source === source);
+  const far = own.find(({ verdict, unit, measured, designed }) => verdict === 'noisy' && unit === 's' && measured > FAR * (designed ?? 0));
+  return [
+    ...(own.length > 0 ? [] : [`No measurement of ${source} is compared with the design.`]),
+    ...(far
+      ? [`The ${far.metric} of ${far.subject} in ${source} is over ${FAR} times the designed one, and too noisy for a verdict.`]
+      : []),
+    ...(unread > allowed
+      ? [`${percent(unread)} of the lines of ${source} are not fully read, and a check allows ${percent(allowed)}.`]
+      : []),
+    ...notes.flatMap(({ files = [] }) => files.map((file) => `${file} has no known format. Name the other files instead of their folder.`)),
+    ...(load === 'production' && unsteady > FEW_UNSTEADY
+      ? [`${percent(unsteady)} of the requests of ${source} are in no load level, and a check allows ${percent(FEW_UNSTEADY)}.`]
+      : []),
+  ];
+}

@@ -1,0 +1,27 @@
+import { BACKGROUND } from '../compare/drift.js';
+import { totalOf, type Expected } from './incident.js';
+
+/** Without a stricter objective, an outage fails at least this share of all requests: 86 s of a day. */
+const SMALLEST = 0.001;
+/** The chance of as many independent failures in one given span. A source has up to a million spans, which overlap. */
+const CHANCE = 1e-7;
+
+/** The span with the most failures beyond those that the design allows. Empty when they are few, or can be chance. */
+export function outageIn(intervals: readonly Expected[], budget: number): readonly Expected[] {
+  // A full queue rejects in bursts, so a span may have twice the designed failures.
+  const allowedIn = ({ requests, highest }: Expected): number => requests * (2 * highest + Math.min(BACKGROUND, budget));
+  let open = { from: 0, excess: 0 };
+  let worst = { ...open, to: 0 };
+  for (const [index, interval] of intervals.entries()) {
+    if (open.excess <= 0) open = { from: index, excess: 0 };
+    open.excess += interval.failed - allowedIn(interval);
+    if (open.excess > worst.excess) worst = { ...open, to: index + 1 };
+  }
+  const span = intervals.slice(worst.from, worst.to);
+  const failed = totalOf(span, (each) => each.failed);
+  const allowed = totalOf(span, allowedIn);
+  // Chernoff's bound for a Poisson count.
+  const isRare = failed - allowed - failed * Math.log(failed / allowed) < Math.log(CHANCE);
+  const isLarge = failed > totalOf(intervals, ({ requests, highest }) => requests * (highest + Math.min(SMALLEST, budget)));
+  return isRare && isLarge ? span : [];
+}

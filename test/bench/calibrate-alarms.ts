@@ -1,0 +1,22 @@
+// Prints the verdicts of `calibrate --check` for random healthy systems, and for those with an incident.
+//
+//   npx tsx test/bench/calibrate-alarms.ts [FIRST-SEED] [RUNS]
+import { read } from '../calibrate/read/support.js';
+import { INCIDENTS, recording } from '../calibrate/recordings.js';
+import { calibrated } from '../calibrate/support.js';
+import { args, sized } from './size.mjs';
+
+const [first = 10_000, runs = sized(40, 1)] = args.map(Number);
+
+let seed = first;
+for (const incident of [undefined, ...INCIDENTS]) {
+  const verdicts = { agrees: 0, unknown: 0, drifted: 0 };
+  const wrong: number[] = [];
+  for (const last = seed + (incident ? runs : 5 * runs); seed < last; seed++) {
+    const { design, source } = recording(seed, incident);
+    const { verdict } = (await calibrated(design, await read(source), { fits: false })).calibration;
+    verdicts[verdict]++;
+    if ((verdict === 'agrees') !== (incident === undefined)) wrong.push(seed);
+  }
+  console.log(`${incident ?? 'healthy'}: ${JSON.stringify(verdicts)}; wrong seeds: ${wrong.join(' ') || 'none'}`);
+}
