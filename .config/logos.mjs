@@ -15,22 +15,34 @@ const CHOSEN = [
   'cloudflare, fastly, akamai, supabase, vercel, googlebigquery bigquery',
 ].flatMap((line) => line.split(', ').map((entry) => entry.split(' ')));
 
-/** Licences of single icons that ask for nothing beyond this notice. An icon without one has the CC0 of the package. */
+/** Licences of single icons that ask for nothing beyond this notice. Most icons state none. */
 const ALLOWED = new Set(['CC0-1.0', 'Apache-2.0']);
 
 const folder = path.join(root, 'node_modules', 'simple-icons');
 const read = (file) => fs.readFileSync(path.join(folder, file), 'utf8');
 
-/** @returns {{ title: string, source: string, licence: string, words: string[], path: string }[]} */
+/** @returns {{ title: string, source: string, licence: string | null, guidelines: string | null, words: string[], path: string }[]} */
 export function chosenLogos() {
   const icons = JSON.parse(read('data/simple-icons.json'));
   return CHOSEN.map(([slug, ...words]) => {
     const icon = icons.find((each) => each.slug === slug);
-    const licence = icon?.license?.type ?? 'CC0-1.0';
-    if (!icon || !ALLOWED.has(licence)) throw new Stop(`Simple Icons has no icon ${slug} under a licence that .config/logos.mjs allows.`);
+    const licence = icon?.license?.type ?? null;
+    if (!icon || (licence !== null && !ALLOWED.has(licence)))
+      throw new Stop(`Simple Icons has no icon ${slug} under a licence that .config/logos.mjs allows.`);
     const shape = /<path d="([^"]+)"/.exec(read(`icons/${slug}.svg`))[1];
-    return { title: icon.title, source: icon.source, licence, words: [slug.replace(/^apache/, ''), ...words], path: shape };
+    return {
+      title: icon.title,
+      source: icon.source,
+      licence,
+      guidelines: icon.guidelines ?? null,
+      words: [slug.replace(/^apache/, ''), ...words],
+      path: shape,
+    };
   });
+}
+
+function logoEntry({ title, licence, source, guidelines }) {
+  return `${title} (${licence ?? 'no licence stated'}): ${source}${guidelines === null ? '' : `\n  Brand guidelines: ${guidelines}`}`;
 }
 
 /** The entry for THIRD_PARTY_NOTICES.txt. */
@@ -42,8 +54,9 @@ https://github.com/simple-icons/simple-icons
 The logos below are trademarks of their owners. Spandrel shows them only to identify a product, which implies no endorsement or
 affiliation. Their licences grant no trademark rights. The file LICENSE has the text of Apache-2.0.
 
-${chosenLogos()
-  .map(({ title, licence, source }) => `${title} (${licence}): ${source}`)
-  .join('\n')}
+CC0-1.0 is the licence of the collection, and need not apply to a logo in it. "No licence stated" means that Simple Icons records none
+for that logo. Its owner may still have a licence and brand guidelines, also where none are listed.
+
+${chosenLogos().map(logoEntry).join('\n')}
 `;
 }
