@@ -21,7 +21,7 @@ const TALL = 900;
 export function tooLong({ rows, summary }: FlowDetail): string | null {
   const calls = rows.filter(({ row }) => row === 'call').length;
   return calls > MAX_CALLS
-    ? `The ${calls} calls of ${summary.name} are too many for the picture of a sequence (at most ${MAX_CALLS}). Mermaid has no limit.`
+    ? `The ${calls} calls of ${summary.name} are too many for the picture of a sequence (at most ${MAX_CALLS}). A Mermaid file holds them all.`
     : null;
 }
 

@@ -44,7 +44,15 @@ export function toD2(graph: DiagramGraph): string {
 function aboutLines({ lines, url }: NodeAbout, label: string): string[] {
   const tooltip = lines.join(' · ');
   const hasLink = url !== '' && ![label, tooltip].some((text) => /^[a-z][\w+.-]*:\/\//i.test(text));
-  return [...(tooltip === '' ? [] : [`tooltip: ${d2Text(tooltip)}`]), ...(hasLink ? [`link: ${d2Text(url)}`] : [])];
+  return [...(tooltip === '' ? [] : [`tooltip: ${d2Text(withoutMarkup(tooltip))}`]), ...(hasLink ? [`link: ${d2Text(url)}`] : [])];
+}
+
+/**
+ * D2 shows a tooltip as plain text, but refuses it unless it is also Markdown that gives valid XML. An escape would be visible, so a word
+ * joiner, which has no width, breaks up tags and character references.
+ */
+function withoutMarkup(text: string): string {
+  return text.replace(/<(?=[a-z/!?])|&(?=#?\w+;)/gi, '$&\u2060');
 }
 
 function arrowText({ edge, from, to, label, nested }: Arrow, paths: ReadonlyMap<Named, string>): string {

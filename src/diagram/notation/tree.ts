@@ -7,7 +7,7 @@ import { numberedLabel } from '../flow/flow-graph.js';
 export interface Named {
   readonly id: string;
   readonly node: DiagramNode;
-  /** Display name, such as "Shop API". */
+  /** Display name, such as "Shop API". The name replaces an empty title, which Mermaid rejects. */
   readonly title: string;
   /** Kind and number of machines, such as "app server ×20". */
   readonly kind: string;
@@ -39,7 +39,7 @@ export function treeOf({ title, nodes, edges }: DiagramGraph): Tree {
     const own = {
       id: `n${index}`,
       node,
-      title: drawable(node.title ?? node.name),
+      title: drawable(node.title ?? '') || drawable(node.name),
       kind: `${drawable(kindWords(node.kind))}${machines}`,
       parts: [],
     };

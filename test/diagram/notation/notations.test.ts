@@ -44,6 +44,21 @@ describe('the export to', () => {
 `);
   });
 
+  test.each(['', ' '])('Mermaid has the name in place of the title %j', (title) => {
+    expect(NOTATIONS.mermaid.write({ ...GRAPH, nodes: [nodeOf('other', { title })] })).toContain('n0["other"]');
+  });
+
+  test('Mermaid has no statement in a title', () => {
+    expect(NOTATIONS.mermaid.write({ ...GRAPH, nodes: [nodeOf('a', { title: 'Redirection TBD' })] })).toContain('"Redirection#32;TBD"');
+  });
+
+  test('D2 has no tag or character reference in a tooltip, and no visible escape', () => {
+    const description = 'Returns a List<Order> in < 1 s &x;';
+    const text = NOTATIONS.d2.write({ ...GRAPH, nodes: [nodeOf('api', { about: { description } })] });
+    expect(text).not.toMatch(/[<&]\w/);
+    expect(text.replaceAll('\u2060', '')).toContain(`tooltip: '${description}'`);
+  });
+
   test('D2', () => {
     expect(NOTATIONS.d2.write(GRAPH)).toBe(`direction: down
 n0: 'us/east' {
