@@ -1,6 +1,7 @@
-import { UriUtils, type LangiumDocuments } from 'langium';
+import { GrammarUtils, UriUtils, type LangiumDocuments } from 'langium';
 import { nearest } from '../../src/model/index.js';
 import {
+  backslashAdvice,
   documentsAt,
   importedUri,
   importPath,
@@ -23,11 +24,16 @@ export function checkImports(document: ArchDocument, documents: LangiumDocuments
     if (path === undefined) continue;
     const where = { node: statement, property: 'path' };
     const uri = importedUri(document, statement);
+    const imported = uri ? documentsAt(uri, documents) : [];
+    const advice = imported.length === 0 && backslashAdvice(GrammarUtils.findNodeForProperty(statement.$cstNode, 'path')?.text);
+    if (advice) {
+      report.error(uri ? 'missing-import' : 'import-path', advice.message, where, replacementFix(where, JSON.stringify(advice.suggestion)));
+      continue;
+    }
     if (!uri) {
       report.error('import-path', `\`${path}\` is not a relative path such as \`./kinds.arch\`; separate directories with \`/\``, where);
       continue;
     }
-    const imported = documentsAt(uri, documents);
     // An editor may have opened the files of a folder one by one.
     const reason =
       imported.length > MAX_FOLDER_FILES ? tooManyFiles(imported.length) : importFailures(documents).reasons.get(uri.toString());

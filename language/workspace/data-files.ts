@@ -3,7 +3,7 @@ import { IMAGE_FILE, nearest, type Dimension, type Icon } from '../../src/model/
 import { isProperty, type Text } from '../generated/ast.js';
 import { visitNodes } from '../references/visit.js';
 import { imageData } from './image-content.js';
-import { importPath, resolveRelative, type ArchDocument } from './imports.js';
+import { backslashAdvice, importPath, resolveRelative, type ArchDocument } from './imports.js';
 import { valuesIn, type Values } from './measured-values.js';
 import { isReadFailure, type ReadFailure } from './read-failure.js';
 
@@ -78,7 +78,12 @@ export class DataFiles {
     if (text === undefined) {
       const suggestion = this.suggestPath(document.uri, path);
       const suffix = column === undefined ? '' : `#${column}`;
-      return { code: 'missing-file', message: `\`${path}\` does not exist`, suggestion: suggestion && suggestion + suffix };
+      return {
+        code: 'missing-file',
+        message: `\`${path}\` does not exist`,
+        suggestion: suggestion && suggestion + suffix,
+        ...backslashAdvice(node.$cstNode?.text),
+      };
     }
     if (typeof text === 'object') return { code: 'missing-file', message: `\`${path}\` ${text.error}` };
     const values = valuesIn(text, dimension, column);
@@ -94,7 +99,12 @@ export class DataFiles {
     if (!IMAGE_FILE.test(path)) return { code: 'file-path', message: `\`${path}\` is not the name of a PNG, JPEG, GIF or SVG file` };
     const text = this.texts.get(file);
     if (text === undefined)
-      return { code: 'missing-file', message: `\`${path}\` does not exist`, suggestion: this.suggestPath(document.uri, path) };
+      return {
+        code: 'missing-file',
+        message: `\`${path}\` does not exist`,
+        suggestion: this.suggestPath(document.uri, path),
+        ...backslashAdvice(node.$cstNode?.text),
+      };
     const data = this.images.get(file) ?? (typeof text === 'string' ? imageData(text) : text);
     this.images.set(file, data);
     return typeof data === 'string' ? { file, data } : { code: 'broken-file', message: `\`${path}\` ${data.error}` };

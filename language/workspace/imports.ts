@@ -16,6 +16,14 @@ export function resolveRelative(document: LangiumDocument, path: string): URI | 
   return UriUtils.resolvePath(UriUtils.dirname(document.uri), path);
 }
 
+/** The advice for a path that was not found and has backslashes. They are escapes, so only the quoted source shows them. */
+export function backslashAdvice(quoted = ''): { readonly message: string; readonly suggestion: string } | null {
+  const written = quoted.replace(/^"|"$/g, '');
+  // No relative path follows from one with a drive.
+  if (!written.includes('\\') || /[:"]/.test(written)) return null;
+  return { message: `\`${written}\` has a backslash; separate directories with \`/\``, suggestion: written.replace(/\\+/g, '/') };
+}
+
 /** The extension of files in this language. Programs on Windows write it in any case. */
 export const ARCH_FILE = /\.arch$/i;
 

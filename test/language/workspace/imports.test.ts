@@ -53,6 +53,15 @@ describe('an import', () => {
       expect((await problems(`import "${path}"`))[0]).toMatch(/^import-path/);
     }
   });
+  test.each([
+    ['import "PATH"', 'lib\\db.arch'],
+    ['import "PATH"', '.\\teams\\new'],
+    ['app_server a { time: empirical("PATH") }', 'data\\times.csv'],
+    ['app_server a { time: empirical("PATH") }', 'data\\new.csv'],
+    ['app_server a { icon: "PATH" }', 'icons\\a.svg'],
+  ])('%s with %s gets a hint at the slash', async (text, path) => {
+    expect((await messages(text.replace('PATH', path)))[0]).toContain(`\`${path}\` has a backslash; separate directories with \`/\``);
+  });
   test('causes a warning when it is a duplicate', async () => {
     const { findings } = await read('import "./b.arch"\nimport "./b.arch"', { 'b.arch': '' });
     expect(findings.map(({ code, severity }) => `${severity} ${code}`)).toEqual(['warning duplicate-import']);
