@@ -6,7 +6,7 @@ import { INCIDENTS, recording } from '../calibrate/recordings.js';
 import { calibrated } from '../calibrate/support.js';
 import { args, sized } from './size.mjs';
 
-const [first = 10_000, runs = sized(40, 1)] = args.map(Number);
+const [first = 20_000, runs = sized(40, 1)] = args.map(Number);
 
 let seed = first;
 for (const incident of [undefined, ...INCIDENTS]) {

@@ -68,6 +68,7 @@ describe('an incident', () => {
   test('is not the warm-up of a load test', async () => {
     const log = day(0, 4, (answer) => answer({ mean: 2 }));
     expect((await checked(STRICT, log, { isLoadTest: true })).verdict).toBe('agrees');
+    expect((await checked(STRICT, log)).gaps.join()).toContain('left out as slow');
   });
 
   test.each(INCIDENTS.filter((each) => each !== 'mild slowdown'))('of a random system does not pass: %s', async (incident) => {

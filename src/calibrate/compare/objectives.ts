@@ -45,7 +45,8 @@ export function objectiveGaps(objectives: readonly Objective[], comparisons: rea
     if (!cover) return `${start} is not compared, because no source gives that metric. Measure it, or ignore \`${name}\`.`;
     // The table already has a drift, and the reason of an unknown value.
     if (cover.flat().some(({ verdict }) => verdict === 'drifted' || verdict === 'unknown')) return [];
-    if (cover.some((own) => isMissed(own, limit))) return `${start} holds in the design, but not for the measured values.`;
+    // The flows of the same users can meet a limit together that one of them misses.
+    if (cover.every((own) => isMissed(own, limit))) return `${start} holds in the design, but not for the measured values.`;
     const isClear = ({ verdict, measured, noise }: Comparison): boolean => verdict === 'agrees' || measured + (noise ?? Infinity) <= limit;
     return cover.every((own) => own.some(isClear))
       ? []

@@ -72,5 +72,8 @@ function labelText(texts: readonly string[], mark: ChangeMark | undefined): stri
 
 /** Escapes a label with entities. Mermaid reads labels as HTML and Markdown, and takes any line with `direction TB` for that statement. */
 export function mermaidText(text: string): string {
-  return text.replace(/[^\p{L}\p{N} .,:()/@+-]|:(?=\/\/)|(?<=direction) (?=[A-Z]{2})/gu, (character) => `#${character.codePointAt(0) ?? 32};`);
+  return text.replace(
+    /[^\p{L}\p{N} .,:()/@+-]|:(?=\/\/)|(?<=direction) (?=[A-Z]{2})/gu,
+    (character) => `#${character.codePointAt(0) ?? 32};`,
+  );
 }
