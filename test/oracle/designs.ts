@@ -1,4 +1,4 @@
-import { MESSAGES, STORES, WATCHED } from './managed-designs.js';
+import { CLOSED, MESSAGES, STORES, WATCHED } from './managed-designs.js';
 import { PAIRS, STANDBY } from './recovery-designs.js';
 import { design, example } from '../export/design.js';
 import { everything } from '../export/every.js';
@@ -130,6 +130,7 @@ export const NAMES = [
   'stores',
   'messages',
   'watched',
+  'closed',
   'standby',
   'pairs',
   'everything',
@@ -153,6 +154,7 @@ async function readDesigns(): Promise<readonly Design[]> {
     ['stores', await design(STORES, 'stores.arch')],
     ['messages', await design(MESSAGES, 'messages.arch')],
     ['watched', await design(WATCHED, 'watched.arch')],
+    ['closed', await design(CLOSED, 'closed.arch')],
     ['standby', await design(STANDBY, 'standby.arch')],
     ['pairs', await design(PAIRS, 'pairs.arch')],
     ['everything', await design(everything(shop.catalogue, 0), 'every.arch')],

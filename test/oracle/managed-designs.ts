@@ -129,3 +129,22 @@ export const WATCHED = `
   flow clean { nightly -> tidy ~> jobs  tidy -> shared: write }
   flow tick { often ~> jobs }
   flow sort { sorted ~> ordered }`;
+
+export const CLOSED = `
+  architecture closed "Private entry points and their callers"
+  region home "eu-west-1" { zones: 2 }
+  users staff { rate: 5/s }
+  dns intranet "intranet.example" { public: off }
+  load_balancer entry { in: home tls: terminate }
+  app_server api { in: home }
+  api_gateway inner { in: home public: off }
+  identity_provider accounts { in: home public: off }
+  function refund { in: home }
+  function audit { in: home }
+  cdn hidden { public: off }
+  cdn shown
+  object_storage forms { in: home }
+  sql_database orders { in: home shards: 10 replicas: 2 read_from: replicas }
+
+  flow pay_back { staff -> intranet -> entry -> api -> inner -> refund  api -> accounts: token  api -> orders: read }
+  flow review { staff -> intranet -> entry -> api -> audit -> inner -> refund  api -> hidden -> forms: read  audit -> shown -> forms: read }`;

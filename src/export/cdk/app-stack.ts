@@ -25,7 +25,7 @@ import {
 import { environmentOf, grantsOf, loginsOf, managedPath, needsData, secretsOf } from './callers.js';
 import { externalStatements } from './external-services.js';
 import { functionStatements, scheduleStatements } from './functions.js';
-import { gatewayStatements, gatewayTargets } from './gateways.js';
+import { createGateway, gatewayTargets, routeStatements } from './gateways.js';
 import { usesEdge } from './edge-stack.js';
 import { cdnsOf, functionsOf, gatewaysOf, isRunning, schedulesOf } from './managed.js';
 import { groupsOf, needsHealthCommand } from '../security-group-members.js';
@@ -71,8 +71,10 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
       ),
     ]),
     ...externalStatements(region),
-    // Containers need the addresses of load balancers, and these forward to services. So load balancers come first, and their targets later.
+    // Containers need the addresses of load balancers, gateways and CDNs, and these forward to services. So they come first, and their targets later.
     ...region.balancers.flatMap((balancer) => [GAP, sourceComment(balancer.origin), ...createBalancer(scope, region, balancer)]),
+    ...gatewaysOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...createGateway(scope, each)]),
+    ...cdnsOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...cdnStatements(scope, each)]),
     ...functionsOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...functionStatements(scope, region, each)]),
     ...region.services.flatMap((service) => [GAP, sourceComment(service.origin), ...serviceStatements(scope, region, service)]),
     ...schedulesOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...scheduleStatements(scope, region, each)]),
@@ -86,8 +88,7 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
       ...forwardStatements(balancer, gatewayTargets(region)),
     ]),
     ...region.services.flatMap((service) => scalingStatements(region, service)),
-    ...gatewaysOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...gatewayStatements(scope, region, each)]),
-    ...cdnsOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...cdnStatements(scope, each)]),
+    ...gatewaysOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...routeStatements(scope, region, each)]),
     ...domains.flatMap((domain) => recordStatements(scope, region, domain)),
     ...alarmStatements(scope, region),
   ];

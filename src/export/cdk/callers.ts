@@ -152,9 +152,9 @@ export function loginsOf({ databases }: RegionPlan, { calls, origin }: Caller & 
 /** True if the stack `app` uses resources of the stack `data`. */
 export function needsData(region: RegionPlan): boolean {
   const callers: Caller[] = [...region.services, ...functionsOf(region)];
-  const functions = new Set(functionsOf(region).map(({ origin }) => origin.key));
+  const running = new Set(region.managed.filter(isRunning).map(({ origin }) => origin.key));
   const inData = (key: string): boolean =>
-    !functions.has(key) && [...region.managed, ...region.databases, ...region.caches].some(({ origin }) => origin.key === key);
+    !running.has(key) && [...region.managed, ...region.databases, ...region.caches].some(({ origin }) => origin.key === key);
   return (
     callers.some(
       ({ calls, uses }) =>

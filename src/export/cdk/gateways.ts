@@ -1,7 +1,7 @@
 import type { GatewayPlan } from '../../clouds/aws/resources/managed-services.js';
 import { domainsTo, type Origin, type RegionPlan } from '../../clouds/aws/resources/plan.js';
 import { domainCertificate } from './certificate.js';
-import { constant, fields, inline, create, method, object, path, type Statement } from './code.js';
+import { constant, fields, inline, create, method, object, path, perform, type Statement } from './code.js';
 import { gatewaysOf, managedName } from './managed.js';
 import { camel, pascal, tagged, type Scope } from './scope.js';
 
@@ -10,7 +10,7 @@ export function gatewayTargets(region: RegionPlan): ReadonlySet<string> {
   return new Set(gatewaysOf(region).flatMap(({ routes }) => routes.filter(({ on }) => on === 'balancer').map(({ to }) => to)));
 }
 
-export function gatewayStatements(scope: Scope, region: RegionPlan, plan: GatewayPlan): Statement[] {
+export function createGateway(scope: Scope, plan: GatewayPlan): Statement[] {
   const { origin, authorization, throttle } = plan;
   scope.recordConstruct(origin, pascal(origin.key));
   const name = managedName(plan);
@@ -18,18 +18,6 @@ export function gatewayStatements(scope: Scope, region: RegionPlan, plan: Gatewa
   const props = object([
     ['vpc', path('network.vpc')],
     ['securityGroup', needsVpcLink ? path(`groups.${camel(origin.key)}`) : undefined],
-    [
-      'routes',
-      plan.routes.map((route) => {
-        const target = region.managed.find((each) => each.origin.key === route.to);
-        return inline([
-          ['name', pascal(route.key)],
-          ['path', route.path ?? undefined],
-          ['listenerArn', route.on === 'balancer' ? path(`${camel(route.to)}Listener.listenerArn`) : undefined],
-          ['functionArn', route.on === 'function' && target ? path(`${managedName(target)}.calledArn`) : undefined],
-        ]);
-      }),
-    ],
     ['timeoutMs', plan.timeoutMs],
     ['throttle', fields(throttle)],
     ['users', authorization?.by === 'tokens' ? path(`props.data.managed.${camel(authorization.users)}`) : undefined],
@@ -37,11 +25,21 @@ export function gatewayStatements(scope: Scope, region: RegionPlan, plan: Gatewa
     ['logsKey', path('network.logsKey')],
     ['logRetention', path('config.logRetention')],
   ]);
-  return [
-    constant(name, create('Gateway', path('this'), pascal(origin.key), props)),
-    tagged(name, origin),
-    ...domainStatements(scope, plan),
-  ];
+  return [constant(name, create('Gateway', path('this'), pascal(origin.key), props)), tagged(name, origin)];
+}
+
+/** Statements for the routes and the domain names of a gateway. */
+export function routeStatements(scope: Scope, region: RegionPlan, plan: GatewayPlan): Statement[] {
+  const routes = plan.routes.map((route) => {
+    const target = region.managed.find((each) => each.origin.key === route.to);
+    return inline([
+      ['name', pascal(route.key)],
+      ['path', route.path ?? undefined],
+      ['listenerArn', route.on === 'balancer' ? path(`${camel(route.to)}Listener.listenerArn`) : undefined],
+      ['functionArn', route.on === 'function' && target ? path(`${managedName(target)}.calledArn`) : undefined],
+    ]);
+  });
+  return [perform(method(path(managedName(plan)), 'addRoutes', routes)), ...domainStatements(scope, plan)];
 }
 
 /** Name of the constant with the custom domain name of a gateway. Its DNS record refers to it. */

@@ -344,6 +344,7 @@ function propsOf(scope: Scope, region: RegionPlan, store: Store): Props {
         ['mfa', store.mfa],
         ['threatProtection', store.threatProtection || undefined],
         ['tokenValidity', call('Duration.minutes', store.tokenMinutes)],
+        ['signed', store.signed || undefined],
         ['signInPages', hasSignInPages(region, key) || undefined],
         PROTECTION,
       ];

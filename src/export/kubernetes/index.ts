@@ -1,6 +1,7 @@
 import { isKind, type Architecture, type Component } from '../../model/index.js';
 import { Keys, kebab, slug } from '../../clouds/aws/resources/names.js';
 import { fileName } from '../../clouds/aws/resources/origin.js';
+import type { PlanNote } from '../../clouds/aws/resources/plan.js';
 import { trafficOf, type Traffic } from '../../clouds/aws/planner/traffic.js';
 import { isDomain } from '../../kinds/edge/dns/domain-name.js';
 import { familyOf } from '../../modelling/declarations.js';
@@ -12,6 +13,7 @@ import type { ExportFile } from '../files.js';
 import { emitsMetrics, isApplication, softwareOf } from '../software.js';
 import type { Entry } from './entry.js';
 import { selector, type KubernetesObject, type Named } from './objects.js';
+import { ACCESS } from './policies.js';
 import { readme } from './readme.js';
 import { cronJob } from './schedule.js';
 import { MONITORS, siteFiles, type Site } from './site.js';
@@ -42,7 +44,10 @@ const NOT_RUNNING = ['place', 'source', 'fact'];
 const OWN_NAMES = ['namespace', 'kustomization', 'network_policies', 'pod_monitors', 'default_deny', 'names'];
 
 /** Exports a design as Kubernetes manifests with a kustomization. Each region is a cluster with its own folder. `previous` has the paths of the last export. */
-export function kubernetesFiles(architecture: Architecture, previous: readonly string[]): { files: ExportFile[]; notes: string[] } {
+export function kubernetesFiles(
+  architecture: Architecture,
+  previous: readonly string[],
+): { files: ExportFile[]; notes: string[]; warnings?: PlanNote[] } {
   const notes: string[] = [];
   const cluster = new Cluster(architecture, (component, message) => {
     const note = `${component}: ${message}`;
@@ -52,10 +57,16 @@ export function kubernetesFiles(architecture: Architecture, previous: readonly s
   if (sites.length === 0) {
     return { files: [], notes: [...notes, `${architecture.name}: No component runs in a cluster, so nothing is exported.`] };
   }
+  const warnings = cluster.closedEntries(previous);
   const namespace = deploymentName(architecture);
   return {
     files: [...sites.flatMap((site) => siteFiles(site, namespace)), { path: 'README.md', text: readme(architecture, sites, notes) }],
-    notes: [...sites.flatMap((site) => migrationNotes(site, previous)), ...notes],
+    notes: [
+      ...sites.flatMap((site) => migrationNotes(site, previous)),
+      ...warnings.map(({ component, message }) => `${component}: ${message}`),
+      ...notes,
+    ],
+    warnings,
   };
 }
 
@@ -78,6 +89,8 @@ class Cluster {
   private readonly stores = new Map<string, OperatedStore>();
   private readonly external = new Map<string, ExternalStore>();
   private readonly entries = new Map<string, Entry>();
+  /** The workloads behind the private entry points that users call. */
+  private readonly withPrivateUsers = new Set<string>();
   private readonly jobs: { readonly named: Named; readonly starts: readonly Workload[]; readonly object: KubernetesObject }[] = [];
 
   constructor(
@@ -98,6 +111,21 @@ class Cluster {
   sites(): Site[] {
     const regions = new Set([...this.workloads.keys(), ...this.stores.keys()].map((id) => this.regionOf(id)));
     return [...regions].map((region) => this.siteOf(region, regions.size > 1));
+  }
+
+  /** Warnings for the private entry points that an earlier export has opened. `previous` has the paths of its files. */
+  closedEntries(previous: readonly string[]): PlanNote[] {
+    return this.architecture.components
+      .filter((component) => isEntry(component) && this.traffic.private.has(component.id))
+      .flatMap(({ id }) =>
+        previous
+          .filter((path) => path.split('/').at(-1) === `${this.names.get(id) ?? ''}.yaml`)
+          .map((path): PlanNote => ({
+            component: id,
+            message: `It is private, but an earlier export has opened it to the internet, and \`kubectl apply\` deletes nothing. Run \`kubectl delete -n ${deploymentName(this.architecture)} -f ${path}\`, then delete that file.`,
+            warning: 'action',
+          })),
+      );
   }
 
   private siteOf(place: Component | null, hasFolder: boolean): Site {
@@ -124,7 +152,7 @@ class Cluster {
       entries: entries.filter(({ behind }) => behind.length > 0),
       jobs: jobs.map(({ object }) => object),
       parties: [
-        ...workloads,
+        ...workloads.map((workload) => ({ ...workload, hasPrivateUsers: this.withPrivateUsers.has(workload.id) })),
         ...stores.map((store) => ({ ...store, calls: [] })),
         ...jobs.map(({ named, starts }) => ({
           name: named.name,
@@ -195,17 +223,25 @@ class Cluster {
       this.note(component.id, `The kind \`${component.kind}\` has no counterpart in Kubernetes, so it is not exported.`);
   }
 
-  /** Adds an entry point for a load balancer that users reach. Other load balancers are Services. */
+  /** Adds an entry point for a public load balancer that users reach. Other load balancers are Services. */
   private addEntry(component: Component): void {
     const { id } = component;
-    const isPublic = this.traffic.edges.some(({ from, to }) => to === id && from === null);
+    const hasUsers = this.traffic.edges.some(({ from, to }) => to === id && from === null);
     const behind = this.behind(id).flatMap((to) => this.workloads.get(to) ?? []);
     if (behind.length === 0) {
       this.note(id, 'It is not exported, because no program behind it runs in a cluster.');
       return;
     }
-    if (!isPublic) {
+    if (!hasUsers) {
       this.note(id, 'It is internal, so its callers use the Services behind it, which choose a pod at random.');
+      return;
+    }
+    if (this.traffic.private.has(id)) {
+      for (const workload of behind) this.withPrivateUsers.add(workload.id);
+      this.note(
+        id,
+        `It is private, so it has no address outside the cluster. Its users call the Services behind it from a namespace with the label \`${ACCESS.users}=true\`, such as that of your VPN or internal proxy.`,
+      );
       return;
     }
     const balancer = isKind(component, 'load_balancer') ? viewOf<'load_balancer'>(component) : null;

@@ -10,12 +10,19 @@ export interface Party {
   readonly port: number;
   readonly metricsPorts: readonly number[];
   readonly operator?: Operator;
+  /** True if users call it through a private entry point. */
+  readonly hasPrivateUsers?: boolean;
   /** Names of the components that it calls. */
   readonly calls: readonly string[];
 }
 
 /** Labels that admit other namespaces, so that the manifests do not depend on their names. */
-export const ACCESS = { gateway: 'spandrel/gateway', monitoring: 'spandrel/monitoring', operator: 'spandrel/operator' } as const;
+export const ACCESS = {
+  gateway: 'spandrel/gateway',
+  monitoring: 'spandrel/monitoring',
+  operator: 'spandrel/operator',
+  users: 'spandrel/users',
+} as const;
 
 /** Ports of the Kubernetes API. No selector matches its address. */
 const API_PORTS = [443, 6443];
@@ -50,6 +57,7 @@ function ingressOf(party: Party, parties: readonly Party[], entries: readonly En
   const gateways = entries.filter(({ layer, behind }) => layer === 'l7' && behind.some((each) => each.name === name));
   const from = [
     ...callersOf(party, parties).map((caller) => pods(caller.pods)),
+    ...(party.hasPrivateUsers ? [namespaces(ACCESS.users)] : []),
     ...(gateways.length > 0 ? [namespaces(ACCESS.gateway), ...gateways.map(proxiesOf)] : []),
     ...(entries.some(({ layer, behind }) => layer === 'l4' && behind[0]?.name === name) ? [{ ipBlock: { cidr: '0.0.0.0/0' } }] : []),
   ];

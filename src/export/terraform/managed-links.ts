@@ -111,11 +111,13 @@ export function arnsOf(region: RegionPlan, plan: ManagedPlan): readonly Expressi
       return [ref(`${calledFunction(plan)}.arn`)];
     case 'metrics':
       return [ref(`aws_prometheus_workspace.${key}.arn`)];
+    case 'gateway':
+      return [template(ref(`aws_apigatewayv2_api.${key}.execution_arn`), '/*')];
+    case 'users':
+      return [ref(`aws_cognito_user_pool.${key}.arn`)];
     case 'documents':
     case 'backup':
-    case 'users':
     case 'schedule':
-    case 'gateway':
     case 'volume':
     case 'cdn':
     case 'boards':

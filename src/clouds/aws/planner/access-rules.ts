@@ -4,6 +4,7 @@ import { descriptionText } from '../resources/names.js';
 import type { Edge } from '../resources/traffic-edge.js';
 
 interface RegionComponents {
+  readonly key: string;
   readonly services: readonly ServicePlan[];
   readonly balancers: readonly BalancerPlan[];
   readonly caches: readonly CachePlan[];
@@ -49,8 +50,8 @@ export function accessRules(region: RegionComponents, edges: readonly Edge[], ke
     const flowNames = flows.length > 0 ? ` (${flows.join(', ')})` : '';
     if (from === null) {
       const balancer = region.balancers.find(({ origin }) => origin.key === callee);
-      if (!balancer?.public) continue;
-      allow(INTERNET, component(callee), port, `users call ${to}${flowNames}`);
+      if (!balancer) continue;
+      allow(balancer.public ? INTERNET : { party: 'region', key: region.key }, component(callee), port, `users call ${to}${flowNames}`);
       if (balancer.redirect) allow(INTERNET, component(callee), 80, `users of ${to} are sent on to HTTPS`);
       continue;
     }

@@ -178,7 +178,7 @@ export function replicasIn({ from, to, called, share, forwarded, keys }: Replica
   const party = (of: Party): Party | null => {
     if (of.party === 'internet') return of;
     // Connections to a third region are not replicated.
-    if (of.party === 'region') return null;
+    if (of.party === 'region') return of.key === from.key ? { party: 'region', key: to.key } : null;
     const key = keyOf(of.key);
     return key === null ? null : { party: 'component', key };
   };

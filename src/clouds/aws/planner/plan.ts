@@ -254,7 +254,7 @@ class Planner {
         .sort((a, b) => this.creationOrder(a) - this.creationOrder(b)),
     };
     const keys = new Set(Object.values(resources).flatMap((all) => all.map(({ origin: { key } }) => key)));
-    const access = accessRules(resources, this.traffic.edges, (id) => {
+    const access = accessRules({ ...resources, key: site.key }, this.traffic.edges, (id) => {
       const component = this.byId.get(id);
       return component && this.built.get(id) && this.sites.of(component).key === site.key ? (this.origins.get(id)?.key ?? null) : null;
     });
@@ -399,10 +399,11 @@ class Planner {
       callsTo: (id) => edges.filter((edge) => edge.to === id),
       callsFrom: (id) => edges.filter((edge) => edge.from === id),
       isCalled: (id) => called.has(id),
+      isPrivate: (id) => this.traffic.private.has(id),
       domainsOf: (id) =>
         [...names].flatMap(([domain, targets]) => {
           const component = this.byId.get(domain);
-          return component && targets.includes(id) ? [originOf(component).key] : [];
+          return component && targets.includes(id) && !this.traffic.private.has(domain) ? [originOf(component).key] : [];
         }),
       targetsOfDomain: (domain) => names.get(domain) ?? [],
       managed: (component) => {

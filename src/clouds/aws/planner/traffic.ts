@@ -4,6 +4,7 @@ import { callsOf } from '../../../modelling/call-graph.js';
 import { sharedBrokers } from '../../../kinds/messaging/message_queue/brokers.js';
 import { cloudKindOf } from '../../../kinds/registry.js';
 import { entries } from '../../../modelling/view.js';
+import { privateComponents } from './private-components.js';
 
 export interface Traffic {
   readonly edges: readonly Edge[];
@@ -17,6 +18,8 @@ export interface Traffic {
   readonly fetches: ReadonlyMap<string, readonly string[]>;
   /** Components that callers reach by their own names, although the connection can go to another component. */
   readonly called: ReadonlySet<string>;
+  /** Components that must not be reachable from the internet. Users who call one are inside the network. */
+  readonly private: ReadonlySet<string>;
   /** Calls by managed services that open no connections. */
   readonly impossible: readonly { readonly component: Component; readonly message: string }[];
 }
@@ -38,6 +41,7 @@ export function trafficOf(architecture: Architecture): Traffic {
   /** The component that a connection goes to. Topics are on the brokers of their cluster. */
   const reached = (to: Component): string => sharedBrokers(to, find)?.id ?? to.id;
   const calls = [...callsIn(architecture)];
+  const privateIds = privateComponents(architecture.components, calls);
   const impossible = new Map<string, { component: Component; message: string }>();
   const edges = new Map<string, { from: string | null; to: string; flows: Set<string>; operations: Set<string | null> }>();
   const join = (from: string | null, to: string, { flow, operation }: Pick<Call, 'flow' | 'operation'>): void => {
@@ -53,10 +57,11 @@ export function trafficOf(architecture: Architecture): Traffic {
     const component = components.get(id);
     if (!component || seen.has(id)) return [];
     // Points of presence and the senders of webhooks are in the internet.
-    if (isKind(component, 'users') || isKind(component, 'cdn') || isKind(component, 'external_service')) return [null];
-    if (!isKind(component, 'dns') && !isKind(component, 'cache') && !isKind(component, 'waf')) return [id];
+    if (isKind(component, 'users') || (isKind(component, 'cdn') && !privateIds.has(id)) || isKind(component, 'external_service'))
+      return [null];
+    if (!['dns', 'cache', 'waf', 'cdn'].some((kind) => isKind(component, kind))) return [id];
     const callers = calls.filter((call) => call.to === id).flatMap((call) => openers(call.from, new Set([...seen, id])));
-    return isKind(component, 'dns') && callers.length === 0 ? [null] : [...new Set(callers)];
+    return isKind(component, 'dns') && callers.length === 0 && !privateIds.has(id) ? [null] : [...new Set(callers)];
   };
 
   const feeds = new Map<string, Set<string>>();
@@ -107,6 +112,7 @@ export function trafficOf(architecture: Architecture): Traffic {
     feeds: new Map([...feeds].map(([to, queues]) => [to, [...queues]])),
     fetches: leading('cdn'),
     called: new Set(calls.map(({ to }) => to)),
+    private: privateIds,
     impossible: [...impossible.values()],
   };
 }

@@ -105,7 +105,9 @@ export interface PlanContext {
   callsFrom(id: string): readonly Edge[];
   /** True if a flow or a connection calls the component itself. */
   isCalled(id: string): boolean;
-  /** Keys of the domains that point to a component. */
+  /** True if the component must not be reachable from the internet. */
+  isPrivate(id: string): boolean;
+  /** Keys of the public domains that point to a component. */
   domainsOf(id: string): readonly string[];
   /** The components that a domain points to, from the flows and from its own properties. */
   targetsOfDomain(domain: string): readonly string[];

@@ -272,6 +272,8 @@ export interface UsersPlan extends Managed {
   readonly tokenMinutes: number;
   /** True for the Plus plan with threat protection. Otherwise it has the Essentials plan. */
   readonly threatProtection: boolean;
+  /** True if sign-in, sign-up and password resets need IAM credentials. */
+  readonly signed: boolean;
 }
 
 /** An EventBridge schedule that invokes a function or sends to a queue. */

@@ -50,6 +50,8 @@ const RECEIVE = {
   ],
 } as const;
 
+const SIGN_IN = ['cognito-idp:AdminInitiateAuth', 'cognito-idp:AdminRespondToAuthChallenge'];
+
 /**
  * The IAM actions for each type of access (docs.aws.amazon.com/service-authorization/latest/reference). In most services `write` includes reading. In
  * DynamoDB it does not, because a conditional write needs no read permission.
@@ -106,9 +108,9 @@ const ACTIONS: Readonly<Record<ManagedPlan['is'], Actions>> = {
     write: ['emr-serverless:CancelJobRun', 'emr-serverless:GetJobRun', 'emr-serverless:StartJobRun'],
   },
   backup: {},
-  users: {},
+  users: { read: SIGN_IN, write: SIGN_IN },
   schedule: {},
-  gateway: {},
+  gateway: { read: ['execute-api:Invoke'], write: ['execute-api:Invoke'] },
   cdn: {},
   metrics: { read: ['aps:GetLabels', 'aps:GetMetricMetadata', 'aps:GetSeries', 'aps:QueryMetrics'], write: ['aps:RemoteWrite'] },
   boards: {},
@@ -120,10 +122,16 @@ const WRITE_BY_DEFAULT = new Set<ManagedPlan['is']>(['queue', 'stream', 'kafka',
 
 /** The permissions of a caller on a managed service, from its types of access. */
 export function permissionsFor(plan: ManagedPlan, access: ReadonlySet<Access>): UsePlan {
-  const allowed = ACTIONS[plan.is];
+  const allowed = checksPermissions(plan) ? ACTIONS[plan.is] : {};
   const defaultAccess = WRITE_BY_DEFAULT.has(plan.is) ? 'write' : 'read';
   const actions = new Set([...access].flatMap((each) => allowed[each === 'default' ? defaultAccess : each] ?? []));
   return { key: plan.origin.key, actions: [...actions].sort() };
+}
+
+/** False for a gateway or a user pool that accepts requests without IAM credentials. */
+function checksPermissions(plan: ManagedPlan): boolean {
+  if (plan.is === 'gateway') return plan.authorization?.by === 'iam';
+  return plan.is !== 'users' || plan.signed;
 }
 
 /** Merges permissions on the same service. */

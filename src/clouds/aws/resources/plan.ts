@@ -162,7 +162,7 @@ export interface NetworkPlan {
 export type Party =
   | { readonly party: 'internet' }
   | { readonly party: 'component'; readonly key: string }
-  /** All addresses in the network of another region. */
+  /** All addresses in the network of a region. */
   | { readonly party: 'region'; readonly key: string };
 
 /** A peering connection between two networks, with the keys of their regions. */

@@ -29,6 +29,7 @@ export function printUsers(scope: Scope, region: RegionPlan, plan: UsersPlan): v
       ['tags', scope.tags(origin)],
       nested('software_token_mfa_configuration', [['enabled', true]]),
       plan.threatProtection && nested('user_pool_add_ons', [['advanced_security_mode', 'ENFORCED']]),
+      plan.signed && nested('admin_create_user_config', [['allow_admin_create_user_only', true]]),
       nested('password_policy', [
         ['minimum_length', 12],
         ['require_lowercase', true],
@@ -38,7 +39,7 @@ export function printUsers(scope: Scope, region: RegionPlan, plan: UsersPlan): v
       ]),
       nested('account_recovery_setting', [
         nested('recovery_mechanism', [
-          ['name', 'verified_email'],
+          ['name', plan.signed ? 'admin_only' : 'verified_email'],
           ['priority', 1],
         ]),
       ]),
@@ -52,7 +53,7 @@ export function printUsers(scope: Scope, region: RegionPlan, plan: UsersPlan): v
     [
       ['name', 'applications'],
       ['user_pool_id', ref(`aws_cognito_user_pool.${key}.id`)],
-      ['explicit_auth_flows', list(['ALLOW_REFRESH_TOKEN_AUTH', 'ALLOW_USER_SRP_AUTH'])],
+      ['explicit_auth_flows', list(['ALLOW_REFRESH_TOKEN_AUTH', plan.signed ? 'ALLOW_ADMIN_USER_PASSWORD_AUTH' : 'ALLOW_USER_SRP_AUTH'])],
       ['prevent_user_existence_errors', 'ENABLED'],
       ['enable_token_revocation', true],
       ['access_token_validity', plan.tokenMinutes],

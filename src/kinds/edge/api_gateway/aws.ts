@@ -124,6 +124,20 @@ function throttleOf(view: Gateway, context: PlanContext): GatewayPlan['throttle'
 
 function authorizationOf(view: Gateway, context: PlanContext): GatewayPlan['authorization'] {
   const { component } = view;
+  if (context.isPrivate(view.id)) {
+    context.note(
+      component,
+      'It is private, and an HTTP API has no private endpoint, so IAM authorization protects it. Callers must sign their requests with Signature Version 4, and need `execute-api:Invoke`. The servers and functions that call it in its region have that permission.',
+      'action',
+    );
+    if (view.authentication !== 'none')
+      context.note(
+        component,
+        `\`authentication: ${view.authentication}\` is up to the application behind it, because a route has only one type of authorization.`,
+        'action',
+      );
+    return { by: 'iam' };
+  }
   const users = context.find(view.identity_provider);
   if (view.authentication === 'oidc' && users && context.managed(users)?.is === 'users')
     return { by: 'tokens', users: context.originOf(users).key };

@@ -57,6 +57,14 @@ const MAX_TTL = 31_536_000;
 
 function planCdn(view: Cdn, context: PlanContext): PlannedResource {
   const { component } = view;
+  if (context.isPrivate(view.id)) {
+    context.note(
+      component,
+      'It is not exported, because it is private and CloudFront is public. Its callers connect to its origins, without a cache.',
+      'action',
+    );
+    return null;
+  }
   const origin = context.originOf(component);
   const origins: CdnOriginPlan[] = [];
   let region: string | undefined;
@@ -69,7 +77,11 @@ function planCdn(view: Cdn, context: PlanContext): PlannedResource {
       continue;
     }
     if (balancer && (!balancer.public || balancer.listener.protocol !== 'HTTPS')) {
-      context.note(component, `\`${to}\` is not an origin of CloudFront, because it is not a public load balancer of layer 7 with TLS.`);
+      context.note(
+        component,
+        `\`${to}\` is not an origin of CloudFront, because it is not a public load balancer of layer 7 with TLS.`,
+        'action',
+      );
       continue;
     }
     const place = context.placeOf(callee).key;

@@ -19,9 +19,9 @@ type Routing = RecordPlan['routing'];
 export const dnsOnAws = cloudKind<'dns'>({
   kind: 'dns',
   phase: 'names',
-  exported: ['routing', 'targets', 'weights', 'locations', 'primary', 'secondary', 'ttl', 'health_check', 'owner', 'tags'],
-  // Route 53 is global and public, and its size is unlimited.
-  modelOnly: ['cost', 'time', 'concurrency', 'queue', 'resolvers', 'in', 'zones', 'zone', 'replicas', 'public', ...OPERATIONS_PROPERTIES],
+  exported: ['routing', 'targets', 'weights', 'locations', 'primary', 'secondary', 'ttl', 'health_check', 'public', 'owner', 'tags'],
+  // Route 53 is global, and its size is unlimited.
+  modelOnly: ['cost', 'time', 'concurrency', 'queue', 'resolvers', 'in', 'zones', 'zone', 'replicas', ...OPERATIONS_PROPERTIES],
   unsupported: {
     instance: 'is not exported: Route 53 has no instances',
     scaling: 'is not exported: Route 53 scales automatically',
@@ -40,6 +40,14 @@ const ALIAS_TTL = 60;
 
 function planDomain(view: Dns, context: PlanContext): PlannedResource {
   const { component } = view;
+  if (context.isPrivate(view.id)) {
+    context.note(
+      component,
+      'It is not exported, because it is private and the export creates only public zones. Its callers use the addresses of its targets, without its routing.',
+      'action',
+    );
+    return null;
+  }
   const origin = context.originOf(component);
   const name = component.title !== null && isDomain(component.title) ? component.title.toLowerCase() : null;
   if (name === null) context.note(component, 'Its title is not a domain name. Set the variable `domain_name` when you apply the export.');

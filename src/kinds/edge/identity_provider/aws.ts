@@ -40,9 +40,16 @@ function planUsers(view: View<'identity_provider'>, context: PlanContext): Plann
       component,
       `Cognito supports token lifetimes of ${TOKEN.least} min to a day: ${tokenMinutes} min instead of ${wanted} min.`,
     );
+  const signed = context.isPrivate(view.id);
+  if (signed)
+    context.note(
+      component,
+      'It is private, and its Cognito endpoint is public, so sign-in needs IAM credentials: callers use `AdminInitiateAuth`. Only administrators create users and reset passwords.',
+      'action',
+    );
   const threatProtection = context.keeps(component, 'threat_protection');
   return {
     as: 'managed',
-    plan: { is: 'users', origin: context.originOf(component), port: null, mfa: view.mfa, tokenMinutes, threatProtection },
+    plan: { is: 'users', origin: context.originOf(component), port: null, mfa: view.mfa, tokenMinutes, threatProtection, signed },
   };
 }

@@ -23,6 +23,14 @@ export function signInOf(view: Balancer, listener: BalancerPlan['listener'], con
   const { key } = context.placeOf(component);
   const pools = context.components.filter((each) => isKind(each, 'identity_provider') && context.placeOf(each).key === key);
   const pool = pools.find(({ id }) => pools.length === 1 || context.callsFrom(view.id).some(({ to }) => to === id));
+  if (pool && context.isPrivate(pool.id)) {
+    context.note(
+      component,
+      `It cannot use the private \`${pool.id}\`, because the sign-in pages of Cognito are public. The deployment needs the endpoints and the client of your OIDC provider.`,
+      'action',
+    );
+    return { users: null };
+  }
   context.note(
     component,
     pool

@@ -102,8 +102,10 @@ function planBalancer(view: Balancer, context: PlanContext): PlannedResource {
   noteFixedSettings(view, context);
 
   const exposed = context.callsTo(view.id).some(({ from }) => from === null);
-  if (exposed && !view.public) context.note(component, 'Users call it, but it is not public, so only clients in the network can reach it.');
-  const open = view.public && (exposed || isWritten(component, 'public'));
+  const isPrivate = context.isPrivate(view.id);
+  if (exposed && isPrivate)
+    context.note(component, 'Users call it, but it is not public, so only clients in the network can reach it.', 'action');
+  const open = !isPrivate && (exposed || isWritten(component, 'public'));
   const application = layerOf(view) === 'l7';
   const listener = listenerOf(view, open, context);
   const encrypted = listener.protocol === 'HTTPS' || listener.protocol === 'TLS';

@@ -36,9 +36,12 @@ export const wafOnAws = cloudKind<'waf'>({
 function planFirewall(view: View<'waf'>, context: PlanContext): PlannedResource {
   const { component } = view;
   const behind = context.targetsOfWaf(view.id).flatMap((id) => context.find(id) ?? []);
-  const covered = behind.filter((each) => isKind(each, 'load_balancer') || isKind(each, 'cdn'));
+  const covered = behind.filter((each) => isKind(each, 'load_balancer') || (isKind(each, 'cdn') && !context.isPrivate(each.id)));
   for (const { id } of behind.filter((each) => !covered.includes(each)))
-    context.note(component, `AWS WAF does not protect \`${id}\`, because that is neither a load balancer nor a CDN.`);
+    context.note(component, `AWS WAF does not protect \`${id}\`, because that is neither a load balancer nor an exported CDN.`);
+  if (context.isPrivate(view.id))
+    for (const { id } of covered.filter((each) => !context.isPrivate(each.id)))
+      context.note(component, `It is private, but on AWS it is a part of \`${id}\`, which is public.`, 'action');
   const [first] = covered;
   if (!first) {
     context.note(component, 'It is not exported, because there is no load balancer or `cdn` behind it.');

@@ -1,5 +1,11 @@
 import type { View } from '../../../modelling/behaviour.js';
-import { cloudKind, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../clouds/aws/resources/cloud-kind.js';
+import {
+  cloudKind,
+  isWritten,
+  OPERATIONS_PROPERTIES,
+  type PlannedResource,
+  type PlanContext,
+} from '../../../clouds/aws/resources/cloud-kind.js';
 
 export const grafanaOnAws = cloudKind<'grafana'>({
   kind: 'grafana',
@@ -43,6 +49,12 @@ function planDashboards(view: View<'grafana'>, context: PlanContext): PlannedRes
     component,
     'Users sign in with IAM Identity Center, which the account needs. Assign them to the workspace after the deployment.',
   );
+  if (context.isPrivate(view.id))
+    context.note(
+      component,
+      'It is private, but its workspace has a public address, which admits only the assigned users. To limit it to your network, add network access control to the workspace.',
+      isWritten(component, 'public') ? 'action' : undefined,
+    );
   return {
     as: 'managed',
     plan: { is: 'boards', origin: context.originOf(component), port: null, reads: reads.map((each) => context.originOf(each).key) },

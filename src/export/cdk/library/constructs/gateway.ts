@@ -2,6 +2,7 @@ import { CfnOutput, Fn, RemovalPolicy, Stack, Validations } from 'aws-cdk-lib';
 import * as apigateway from 'aws-cdk-lib/aws-apigatewayv2';
 import type * as acm from 'aws-cdk-lib/aws-certificatemanager';
 import type * as ec2 from 'aws-cdk-lib/aws-ec2';
+import * as iam from 'aws-cdk-lib/aws-iam';
 import type * as kms from 'aws-cdk-lib/aws-kms';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as logs from 'aws-cdk-lib/aws-logs';
@@ -9,17 +10,18 @@ import type { Construct } from 'constructs';
 import { ACCESS_LOG_FORMAT } from '../constants';
 import { Managed } from './managed';
 
+/** A route without a path serves all requests that match no other route. */
+export interface Route {
+  readonly name: string;
+  readonly path?: string;
+  readonly listenerArn?: string;
+  readonly functionArn?: string;
+}
+
 export interface GatewayProps {
   readonly vpc: ec2.IVpc;
   /** Security group of the VPC link, for routes to load balancers. */
   readonly securityGroup?: ec2.ISecurityGroup;
-  /** A route without a path serves all requests that match no other route. */
-  readonly routes: {
-    readonly name: string;
-    readonly path?: string;
-    readonly listenerArn?: string;
-    readonly functionArn?: string;
-  }[];
   readonly timeoutMs: number;
   readonly throttle: { readonly rate: number; readonly burst: number };
   /** User pool whose JWTs authorize callers. */
@@ -35,19 +37,27 @@ export class Gateway extends Managed {
   /** Default domain name. */
   readonly host: string;
   private readonly mapped: { readonly apiId: string; readonly stage: string };
+  private readonly props: GatewayProps;
+  private readonly api: apigateway.CfnApi;
+  private readonly link?: apigateway.CfnVpcLink;
+  private readonly authorizer?: apigateway.CfnAuthorizer;
+  private callers?: iam.Policy;
 
   constructor(scope: Construct, id: string, props: GatewayProps) {
     super(scope, id);
     const { stackName, region, account } = Stack.of(this);
     const api = new apigateway.CfnApi(this, 'Api', { name: stackName + '-' + id, protocolType: 'HTTP' });
-    const link =
+    this.props = props;
+    this.api = api;
+    this.arns.push('arn:aws:execute-api:' + region + ':' + account + ':' + api.ref + '/*');
+    this.link =
       props.securityGroup &&
       new apigateway.CfnVpcLink(this, 'Link', {
         name: stackName + '-' + id,
         securityGroupIds: [props.securityGroup.securityGroupId],
         subnetIds: props.vpc.selectSubnets({ subnetGroupName: 'private' }).subnetIds,
       });
-    const authorizer =
+    this.authorizer =
       props.users &&
       new apigateway.CfnAuthorizer(this, 'Tokens', {
         apiId: api.ref,
@@ -56,7 +66,41 @@ export class Gateway extends Managed {
         identitySource: ['$request.header.Authorization'],
         jwtConfiguration: { audience: [props.users.clientId], issuer: props.users.issuer },
       });
-    for (const { name, path, listenerArn, functionArn } of props.routes) {
+    const requests = new logs.LogGroup(this, 'Requests', {
+      retention: props.logRetention,
+      encryptionKey: props.logsKey,
+      removalPolicy: RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE,
+    });
+    const stage = new apigateway.CfnStage(this, 'Stage', {
+      apiId: api.ref,
+      stageName: '$default',
+      autoDeploy: true,
+      accessLogSettings: {
+        destinationArn: requests.logGroupArn,
+        format: JSON.stringify(ACCESS_LOG_FORMAT),
+      },
+      defaultRouteSettings: {
+        detailedMetricsEnabled: true,
+        throttlingRateLimit: props.throttle.rate,
+        throttlingBurstLimit: props.throttle.burst,
+      },
+    });
+    this.links.URL = api.attrApiEndpoint;
+    this.host = Fn.select(2, Fn.split('/', api.attrApiEndpoint));
+    this.mapped = { apiId: api.ref, stage: stage.ref };
+    new CfnOutput(this, 'Url', { value: api.attrApiEndpoint, description: 'URL of the API.' });
+    if (!this.authorizer && !props.signed) {
+      Validations.of(this).acknowledge({
+        id: 'AwsSolutions-APIG4',
+        reason: 'The design has no authentication at the gateway. The application authenticates callers if necessary.',
+      });
+    }
+  }
+
+  /** Adds the routes. Their targets can be created after the callers of the API. */
+  addRoutes(routes: Route[]): void {
+    const { api, link, authorizer, props } = this;
+    for (const { name, path, listenerArn, functionArn } of routes) {
       const integration = new apigateway.CfnIntegration(this, name, {
         apiId: api.ref,
         timeoutInMillis: props.timeoutMs,
@@ -88,39 +132,24 @@ export class Gateway extends Managed {
           action: 'lambda:InvokeFunction',
           functionName: functionArn,
           principal: 'apigateway.amazonaws.com',
-          sourceArn: 'arn:aws:execute-api:' + region + ':' + account + ':' + api.ref + '/*',
+          sourceArn: this.arns[0],
         });
       }
     }
-    const requests = new logs.LogGroup(this, 'Requests', {
-      retention: props.logRetention,
-      encryptionKey: props.logsKey,
-      removalPolicy: RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE,
-    });
-    const stage = new apigateway.CfnStage(this, 'Stage', {
-      apiId: api.ref,
-      stageName: '$default',
-      autoDeploy: true,
-      accessLogSettings: {
-        destinationArn: requests.logGroupArn,
-        format: JSON.stringify(ACCESS_LOG_FORMAT),
-      },
-      defaultRouteSettings: {
-        detailedMetricsEnabled: true,
-        throttlingRateLimit: props.throttle.rate,
-        throttlingBurstLimit: props.throttle.burst,
-      },
-    });
-    this.links.URL = api.attrApiEndpoint;
-    this.host = Fn.select(2, Fn.split('/', api.attrApiEndpoint));
-    this.mapped = { apiId: api.ref, stage: stage.ref };
-    new CfnOutput(this, 'Url', { value: api.attrApiEndpoint, description: 'URL of the API.' });
-    if (!authorizer && !props.signed) {
-      Validations.of(this).acknowledge({
-        id: 'AwsSolutions-APIG4',
-        reason: 'The design has no authentication at the gateway. The application authenticates callers if necessary.',
+  }
+
+  /** All callers share one policy in the stack of the API, where cdk-nag has a known name for its ARN. */
+  protected override attach(role: iam.Role, statement: iam.PolicyStatement): void {
+    if (!this.callers) {
+      const stack = Stack.of(this);
+      const arn = 'arn:aws:execute-api:' + stack.region + ':<AWS::AccountId>:<' + stack.getLogicalId(this.api) + '>/*';
+      this.callers = new iam.Policy(this, 'Callers', { statements: [statement] });
+      Validations.of(this.callers).acknowledge({
+        id: 'AwsSolutions-IAM5[Resource::' + arn + ']',
+        reason: 'Callers may use every method and path of this API.',
       });
     }
+    this.callers.attachToRole(role);
   }
 
   /** Adds a custom domain name. */

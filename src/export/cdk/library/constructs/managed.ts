@@ -54,7 +54,7 @@ export abstract class Managed extends Construct {
   static grant(role: iam.Role, grants: Grant[]): { id: string; reason: string }[] {
     for (const { on, actions } of grants) {
       if (actions.length === 0 || on.arns.length === 0) continue;
-      role.addToPolicy(new iam.PolicyStatement({ actions, resources: on.arns }));
+      on.attach(role, new iam.PolicyStatement({ actions, resources: on.arns }));
       if (on.key) {
         role.addToPolicy(new iam.PolicyStatement({ actions: ['kms:Decrypt', 'kms:GenerateDataKey'], resources: [on.key.keyArn] }));
       }
@@ -74,6 +74,11 @@ export abstract class Managed extends Construct {
         reason,
       })),
     );
+  }
+
+  /** Gives a role a statement about this service. */
+  protected attach(role: iam.Role, statement: iam.PolicyStatement): void {
+    role.addToPolicy(statement);
   }
 
   /** Exports a value to other stacks under a fixed name. */

@@ -152,7 +152,7 @@ export function allow(from: ec2.ISecurityGroup, to: ec2.ISecurityGroup, port: nu
   from.addEgressRule(to, ec2.Port.tcp(port), reason);
 }
 
-/** Allows connections from the network of another region. Rules cannot refer to its security groups. */
+/** Allows connections from all addresses of a network, for callers without a security group in this region. */
 export function allowFromNetwork(to: ec2.SecurityGroup, cidr: string, port: number, reason: string): void {
   to.addIngressRule(ec2.Peer.ipv4(cidr), ec2.Port.tcp(port), reason);
 }

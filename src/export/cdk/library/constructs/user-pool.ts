@@ -8,6 +8,8 @@ export interface UserPoolProps {
   /** Uses the Plus plan with threat protection. The Essentials plan costs less. */
   readonly threatProtection?: boolean;
   readonly tokenValidity: Duration;
+  /** True if sign-in and password resets need IAM credentials. */
+  readonly signed?: boolean;
   /** Creates a domain with sign-in pages, for load balancers. */
   readonly signInPages?: boolean;
   readonly deletionProtection: boolean;
@@ -29,7 +31,7 @@ export class UserPool extends Managed {
       mfaSecondFactor: { otp: true, sms: false },
       signInAliases: { email: true },
       autoVerify: { email: true },
-      accountRecovery: cognito.AccountRecovery.EMAIL_ONLY,
+      accountRecovery: props.signed ? cognito.AccountRecovery.NONE : cognito.AccountRecovery.EMAIL_ONLY,
       passwordPolicy: {
         minLength: 12,
         requireDigits: true,
@@ -41,7 +43,7 @@ export class UserPool extends Managed {
       removalPolicy: RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE,
     });
     const client = pool.addClient('Applications', {
-      authFlows: { userSrp: true },
+      authFlows: props.signed ? { adminUserPassword: true } : { userSrp: true },
       preventUserExistenceErrors: true,
       enableTokenRevocation: true,
       accessTokenValidity: props.tokenValidity,
@@ -50,6 +52,7 @@ export class UserPool extends Managed {
       disableOAuth: true,
     });
     this.pool = pool;
+    this.arns.push(pool.userPoolArn);
     if (props.signInPages) {
       // The ID of the client makes the domain unique among all accounts.
       this.domain = pool.addDomain('Domain', { cognitoDomain: { domainPrefix: 'sign-in-' + client.userPoolClientId } });
