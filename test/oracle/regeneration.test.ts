@@ -4,7 +4,8 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { exportArchitecture, reconcile } from '../../src/export/index.js';
 import { design } from '../export/design.js';
-import { filledIn } from './terraform/check.js';
+import { releasedManifest, sharded } from '../export/sharded.js';
+import { checkTerraform, filledIn } from './terraform/check.js';
 import { hasTerraform, terraformRun } from './terraform/run.js';
 
 const BEFORE = `
@@ -66,6 +67,28 @@ if (terraformIsHere) {
     expect([...done].filter(([, action]) => action === 'create').map(([address]) => address)).toEqual(
       expect.arrayContaining(['aws_vpc.west', 'aws_subnet.private["us-east-1c"]', 'aws_db_instance.copies_primary']),
     );
+  });
+
+  test.each([
+    ['a new folder', 0, '1 2 3 4 5 6 7 8 9 10 11'],
+    ['a folder of version 0.2', 11, '1 10 11 2 3 4 5 6 7 8 9'],
+    ['a folder of version 0.2 that gets a shard', 10, '1 10 2 3 4 5 6 7 8 9 11'],
+  ])('hosts, read replicas and passwords of shards have one order in %s', async (_, before, order) => {
+    const { files } = exportArchitecture(await sharded(11), 'terraform', before > 0 ? await releasedManifest(before) : null);
+    const { resources, plan } = await checkTerraform(files, 'build');
+    expect(plan.stderr).toBe('');
+    const task = resources.find(({ type }) => type === 'aws_ecs_task_definition')!;
+    const [container] = JSON.parse(task.values.container_definitions as string) as [Record<string, Record<string, string>[]>];
+    const variables = new Map([...container.environment!, ...container.secrets!].map((each) => [each.name, each.value ?? each.valueFrom]));
+    const shardsOf = (name: string): unknown[] =>
+      variables
+        .get(name)!
+        .split(',')
+        .map((text) => resources.find(({ values }) => values.address === text || values.arn === text)?.index?.split('-')[0]);
+    const shards = order.split(' ');
+    expect(shardsOf('ORDERS_HOSTS')).toEqual(shards);
+    expect([...new Set(shardsOf('ORDERS_READER_HOSTS'))]).toEqual(shards);
+    expect(shards.flatMap((__, position) => shardsOf(`ORDERS_${position + 1}_CREDENTIALS`))).toEqual(shards);
   });
 
   test('without the manifest, renamed components would be replaced', async () => {

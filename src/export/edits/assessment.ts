@@ -8,6 +8,7 @@ import { fixedSettings } from './fixed-settings.js';
 import { deployableStores, historyAfter, keysOf, withoutLastChange } from './history.js';
 import { lossesBetween, type DataLoss } from './losses.js';
 import { manualSteps } from './manual-steps.js';
+import { withShardOrder } from './released-shard-order.js';
 import { storesIn, withRemoved, type Tool } from './stores.js';
 
 /** Statements of the user about the deployment, as names of components. */
@@ -42,7 +43,7 @@ export function assess(architecture: Architecture, tool: Tool, last: PreviousExp
     const planned = plan(architecture, earlier);
     return { earlier, plan: planned, stores: storesIn(planned, tool) };
   };
-  let current = attempt(last);
+  let current = attempt(withShardOrder(last, architecture, tool));
   const known = [last, { ...current.plan.kept, stores: current.stores }];
   const keysFor = (component: string): Set<string> => {
     const keys = keysOf(component, known);

@@ -1,5 +1,6 @@
 import { isSameStore, type ExportedStore } from '../../clouds/aws/resources/exported-stores.js';
 import type { PlanNote } from '../../clouds/aws/resources/plan.js';
+import { shardOrder } from '../../clouds/aws/resources/shard-order.js';
 
 /** Notes on edits that lose no data, but need more than one deployment. */
 export function manualSteps(previous: readonly ExportedStore[], current: readonly ExportedStore[]): PlanNote[] {
@@ -13,6 +14,8 @@ export function manualSteps(previous: readonly ExportedStore[], current: readonl
 
 function stepsBetween({ key, type, settings: before }: ExportedStore, { settings: after }: ExportedStore): string[] {
   const growth = (name: 'shards' | 'brokers' | 'partitions'): number => (after[name] ?? 1) / (before[name] ?? after[name] ?? 1);
+  const had = shardOrder(before.shards ?? 1, before.sortedAsText ?? 0);
+  const has = shardOrder(after.shards ?? 1, after.sortedAsText ?? 0);
   // Limits of Kinesis: docs.aws.amazon.com/kinesis/latest/APIReference/API_UpdateShardCount.html
   const steps: (readonly [isNeeded: boolean, message: string])[] = [
     [
@@ -22,6 +25,10 @@ function stepsBetween({ key, type, settings: before }: ExportedStore, { settings
     [
       after.layout !== undefined && growth('shards') > 1,
       'Its new shards start empty. The application has to move their rows from the existing shards.',
+    ],
+    [
+      has.some((shard, position) => shard !== (had[position] ?? shard)),
+      `Its callers get the shards in the order ${has.join(', ')} instead of ${had.join(', ')}. Change the mapping of rows to positions in the same deployment.`,
     ],
     [
       before.migratedFrom === undefined && after.migratedFrom !== undefined,

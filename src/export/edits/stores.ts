@@ -1,6 +1,7 @@
 import { isSameStore, type ExportedStore, type StoreSettings, type StoreType } from '../../clouds/aws/resources/exported-stores.js';
 import type { ManagedPlan } from '../../clouds/aws/resources/managed-services.js';
 import type { CachePlan, DatabasePlan, Origin, Plan } from '../../clouds/aws/resources/plan.js';
+import { TWO_DIGITS } from '../../clouds/aws/resources/shard-order.js';
 
 export type Tool = 'terraform' | 'cdk';
 
@@ -24,7 +25,7 @@ function store({ key, component }: Origin, type: StoreType, region: string, sett
 }
 
 function databaseStore(plan: DatabasePlan, region: string): ExportedStore {
-  const { origin, engine, version, storage, layout, resharded, databaseName, follows } = plan;
+  const { origin, engine, version, storage, layout, resharded, databaseName, follows, sortedAsText } = plan;
   const type = engine === 'postgres' || engine === 'mysql' ? engine : 'sqlserver';
   return store(origin, type, region, {
     version,
@@ -35,6 +36,7 @@ function databaseStore(plan: DatabasePlan, region: string): ExportedStore {
     ...(databaseName !== null && { databaseName }),
     ...(type === 'sqlserver' && { enterprise: engine === 'sqlserver-ee' }),
     ...(follows && { source: follows.key }),
+    ...(Math.max(plan.shards.length, sortedAsText) >= TWO_DIGITS && { sortedAsText }),
   });
 }
 

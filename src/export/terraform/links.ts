@@ -2,10 +2,12 @@ import { kebab } from '../../clouds/aws/resources/names.js';
 import type { UsePlan } from '../../clouds/aws/resources/managed-services.js';
 import type { CachePlan, DatabasePlan, Dependency, RegionPlan, ServicePlan } from '../../clouds/aws/resources/plan.js';
 import type { ExternalCall } from '../../clouds/aws/resources/plan-parts.js';
+import { shardOrder } from '../../clouds/aws/resources/shard-order.js';
 import { externalVariable } from '../external-services.js';
 import { fromStep } from './cluster-migration.js';
 import { externalInputNames } from './external-services.js';
-import { expression, call, choice, forEach, list, object, ref, template, type Expression } from './hcl.js';
+import { expression, call, choice, object, ref, template, type Expression } from './hcl.js';
+import { primaryHosts, replicaHosts } from './database-hosts.js';
 import { arnsOf, linksOf } from './managed-links.js';
 import { statement } from './policy.js';
 import { keyArn } from './security.js';
@@ -95,11 +97,7 @@ function databasesOf({ databases, distant }: RegionPlan): DatabasePlan[] {
 function databaseVariables(region: RegionPlan, database: DatabasePlan): Variable[] {
   const { key, variablePrefix } = database.origin;
   const writeTarget = database.forwards ? database.follows : null;
-  const hosts = (label: string, many: boolean): Expression =>
-    many
-      ? call('join', ',', forEach(['instance'], ref(`aws_db_instance.${label}`), ref('instance.address')))
-      : ref(`aws_db_instance.${label}.address`);
-  const primaries = (of: string): Expression => hosts(`${of}_primary`, isSharded(database));
+  const primaries = (of: string): Expression => primaryHosts(database, of);
   return [
     {
       name: variableName(variablePrefix, 'hosts'),
@@ -111,7 +109,7 @@ function databaseVariables(region: RegionPlan, database: DatabasePlan): Variable
           {
             name: variableName(variablePrefix, 'reader_hosts'),
             // A small environment has no read replicas, so reads go to the primary.
-            value: call('coalesce', hosts(`${key}_replica`, true), primaries(key)),
+            value: call('coalesce', replicaHosts(database), primaries(key)),
           },
         ]
       : []),
@@ -138,9 +136,10 @@ export function secretsOf(scope: Scope, region: RegionPlan, caller: Caller): Sec
     }
     if (on !== 'database') return [];
     const database = databasesOf(region).find(({ origin }) => origin.key === key);
-    return (database?.shards ?? []).map((shard) => ({
-      name: variableName(database?.origin.variablePrefix ?? key, database && isSharded(database) ? `${shard}_credentials` : 'credentials'),
-      arn: database ? credentialsArn(scope, region, database, shard) : list([]),
+    if (!database) return [];
+    return shardOrder(database.shards.length, database.sortedAsText).map((shard, position) => ({
+      name: variableName(database.origin.variablePrefix, isSharded(database) ? `${position + 1}_credentials` : 'credentials'),
+      arn: credentialsArn(scope, region, database, shard),
     }));
   });
   const external = (caller.external ?? []).map((service) => ({

@@ -34,6 +34,8 @@ export interface StoreSettings {
   /** GiB */
   readonly storage?: number;
   readonly shards?: number;
+  /** The number of shards of a database that its callers get in the order of `shardOrder`. */
+  readonly sortedAsText?: number;
   readonly replicas?: number;
   readonly brokers?: number;
   readonly partitions?: number;
@@ -87,6 +89,7 @@ const within =
 const VALIDATORS: Readonly<Record<keyof StoreSettings, (value: unknown) => boolean>> = {
   storage: within(1, 65_536),
   shards: within(1, 500),
+  sortedAsText: within(0, 500),
   replicas: within(0, 5),
   brokers: within(1, 1000),
   partitions: within(1, 100_000),

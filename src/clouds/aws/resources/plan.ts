@@ -318,6 +318,8 @@ export interface DatabasePlan {
   readonly databaseName: string | null;
   /** The names of the shards: `1`, `2`, … An unsharded database has one. */
   readonly shards: readonly string[];
+  /** The number of shards that keep the order of an earlier export, for `shardOrder`. */
+  readonly sortedAsText: number;
   readonly layout: DatabaseLayout;
   /** True if it has changed between one shard and several since its first export. */
   readonly resharded: boolean;

@@ -2,6 +2,7 @@
 import type { PlanContext } from '../../../clouds/aws/resources/cloud-kind.js';
 import { noteKept } from '../../../clouds/aws/resources/kept-settings.js';
 import type { DatabasePlan } from '../../../clouds/aws/resources/plan.js';
+import { shardOrder, TWO_DIGITS } from '../../../clouds/aws/resources/shard-order.js';
 import type { View } from '../../../modelling/behaviour.js';
 import type { StoreSettings } from '../../../clouds/aws/resources/exported-stores.js';
 import { engineOf } from './engines/index.js';
@@ -57,6 +58,20 @@ export function layoutOf(
   const isSharded = shards > 1;
   const layout = previous.layout ?? (isSharded ? 'sharded' : readers > 0 ? 'replicated' : 'single');
   return { layout, resharded: previous.resharded === true || isSharded !== (layout === 'sharded') };
+}
+
+/** The number of shards that an earlier export has sorted as text. They keep their positions. */
+export function sortedAsTextOf(view: Database, context: PlanContext): number {
+  const { sortedAsText = 0 } = previousOf(view, context);
+  if (Math.min(view.shards, sortedAsText) >= TWO_DIGITS) {
+    const prefix = context.originOf(view.component).variablePrefix.toUpperCase();
+    noteKept(
+      view.component,
+      `the order ${shardOrder(view.shards, sortedAsText).join(', ')} of its shards in \`${prefix}_HOSTS\`, because the application finds its rows by position. \`${prefix}_N_CREDENTIALS\` belongs to the Nth host; up to version 0.2, it belonged to shard N`,
+      context,
+    );
+  }
+  return sortedAsText;
 }
 
 /** True if a database was a primary in the last export. RDS cannot turn it into a replica. */

@@ -13,7 +13,7 @@ import { isKind } from '../../../model/index.js';
 import type { DatabasePlan, Parameter } from '../../../clouds/aws/resources/plan.js';
 import { viewOf } from '../../../modelling/view.js';
 import { isDatabaseClass } from '../../../clouds/aws/resources/instance-classes.js';
-import { editionOf, grownStorage, layoutOf, wasPrimary, withoutDowngrade, previousOf } from './aws-edits.js';
+import { editionOf, grownStorage, layoutOf, sortedAsTextOf, wasPrimary, withoutDowngrade, previousOf } from './aws-edits.js';
 import { noteKept } from '../../../clouds/aws/resources/kept-settings.js';
 import type { RdsEngine } from './engine.js';
 import { engineOf } from './engines/index.js';
@@ -128,6 +128,7 @@ function planDatabase(view: Database, context: PlanContext): PlannedResource {
     // A follower has the users, databases and shards of its source.
     databaseName: databaseNameOf(first, context),
     shards: Array.from({ length: first.shards }, (_, index) => String(index + 1)),
+    sortedAsText: sortedAsTextOf(first, context),
     ...layoutOf(view, first.shards, readers, context),
     replicas: readers,
     multiAz,
