@@ -272,7 +272,7 @@ function addWriters(program: Command, runVerb: RunVerb): void {
     .argument('<target>', 'terraform, cdk, compose, kubernetes, monitoring, k6, mermaid, d2 or structurizr')
     .argument('<file>', 'architecture file')
     .requiredOption('-o, --output <folder>', 'folder to write to')
-    .option('--force', 'discard your edits, and overwrite files that are not from Spandrel')
+    .option('--force', 'discard your edits, and overwrite files of other programs or designs')
     .addOption(new Option('--conflict-markers', 'write both versions of lines that you and the export have changed').conflicts('force'))
     .option('--keep-data', 'write nothing if a deployment would destroy stored data')
     .option('--accept-loss <components>', 'these components may lose their data; separate them with commas', commaList)

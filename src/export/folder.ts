@@ -1,5 +1,6 @@
 import type { PreviousExport } from '../clouds/aws/resources/previous-export.js';
 import type { ExportFile, ExportFolder } from './files.js';
+import { ownerOf, type DesignFile } from './folder-owner.js';
 import { completed, MANIFEST, newerManifest, otherEnvironment, pathsIn } from './manifest.js';
 import { isSafePath } from './paths.js';
 import { pathsToRead, reconcile, type ReconcileOptions, type Reconciliation } from './reconcile.js';
@@ -18,7 +19,9 @@ export interface Comparison extends Reconciliation {
   readonly current: ReadonlyMap<string, string>;
 }
 
-export interface Options<E = never> extends Omit<ReconcileOptions, 'kept' | 'environment'> {
+export interface Options<E = never> extends Omit<ReconcileOptions, 'kept' | 'environment' | 'design'> {
+  /** Undefined for a text without a file, which can be that of any design. */
+  readonly design?: DesignFile | undefined;
   /** Decides whether the files are written. */
   readonly mayWrite: (comparison: Comparison, exported: E) => boolean;
 }
@@ -39,6 +42,9 @@ export async function exportInto<E extends Exportable>(
     const previous = await folder.read(MANIFEST);
     const newer = newerManifest(previous);
     if (newer !== null) throw new ExportRefused(newer);
+    const owner = options.design && !options.force ? await ownerOf(previous, options.design) : null;
+    if (owner?.is === 'other')
+      throw new ExportRefused(`this folder belongs to ${owner.name}; choose another folder for ${options.source ?? 'this design'}`);
     const exported = await make(completed(previous, await textsOf(folder, pathsIn(previous))));
     const refusal = otherEnvironment(previous, exported.environment);
     if (refusal !== null) throw new ExportRefused(refusal);
@@ -64,7 +70,7 @@ async function compare(
   options: Options,
 ): Promise<Comparison> {
   const current = await textsOf(folder, pathsToRead(files, previous));
-  return { ...reconcile(files, previous, current, { ...options, kept, environment }), current };
+  return { ...reconcile(files, previous, current, { ...options, design: options.design?.path, kept, environment }), current };
 }
 
 async function textsOf(folder: ExportFolder, paths: readonly string[]): Promise<Map<string, string>> {

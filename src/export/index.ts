@@ -16,6 +16,7 @@ import type { DataLoss } from './edits/losses.js';
 export type { ExportFile, ExportFolder } from './files.js';
 export { isSafePath } from './paths.js';
 export { exportInto, type Comparison } from './folder.js';
+export type { DesignFile } from './folder-owner.js';
 export { MANIFEST } from './manifest.js';
 export { isMergeable, pathsToRead, reconcile, type Conflict } from './reconcile.js';
 export type { Decisions } from './edits/assessment.js';

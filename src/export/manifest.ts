@@ -25,6 +25,8 @@ export interface WrittenFile {
 export interface Written {
   /** The name of the architecture's file. */
   readonly source: string;
+  /** The path of that file from the folder. Version 0.2 did not store it. */
+  readonly design: string | undefined;
   /** The environment of the design. Undefined for the base design. */
   readonly environment: string | undefined;
   /** Names that the next export uses again. */
@@ -38,10 +40,11 @@ export function manifestText(written: Written, next: Written | null = null): str
 }
 
 /** Texts are stored as lines, so that version control shows and merges their changes. */
-function valueOf({ source, environment, kept, files }: Written, isNext: boolean): object {
+function valueOf({ source, design, environment, kept, files }: Written, isNext: boolean): object {
   const entries = [...files].sort(([a], [b]) => (a < b ? -1 : 1));
   return {
     source,
+    design,
     environment,
     ...(kept ? { kept } : {}),
     files: entries.map(([path, { sha256: hash, text, merged }]) => ({
@@ -72,6 +75,12 @@ export function otherEnvironment(manifest: string | null, environment: string | 
   return `the folder has the export of ${named(environmentIn(owner))}; choose another folder for ${named(environment)}`;
 }
 
+/** The file of the design that was exported last, also by an interrupted export. */
+export function designIn(manifest: string | null): Pick<Written, 'source' | 'design'> {
+  const value = parsed(manifest);
+  return sourceIn(field(value, 'next') ?? value);
+}
+
 /** True if a manifest exists but cannot be read, as after an interrupted write of version 0.1. */
 export function isDamaged(manifest: string | null): boolean {
   return manifest !== null && parsed(manifest) === null;
@@ -93,7 +102,7 @@ export function writtenBy(manifest: string | null, current: ReadonlyMap<string, 
     if (!files.has(path) || isWritten(next, current.get(path))) files.set(path, next);
   // A text that was changed in the manifest would be a wrong base for a merge.
   for (const [path, file] of files) if (file.text !== null && digest(file.text) !== file.sha256) files.set(path, { ...file, text: null });
-  return { source: sourceIn(value), environment: environmentIn(value), kept: keptOf(value), files };
+  return { ...sourceIn(value), environment: environmentIn(value), kept: keptOf(value), files };
 }
 
 function isWritten({ sha256: hash, merged }: WrittenFile, present: string | undefined): boolean {
@@ -116,9 +125,7 @@ export function completed(manifest: string | null, current: ReadonlyMap<string, 
   if (next === undefined) return manifest;
   const [before, after] = [filesIn(value), filesIn(next)];
   const isComplete = [...after].every(([path, file]) => file.sha256 === before.get(path)?.sha256 || isWritten(file, current.get(path)));
-  return isComplete
-    ? manifestText({ source: sourceIn(next), environment: environmentIn(next), kept: keptOf(next), files: after })
-    : manifest;
+  return isComplete ? manifestText({ ...sourceIn(next), environment: environmentIn(next), kept: keptOf(next), files: after }) : manifest;
 }
 
 function keptOf(value: unknown): PreviousExport | null {
@@ -126,9 +133,10 @@ function keptOf(value: unknown): PreviousExport | null {
   return kept === undefined ? null : readPreviousExport(kept);
 }
 
-function sourceIn(value: unknown): string {
+function sourceIn(value: unknown): Pick<Written, 'source' | 'design'> {
   const source = field(value, 'source');
-  return typeof source === 'string' ? source : '';
+  const design = field(value, 'design');
+  return { source: typeof source === 'string' ? source : '', design: typeof design === 'string' ? design : undefined };
 }
 
 function environmentIn(value: unknown): string | undefined {

@@ -1,6 +1,8 @@
 import * as vscode from 'vscode';
 import type { ExportFolder } from '../export/files.js';
+import type { DesignFile } from '../export/folder-owner.js';
 import { comparableText } from '../files/encoding.js';
+import { fileName } from './documents.js';
 import { platform } from './platform.js';
 import { isMissing, save } from './save.js';
 
@@ -34,6 +36,40 @@ export function exportFolder(folder: vscode.Uri): ExportFolder {
       await vscode.workspace.fs.delete(uriOf(path), { useTrash: false });
     },
   };
+}
+
+/** The file of a design, as seen from its export folder. */
+export function designFile(design: vscode.Uri, folder: vscode.Uri): DesignFile {
+  const isNear = design.scheme === folder.scheme && design.authority === folder.authority;
+  const statOf = (uri: vscode.Uri): Thenable<vscode.FileStat | null> =>
+    vscode.workspace.fs.stat(uri).then(
+      (stat) => stat,
+      () => null,
+    );
+  return {
+    path: isNear ? relativePath(folder, design) : undefined,
+    identify: async (path) => {
+      const uri = vscode.Uri.joinPath(folder, path);
+      const found = await statOf(uri);
+      if (!found) return 'missing';
+      if (uri.toString() === design.toString()) return 'same';
+      // A linked folder or another case gives one file several paths, and VS Code does not resolve them.
+      const own = isNear && fileName(uri).toLowerCase() === fileName(design).toLowerCase() ? await statOf(design) : null;
+      return own?.ctime === found.ctime && own.mtime === found.mtime && own.size === found.size ? 'same' : 'other';
+    },
+  };
+}
+
+function relativePath(folder: vscode.Uri, file: vscode.Uri): string {
+  const partsOf = ({ path }: vscode.Uri): string[] =>
+    path
+      .replace(/^\/[A-Z]:/, (drive) => drive.toLowerCase())
+      .split('/')
+      .filter((part) => part !== '');
+  const from = partsOf(folder);
+  const to = partsOf(file);
+  const shared = to.findIndex((part, index) => part !== from[index]);
+  return [...from.slice(shared).map(() => '..'), ...to.slice(shared)].join('/');
 }
 
 /** Text of a file in the folder; null when it does not exist. Rejects symbolic links. */

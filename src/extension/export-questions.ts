@@ -9,6 +9,8 @@ export function lossText({ component, message, protection, migration }: Exported
   return `Data loss in ${component}: ${message} ${protection} ${migration}`;
 }
 
+const KEEP = 'Do Not Export';
+
 /** Shows losses and warnings. Returns `continue`, a decision that needs another export, or undefined when the user cancels. */
 export async function askAboutDeployment({ losses, warnings }: Exported): Promise<Decisions | 'continue' | undefined> {
   if (losses.length === 0 && warnings.length === 0) return 'continue';
@@ -23,9 +25,14 @@ export async function askAboutDeployment({ losses, warnings }: Exported): Promis
     ...warnings.map(({ component, message }) => `${component}: ${message}`),
     ...(lost.length > 0 ? ['Each export reports a loss until you accept it.'] : []),
   ].join('\n\n');
-  const buttons = ['Continue', ...(lost.length > 0 ? ['Accept Loss…'] : []), ...(affected.length > 0 ? ['Not Deployed…'] : [])];
+  const buttons = [
+    // The first button is the default. VS Code moves a button that replaces Cancel, so the safe one is an ordinary button.
+    ...(lost.length > 0 ? [KEEP, 'Export Anyway', 'Accept Loss…'] : ['Continue']),
+    ...(affected.length > 0 ? ['Not Deployed…'] : []),
+  ];
   const answer = await vscode.window.showWarningMessage(question, { modal: true, detail }, ...buttons);
-  if (answer === undefined || answer === 'Continue') return answer && 'continue';
+  if (answer === undefined || answer === KEEP) return undefined;
+  if (answer === 'Continue' || answer === 'Export Anyway') return 'continue';
   const isAccepted = answer === 'Accept Loss…';
   const chosen = await vscode.window.showQuickPick(isAccepted ? lost : affected, {
     canPickMany: true,

@@ -4,7 +4,8 @@ import { counted } from '../model/index.js';
 import { exportInto, type Comparison, type Options } from '../export/folder.js';
 import { EXPORT } from '../server/protocol.js';
 import { fileName } from './documents.js';
-import { exportFolder } from './export-folder.js';
+import { browse, pickFolder, rememberFolder, type Destination } from './export-destination.js';
+import { designFile, exportFolder } from './export-folder.js';
 import { askAboutDeployment, askAboutFiles, lossText } from './export-questions.js';
 import { platform } from './platform.js';
 import type { Proposals } from './proposals.js';
@@ -39,10 +40,6 @@ export interface ExportOutcome {
 /** Exports the design into a folder. */
 type Run = (folder: vscode.Uri, options: Options<Exported> & { readonly decisions: Decisions }) => ReturnType<typeof exportInto<Exported>>;
 
-/** The folder of the last export of each document, environment and target in this window. */
-const lastFolders = new Map<string, vscode.Uri>();
-const keyOf = ({ uri }: vscode.TextDocument, target: Target, environment = ''): string => `${target} ${environment} ${uri.toString()}`;
-
 /** Exports an architecture into a folder. Returns undefined when it has errors or the user cancels. */
 export async function exportArchitecture(
   document: vscode.TextDocument,
@@ -54,16 +51,14 @@ export async function exportArchitecture(
   const request = { uri: document.uri.toString(), target };
   // Errors in the design are reported before the folder is requested.
   const first = await server.request(EXPORT, { ...request, previous: null });
-  const parsedArgument = v.safeParse(Argument, argument);
-  const folder = parsedArgument.success
-    ? parsedArgument.output.folder
-    : first.ok
-      ? await pickFolder(document, target, first.environment)
-      : undefined;
   if (!first.ok) {
     void vscode.window.showWarningMessage(first.error);
     return undefined;
   }
+  const name = first.environment === undefined ? target : `${target}-${first.environment}`;
+  const destination: Destination = { design: document.uri, name, title: TITLES[target] };
+  const parsedArgument = v.safeParse(Argument, argument);
+  const folder = parsedArgument.success ? parsedArgument.output.folder : await pickFolder(destination);
   if (!folder) return undefined;
   const run: Run = (into, { decisions, mayWrite, ...options }) =>
     exportInto(
@@ -74,11 +69,11 @@ export async function exportArchitecture(
         if (!exported.ok) throw new Error(exported.error);
         return exported;
       },
-      { ...options, source: fileName(document.uri), mayWrite },
+      { ...options, source: fileName(document.uri), design: designFile(document.uri, into), mayWrite },
     );
   if (parsedArgument.success) return exportSilently(run, folder);
-  const outcome = await exportWithQuestions(run, folder, target, proposals);
-  if (outcome && outcome.written.length > 0) lastFolders.set(keyOf(document, target, first.environment), outcome.folder);
+  const outcome = await exportWithQuestions(run, folder, destination, proposals);
+  if (outcome && outcome.written.length > 0) rememberFolder(destination, outcome.folder);
   return outcome;
 }
 
@@ -92,12 +87,12 @@ async function exportSilently(run: Run, folder: vscode.Uri): Promise<ExportOutco
 async function exportWithQuestions(
   run: Run,
   folder: vscode.Uri,
-  target: Target,
+  destination: Destination,
   proposals: Proposals,
   decisions: Decisions = {},
 ): Promise<ExportOutcome | undefined> {
   const again = (into: vscode.Uri, decided: Decisions): Promise<ExportOutcome | undefined> =>
-    exportWithQuestions(run, into, target, proposals, decided);
+    exportWithQuestions(run, into, destination, proposals, decided);
   const preview = await run(folder, { decisions, mayWrite: () => false });
   const decided = await askAboutDeployment(preview.exported);
   if (decided === undefined) return outcomeOf(folder, preview.comparison, false);
@@ -109,14 +104,14 @@ async function exportWithQuestions(
   const answer = await askAboutFiles(nameOf(folder), preview.comparison, (paths) => {
     const texts = new Map([...preview.exported.files, ...preview.comparison.write].map(({ path, text }) => [path, text]));
     return proposals.show(
-      TITLES[target],
+      destination.title,
       folder,
       paths.map((path) => ({ path, text: texts.get(path) ?? '' })),
     );
   });
   if (answer === undefined) return outcomeOf(folder, preview.comparison, false);
   if (answer === 'another folder') {
-    const other = await browse(folder, target);
+    const other = await browse(folder, destination);
     return other && again(other, {});
   }
   // The design and the files can change while a question is open. The answers do not cover new losses and conflicts.
@@ -151,43 +146,6 @@ function hasNoConflicts({ conflicts }: Comparison): boolean {
 function outcomeOf(folder: vscode.Uri, { write, unchanged, conflicts, marked }: Comparison, isWritten: boolean): ExportOutcome {
   const written = isWritten ? write.map(({ path }) => path) : [];
   return { folder, written, unchanged, conflicts: [...conflicts, ...marked].map(({ path }) => path) };
-}
-
-/** Asks for the target folder. The default is that of the last export, or else a separate folder, never the one with the architecture files. */
-async function pickFolder(document: vscode.TextDocument, target: Target, environment?: string): Promise<vscode.Uri | undefined> {
-  const home = vscode.workspace.getWorkspaceFolder(document.uri) ?? vscode.workspace.workspaceFolders?.[0];
-  const base = document.uri.scheme === 'untitled' ? home?.uri : vscode.Uri.joinPath(document.uri, '..');
-  const last = lastFolders.get(keyOf(document, target, environment));
-  const defaultFolder =
-    last ?? (base && vscode.Uri.joinPath(base, 'infra', environment === undefined ? target : `${target}-${environment}`));
-  if (defaultFolder) {
-    const label = vscode.workspace.asRelativePath(defaultFolder, false);
-    const chosen = await vscode.window.showQuickPick(
-      [
-        {
-          label: `$(folder) ${label}`,
-          description: last ? 'the folder of the last export' : 'a separate folder for this export',
-          folder: defaultFolder,
-        },
-        { label: '$(folder-opened) Another folder…', description: '', folder: null },
-      ],
-      { title: TITLES[target], placeHolder: 'Select the target folder' },
-    );
-    if (!chosen) return undefined;
-    if (chosen.folder) return chosen.folder;
-  }
-  return browse(home?.uri, target);
-}
-
-async function browse(start: vscode.Uri | undefined, target: Target): Promise<vscode.Uri | undefined> {
-  const picked = await vscode.window.showOpenDialog({
-    canSelectFiles: false,
-    canSelectFolders: true,
-    ...(start ? { defaultUri: start } : {}),
-    title: `${TITLES[target]}: Folder`,
-    openLabel: 'Export Here',
-  });
-  return picked?.[0];
 }
 
 function summary(folder: vscode.Uri, { write, merged, marked, unchanged, stale }: Comparison): string {

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { ROOT } from '../support/bundle.js';
@@ -134,5 +134,47 @@ describe('export', () => {
       exit: 64,
       err: expect.stringContaining('did you mean terraform?') as string,
     });
+  });
+});
+
+describe('the folder of a design', () => {
+  const TICKETS = 'users u  app_server api  sql_database seats  u -> api -> seats';
+  const OTHER = 'users u  app_server web  u -> web';
+  const FILES = { 'a/tickets.arch': TICKETS, 'a/blog.arch': OTHER, 'b/wiki.arch': OTHER, 'b/tickets.arch': OTHER };
+
+  test.each(['terraform', 'cdk', 'compose', 'kubernetes', 'd2'])('is refused to other designs in %s', async (target) => {
+    const { spandrel, cwd } = workspace(FILES);
+    await spandrel(`export ${target} a/tickets.arch -o out`);
+    const manifest = (): string => readFileSync(path.join(cwd, 'out/.spandrel.json'), 'utf8');
+    const before = manifest();
+    for (const [file, owner] of Object.entries({
+      'a/blog.arch': 'tickets.arch',
+      'b/wiki.arch': 'tickets.arch',
+      'b/tickets.arch': '../a/tickets.arch',
+    })) {
+      const { exit, err } = await spandrel(`export ${target} ${file} -o out`);
+      expect(err).toContain(`out: this folder belongs to ${owner};`);
+      expect(err).not.toContain('data loss');
+      expect(exit).toBe(64);
+    }
+    expect(manifest()).toBe(before);
+    expect((await spandrel(`export ${target} a/blog.arch -o out --force`)).exit).toBe(0);
+  });
+
+  test.each(['0.1', '0.1-e3e60a75'])('is recognised by a manifest of version %s', async (version) => {
+    const manifest = readFileSync(path.join(ROOT, 'test/compatibility', version, 'project/terraform/.spandrel.json'), 'utf8');
+    const { spandrel } = workspace({ ...FILES, 'a/site.arch': TICKETS, 'a/infra/tf/.spandrel.json': manifest });
+    for (const file of ['a/blog.arch', 'b/wiki.arch'])
+      expect((await spandrel(`export terraform ${file} -o a/infra/tf`)).err).toContain('this folder belongs to site.arch');
+    expect((await spandrel('export terraform a/site.arch -o a/infra/tf')).exit).toBe(0);
+  });
+
+  test('stays with it when it is renamed or read from standard input', async () => {
+    const { spandrel, cwd } = workspace(FILES);
+    await spandrel('export terraform a/tickets.arch -o out');
+    renameSync(path.join(cwd, 'a/tickets.arch'), path.join(cwd, 'a/events.arch'));
+    expect((await spandrel('export terraform a/events.arch -o out --keep-data')).exit).toBe(0);
+    expect((await spandrel('export terraform - -o out --keep-data', TICKETS)).exit).toBe(0);
+    expect((await spandrel('export terraform a/blog.arch -o out')).err).toContain('this folder belongs to events.arch');
   });
 });

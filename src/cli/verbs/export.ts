@@ -13,6 +13,7 @@ import {
   type Comparison,
 } from '../../export/index.js';
 import { LOCK_HOLDER } from '../../files/lock-holder.js';
+import { designFile } from '../export-design.js';
 import { exportFolder } from '../export-folder.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { printExport, printWarnings } from '../output/export-report.js';
@@ -39,6 +40,7 @@ export async function exportTo(target: string, file: string, options: ExportOpti
     force: options.force === true,
     markers: options.conflictMarkers === true,
     source: path.basename(file === '-' ? 'stdin.arch' : file),
+    design: file === '-' ? undefined : designFile(path.resolve(host.cwd, file), path.resolve(host.cwd, options.output)),
     mayWrite: (comparison, exported) => mayWrite(comparison, exported, options),
   }).catch((error: unknown) => {
     throw error instanceof ExportRefused ? new CommandError(`${options.output}: ${error.message}`) : error;

@@ -106,6 +106,26 @@ test('a second export offers the last folder, and merges an edit during its conf
   expect(readFileSync(generated, 'utf8')).toMatch(/\? 1 : 3\n[\s\S]*# Mine\n$/);
 });
 
+test('the export of a second design gets its own folder, and is refused that of the first', async () => {
+  const manifest = (folder: string): string => readFileSync(path.join(code.folder, 'infra', folder, '.spandrel.json'), 'utf8');
+  const before = manifest('terraform');
+  writeFileSync(path.join(code.folder, 'blog.arch'), 'app_server blog\n');
+  await code.open('blog.arch');
+  await code.command('Spandrel: Export to Terraform…');
+  await code.entry('Another folder').click();
+  await code.answer('Export to Terraform: Folder', path.join(code.folder, 'infra', 'terraform'));
+  await code.page.locator('.monaco-dialog-box').getByText('This folder belongs to first.arch.').waitFor();
+  await code.page.screenshot({ path: '/tmp/exports-h/1.png' });
+  await code.page.keyboard.press('Enter');
+  await code.entry('infra/blog-terraform').waitFor();
+  await code.page.screenshot({ path: '/tmp/exports-h/2.png' });
+  await code.page.keyboard.press('Enter');
+  await code.page.locator('.notification-toast', { hasText: 'written to infra/blog-terraform' }).waitFor();
+  await code.pageWith('.markdown-body h1');
+  expect(manifest('blog-terraform')).toContain('"design": "../../blog.arch"');
+  expect(manifest('terraform')).toBe(before);
+});
+
 /** Changes first.arch, and exports it up to the first dialog. `shown` is a part of the new text. */
 async function exportEdited(edit: (text: string) => string, shown: string): Promise<Locator> {
   const design = path.join(code.folder, 'first.arch');
@@ -125,6 +145,11 @@ test('an export announces a loss, and opens a conflict in the merge editor', asy
     'replicas: 4',
   );
   await dialog.getByText('would be replaced by an empty DocumentDB cluster').waitFor();
+  await code.page.screenshot({ path: '/tmp/exports-h/3.png' });
+  expect(await dialog.locator(':focus').textContent()).toBe('Do Not Export');
+  await code.page.keyboard.press('Enter');
+  await dialog.waitFor({ state: 'hidden' });
+  await exportEdited((text) => text, 'replicas: 4');
   await dialog.getByRole('button', { name: 'Accept Loss…' }).click();
   await code.page.locator('.quick-input-list .monaco-list-row').first().click();
   await code.page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();

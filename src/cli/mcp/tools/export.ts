@@ -4,6 +4,7 @@ import { flowDetailOf, graphOf, isNotation, NOTATIONS, onlyFlow, SEQUENCE_FORMAT
 import { exportArchitecture, exportInto, ExportRefused, type Exported, type ExportFolder } from '../../../export/index.js';
 import { LOCK_HOLDER } from '../../../files/lock-holder.js';
 import { didYouMean } from '../../did-you-mean.js';
+import { designFile } from '../../export-design.js';
 import { exportFolder } from '../../export-folder.js';
 import { CommandError } from '../../host.js';
 import { CONFLICT_CAUSES } from '../../output/export-report.js';
@@ -32,7 +33,7 @@ export async function exportDesign(input: Input<'export'>, workspace: Workspace)
   const { exported, summary } =
     input.folder === undefined
       ? { exported: make(null), summary: 'Nothing was written; `folder` writes the files, and `show` returns one.' }
-      : await write(make, input.folder, path.posix.basename(workspace.label(draft.uri)), workspace);
+      : await write(make, input.folder, path.posix.basename(workspace.label(draft.uri)), input.file, workspace);
   const { files, notes } = exported;
   const shown = input.show === undefined ? (files.length === 1 ? files[0] : undefined) : files.find((file) => file.path === input.show);
   const size = JSON.stringify(shown?.text ?? '').length / TEXT_SHARE;
@@ -87,12 +88,14 @@ async function write(
   make: (previous: string | null) => Exported,
   name: string,
   source: string,
+  file: string | undefined,
   workspace: Workspace,
 ): Promise<{ exported: Exported; summary: string }> {
   const folder = await workspace.inside(workspace.resolve(name), name);
   const { exported, comparison } = await exportInto(confined(folder, workspace), LOCK_HOLDER, make, {
     force: false,
     source,
+    design: file === undefined ? undefined : designFile(workspace.resolve(file), workspace.resolve(name)),
     mayWrite: ({ conflicts }, { losses }) => conflicts.length + losses.length === 0,
   }).catch((error: unknown) => {
     throw error instanceof ExportRefused ? new CommandError(`${name}: ${error.message}`) : error;
