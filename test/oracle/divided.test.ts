@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { checkTypes, synthesise, writeProject, type Synthesis } from './cdk/check.js';
 import { cloudFormationFacts } from './cdk/facts.js';
-import { MESSAGES, WATCHED } from './managed-designs.js';
+import { CLOSED, MESSAGES, WATCHED } from './managed-designs.js';
 import { toProve } from './proven.js';
 import { estate } from '../bench/estate.mjs';
 import { design, example } from '../export/design.js';
@@ -19,6 +19,7 @@ const { catalogue } = await example('shop.arch');
 const designs: readonly (readonly [string, Architecture])[] = [
   ['messages', await design(MESSAGES)],
   ['watched', await design(WATCHED)],
+  ['closed', await design(CLOSED)],
   ['everything', await design(everything(catalogue, 0))],
 ];
 const SIZE = 300;

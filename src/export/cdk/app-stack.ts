@@ -33,7 +33,7 @@ import { mountPath, mountsOf } from '../file-system-mounts.js';
 import { hasData } from './data-stack.js';
 import { lastDataStack, lastNetworkStack } from './stack-parts.js';
 import { remoteDatabaseName } from './peerings.js';
-import { camel, sourceComment, pascal, printStack, rootsOf, tagged, sourceLocation, type Scope } from './scope.js';
+import { camel, sourceComment, pascal, printStack, tagged, sourceLocation, unpackNetwork, type Scope } from './scope.js';
 import { takesOver, tasks } from './environment-size.js';
 import { scalingStatements } from './scaling.js';
 import { signInStatements } from './sign-in.js';
@@ -92,10 +92,7 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
     ...domains.flatMap((domain) => recordStatements(scope, region, domain)),
     ...alarmStatements(scope, region),
   ];
-  // The project does not compile with an unused name.
-  const used = new Set(statements.flatMap((statement) => ('value' in statement ? rootsOf(statement.value) : [])));
-  const fromNetwork = ['groups', 'network'].filter((name) => used.has(name));
-  const body = [unpack(['config'], 'props'), ...(fromNetwork.length > 0 ? [unpack(fromNetwork, 'props.network')] : []), ...statements];
+  const body = [unpack(['config'], 'props'), ...unpackNetwork(statements), ...statements];
   return printStack({
     path: `${scope.folder(region)}/app-stack.ts`,
     name: 'AppStack',

@@ -4,26 +4,12 @@ import type { ManagedPlan } from '../../clouds/aws/resources/managed-services.js
 import { versionLine } from '../engine-version.js';
 import type { ExportFile } from '../files.js';
 import { smallClass, smallNode } from '../small-environment.js';
-import {
-  assign,
-  call,
-  comment,
-  constant,
-  GAP,
-  inline,
-  create,
-  object,
-  path,
-  unpack,
-  type Code,
-  type Given,
-  type Statement,
-} from './code.js';
+import { assign, call, comment, constant, GAP, inline, create, object, path, type Code, type Given, type Statement } from './code.js';
 import { constructOf, managedName, storeCode, storeIn, storePath, storesOf } from './managed.js';
 import { dataIn, dataParts, partName, lastNetworkStack } from './stack-parts.js';
 import { callingRegions } from './peerings.js';
 import { followerOf, needsSource, replicaBuckets, secretCopy, sourceClasses, sourceType } from './recovery.js';
-import { acknowledge, camel, sourceComment, pascal, printStack, tagged, sourceLocation, type Scope } from './scope.js';
+import { acknowledge, camel, sourceComment, pascal, printStack, tagged, sourceLocation, unpackNetwork, type Scope } from './scope.js';
 import { bySize } from './environment-size.js';
 
 /** True if a region has anything for the stack `data`. */
@@ -63,7 +49,6 @@ function dataStack(scope: Scope, region: RegionPlan, part: number, more: number 
   const network = lastNetworkStack(scope, region);
   const isolated: Code = inline([['subnetGroupName', 'isolated']]);
   const body: Statement[] = [
-    unpack([...caches, ...databases, ...made].some(({ port }) => port !== null) ? ['groups', 'network'] : ['network'], 'props.network'),
     ...(follower && replicatesSecrets(contents)
       ? [
           comment('Imported by its ARN: the key construct would change the key policy, which is in another stack.'),
@@ -195,7 +180,7 @@ function dataStack(scope: Scope, region: RegionPlan, part: number, more: number 
       ['TAGS', `${scope.pathToLib(region)}tags`],
       ['tag', `${scope.pathToLib(region)}tags`],
     ]),
-    body,
+    body: [...unpackNetwork(body), ...body],
   });
 }
 

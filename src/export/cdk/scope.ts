@@ -1,7 +1,7 @@
 import { kebab } from '../../clouds/aws/resources/names.js';
 import type { DomainPlan, Origin, Plan, RegionPlan } from '../../clouds/aws/resources/plan.js';
 import type { ExportFile } from '../files.js';
-import { call, comment, constant, create, method, object, path, perform, type Code, type Statement } from './code.js';
+import { call, comment, constant, create, method, object, path, perform, unpack, type Code, type Statement } from './code.js';
 import { commentText, printStatements, WIDTH } from './print.js';
 
 /** The name of a property or constant: `order_items` → `orderItems`. */
@@ -214,7 +214,7 @@ function byName(a: string, b: string): number {
 }
 
 /** First names of the paths in an expression. */
-export function rootsOf(code: Code): string[] {
+function rootsOf(code: Code): string[] {
   switch (code.is) {
     case 'literal':
       return [];
@@ -233,4 +233,11 @@ export function rootsOf(code: Code): string[] {
     case 'choice':
       return [code.when, code.then, code.otherwise].flatMap(rootsOf);
   }
+}
+
+/** Declares the parts of the network stack that some statements use. The project does not compile with an unused name. */
+export function unpackNetwork(statements: readonly Statement[]): Statement[] {
+  const used = new Set(statements.flatMap((statement) => ('value' in statement ? rootsOf(statement.value) : [])));
+  const names = ['groups', 'network'].filter((name) => used.has(name));
+  return names.length > 0 ? [unpack(names, 'props.network')] : [];
 }
