@@ -11,9 +11,9 @@ const OPENINGS = {
     /internal += false/,
     /authorization_type += "(?!AWS_IAM)/,
     /resource "aws_(?:cloudfront_distribution|route53_zone|lambda_function_url|cognito_user_pool_domain)"/,
-    /resource "aws_cognito_user_pool" (?![^]*allow_admin_create_user_only = true)/,
-    /resource "aws_opensearch_domain" (?![^]*vpc_options)/,
-    /resource "aws_s3_bucket" "x" (?![^]*"aws_s3_bucket_public_access_block" "x")/,
+    /resource "aws_cognito_user_pool" (?![\s\S]*allow_admin_create_user_only = true)/,
+    /resource "aws_opensearch_domain" (?![\s\S]*vpc_options)/,
+    /resource "aws_s3_bucket" "x" (?![\s\S]*"aws_s3_bucket_public_access_block" "x")/,
     /ALLOW_USER_\w+|verified_email/,
     /(?:publicly_accessible|assign_public_ip|map_public_ip_on_launch) += true/,
   ],
@@ -29,7 +29,8 @@ const OPENINGS = {
 type Target = keyof typeof OPENINGS;
 const TARGETS = Object.keys(OPENINGS) as Target[];
 
-const textOf = ({ files }: Exported): string => files.flatMap(({ path, text }) => (/\.(?:md|example)$|^tests?\//.test(path) ? [] : [text])).join('\n');
+const textOf = ({ files }: Exported): string =>
+  files.flatMap(({ path, text }) => (/\.(?:md|example)$|^tests?\//.test(path) ? [] : [text])).join('\n');
 const exported = async (text: string, target: ExportTarget): Promise<Exported> => exportArchitecture(await design(text), target);
 
 async function openings(text: string): Promise<string[]> {
@@ -106,8 +107,10 @@ describe('The callers of a private component', () => {
     async (more) => {
       const terraform = textOf(await exported(refunds(more), 'terraform'));
       expect(terraform.match(/authorization_type += .*/g)).toEqual(['authorization_type = "AWS_IAM"']);
-      expect(terraform).toMatch(/execute-api:Invoke.*\s+Resource += .*aws_apigatewayv2_api\.inner\.execution_arn/);
-      expect(textOf(await exported(refunds(more), 'cdk'))).toMatch(/new Gateway\([^]*new Service\([^;]*execute-api:Invoke[^]*\.addRoutes/);
+      expect(terraform).toMatch(/execute-api:Invoke.*\n +Resource += .*aws_apigatewayv2_api\.inner\.execution_arn/);
+      expect(textOf(await exported(refunds(more), 'cdk'))).toMatch(
+        /new Gateway\([\s\S]*new Service\([^;]*execute-api:Invoke[\s\S]*\.addRoutes/,
+      );
     },
   );
 

@@ -14,7 +14,7 @@ const warningsOf = ({ warnings }: Exported): string => warnings.map(({ message }
 function orderOf({ files }: Exported): string {
   const text = files.map((file) => file.text).join('\n');
   const passwords: string[] = [];
-  for (const [, position, shard = ''] of text.matchAll(/_(\d+)_CREDENTIALS[^]*?secret\.orders\["(\d+)"\]/g))
+  for (const [, position, shard = ''] of text.matchAll(/_(\d+)_CREDENTIALS[\s\S]*?secret\.orders\["(\d+)"\]/g))
     expect((passwords[Number(position) - 1] ??= shard)).toBe(shard);
   const loops = [...text.matchAll(/for shard in \[([^\]]*)\]|for instance in aws_db_instance\.\w+_primary :\s+instance\.address/g)];
   expect(loops).not.toEqual([]);

@@ -21,7 +21,10 @@ function storesOf(last: PreviousExport, architecture: Architecture, tool: Tool):
   if (stores.length > 0 || extras !== undefined || components.length === 0) return stores;
   return storesIn(plan(architecture, last), tool)
     .filter((store) => hasManyShards(store) && components.some(({ key }) => key === store.key))
-    .map(({ settings: { sortedAsText: _, ...settings }, ...store }) => ({ ...store, settings }));
+    .map((store) => {
+      const { sortedAsText: _, ...settings } = store.settings;
+      return { ...store, settings };
+    });
 }
 
 function hasManyShards({ settings: { layout, shards = 1 } }: ExportedStore): boolean {

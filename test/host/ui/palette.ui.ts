@@ -115,10 +115,8 @@ test('the export of a second design gets its own folder, and is refused that of 
   await code.entry('Another folder').click();
   await code.answer('Export to Terraform: Folder', path.join(code.folder, 'infra', 'terraform'));
   await code.page.locator('.monaco-dialog-box').getByText('This folder belongs to first.arch.').waitFor();
-  await code.page.screenshot({ path: '/tmp/exports-h/1.png' });
   await code.page.keyboard.press('Enter');
   await code.entry('infra/blog-terraform').waitFor();
-  await code.page.screenshot({ path: '/tmp/exports-h/2.png' });
   await code.page.keyboard.press('Enter');
   await code.page.locator('.notification-toast', { hasText: 'written to infra/blog-terraform' }).waitFor();
   await code.pageWith('.markdown-body h1');
@@ -145,7 +143,6 @@ test('an export announces a loss, and opens a conflict in the merge editor', asy
     'replicas: 4',
   );
   await dialog.getByText('would be replaced by an empty DocumentDB cluster').waitFor();
-  await code.page.screenshot({ path: '/tmp/exports-h/3.png' });
   expect(await dialog.locator(':focus').textContent()).toBe('Do Not Export');
   await code.page.keyboard.press('Enter');
   await dialog.waitFor({ state: 'hidden' });
