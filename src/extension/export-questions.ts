@@ -55,7 +55,7 @@ export type FileAnswer = keyof typeof BUTTONS;
 interface Question {
   readonly text: string;
   readonly detail: readonly string[];
-  /** The first is the default. */
+  /** The safest is first. */
   readonly answers: readonly FileAnswer[];
 }
 
@@ -71,7 +71,9 @@ export async function askAboutFiles(
   const { text, detail, answers } = questionFor(folder, comparison);
   const buttons = answers.map((each) => BUTTONS[each]);
   const options = { modal: true, detail: detail.filter((line) => line !== '').join('\n\n') };
-  let answer = await vscode.window.showWarningMessage(text, options, ...buttons, 'Show Changes');
+  // The merge editor saves an unresolved conflict without the user's edit, so a merge is not the default.
+  const offered = answers.includes('merge') ? ['Show Changes', ...buttons] : [...buttons, 'Show Changes'];
+  let answer = await vscode.window.showWarningMessage(text, options, ...offered);
   if (answer === 'Show Changes') {
     await showChanges(changed);
     answer = await vscode.window.showWarningMessage(text, ...buttons);

@@ -151,6 +151,7 @@ test('an export announces a loss, and opens a conflict in the merge editor', asy
   await code.page.locator('.quick-input-list .monaco-list-row').first().click();
   await code.page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
   await dialog.getByText('Both have changed the same lines: compute.tf').waitFor();
+  expect(await dialog.locator(':focus').textContent()).toBe('Show Changes');
   await dialog.getByRole('button', { name: 'Merge' }).click();
   const accept = code.page.locator('.merge-editor').getByText('Accept New Export', { exact: true });
   await accept.waitFor();
