@@ -30,18 +30,37 @@ describe('a route and an event source before the existing ones', async () => {
   });
 });
 
-test.each([
-  ['edit 11', { front: 'replaces the load balancer' }],
-  ['edit 4', { inner: 'replaces the load balancer', gate: 'permission of the gateway', names: 'different routing policies' }],
-  ['edit 6', { web: 'replace the ECS service', api: 'replace the ECS service' }],
-  ['edit 1', { front: 'replaces the load balancer', inner: 'loses a zone' }],
-  ['region with a zone more', {}],
-  ['tags', {}],
+test.each<[string, [component: string, text: string][]]>([
+  ['edit 11', [['front', 'replaces the load balancer']]],
+  [
+    'edit 4',
+    [
+      ['gate', 'IAM authorization'],
+      ['inner', 'replaces the load balancer'],
+      ['gate', 'permission of the gateway'],
+      ['names', 'different routing policies'],
+    ],
+  ],
+  [
+    'edit 6',
+    [
+      ['web', 'replace the ECS service'],
+      ['api', 'replace the ECS service'],
+    ],
+  ],
+  [
+    'edit 1',
+    [
+      ['front', 'only clients in the network'],
+      ['front', 'replaces the load balancer'],
+      ['inner', 'loses a zone'],
+    ],
+  ],
+  ['region with a zone more', []],
+  ['tags', []],
 ])('%s has a warning for each setting that one deployment cannot change', async (name, expected) => {
   const { warnings } = exportArchitecture(await design(STATELESS_EDITS.get(name)!), 'terraform', manifestOf(first.terraform));
-  expect(warnings).toMatchObject(
-    Object.entries(expected).map(([component, text]) => ({ component, message: expect.stringContaining(text) })),
-  );
+  expect(warnings).toMatchObject(expected.map(([component, text]) => ({ component, message: expect.stringContaining(text) })));
 });
 
 test.each(TOOLS)('another protocol on the port of a listener has a warning only for CloudFormation (%s)', async (tool) => {
