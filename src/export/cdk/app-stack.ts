@@ -25,7 +25,7 @@ import {
 import { environmentOf, grantsOf, loginsOf, managedPath, needsData, secretsOf } from './callers.js';
 import { externalStatements } from './external-services.js';
 import { functionStatements, scheduleStatements } from './functions.js';
-import { gatewayStatements, gatewayTargets } from './gateways.js';
+import { createGateway, gatewayTargets, routeStatements } from './gateways.js';
 import { usesEdge } from './edge-stack.js';
 import { cdnsOf, functionsOf, gatewaysOf, isRunning, schedulesOf } from './managed.js';
 import { groupsOf, needsHealthCommand } from '../security-group-members.js';
@@ -33,7 +33,7 @@ import { mountPath, mountsOf } from '../file-system-mounts.js';
 import { hasData } from './data-stack.js';
 import { lastDataStack, lastNetworkStack } from './stack-parts.js';
 import { remoteDatabaseName } from './peerings.js';
-import { camel, sourceComment, pascal, printStack, rootsOf, tagged, sourceLocation, type Scope } from './scope.js';
+import { camel, sourceComment, pascal, printStack, tagged, sourceLocation, unpackNetwork, type Scope } from './scope.js';
 import { takesOver, tasks } from './environment-size.js';
 import { scalingStatements } from './scaling.js';
 import { signInStatements } from './sign-in.js';
@@ -71,8 +71,10 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
       ),
     ]),
     ...externalStatements(region),
-    // Containers need the addresses of load balancers, and these forward to services. So load balancers come first, and their targets later.
+    // Containers need the addresses of load balancers, gateways and CDNs, and these forward to services. So they come first, and their targets later.
     ...region.balancers.flatMap((balancer) => [GAP, sourceComment(balancer.origin), ...createBalancer(scope, region, balancer)]),
+    ...gatewaysOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...createGateway(scope, each)]),
+    ...cdnsOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...cdnStatements(scope, each)]),
     ...functionsOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...functionStatements(scope, region, each)]),
     ...region.services.flatMap((service) => [GAP, sourceComment(service.origin), ...serviceStatements(scope, region, service)]),
     ...schedulesOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...scheduleStatements(scope, region, each)]),
@@ -86,15 +88,11 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
       ...forwardStatements(balancer, gatewayTargets(region)),
     ]),
     ...region.services.flatMap((service) => scalingStatements(region, service)),
-    ...gatewaysOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...gatewayStatements(scope, region, each)]),
-    ...cdnsOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...cdnStatements(scope, each)]),
+    ...gatewaysOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...routeStatements(scope, region, each)]),
     ...domains.flatMap((domain) => recordStatements(scope, region, domain)),
     ...alarmStatements(scope, region),
   ];
-  // The project does not compile with an unused name.
-  const used = new Set(statements.flatMap((statement) => ('value' in statement ? rootsOf(statement.value) : [])));
-  const fromNetwork = ['groups', 'network'].filter((name) => used.has(name));
-  const body = [unpack(['config'], 'props'), ...(fromNetwork.length > 0 ? [unpack(fromNetwork, 'props.network')] : []), ...statements];
+  const body = [unpack(['config'], 'props'), ...unpackNetwork(statements), ...statements];
   return printStack({
     path: `${scope.folder(region)}/app-stack.ts`,
     name: 'AppStack',
