@@ -276,7 +276,7 @@ function computeMeasure({
     latency: isOverloaded ? mapLatency(whole, (each) => ({ ...each, overloaded })) : whole,
     errors: byCause((cause) => {
       const failed = outcome.failed[cause] ?? 0;
-      if (hasCalls && failed > ROUNDING) return estimate(failed, ratioAccuracy(failed), method);
+      if (hasCalls && (failed > ROUNDING || Number.isNaN(failed))) return estimate(failed, ratioAccuracy(failed), method);
       return (causes & (1 << cause)) === 0 ? never : { ...never, accuracy: 'rough' };
     }),
     failures:

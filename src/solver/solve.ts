@@ -10,6 +10,7 @@ import { withSlowdown } from './rates/slowdown.js';
 import { solveSteadyState } from './rates/timeouts.js';
 import { withUnansweredTime } from './rates/unanswered.js';
 import { withoutUnreachedLimits } from './rates/unreached-limits.js';
+import { notComputed } from './not-computed.js';
 import { notesOf } from './notes.js';
 import { siteMeasures, type SiteMeasure } from './site-measure.js';
 import { withScaledReplicas } from './stations/scaling.js';
@@ -22,15 +23,15 @@ const MAX_STEPS = 50_000;
  * Values without a steady state are null. An invalid network sets `error`.
  */
 export function solve(design: Network, experiment: Experiment): Measurements {
-  const problem = problemOf(design, experiment);
-  if (problem) return unsolved(design, problem);
-  const solved = solvedOf(design, experiment);
+  const solved = problemOf(design, experiment) ?? solvedOf(design, experiment);
+  if (typeof solved === 'string') return unsolved(design, solved);
   return withBounds(withQuotaUtilisation(measure(solved), solved.state.network), design, experiment);
 }
 
 /** Solves a network, and measures the calls of each group of `site` indices together. Null when the network cannot be solved. */
 export function solveSites(design: Network, experiment: Experiment, groups: readonly (readonly number[])[]): SiteMeasure[] | null {
-  return problemOf(design, experiment) ? null : siteMeasures(solvedOf(design, experiment), groups);
+  const solved = problemOf(design, experiment) ?? solvedOf(design, experiment);
+  return typeof solved === 'string' ? null : siteMeasures(solved, groups);
 }
 
 function problemOf(design: Network, experiment: Experiment): string | null {
@@ -41,12 +42,15 @@ function problemOf(design: Network, experiment: Experiment): string | null {
     : null;
 }
 
-function solvedOf(design: Network, experiment: Experiment): Solved {
+/** The solution, or the reason why there is none. */
+function solvedOf(design: Network, experiment: Experiment): Solved | string {
   evictUnused();
   const scaled = withFullSpeed(withScaledReplicas(design, experiment), experiment);
   const limited = withTimeoutsAsLengths(withSlowdown(scaled, experiment), experiment);
   const network = withUnansweredTime(withoutUnreachedLimits(limited, experiment));
   const { state, times, storms } = solveSteadyState(network, experiment);
+  const problem = notComputed(state);
+  if (problem) return problem;
   const doubts = findDoubts(state, storms);
   return { state, times, doubts, notes: notesOf(state, experiment, storms) };
 }

@@ -185,7 +185,7 @@ function addWaits({ wait, meanWait, loss = 0 }: Waits, offered: Offered, sum: Fi
       for (const { time, rate } of offered.services) sum.number(rate).time(time);
       break;
     case 'finite':
-      sum.number(wait.full).number(wait.loss).number(wait.ratio).number(wait.drain).number(wait.places);
+      sum.number(wait.probability).number(wait.growth).number(wait.drain).number(wait.places);
       break;
   }
 }

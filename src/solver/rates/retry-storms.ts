@@ -162,7 +162,8 @@ function firstPassageTime(station: Station, offered: Offered, { wait, meanWait }
     if (busy + retryLoad <= 1) continue;
     const late = Math.ceil((queues * idle) / retryLoad);
     const longest = each.patience + (idle * burstLength(idle, (lateLoad * late) / queues, returnTime / lateLoad)) / 2;
-    after = Math.min(after, 1 / (idle * decay * combinations(queues, late) * (waits * tailOf(wait, decay * longest)) ** late));
+    const together = Math.exp(logCombinations(queues, late) + late * Math.log(waits * tailOf(wait, decay * longest)));
+    after = Math.min(after, 1 / (idle * decay * together));
   }
   return after;
 }
@@ -182,9 +183,9 @@ function burstLength(idle: number, lateLoad: number, returnTime: number): number
   return lateLoad > idle ? (idle * lateLoad * returnTime) / (lateLoad ** 2 - idle * lateLoad + idle ** 2) : (idle * returnTime) / lateLoad;
 }
 
-/** Binomial coefficient: the number of ways to choose `count` of `from`. */
-function combinations(from: number, count: number): number {
-  let ways = 1;
-  for (let each = 0; each < count; each++) ways *= (from - each) / (each + 1);
+/** Logarithm of the number of ways to choose `count` of `from`. The number itself overflows above a thousand. */
+function logCombinations(from: number, count: number): number {
+  let ways = 0;
+  for (let each = 0; each < count; each++) ways += Math.log((from - each) / (each + 1));
   return ways;
 }

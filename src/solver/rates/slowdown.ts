@@ -49,12 +49,13 @@ function meanFactor(station: Station, load: number): number {
   // The machine of the request has its share of the requests in service.
   const share = servers / totalServers;
   const waits = erlangC(totalServers, each);
-  // States below c, relative to state c - 1, in descending order. Their ratios are those of the Poisson distribution, and most of them are
-  // negligible.
+  // States below c in descending order. Their ratios are those of the Poisson distribution. Those far above the load are negligible, and
+  // the others would overflow relative to them.
+  const highest = Math.min(totalServers - 1, Math.ceil(each + 10 * Math.sqrt(each) + 10));
   let sum = 0;
   let weighted = 0;
   let term = 1;
-  for (let k = totalServers - 1; k >= 0 && (term > Number.EPSILON * sum || k > each); k--) {
+  for (let k = highest; k >= 0 && (term > Number.EPSILON * sum || k > each); k--) {
     sum += term;
     weighted += term * slowdownOf(slowdown, (k + 1) * share);
     term *= k / each;

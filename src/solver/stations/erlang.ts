@@ -1,4 +1,6 @@
 import { normalBelow, normalDensity } from '../latency/distributions/normal.js';
+import { geometricSum } from './geometric.js';
+import { limitedWaits, type Waits } from './waiting.js';
 
 /**
  * Erlang's loss probability of c servers with an offered load in erlangs (Erlang 1917), by the recursion in c. The recursion starts just
@@ -38,23 +40,21 @@ export function erlangC(servers: number, load: number): number {
 }
 
 /** Result of M/M/c with `places` for waiting (Bolch et al. 2006, section 6.5). Rates per second, times in seconds. */
-export interface FiniteQueue {
+export interface FiniteQueue extends Waits {
   readonly loss: number;
-  readonly meanWait: number;
-  /** Probability that all servers are busy and no request waits: the first term of a geometric series. */
-  readonly full: number;
+  /** Probability that an accepted request waits. */
+  readonly probability: number;
 }
 
 export function finiteQueue(rate: number, service: number, servers: number, places: number): FiniteQueue {
-  const load = rate * service;
-  const ratio = load / servers;
-  const blocked = erlangB(servers, load);
-  // Sums of ratio^j over the waiting places: unweighted, and weighted with the number of waiting requests.
-  const same = Math.abs(ratio - 1) < 1e-9;
-  const power = ratio ** places;
-  const plain = same ? places : (ratio * (1 - power)) / (1 - ratio);
-  const waiting = same ? (places * (places + 1)) / 2 : (ratio * (1 - (places + 1) * power + places * power * ratio)) / (1 - ratio) ** 2;
-  const full = blocked / (1 + blocked * plain);
-  const loss = full * power;
-  return { loss, meanWait: rate * (1 - loss) > 0 ? (full * waiting) / (rate * (1 - loss)) : 0, full };
+  const growth = Math.log((rate * service) / servers);
+  const blocked = erlangB(servers, rate * service);
+  if (places === 0 || blocked === 0) return { loss: blocked, probability: 0, wait: { type: 'none' }, meanWait: 0 };
+  // The states with a free server, with a free place and with a full queue, relative to the likeliest one with a free place.
+  const largest = Math.max(0, growth * (places - 1));
+  const free = (1 - blocked) * Math.exp(-largest);
+  const waiting = blocked * geometricSum(growth, places);
+  const full = blocked * Math.exp(growth > 0 ? growth : growth * places);
+  const probability = waiting / (free + waiting);
+  return { loss: full / (free + waiting + full), probability, ...limitedWaits({ probability, growth, drain: service / servers, places }) };
 }

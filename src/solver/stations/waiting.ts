@@ -1,4 +1,15 @@
 import type { Accuracy, DoubtCause } from '../../network/index.js';
+import { geometricMean } from './geometric.js';
+
+/** A request that waits finds j others waiting, with the weight e^(growth·j) for j below `places`. It waits for j + 1 departures. */
+export interface LimitedWait {
+  /** Probability that an accepted request waits. */
+  readonly probability: number;
+  readonly growth: number;
+  /** Mean seconds between two departures. */
+  readonly drain: number;
+  readonly places: number;
+}
 
 /** Distribution of the wait of accepted requests. */
 export type Wait =
@@ -8,14 +19,7 @@ export type Wait =
   /** Exact wait of M/G/1, by its transform. */
   | { readonly type: 'pollaczek_khinchine'; readonly rate: number }
   /** M/M/c with a limited number of waiting places. */
-  | {
-      readonly type: 'finite';
-      readonly full: number;
-      readonly loss: number;
-      readonly ratio: number;
-      readonly drain: number;
-      readonly places: number;
-    }
+  | ({ readonly type: 'finite' } & LimitedWait)
   /** With a probability, a time between 0 and a maximum. Otherwise 0. `rest` is a wait that follows it. */
   | {
       readonly type: 'uniform';
@@ -77,9 +81,14 @@ export const ROUGH = { accuracy: 'rough', tail: 'rough', errors: null } as const
 
 /** Waits that are 0 or, with a probability, exponential. `scv` gives stages with that squared coefficient of variation instead. */
 export function exponentialWaits(probability: number, meanWait: number, scv?: number): Waits {
-  if (!(probability > 0 && meanWait > 0)) return { wait: { type: 'none' }, meanWait: 0 };
+  if (probability <= 0 || meanWait <= 0) return { wait: { type: 'none' }, meanWait: 0 };
   const [type, mean] = ['exponential' as const, meanWait / probability];
   return { wait: scv === undefined ? { type, probability, mean } : { type, probability, mean, scv }, meanWait };
+}
+
+export function limitedWaits(wait: LimitedWait): Waits {
+  const { probability, growth, drain, places } = wait;
+  return { wait: { type: 'finite', ...wait }, meanWait: places > 0 ? probability * (1 + geometricMean(growth, places)) * drain : 0 };
 }
 
 /** Probability that a request waits. */

@@ -139,6 +139,7 @@ export class Curve {
     const wanted = (1 - ratio) * mass;
     const last = times.length - 1;
     const first = this.tailAtIndex(0) / mass;
+    if (Number.isNaN(first + this.tailAtIndex(last))) return null;
     if (first <= 1 - ratio) return this.hasAtom ? shift : shift + (times[0]! * Math.log(1 - ratio)) / Math.log(Math.max(MIN_TAIL, first));
     if (this.tailAtIndex(last) > wanted) return null;
     let low = 0;

@@ -4,7 +4,8 @@ import { constant, flattened, singlePart, mixture, convolve, type TimeDistributi
 import { EQUAL, type Lattice } from './lattice.js';
 import { addPhases, addStages } from './transforms.js';
 import type { Offered } from '../../stations/offered-load.js';
-import type { Waits } from '../../stations/waiting.js';
+import type { LimitedWait, Waits } from '../../stations/waiting.js';
+import { geometricSum } from '../../stations/geometric.js';
 
 /** Probability of waiting that no percentile shows. */
 const NEGLIGIBLE_PROBABILITY = 1e-9;
@@ -101,19 +102,16 @@ function pollaczekKhinchine(lattice: Lattice, rate: number, service: TimeDistrib
 }
 
 /** M/M/c/K: an accepted request that finds j others waiting waits for j + 1 departures. */
-function finite(
-  lattice: Lattice,
-  wait: { full: number; loss: number; ratio: number; drain: number; places: number },
-  meanWait: number,
-): TimeDistribution | null {
-  const { full, loss, ratio, drain, places } = wait;
-  if (places === 0 || meanWait === 0 || loss >= 1) return null;
+function finite(lattice: Lattice, wait: LimitedWait, meanWait: number): TimeDistribution | null {
+  const { probability, growth, drain, places } = wait;
+  if (meanWait === 0) return null;
   const rest = lattice.take();
   const { parts } = rest;
   const { size } = lattice;
-  const same = Math.abs(ratio - 1) < EQUAL;
-  const delayed = (full * (same ? places : (1 - ratio ** places) / (1 - ratio))) / (1 - loss);
-  const power = places * Math.log(ratio);
+  // Numerator and denominator of the sum are divided by their larger terms.
+  const [rise, fall] = [Math.max(0, growth), Math.min(0, growth)];
+  const [first, one, ratio] = [Math.exp(-places * rise), Math.exp(-rise), Math.exp(fall)];
+  const scale = probability / geometricSum(growth, places);
   for (let at = 0; at < size; at++) {
     // z = 1 / (1 + s·drain), and Σ ratio^j z^(j+1) over the waiting places.
     const dRe = 1 + drain * lattice.sRe[at]!;
@@ -121,17 +119,16 @@ function finite(
     const norm = dRe * dRe + dIm * dIm;
     const zRe = dRe / norm;
     const zIm = -dIm / norm;
-    const decay = Math.exp(power - (places / 2) * Math.log(norm));
+    const decay = Math.exp(places * fall - (places / 2) * Math.log(norm));
     const angle = -places * Math.atan2(dIm, dRe);
-    const topRe = 1 - decay * Math.cos(angle);
+    const topRe = first - decay * Math.cos(angle);
     const topIm = -decay * Math.sin(angle);
-    const lowRe = 1 - ratio * zRe;
+    const lowRe = one - ratio * zRe;
     const lowIm = -ratio * zIm;
     const low = lowRe * lowRe + lowIm * lowIm;
     const gRe = (topRe * lowRe + topIm * lowIm) / low;
     const gIm = (topIm * lowRe - topRe * lowIm) / low;
-    const scale = full / (1 - loss);
-    parts[at] = 1 - delayed + scale * (zRe * gRe - zIm * gIm);
+    parts[at] = 1 - probability + scale * (zRe * gRe - zIm * gIm);
     parts[at + size] = scale * (zRe * gIm + zIm * gRe);
   }
   return singlePart(rest, meanWait);

@@ -1,6 +1,6 @@
 import { finiteQueue } from '../erlang.js';
 import { isBalanced, oneOf, utilisationOf, type Formula } from '../queue.js';
-import { ROUGH } from '../waiting.js';
+import { limitedWaits, ROUGH } from '../waiting.js';
 import { withLimit } from './tijms.js';
 
 /** Utilisation above which the waits without a limit say too little about balanced queues with one. */
@@ -15,13 +15,9 @@ export const balancedLimits: Formula = {
     if (each) return { ...each, ...ROUGH };
     const { rate, service, queues, servers } = of;
     const [places, ratio] = [of.places ?? 0, utilisationOf(of)];
-    const { loss, full: first } = finiteQueue(rate, service, queues * servers, queues * places);
+    const { loss, probability } = finiteQueue(rate, service, queues * servers, queues * places);
     // Each place in the own queue stands for one place in every queue.
-    let [full, stages] = [0, 0];
-    for (let place = 0; place < queues; place++) full += first * ratio ** place;
-    for (let ahead = 0; ahead < places; ahead++) stages += (ahead + 1) * ratio ** (queues * ahead);
-    const wait = { type: 'finite', full, loss, ratio: ratio ** queues, drain: service / servers, places } as const;
-    const meanWait = loss < 1 ? (full * stages * wait.drain) / (1 - loss) : 0;
-    return { loss, wait, meanWait, ...ROUGH, method: `M/M/c/K over ${queues} balanced queues` };
+    const waits = limitedWaits({ probability, growth: queues * Math.log(ratio), drain: service / servers, places });
+    return { loss, ...waits, ...ROUGH, method: `M/M/c/K over ${queues} balanced queues` };
   },
 };

@@ -1,4 +1,4 @@
-import { isNearMarkovian, LARGE_SCV, type Formula, type Queue } from '../queue.js';
+import { isNearMarkovian, LARGE_SCV, utilisationOf, type Formula, type Queue } from '../queue.js';
 import { exponentialWaits, type Waits } from '../waiting.js';
 
 /**
@@ -8,7 +8,8 @@ import { exponentialWaits, type Waits } from '../waiting.js';
  */
 export const batchArrivals: Formula = {
   source: 'Bolch et al. 2006',
-  applies: ({ batches }) => Boolean(batches),
+  // An overloaded queue is nearly full, so its states must be within reach.
+  applies: (of) => Boolean(of.batches) && (utilisationOf(of) < 1 || of.servers + (of.places ?? 0) <= MAX_INSIDE),
   solve(of) {
     const { rate, servers, service, places, batches } = of;
     if (!batches) return null;

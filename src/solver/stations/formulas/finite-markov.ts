@@ -1,5 +1,5 @@
 import { finiteQueue } from '../erlang.js';
-import { utilisationOf, type Formula, type Queue } from '../queue.js';
+import type { Formula, Queue } from '../queue.js';
 
 /** Returns true when M/M/c/K is exact. Without waiting places it is Erlang B, which does not depend on the distribution of the service time. */
 export function isMarkovian({ poisson, exponential, places }: Queue): boolean {
@@ -12,9 +12,8 @@ export const finiteMarkov: Formula = {
   applies: ({ places }) => places !== null,
   solve(of) {
     const places = of.places ?? 0;
-    const { loss, full, meanWait } = finiteQueue(of.rate, of.service, of.servers, places);
+    const { loss, wait, meanWait } = finiteQueue(of.rate, of.service, of.servers, places);
     const accuracy = isMarkovian(of) ? 'exact' : 'rough';
-    const wait = { type: 'finite', full, loss, ratio: utilisationOf(of), drain: of.service / of.servers, places } as const;
     return { loss, wait, meanWait, accuracy, tail: accuracy, method: places === 0 ? 'M/G/c/c (Erlang B)' : 'M/M/c/K' };
   },
 };

@@ -1,6 +1,6 @@
 import { lessAccurate } from '../../accuracy/labels.js';
 import { utilisationOf, type Formula, type Queue } from '../queue.js';
-import { RARE_LOSS, waitProbability, type Waiting } from '../waiting.js';
+import { limitedWaits, RARE_LOSS, waitProbability, type Waiting } from '../waiting.js';
 import { isMarkovian } from './finite-markov.js';
 
 /** Utilisation above which the unlimited queue says too little about the limited one. */
@@ -27,19 +27,14 @@ export function withLimit(open: Waiting, of: Queue): Waiting | null {
   const ahead = (of.rate * open.meanWait) / probability;
   const decay = ahead / (1 + ahead);
   const drain = (open.meanWait / probability) * (1 - decay);
-  const power = decay ** places;
-  const beyond = probability * power;
+  const beyond = probability * decay ** places;
   const loss = ((1 - ratio) * beyond) / (1 - ratio * beyond);
   const method = `${open.method}, finite capacity (Tijms)`;
   if (loss < RARE_LOSS) return { ...open, loss, method };
-  // An accepted request finds 0, 1, … places − 1 others waiting, or a free server.
-  const full = (probability * (1 - decay) * (1 - loss)) / (1 - beyond);
-  const stages = (1 - (places + 1) * power + places * power * decay) / (1 - decay) ** 2;
   return {
     ...open,
     loss,
-    wait: { type: 'finite', full, loss, ratio: decay, drain, places },
-    meanWait: ((full * stages) / (1 - loss)) * drain,
+    ...limitedWaits({ probability: (probability - beyond) / (1 - beyond), growth: Math.log(decay), drain, places }),
     accuracy: loss > FREQUENT_LOSS ? 'rough' : lessAccurate(open.accuracy),
     tail: 'rough',
     errors: null,
