@@ -32,6 +32,7 @@ export const DIGITS_OF: Readonly<Record<MetricValue['accuracy'], number>> = { ex
 
 export function metricValue(estimate: Estimate, unit: Unit): MetricValue {
   const { value, ci, accuracy, method, doubt, overloaded, lacks, bounds, withTimeouts } = estimate;
+  if (Number.isNaN(value)) return { value: null, ci: null, unit, accuracy, method: `not computable: ${method}` };
   const plain: MetricValue =
     value === Infinity ? { value: null, unbounded: true, ci: null, unit, accuracy, method } : { value, ci, unit, accuracy, method };
   const metric =

@@ -1,5 +1,9 @@
 import { finiteQueue } from '../erlang.js';
-import type { Formula, Queue } from '../queue.js';
+import { LARGE_SCV, utilisationOf, type Formula, type Queue } from '../queue.js';
+import type { Waiting } from '../waiting.js';
+
+/** Utilisation above which the unlimited queue says too little about the limited one. */
+export const HEAVY_TRAFFIC = 0.95;
 
 /** Returns true when M/M/c/K is exact. Without waiting places it is Erlang B, which does not depend on the distribution of the service time. */
 export function isMarkovian({ poisson, exponential, places }: Queue): boolean {
@@ -10,10 +14,23 @@ export function isMarkovian({ poisson, exponential, places }: Queue): boolean {
 export const finiteMarkov: Formula = {
   source: 'Bolch et al. 2006',
   applies: ({ places }) => places !== null,
-  solve(of) {
+  solve(of, solveQueue) {
     const places = of.places ?? 0;
-    const { loss, wait, meanWait } = finiteQueue(of.rate, of.service, of.servers, places);
+    const { loss: plain, wait, meanWait } = finiteQueue(of.rate, of.service, of.servers, places);
+    const loss = Math.max(plain, variableLoss(of, solveQueue));
     const accuracy = isMarkovian(of) ? 'exact' : 'rough';
     return { loss, wait, meanWait, accuracy, tail: accuracy, method: places === 0 ? 'M/G/c/c (Erlang B)' : 'M/M/c/K' };
   },
 };
+
+/**
+ * Loss in heavy traffic when arrivals and services vary more than exponential times, and 0 otherwise. In the diffusion limit the places
+ * count for less by that variation. The loss is at least that of the formula for a lighter load.
+ */
+function variableLoss(of: Queue, solveQueue: (lighter: Queue) => Waiting): number {
+  const { rate, service, servers, places, arrivals, scv } = of;
+  const variation = (arrivals + Math.min(LARGE_SCV, scv)) / 2;
+  if (!places || variation <= 1 || utilisationOf(of) < HEAVY_TRAFFIC) return 0;
+  const lighter = solveQueue({ ...of, rate: ((HEAVY_TRAFFIC - 1e-9) * servers) / service });
+  return Math.max(lighter.loss, finiteQueue(rate, service, servers, Math.max(1, places / variation)).loss);
+}

@@ -1,17 +1,15 @@
 import { lessAccurate } from '../../accuracy/labels.js';
 import { utilisationOf, type Formula, type Queue } from '../queue.js';
 import { limitedWaits, RARE_LOSS, waitProbability, type Waiting } from '../waiting.js';
-import { isMarkovian } from './finite-markov.js';
+import { HEAVY_TRAFFIC, isMarkovian } from './finite-markov.js';
 
-/** Utilisation above which the unlimited queue says too little about the limited one. */
-const MAX_UTILISATION = 0.95;
 /** Ratio of rejected requests above which the waits depend on more than those of the unlimited queue. */
 const FREQUENT_LOSS = 0.01;
 
 /** GI/G/c/K from the same queue without a limit. */
 export const tijms: Formula = {
   source: 'Tijms 2003',
-  applies: (of) => (of.places ?? 0) > 0 && !isMarkovian(of) && utilisationOf(of) < MAX_UTILISATION,
+  applies: (of) => (of.places ?? 0) > 0 && !isMarkovian(of) && utilisationOf(of) < HEAVY_TRAFFIC,
   solve: (of, solveQueue) => withLimit(solveQueue({ ...of, places: null }), of),
 };
 
