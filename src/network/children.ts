@@ -31,3 +31,39 @@ export function children(step: Step): readonly Step[] {
       return NONE;
   }
 }
+
+/** Replaces the steps directly inside a step. Returns the step itself when none of them changes. */
+export function mapChildren(step: Step, map: (child: Step) => Step): Step {
+  const before = children(step);
+  const copy = withChildren(step, map);
+  return children(copy).every((child, at) => child === before[at]) ? step : copy;
+}
+
+function withChildren(step: Step, map: (child: Step) => Step): Step {
+  switch (step.do) {
+    case 'sequence':
+      return { ...step, steps: step.steps.map(map) };
+    case 'lookup':
+      return { ...step, hit: map(step.hit), miss: map(step.miss) };
+    case 'fork':
+      return { ...step, branches: step.branches.map(map) };
+    case 'choose':
+      return { ...step, choices: step.choices.map((choice) => ({ ...choice, step: map(choice.step) })) };
+    case 'repeat':
+    case 'spawn':
+      return { ...step, body: map(step.body) };
+    case 'publish':
+      return { ...step, deliveries: step.deliveries.map((each) => ({ ...each, body: map(each.body) })) };
+    case 'call':
+      return { ...step, body: map(step.body), onFailure: step.onFailure && map(step.onFailure) };
+    case 'serve':
+    case 'delay':
+    case 'put':
+    case 'shed':
+    case 'limit':
+    case 'refuse':
+    case 'commit':
+    case 'read':
+      return step;
+  }
+}

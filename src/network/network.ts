@@ -291,6 +291,11 @@ export type Step =
       readonly choices: readonly { readonly probability: number; readonly step: Step }[];
       readonly split?: number;
       readonly instances?: Instances;
+      /**
+       * The station of a provider. The first choice runs while it is up, and the second during an outage. An outage outlasts a request, so
+       * all calls and retries of one request make the same choice.
+       */
+      readonly outageOf?: number;
     }
   | { readonly do: 'repeat'; readonly times: number; readonly body: Step }
   /** Runs in the background. The request does not wait for it. */

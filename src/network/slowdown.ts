@@ -1,3 +1,4 @@
+import { mapChildren } from './children.js';
 import { mean } from './moments.js';
 import type { Distribution } from './distribution.js';
 import type { Slowdown, Step } from './network.js';
@@ -50,34 +51,7 @@ export function scaleServiceTimes(body: Step, factors: readonly number[]): Step 
     if (!result) cache.set(step, (result = scaleChildren(step)));
     return result;
   };
-  const scaleChildren = (step: Step): Step => {
-    switch (step.do) {
-      case 'serve':
-        return { ...step, time: scaleTime(step.time, factors[step.station] ?? 1) };
-      case 'sequence':
-        return { ...step, steps: step.steps.map(scaled) };
-      case 'lookup':
-        return { ...step, hit: scaled(step.hit), miss: scaled(step.miss) };
-      case 'fork':
-        return { ...step, branches: step.branches.map(scaled) };
-      case 'choose':
-        return { ...step, choices: step.choices.map((choice) => ({ ...choice, step: scaled(choice.step) })) };
-      case 'repeat':
-      case 'spawn':
-        return { ...step, body: scaled(step.body) };
-      case 'publish':
-        return { ...step, deliveries: step.deliveries.map((each) => ({ ...each, body: scaled(each.body) })) };
-      case 'call':
-        return { ...step, body: scaled(step.body), onFailure: step.onFailure && scaled(step.onFailure) };
-      case 'delay':
-      case 'put':
-      case 'shed':
-      case 'limit':
-      case 'refuse':
-      case 'commit':
-      case 'read':
-        return step;
-    }
-  };
+  const scaleChildren = (step: Step): Step =>
+    step.do === 'serve' ? { ...step, time: scaleTime(step.time, factors[step.station] ?? 1) } : mapChildren(step, scaled);
   return scaled(body);
 }

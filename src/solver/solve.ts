@@ -4,6 +4,7 @@ import { withBounds } from './doubts/bounds.js';
 import { findDoubts } from './doubts/index.js';
 import { measure, unsolved, type Solved } from './measure.js';
 import { withFullSpeed, withQuotaUtilisation } from './rates/cpu-quota.js';
+import { withLastingOutages } from './rates/outages.js';
 import { programFacts } from './rates/program.js';
 import { withTimeoutsAsLengths } from './rates/queue-timeouts.js';
 import { withSlowdown } from './rates/slowdown.js';
@@ -47,7 +48,7 @@ function solvedOf(design: Network, experiment: Experiment): Solved | string {
   evictUnused();
   const scaled = withFullSpeed(withScaledReplicas(design, experiment), experiment);
   const limited = withTimeoutsAsLengths(withSlowdown(scaled, experiment), experiment);
-  const network = withUnansweredTime(withoutUnreachedLimits(limited, experiment));
+  const network = withLastingOutages(withUnansweredTime(withoutUnreachedLimits(limited, experiment)));
   const { state, times, storms } = solveSteadyState(network, experiment);
   const problem = notComputed(state);
   if (problem) return problem;

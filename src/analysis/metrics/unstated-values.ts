@@ -1,7 +1,8 @@
 // Names, in a verdict, the values of external services that its metric needs and that the design does not state.
-import { unstatedOf } from '../../kinds/external/external_service/unstated.js';
+import { outageLengthOf, unstatedOf, type Unstated } from '../../kinds/external/external_service/unstated.js';
+import { exhaustedMetric } from '../../kinds/messaging/message_queue/redelivery.js';
 import { systemAt, type Architecture, type Expectation, type FlowStep } from '../../model/index.js';
-import { callsByCallee } from '../../modelling/call-graph.js';
+import { callsByCallee, callsIn } from '../../modelling/call-graph.js';
 import type { ExpectationResult } from '../../modelling/metrics/results.js';
 import { selector } from '../../modelling/selector.js';
 import { viewsOf } from '../../modelling/view.js';
@@ -14,17 +15,7 @@ const LATENCY = /^(?:mean|p\d+|apdex|in_flight)$/;
 
 /** The result of an expectation with the assumed values that it depends on. It does not hold with one. */
 export function withUnstatedValues(result: ExpectationResult, expectation: Expectation, architecture: Architecture): ExpectationResult {
-  const { metric, subject, subjectKind } = expectation;
-  const candidates = unstatedValues(architecture).filter(({ metrics }) => metrics.test(metric));
-  if (candidates.length === 0 || subject === null) return result;
-  const subjects = systemAt(architecture, subject)?.members ?? [subject];
-  const steps = [
-    ...architecture.flows.flatMap((flow) => ((subjectKind === 'flow' ? flow.name : flow.origin) === subject ? flow.steps : [])),
-    ...subjects.flatMap((id) => callsByCallee(architecture).get(id) ?? []).flatMap(({ call }) => call.then),
-  ];
-  // The utilisation of a service is that of its own quotas.
-  const needed = new Set([...subjects, ...(metric === 'utilisation' ? [] : awaited(steps, LATENCY.test(metric)))]);
-  const values = candidates.filter(({ component }) => needed.has(component.id));
+  const values = [...ofCallees(expectation, architecture), ...ofRedeliveries(expectation, architecture)];
   if (values.length === 0) return result;
   const { uncertain: _, provisional, ...rest } = result;
   return {
@@ -37,6 +28,28 @@ export function withUnstatedValues(result: ExpectationResult, expectation: Expec
       ...values.map(({ component, property }) => ({ component: component.id, property, cause: 'not_stated' as const })),
     ],
   };
+}
+
+function ofCallees(expectation: Expectation, architecture: Architecture): Unstated[] {
+  const { metric, subject, subjectKind } = expectation;
+  const candidates = unstatedValues(architecture).filter(({ metrics }) => metrics.test(metric));
+  if (candidates.length === 0 || subject === null) return [];
+  const subjects = systemAt(architecture, subject)?.members ?? [subject];
+  const steps = [
+    ...architecture.flows.flatMap((flow) => ((subjectKind === 'flow' ? flow.name : flow.origin) === subject ? flow.steps : [])),
+    ...subjects.flatMap((id) => callsByCallee(architecture).get(id) ?? []).flatMap(({ call }) => call.then),
+  ];
+  // The utilisation of a service is that of its own quotas.
+  const needed = new Set([...subjects, ...(metric === 'utilisation' ? [] : awaited(steps, LATENCY.test(metric)))]);
+  return candidates.filter(({ component }) => needed.has(component.id));
+}
+
+/** The length of an outage decides whether a message uses up its deliveries. */
+function ofRedeliveries({ metric, subject }: Expectation, architecture: Architecture): Omit<Unstated, 'metrics'>[] {
+  if (!viewsOf(architecture, 'message_queue').some((queue) => queue.id === subject && exhaustedMetric(queue) === metric)) return [];
+  const handling = architecture.flows.flatMap((flow) => callsIn(flow)).flatMap(({ from, then }) => (from === subject ? then : []));
+  const needed = new Set(awaited(handling, false));
+  return viewsOf(architecture, 'external_service').flatMap((service) => (needed.has(service.id) ? outageLengthOf(service) : []));
 }
 
 /** The components that some steps wait for. A call with a fallback takes time, and cannot fail its caller. */

@@ -66,3 +66,9 @@ export function choicesOf(code: Ints, tables: Ints, chances: Reals, streams: Str
     if (code[address]! === op.CHOOSE) choices[address] = new Choice(code, address, tables, chances, streams.at(code[address + 4]!));
   return choices;
 }
+
+/** True when a program chooses by the state of a provider. */
+export function hasOutages(code: Ints): boolean {
+  for (let address = 0; address < code.length; address += op.WIDTH) if (code[address]! === op.OUTAGE) return true;
+  return false;
+}

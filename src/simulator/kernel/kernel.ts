@@ -249,6 +249,10 @@ export class Kernel extends Endings {
         return this.limit(task, operand, code[pc + 2]! < 0 ? 1 : this.chances[code[pc + 2]!]!);
       case op.REFUSE:
         return this.streams.at(code[pc + 4]!).uniform() < this.chances[operand]! ? this.end(task, code[pc + 2]!) : task;
+      case op.OUTAGE:
+        if (this.streams.at(code[pc + 4]!).uniformAt(this.tasks.links[task * t.LINKS + t.ORIGIN]!) >= this.chances[operand]!)
+          ints[at + t.PC] = code[pc + 2]!;
+        return task;
       case op.FORK:
         ints[at + t.PC] = pc;
         return this.fork(task, operand, 0);

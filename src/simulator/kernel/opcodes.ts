@@ -31,6 +31,7 @@
  * | INSTANCE  | function  | when warm    |                 |            |      |
  * | REPLAY    | station   | body         |                 |            |      |
  * | QUORUM    | table     | copies       | needed          | stream     |      |
+ * | OUTAGE    | chance    | in an outage |                 | stream     |      |
  */
 export const END = 0;
 export const SERVE = 1;
@@ -70,6 +71,8 @@ export const QUORUM = 25;
 export const PIN = 40;
 /** Appends a write to the logs of the replicas of a station. */
 export const REPLAY = 26;
+/** Jumps when the request of the task has met an outage of a provider. The chance is its availability. */
+export const OUTAGE = 27;
 
 /** The machine that serves a read: any one, a follower, the leader, or a leader that a majority confirms. */
 export const FROM_ANY = 0;

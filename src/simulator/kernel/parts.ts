@@ -2,7 +2,7 @@ import { Balancing } from './balancing/balancing.js';
 import { Breakdowns } from './breakdowns.js';
 import { Buckets } from './buckets.js';
 import { CallTable } from './calls.js';
-import { choicesOf } from './choices.js';
+import { choicesOf, hasOutages } from './choices.js';
 import type { Choice } from './choices.js';
 import { CpuQuotas } from './cpu-quotas.js';
 import { Deadlines } from './deadlines.js';
@@ -85,7 +85,7 @@ export class Parts {
     this.choices = choicesOf(this.code, this.tables, this.chances, streams);
     const events = new EventList(lanes);
     const clock = events.clock;
-    const tasks = new Tasks(registers, clock);
+    const tasks = new Tasks(registers, clock, hasOutages(this.code));
     this.tally = new Tally(image, this.bodies.length);
     this.calls = new CallTable(image, this.tally);
     const ready = new Ready(tasks);

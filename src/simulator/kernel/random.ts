@@ -1,3 +1,4 @@
+import { hash32 } from '../../network/hash32.js';
 import { exp, log, power } from './elementary.js';
 import { newList, truncated, unsigned } from './native.js';
 import type { Ints, List } from './native.js';
@@ -38,6 +39,11 @@ export class Stream {
   /** Uniform in (0, 1), never 0 or 1. @inline */
   uniform(): number {
     return (unsigned(this.bits()) + 0.5) * 2.3283064365386963e-10;
+  }
+
+  /** Uniform in (0, 1), and the same for the same key while nothing is drawn from the stream. */
+  uniformAt(key: i32): number {
+    return (unsigned(hash32(hash32(key ^ this.a) ^ this.b)) + 0.5) / 2147483648.0;
   }
 
   /** Uniform integer from 0 to n − 1, for n up to 2³¹. @inline */

@@ -58,7 +58,9 @@ export const EARLIER = 0;
 export const LATER = 1;
 /** Rank at a station with priority. The lowest goes first. */
 export const RANK = 2;
-export const LINKS = 3;
+/** Serial number of the request, message or background work that the task belongs to. Only with `hasOrigins`. */
+export const ORIGIN = 3;
+export const LINKS = 4;
 
 /** The active tasks: requests in flight and everything that they wait for. They are records in growing flat arrays, addressed by index. */
 export class Tasks {
@@ -72,11 +74,13 @@ export class Tasks {
   private fresh: i32 = 0;
   /** Number of active tasks. */
   live: i32 = 0;
+  private origins: i32 = 0;
   private found: Ints = newInts(64);
 
   constructor(
     private readonly width: i32,
     private readonly clock: Reals,
+    private readonly hasOrigins: boolean,
   ) {
     this.ints = newRecords(1024 * STRIDE);
     this.registers = newInts(1024 * width);
@@ -100,7 +104,13 @@ export class Tasks {
     ints[at + PLACE] = 0;
     ints[at + FAILURE] = 0;
     this.times[task * TIMES + BEGAN] = this.clock[NOW]!;
+    if (this.hasOrigins) this.setOrigin(task, parent);
     return task;
+  }
+
+  private setOrigin(task: i32, parent: i32): void {
+    if (parent < 0) this.origins = (this.origins + 1) | 0;
+    this.links[task * LINKS + ORIGIN] = parent < 0 ? this.origins : this.links[parent * LINKS + ORIGIN]!;
   }
 
   register(task: i32, index: i32): i32 {

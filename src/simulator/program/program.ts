@@ -108,6 +108,7 @@ class Compiler {
   private readonly bodies = new Map<Step, number>();
   private readonly waiting: { readonly step: Step; readonly use: (address: number) => void }[] = [];
   private readonly serviceStreams: readonly number[];
+  private readonly outageStreams = new Map<number, number>();
   private readonly laneOf = new Map<string, number>();
   private readonly splits = new Map<number, Split>();
   /** Delays before the second request of a hedged call. */
@@ -287,7 +288,8 @@ class Compiler {
         break;
       case 'choose':
         if (isInstanceChoice(step)) this.instance(step);
-        else this.choose(step);
+        else if (step.outageOf === undefined) this.choose(step);
+        else this.outage(step, step.outageOf);
         break;
       case 'repeat':
         this.repeat(step.times, step.body);
@@ -405,11 +407,22 @@ class Compiler {
     const known = this.functions.findIndex(({ station }) => station === instances.station);
     const index = known < 0 ? this.functions.length : known;
     if (instances.initial >= (this.functions[index]?.initial ?? 0)) this.functions[index] = instances;
-    const choice = this.emit(op.INSTANCE, index);
-    if (cold) this.step(cold.step);
+    this.either(this.emit(op.INSTANCE, index), cold?.step, warm?.step);
+  }
+
+  /** All calls to a provider share one stream, which gives its state for each request. */
+  private outage({ choices: [up, down] }: Extract<Step, { do: 'choose' }>, station: number): void {
+    const stream = this.outageStreams.get(station) ?? this.streams.next(`outage ${this.network.stations[station]?.owner ?? ''}`);
+    this.outageStreams.set(station, stream);
+    this.either(this.emit(op.OUTAGE, this.chances.push(up?.probability ?? 1) - 1, 0, 0, stream), up?.step, down?.step);
+  }
+
+  /** Compiles the two ways after the step at `choice`. Its second operand gets the address of the second way. */
+  private either(choice: number, first: Step | undefined, second: Step | undefined): void {
+    if (first) this.step(first);
     const over = this.emit(op.JUMP);
     this.code[choice + 2] = this.code.length;
-    if (warm) this.step(warm.step);
+    if (second) this.step(second);
     this.code[over + 1] = this.code.length;
   }
 

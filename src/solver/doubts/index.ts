@@ -12,6 +12,7 @@ import { idleConnections } from './idle-connections.js';
 import { instability } from './instability.js';
 import { lagScaling } from './lag-scaling.js';
 import { locks } from './locks.js';
+import { outages } from './outages.js';
 import { parallelCalls } from './parallel-calls.js';
 import { pinnedCallers } from './pinned-callers.js';
 import { pools } from './pools.js';
@@ -32,6 +33,7 @@ const FINDERS: readonly ((state: SteadyState, storms: readonly Storm[]) => reado
   pools,
   locks,
   retries,
+  outages,
   instability,
   parallelCalls,
   repeatedCalls,

@@ -2,7 +2,7 @@ import type { Distribution, Step } from '../../../network/index.js';
 import type { Behaviour, NetworkBuilder } from '../../../modelling/behaviour.js';
 import { MAIN, stationFault } from '../../../modelling/primitives/server.js';
 import { serviceTime, withExtraTime } from '../../../modelling/primitives/service-time.js';
-import { choose, measuredAs, sequence } from '../../../modelling/primitives/steps.js';
+import { measuredAs, sequence } from '../../../modelling/primitives/steps.js';
 import { entries } from '../../../modelling/view.js';
 import { externalBill } from './bill.js';
 import { externalMetrics, QUOTAS } from './metrics.js';
@@ -30,18 +30,20 @@ export const externalService: Behaviour<'external_service'> = {
     for (const text of new Set(unstatedOf(view, net.architecture).map((each) => each.text))) net.note(text);
   },
 
-  // The choice is outside of the call, because a retry meets the same outage.
   visit: (view, visit, net) => {
     const usage = usageOf(view, visit.call);
     const time = serviceTime({ time: view.time ?? ASSUMED_TIME }, visit.call.operation);
-    const served = withExtraTime({ do: 'serve', station: net.lookup(view.id, MAIN) ?? -1, time, router: null }, unitTime(view, usage));
+    const station = net.lookup(view.id, MAIN) ?? -1;
+    const served = withExtraTime({ do: 'serve', station, time, router: null }, unitTime(view, usage));
     const answered = visit.answered(sequence(quotaStep(view, usage, net), measuredAs(net.owner(view.id, usage.key), served), visit.then()));
     const { availability = 1 } = view;
     if (availability >= 1) return answered;
-    return choose([
-      { weight: availability, step: answered },
-      { weight: 1 - availability, step: visit.answered(OUTAGE) },
-    ]);
+    if (availability <= 0) return visit.answered(OUTAGE);
+    const choices = [
+      { probability: availability, step: answered },
+      { probability: 1 - availability, step: visit.answered(OUTAGE) },
+    ];
+    return { do: 'choose', choices, outageOf: station };
   },
 
   fault: (view, event, net) => (event.target.part === null ? stationFault(view.id, event, net) : null),

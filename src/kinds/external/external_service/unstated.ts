@@ -45,6 +45,12 @@ export function unstatedOf(service: Service, architecture: Architecture): Unstat
   ];
 }
 
+/** An availability does not say how long one outage lasts. Empty for a provider that is always up, or always down. */
+export function outageLengthOf({ component, name, availability = 1 }: Service): Omit<Unstated, 'metrics'>[] {
+  const text = `the length of an outage of ${name} is not known: set \`availability: 100%\`, and \`fail\` it in a scenario`;
+  return availability > 0 && availability < 1 ? [{ component, property: 'availability', text }] : [];
+}
+
 /** True when the design states a quota or a concurrency limit. */
 export function hasLimit({ rate_limit: requests, unit_limit: units, concurrency_limit: concurrent }: Service): boolean {
   return (requests ?? units ?? concurrent) !== undefined;

@@ -16,7 +16,7 @@ import { groupSize, isShared, partitioningOf, runsOnReplicas } from './members.j
 import { engineOf } from './engines/index.js';
 import { maxMessageSize, messageReplicas, storedSize } from './messages.js';
 import { addPartitionLimits, partitionLimit, withReadLimit } from './partition-limit.js';
-import { pushingOf, redeliveryOf } from './redelivery.js';
+import { discardsDeadLetters, pushingOf, redeliveryOf } from './redelivery.js';
 
 type Queue = View<'message_queue'>;
 
@@ -206,10 +206,6 @@ function lostMessages(view: Queue, { lost, groups }: LogMeasure): Estimate {
   const endless = missed.find(({ value }) => value === Infinity);
   if (endless || missed.length === 0) return endless ?? lost;
   return derive('lost with brokers + expired or dropped', [lost, ...missed], (withBrokers, ...each) => withBrokers + Math.max(...each));
-}
-
-function discardsDeadLetters(view: Queue): boolean {
-  return view.max_receives !== undefined && view.dead_letter === undefined && !engineOf(view).keepsDeadLetters;
 }
 
 function consumersOf(view: Queue, net: NetworkBuilder): View<'placed'>[] {

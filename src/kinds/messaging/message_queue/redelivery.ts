@@ -14,14 +14,14 @@ export type Redelivery = Pick<ConsumerGroup, 'delivery' | 'attempts' | 'retryAft
 
 /** The settings with which a component gets its messages, and gets them again. */
 export function redeliveryOf(view: Queue, consumer: Component): Redelivery {
-  const { delivery, dead_letter, max_receives } = view;
+  const { delivery } = view;
   const missedAfter = sessionTimeoutOf(view);
   const ackTimeout = ackTimeoutOf(view, consumer);
   const prefetch = prefetchOf(view, consumer);
   const batch = batchOf(view, consumer);
   return {
     delivery,
-    attempts: max_receives ?? (dead_letter === undefined ? null : engineOf(view).maxReceives),
+    attempts: maxDeliveries(view),
     retryAfter: RETRY_AFTER,
     ...(missedAfter === null ? {} : { missedAfter }),
     ...(ackTimeout === null ? {} : { ackTimeout }),
@@ -63,4 +63,18 @@ function ackTimeoutOf(view: Queue, consumer: Component): number | null {
   if (!isKind(consumer, 'function')) return written ?? ackTimeout.seconds;
   // Lambda polls partitions itself, and rejects a queue whose timeout is shorter than that of the function.
   return hasCompetingConsumers ? (written ?? Math.max(ackTimeout.seconds, viewOf<'function'>(consumer).timeout)) : null;
+}
+
+function maxDeliveries(view: Queue): number | null {
+  return view.max_receives ?? (view.dead_letter === undefined ? null : engineOf(view).maxReceives);
+}
+
+/** The metric that counts the messages whose redeliveries have all failed. Null without redeliveries, or without a limit on them. */
+export function exhaustedMetric(view: Queue): 'lost_messages' | 'dead_letters' | null {
+  if (view.delivery === 'at_most_once' || (maxDeliveries(view) ?? 1) <= 1) return null;
+  return discardsDeadLetters(view) ? 'lost_messages' : 'dead_letters';
+}
+
+export function discardsDeadLetters(view: Queue): boolean {
+  return view.max_receives !== undefined && view.dead_letter === undefined && !engineOf(view).keepsDeadLetters;
 }

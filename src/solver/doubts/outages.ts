@@ -1,0 +1,15 @@
+import { children, type Step } from '../../network/index.js';
+import { repeatedOutage } from '../rates/outages.js';
+import { programFacts } from '../rates/program.js';
+import type { SteadyState } from '../rates/steady-state.js';
+import { atStep, type Finding } from './finding.js';
+
+/** Repeated calls to more providers than the solver has combined the states of. */
+export function outages({ network }: SteadyState): Finding[] {
+  const within = (step: Step): Finding[] => {
+    const station = repeatedOutage(step)?.outageOf;
+    const inner = children(step).flatMap(within);
+    return station === undefined ? inner : [atStep(step, 'repeated_outage', network.stations[station]?.owner), ...inner];
+  };
+  return network.flows.flatMap(({ body }) => (programFacts(body).refuses ? within(body) : []));
+}
