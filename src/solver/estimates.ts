@@ -1,5 +1,6 @@
-import type { Accuracy, Estimate, LatencyMeasure } from '../network/index.js';
+import { PERCENTILES, type Accuracy, type Estimate, type LatencyMeasure } from '../network/index.js';
 import { latencyMargin } from './accuracy/margins.js';
+import { tableError } from './accuracy/table-error.js';
 import type { Curve } from './latency/distributions/curve.js';
 import { percentileErrors } from './accuracy/latency-error.js';
 import type { LatencyDistribution } from './latency/latency-distribution.js';
@@ -28,6 +29,8 @@ export interface Summary {
   readonly percentiles: Percentiles;
   /** True when the median lies in a gap, so that chance decides on which side of it the median of a sample lies. */
   readonly hasGap: boolean;
+  /** Reads any quantile, when the percentiles come from a table. */
+  readonly tabulated?: (ratio: number) => number | null;
   /** Probabilities of a time within the Apdex threshold, and of one between the threshold and four times as long. */
   readonly satisfied: number;
   readonly tolerated: number;
@@ -61,6 +64,7 @@ export function summary(curve: Curve | null, threshold: number): Summary {
       p999: curve.quantile(0.999),
     },
     hasGap: inGap !== null,
+    ...(curve.table && { tabulated: curve.quantile.bind(curve) }),
     satisfied,
     tolerated: mass - curve.beyond(4 * threshold) - satisfied,
   };
@@ -102,7 +106,7 @@ function changeOf(slow: number): number {
 
 /** Mean and percentiles of the answered calls, and the Apdex as a ratio of the arrivals. */
 export function latencyOf(
-  { mass, mean, percentiles, hasGap, satisfied, tolerated }: Summary,
+  { mass, mean, percentiles, hasGap, tabulated, satisfied, tolerated }: Summary,
   { quality, queues }: Pick<LatencyDistribution, 'quality' | 'queues'>,
   method: string,
 ): { readonly latency: LatencyMeasure; readonly apdex: Estimate } {
@@ -115,16 +119,22 @@ export function latencyOf(
   }
   const { low, high } = percentileErrors(quality, queues);
   const inverted = `${method}; Laplace transform inverted (Abate & Whitt)`;
-  const percentile = (value: number | null, error = high): Estimate => withMargin(value, error, inverted);
+  const percentile = (name: keyof Percentiles, error = high): Estimate => {
+    if (!tabulated) return withMargin(percentiles[name], error, inverted);
+    const own = tableError(tabulated, PERCENTILES[name], quality);
+    const found = withMargin(percentiles[name], Math.max(error, own), `${method}; numerical convolution`);
+    // A gap can be wider than any label allows.
+    return own > 1 ? { ...found, margin: Math.ceil(own) } : found;
+  };
   const score = Math.max(0, Math.min(1, satisfied + tolerated / 2));
   return {
     latency: {
       mean: withMargin(mean, quality.mean, method),
-      p50: percentile(percentiles.p50, hasGap ? errorOf('rough') : low),
-      p90: percentile(percentiles.p90, low),
-      p95: percentile(percentiles.p95),
-      p99: percentile(percentiles.p99),
-      p999: percentile(percentiles.p999),
+      p50: percentile('p50', hasGap ? errorOf('rough') : low),
+      p90: percentile('p90', low),
+      p95: percentile('p95'),
+      p99: percentile('p99'),
+      p999: percentile('p999'),
     },
     apdex: estimate(score, accuracyOf(quality.tail * changeOf(1 - score)), method),
   };

@@ -1,5 +1,7 @@
 // The possible errors of waits and rejections, from those of the formula of a station and of its load.
+import { memoiseByObject } from '../../model/index.js';
 import type { Accuracy, Distribution } from '../../network/index.js';
+import { shortestMeasured } from '../measured-values.js';
 import type { Offered, Served } from '../stations/offered-load.js';
 import { waitProbability, type Waits } from '../stations/waiting.js';
 import { accuracyOf, errorOf, worse } from './labels.js';
@@ -61,3 +63,8 @@ export function revisitError({ variation, services }: Offered): number {
 export function edgeError({ type }: Distribution, hasWait: boolean): number {
   return type === 'uniform' ? 2 * errorOf('close') : type === 'constant' && hasWait ? errorOf('close') : 0;
 }
+
+/** Error of the percentiles of a wait behind measured times. Their modes give it edges, which two moments lack and the inversion blurs. */
+export const shapeError = memoiseByObject(({ services }: Offered): number =>
+  services.some(({ time }) => shortestMeasured(time) < Infinity) ? errorOf('rough') : 0,
+);

@@ -1,5 +1,5 @@
 import type { Quality } from '../accuracy/latency-error.js';
-import type { TimeDistribution } from './distributions/time-distribution.js';
+import type { TimeDistribution } from './distributions/time-parts.js';
 
 /**
  * Distribution of the time of a step. The mass of `ok` is the probability of success and that of `failed` the probability of failure. Each

@@ -1,4 +1,5 @@
-import { constant, convolve, mixture, type TimeDistribution } from './distributions/time-distribution.js';
+import { constant, convolve, mixture } from './distributions/time-distribution.js';
+import type { TimeDistribution } from './distributions/time-parts.js';
 import type { Lattice } from './distributions/lattice.js';
 import { EXACT, QualityBlend, timeoutError } from '../accuracy/latency-error.js';
 import type { LatencyDistribution } from './latency-distribution.js';

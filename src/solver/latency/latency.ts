@@ -1,5 +1,6 @@
 import { type Call, type Distribution, type Step } from '../../network/index.js';
-import { constant, keep, mixture, scaled, convolve, type TimeDistribution } from './distributions/time-distribution.js';
+import { constant, keep, mixture, scaled, convolve } from './distributions/time-distribution.js';
+import type { TimeDistribution } from './distributions/time-parts.js';
 import type { Lattice } from './distributions/lattice.js';
 import { isDelay } from '../stations/arrivals.js';
 import { sharedTimes, waitsOf } from '../stations/disciplines.js';
@@ -15,7 +16,7 @@ import { LatencySums } from './latency-sums.js';
 import type { SteadyState } from '../rates/steady-state.js';
 import { toTimeDistribution, truncate } from './distributions/transforms.js';
 import { waitDistribution } from './distributions/wait-distribution.js';
-import { edgeError, revisitError, tailShare, unseenWait, waitError } from '../accuracy/wait-error.js';
+import { edgeError, revisitError, shapeError, tailShare, unseenWait, waitError } from '../accuracy/wait-error.js';
 import { coalescedRatio } from '../rates/store-loads.js';
 
 /** Probability of a retry that no percentile shows, and that within the rounding errors of the others. */
@@ -197,7 +198,8 @@ export class Latencies {
         2 * unseen +
         revisitError(offered) * share +
         edgeError(time, dist !== null && waits.meanWait > SHORT_WAIT * service.mean) +
-        waitError('tail', served, offered) * (slowed ? 1 : tailShare(waits, served.utilisation, service.mean)),
+        Math.max(waitError('tail', served, offered), shapeError(offered)) *
+          (slowed ? 1 : tailShare(waits, served.utilisation, service.mean)),
     };
     return { ok: scaled(ok, 1 - loss), failed, quality, queues: dist ? 1 : 0, isUnbounded: false };
   }

@@ -11,7 +11,7 @@ import { QualityBlend, type Quality } from '../accuracy/latency-error.js';
 import { meanOf, type Timely, type LatencyDistribution } from './latency-distribution.js';
 import { meanTime } from '../rates/mean-time.js';
 import { FEW_TIMEOUTS, type Endings } from './with-timeouts.js';
-import type { TimeDistribution } from './distributions/time-distribution.js';
+import type { TimeDistribution } from './distributions/time-parts.js';
 import type { SteadyState } from '../rates/steady-state.js';
 
 /** Results about the duration of calls. They remain after the distributions are released. */

@@ -42,7 +42,7 @@ export function summaryWithTimeouts({ ok, failed }: Endings, timedOut: number): 
   };
   const { p50, p90, p95, p99, p999 } = PERCENTILES;
   const percentiles = { p50: quantile(p50), p90: quantile(p90), p95: quantile(p95), p99: quantile(p99), p999: quantile(p999) };
-  return { mass, mean, percentiles, hasGap: false, satisfied: 0, tolerated: 0 };
+  return { mass, mean, percentiles, hasGap: false, ...(ok?.table && { tabulated: quantile }), satisfied: 0, tolerated: 0 };
 }
 
 function meanOfSlowest(curve: Curve, ratio: number): number {

@@ -1,11 +1,15 @@
 import { memoiseByObject } from '../../model/index.js';
 import { children, mean, type Call, type Network, type Step } from '../../network/index.js';
+import { shortestMeasured } from '../measured-values.js';
 
 /** A step that does nothing. */
 export const NOTHING: Step = { do: 'sequence', steps: [] };
 
 /** Rounding error of a sum of probabilities. */
 const ROUNDING = 1e-9;
+
+/** Ratio of the shortest measured value down to which a wait before it must be resolved. */
+const SHORT_WAIT = 0.1;
 
 type Of<Kind> = Extract<Step, { do: Kind }>;
 
@@ -69,6 +73,7 @@ function analyse(body: Step): ProgramFacts {
     if (step.do === 'call' && step.hedgeAfter !== undefined) hedged.push(step);
     const way = shortestWay(step, times);
     if (step.do === 'serve' || step.do === 'delay') longest = Math.max(longest, way.least);
+    if (step.do === 'serve') shortest = Math.min(shortest, SHORT_WAIT * shortestMeasured(step.time));
     if (step.do === 'call' || step === body) shortest = Math.min(shortest, way.nonZero);
     return way;
   };

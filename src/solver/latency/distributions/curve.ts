@@ -1,6 +1,7 @@
 /* eslint-disable @typescript-eslint/no-non-null-assertion -- All transforms of one lattice have its size. */
 import { EQUAL, PER_DECADE, type Transform, type Lattice } from './lattice.js';
-import type { TimeDistribution } from './time-distribution.js';
+import type { TimeDistribution } from './time-parts.js';
+import { mixTables, tableOfTail, tailOfTable, timeAtTail, type TimeTable } from './time-table.js';
 
 /** Smallest tail probability, in place of 0. */
 const MIN_TAIL = 1e-12;
@@ -63,9 +64,11 @@ export class Curve {
     readonly mean: number,
     private readonly pieces: readonly Piece[],
     private readonly exactPieces: readonly ExactPiece[],
+    readonly table: TimeTable | null = null,
   ) {}
 
-  static of(lattice: Lattice, { mass, shift, mean, parts, beyond }: TimeDistribution): Curve {
+  static of(lattice: Lattice, { mass, shift, mean, parts, beyond, table }: TimeDistribution): Curve {
+    if (table) return new Curve(lattice, mass, shift, mean, [], [{ weight: 1, beyond: tailOfTable(table) }], table);
     if (beyond) return new Curve(lattice, mass, shift, mean, [], [{ weight: 1, beyond }]);
     const pieces = parts.map(({ weight, shift: from, rest, width }): Piece => ({
       weight,
@@ -91,7 +94,17 @@ export class Curve {
       for (const piece of curve.pieces) pieces.push({ weight: weight * piece.weight, shift: piece.shift, tail: piece.tail });
       for (const each of curve.exactPieces) exactPieces.push({ weight: weight * each.weight, beyond: each.beyond });
     }
-    return mass > 0 ? new Curve(lattice, mass, shift, mean / mass, mergePieces(lattice, pieces), exactPieces) : null;
+    const hasTable = shares.some(({ curve }) => curve.table);
+    const table = hasTable ? mixTables(shares.map(({ weight, curve }) => ({ weight, table: curve.toTable() }))) : null;
+    return mass > 0 ? new Curve(lattice, mass, shift, mean / mass, mergePieces(lattice, pieces), exactPieces, table) : null;
+  }
+
+  toTable(): TimeTable {
+    const { table, pieces, mass, shift, lattice } = this;
+    if (table) return table;
+    if (this.exactPieces.length === 0 && pieces.every(({ tail }) => tail === null))
+      return { times: pieces.map((piece) => piece.shift), weights: pieces.map((piece) => piece.weight) };
+    return tableOfTail((time) => this.beyond(time), mass, shift, lattice.times[0]!, shift + lattice.times.at(-1)!);
   }
 
   /** Inverts the transforms at all times, so that they can be released. */
@@ -120,7 +133,7 @@ export class Curve {
 
   /** The middle of a gap with half of the probability on each side, as between calls within a zone and to another. Null without such a gap. */
   medianInGap(): number | null {
-    if (this.pieces.length < 2 || !this.endsPieceAt(0.5)) return null;
+    if (this.table || this.pieces.length < 2 || !this.endsPieceAt(0.5)) return null;
     const [below, above] = [this.quantile(0.5 - TIE), this.quantile(0.5 + TIE)];
     return below !== null && above !== null && above > GAP * below ? Math.sqrt(below * above) : null;
   }
@@ -137,6 +150,7 @@ export class Curve {
     if (mass <= 0) return null;
     const { times } = this.lattice;
     const wanted = (1 - ratio) * mass;
+    if (this.table) return timeAtTail(this.table, wanted);
     const last = times.length - 1;
     const first = this.tailAtIndex(0) / mass;
     if (Number.isNaN(first + this.tailAtIndex(last))) return null;

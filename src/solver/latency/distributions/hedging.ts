@@ -3,7 +3,7 @@ import type { LatencyDistribution } from '../latency-distribution.js';
 import { errorOf } from '../../accuracy/labels.js';
 import { Curve } from './curve.js';
 import { EQUAL, type Lattice } from './lattice.js';
-import { constant, convolve, scaled } from './time-distribution.js';
+import { constant, convolve, derivedFrom, scaled } from './time-distribution.js';
 import { fromCurve, narrowest } from './transforms.js';
 
 /**
@@ -33,7 +33,7 @@ export function withHedging(
   const tail = once.quality.tail * (1 + 2 * Math.sqrt(hedged));
   const result: LatencyDistribution = {
     ...once,
-    ok: dist,
+    ok: derivedFrom(lattice, [ok], dist),
     // The call fails when the second one does.
     failed: failed && mass < 1 ? convolve(lattice, constant(after), scaled(failed, (1 - mass) / failed.mass)) : null,
     // A second call fails more often after a failed first one.

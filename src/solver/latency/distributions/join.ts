@@ -2,7 +2,8 @@ import type { Step } from '../../../network/index.js';
 import { atLeastCorrelated, replicaCorrelation } from './common-arrivals.js';
 import { atLeast } from './counting.js';
 import { Curve } from './curve.js';
-import { constant, mixture, scaled, type TimeDistribution } from './time-distribution.js';
+import { constant, derivedFrom, mixture, scaled } from './time-distribution.js';
+import type { TimeDistribution } from './time-parts.js';
 import type { Lattice } from './lattice.js';
 import { withError, EXACT, type Quality } from '../../accuracy/latency-error.js';
 import type { LatencyDistribution } from '../latency-distribution.js';
@@ -75,10 +76,10 @@ export function joinLatencies(lattice: Lattice, state: SteadyState, branches: re
     if (correlation < MIN_CORRELATION) return atLeast(chances, wanted);
     return mass * atLeastCorrelated((chances[0] ?? 0) / succeeds, chances.length, wanted, correlation);
   };
-  const ok = {
+  const ok = derivedFrom(lattice, dists, {
     ...fromCurve(lattice, below, { mass, shift, width: Math.min(...dists.map(narrowest)) / dists.length }),
     beyond: (time: number) => (time < shift ? mass : Math.max(0, mass - below(time - shift))),
-  };
+  });
   const failure = mass < 1 - ROUNDING ? (firstFailure(lattice, branches, wanted) ?? ok) : null;
   return { ok, failed: failure && scaled(failure, (1 - mass) / failure.mass), quality, queues, isUnbounded };
 }

@@ -1,38 +1,8 @@
 /* eslint-disable @typescript-eslint/no-non-null-assertion -- All transforms of one lattice have its size. */
 import { EQUAL, type Transform, type Lattice } from './lattice.js';
-
-/**
- * Distribution of a time, as a mixture of a few parts. Each part is a constant time (`shift`) plus a rest whose Laplace transform is known
- * on a lattice. Constant times are stored separately, because the inversion blurs a jump. Parts that begin at very different times stay
- * separate, because their sum has jumps.
- */
-export interface TimeDistribution {
-  /** Probability that the time is finite, such as that of a success. */
-  readonly mass: number;
-  /** Smallest possible time. */
-  readonly shift: number;
-  /** Mean seconds of the finite times. Infinity when there is no finite mean. */
-  readonly mean: number;
-  readonly parts: readonly Part[];
-  /**
-   * Probability that the time is finite and exceeds `time`, where it is known more precisely than by the transforms: after a truncation, or
-   * for a maximum.
-   */
-  readonly beyond?: (time: number) => number;
-}
-
-export interface Part {
-  /** Probability. */
-  readonly weight: number;
-  readonly shift: number;
-  /** Transform of the rest. Null when the part is a constant time. */
-  readonly rest: Transform | null;
-  /**
-   * Resolution of the rest in seconds: one over its maximum density. Features closer together than this are not visible. 0 when the rest
-   * has an atom, which is always visible.
-   */
-  readonly width: number;
-}
+import { Curve } from './curve.js';
+import { convolveTables, delayedTable, mixTables, type TimeTable } from './time-table.js';
+import type { Part, TimeDistribution } from './time-parts.js';
 
 /** Maximum number of parts. Above it, the parts with the nearest shifts are merged. */
 const MAX_PARTS = 6;
@@ -50,6 +20,21 @@ export function singlePart(rest: Transform, mean: number, width = 0, shift = 0, 
 
 /** Distribution of the sum of two independent times. */
 export function convolve(lattice: Lattice, first: TimeDistribution, second: TimeDistribution): TimeDistribution {
+  const sum = convolveParts(lattice, first, second);
+  if (sum.table || !(first.table ?? second.table)) return sum;
+  return { ...sum, table: convolveTables(tableOf(lattice, first), tableOf(lattice, second)) };
+}
+
+function tableOf(lattice: Lattice, dist: TimeDistribution): TimeTable {
+  return dist.table ?? Curve.of(lattice, dist).toTable();
+}
+
+/** Gives a distribution a table when one of those has one that it is computed from. */
+export function derivedFrom(lattice: Lattice, sources: readonly TimeDistribution[], dist: TimeDistribution): TimeDistribution {
+  return sources.some(({ table }) => table) ? { ...dist, table: tableOf(lattice, dist) } : dist;
+}
+
+function convolveParts(lattice: Lattice, first: TimeDistribution, second: TimeDistribution): TimeDistribution {
   const shift = first.shift + second.shift;
   const mean = first.mean + second.mean;
   const mass = first.mass * second.mass;
@@ -85,6 +70,7 @@ function delayed(dist: TimeDistribution, seconds: number, weight: number): TimeD
   const shift = dist.shift + seconds;
   const mean = dist.mean + seconds;
   const parts = dist.parts.map((part) => movedPart(part, seconds, weight));
+  if (dist.table) return { mass, shift, mean, parts, table: delayedTable(dist.table, seconds, weight) };
   return beyond ? { mass, shift, mean, parts, beyond: (time) => weight * beyond(time - seconds) } : { mass, shift, mean, parts };
 }
 
@@ -115,7 +101,9 @@ export function mixture(
     shift = Math.min(shift, dist.shift);
     for (const part of dist.parts) parts.push(movedPart(part, 0, weight));
   }
-  return { mass, shift, mean: mean / mass, parts: mergeNearParts(lattice, parts) };
+  const mixed = { mass, shift, mean: mean / mass, parts: mergeNearParts(lattice, parts) };
+  if (!real.some(({ dist }) => dist.table)) return mixed;
+  return { ...mixed, table: mixTables(real.map(({ weight, dist }) => ({ weight, table: tableOf(lattice, dist) }))) };
 }
 
 /** Transform of the distribution beyond its shift, as one part with a mass of 1. */

@@ -1,8 +1,10 @@
 /* eslint-disable @typescript-eslint/no-non-null-assertion -- All transforms of one lattice have its size. */
 import { mean, minimum, phases, type Distribution } from '../../../network/index.js';
 import { Curve } from './curve.js';
-import { constant, singlePart, convolve, type TimeDistribution } from './time-distribution.js';
+import { constant, singlePart, convolve } from './time-distribution.js';
+import type { TimeDistribution } from './time-parts.js';
 import { EQUAL, SPREAD, type Transform, type Lattice } from './lattice.js';
+import { firstIndex, tableOfValues, tableUpTo } from './time-table.js';
 import { normalBelow } from './normal.js';
 import { Fingerprint } from '../../cache/fingerprint.js';
 import { FingerprintCache } from '../../cache/fingerprint-cache.js';
@@ -26,6 +28,7 @@ export function toTimeDistribution(lattice: Lattice, distribution: Distribution)
       return singlePart(rest, mean(distribution), widthOf(distribution), start);
     }
     const dist = singlePart(remainder(lattice, distribution), mean(distribution), widthOf(distribution), minimum(distribution));
+    if (distribution.type === 'empirical') return { ...dist, table: tableOfValues(distribution.values) };
     // Between its short and its long times this distribution bends more sharply than the lattice can follow.
     return distribution.type === 'hyperexponential' ? { ...dist, beyond: tailOf(distribution) } : dist;
   });
@@ -167,7 +170,11 @@ export function truncate(lattice: Lattice, dist: TimeDistribution, limit: number
   const { mass, shift } = dist;
   const below = (x: number): number => mass - curve.beyond(shift + Math.min(x, limit - shift));
   const beyond = (time: number): number => (time >= limit ? 0 : Math.max(0, curve.beyond(time) - (mass - massWithin)));
-  return { ...fromCurve(lattice, below, { mass: massWithin, shift, width: (narrowest(dist) * massWithin) / mass }), beyond };
+  return {
+    ...fromCurve(lattice, below, { mass: massWithin, shift, width: (narrowest(dist) * massWithin) / mass }),
+    beyond,
+    ...(dist.table && { table: tableUpTo(dist.table, limit) }),
+  };
 }
 
 /** Smallest width of the parts of a distribution. */
@@ -207,16 +214,4 @@ function toCells(
     before = after;
   }
   return { masses, begin, end, moment };
-}
-
-/** First index from `from` on at which `holds` is true, or `end`. `holds` must stay true from then on. */
-function firstIndex(from: number, end: number, holds: (index: number) => boolean): number {
-  let low = from;
-  let high = end;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (holds(middle)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }

@@ -1,10 +1,12 @@
 /* eslint-disable @typescript-eslint/no-non-null-assertion -- All transforms of one lattice have its size. */
 import type { Distribution } from '../../../network/index.js';
-import { constant, flattened, singlePart, mixture, convolve, type TimeDistribution } from './time-distribution.js';
+import { constant, flattened, singlePart, mixture, convolve } from './time-distribution.js';
+import type { TimeDistribution } from './time-parts.js';
 import { EQUAL, type Lattice } from './lattice.js';
 import { addPhases, addStages } from './transforms.js';
 import type { Offered } from '../../stations/offered-load.js';
 import type { LimitedWait, Waits } from '../../stations/waiting.js';
+import { limitedWaitTable } from './limited-wait.js';
 import { geometricSum } from '../../stations/geometric.js';
 
 /** Probability of waiting that no percentile shows. */
@@ -131,5 +133,6 @@ function finite(lattice: Lattice, wait: LimitedWait, meanWait: number): TimeDist
     parts[at] = 1 - probability + scale * (zRe * gRe - zIm * gIm);
     parts[at + size] = scale * (zRe * gIm + zIm * gRe);
   }
-  return singlePart(rest, meanWait);
+  const table = limitedWaitTable(wait);
+  return { ...singlePart(rest, meanWait), ...(table && { table }) };
 }

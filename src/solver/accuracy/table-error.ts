@@ -1,0 +1,17 @@
+// The possible error of a percentile that is read from a table. Measured values have gaps, across which a small error of a probability
+// moves a percentile.
+import type { Quality } from './latency-error.js';
+
+/** Error from the merged times of a table. */
+const MERGING_ERROR = 0.01;
+/** Error of the probability beyond a percentile, as a ratio of it, when all formulas are exact. */
+const TAIL_ERROR = 0.005;
+const MAX_TAIL_ERROR = 0.5;
+
+/** Possible error of the percentile at a ratio, as a ratio of it. It can exceed 1. */
+export function tableError(quantile: (ratio: number) => number | null, ratio: number, { tail }: Quality): number {
+  const change = (1 - ratio) * Math.min(MAX_TAIL_ERROR, TAIL_ERROR + tail / 2);
+  const [low, value, high] = [quantile(ratio - change) ?? 0, quantile(ratio) ?? 0, quantile(ratio + change) ?? 0];
+  const gap = (shorter: number, longer: number): number => (longer > shorter ? longer / Math.max(shorter, 1e-9) - 1 : 0);
+  return Math.max(MERGING_ERROR, gap(low, value), gap(value, high));
+}
