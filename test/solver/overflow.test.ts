@@ -73,6 +73,11 @@ test('contention among thousands of idle servers is that of the few busy ones', 
   expect(value(await solved(server(100, 'concurrency: 2000  contention: 1%')), 'flows.f.mean')).toBeCloseTo(0.01 / 0.99, 6);
 });
 
+test('a limited queue whose services have no finite mean answers nothing in the long run', async () => {
+  const text = server(1, 'queue: 100').replace('10ms', 'pareto(min: 1ms, shape: 0.9)');
+  expect(value(await solved(text), 'flows.f.errors')).toBe(1);
+});
+
 test('a NaN is no value', async () => {
   const { state } = solveSteadyState(compile(await design(server(1, ''))).network, { load: [], disruptions: [] });
   expect(notComputed(state)).toBeNull();

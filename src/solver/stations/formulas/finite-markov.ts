@@ -30,7 +30,8 @@ export const finiteMarkov: Formula = {
 function variableLoss(of: Queue, solveQueue: (lighter: Queue) => Waiting): number {
   const { rate, service, servers, places, arrivals, scv } = of;
   const variation = (arrivals + Math.min(LARGE_SCV, scv)) / 2;
-  if (!places || variation <= 1 || utilisationOf(of) < HEAVY_TRAFFIC) return 0;
+  const isHeavy = utilisationOf(of) >= HEAVY_TRAFFIC;
+  if (!places || variation <= 1 || !isHeavy) return 0;
   const lighter = solveQueue({ ...of, rate: ((HEAVY_TRAFFIC - 1e-9) * servers) / service });
   return Math.max(lighter.loss, finiteQueue(rate, service, servers, Math.max(1, places / variation)).loss);
 }

@@ -11,7 +11,7 @@ function peakOf(of: Queue): number {
 /** A queue that grows without limit serves its capacity, and the rest of the requests waits for ever. Queues with small shares still answer. */
 export const overload: Formula = {
   source: 'Newell 1982',
-  applies: (of) => of.places === null && peakOf(of) >= 1,
+  applies: (of) => (of.places === null && peakOf(of) >= 1) || of.service === Infinity,
   solve(of, solveQueue) {
     const peak = peakOf(of);
     const method = Number.isFinite(peak)
