@@ -2,8 +2,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { SHOP, shopLog } from '../calibrate/support.js';
+import { POSIX } from '../support/platform.js';
 import { workspace } from './run.js';
 
+const TABLE = POSIX.isMet ? 'load <&>.csv' : 'load &.csv';
 const QUEUE = 'users u { rate: 9/s }\r\napp_server a { time: assumed 2ms }\r\nu -> a\r\n';
 const { cwd, spandrel } = workspace({
   'shop.arch': SHOP,
@@ -13,16 +15,15 @@ const { cwd, spandrel } = workspace({
   'own.arch': QUEUE,
   'empty.arch': 'app_server a\n',
   // M/M/1 with a service time of 5 ms.
-  'load <&>.csv': 'rate,mean (ms),p99 (ms)\n40,6.25,28.8\n100,10,46.1\n160,25,115\n',
+  [TABLE]: 'rate,mean (ms),p99 (ms)\n40,6.25,28.8\n100,10,46.1\n160,25,115\n',
 });
-const TABLE = 'load <&>.csv';
 const textOf = (name: string): string => readFileSync(path.join(cwd, name), 'utf8');
 
 test('prints the comparison and the edits, and writes only on request', async () => {
   const { exit, out, err } = await spandrel(['calibrate', 'queue.arch', TABLE]);
   expect(exit).toBe(0);
   expect(out).toMatch(/\? default +160\/s +mean +25ms +2\.94ms +8\.5x +25ms\n/);
-  expect(out).toMatch(/a\.time +2ms +5ms +load <&>\.csv; mean time 5ms/);
+  expect(out).toMatch(new RegExp(`a.time +2ms +5ms +${TABLE}; mean time 5ms`.replaceAll('.', '[.]')));
   expect(err).toContain('Nothing was written');
   expect(textOf('queue.arch')).toBe(QUEUE);
 });

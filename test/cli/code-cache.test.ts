@@ -6,6 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { cacheFolder, CodeCache } from '../../src/cli/code-cache.js';
 import { bundle, bundleFolder } from '../support/bundle.js';
+import { needs, POSIX } from '../support/platform.js';
 
 const temporary = mkdtempSync(path.join(tmpdir(), 'spandrel-code-'));
 const folder = path.join(temporary, 'cache');
@@ -29,7 +30,7 @@ describe('the directory of the code cache', () => {
     ['linux', { NODE_DISABLE_COMPILE_CACHE: '1' }, '/home/ada', null],
     ['linux', { NODE_V8_COVERAGE: 'coverage' }, '/home/ada', null],
   ])('on %s with %j and the home %j', (platform, env, home, expected) => {
-    expect(cacheFolder(env, platform, home)).toBe(expected);
+    expect(cacheFolder(env, platform, home)).toBe(expected && path.normalize(expected));
   });
 });
 
@@ -57,6 +58,7 @@ describe('a file of compiled code', () => {
   });
 
   test('of another user is ignored', () => {
+    needs(POSIX);
     const cache = new CodeCache(folder, 'check');
     cache.write(code);
     const own = process.getuid?.() ?? 0;
@@ -106,7 +108,7 @@ describe('modules with cached code', () => {
   }
 
   test('run the same without a cache, with one, and with a damaged one', () => {
-    const cached = path.join(temporary, 'spandrel');
+    const cached = path.join(temporary, process.platform === 'darwin' ? 'Library/Caches' : '', 'spandrel');
     const whole = (): Buffer[] => readdirSync(cached).map((name) => readFileSync(path.join(cached, name)));
     expect(run()).toBe('hello 1\n');
     const [written] = whole();

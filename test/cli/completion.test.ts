@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { SCRIPTS } from '../../src/cli/completion/scripts.js';
+import { needs, POSIX } from '../support/platform.js';
 import { workspace } from './run.js';
 
 describe('completion', () => {
@@ -48,6 +49,7 @@ describe('completion', () => {
   });
 
   test('the bash script offers the suggestions of the program', () => {
+    needs(POSIX);
     // A shell function replaces the program and prints its arguments.
     const program = 'spandrel() { printf "%s\\tabout it\\n" "$@"; }';
     const use = 'COMP_WORDS=(spandrel check --format = js); COMP_CWORD=4; _spandrel; printf "%s\\n" "${COMPREPLY[@]}"';

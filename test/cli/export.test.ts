@@ -1,7 +1,8 @@
-import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { ROOT } from '../support/bundle.js';
+import { symlink } from '../support/platform.js';
 import { workspace } from './run.js';
 
 const SHOP = readFileSync(path.join(ROOT, 'examples/shop.arch'), 'utf8');
@@ -23,7 +24,7 @@ describe('export', () => {
     const refused = await spandrel('export terraform shop.arch -o tf');
     expect(refused.exit).toBe(3);
     expect(refused.err).toContain('compute.tf was edited');
-    expect(refused.out).toContain('tf/compute.tf:1\n<<<<<<< your edit\n# mine\n||||||| last export\n');
+    expect(refused.out).toContain(`tf${path.sep}compute.tf:1\n<<<<<<< your edit\n# mine\n||||||| last export\n`);
     expect(refused.out).toMatch(/^ +desired_count += var\.small \? 1 : 24$/m);
     expect(readFileSync(file, 'utf8')).toBe('# mine\n');
 
@@ -103,7 +104,7 @@ describe('export', () => {
     writeFileSync(path.join(cwd, 'shop.arch'), SHOP.replace('replicas: 20', 'replicas: 24'));
     const { exit, err } = await spandrel('export terraform shop.arch -o out');
     expect(exit).toBe(3);
-    expect(err).toContain('out/.spandrel.json cannot be read');
+    expect(err).toContain(`out${path.sep}.spandrel.json cannot be read`);
     expect(err).not.toContain('person');
     expect((await spandrel('export terraform shop.arch -o out --force')).exit).toBe(0);
   });
@@ -112,15 +113,15 @@ describe('export', () => {
     const { spandrel, cwd } = workspace({ 'shop.arch': SHOP, 'tf/README.md': 'my own\n' });
     const { exit, err } = await spandrel('export terraform shop.arch -o tf');
     expect(exit).toBe(3);
-    expect(err).toContain('tf/README.md is not from Spandrel');
+    expect(err).toContain(`tf${path.sep}README.md is not from Spandrel`);
     expect(readFileSync(path.join(cwd, 'tf', 'README.md'), 'utf8')).toBe('my own\n');
     expect(existsSync(path.join(cwd, 'tf', 'compute.tf'))).toBe(false);
   });
 
   test('does not write through a link that leads out of the folder', async () => {
     const { spandrel, cwd } = workspace({ 'shop.arch': SHOP, 'tf/x': '', 'outside.txt': 'precious' });
-    symlinkSync(path.join(cwd, 'outside.txt'), path.join(cwd, 'tf', 'compute.tf'));
-    symlinkSync(path.join(cwd, 'nowhere.txt'), path.join(cwd, 'tf', 'data.tf'));
+    symlink(path.join(cwd, 'outside.txt'), path.join(cwd, 'tf', 'compute.tf'));
+    symlink(path.join(cwd, 'nowhere.txt'), path.join(cwd, 'tf', 'data.tf'));
     for (const force of ['', ' --force']) expect((await spandrel(`export terraform shop.arch -o tf${force}`)).exit).toBe(3);
     expect(readFileSync(path.join(cwd, 'outside.txt'), 'utf8')).toBe('precious');
     expect(existsSync(path.join(cwd, 'nowhere.txt'))).toBe(false);

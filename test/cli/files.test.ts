@@ -3,6 +3,7 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { expandFiles } from '../../src/cli/files.js';
 import type { Host } from '../../src/cli/host.js';
+import { POSIX } from '../support/platform.js';
 import { workspace } from './run.js';
 
 /** The files that the given arguments select, in a folder with these files. */
@@ -75,8 +76,9 @@ describe('a pattern', () => {
 });
 
 test('a file whose name contains pattern characters is found by its name', async () => {
-  const files = ['a[1].arch', 'a1.arch', 'b*.arch', 'b2.arch', 'fix (1).arch'];
-  expect(await expanded(files, 'a[1].arch', 'b*.arch', 'fix (1).arch')).toEqual(['a[1].arch', 'b*.arch', 'fix (1).arch']);
+  const wild = POSIX.isMet ? 'b*.arch' : 'b{1,2}.arch';
+  const files = ['a[1].arch', 'a1.arch', wild, 'b2.arch', 'fix (1).arch'];
+  expect(await expanded(files, 'a[1].arch', wild, 'fix (1).arch')).toEqual(['a[1].arch', wild, 'fix (1).arch']);
 });
 
 test('a file that is selected twice is read once, and missing names stay in the list', async () => {

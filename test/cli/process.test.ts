@@ -171,6 +171,7 @@ describe('simulate', () => {
   });
 
   test('ends at once after Ctrl-C, without partial output', async () => {
+    needs(POSIX);
     const child = spawn(process.execPath, [CLI, ...'simulate - --duration 10m --replications 20 --format json'.split(' ')], { cwd });
     let written = '';
     let said = '';

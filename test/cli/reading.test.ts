@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync, symlinkSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { MAX_SIZE } from '../../src/files/read.js';
 import { workspace } from './run.js';
-import { needs, POSIX } from '../support/platform.js';
+import { needs, POSIX, symlink } from '../support/platform.js';
 
 interface Report {
   readonly findings: readonly {
@@ -74,8 +74,8 @@ describe('an import that cannot be read', () => {
     const outside = workspace({ 'a.arch': 'cache c', 'folder/b.arch': 'cache d' }).cwd;
     expect(
       await messages({ 'design/main.arch': main }, (cwd) => {
-        symlinkSync(path.join(outside, 'a.arch'), path.join(cwd, 'design', 'link.arch'));
-        symlinkSync(path.join(outside, 'folder'), path.join(cwd, 'design', 'folder'));
+        symlink(path.join(outside, 'a.arch'), path.join(cwd, 'design', 'link.arch'));
+        symlink(path.join(outside, 'folder'), path.join(cwd, 'design', 'folder'));
       }),
     ).toEqual(['../../a.arch', '../../none', './link.arch', './folder'].map((each) => `\`${each}\` ${reason}`));
   });

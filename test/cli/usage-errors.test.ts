@@ -1,8 +1,9 @@
-import { readFileSync, symlinkSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { MAX_SIZE } from '../../src/files/read.js';
 import { ROOT } from '../support/bundle.js';
+import { symlink } from '../support/platform.js';
 import { workspace } from './run.js';
 
 const SHOP = readFileSync(path.join(ROOT, 'examples/shop.arch'), 'utf8');
@@ -19,7 +20,6 @@ describe('invalid input gives one line on standard error', () => {
     'empty.arch': '',
     'folder/x.arch': QUEUE,
   });
-  symlinkSync('loop.arch', path.join(cwd, 'loop.arch'));
 
   test.each([
     ['check nope.arch', 'nope.arch does not exist'],
@@ -27,7 +27,6 @@ describe('invalid input gives one line on standard error', () => {
     ['check binary.arch', 'binary.arch is not a text file'],
     ['check latin1.arch', 'latin1.arch is not a text file in UTF-8'],
     ['check large.arch', 'large.arch is larger than 5 MiB, the most that is read'],
-    ['check loop.arch', 'loop.arch is a link to itself'],
     ['solve nope.arch', 'nope.arch does not exist'],
     ['simulate main.arch --scenario x', 'main.arch has no scenario x; it has none'],
     ['simulate main.arch --scenario x --all', "option '--scenario <name>' cannot be used with option '--all'"],
@@ -55,6 +54,11 @@ describe('invalid input gives one line on standard error', () => {
     const { exit, out, err } = await spandrel(args);
     expect(err).toBe(`spandrel: ${message}\n`);
     expect([exit, out]).toEqual([64, '']);
+  });
+
+  test('a link to itself', async () => {
+    symlink('loop.arch', path.join(cwd, 'loop.arch'));
+    expect(await spandrel('check loop.arch')).toMatchObject({ exit: 64, out: '', err: 'spandrel: loop.arch is a link to itself\n' });
   });
 
   test('an empty file, a byte-order mark and UTF-16 are valid input', async () => {

@@ -1,8 +1,9 @@
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { TEMPLATES } from '../../src/cli/templates.js';
 import { ROOT } from '../support/bundle.js';
+import { symlink } from '../support/platform.js';
 import { workspace } from './run.js';
 
 const SHOP = readFileSync(path.join(ROOT, 'examples/shop.arch'), 'utf8');
@@ -131,7 +132,7 @@ describe('check', () => {
   test('reads no import outside of the folder of the file and the working directory, not even through a link', async () => {
     const { spandrel, cwd } = workspace({ 'secret/secret.arch': 'cache secret_thing', 'design/inner/main.arch': '' });
     mkdirSync(path.join(cwd, 'elsewhere'));
-    symlinkSync(path.join(cwd, 'secret', 'secret.arch'), path.join(cwd, 'design', 'inner', 'link.arch'));
+    symlink(path.join(cwd, 'secret', 'secret.arch'), path.join(cwd, 'design', 'inner', 'link.arch'));
     const text = 'import "./link.arch"\nimport "../../secret/secret.arch"\nimport "../../../../../../../etc/passwd"\ncache c { ttl: 5m }';
     writeFileSync(path.join(cwd, 'design', 'inner', 'main.arch'), text);
     // Everything below the working directory may be read …

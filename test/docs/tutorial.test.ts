@@ -1,14 +1,14 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { devNull } from 'node:os';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { tutorialSteps } from '../../.config/tutorial-steps.js';
 import { workspace } from '../cli/run.js';
 import { withoutThreads } from '../optimize/threads.js';
+import { GIT, needs } from '../support/platform.js';
 
 const AUTHOR = ['-c', 'user.name=Reader', '-c', 'user.email=reader@example.com'];
-const GIT_ENVIRONMENT = { PATH: process.env['PATH'], GIT_CONFIG_GLOBAL: devNull, GIT_CONFIG_NOSYSTEM: '1' };
+const GIT_ENVIRONMENT = { PATH: process.env['PATH'], GIT_CONFIG_GLOBAL: '/dev/null', GIT_CONFIG_NOSYSTEM: '1' };
 
 /** The pattern of a printed output. A line `…` stands for one or more lines. */
 function patternOf(output: string): RegExp {
@@ -17,6 +17,7 @@ function patternOf(output: string): RegExp {
 }
 
 test('each command of the tutorial prints the output on the page', async () => {
+  needs(GIT);
   const { cwd, spandrel } = workspace();
   const steps = tutorialSteps();
   expect([...new Set(steps.map(({ section }) => section))]).toEqual([1, 2, 3, 4, 5, 6, 7]);

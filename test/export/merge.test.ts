@@ -5,6 +5,7 @@ import path from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { hasMarkers, merge } from '../../src/export/merge.js';
+import { GIT, needs } from '../support/platform.js';
 
 const text = (letters: string): string => letters.replace(/./g, '$&\n');
 
@@ -45,6 +46,7 @@ test('without a base, the sides of the markers are the two texts', () => {
 });
 
 test('gives the text of `git merge-file` for random edits of distinct lines', () => {
+  needs(GIT);
   const folder = mkdtempSync(path.join(os.tmpdir(), 'merge-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const base = [...'abcdefghijkl'];

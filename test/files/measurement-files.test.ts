@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { Readable } from 'node:stream';
@@ -6,6 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { readMeasurementFiles } from '../../src/files/measurement-files.js';
 import { evenly, WRITERS } from '../calibrate/read/samples.js';
+import { symlink } from '../support/platform.js';
 
 const log = (from: number): string => WRITERS.nginx(evenly(from, 20, 10, () => ({ ms: 5 })));
 
@@ -22,7 +23,7 @@ test('the rotated logs of a folder are one source, and no file counts twice', as
     'old/access.log.1': Buffer.concat([gzipSync(log(0)), gzipSync(log(20))]),
     'notes.txt': 'Monday',
   });
-  symlinkSync(folder, path.join(folder, 'old/loop'), 'junction');
+  symlink(folder, path.join(folder, 'old/loop'), 'junction');
   const shares: number[] = [];
   const result = await readMeasurementFiles([folder, path.join(folder, 'access.log')], { onProgress: (share) => shares.push(share) });
   expect(result).toMatchObject([{ source: 'access.log, access.log.1', load: 'production', notes: [{ code: 'skipped-files' }] }]);

@@ -35,7 +35,9 @@ it('gives the reason when a file cannot be read', async () => {
   expect(await readTextFile(at('none.arch'))).toEqual({ error: 'does not exist', missing: true });
   expect(await readTextFile(at('folder'))).toEqual({ error: 'is a directory', missing: false });
   expect(await readTextFile(at('binary'))).toEqual({ error: 'is not a text file', missing: false });
-  expect(await readTextFile(at('binary/a.arch'))).toEqual({ error: 'is not in a directory', missing: false });
+  expect(await readTextFile(at('binary/a.arch'))).toEqual(
+    POSIX.isMet ? { error: 'is not in a directory', missing: false } : { error: 'does not exist', missing: true },
+  );
 });
 
 it('does not wait for the writer of a pipe', async () => {

@@ -12,7 +12,7 @@ it.each([
 ])('turns the path %s into a URI and back', (file, uri) => {
   expect(uriOfPath(file, false)).toBe(uri);
   expect(pathOfUri(uri, false)).toBe(file);
-  expect(URI.file(file).toString()).toBe(uri);
+  expect(URI.file(file).toString()).toBe(uriOfPath(file));
 });
 
 it.each([
@@ -42,8 +42,8 @@ it('encodes every path like the language server', () => {
   fc.assert(
     fc.property(fc.array(name, { minLength: 1 }), (names) => {
       const file = `/${names.join('/')}`;
-      expect(uriOfPath(file, false)).toBe(URI.file(file).toString());
-      expect(pathOfUri(uriOfPath(file, false), false)).toBe(URI.file(file).fsPath);
+      expect(uriOfPath(file)).toBe(URI.file(file).toString());
+      expect(pathOfUri(uriOfPath(file))).toBe(URI.file(file).fsPath);
     }),
     { seed: 7 },
   );

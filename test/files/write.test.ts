@@ -11,7 +11,6 @@ import {
   realpathSync,
   rmSync,
   statSync,
-  symlinkSync,
   utimesSync,
   writeFileSync,
 } from 'node:fs';
@@ -20,6 +19,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { createFile, replaceFile } from '../../src/files/write.js';
+import { needs, POSIX, symlink } from '../support/platform.js';
 
 let folder = '';
 const at = (name: string): string => path.join(folder, name);
@@ -45,6 +45,7 @@ describe('replaceFile', () => {
   });
 
   test('keeps the permissions', async () => {
+    needs(POSIX);
     writeFileSync(at('a'), 'old');
     for (const mode of [0o600, 0o755, 0o666]) {
       chmodSync(at('a'), mode);
@@ -56,14 +57,14 @@ describe('replaceFile', () => {
   test('follows symbolic links, also to a file that does not exist yet', async () => {
     mkdirSync(at('real'));
     writeFileSync(at('real/a'), 'old');
-    symlinkSync('real', at('folder'));
-    symlinkSync('folder/a', at('link'));
-    symlinkSync('real/b', at('dangling'));
+    symlink('real', at('folder'));
+    symlink('folder/a', at('link'));
+    symlink('real/b', at('dangling'));
     await replaceFile(at('link'), 'new');
     await replaceFile(at('dangling'), 'new');
     expect([read('real/a'), read('real/b')]).toEqual(['new', 'new']);
     expect([lstatSync(at('link')).isSymbolicLink(), lstatSync(at('dangling')).isSymbolicLink()]).toEqual([true, true]);
-    symlinkSync('loop', at('loop'));
+    symlink('loop', at('loop'));
     await expect(replaceFile(at('loop'), 'new')).rejects.toMatchObject({ code: 'ELOOP' });
   });
 
@@ -75,6 +76,7 @@ describe('replaceFile', () => {
   });
 
   test('writes to a pipe', async () => {
+    needs(POSIX);
     expect(spawnSync('mkfifo', [at('pipe')]).status).toBe(0);
     const reader = promisify(execFile)('cat', [at('pipe')]);
     await replaceFile(at('pipe'), 'text');

@@ -1,9 +1,10 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { proposeImport } from '../../src/files/import-design.js';
 import { updateWithRecord } from '../../src/files/import-write.js';
 import { workspace } from '../cli/run.js';
+import { symlink } from '../support/platform.js';
 import { sourcesOf, SYSTEMS } from './every-format.js';
 
 const pod = (name: string, image: string): string =>
@@ -106,7 +107,7 @@ describe('an update', () => {
   test('refuses a link that lost its target', async () => {
     const { cwd, remove, refusal } = await project(FILES, 'k8s');
     remove('k8s/db.yaml');
-    symlinkSync('../build/db.yaml', path.join(cwd, 'k8s/db.yaml'));
+    symlink('../build/db.yaml', path.join(cwd, 'k8s/db.yaml'));
     expect(refusal()).toMatch(/^k8s\/db\.yaml is a link to a file that does not exist/);
     expect(refusal(['k8s/api.yaml'])).toBeUndefined();
   });
@@ -135,7 +136,7 @@ describe('a design and its record', () => {
     const { cwd, spandrel, read, write, remove } = await project(FILES, 'k8s');
     const before = read('a.arch');
     remove('a.import.json');
-    symlinkSync('missing/record.json', path.join(cwd, 'a.import.json'));
+    symlink('missing/record.json', path.join(cwd, 'a.import.json'));
     write('k8s/pages.yaml', pod('pages', 'redis'));
     expect((await spandrel('import --update a.arch k8s')).exit).toBe(64);
     expect(read('a.arch')).toBe(before);

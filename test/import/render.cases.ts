@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { chmodSync, existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { proposeImport, type ImportRequest } from '../../src/files/import-design.js';
@@ -7,6 +7,7 @@ import { kustomizeObstacle } from '../../src/files/render-guard.js';
 import { renderer } from '../../src/files/render.js';
 import { workspace } from '../cli/run.js';
 import { isCampaign } from '../support/campaign.js';
+import { needs, POSIX, symlink } from '../support/platform.js';
 
 const deployment = (name: string, replicas: string): string =>
   `apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: ${name} }\nspec:\n  replicas: ${replicas}\n  template: { spec: { containers: [{ name: a, image: a }] } }\n`;
@@ -60,6 +61,7 @@ describe('rendering', () => {
   });
 
   test('runs each chart and overlay once, without the variables, the cluster and the plugins of the user', () => {
+    needs(POSIX);
     const { shown, runs, cwd } = project({ ...CHART, ...OVERLAY, 'app/chart/values-prod.yaml': 'replicas: 5' });
     expect(shown()).toMatch(
       /web \{ replicas: 5 \}[\s\S]*Rendered by Helm: app\/chart -f app\/chart\/values-prod.yaml[\s\S]*import --render app/,
@@ -78,11 +80,13 @@ describe('rendering', () => {
     [['app/chart', 'app/chart/values-dev.yaml'], 3],
     [['app/chart'], 2],
   ])('takes the values of %j', (paths, replicas) => {
+    needs(POSIX);
     const { shown } = project({ ...CHART, 'mine.yaml': 'replicas: 9', 'app/chart/values-dev.yaml': 'replicas: 3' });
     expect(shown({ paths })).toContain(`web { replicas: ${replicas} }`);
   });
 
   test('has the next step for a missing tool, a missing dependency and a failure', async () => {
+    needs(POSIX);
     expect((await project(CHART).spandrel('import app --render')).err).toContain('helm is not on the PATH; install Helm');
     expect(project(CHART).shown({ render: { PATH: 'bin' } })).toContain('helm is not on the PATH');
     expect(project(OVERLAY, {}).shown()).toMatch(/replicas: 1[\s\S]*neither kustomize nor kubectl is on the PATH/);
@@ -101,6 +105,7 @@ describe('rendering', () => {
     ['while :; do :; done', { allSeconds: 0.05 }, '0.05 s for one import'],
     ['while :; do echo aaaaaaaaaaaaaaaa; done', { mebibytes: 1 / 128 }, 'the output of helm exceeds the limit'],
   ])('stops a tool at a limit (%#)', (helm, limit, reason) => {
+    needs(POSIX);
     const { cwd, render } = project(CHART, { helm });
     const tools = renderer(cwd, render, { seconds: 30, allSeconds: 60, mebibytes: 1, ...limit });
     expect(JSON.stringify(tools.render({ tool: 'helm', folder: 'app/chart', release: 'a', values: [] }))).toContain(reason);
@@ -132,13 +137,14 @@ describe('rendering', () => {
       'b/own/kustomization.yaml': 'resources: [../base]',
       'b/base/kustomization.yaml': '{}',
     });
-    symlinkSync('../b/own', path.join(cwd, 'a/link'));
+    symlink('../b/own', path.join(cwd, 'a/link'));
     expect(kustomizeObstacle(path.join(cwd, 'a'))).toBeUndefined();
     writeFileSync(path.join(cwd, 'b/base/kustomization.yaml'), `resources: [${remote}]`);
     expect(kustomizeObstacle(path.join(cwd, 'a'))).toBe('has remote resources');
   });
 
   test('updates only with a new permission, and loses nothing when the tool fails', () => {
+    needs(POSIX);
     const { cwd, propose, shown, runs } = project({ ...CHART, 'app/other/a.yaml': deployment('other', '1') });
     const first = propose();
     if ('error' in first) throw new Error(first.error);

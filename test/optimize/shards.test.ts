@@ -7,6 +7,7 @@ import { workspace } from '../cli/run.js';
 import { build, CLI } from '../support/built.js';
 import { ROOT } from '../support/bundle.js';
 import { isCampaign } from '../support/campaign.js';
+import { needs, POSIX } from '../support/platform.js';
 import { withoutThreads } from './threads.js';
 
 // The commands of examples/shards run on a small design with the names of the shop. In a campaign, each is a real process. Otherwise, the
@@ -44,6 +45,7 @@ beforeAll(build);
 const example = (name: string): string => readFileSync(path.join(ROOT, 'examples', 'shards', name), 'utf8');
 
 function machine(files: Readonly<Record<string, string>>) {
+  needs(POSIX);
   const { cwd, spandrel } = workspace({ ...FILES, ...files });
   for (const name of ['spandrel', 'npx']) chmodSync(path.join(cwd, 'bin', name), 0o755);
   const sh = (script: string, env: Readonly<Record<string, string>> = {}) => {

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
+import { uriOfPath } from '../../src/files/uri.js';
 import type { Results } from '../../src/modelling/metrics/results.js';
 import { interactivePage } from '../../src/page/write.js';
 import { metricList } from '../../src/report/index.js';
@@ -27,7 +28,7 @@ declare global {
 
 test('a page in the sandbox of a wiki has the metrics of the command for every example, and makes no request', async () => {
   await build();
-  const uriOf = (name: string): string => pathToFileURL(path.join(FOLDER, name)).href;
+  const uriOf = (name: string): string => uriOfPath(path.join(FOLDER, name));
   const files = NAMES.map((name) => ({ uri: uriOf(name), text: readFileSync(path.join(FOLDER, name), 'utf8') }));
   const design = { title: 'Examples', uri: uriOf('first.arch'), files, environment: null, severities: {}, runs: [], start: {} };
   const html = await interactivePage({ design: { ...design, edges: 'orthogonal' }, picture: null, version: '1' }, (file) =>

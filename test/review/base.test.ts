@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto';
-import { existsSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it, vi } from 'vitest';
 import type { Review } from '../../src/review/index.js';
 import { workspace, type Outcome } from '../cli/run.js';
+import { symlink } from '../support/platform.js';
 import { ci } from './pull-request.js';
 import { git, repository, SHOP, SMALLER_SHOP } from './repository.js';
 
@@ -87,7 +88,7 @@ describe('a base that cannot be read', () => {
 
   it('is refused for a link that leaves the repository', async () => {
     const { cwd, spandrel, commit } = repository({});
-    symlinkSync(path.join(workspace({ 'shop.arch': SHOP }).cwd, 'shop.arch'), path.join(cwd, 'shop.arch'));
+    symlink(path.join(workspace({ 'shop.arch': SHOP }).cwd, 'shop.arch'), path.join(cwd, 'shop.arch'));
     commit();
     expect(await spandrel(DIFF)).toMatchObject(refusal('shop.arch is a link to a file that Git does not store'));
   });
@@ -145,7 +146,7 @@ describe('Git decides what is tracked', () => {
   it('a design is deleted when its folder becomes a link', async () => {
     const { cwd, spandrel, commit } = repository({ 'a/shop.arch': SHOP });
     renameSync(path.join(cwd, 'a'), path.join(cwd, 'node_modules'));
-    symlinkSync('node_modules', path.join(cwd, 'a'));
+    symlink('node_modules', path.join(cwd, 'a'));
     commit();
     expect(result(await spandrel(DIFF.replace('HEAD', 'HEAD~1')))).toEqual([2, 'deleted a/shop.arch']);
   });

@@ -1,8 +1,9 @@
-import { readFileSync, symlinkSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { reviewsMarkdown, type Review } from '../../src/review/index.js';
 import { workspace, type Outcome } from '../cli/run.js';
+import { symlink } from '../support/platform.js';
 import { review } from './designs.js';
 import { git, repository, SHOP, SMALLER_SHOP } from './repository.js';
 
@@ -107,7 +108,7 @@ describe('spandrel diff --base', () => {
   it('follows links and submodules', async () => {
     const library = repository({ 'api.arch': part(3) });
     const { spandrel, cwd, commit, write } = repository({ 'real.txt': MAIN });
-    symlinkSync('real.txt', path.join(cwd, 'main.arch'));
+    symlink('real.txt', path.join(cwd, 'main.arch'));
     git(cwd, 'submodule', 'add', '--quiet', library.cwd, 'parts');
     commit();
     expect(statuses(await spandrel('diff --base HEAD main.arch --format json'))).toEqual([]);

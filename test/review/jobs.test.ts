@@ -7,6 +7,7 @@ import { parse } from 'yaml';
 import { workspace } from '../cli/run.js';
 import { build, CLI } from '../support/built.js';
 import { ROOT } from '../support/bundle.js';
+import { needs, POSIX } from '../support/platform.js';
 import { standIn, TOKEN } from './api.js';
 import { pullRequest, type Job, type Variables } from './pull-request.js';
 import { git, repository, SHOP } from './repository.js';
@@ -43,6 +44,7 @@ const action = yaml('action.yml') as Action;
 const PATH = process.env.PATH ?? '';
 
 function bash(script: string, { cwd, env }: Job): Promise<{ exit: number; log: string }> {
+  needs(POSIX);
   return new Promise((resolve) => {
     execFile('bash', ['--noprofile', '--norc', '-eo', 'pipefail', '-c', script], { cwd, env: { PATH, ...env } }, (error, out, err) => {
       resolve({ exit: Number(error?.code ?? 0), log: out + err });
@@ -86,6 +88,7 @@ async function runAction({ cwd, env }: Job, inputs: Variables = {}, cache = ''):
 
 /** Writes shell scripts into a new folder. */
 function programs(scripts: Variables): string {
+  needs(POSIX);
   const { cwd } = workspace(Object.fromEntries(Object.entries(scripts).map(([name, script]) => [name, `#!/bin/sh\n${script}\n`])));
   for (const name of Object.keys(scripts)) chmodSync(path.join(cwd, name), 0o755);
   return cwd;
@@ -118,7 +121,7 @@ describe('action.yml', () => {
   /** The source of an action whose program prints its folder and its arguments, and an npm that logs its folder and builds it. */
   function unbuilt() {
     const source = workspace({ 'src/cli.js': 'console.log([process.cwd(), ...process.argv.slice(2)].join("|"))' }).cwd;
-    for (const file of ['source-hash.mjs', 'fresh.mjs', 'say.mjs'])
+    for (const file of ['source-hash.mjs', 'fresh.mjs', 'say.mjs', 'processes.mjs'])
       cpSync(path.join(ROOT, '.config', file), path.join(source, '.config', file));
     const log = path.join(workspace({ log: '' }).cwd, 'log');
     const npm = programs({ npm: `[ "$1" = ci ] || { cp -R src dist; echo "$PWD" >> "${log}"; }` });

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { workspace } from '../cli/run.js';
+import { GIT, needs } from '../support/platform.js';
 
 export const SHOP = `users visitors { rate: 100/s }
 app_server api { replicas: 3  time: 10ms }
@@ -12,6 +13,7 @@ expect utilisation(api) < 40%
 export const SMALLER_SHOP = SHOP.replace('replicas: 3', 'replicas: 2');
 
 export function git(folder: string, ...args: string[]): string {
+  needs(GIT);
   const settings = ['user.name=Test', 'user.email=test@example.com', 'commit.gpgsign=false', 'protocol.file.allow=always'];
   return execFileSync('git', ['-C', folder, ...settings.flatMap((each) => ['-c', each]), ...args], {
     encoding: 'utf8',

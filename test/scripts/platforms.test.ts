@@ -9,6 +9,7 @@ import { sourceText } from '../../.config/source-text.js';
 import { countVitest, summaryOf } from '../../.config/test-counts.mjs';
 import manifest from '../../package.json' with { type: 'json' };
 import { workspace } from '../cli/run.js';
+import { GIT, needs } from '../support/platform.js';
 
 test('a program gets arguments with spaces and signs of the shell unchanged', async () => {
   const args = ['my prøjects', 'a&b', '%PATH%', '$HOME', '"'];
@@ -26,6 +27,7 @@ test('no npm script needs the shell of Linux', () => {
 });
 
 test('a checkout has LF with core.autocrlf', () => {
+  needs(GIT);
   const { cwd } = workspace({ '.gitattributes': readFileSync(path.join(root, '.gitattributes')), 'a.ts': 'a\nb\n' });
   for (const args of ['init', 'add .', 'checkout-index -a --prefix=copy/'])
     spawnSync('git', ['-c', 'core.autocrlf=true', ...args.split(' ')], { cwd });

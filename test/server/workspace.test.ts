@@ -1,8 +1,10 @@
-import { readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, describe, expect, test } from 'vitest';
+import { uriOfPath } from '../../src/files/uri.js';
 import * as protocol from '../../src/server/protocol.js';
+import { symlink } from '../support/platform.js';
 import { connect, type Client } from './client.js';
 import { QUEUE, serverBundles } from './process.js';
 
@@ -11,7 +13,7 @@ let client: Client;
 afterEach(async () => {
   await client.close();
 });
-const uriOf = (...parts: string[]): string => pathToFileURL(path.join(...parts)).toString();
+const uriOf = (...parts: string[]): string => uriOfPath(path.join(...parts));
 
 describe('a workspace', () => {
   test('shares declarations between all files', async () => {
@@ -49,7 +51,7 @@ describe('a workspace', () => {
 
   test('an import reads no file outside of the open folders, not even through a link', async () => {
     const root = folder({ 'secret.arch': 'cache secret_thing\n', 'design/main.arch': 'cache mine\n' });
-    symlinkSync(path.join(root, 'secret.arch'), path.join(root, 'design', 'link.arch'));
+    symlink(path.join(root, 'secret.arch'), path.join(root, 'design', 'link.arch'));
     client = await connect(server, uriOf(root, 'design'));
     const main = uriOf(root, 'design', 'main.arch');
     await client.open(main, 'import "../secret.arch"\nimport "./link.arch"\nimport "../../../../../../etc/passwd"\ncache mine\n');

@@ -1,6 +1,6 @@
 // Tests that need something that not every machine has. `npm test` counts them as skipped, with the reason. Any other skip is a failure.
 import { spawnSync } from 'node:child_process';
-import { existsSync, symlinkSync } from 'node:fs';
+import { existsSync, lstatSync, symlinkSync } from 'node:fs';
 import { test, TestRunner } from 'vitest';
 
 export interface Need {
@@ -12,11 +12,7 @@ export interface Need {
 /** A shell, signals, named pipes, file modes, and file names with any character. */
 export const POSIX: Need = { what: 'Linux or macOS', isMet: process.platform !== 'win32' };
 export const FULL_DEVICE: Need = { what: '/dev/full', isMet: existsSync('/dev/full') };
-
-/** A program on the path. */
-export function program(name: string): Need {
-  return { what: name, isMet: spawnSync(name, ['--version']).status === 0 };
-}
+export const GIT: Need = { what: 'Git', isMet: spawnSync('git', ['--version']).status === 0 };
 
 /** Skips the running test unless the need is met. */
 export function needs({ what, isMet }: Need): void {
@@ -37,6 +33,7 @@ export function has(need: Need): boolean {
 export function symlink(...args: Parameters<typeof symlinkSync>): void {
   try {
     symlinkSync(...args);
+    lstatSync(args[1]);
   } catch (error) {
     if (POSIX.isMet) throw error;
     needs({ what: 'the right to create symbolic links', isMet: false });

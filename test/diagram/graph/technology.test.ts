@@ -1,4 +1,4 @@
-import { readFileSync, symlinkSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { Workspace } from '../../../src/cli/mcp/workspace.js';
@@ -7,6 +7,7 @@ import { detailOf } from '../../../src/diagram/layout/sizes.js';
 import { uriOfPath } from '../../../src/files/uri.js';
 import { workspace } from '../../cli/run.js';
 import { architecture, messages, repaired, type Files } from '../../language/reading.js';
+import { symlink } from '../../support/platform.js';
 
 async function nodesOf(text: string, files: Files = {}): Promise<readonly DiagramNode[]> {
   return graphOf(await architecture(text, files), { results: null, findings: [], view: null }).nodes;
@@ -103,7 +104,7 @@ describe('`icon`', () => {
     const design =
       'cache a { icon: "a.png" }\ncache b { icon: "b.png" }\nview layout { arranges: components  pins: [pin(a, right: 400, down: 300)] }';
     const { cwd, spandrel } = workspace({ 'main.arch': design, 'a.png': PNG });
-    symlinkSync(path.join(elsewhere.cwd, 'far.png'), path.join(cwd, 'b.png'));
+    symlink(path.join(elsewhere.cwd, 'far.png'), path.join(cwd, 'b.png'));
     const { out } = await spandrel('diagram main.arch -o -');
     expect(out.match(/<image [^>]*href="[^"]*"/g)).toEqual([expect.stringContaining(dataOf(PNG, 'image/png'))]);
     expect(out).toContain('translate(400 300)');
