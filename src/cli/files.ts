@@ -30,6 +30,11 @@ export async function expandFiles(names: readonly string[], host: Host): Promise
   return files;
 }
 
+/** A file argument as a pattern. On Windows a backslash separates folders. In a pattern it would escape a character. */
+export function patternOf(name: string): string {
+  return name.replaceAll(path.sep, '/');
+}
+
 /** The files of a folder or a pattern. Null for a file name. */
 async function expand(name: string, host: Host): Promise<string[] | null> {
   if (name === '-') return null;
@@ -39,8 +44,7 @@ async function expand(name: string, host: Host): Promise<string[] | null> {
     if (files.length === 0) throw new NoDesigns(`${name} has no .arch files`);
     return files;
   }
-  // On Windows a backslash separates folders. In a pattern it would escape a character.
-  const pattern = process.platform === 'win32' ? name.replaceAll('\\', '/') : name;
+  const pattern = patternOf(name);
   const { base, isGlob } = picomatch.scan(pattern);
   if (entry || !isGlob) return null;
   const matches = picomatch(pattern.replace(/^(?:\.\/)+/, ''));

@@ -80,11 +80,13 @@ function watchReads(): Reads {
     if (watchers.has(folder)) return;
     try {
       const watcher = watchFolder(folder, (_, name) => {
-        if (name !== null && !isRead(folder, name)) return;
+        // On Windows, some versions of Node report a deleted folder by its absolute path, and repeat that until the watcher is closed.
+        if (name !== null && path.isAbsolute(name)) watcher.close();
+        else if (name !== null && !isRead(folder, name)) return;
         clearTimeout(timer);
         timer = setTimeout(wake, SETTLE_TIME);
       });
-      // Windows reports a deleted folder as an error.
+      // Other versions report it as an error.
       watcher.on('error', wake);
       watchers.set(folder, watcher);
     } catch (error) {

@@ -64,8 +64,8 @@ export async function createFile(file: string, content: string | Uint8Array): Pr
   }
 }
 
-/** Errors of file systems without hard links. */
-const WITHOUT_LINKS: ReadonlySet<string> = new Set(['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EINVAL']);
+/** Errors of file systems without hard links. On Windows, exFAT gives `EISDIR`. */
+const WITHOUT_LINKS: ReadonlySet<string> = new Set(['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EINVAL', 'EISDIR']);
 
 async function createInPlace(file: string, content: string | Uint8Array): Promise<void> {
   const handle = await open(file, 'wx');

@@ -1,6 +1,7 @@
-import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import fs, { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import path from 'node:path';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Host } from '../../src/cli/host.js';
 import { run } from '../../src/cli/program.js';
 import { workspace } from './run.js';
@@ -104,6 +105,24 @@ describe('--watch', () => {
     writeFileSync(file, SOUND.replace('80/s', '60/s'));
     let last = '';
     while (!last.includes('60/s')) last = await watch.next();
+  }, 60_000);
+
+  test('closes the watcher and runs again when Windows reports a deleted folder by its absolute path', async () => {
+    const watchFolder = vi.spyOn(fs, 'watch');
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      watchFolder.mockRestore();
+      syncBuiltinESMExports();
+    });
+    const { cwd } = workspace({ 'main.arch': SOUND });
+    const watch = watching(cwd, 'solve main.arch -w');
+    stop = watch.stop;
+    await watch.next();
+    const watcher = watchFolder.mock.results[0]?.value as fs.FSWatcher;
+    const close = vi.spyOn(watcher, 'close');
+    watcher.emit('change', 'rename', path.toNamespacedPath(cwd));
+    expect(close).toHaveBeenCalled();
+    expect(await watch.next()).toContain('80/s');
   }, 60_000);
 
   test('a picture that is written beside the file does not start a run', async () => {

@@ -14,10 +14,12 @@ import {
   utimesSync,
   writeFileSync,
 } from 'node:fs';
+import promises from 'node:fs/promises';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { createFile, replaceFile } from '../../src/files/write.js';
 import { needs, POSIX, symlink } from '../support/platform.js';
 
@@ -100,6 +102,17 @@ describe('replaceFile', () => {
 });
 
 describe('createFile', () => {
+  test.each(['EPERM', 'ENOTSUP', 'EISDIR'])('works on a file system that refuses hard links with %s', async (code) => {
+    const link = vi.spyOn(promises, 'link').mockRejectedValue(Object.assign(new Error(code), { code }));
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      link.mockRestore();
+      syncBuiltinESMExports();
+    });
+    await createFile(at('a'), 'new');
+    expect([link.mock.calls.length, read('a'), readdirSync(folder)]).toEqual([1, 'new', ['a']]);
+  });
+
   test('does not replace an existing file', async () => {
     await createFile(at('a'), 'old');
     await expect(createFile(at('a'), 'new')).rejects.toMatchObject({ code: 'EEXIST' });

@@ -127,7 +127,8 @@ describe('spandrel diff --base', () => {
     expect(statuses(outcome)).toEqual(['added blog.arch', 'compared store.arch', `deleted ${path.join('old', 'books.arch')}`]);
     expect(filesOf(outcome)[1]).toMatchObject({ renamedFrom: 'shop.arch', comparison: { edits: [{ name: 'api' }] } });
     expect(outcome.exit).toBe(2);
-    expect(statuses(await spandrel('diff --base main old --format json'))).toEqual([`deleted ${path.join('old', 'books.arch')}`]);
+    for (const name of ['old', path.join('old', '*.arch')])
+      expect(statuses(await spandrel(`diff --base main ${name} --format json`))).toEqual([`deleted ${path.join('old', 'books.arch')}`]);
     expect(await spandrel('diff --base main nowhere.arch')).toMatchObject({ exit: 64, err: expect.stringContaining('nowhere.arch') });
   });
 

@@ -1,3 +1,4 @@
+import path from 'node:path';
 import { createTwoFilesPatch } from 'diff';
 
 /** Maximum duration of a comparison in milliseconds. Texts that take longer have little in common. */
@@ -15,5 +16,7 @@ interface NamedText {
 export function unifiedDiff(before: NamedText, after: NamedText, context = 3): string {
   if (before.text === after.text) return '';
   const options = { context, timeout: MAX_TIME, headerOptions: HEADERS };
-  return createTwoFilesPatch(before.name, after.name, before.text, after.text, undefined, undefined, options) ?? '';
+  // A patch has forward slashes on every system.
+  const nameOf = ({ name }: NamedText): string => name.replaceAll(path.sep, '/');
+  return createTwoFilesPatch(nameOf(before), nameOf(after), before.text, after.text, undefined, undefined, options) ?? '';
 }

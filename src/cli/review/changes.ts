@@ -12,7 +12,7 @@ import { loadOldVersion, type OldVersion } from '../../files/unread-files.js';
 import { uriOfPath } from '../../files/uri.js';
 import { isDeepEqual, type Architecture, type Variant } from '../../model/index.js';
 import { diskFor } from '../disk.js';
-import { expandFiles, NoDesigns } from '../files.js';
+import { expandFiles, NoDesigns, patternOf } from '../files.js';
 import { CommandError, type Host } from '../host.js';
 import { readInput, type Input } from '../input.js';
 import { configurationFor, labelOf, sourceOf, type Label } from '../load.js';
@@ -195,7 +195,7 @@ async function hiddenDesigns(revision: Revision): Promise<string[]> {
 
 /** The file or the folder that contains everything that a file argument stands for. */
 function startOf(name: string, { cwd }: Host): string {
-  return path.resolve(cwd, picomatch.scan(name).base);
+  return path.resolve(cwd, picomatch.scan(patternOf(name)).base);
 }
 
 /** The designs of the working tree. A name without any is an error, unless it had some in the commit. */
@@ -219,7 +219,7 @@ function selects(name: string, file: string, { cwd }: Host): boolean {
   const named = path.resolve(cwd, name);
   // As for existing files, a folder does not stand for packages.
   const isPackage = path.relative(named, path.dirname(file)).split(path.sep).includes('node_modules');
-  const pattern = name.replace(/^(?:\.\/)+/, '') || '.';
+  const pattern = patternOf(name).replace(/^(?:\.\/)+/, '') || '.';
   return named === file || (isWithin(file, [named]) && !isPackage) || picomatch.isMatch(relative, pattern, { dot: true });
 }
 
