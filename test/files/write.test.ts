@@ -11,15 +11,17 @@ import {
   realpathSync,
   rmSync,
   statSync,
-  symlinkSync,
   utimesSync,
   writeFileSync,
 } from 'node:fs';
+import promises from 'node:fs/promises';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { createFile, replaceFile } from '../../src/files/write.js';
+import { needs, POSIX, symlink } from '../support/platform.js';
 
 let folder = '';
 const at = (name: string): string => path.join(folder, name);
@@ -45,6 +47,7 @@ describe('replaceFile', () => {
   });
 
   test('keeps the permissions', async () => {
+    needs(POSIX);
     writeFileSync(at('a'), 'old');
     for (const mode of [0o600, 0o755, 0o666]) {
       chmodSync(at('a'), mode);
@@ -56,14 +59,14 @@ describe('replaceFile', () => {
   test('follows symbolic links, also to a file that does not exist yet', async () => {
     mkdirSync(at('real'));
     writeFileSync(at('real/a'), 'old');
-    symlinkSync('real', at('folder'));
-    symlinkSync('folder/a', at('link'));
-    symlinkSync('real/b', at('dangling'));
+    symlink('real', at('folder'));
+    symlink('folder/a', at('link'));
+    symlink('real/b', at('dangling'));
     await replaceFile(at('link'), 'new');
     await replaceFile(at('dangling'), 'new');
     expect([read('real/a'), read('real/b')]).toEqual(['new', 'new']);
     expect([lstatSync(at('link')).isSymbolicLink(), lstatSync(at('dangling')).isSymbolicLink()]).toEqual([true, true]);
-    symlinkSync('loop', at('loop'));
+    symlink('loop', at('loop'));
     await expect(replaceFile(at('loop'), 'new')).rejects.toMatchObject({ code: 'ELOOP' });
   });
 
@@ -75,6 +78,7 @@ describe('replaceFile', () => {
   });
 
   test('writes to a pipe', async () => {
+    needs(POSIX);
     expect(spawnSync('mkfifo', [at('pipe')]).status).toBe(0);
     const reader = promisify(execFile)('cat', [at('pipe')]);
     await replaceFile(at('pipe'), 'text');
@@ -98,6 +102,17 @@ describe('replaceFile', () => {
 });
 
 describe('createFile', () => {
+  test.each(['EPERM', 'ENOTSUP', 'EISDIR'])('works on a file system that refuses hard links with %s', async (code) => {
+    const link = vi.spyOn(promises, 'link').mockRejectedValue(Object.assign(new Error(code), { code }));
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      link.mockRestore();
+      syncBuiltinESMExports();
+    });
+    await createFile(at('a'), 'new');
+    expect([link.mock.calls.length, read('a'), readdirSync(folder)]).toEqual([1, 'new', ['a']]);
+  });
+
   test('does not replace an existing file', async () => {
     await createFile(at('a'), 'old');
     await expect(createFile(at('a'), 'new')).rejects.toMatchObject({ code: 'EEXIST' });
