@@ -6,7 +6,7 @@ export interface SharedFile {
   readonly text: string;
 }
 
-/** What a page or a link contains, by file names. */
+/** The contents of a page or a link, by file names. */
 export interface Contents {
   /** Files with their whole text. */
   readonly texts: readonly string[];

@@ -8,7 +8,8 @@ import { design } from './design.js';
 const textOf = ({ files }: Exported): string => files.map(({ text }) => text).join('\n');
 const manifestOf = (kept: unknown): string => JSON.stringify({ version: 1, kept, files: [] });
 
-describe.each(RELEASES)('A folder of $release', ({ recorded }) => {
+// Version 0.1 gave every public load balancer a firewall. Later folders have only the one that their design asks for.
+describe.each(RELEASES.filter(({ release }) => /^0\.1\b/.test(release)))('A folder of $release', ({ recorded }) => {
   const read = (name: string): string => readFileSync(path.join(recorded, 'project', name), 'utf8');
   const resources = (text: string): string[] => text.match(/^resource "aws_wafv2.*|AWSManagedRules\w+"/gm) ?? [];
 
