@@ -1,5 +1,6 @@
 // Import rules: a folder or a file may only import from layers below it, and never from its own layer.
 const layers = [
+  ['src/base'],
   ['src/model'],
   ['src/network'],
   ['src/solver', 'src/simulator'],
@@ -87,7 +88,7 @@ module.exports = {
       severity: 'error',
       comment: 'The host passes kinds, checks and results to the language.',
       from: { path: '^language/' },
-      to: { path: '^src/', pathNot: '^src/model/' },
+      to: { path: '^src/', pathNot: '^src/(base|model)/' },
     },
     {
       name: 'only-language-imports-langium',

@@ -1,4 +1,5 @@
-import { ABOUT_PROPERTIES, oneLine, table, type About, type Fields, type Fitted, type Link, type Value } from '../../src/model/index.js';
+import { oneLine } from '../../src/base/index.js';
+import { ABOUT_PROPERTIES, table, type About, type Fields, type Fitted, type Link, type Value } from '../../src/model/index.js';
 import type { Hop } from '../generated/ast.js';
 import { fittedOf } from './fitted.js';
 

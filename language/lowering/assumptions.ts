@@ -1,4 +1,5 @@
-import { memoiseByObject, type Architecture, type Component } from '../../src/model/index.js';
+import { memoiseByObject } from '../../src/base/index.js';
+import type { Architecture, Component } from '../../src/model/index.js';
 import { spanOf } from '../validation/report.js';
 import type { LoweringContext } from './lowering-context.js';
 

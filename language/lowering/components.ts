@@ -1,4 +1,5 @@
-import { copyTable, memoiseByObject, table, type Component as Lowered, type Value, type WrittenProperty } from '../../src/model/index.js';
+import { memoiseByObject } from '../../src/base/index.js';
+import { copyTable, table, type Component as Lowered, type Value, type WrittenProperty } from '../../src/model/index.js';
 import {
   isComponent,
   isKindDeclaration,

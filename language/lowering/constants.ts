@@ -1,4 +1,5 @@
-import { memoiseByObject, type Constant as Lowered } from '../../src/model/index.js';
+import { memoiseByObject } from '../../src/base/index.js';
+import type { Constant as Lowered } from '../../src/model/index.js';
 import type { Constant, Value } from '../generated/ast.js';
 import { namesIn } from '../references/constants.js';
 import { symbolTableOf } from '../references/symbol-table.js';

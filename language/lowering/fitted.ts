@@ -1,4 +1,5 @@
-import { FITTED_NAMES, oneLine, type Fields, type Fitted, type FittedFactors } from '../../src/model/index.js';
+import { oneLine } from '../../src/base/index.js';
+import { FITTED_NAMES, type Fields, type Fitted, type FittedFactors } from '../../src/model/index.js';
 
 /** Reads the property `fitted`. */
 export function fittedOf(record: Fields): Fitted {

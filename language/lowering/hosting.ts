@@ -1,12 +1,5 @@
-import {
-  DEFAULT_PROVIDER,
-  isKind,
-  memoiseByObject,
-  PROVIDER_NAMES,
-  type Component,
-  type Fields,
-  type Hosting,
-} from '../../src/model/index.js';
+import { memoiseByObject } from '../../src/base/index.js';
+import { DEFAULT_PROVIDER, isKind, PROVIDER_NAMES, type Component, type Fields, type Hosting } from '../../src/model/index.js';
 
 const REGION_KIND = 'region';
 

@@ -1,4 +1,5 @@
-import { IMAGE_FILE, isDeepEqual, memoiseByObject, type Value } from '../../src/model/index.js';
+import { isDeepEqual, memoiseByObject } from '../../src/base/index.js';
+import { IMAGE_FILE, type Value } from '../../src/model/index.js';
 import { AstUtils, type AstNode } from 'langium';
 import type { Component, Constant, Flow, KindDeclaration, Text } from '../generated/ast.js';
 import type { KindTable } from '../references/kinds.js';

@@ -1,4 +1,5 @@
-import { groupBy, listed, type Finding } from '../../src/model/index.js';
+import { groupBy, listed } from '../../src/base/index.js';
+import type { Finding } from '../../src/model/index.js';
 
 /** The errors of one environment. The name is undefined for the base design. */
 export interface EnvironmentErrors {

@@ -1,5 +1,6 @@
 import type { LangiumParser } from 'langium';
-import { nearest, type Variant } from '../../src/model/index.js';
+import { nearest } from '../../src/base/index.js';
+import type { Variant } from '../../src/model/index.js';
 import { isConstant, type Constant, type Document, type Value } from '../generated/ast.js';
 import type { VisibleSymbols } from '../references/visible-symbols.js';
 import { didYouMean, oneOf } from '../types/describe.js';

@@ -1,4 +1,5 @@
-import { copyTable, groupBy, isKind, memoiseByObject, type Architecture, type Component, type System } from '../../src/model/index.js';
+import { groupBy, memoiseByObject } from '../../src/base/index.js';
+import { copyTable, isKind, type Architecture, type Component, type System } from '../../src/model/index.js';
 import { isComponent, type Path } from '../generated/ast.js';
 import { isExternalKind } from '../references/external-services.js';
 import { isAddedProperty } from '../references/added-properties.js';

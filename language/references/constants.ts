@@ -1,5 +1,5 @@
 import { AstUtils, type AstNode, type Reference } from 'langium';
-import { memoiseByObject } from '../../src/model/index.js';
+import { memoiseByObject } from '../../src/base/index.js';
 import { isConstant, isPath, type Constant, type Named, type NameValue } from '../generated/ast.js';
 import type { Shape } from '../types/shape.js';
 import { isLibrary } from '../workspace/library.js';

@@ -1,4 +1,4 @@
-import { memoiseByObject } from '../../src/model/index.js';
+import { memoiseByObject } from '../../src/base/index.js';
 import type {
   Component,
   Connection,

@@ -1,5 +1,5 @@
 import { AstUtils } from 'langium';
-import { memoiseByObject } from '../../src/model/index.js';
+import { memoiseByObject } from '../../src/base/index.js';
 import { isComponent, type Component, type KindDeclaration, type Property, type PropertyDeclaration } from '../generated/ast.js';
 import { isLibrary } from '../workspace/library.js';
 import { MAX_ANCESTORS } from './kinds.js';

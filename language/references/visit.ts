@@ -1,4 +1,4 @@
-import { memoiseByObject } from '../../src/model/index.js';
+import { memoiseByObject } from '../../src/base/index.js';
 import { isAstNode, isReference, type AstNode, type ReferenceInfo } from 'langium';
 import type { Document } from '../generated/ast.js';
 

@@ -9,7 +9,7 @@ import type {
   CallHierarchyPrepareParams,
   Range,
 } from 'vscode-languageserver';
-import { groupBy } from '../../src/model/index.js';
+import { groupBy } from '../../src/base/index.js';
 import { isComponent, isFlow, type Component, type Connection, type Flow, type Path } from '../generated/ast.js';
 import { isLibrary } from '../workspace/library.js';
 import type { ArchDocument } from '../workspace/imports.js';

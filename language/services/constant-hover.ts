@@ -1,5 +1,5 @@
 import type { AstNode } from 'langium';
-import { oneLine } from '../../src/model/index.js';
+import { oneLine } from '../../src/base/index.js';
 import { isCall, type Constant } from '../generated/ast.js';
 import { constantsIn } from '../references/constants.js';
 import { dimensionOf, exactValue } from '../types/amounts.js';

@@ -1,7 +1,8 @@
 import { CstUtils, type AstNode, type CstNode, type LangiumDocument, type LeafCstNode } from 'langium';
 import type { HoverProvider } from 'langium/lsp';
 import { type Hover, type HoverParams } from 'vscode-languageserver';
-import { formatQuantity, oneLine, parseQuantity } from '../../src/model/index.js';
+import { oneLine } from '../../src/base/index.js';
+import { formatQuantity, parseQuantity } from '../../src/model/index.js';
 import {
   isExpectation,
   isKindDeclaration,

@@ -1,4 +1,5 @@
-import { nearest, UNITS } from '../../src/model/index.js';
+import { nearest } from '../../src/base/index.js';
+import { UNITS } from '../../src/model/index.js';
 import type { NameValue, Value } from '../generated/ast.js';
 import { replacementFix, spanOf, type Report } from '../validation/report.js';
 import { dimensionOf, unitNamed, type Amount } from './amounts.js';

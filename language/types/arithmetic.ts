@@ -1,4 +1,5 @@
-import { nearest, parseQuantity } from '../../src/model/index.js';
+import { nearest } from '../../src/base/index.js';
+import { parseQuantity } from '../../src/model/index.js';
 import type { Calculation, Call, NameValue, Per, PropertyDeclaration, Quantity, Value } from '../generated/ast.js';
 import { replacementFix, spanOf, type Where } from '../validation/report.js';
 import { add, amountOf, dimensionOf, divide, exactValue, hasSameUnit, isRatio, multiply, withPer, type Amount } from './amounts.js';

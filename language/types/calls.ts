@@ -1,4 +1,5 @@
-import { counted, nearest, table, type Value as Plain } from '../../src/model/index.js';
+import { counted, nearest } from '../../src/base/index.js';
+import { table, type Value as Plain } from '../../src/model/index.js';
 import type { Call, FieldType, NamedType, Value } from '../generated/ast.js';
 import { replacementFix } from '../validation/report.js';
 import { overlapOf } from '../workspace/overlap.js';

@@ -1,4 +1,5 @@
-import { table, type Fields, type Value as Plain, nearest } from '../../src/model/index.js';
+import { nearest } from '../../src/base/index.js';
+import { table, type Fields, type Value as Plain } from '../../src/model/index.js';
 import {
   isComponent,
   isNamedType,

@@ -1,5 +1,6 @@
 /** The results of the calculations and constants inside a value, as text. */
-import { memoiseByObject, quantityLiteral } from '../../src/model/index.js';
+import { memoiseByObject } from '../../src/base/index.js';
+import { quantityLiteral } from '../../src/model/index.js';
 import type { Value } from '../generated/ast.js';
 import { dimensionOf, exactValue, formatAmount, isRatio, type Amount } from './amounts.js';
 import { Arithmetic, isFunction } from './arithmetic.js';

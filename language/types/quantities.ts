@@ -1,4 +1,5 @@
-import { parseQuantity, UNITS, type Dimension, type Fix, nearest } from '../../src/model/index.js';
+import { nearest } from '../../src/base/index.js';
+import { parseQuantity, UNITS, type Dimension, type Fix } from '../../src/model/index.js';
 import type { Quantity } from '../generated/ast.js';
 import { replacementFix, type Report } from '../validation/report.js';
 import { describeLiteral } from './describe.js';

@@ -1,5 +1,5 @@
 import { AstUtils, UriUtils, type AstNode } from 'langium';
-import { nearest } from '../../src/model/index.js';
+import { nearest } from '../../src/base/index.js';
 import {
   isComponent,
   type Component,

@@ -1,4 +1,5 @@
-import { listed, nearest, type Variant } from '../../src/model/index.js';
+import { listed, nearest } from '../../src/base/index.js';
+import type { Variant } from '../../src/model/index.js';
 import type { Assignment } from '../generated/ast.js';
 import { environmentsOf } from '../lowering/overrides.js';
 import { changesIn, environmentsIn } from '../references/environments.js';

@@ -1,5 +1,5 @@
 import { GrammarUtils, UriUtils, type LangiumDocuments } from 'langium';
-import { nearest } from '../../src/model/index.js';
+import { nearest } from '../../src/base/index.js';
 import {
   backslashAdvice,
   documentsAt,

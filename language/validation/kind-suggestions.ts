@@ -1,5 +1,6 @@
 import { GrammarUtils } from 'langium';
-import { nearest, type Change } from '../../src/model/index.js';
+import { nearest } from '../../src/base/index.js';
+import type { Change } from '../../src/model/index.js';
 import type { Component } from '../generated/ast.js';
 import type { VisibleSymbols } from '../references/visible-symbols.js';
 import type { Kinds } from '../references/kinds.js';

@@ -1,5 +1,5 @@
 import { AstUtils, type AstNode, type ReferenceInfo } from 'langium';
-import { nearest } from '../../src/model/index.js';
+import { nearest } from '../../src/base/index.js';
 import {
   isComponent,
   isExpectation,

@@ -1,5 +1,6 @@
 import { AstUtils, GrammarUtils, isReference, type AstNode, type CstNode } from 'langium';
-import { memoiseByObject, type Change, type Finding, type Fix, type Severity, type Span } from '../../src/model/index.js';
+import { memoiseByObject } from '../../src/base/index.js';
+import type { Change, Finding, Fix, Severity, Span } from '../../src/model/index.js';
 
 /** The position of a finding: a node, a property of a node, or a range. */
 export type Where = AstNode | { readonly node: AstNode; readonly property: string; readonly index?: number } | Span;

@@ -1,5 +1,5 @@
 import type { AstNode, LangiumDocument } from 'langium';
-import { nearest } from '../../src/model/index.js';
+import { nearest } from '../../src/base/index.js';
 import { guessName } from '../vocabulary/names.js';
 import type { Fix, Position, Span } from '../../src/model/index.js';
 import { isComponent, type Calculation, type Component, type Document } from '../generated/ast.js';

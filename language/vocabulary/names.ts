@@ -1,4 +1,4 @@
-import { nearest } from '../../src/model/index.js';
+import { nearest } from '../../src/base/index.js';
 import { ANY_KIND, type EntryType, type Vocabulary } from './vocabulary.js';
 import { isSameName, isSlip, isWeak, partsOf, splitUnit, wordsOf } from './words.js';
 

@@ -1,4 +1,4 @@
-import { nearest } from '../../src/model/index.js';
+import { nearest } from '../../src/base/index.js';
 import type { Property } from '../generated/ast.js';
 import type { KindTable } from '../references/kinds.js';
 import { fieldsOf, type Shape } from '../types/shape.js';

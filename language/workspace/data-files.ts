@@ -1,5 +1,6 @@
 import { AstUtils, UriUtils, type URI } from 'langium';
-import { IMAGE_FILE, nearest, type Dimension, type Icon } from '../../src/model/index.js';
+import { nearest } from '../../src/base/index.js';
+import { IMAGE_FILE, type Dimension, type Icon } from '../../src/model/index.js';
 import { isProperty, type Text } from '../generated/ast.js';
 import { visitNodes } from '../references/visit.js';
 import { imageData } from './image-content.js';

@@ -1,7 +1,7 @@
 // A design of the first release can declare a function `assumed`, and call it as `sampling: assumed 10%`. That looks like the mark of an
 // assumption, and the declaration can be in an imported file.
 import type { LangiumCoreServices, LangiumDocuments, ParseResult } from 'langium';
-import { memoiseByObject } from '../../src/model/index.js';
+import { memoiseByObject } from '../../src/base/index.js';
 import { isNamedType, type Document } from '../generated/ast.js';
 import { ArchLexer } from '../parser/lexer.js';
 import { referencesIn } from '../references/visit.js';

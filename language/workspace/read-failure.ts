@@ -1,4 +1,4 @@
-import { memoiseByObject } from '../../src/model/index.js';
+import { memoiseByObject } from '../../src/base/index.js';
 import type { LangiumDocuments, URI } from 'langium';
 
 /** A file or folder that exists and cannot be read. For one that does not exist, readers return undefined. */

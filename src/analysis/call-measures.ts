@@ -1,4 +1,5 @@
-import { groupBy, type Architecture, type CallStep } from '../model/index.js';
+import { groupBy } from '../base/index.js';
+import type { Architecture, CallStep } from '../model/index.js';
 import { solveSites, type SiteMeasure } from '../solver/index.js';
 import { compile } from './compile.js';
 import { BASELINE } from './scenarios/experiment.js';

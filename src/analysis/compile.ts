@@ -1,4 +1,5 @@
-import { isKind, memoiseByObject, type Architecture, type CallStep, type Component, type Flow, type FlowStep } from '../model/index.js';
+import { memoiseByObject } from '../base/index.js';
+import { isKind, type Architecture, type CallStep, type Component, type Flow, type FlowStep } from '../model/index.js';
 import { sourceRates, storeState, visits, type Call, type Network, type Program, type Step, type Visits } from '../network/index.js';
 import type { Visit } from '../modelling/behaviour.js';
 import type { CompiledDesign } from '../modelling/compiled-design.js';

@@ -1,4 +1,5 @@
-import { haveSameElements, isDeepEqual, type Architecture, type Component } from '../model/index.js';
+import { haveSameElements, isDeepEqual } from '../base/index.js';
+import type { Architecture, Component } from '../model/index.js';
 import { trackArchitecture, type TrackedArchitecture } from './property-tracking.js';
 import { nextRevision } from '../modelling/incremental/computation.js';
 import { TrackedTable } from '../modelling/incremental/tracked-table.js';

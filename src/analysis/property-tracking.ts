@@ -1,14 +1,5 @@
-import {
-  isAboutProperty,
-  isDeepEqual,
-  memoise,
-  memoiseByObject,
-  type Architecture,
-  type Component,
-  type Fields,
-  type KindDeclaration,
-  type Value,
-} from '../model/index.js';
+import { isDeepEqual, memoise, memoiseByObject } from '../base/index.js';
+import { isAboutProperty, type Architecture, type Component, type Fields, type KindDeclaration, type Value } from '../model/index.js';
 import { isDescriptive, isExported } from '../kinds/registry.js';
 import { kindNamed } from '../modelling/metrics/units.js';
 import { Dependencies, Input, recordInput, recordInto } from '../modelling/incremental/computation.js';

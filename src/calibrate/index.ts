@@ -1,5 +1,6 @@
 // Compares a design with measurements, and proposes the values that explain them.
-import { groupBy, shortList, variantOf, type Change } from '../model/index.js';
+import { groupBy, shortList } from '../base/index.js';
+import { variantOf, type Change } from '../model/index.js';
 import type { DesignText } from '../optimize/design-text.js';
 import type { Calibration } from './calibration.js';
 import { asMeasured, isDistant, levelCases } from './compare/cases.js';

@@ -1,5 +1,6 @@
 // Findings that rest on an assumption, and the list of the values to fill in.
-import { groupBy, type Architecture, type Component, type Finding, type Span } from '../model/index.js';
+import { groupBy } from '../base/index.js';
+import type { Architecture, Component, Finding, Span } from '../model/index.js';
 import { assumptionsBehind, assumptionsOf, assumptionsText, limitOf, type Assumption } from '../modelling/assumptions.js';
 import { callsIn } from '../modelling/call-graph.js';
 import { see, wholeRule, type Rule, type Where } from '../modelling/rule.js';

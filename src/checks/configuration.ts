@@ -1,5 +1,6 @@
 import { parse, type ObjectNode, type ValueNode } from '@humanwhocodes/momoa';
-import { nearest, type Finding, type Severity } from '../model/index.js';
+import { nearest } from '../base/index.js';
+import type { Finding, Severity } from '../model/index.js';
 import { severitySetting, SEVERITY_SETTINGS, type SeveritySetting, type Severities } from './severities.js';
 
 /** The name of the file that sets the severity of findings in its folder and in the folders below it. */

@@ -1,4 +1,5 @@
-import { groupBy, shortList, type Architecture, type Finding } from '../model/index.js';
+import { groupBy, shortList } from '../base/index.js';
+import type { Architecture, Finding } from '../model/index.js';
 import type { Rule } from '../modelling/rule.js';
 
 /**

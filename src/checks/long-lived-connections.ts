@@ -1,5 +1,6 @@
 import { socketLimitOf, socketsOf } from '../analysis/callers/open-sockets.js';
-import { formatQuantity, listed } from '../model/index.js';
+import { listed } from '../base/index.js';
+import { formatQuantity } from '../model/index.js';
 import { roundUp } from '../modelling/primitives/rate-limit.js';
 import { at, setProperty, wholeRule, type Rule } from '../modelling/rule.js';
 import { TARGET_UTILISATION } from '../modelling/target-utilisation.js';

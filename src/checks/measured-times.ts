@@ -1,4 +1,5 @@
-import { formatQuantity, isKind, memoiseByObject, type Call, type Component, type Value } from '../model/index.js';
+import { memoiseByObject } from '../base/index.js';
+import { formatQuantity, isKind, type Call, type Component, type Value } from '../model/index.js';
 import { at, rule, type Rule, type RuleContext } from '../modelling/rule.js';
 import { hasSerialCorrelation } from './serial-correlation.js';
 

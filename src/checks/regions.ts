@@ -1,5 +1,6 @@
 import { infrastructureOf, INFRASTRUCTURES, type Infrastructure } from '../clouds/infrastructure.js';
-import { DEFAULT_PROVIDER, nearest, type Component } from '../model/index.js';
+import { nearest } from '../base/index.js';
+import { DEFAULT_PROVIDER, type Component } from '../model/index.js';
 import { siteOf } from '../modelling/primitives/network-distance.js';
 import { at, rule, setProperty, type Rule } from '../modelling/rule.js';
 import { selector } from '../modelling/selector.js';

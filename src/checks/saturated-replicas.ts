@@ -1,5 +1,6 @@
 // The overload of single replicas behind a load balancer that spreads its requests unevenly.
-import { counted, formatQuantity, isKind, type Component, type Fix } from '../model/index.js';
+import { counted } from '../base/index.js';
+import { formatQuantity, isKind, type Component, type Fix } from '../model/index.js';
 import { engineOf } from '../kinds/edge/load_balancer/engines/index.js';
 import type { View } from '../modelling/behaviour.js';
 import { pinnedCallers, type Pinned } from '../analysis/callers/pinning.js';

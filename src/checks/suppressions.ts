@@ -1,5 +1,6 @@
 import { repair, wholeRule, type Rule } from '../modelling/rule.js';
-import { groupBy, nearest, type Architecture, type Finding, type Fix, type Span, type Suppression } from '../model/index.js';
+import { groupBy, nearest } from '../base/index.js';
+import type { Architecture, Finding, Fix, Span, Suppression } from '../model/index.js';
 
 /** Declares the rule for the catalogue. `suppress` reports its findings after all other rules. */
 export const unusedSuppression: Rule = wholeRule(

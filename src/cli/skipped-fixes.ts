@@ -1,7 +1,8 @@
 /** The fixes that `check --fix` selects and cannot apply. */
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import type { EditsOf } from '../../language/index.js';
-import { fixedExpressionText, oneLine, type Architecture, type Fix } from '../model/index.js';
+import { oneLine } from '../base/index.js';
+import { fixedExpressionText, type Architecture, type Fix } from '../model/index.js';
 import type { AppliedFix } from './fix.js';
 
 export interface SkippedFix extends AppliedFix {

@@ -1,6 +1,7 @@
 /** The variants of designs that a command covers. */
 import { unusedSuppression, type SuppressedFinding } from '../checks/suppressions.js';
-import { isDeepEqual, listed, shortList, variantOf, variantText, type Architecture, type Finding, type Variant } from '../model/index.js';
+import { isDeepEqual, listed, shortList } from '../base/index.js';
+import { variantOf, variantText, type Architecture, type Finding, type Variant } from '../model/index.js';
 import { didYouMean } from './did-you-mean.js';
 import { CommandError } from './host.js';
 

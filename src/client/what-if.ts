@@ -1,4 +1,4 @@
-import { listed } from '../model/index.js';
+import { listed } from '../base/index.js';
 import { countChanges, NO_CHANGES, type WhatIfAnswer } from '../optimize/what-if/values.js';
 import { WHAT_IF, WHAT_IF_EDIT, type EditResult, type FromPanel, type ToPanel } from '../server/protocol.js';
 import { applyRequested } from './design-edits.js';

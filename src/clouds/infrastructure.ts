@@ -1,4 +1,5 @@
-import { memoiseByObject, providerOf, type Component, type Fields, type ProviderName } from '../model/index.js';
+import { memoiseByObject } from '../base/index.js';
+import { providerOf, type Component, type Fields, type ProviderName } from '../model/index.js';
 import { at, type Region } from '../network/geography.js';
 import { FUNCTION_QUOTA, UNRESERVED } from './aws/infrastructure/function-quota.js';
 import { awsMachineTypes } from './aws/infrastructure/instance-sizes.js';

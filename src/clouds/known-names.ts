@@ -1,5 +1,6 @@
 // The names of regions, places and machine types, for completion and hovers.
-import { formatQuantity, isKind, listed, property, type Component } from '../model/index.js';
+import { listed } from '../base/index.js';
+import { formatQuantity, isKind, property, type Component } from '../model/index.js';
 import { siteOf } from '../modelling/primitives/network-distance.js';
 import type { Region } from '../network/geography.js';
 import { declaredMachine, infrastructureOf, INFRASTRUCTURES, machineFor, type Infrastructure } from './infrastructure.js';

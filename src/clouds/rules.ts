@@ -1,6 +1,7 @@
 import { engineOfComponent } from '../kinds/engine-registry.js';
 import { hasMachineType } from '../kinds/ignored-values.js';
-import { nearest, property, providerOf, type Component } from '../model/index.js';
+import { nearest } from '../base/index.js';
+import { property, providerOf, type Component } from '../model/index.js';
 import { declarationOf } from '../modelling/metrics/units.js';
 import { at, rule, setProperty, type Rule } from '../modelling/rule.js';
 import { infrastructureOf, INFRASTRUCTURES, machineFor } from './infrastructure.js';

@@ -2,7 +2,8 @@
 import { engineOfComponent } from '../kinds/engine-registry.js';
 import { hasMachineType } from '../kinds/ignored-values.js';
 import { pricedMetricsOf } from '../kinds/registry.js';
-import { isKind, listed, property, providerOf, SECONDS_PER_MONTH, type Architecture, type Component } from '../model/index.js';
+import { listed } from '../base/index.js';
+import { isKind, property, providerOf, SECONDS_PER_MONTH, type Architecture, type Component } from '../model/index.js';
 import { incompleteCost, type Bill, type BilledUsage, type BillLine, type ComponentUsage } from '../modelling/bill.js';
 import { derive, known } from '../modelling/metrics/estimate.js';
 import { declarationOf } from '../modelling/metrics/units.js';

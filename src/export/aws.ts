@@ -1,6 +1,7 @@
 import { runsElsewhere } from '../clouds/aws/planner/aws-part.js';
 import { infrastructureOf } from '../clouds/infrastructure.js';
-import { isKind, listed, type Architecture } from '../model/index.js';
+import { listed } from '../base/index.js';
+import { isKind, type Architecture } from '../model/index.js';
 import type { Plan, PlanNote } from '../clouds/aws/resources/plan.js';
 import type { PreviousExport } from '../clouds/aws/resources/previous-export.js';
 import { divide, divisionNotes, withDivision } from './cdk/division.js';

@@ -1,5 +1,6 @@
 import { runsElsewhere } from '../clouds/aws/planner/aws-part.js';
-import { memoiseByObject, type Architecture } from '../model/index.js';
+import { memoiseByObject } from '../base/index.js';
+import type { Architecture } from '../model/index.js';
 import { BASELINE } from '../clouds/aws/planner/security-defaults.js';
 import {
   databaseInstances,

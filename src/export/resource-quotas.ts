@@ -8,7 +8,7 @@
  * - docs.aws.amazon.com/lambda/latest/dg/configuration-envvars.html
  * - Service Quotas, for ECS and API Gateway
  */
-import { groupBy } from '../model/index.js';
+import { groupBy } from '../base/index.js';
 import type { UsePlan } from '../clouds/aws/resources/managed-services.js';
 import { RULES_PER_GROUP, type Plan, type PlanNote, type RegionPlan } from '../clouds/aws/resources/plan.js';
 import type { Tool } from './edits/stores.js';

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { linkScript } from '../model/link-script.js';
+import { linkScript } from '../base/link-script.js';
 
 /** The script of a program for browsers, such as `browser-server.cjs`, with the modules that it shares with the other programs. */
 export function browserScript(extension: vscode.Uri, entry: string): Promise<string> {

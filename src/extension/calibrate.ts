@@ -2,7 +2,7 @@ import path from 'node:path';
 import * as vscode from 'vscode';
 import type { Calibrated } from '../calibrate/index.js';
 import type { Measurements } from '../calibrate/measurements.js';
-import { shortList } from '../model/index.js';
+import { shortList } from '../base/index.js';
 import { ENVIRONMENTS } from '../server/environment-protocol.js';
 import { nodeThread } from '../workers/node-thread.js';
 import { WorkerPool } from '../workers/worker-pool.js';

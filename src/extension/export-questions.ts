@@ -1,6 +1,6 @@
 /** The dialogs of an export, before it writes. */
 import * as vscode from 'vscode';
-import { counted } from '../model/index.js';
+import { counted } from '../base/index.js';
 import type { Comparison } from '../export/folder.js';
 import type { Decisions, Exported } from '../export/index.js';
 import { isMergeable, type Conflict } from '../export/reconcile.js';

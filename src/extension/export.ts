@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import * as vscode from 'vscode';
-import { counted } from '../model/index.js';
+import { counted } from '../base/index.js';
 import { exportInto, type Comparison, type Options } from '../export/folder.js';
 import { EXPORT } from '../server/protocol.js';
 import { fileName } from './documents.js';

@@ -1,4 +1,4 @@
-import { counted, groupBy, oneLine, shortList } from '../model/index.js';
+import { counted, groupBy, oneLine, shortList } from '../base/index.js';
 import { readCloudFormation } from './aws/cloudformation.js';
 import { awsSystem } from './aws/system.js';
 import { readCompose } from './containers/compose.js';

@@ -1,4 +1,4 @@
-import { oneLine } from '../model/index.js';
+import { oneLine } from '../base/index.js';
 import { withoutSecrets } from './secrets/index.js';
 
 /** A name in lower case with underscores. */

@@ -1,4 +1,5 @@
-import { nearest, normalSettings, type Variant } from '../model/index.js';
+import { nearest } from '../base/index.js';
+import { normalSettings, type Variant } from '../model/index.js';
 
 /** Returns the value of an argument, or throws. `name` begins the message: "`seed` of `simulate`". */
 export type Check<Value> = (value: unknown, name: string) => Value;

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type MarkdownIt from 'markdown-it';
 import { uriOfPath } from '../files/uri.js';
 import { addFenceRule, errorLine, type PlacedBlock, type Shown } from '../markdown/fence.js';
-import { listed } from '../model/listed.js';
+import { listed } from '../base/listed.js';
 import type * as api from './api.js';
 import { drawAndWait } from './waiting.js';
 

@@ -1,5 +1,5 @@
 import type { DiagramGraph, FlowDetail } from '../diagram/index.js';
-import { shortList } from '../model/index.js';
+import { shortList } from '../base/index.js';
 
 /** The number of names or connections that a text lists. */
 const MOST = 20;

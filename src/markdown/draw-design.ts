@@ -21,7 +21,8 @@ import {
   type DiagramGraph,
   type Elk,
 } from '../diagram/index.js';
-import { nearest, shortList, type Architecture } from '../model/index.js';
+import { nearest, shortList } from '../base/index.js';
+import type { Architecture } from '../model/index.js';
 import { graphText, sequenceText } from './alt-text.js';
 import type { BlockJob, Picture } from './block.js';
 import type { BlockOptions } from './options.js';

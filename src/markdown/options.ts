@@ -1,4 +1,4 @@
-import { nearest } from '../model/nearest.js';
+import { nearest } from '../base/nearest.js';
 
 const VALUES = ['file', 'view', 'flow', 'level', 'system', 'environment', 'heat', 'alt'] as const;
 const FLAGS = ['sequence', 'supporting', 'no-metrics', 'no-findings', 'draw', 'code'] as const;

@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../model/deep-equal.js';
+import { isDeepEqual } from '../base/deep-equal.js';
 import { failedDrawing, type Block, type Drawing } from './block.js';
 import type { Shown } from './fence.js';
 

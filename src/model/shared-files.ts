@@ -1,4 +1,4 @@
-import { listed } from './listed.js';
+import { listed } from '../base/listed.js';
 
 /** A file in a page or a link. The text of an icon is a `data:` URI. */
 export interface SharedFile {

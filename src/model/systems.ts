@@ -1,5 +1,5 @@
 import type { Architecture, Component, System } from './architecture.js';
-import { memoiseByObject } from './memoise.js';
+import { memoiseByObject } from '../base/memoise.js';
 
 type Design = Pick<Architecture, 'systems'>;
 

@@ -1,17 +1,6 @@
 // The values of a design that are marked `assumed`, and those that `defaults: assumed` leaves open.
-import {
-  counted,
-  groupBy,
-  isKind,
-  memoiseByObject,
-  shortList,
-  type Architecture,
-  type Component,
-  type Expectation,
-  type Flow,
-  type Span,
-  type WrittenProperty,
-} from '../model/index.js';
+import { counted, groupBy, memoiseByObject, shortList } from '../base/index.js';
+import { isKind, type Architecture, type Component, type Expectation, type Flow, type Span, type WrittenProperty } from '../model/index.js';
 import { callsIn } from './call-graph.js';
 import { connectedGroups } from './connected-groups.js';
 

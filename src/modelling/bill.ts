@@ -1,4 +1,5 @@
-import { memoiseByObject, type Architecture, type Component } from '../model/index.js';
+import { memoiseByObject } from '../base/index.js';
+import type { Architecture, Component } from '../model/index.js';
 import type { Estimate } from '../network/index.js';
 import { derive, unknown, worst, type Estimates } from './metrics/estimate.js';
 import type { Charge } from './metrics/results.js';

@@ -1,4 +1,5 @@
-import { groupBy, haveSameElements, memoiseByObject, type Architecture, type CallStep, type Flow, type FlowStep } from '../model/index.js';
+import { groupBy, haveSameElements, memoiseByObject } from '../base/index.js';
+import type { Architecture, CallStep, Flow, FlowStep } from '../model/index.js';
 import { selector } from './selector.js';
 
 /**

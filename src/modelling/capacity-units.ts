@@ -1,4 +1,5 @@
-import { groupBy, property, type Architecture, type CallStep, type Component, type FlowStep } from '../model/index.js';
+import { groupBy } from '../base/index.js';
+import { property, type Architecture, type CallStep, type Component, type FlowStep } from '../model/index.js';
 import { distributionOf } from './primitives/service-time.js';
 import { flowShares } from './primitives/traffic-source.js';
 import { selector } from './selector.js';

@@ -1,4 +1,5 @@
-import { isKind, memoiseByObject, type Architecture, type Value } from '../model/index.js';
+import { memoiseByObject } from '../base/index.js';
+import { isKind, type Architecture, type Value } from '../model/index.js';
 import { callsIn } from './call-graph.js';
 
 /** Groups the components that calls or properties connect. The result maps the id of a component to one id of its group. */

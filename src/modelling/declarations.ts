@@ -1,4 +1,5 @@
-import { isKind, memoiseByObject, property, type Architecture, type Component, type KindDeclaration } from '../model/index.js';
+import { memoiseByObject } from '../base/index.js';
+import { isKind, property, type Architecture, type Component, type KindDeclaration } from '../model/index.js';
 import type { View } from './behaviour.js';
 import { datasetSize } from './metrics/storage-use.js';
 import { declarationOf } from './metrics/units.js';

@@ -1,13 +1,5 @@
-import {
-  groupBy,
-  isKind,
-  type Architecture,
-  type Component,
-  type Expectation,
-  type FaultEvent,
-  type Flow,
-  type Scenario,
-} from '../model/index.js';
+import { groupBy } from '../base/index.js';
+import { isKind, type Architecture, type Component, type Expectation, type FaultEvent, type Flow, type Scenario } from '../model/index.js';
 import type { View } from './behaviour.js';
 import { selector } from './selector.js';
 import { regionOf } from './primitives/network-distance.js';

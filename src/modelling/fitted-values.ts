@@ -1,5 +1,6 @@
 // Reads and replaces the numbers that a fit can change, without the text of the design.
-import { copyTable, groupBy, type Architecture, type Component, type Fields, type Value, type ValueName } from '../model/index.js';
+import { groupBy } from '../base/index.js';
+import { copyTable, type Architecture, type Component, type Fields, type Value, type ValueName } from '../model/index.js';
 import { mean, squaredVariation } from '../network/index.js';
 import type { Distribution } from './generated/kinds.js';
 import { distributionOf, Z99 } from './primitives/service-time.js';

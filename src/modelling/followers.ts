@@ -1,4 +1,5 @@
-import { groupBy, type Architecture } from '../model/index.js';
+import { groupBy } from '../base/index.js';
+import type { Architecture } from '../model/index.js';
 import type { Distribution } from '../network/index.js';
 import type { View } from './behaviour.js';
 import { regionOf, regionRoundTrip } from './primitives/network-distance.js';

@@ -1,4 +1,5 @@
-import { memoiseByObject, type Architecture } from '../model/index.js';
+import { memoiseByObject } from '../base/index.js';
+import type { Architecture } from '../model/index.js';
 import { compute, recordComputation, type Computed } from './incremental/computation.js';
 
 /** The results of all selectors about a design, by the number of the selector. */

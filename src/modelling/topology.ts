@@ -1,4 +1,5 @@
-import { isKind, property, memoiseByObject, type Architecture, type CallStep, type Component, type FlowStep } from '../model/index.js';
+import { memoiseByObject } from '../base/index.js';
+import { isKind, property, type Architecture, type CallStep, type Component, type FlowStep } from '../model/index.js';
 import { regionOf } from './primitives/network-distance.js';
 import type { RuleContext } from './rule.js';
 import { componentAt } from './view.js';

@@ -1,4 +1,5 @@
-import { groupBy, type Architecture, type FlowStep, type TransactionStep } from '../model/index.js';
+import { groupBy } from '../base/index.js';
+import type { Architecture, FlowStep, TransactionStep } from '../model/index.js';
 import { selector } from './selector.js';
 
 function* transactionsIn(steps: readonly FlowStep[]): Generator<TransactionStep> {

@@ -1,4 +1,5 @@
-import { groupBy, isKind, type Architecture, type Component, type Fields } from '../model/index.js';
+import { groupBy } from '../base/index.js';
+import { isKind, type Architecture, type Component, type Fields } from '../model/index.js';
 import type { View } from './behaviour.js';
 import { selector } from './selector.js';
 import type { KindName } from './generated/kinds.js';

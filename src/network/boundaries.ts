@@ -1,4 +1,4 @@
-import { memoiseByObject } from '../model/index.js';
+import { memoiseByObject } from '../base/index.js';
 import type { Boundary, Call, Network } from './network.js';
 
 const NONE: readonly number[] = [];

@@ -1,4 +1,4 @@
-import { memoise } from '../model/index.js';
+import { memoise } from '../base/index.js';
 import type { Accuracy } from './measurements.js';
 import type { Store } from './network.js';
 import { LFU, lfuOccupancy } from './lfu.js';

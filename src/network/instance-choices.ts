@@ -1,4 +1,4 @@
-import { memoiseByObject } from '../model/index.js';
+import { memoiseByObject } from '../base/index.js';
 import { children } from './children.js';
 import type { Instances } from './instances.js';
 import type { Step } from './network.js';

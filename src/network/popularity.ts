@@ -1,4 +1,4 @@
-import { memoise } from '../model/index.js';
+import { memoise } from '../base/index.js';
 import type { Popularity } from './distribution.js';
 
 /** A group of keys with similar popularity: `count` keys, each requested with `probability`. */

@@ -1,4 +1,4 @@
-import { linkScript } from '../model/link-script.js';
+import { linkScript } from '../base/link-script.js';
 import { hashOf, quoted } from '../report/share-page.js';
 import { PANEL_ASSETS, WORKBENCH_POLICY } from '../workbench/policy.js';
 import { idOfPart, type Part, type SharedDesign } from './design.js';

@@ -1,4 +1,5 @@
-import { oneLine, type Constant } from '../model/index.js';
+import { oneLine } from '../base/index.js';
+import type { Constant } from '../model/index.js';
 import type { Section } from './sections.js';
 
 /** Constants with their values, and the calculations that gave them. */

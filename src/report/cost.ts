@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../model/index.js';
+import { groupBy, shortList } from '../base/index.js';
 import type { Results } from '../modelling/metrics/results.js';
 
 /** One note for each reason of a missing price. */

@@ -3,7 +3,7 @@
  * base64url. LENGTH counts its characters, and CHECK is their hash. Every later format also starts with `design=VERSION.`.
  */
 import * as v from 'valibot';
-import { contentHash } from '../model/content-hash.js';
+import { contentHash } from '../base/content-hash.js';
 import { newerFormat } from '../model/format-version.js';
 
 export interface LinkedFile {

@@ -1,6 +1,7 @@
 import type { Fault, Results } from '../modelling/metrics/results.js';
 import { whyText } from '../modelling/scenarios/expectation-text.js';
-import { formatQuantity, groupBy, type Period } from '../model/index.js';
+import { groupBy } from '../base/index.js';
+import { formatQuantity, type Period } from '../model/index.js';
 import { metricText, expectationSentence, overallOutcome } from './metric-text.js';
 import { causeOfOutage, recoveryText } from './outages.js';
 

@@ -1,5 +1,6 @@
 // The sentences of the story of a fault.
-import { counted, formatQuantity } from '../model/index.js';
+import { counted } from '../base/index.js';
+import { formatQuantity } from '../model/index.js';
 import type { Happening, Obstacle, Story, StoryEvent } from '../modelling/metrics/story.js';
 import type { Section } from './sections.js';
 import { nameText, type TitledResults } from './titles.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../model/index.js';
+import { groupBy } from '../base/index.js';
 import type { MetricValue, Results, SystemFigures } from '../modelling/metrics/results.js';
 import { withInterval } from './metric-text.js';
 import type { Section } from './sections.js';

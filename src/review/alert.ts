@@ -1,4 +1,4 @@
-import { listed } from '../model/index.js';
+import { listed } from '../base/index.js';
 import { sidesOf, solverGaps, steadyObjectives } from './compare.js';
 import { LARGE_COST } from './consequences.js';
 import { costChange, costRatio, isIncomparable } from './cost.js';

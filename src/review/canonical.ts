@@ -1,6 +1,7 @@
 /** Canonical forms: parts of two designs that mean the same have the same text, whatever their names, order and spelling. */
 import { infrastructureOf } from '../clouds/infrastructure.js';
-import { isDeepEqual, isKind, memoiseByObject, table } from '../model/index.js';
+import { isDeepEqual, memoiseByObject } from '../base/index.js';
+import { isKind, table } from '../model/index.js';
 import type {
   Architecture,
   Component,

@@ -1,4 +1,5 @@
-import { groupBy, SECONDS_PER_MONTH } from '../model/index.js';
+import { groupBy } from '../base/index.js';
+import { SECONDS_PER_MONTH } from '../model/index.js';
 import type { Charge, MetricValue, Results } from '../modelling/metrics/results.js';
 import { metricText } from '../report/metric-text.js';
 import type { CostChange } from './comparison.js';

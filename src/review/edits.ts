@@ -1,6 +1,6 @@
+import { groupBy } from '../base/index.js';
 import {
   formatQuantity,
-  groupBy,
   quantityLiteral,
   type Architecture,
   type Component,

@@ -1,6 +1,7 @@
 import { isListOfAssumptions } from '../checks/assumptions.js';
 import { isFailedExpectation } from '../checks/index.js';
-import { groupBy, withoutNumbers, type Finding } from '../model/index.js';
+import { groupBy } from '../base/index.js';
+import { withoutNumbers, type Finding } from '../model/index.js';
 import type { Comparison, FindingChange } from './comparison.js';
 import type { Design, Label } from './design.js';
 import { placeOf } from './edits.js';

@@ -1,5 +1,5 @@
 /** The parts of a change that a review has not judged. */
-import { counted, listed } from '../model/index.js';
+import { counted, listed } from '../base/index.js';
 import type { Results } from '../modelling/metrics/results.js';
 import { runGapOf, runGapText, type RunGap } from '../modelling/metrics/run-gap.js';
 import type { Comparison, Topic } from './comparison.js';

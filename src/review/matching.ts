@@ -1,4 +1,5 @@
-import { groupBy, type Architecture, type Component, type Flow, type Scenario } from '../model/index.js';
+import { groupBy } from '../base/index.js';
+import type { Architecture, Component, Flow, Scenario } from '../model/index.js';
 import { callText, flatCalls, shareOf } from './calls.js';
 import { canonical, conditionText, experimentText, referencesOf, SAME_NAMES, settingsOf, standardKind, type Names } from './canonical.js';
 import type { Rename } from './comparison.js';

@@ -1,6 +1,7 @@
 import { machinesOf, machinesPerShard } from '../analysis/machines.js';
 import { contextOf } from '../checks/context.js';
-import { isKind, memoiseByObject, property } from '../model/index.js';
+import { memoiseByObject } from '../base/index.js';
+import { isKind, property } from '../model/index.js';
 import { familyOf } from '../modelling/declarations.js';
 import type { Results } from '../modelling/metrics/results.js';
 import type { RuleContext } from '../modelling/rule.js';

@@ -1,6 +1,7 @@
 import type { LoadResult } from '../../language/index.js';
 import type { Severities } from '../checks/index.js';
-import { listed, type Finding, type Variant } from '../model/index.js';
+import { listed } from '../base/index.js';
+import type { Finding, Variant } from '../model/index.js';
 import { compareSimulated } from './compare.js';
 import type { Comparison, Place } from './comparison.js';
 import { designOf, emptyDesign, type Design, type Label } from './design.js';

@@ -1,5 +1,6 @@
 import { needsTraces, wantsSimulation, type SimulationMode } from '../analysis/verdict/wanted.js';
-import { counted, type Architecture, type Scenario } from '../model/index.js';
+import { counted } from '../base/index.js';
+import type { Architecture, Scenario } from '../model/index.js';
 import type { ExpectationResult, Results } from '../modelling/metrics/results.js';
 import { runGapOf } from '../modelling/metrics/run-gap.js';
 import type { MetricChange } from './comparison.js';

@@ -1,4 +1,4 @@
-import { counted, listed } from '../model/index.js';
+import { counted, listed } from '../base/index.js';
 import type { Comparison, Consequence, Edit, Topic } from './comparison.js';
 import { BREAKING_TOPICS, gapsText, hides, isBlocking, type Gap } from './gaps.js';
 import type { Review } from './review.js';

@@ -1,4 +1,5 @@
-import { groupBy, shortList, systemAt, systemsOf, type Architecture, type Scenario, type System } from '../model/index.js';
+import { groupBy, shortList } from '../base/index.js';
+import { systemAt, systemsOf, type Architecture, type Scenario, type System } from '../model/index.js';
 import type { Names } from './canonical.js';
 import type { Move } from './comparison.js';
 

@@ -1,4 +1,5 @@
-import { oneLine, quantityLiteral, type Architecture, type Component, type Dimension, type Value } from '../model/index.js';
+import { oneLine } from '../base/index.js';
+import { quantityLiteral, type Architecture, type Component, type Dimension, type Value } from '../model/index.js';
 import { declarationOf } from '../modelling/metrics/units.js';
 import { isList, isRecord } from './canonical.js';
 

@@ -1,5 +1,6 @@
 /** Reviews of the variants of a design. */
-import { isDeepEqual, variantText, withVariant, type Variant } from '../model/index.js';
+import { isDeepEqual } from '../base/index.js';
+import { variantText, withVariant, type Variant } from '../model/index.js';
 import { isBlocking } from './gaps.js';
 import type { Review } from './review.js';
 

@@ -1,6 +1,6 @@
 /** The parts of a comparison in words. Names and code are between backticks. */
 import { whyText } from '../modelling/scenarios/expectation-text.js';
-import { listed } from '../model/index.js';
+import { listed } from '../base/index.js';
 import type { MetricValue } from '../modelling/metrics/results.js';
 import { changeText, metricText } from '../report/metric-text.js';
 import type {

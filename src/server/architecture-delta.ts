@@ -1,4 +1,5 @@
-import { isDeepEqual, removePrototypes, type Architecture, type Component, type Flow, type KindDeclaration } from '../model/index.js';
+import { isDeepEqual } from '../base/index.js';
+import { removePrototypes, type Architecture, type Component, type Flow, type KindDeclaration } from '../model/index.js';
 
 /** A list in a message. An element that the previous list contains is replaced by its index there. */
 type ListDelta<T> = readonly (number | T)[];

@@ -3,7 +3,8 @@ import { createArchServices, loadArchitecture, type ArchServices, type Disk, typ
 import { solveArchitecture, verdictKey, verdictsOf, wantsSimulation, type SimulationMode } from '../analysis/index.js';
 import { configurationOf } from '../checks/index.js';
 import { loadOldVersion, type OldVersion } from '../files/unread-files.js';
-import { contentHash, removePrototypes } from '../model/index.js';
+import { contentHash } from '../base/index.js';
+import { removePrototypes } from '../model/index.js';
 import { LIBRARY } from '../modelling/generated/library.js';
 import type { Results } from '../modelling/metrics/results.js';
 import { textOf } from '../report/text.js';

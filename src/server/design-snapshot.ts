@@ -1,4 +1,5 @@
-import { contentHash, memoiseByObject, type Architecture, type WrittenProperty } from '../model/index.js';
+import { contentHash, memoiseByObject } from '../base/index.js';
+import type { Architecture, WrittenProperty } from '../model/index.js';
 import type { DesignSnapshot } from '../report/index.js';
 
 /** Hash of an architecture without the positions of its text. A comment or an empty line moves positions and changes no result. */

@@ -3,15 +3,9 @@ import { explainLatency } from '../analysis/explain/index.js';
 import { withLines } from '../analysis/explain/lines.js';
 import { simulateArchitecture } from '../analysis/index.js';
 import { removePrototypes, type Architecture, type Finding } from '../model/index.js';
-import {
-  comparePlans,
-  measureStrategies,
-  scorecardMarkdown,
-  scorecardOf,
-  strategiesMarkdown,
-  titlesOf,
-  type Run,
-} from '../report/index.js';
+import { measureStrategies } from '../report/scorecard/strategies.js';
+import { scorecardMarkdown, scorecardOf, type Run } from '../report/scorecard/index.js';
+import { comparePlans, strategiesMarkdown, titlesOf } from '../report/index.js';
 import type { SimulationPool } from '../workers/simulation.js';
 import type { WorkerPool } from '../workers/worker-pool.js';
 import { firstFlow, latencyMarkdown } from './latency-report.js';

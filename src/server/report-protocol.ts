@@ -1,6 +1,7 @@
 /** The content of the scorecard, the recovery comparison and the latency report, and the messages of their panel. This file has only types. */
 import type { PublicExplanation } from '../analysis/explain/lines.js';
-import type { PlanComparison, Scorecard, Titles } from '../report/index.js';
+import type { Scorecard } from '../report/scorecard/index.js';
+import type { PlanComparison, Titles } from '../report/index.js';
 
 export type ReportContent = {
   /** Name and title of the architecture. */

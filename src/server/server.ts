@@ -34,7 +34,8 @@ import { connectSuggestions } from './suggestions.js';
 import { addWhatIf, type WhatIfPool } from './what-if/requests.js';
 import { totalOf } from '../optimize/what-if/summary.js';
 import type { SimulationPool } from '../workers/simulation.js';
-import { contentHash, declarationAt, declaredId, type Architecture, type Expectation, type Span } from '../model/index.js';
+import { contentHash } from '../base/index.js';
+import { declarationAt, declaredId, type Architecture, type Expectation, type Span } from '../model/index.js';
 
 /** The platform of the language server: Node, or a worker of a browser. */
 export interface ServerHost {

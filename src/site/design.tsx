@@ -4,7 +4,7 @@ import { EditorView } from '@codemirror/view';
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { counted } from '../model/counted.js';
+import { counted } from '../base/counted.js';
 import { download } from '../workbench/download.js';
 import type { Tab } from './editor/editors.js';
 import { showError } from './notice.js';

@@ -1,7 +1,7 @@
 // Files and texts that the user drops, chooses or pastes.
 import { signal } from '@preact/signals';
 import { decodeText } from '../files/encoding.js';
-import { counted } from '../model/counted.js';
+import { counted } from '../base/counted.js';
 import { IMAGE_FILE } from '../model/images.js';
 import type { LinkedFile } from '../report/design-link.js';
 import type { ImportAnswer } from './import-worker.js';

@@ -1,4 +1,4 @@
-import { memoiseByObject } from '../model/index.js';
+import { memoiseByObject } from '../base/index.js';
 import {
   bothDoubts,
   boundariesEntered,

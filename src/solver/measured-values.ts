@@ -1,4 +1,4 @@
-import { memoiseByObject } from '../model/index.js';
+import { memoiseByObject } from '../base/index.js';
 import type { Distribution } from '../network/index.js';
 
 /** The shortest measured value above 0 in a time, in seconds. Infinity when it has none. */

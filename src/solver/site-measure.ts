@@ -1,4 +1,4 @@
-import { groupBy } from '../model/index.js';
+import { groupBy } from '../base/index.js';
 import type { LatencyMeasure } from '../network/index.js';
 import { triesMeasure, type Solved } from './measure.js';
 import { Methods } from './methods.js';

@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../model/deep-equal.js';
+import { isDeepEqual } from '../base/deep-equal.js';
 import {
   cardTextSize,
   detailAt,

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { simulateArchitecture, solveArchitecture, verdictsOf } from '../../src/analysis/index.js';
-import { readResults, runText, scorecardOf } from '../../src/report/index.js';
+import { scorecardOf } from '../../src/report/scorecard/index.js';
+import { readResults, runText } from '../../src/report/index.js';
 import { design, simulated, solved, value } from '../kinds/design.js';
 
 /** The peak is 1.6 times the mean. */

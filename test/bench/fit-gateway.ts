@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { fit, predict, type Case, type FitAssignment, type Prediction } from '../../src/calibrate/fit/index.js';
 import type { ObservedMetric } from '../../src/calibrate/levels.js';
-import { groupBy } from '../../src/model/index.js';
+import { groupBy } from '../../src/base/index.js';
 import { compile } from '../../src/analysis/compile.js';
 import { BASELINE } from '../../src/analysis/scenarios/experiment.js';
 import { simulate } from '../../src/simulator/index.js';

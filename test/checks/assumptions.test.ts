@@ -5,7 +5,7 @@ import { verdictsOf } from '../../src/analysis/verdict/index.js';
 import { checkArchitecture, withEqualJoined } from '../../src/checks/index.js';
 import { graphOf } from '../../src/diagram/index.js';
 import { assumptionsOf } from '../../src/modelling/assumptions.js';
-import { scorecardOf } from '../../src/report/index.js';
+import { scorecardOf } from '../../src/report/scorecard/index.js';
 import { workspace } from '../cli/run.js';
 import { readDesign } from '../import/design.js';
 import { design, repaired } from '../kinds/design.js';

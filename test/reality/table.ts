@@ -1,4 +1,4 @@
-import { listed } from '../../src/model/index.js';
+import { listed } from '../../src/base/index.js';
 import type { Unit } from '../../src/modelling/metrics/results.js';
 import { FITTED, LAST_STEP, PREDICTED, STEP } from './calibration/system.js';
 import type { Fits } from './calibration/fits.js';

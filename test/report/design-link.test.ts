@@ -3,7 +3,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { deflateSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { contentHash } from '../../src/model/index.js';
+import { contentHash } from '../../src/base/index.js';
 import { LINK_PREFIX, linkedFiles, readLink, siteAddress, writeLink, type LinkedDesign } from '../../src/report/design-link.js';
 import { DESIGN_FILES, type DesignFilesResult } from '../../src/server/protocol.js';
 import { workspace } from '../cli/run.js';

@@ -2,14 +2,9 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Results } from '../../src/modelling/metrics/results.js';
 import { simulateArchitecture, solveArchitecture } from '../../src/analysis/index.js';
-import {
-  comparePlans,
-  measureStrategies,
-  strategiesMarkdown,
-  strategiesText,
-  type PlanComparison,
-  type Run,
-} from '../../src/report/index.js';
+import { measureStrategies } from '../../src/report/scorecard/strategies.js';
+import type { Run } from '../../src/report/scorecard/index.js';
+import { comparePlans, strategiesMarkdown, strategiesText, type PlanComparison } from '../../src/report/index.js';
 import { design } from '../kinds/design.js';
 
 const EXAMPLE = readFileSync('examples/recovery.arch', 'utf8');

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { simulateArchitecture, solveArchitecture } from '../../src/analysis/index.js';
 import { RULES } from '../../src/checks/index.js';
-import { scorecardHtml, scorecardMarkdown, scorecardOf, scorecardText, type Scorecard } from '../../src/report/index.js';
+import { scorecardHtml, scorecardMarkdown, scorecardOf, scorecardText, type Scorecard } from '../../src/report/scorecard/index.js';
 import type { Aspect, Scored } from '../../src/report/scorecard/card.js';
 import { outcomeOf } from '../../src/report/scorecard/fault-outcome.js';
 import { LoadSearch, type Breaking } from '../../src/report/scorecard/load-limit.js';

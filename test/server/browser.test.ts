@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Frame } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
-import { linkScript } from '../../src/model/link-script.js';
+import { linkScript } from '../../src/base/link-script.js';
 import { NO_CHANGES, type WhatIfAnswer } from '../../src/optimize/what-if/values.js';
 import type { ObjectivesResult } from '../../src/server/confirmation-protocol.js';
 import type { CompareResult, DiagramResult, SimulateResult } from '../../src/server/protocol.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { removePrototypes, table } from '../../src/model/index.js';
-import { contentHash } from '../../src/model/content-hash.js';
+import { contentHash } from '../../src/base/content-hash.js';
 
 test('a copied value has no prototypes at any depth', () => {
   const hostile = '__proto__';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../src/model/index.js';
+import { groupBy } from '../../src/base/index.js';
 import type { Accuracy } from '../../src/network/index.js';
 import { isWithinLabel, type DesignDifference, type MetricDifference } from './design-difference.js';
 

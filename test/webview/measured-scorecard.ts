@@ -1,7 +1,7 @@
 import { simulateArchitecture, solveArchitecture } from '../../src/analysis/index.js';
 import { checkArchitecture } from '../../src/checks/index.js';
 import type { Architecture } from '../../src/model/index.js';
-import { scorecardOf, type Scorecard } from '../../src/report/index.js';
+import { scorecardOf, type Scorecard } from '../../src/report/scorecard/index.js';
 
 /** Measures the scorecard of a design in this thread, with the seed 1. */
 export function measureScorecard(architecture: Architecture): Promise<Scorecard> {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { scorecardHtml } from '../../src/report/index.js';
+import { scorecardHtml } from '../../src/report/scorecard/index.js';
 import { design } from '../kinds/design.js';
 import { axeViolations } from '../support/axe.js';
 import { newPage } from '../support/browser.js';

@@ -1,7 +1,7 @@
+import { listed } from '../../../src/base/index.js';
 import {
   copyTable,
   isKind,
-  listed,
   type Architecture,
   type Component,
   type Expectation,

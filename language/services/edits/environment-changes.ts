@@ -1,6 +1,7 @@
 import { AstUtils, CstUtils, URI, type AstNode, type LangiumDocuments } from 'langium';
 import type { TextEdit } from 'vscode-languageserver';
-import { declarationAt, groupBy, type Architecture, type Change } from '../../../src/model/index.js';
+import { groupBy } from '../../../src/base/index.js';
+import { declarationAt, type Architecture, type Change } from '../../../src/model/index.js';
 import { isConnection, isOverride, isProperty, type Override } from '../../generated/ast.js';
 import { changesIn, environmentsIn, type EnvironmentBlock } from '../../references/environments.js';
 import { spanOf } from '../../validation/report.js';

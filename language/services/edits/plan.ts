@@ -1,6 +1,7 @@
 import type { LangiumDocuments } from 'langium';
 import type { WorkspaceEdit } from 'vscode-languageserver';
-import { isBefore, listed, oneLine, type Architecture, type Change } from '../../../src/model/index.js';
+import { listed, oneLine } from '../../../src/base/index.js';
+import { isBefore, type Architecture, type Change } from '../../../src/model/index.js';
 import { spanOf } from '../../validation/report.js';
 import { workspaceEdit } from './changes.js';
 import { throughConstants } from './constant-changes.js';

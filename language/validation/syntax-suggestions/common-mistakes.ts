@@ -1,4 +1,5 @@
-import { parseQuantity, UNITS, nearest } from '../../../src/model/index.js';
+import { nearest } from '../../../src/base/index.js';
+import { parseQuantity, UNITS } from '../../../src/model/index.js';
 import { FAULTS } from '../../parser/word-types.js';
 import { suggestUnit } from '../../types/quantities.js';
 import { FOREIGN_CONSTANTS } from './foreign-constants.js';

@@ -1,5 +1,6 @@
 import { AstUtils, CstUtils, type AstNode } from 'langium';
-import { nearest, type Dimension } from '../../../src/model/index.js';
+import { nearest } from '../../../src/base/index.js';
+import type { Dimension } from '../../../src/model/index.js';
 import { isComponent, isNameValue, isQuantity } from '../../generated/ast.js';
 import { ExpectedTypes } from '../../types/expected-types.js';
 import { unitAdvice } from '../../types/quantities.js';

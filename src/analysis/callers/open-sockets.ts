@@ -1,5 +1,6 @@
 // Long-lived connections, counted against the limits of the balancers and servers that hold them.
-import { groupBy, isKind, property, type Architecture, type CallStep, type Component, type Flow } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import { isKind, property, type Architecture, type CallStep, type Component, type Flow } from '../../model/index.js';
 import { callsIn } from '../../modelling/call-graph.js';
 import { connectionsOf, declaresConnections, headcountOf, parentOf } from './senders.js';
 import { selector } from '../../modelling/selector.js';

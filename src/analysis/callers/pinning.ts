@@ -1,5 +1,6 @@
 // The callers that a load balancer keeps on one replica: by their address, by a cookie, or by their connection.
-import { groupBy, type Architecture, type CallStep } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import type { Architecture, CallStep } from '../../model/index.js';
 import type { Pin, Router } from '../../network/index.js';
 import { layerOf } from '../../kinds/edge/load_balancer/settings.js';
 import type { View } from '../../modelling/behaviour.js';

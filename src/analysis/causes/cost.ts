@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { largestCosts } from '../../modelling/metrics/cost-items.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import type { VerdictCause } from '../../modelling/scenarios/cause.js';

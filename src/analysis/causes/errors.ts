@@ -1,5 +1,6 @@
 // Traces the failures of requests to the limit or the fault at which they arise.
-import { groupBy, property, type Expectation } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import { property, type Expectation } from '../../model/index.js';
 import type { Failure, VerdictCause } from '../../modelling/scenarios/cause.js';
 import { CAUSES, handlingTime, type Call, type Cause, type Step } from '../../network/index.js';
 import { awaitedSteps, componentOf, faultAt, hitRatioIn, largest, requestsOf, type Observation } from './observation.js';

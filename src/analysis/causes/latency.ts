@@ -1,5 +1,6 @@
 // The cause of a latency, from the critical paths of the requests in a short traced simulation.
-import { groupBy, systemAt, type Architecture, type CallStep, type Expectation, type Span } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import { systemAt, type Architecture, type CallStep, type Expectation, type Span } from '../../model/index.js';
 import type { ExpectationResult, Results } from '../../modelling/metrics/results.js';
 import type { Delay, Resource, VerdictCause } from '../../modelling/scenarios/cause.js';
 import { cancellable, planOf, Simulation, startSimulation } from '../../simulator/index.js';

@@ -1,4 +1,5 @@
-import { counted, formatQuantity, withVariant, type Variant } from '../../model/index.js';
+import { counted } from '../../base/index.js';
+import { formatQuantity, withVariant, type Variant } from '../../model/index.js';
 import type { Explanation, FlowExplanation, TimeKind, TimeUse, TraceName } from './explanation.js';
 
 // The words that the text, the picture and the traces of an explanation share.

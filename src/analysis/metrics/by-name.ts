@@ -1,4 +1,5 @@
-import { copyTable, table, memoiseByObject, type Architecture, type MetricDeclaration } from '../../model/index.js';
+import { memoiseByObject } from '../../base/index.js';
+import { copyTable, table, type Architecture, type MetricDeclaration } from '../../model/index.js';
 import type { CallMeasure, Estimate } from '../../network/index.js';
 import { unknown, errorRatio, type Estimates } from '../../modelling/metrics/estimate.js';
 import { NOT_MEASURED } from '../../modelling/metrics/missing-notes.js';

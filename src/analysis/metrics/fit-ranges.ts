@@ -1,6 +1,7 @@
 // The range of a metric under the uncertainty of a fit. The solver solves each alternative of the fit, and the changes of the metric add in
 // squares. A simulated value gets the same changes.
-import { memoiseByObject, type Architecture } from '../../model/index.js';
+import { memoiseByObject } from '../../base/index.js';
+import type { Architecture } from '../../model/index.js';
 import { alternativesIn, withValues, type NewValue } from '../../modelling/fitted-values.js';
 import type { FitRange, MetricValue, Results } from '../../modelling/metrics/results.js';
 import type { Experiment } from '../../network/index.js';

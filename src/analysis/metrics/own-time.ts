@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { ownerRole } from '../../modelling/primitives/network-builder.js';
 import type { Run } from './component.js';
 

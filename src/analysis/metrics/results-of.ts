@@ -1,6 +1,6 @@
+import { memoiseByObject } from '../../base/index.js';
 import {
   isKind,
-  memoiseByObject,
   table,
   variantOf,
   type Architecture,

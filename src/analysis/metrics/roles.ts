@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import type { CompiledDesign } from '../../modelling/compiled-design.js';
 
 /** A station of a component with its result. */

@@ -1,5 +1,5 @@
 // The reactions of balancers, databases, autoscalers, breakers and consumer groups in one replication.
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import type { TimedHappening } from '../../modelling/metrics/story.js';
 import type { FaultRun, Network, Takeover } from '../../network/index.js';
 import { added, endOfStep, sumOf, type Window } from './series.js';

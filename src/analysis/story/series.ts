@@ -1,5 +1,5 @@
 // The series of a replication by component, and their parts.
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import type { FaultRun } from '../../network/index.js';
 import { ownerRole } from '../../modelling/primitives/network-builder.js';
 import type { Results } from '../../modelling/metrics/results.js';

@@ -1,6 +1,7 @@
 // Divides a scenario into stories, and merges the events of its replications.
 import { behaviourOf } from '../../kinds/registry.js';
-import { groupBy, type Scenario } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import type { Scenario } from '../../model/index.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import type { Story, StoryEvent, TimedHappening } from '../../modelling/metrics/story.js';
 import { MAIN } from '../../modelling/primitives/server.js';

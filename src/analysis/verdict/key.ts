@@ -1,4 +1,5 @@
-import { contentHash, isAboutProperty, memoiseByObject, type Architecture, type Component } from '../../model/index.js';
+import { contentHash, memoiseByObject } from '../../base/index.js';
+import { isAboutProperty, type Architecture, type Component } from '../../model/index.js';
 
 /** Fields that change no run: positions in the text, and descriptions. */
 const IGNORED: ReadonlySet<string> = new Set(['source', 'nameSource', 'valueSource', 'doc', 'defaultDoc']);

@@ -1,5 +1,6 @@
 // The lines of latency over load.
-import { groupBy, type Architecture } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import type { Architecture } from '../../model/index.js';
 import type { Curve, CurvePoint } from '../calibration.js';
 import { predict } from '../fit/index.js';
 import type { Level, Observation } from '../levels.js';

@@ -1,5 +1,6 @@
 // The values of a source that need no model: rates, shares, replicas, calls and the times of statements.
-import { isKind, shortList, type Architecture } from '../../model/index.js';
+import { shortList } from '../../base/index.js';
+import { isKind, type Architecture } from '../../model/index.js';
 import { componentAt } from '../../modelling/view.js';
 import type { SourceSummary } from '../calibration.js';
 import { callsIn } from '../match/calls.js';

@@ -1,5 +1,6 @@
 // Compares the rates, the daily shape and the shares of production with a design, and proposes the measured values.
-import { formatQuantity, quantityLiteral, routeOf, shortList, type Architecture } from '../../model/index.js';
+import { shortList } from '../../base/index.js';
+import { formatQuantity, quantityLiteral, routeOf, type Architecture } from '../../model/index.js';
 import { DAY } from '../../network/index.js';
 import { ALL_FLOWS } from '../calibration.js';
 import type { NewValue } from '../edits/apply.js';

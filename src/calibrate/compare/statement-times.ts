@@ -1,5 +1,6 @@
 // The execution times that a database reports. They contain no waiting, so they are service times.
-import { fieldText, groupBy, isKind, quantityLiteral, setField, type Architecture, type Component } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import { fieldText, isKind, quantityLiteral, setField, type Architecture, type Component } from '../../model/index.js';
 import { numberOf, timesByOperation, withMoments } from '../../modelling/fitted-values.js';
 import { componentAt } from '../../modelling/view.js';
 import { writtenText } from '../../optimize/design-text.js';

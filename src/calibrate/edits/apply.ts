@@ -1,6 +1,7 @@
 // Writes calibrated values into the text of a design.
 import { applyEdits, format } from '../../../language/index.js';
-import { groupBy, type Architecture, type Change, type Position, type WrittenProperty } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import type { Architecture, Change, Position, WrittenProperty } from '../../model/index.js';
 import type { DesignText } from '../../optimize/design-text.js';
 import type { ValueEdit } from '../calibration.js';
 import { commentsIn, withComments } from './comments.js';

@@ -1,5 +1,6 @@
 // The values that a user leaves as written: `api`, `api.time` or `*.rate`.
-import { nearest, type Architecture } from '../../model/index.js';
+import { nearest } from '../../base/index.js';
+import type { Architecture } from '../../model/index.js';
 
 function patternsOf(name: string, property: string): string[] {
   return [name, `${name}.${property}`, `*.${property}`];

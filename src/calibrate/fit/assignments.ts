@@ -1,6 +1,6 @@
 // The text of the fitted properties.
+import { groupBy } from '../../base/index.js';
 import {
-  groupBy,
   quantityLiteral,
   setField,
   fieldText,

@@ -1,5 +1,6 @@
 // The values of a design that a fit may change.
-import { isDeepEqual, isKind, type Architecture, type Component, type FittedName, type ValueName } from '../../model/index.js';
+import { isDeepEqual } from '../../base/index.js';
+import { isKind, type Architecture, type Component, type FittedName, type ValueName } from '../../model/index.js';
 import { callsByCallee } from '../../modelling/call-graph.js';
 import { familyOf, numberOf, timeOf, timesByOperation, type Family } from '../../modelling/fitted-values.js';
 import { componentAt } from '../../modelling/view.js';

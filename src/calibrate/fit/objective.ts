@@ -1,5 +1,6 @@
 // The loss of a set of values: the weighted distances between the design and the measurements.
-import { groupBy, type Architecture } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import type { Architecture } from '../../model/index.js';
 import { withValues, type NewValue } from '../../modelling/fitted-values.js';
 import { threadsOf } from '../../modelling/primitives/machine-cores.js';
 import type { Level, Observation } from '../levels.js';

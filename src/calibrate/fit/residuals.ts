@@ -1,5 +1,5 @@
 // The distance between a prediction and its observation, on a scale on which noise is about normal and of one size.
-import { isDeepEqual } from '../../model/index.js';
+import { isDeepEqual } from '../../base/index.js';
 import type { Level, Observation, ObservedMetric } from '../levels.js';
 import type { Prediction } from './predict.js';
 

@@ -1,5 +1,6 @@
 // The sentences of a fit.
-import { counted, formatQuantity, shortList, type Dimension, type FittedName, type ValueName } from '../../model/index.js';
+import { counted, shortList } from '../../base/index.js';
+import { formatQuantity, type Dimension, type FittedName, type ValueName } from '../../model/index.js';
 import type { Level, ObservedMetric } from '../levels.js';
 import { distanceOf, isLatency } from './residuals.js';
 import type { Difference, Failures, Fit, FittedValue, SharedTime } from './result.js';

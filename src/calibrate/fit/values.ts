@@ -1,5 +1,6 @@
 // Turns the points of a fit into values with intervals, and into the property `fitted`.
-import { groupBy, type Architecture, type FittedFactors, type ValueName } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import type { Architecture, FittedFactors, ValueName } from '../../model/index.js';
 import { withValues } from '../../modelling/fitted-values.js';
 import type { Uncertainty } from './alternatives.js';
 import type { Candidate } from './candidates.js';

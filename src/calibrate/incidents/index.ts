@@ -1,6 +1,7 @@
 // Searches a source for incidents. An incident widens the noise of its load level, so the comparison of that level can miss it.
 import { loadOf } from '../../kinds/edge/users/behaviour.js';
-import { groupBy, type Architecture } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import type { Architecture } from '../../model/index.js';
 import { viewsOf } from '../../modelling/view.js';
 import type { SourceSummary } from '../calibration.js';
 import type { Pair } from '../compare/drift.js';

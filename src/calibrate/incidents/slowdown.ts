@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { quantileOf, runsWhere, totalOf, type Expected } from './incident.js';
 
 /** A window has this many requests, and lasts this many designed latencies, so that the busy periods of a queue end within it. */

@@ -1,5 +1,6 @@
 // The calls that a design declares.
-import { groupBy, isKind, type Architecture, type Component, type FlowStep } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import { isKind, type Architecture, type Component, type FlowStep } from '../../model/index.js';
 import { hasTrait } from '../../modelling/traits.js';
 import { componentAt } from '../../modelling/view.js';
 

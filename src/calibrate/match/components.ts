@@ -1,6 +1,7 @@
 // Finds the component of a measured name or software.
 import { TELEMETRY_NAMES } from '../../kinds/telemetry-names.js';
-import { isKind, nearest, shortList, type Architecture, type Component } from '../../model/index.js';
+import { nearest, shortList } from '../../base/index.js';
+import { isKind, type Architecture, type Component } from '../../model/index.js';
 import { calleesIn, passesOn } from './calls.js';
 import { plainName } from './names.js';
 

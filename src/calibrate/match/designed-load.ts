@@ -1,5 +1,6 @@
 // The load that a design states.
-import { groupBy, type Architecture, type Component, type Flow } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import type { Architecture, Component, Flow } from '../../model/index.js';
 import { flowShares } from '../../modelling/primitives/traffic-source.js';
 import { componentAt } from '../../modelling/view.js';
 import type { MatchedSource } from './index.js';

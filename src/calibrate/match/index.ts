@@ -1,5 +1,6 @@
 // Gives the series of a source the names of a design.
-import { groupBy, parseRoute, routeOf, type Architecture, type Flow } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import { parseRoute, routeOf, type Architecture, type Flow } from '../../model/index.js';
 import type { Match, Unmatched } from '../calibration.js';
 import type { Figure, Measurements, Period, Series } from '../measurements.js';
 import { matchComponent } from './components.js';

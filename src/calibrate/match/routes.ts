@@ -1,5 +1,6 @@
 // Finds the flow of a measured route.
-import { nearest, parsePath, parseRoute, routeOf, shortList, type Flow, type PathSegment, type Route } from '../../model/index.js';
+import { nearest, shortList } from '../../base/index.js';
+import { parsePath, parseRoute, routeOf, type Flow, type PathSegment, type Route } from '../../model/index.js';
 import { plainName } from './names.js';
 
 export type RouteMatch =

@@ -1,5 +1,6 @@
 // Latency over load as SVG: measured points with their noise, and the lines of the design before and after the fit.
-import { formatQuantity, groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import { formatQuantity } from '../../model/index.js';
 import { plain } from '../../report/text.js';
 import type { Curve, CurvePoint } from '../calibration.js';
 

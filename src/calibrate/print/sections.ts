@@ -1,5 +1,6 @@
 // The parts of a calibration in words, for the terminal and for the editor.
-import { counted, formatQuantity, formatWithin, groupBy, oneLine, shortList, type Dimension } from '../../model/index.js';
+import { counted, groupBy, oneLine, shortList } from '../../base/index.js';
+import { formatQuantity, formatWithin, type Dimension } from '../../model/index.js';
 import type { Cell, Span } from '../../report/text.js';
 import type { Calibration, Comparison, SourceSummary, ValueEdit } from '../calibration.js';
 

@@ -1,5 +1,5 @@
 // Reads the outputs of load tools and servers. It runs in a browser too: the host gives the bytes.
-import { shortList } from '../../model/index.js';
+import { shortList } from '../../base/index.js';
 import type { Measurements } from '../measurements.js';
 import { decoded, UnknownFormat, type Chunks } from './decode.js';
 import { ReadError, type Format, type Head, type Reader, type Sink } from './format.js';

@@ -1,5 +1,5 @@
 // Notes that several formats have.
-import { counted } from '../../model/index.js';
+import { counted } from '../../base/index.js';
 import type { SourceNote } from '../measurements.js';
 import { percent } from './figures.js';
 

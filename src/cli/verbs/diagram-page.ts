@@ -5,7 +5,7 @@ import { sharedFilesOf } from '../../../language/services/shared-files.js';
 import { titleOf } from '../../client/names.js';
 import { DEFAULT_SETTINGS } from '../../client/simulation-client.js';
 import { withVariant, type Architecture } from '../../model/index.js';
-import { linkScript } from '../../model/link-script.js';
+import { linkScript } from '../../base/link-script.js';
 import type { Contents, SharedFiles } from '../../model/shared-files.js';
 import type { SharedDesign } from '../../page/design.js';
 import { interactivePage } from '../../page/write.js';

@@ -1,12 +1,5 @@
-import {
-  oldPriceNotes,
-  scorecardHtml,
-  scorecardMarkdown,
-  scorecardOf,
-  scorecardText,
-  type Run,
-  type Scorecard,
-} from '../../report/index.js';
+import { scorecardHtml, scorecardMarkdown, scorecardOf, scorecardText, type Run, type Scorecard } from '../../report/scorecard/index.js';
+import { oldPriceNotes } from '../../report/index.js';
 import { threadCount } from '../../workers/thread-count.js';
 import { EXIT, type Host } from '../host.js';
 import { jsonText } from '../output/json.js';

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { flowDetailOf, isSequenceFormat, LIGHT, SEQUENCE_FORMATS, sequenceWithHidden, tooLong } from '../../diagram/index.js';
-import { counted, variantOf } from '../../model/index.js';
+import { counted } from '../../base/index.js';
+import { variantOf } from '../../model/index.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { loadSolved } from '../load.js';
 import type { DiagramOptions } from '../options.js';

@@ -1,5 +1,5 @@
 import type { PublicExplanation } from '../../analysis/explain/lines.js';
-import { counted } from '../../model/index.js';
+import { counted } from '../../base/index.js';
 import { otlpTraces } from '../../report/explanation/otlp.js';
 import { explained } from '../explanations.js';
 import type { Host } from '../host.js';

@@ -1,7 +1,9 @@
 import type { Results, StrategyFigures } from '../../modelling/metrics/results.js';
 import { runGapOf, runGapText } from '../../modelling/metrics/run-gap.js';
 import { withLeftOutScenarios } from '../../modelling/scenarios/left-out.js';
-import { measureStrategies, progressText, RunTime, strategiesText, titlesOf, type Run, type Titles } from '../../report/index.js';
+import { measureStrategies } from '../../report/scorecard/strategies.js';
+import type { Run } from '../../report/scorecard/index.js';
+import { progressText, RunTime, strategiesText, titlesOf, type Titles } from '../../report/index.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { allResultsJson, resultsJson } from '../output/json.js';
 import { junit } from '../output/junit.js';

@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../model/deep-equal.js';
+import { isDeepEqual } from '../../base/deep-equal.js';
 import { drawCard } from './draw-card.js';
 import { drawBusiest, withCardMarks } from './draw-marks.js';
 import { drawGround, drawPlace } from './draw-place.js';

@@ -1,5 +1,6 @@
 import { measureCalls } from '../../analysis/call-measures.js';
-import { groupBy, withVariant, type Architecture, type Flow } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import { withVariant, type Architecture, type Flow } from '../../model/index.js';
 import { ICONS } from '../../modelling/generated/icons.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { componentAt } from '../../modelling/view.js';

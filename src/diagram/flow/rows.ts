@@ -1,16 +1,8 @@
 import { forwardingOf, originsOf } from '../../analysis/forwarding.js';
 import { behaviourOf } from '../../kinds/registry.js';
 import { isLookup } from '../../kinds/data/cache/calls.js';
-import {
-  counted,
-  formatQuantity,
-  isKind,
-  property,
-  type Architecture,
-  type CallStep,
-  type Flow,
-  type FlowStep,
-} from '../../model/index.js';
+import { counted } from '../../base/index.js';
+import { formatQuantity, isKind, property, type Architecture, type CallStep, type Flow, type FlowStep } from '../../model/index.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { componentAt } from '../../modelling/view.js';
 import type { SiteMeasure } from '../../solver/index.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import type { DiagramGraph, DiagramNode } from './graph.js';
 import { holdsData, isCall } from './summary.js';
 

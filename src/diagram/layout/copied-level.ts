@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../model/deep-equal.js';
+import { isDeepEqual } from '../../base/deep-equal.js';
 import type { DiagramGraph } from '../graph/graph.js';
 import type { Point } from './geometry.js';
 import type { Level, LevelContext } from './level.js';

@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../model/index.js';
+import { groupBy, shortList } from '../../base/index.js';
 import { only, text, texts, unique } from '../data.js';
 import { containerComponent, setDuty } from '../containers/workloads.js';
 import { classified, isProgram, isStore } from '../kinds.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { at, list, text, texts, unique } from '../data.js';
 import type { Component } from '../system.js';
 import { withDefinitions } from './programs.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { at, deep, ensure, entries, fromJson, isFields, list, number, only, stringsIn, text, texts, unique } from '../data.js';
 import { Budget, checkLimit } from '../limits.js';
 import type { Notes } from '../system.js';

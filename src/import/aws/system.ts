@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../model/index.js';
+import { groupBy, shortList } from '../../base/index.js';
 import { activeSettings, addressesIn, outsideHost } from '../addresses.js';
 import { ExternalStores } from '../containers/external-stores.js';
 import { ensure, only, texts, unique } from '../data.js';

@@ -1,5 +1,5 @@
 import { INFRASTRUCTURES } from '../../clouds/infrastructure.js';
-import { groupBy, shortList } from '../../model/index.js';
+import { groupBy, shortList } from '../../base/index.js';
 import { isUnknown, withoutMarks } from '../aws/references.js';
 import { textOf, valuesOf, type Resource, type Resources } from '../aws/resources.js';
 import { only, stringsIn, text, texts, unique } from '../data.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { textOf, valuesOf, type Resource, type Resources } from '../aws/resources.js';
 import { ensure, only, stringsIn, unique } from '../data.js';
 import { withTemplates } from './properties.js';

@@ -1,5 +1,5 @@
 // Reads the resources of the Terraform providers `azurerm` and `google`.
-import { groupBy, shortList } from '../../model/index.js';
+import { groupBy, shortList } from '../../base/index.js';
 import { addressesIn, outsideHost } from '../addresses.js';
 import { withoutMarks } from '../aws/references.js';
 import { Resources, textOf, valuesOf, type Resource } from '../aws/resources.js';

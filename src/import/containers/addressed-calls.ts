@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../model/index.js';
+import { groupBy, shortList } from '../../base/index.js';
 import { activeSettings, addressesIn, outsideHost, type Address, type Setting } from '../addresses.js';
 import { ensure, only, unique } from '../data.js';
 import {

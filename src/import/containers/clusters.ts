@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../model/index.js';
+import { groupBy, shortList } from '../../base/index.js';
 import { addressesIn } from '../addresses.js';
 import { ensure, sum, unique } from '../data.js';
 import { isQueue, isStore, machinesSetFor, setMachines } from '../kinds.js';

@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../model/index.js';
+import { groupBy, shortList } from '../../base/index.js';
 import { at, ensure, entries, isFields, list, mapFields, text, texts, unique, type Fields } from '../data.js';
 import { foreignContent } from '../input/contents.js';
 import { baseName, folderOf, join, lineAt, optionalText, readText, type Disk } from '../input/disk.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { addressesIn, commandSettings, type Setting } from '../addresses.js';
 import { at, deep, entries, isFields, list, number, text, texts, unique } from '../data.js';
 import { join, optionalText, type Disk } from '../input/disk.js';

@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../model/index.js';
+import { groupBy, shortList } from '../../base/index.js';
 import { isProgram, isQueue, isStore, isTelemetry } from '../kinds.js';
 import { assumed, type Call, type Component, type Notes } from '../system.js';
 

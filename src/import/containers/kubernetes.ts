@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../model/index.js';
+import { groupBy, shortList } from '../../base/index.js';
 import { at, deep, ensure, entries, list, number, only, text, texts, unique } from '../data.js';
 import { withReleases } from '../helm/flux.js';
 import { withChart } from '../helm/manifests.js';

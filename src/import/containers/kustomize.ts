@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../model/index.js';
+import { groupBy, shortList } from '../../base/index.js';
 import { at, ensure, entries, isFields, list, mapFields, number, only, text, texts, type Fields } from '../data.js';
 import { baseName, folderOf, join, optionalText, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { at, entries, isFields, list, mapFields, text } from '../data.js';
 import { checkLimit, type Budget } from '../limits.js';
 

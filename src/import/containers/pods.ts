@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { commandSettings, fileSettings, type Setting } from '../addresses.js';
 import { at, deep, entries, list, number, sum, text, texts } from '../data.js';
 import { classified, isProgram, isTelemetry, setMachines, softwareOf } from '../kinds.js';

@@ -1,4 +1,4 @@
-import { shortList } from '../../model/index.js';
+import { shortList } from '../../base/index.js';
 import { list, text } from '../data.js';
 import { folderOf, join, optionalText, readText, type Disk, type Rendered } from '../input/disk.js';
 import type { Source } from '../input/sources.js';

@@ -1,5 +1,5 @@
 import { cacheEngineOf } from '../engines.js';
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { ensure, only, unique } from '../data.js';
 import { isProgram, isQueue, isStore, machinesSetFor, setMachines } from '../kinds.js';
 import { assumed, newComponent, set, type Call, type Component, type Notes, type System } from '../system.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { at, ensure, entries, sorted, text } from '../data.js';
 import { baseName, folderOf } from '../input/disk.js';
 import { isProgram, isStore } from '../kinds.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { only } from '../data.js';
 import { isProgram } from '../kinds.js';
 import { withoutSecrets } from '../secrets/index.js';

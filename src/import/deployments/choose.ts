@@ -1,4 +1,4 @@
-import { counted, shortList } from '../../model/index.js';
+import { counted, shortList } from '../../base/index.js';
 import { Kustomize } from '../containers/kustomize.js';
 import { unique } from '../data.js';
 import { join, type Disk } from '../input/disk.js';

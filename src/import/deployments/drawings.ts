@@ -1,4 +1,4 @@
-import { shortList } from '../../model/index.js';
+import { shortList } from '../../base/index.js';
 import { sorted } from '../data.js';
 import { DRAWING_FORMATS } from '../drawings/index.js';
 import type { Disk } from '../input/disk.js';

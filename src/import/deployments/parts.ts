@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { DEFAULT_FILE, OVERRIDE_FILE, pairs } from '../containers/compose-files.js';
 import { Kustomize } from '../containers/kustomize.js';
 import { sameNamespace } from '../containers/cluster.js';

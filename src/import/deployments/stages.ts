@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { unique } from '../data.js';
 
 export const PRODUCTION = 'production';

@@ -1,5 +1,5 @@
 // The marks of assumptions in an imported design, and the values to fill in first.
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { isProgram } from '../kinds.js';
 import { ABSENT, callsIn, numberOf, set, type Component, type Property } from '../system.js';
 import type { Flow } from './flows.js';

@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../model/index.js';
+import { groupBy, shortList } from '../../base/index.js';
 import { only, sum, unique } from '../data.js';
 import { isExternal, isProgram, isQueue, isRouter, isSource, isStore, isTelemetry } from '../kinds.js';
 import { alsoAssumed, assumed, set, type Call, type Component, type Notes, type System } from '../system.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { only } from '../data.js';
 import { stemOf } from '../deployments/stages.js';
 import { isRouter, isSource } from '../kinds.js';

@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../model/index.js';
+import { groupBy, shortList } from '../../base/index.js';
 import { ensure, sum } from '../data.js';
 import { isBackground, isProgram, isQueue, isRouter, isSource, isStore } from '../kinds.js';
 import { checkLimit } from '../limits.js';

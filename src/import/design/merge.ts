@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../model/index.js';
+import { groupBy, shortList } from '../../base/index.js';
 import { ensure, only, unique } from '../data.js';
 import { isExternal, isProgram, isQueue, isRouter, isSource, isStore, softwareOf } from '../kinds.js';
 import type { Call, CallStep, Component, Notes, Property, Route, Step, System } from '../system.js';

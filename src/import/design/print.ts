@@ -1,4 +1,4 @@
-import { counted, groupBy, oneLine, shortList } from '../../model/index.js';
+import { counted, groupBy, oneLine, shortList } from '../../base/index.js';
 import { ensure, unique } from '../data.js';
 import { isExternal, isProgram, isQueue, isRouter, isSource, isTelemetry } from '../kinds.js';
 import { withoutSecrets } from '../secrets/index.js';

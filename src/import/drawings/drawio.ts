@@ -1,5 +1,5 @@
 // draw.io files: pages of cells, each with a style. https://www.drawio.com/doc/faq/diagram-source-edit
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { checkLimit } from '../limits.js';
 import { ImportError } from '../system.js';
 import { linesOf, type Arrow, type Box, type Drawing, type Shape } from './drawing.js';

@@ -1,5 +1,5 @@
 // The output of `likec4 export json`: https://likec4.dev/tooling/cli/
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { at, entries, isFields, list, text, texts } from '../data.js';
 import { isQueue, isStore, softwareOf } from '../kinds.js';
 import { checkLimit } from '../limits.js';

@@ -1,4 +1,4 @@
-import { counted, groupBy, shortList } from '../../model/index.js';
+import { counted, groupBy, shortList } from '../../base/index.js';
 import { ensure, unique } from '../data.js';
 import { isExternal, isProgram, isQueue, isRouter, isSource, isStore, setMachines } from '../kinds.js';
 import { Budget, checkLimit } from '../limits.js';

@@ -1,4 +1,4 @@
-import { counted, shortList } from '../../model/index.js';
+import { counted, shortList } from '../../base/index.js';
 import { at, deep, entries, isFields, list, text } from '../data.js';
 import { DRAWING_FILE, drawingFormat, type DrawingFormat } from '../drawings/index.js';
 import { isLikeC4 } from '../drawings/likec4.js';

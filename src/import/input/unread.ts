@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../model/index.js';
+import { groupBy, shortList } from '../../base/index.js';
 import { notRead, type Notes } from '../system.js';
 import { baseName, folderOf, join } from './disk.js';
 

@@ -1,4 +1,4 @@
-import { shortList } from '../../model/index.js';
+import { shortList } from '../../base/index.js';
 import { readCloudFormation } from '../aws/cloudformation.js';
 import { awsSystem } from '../aws/system.js';
 import { entries, text } from '../data.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { at, deep, ensure, entries, list, number, sum, text } from '../data.js';
 import { externalService, isPublicHost } from '../external-services.js';
 import type { Document } from '../input/disk.js';

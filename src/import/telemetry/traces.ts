@@ -1,4 +1,4 @@
-import { counted, groupBy, shortList } from '../../model/index.js';
+import { counted, groupBy, shortList } from '../../base/index.js';
 import { ensure, sum } from '../data.js';
 import { externalService, isPublicHost } from '../external-services.js';
 import type { Document } from '../input/disk.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import type { Peer, Span } from './spans.js';
 
 /** Flows of the language nest at most 100 blocks, and a call can need four. */

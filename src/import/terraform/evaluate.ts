@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { alternatives, isUnknown, unevaluated, unknownFrom } from '../aws/references.js';
 import { at, isFields, list, sum, text, type Fields } from '../data.js';
 import type { Budget } from '../limits.js';

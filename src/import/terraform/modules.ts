@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { isUnknown, reference, unevaluated, unknownFrom, unsetMessages, unsetVariable } from '../aws/references.js';
 import { newResource, type Resource } from '../aws/resources.js';
 import { cloudModuleType } from '../clouds/catalogue.js';

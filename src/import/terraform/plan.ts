@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { reference } from '../aws/references.js';
 import { newResource, type Resource } from '../aws/resources.js';
 import { at, entries, isFields, list, mapFields, text, texts } from '../data.js';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
 import { isUnknown } from '../aws/references.js';
 import type { Resource } from '../aws/resources.js';
 import { entries, isFields, unique } from '../data.js';

@@ -1,4 +1,5 @@
-import { groupBy, property, type Component } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import { property, type Component } from '../../model/index.js';
 import { mean, type Estimate } from '../../network/index.js';
 import type { Measured } from '../../modelling/behaviour.js';
 import { derive, total, type Estimates } from '../../modelling/metrics/estimate.js';

@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../model/index.js';
+import { isDeepEqual } from '../../base/index.js';
 import { Input, recordInput } from './computation.js';
 
 /** A table or list that is built anew for every design. Each entry is an input of its own, so a reader depends only on the entries that it reads. */

@@ -1,4 +1,4 @@
-import { groupBy, memoiseByObject } from '../../model/index.js';
+import { groupBy, memoiseByObject } from '../../base/index.js';
 import type { Metrics, Results } from './results.js';
 
 /** The reason for a null value of a metric that the standard library declares and no behaviour measures. */

@@ -1,4 +1,5 @@
-import { memoiseByObject, type Architecture, type Component, type Dimension, type KindDeclaration } from '../../model/index.js';
+import { memoiseByObject } from '../../base/index.js';
+import type { Architecture, Component, Dimension, KindDeclaration } from '../../model/index.js';
 import { doubtText, type Estimate } from '../../network/index.js';
 import type { MetricValue, Unit } from './results.js';
 

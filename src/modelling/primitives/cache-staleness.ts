@@ -1,4 +1,4 @@
-import { memoise } from '../../model/index.js';
+import { memoise } from '../../base/index.js';
 import { keyGroups, storeKey, storeState, type Store } from '../../network/index.js';
 
 /**

@@ -1,4 +1,5 @@
-import { isKind, memoiseByObject, property, type Component } from '../../model/index.js';
+import { memoiseByObject } from '../../base/index.js';
+import { isKind, property, type Component } from '../../model/index.js';
 import { children, type Call, type Step } from '../../network/index.js';
 import { hasTrait } from '../traits.js';
 import { viewOf } from '../view.js';

@@ -1,4 +1,5 @@
-import { isKind, memoise, type Architecture, type Component } from '../../model/index.js';
+import { memoise } from '../../base/index.js';
+import { isKind, type Architecture, type Component } from '../../model/index.js';
 import type { Step } from '../../network/index.js';
 import {
   cityRoundTrip,

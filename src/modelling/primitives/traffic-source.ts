@@ -1,4 +1,5 @@
-import { groupBy, type Flow } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import type { Flow } from '../../model/index.js';
 import type { Estimate, Source } from '../../network/index.js';
 import type { Measured, NetworkBuilder } from '../behaviour.js';
 import { unknown, weighted, errorRatio } from '../metrics/estimate.js';

@@ -1,5 +1,6 @@
 /** The sentence of each cause. It starts in lower case and has no full stop, because it follows a verdict. */
-import { counted, formatQuantity, listed } from '../../model/index.js';
+import { counted, listed } from '../../base/index.js';
+import { formatQuantity } from '../../model/index.js';
 import type { Delay, Failure, Resource, Route, VerdictCause } from './cause.js';
 
 const time = (seconds: number): string => formatQuantity(seconds, 'duration', 3);

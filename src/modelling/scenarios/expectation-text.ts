@@ -1,5 +1,6 @@
 /** The sentences about evaluated expectations, for diagnostics, reports and panels. */
-import { formatQuantity, shortList } from '../../model/index.js';
+import { shortList } from '../../base/index.js';
+import { formatQuantity } from '../../model/index.js';
 import type { ExpectationResult } from '../metrics/results.js';
 import { DIGITS_OF, DIMENSION_OF } from '../metrics/units.js';
 import { NOTABLE } from '../metrics/timeouts.js';

@@ -1,4 +1,4 @@
-import { counted } from '../../model/index.js';
+import { counted } from '../../base/index.js';
 import { capacityText, stationName, worstStations } from '../../checks/load.js';
 import { groupLoads } from '../../kinds/messaging/message_queue/consumers.js';
 import { isShared } from '../../kinds/messaging/message_queue/members.js';

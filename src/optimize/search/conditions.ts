@@ -1,5 +1,6 @@
 import { expectationSentence } from '../../modelling/scenarios/expectation-text.js';
-import { formatQuantity, isDeepEqual, type Architecture, type Expectation, type Finding } from '../../model/index.js';
+import { isDeepEqual } from '../../base/index.js';
+import { formatQuantity, type Architecture, type Expectation, type Finding } from '../../model/index.js';
 import type { ExpectationResult, Results } from '../../modelling/metrics/results.js';
 import type { RuleContext } from '../../modelling/rule.js';
 import { zonesOf } from '../../modelling/topology.js';

@@ -1,5 +1,6 @@
 import { solveArchitecture } from '../../analysis/solve.js';
-import { groupBy, type Change } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import type { Change } from '../../model/index.js';
 import type { MetricValue, Results } from '../../modelling/metrics/results.js';
 import type { Answer, Edit } from '../answer.js';
 import { valueText } from './conditions.js';

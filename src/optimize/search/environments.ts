@@ -1,6 +1,7 @@
 /** The environments that inherit the edits of a base design. */
 import { solveArchitecture } from '../../analysis/solve.js';
-import { isDeepEqual, listed, oneLine, type Architecture, type Change } from '../../model/index.js';
+import { isDeepEqual, listed, oneLine } from '../../base/index.js';
+import type { Architecture, Change } from '../../model/index.js';
 import { runGapOf } from '../../modelling/metrics/run-gap.js';
 import { componentAt } from '../../modelling/view.js';
 import type { Edit, Obstacle } from '../answer.js';

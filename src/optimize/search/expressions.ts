@@ -1,5 +1,6 @@
 /** The parts of an answer about sizes that come from constants and calculations. */
-import { fieldText, fixedExpressionText, isBefore, oneLine, type Architecture, type Change } from '../../model/index.js';
+import { oneLine } from '../../base/index.js';
+import { fieldText, fixedExpressionText, isBefore, type Architecture, type Change } from '../../model/index.js';
 import type { Answer, Edit, Obstacle } from '../answer.js';
 import type { DesignText } from '../design-text.js';
 import { sizeOf, type Variable } from './variables.js';

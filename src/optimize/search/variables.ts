@@ -1,5 +1,6 @@
 import { sizeRangesOf } from '../../kinds/registry.js';
-import { copyTable, fieldText, groupBy, property, type Architecture, type Change, type Component, type Fields } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import { copyTable, fieldText, property, type Architecture, type Change, type Component, type Fields } from '../../model/index.js';
 import { has } from '../../modelling/declarations.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { declarationOf } from '../../modelling/metrics/units.js';

@@ -1,4 +1,5 @@
-import { newerFormat, shortList, variantText, type Variant } from '../../model/index.js';
+import { shortList } from '../../base/index.js';
+import { newerFormat, variantText, type Variant } from '../../model/index.js';
 import { decode, encode } from './codec.js';
 
 /** One of several equal shares of the work, counted from 1. */

@@ -2,7 +2,8 @@
 import { withLatencyCauses } from '../../analysis/causes/latency.js';
 import { solveArchitecture } from '../../analysis/solve.js';
 import { verdictsOf } from '../../analysis/verdict/index.js';
-import { listed, type Expectation } from '../../model/index.js';
+import { listed } from '../../base/index.js';
+import type { Expectation } from '../../model/index.js';
 import type { ExpectationResult } from '../../modelling/metrics/results.js';
 import type { DesignText } from '../design-text.js';
 import { adviceFor } from './advice.js';

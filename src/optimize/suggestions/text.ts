@@ -1,5 +1,6 @@
 /** The words about suggested edits, for quick fixes, the command line and agents. */
-import { formatQuantity, listed } from '../../model/index.js';
+import { listed } from '../../base/index.js';
+import { formatQuantity } from '../../model/index.js';
 import type { ExpectationResult } from '../../modelling/metrics/results.js';
 import { outcomeText } from '../../modelling/scenarios/expectation-text.js';
 import type { SuggestedEdit, Suggestion } from './suggestion.js';

@@ -1,4 +1,5 @@
-import { nearest, parseQuantity, type Architecture } from '../../model/index.js';
+import { nearest } from '../../base/index.js';
+import { parseQuantity, type Architecture } from '../../model/index.js';
 import { declarationOf } from '../../modelling/metrics/units.js';
 import { writtenText, type Assignment } from '../design-text.js';
 

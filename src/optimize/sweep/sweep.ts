@@ -1,5 +1,6 @@
 import { solveArchitecture } from '../../analysis/solve.js';
-import { fieldText, isDeepEqual, variantOf, type Architecture, type Variant } from '../../model/index.js';
+import { isDeepEqual } from '../../base/index.js';
+import { fieldText, variantOf, type Architecture, type Variant } from '../../model/index.js';
 import type { Metrics, MetricValue, Results, Unit } from '../../modelling/metrics/results.js';
 import { runGapOf, runGapSentences } from '../../modelling/metrics/run-gap.js';
 import { changesOf, writtenText, type DesignText } from '../design-text.js';

@@ -2,11 +2,11 @@
 import { FAULT_TARGETS } from '../../../language/lowering/scenarios.js';
 import { compiledOf } from '../../analysis/compile.js';
 import { disruptionsOf } from '../../analysis/scenarios/experiment.js';
+import { oneLine } from '../../base/index.js';
 import {
   declarationAt,
   declaredId,
   isKind,
-  oneLine,
   property,
   systemAt,
   type Architecture,

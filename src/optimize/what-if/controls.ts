@@ -1,4 +1,5 @@
-import { formatQuantity, isKind, oneLine, parseQuantity, property, type Architecture, type Constant } from '../../model/index.js';
+import { oneLine } from '../../base/index.js';
+import { formatQuantity, isKind, parseQuantity, property, type Architecture, type Constant } from '../../model/index.js';
 import { declarationOf } from '../../modelling/metrics/units.js';
 import { countRange } from '../../modelling/sizing.js';
 import { expressionOf } from '../search/expressions.js';

@@ -1,4 +1,5 @@
-import { declarationAt, isKind, listed, type Architecture, type Expectation } from '../../model/index.js';
+import { listed } from '../../base/index.js';
+import { declarationAt, isKind, type Architecture, type Expectation } from '../../model/index.js';
 import { isAccumulated } from '../../modelling/metrics/accumulated.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { FAULT_DURATION, faultStatement, type WhatIf, type WhatIfFault } from './values.js';

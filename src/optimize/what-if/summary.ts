@@ -1,6 +1,7 @@
 import { objectivesOf } from '../../diagram/graph/objectives.js';
 import { hasAssumptions } from '../../modelling/assumptions.js';
-import { formatQuantity, groupBy, isKind, quantityLiteral, type Architecture } from '../../model/index.js';
+import { groupBy } from '../../base/index.js';
+import { formatQuantity, isKind, quantityLiteral, type Architecture } from '../../model/index.js';
 import type { ExpectationResult, MetricValue, Results } from '../../modelling/metrics/results.js';
 import { accuracyText, measured, outcomeText } from '../../report/metric-text.js';
 import type { Amount, BillItem, MeasuredObjective, Summary } from './values.js';

@@ -1,4 +1,5 @@
-import { contentHash, isKind, parsePath, property, routeOf, type Architecture, type Component, type Flow } from '../../model/index.js';
+import { contentHash } from '../../base/index.js';
+import { isKind, parsePath, property, routeOf, type Architecture, type Component, type Flow } from '../../model/index.js';
 import { TELEMETRY_NAMES } from '../../kinds/telemetry-names.js';
 import { TIME_KINDS, TRACE_NAMES, type TraceSegment, type TraceSpan } from '../../analysis/explain/explanation.js';
 import { useLabel } from '../../analysis/explain/labels.js';

@@ -1,4 +1,4 @@
-import { counted } from '../../model/index.js';
+import { counted } from '../../base/index.js';
 import {
   TIME_KINDS,
   type FlowExplanation,

@@ -1,5 +1,6 @@
 import { componentAt, viewAt } from '../../modelling/view.js';
-import { counted, isKind, type Architecture } from '../../model/index.js';
+import { counted } from '../../base/index.js';
+import { isKind, type Architecture } from '../../model/index.js';
 import { metricText } from '../metric-text.js';
 import { verdictOf, type Verdict } from '../verdict.js';
 import { heldBack, measured, scored, type FaultTrial, type HeldBack, type ScoreLine } from './card.js';

@@ -9,7 +9,7 @@ import { otherNotes } from '../../modelling/metrics/missing-notes.js';
 import { viewsOf } from '../../modelling/view.js';
 import { documentationOf } from '../about.js';
 import { metricText } from '../metric-text.js';
-import { strategiesAfter } from '../recovery.js';
+import { strategiesAfter } from './strategies.js';
 import { verdictOf } from '../verdict.js';
 import { availability } from './availability.js';
 import type { Scorecard, ScoreLine } from './card.js';

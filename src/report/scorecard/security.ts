@@ -1,13 +1,5 @@
-import {
-  counted,
-  isKind,
-  property,
-  type Architecture,
-  type Component,
-  type FaultEvent,
-  type Finding,
-  type Flow,
-} from '../../model/index.js';
+import { counted } from '../../base/index.js';
+import { isKind, property, type Architecture, type Component, type FaultEvent, type Finding, type Flow } from '../../model/index.js';
 import type { Results } from '../../modelling/metrics/results.js';
 import { metricText } from '../metric-text.js';
 import { verdictOf, type Verdict } from '../verdict.js';

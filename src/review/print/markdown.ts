@@ -1,4 +1,4 @@
-import { counted } from '../../model/index.js';
+import { counted } from '../../base/index.js';
 import { escaped, markdownTable } from '../../report/markdown.js';
 import type { Section } from '../../report/sections.js';
 import { plain, textOf } from '../../report/text.js';

@@ -1,4 +1,4 @@
-import { counted } from '../../model/index.js';
+import { counted } from '../../base/index.js';
 import type { Solved } from '../../optimize/what-if/evaluation.js';
 import { measuredObjectives } from '../../optimize/what-if/summary.js';
 import { countChanges, FAULT_DURATION, type Outcome, type Summary, type WhatIf } from '../../optimize/what-if/values.js';

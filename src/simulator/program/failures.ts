@@ -1,4 +1,4 @@
-import { memoiseByObject } from '../../model/index.js';
+import { memoiseByObject } from '../../base/index.js';
 import { children, type Experiment, type Network, type Source, type Step } from '../../network/index.js';
 
 /** True when a request can fail: by a limit, a timeout, a refusal or a fault. */

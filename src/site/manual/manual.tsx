@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { counted } from '../../model/counted.js';
+import { counted } from '../../base/counted.js';
 import { MANUAL_INDEX, manualAddress } from '../data.js';
 import { showError } from '../notice.js';
 import { manualPages, pageElements, parsed } from './pages.js';

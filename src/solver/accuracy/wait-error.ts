@@ -1,5 +1,5 @@
 // The possible errors of waits and rejections, from those of the formula of a station and of its load.
-import { memoiseByObject } from '../../model/index.js';
+import { memoiseByObject } from '../../base/index.js';
 import type { Accuracy, Distribution } from '../../network/index.js';
 import { shortestMeasured } from '../measured-values.js';
 import type { Offered, Served } from '../stations/offered-load.js';

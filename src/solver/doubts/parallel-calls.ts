@@ -1,5 +1,5 @@
 // The solver takes the branches of a fork as independent. Those that queue at one station wait, time out and are rejected together.
-import { memoiseByObject } from '../../model/index.js';
+import { memoiseByObject } from '../../base/index.js';
 import { awaitedDemand, handlingTime, type Step } from '../../network/index.js';
 import { hasClosedSource, programFacts } from '../rates/program.js';
 import type { SteadyState } from '../rates/steady-state.js';

@@ -1,6 +1,6 @@
 // The formulas take the steps of a request as independent, but all its calls find a provider in the same state. They are independent for a
 // given state, so the choice of the state moves in front of them (law of total probability).
-import { memoiseByObject } from '../../model/index.js';
+import { memoiseByObject } from '../../base/index.js';
 import { children, mapChildren, type Network, type Step } from '../../network/index.js';
 import { programFacts } from './program.js';
 

@@ -1,4 +1,4 @@
-import { memoiseByObject } from '../../model/index.js';
+import { memoiseByObject } from '../../base/index.js';
 import { children, mean, type Call, type Network, type Step } from '../../network/index.js';
 import { shortestMeasured } from '../measured-values.js';
 

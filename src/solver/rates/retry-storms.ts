@@ -1,4 +1,4 @@
-import { memoiseByObject } from '../../model/index.js';
+import { memoiseByObject } from '../../base/index.js';
 import { type Call, type Network, type Station, type Step } from '../../network/index.js';
 import { meanTime } from './mean-time.js';
 import { programFacts } from './program.js';

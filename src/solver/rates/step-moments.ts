@@ -1,4 +1,4 @@
-import { memoiseByObject } from '../../model/index.js';
+import { memoiseByObject } from '../../base/index.js';
 import { mean, variance, type Step } from '../../network/index.js';
 
 /** Mean and variance of the time of a step without waits, when it succeeds at the first try and every cache misses. */

@@ -1,4 +1,4 @@
-import { memoiseByObject } from '../../model/index.js';
+import { memoiseByObject } from '../../base/index.js';
 import { children, mean, variance, type Source, type Station, type Step } from '../../network/index.js';
 import type { Batch } from './dispersion.js';
 

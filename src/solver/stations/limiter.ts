@@ -1,4 +1,4 @@
-import { memoise } from '../../model/index.js';
+import { memoise } from '../../base/index.js';
 import type { Accuracy, Limiter } from '../../network/index.js';
 import { accuracyOf, worse } from '../accuracy/labels.js';
 import { limitedSingleServer, MAX_PLACES } from './formulas/embedded-chain.js';

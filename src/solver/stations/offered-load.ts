@@ -1,4 +1,4 @@
-import { memoiseByObject } from '../../model/index.js';
+import { memoiseByObject } from '../../base/index.js';
 import { mean, variance, type Distribution, type DoubtCause, type Router, type Step } from '../../network/index.js';
 import type { Pacing } from './dispersion.js';
 import type { BatchWaits, Waiting, Waits } from './waiting.js';

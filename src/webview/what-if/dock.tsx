@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { objectivesText } from '../../diagram/graph/objectives.js';
-import { counted } from '../../model/index.js';
+import { counted } from '../../base/index.js';
 import { countChanges, type Refinement } from '../../optimize/what-if/values.js';
 import { hasEditor } from '../abilities.js';
 import { Button } from '../button.js';

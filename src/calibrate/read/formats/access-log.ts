@@ -1,4 +1,4 @@
-import { counted } from '../../../model/index.js';
+import { counted } from '../../../base/index.js';
 import type { SourceNote, Subject } from '../../measurements.js';
 import { lineSink, ReadError, type Format, type Reader } from '../format.js';
 import type { Instant } from '../instant.js';

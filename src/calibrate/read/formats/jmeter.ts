@@ -1,4 +1,4 @@
-import { counted } from '../../../model/index.js';
+import { counted } from '../../../base/index.js';
 import { countOf, rowSink, separatorOf } from '../csv.js';
 import { detached, ReadError, type Content, type Format, type Head, type Reader, type Sink, type SourceFile } from '../format.js';
 import { instantReader } from '../instant.js';

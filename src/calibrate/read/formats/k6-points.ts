@@ -1,6 +1,6 @@
 // The outputs `--out json` and `--out csv` of k6, which have a point for each metric of each request.
 import { at, text } from '../../../import/data.js';
-import { counted } from '../../../model/index.js';
+import { counted } from '../../../base/index.js';
 import { numberOf, rowSink, separatorOf } from '../csv.js';
 import { lineSink, type Content, type Format, type Reader, type Sink, type SourceFile } from '../format.js';
 import { instantReader } from '../instant.js';

@@ -1,5 +1,5 @@
 // A table of load against latency, as people type it in a spreadsheet.
-import { groupBy } from '../../../model/index.js';
+import { groupBy } from '../../../base/index.js';
 import type { Period, Series, SourceNote } from '../../measurements.js';
 import { cellsOf, recordSink } from '../csv.js';
 import { figure, SECONDS } from '../figures.js';

@@ -5,7 +5,7 @@ import { joinLinked } from '../../../import/telemetry/links.js';
 import { attributesOf, compactBatch, compactSpan, spansOf, type Span } from '../../../import/telemetry/spans.js';
 import { routeTitle } from '../../../import/telemetry/traces.js';
 import { latencyOf, visitsOf, type Visit } from '../../../import/telemetry/visits.js';
-import { counted } from '../../../model/index.js';
+import { counted } from '../../../base/index.js';
 import type { SourceNote } from '../../measurements.js';
 import { percent } from '../figures.js';
 import { ReadError, type Content, type Format, type Reader, type Sink } from '../format.js';

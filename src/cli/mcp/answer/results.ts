@@ -1,4 +1,5 @@
-import { shortList, variantText, type Architecture, type Component, type Variant } from '../../../model/index.js';
+import { shortList } from '../../../base/index.js';
+import { variantText, type Architecture, type Component, type Variant } from '../../../model/index.js';
 import type { ExpectationResult, Metrics, MetricValue, Results } from '../../../modelling/metrics/results.js';
 import { runGapOf, runGapSentences } from '../../../modelling/metrics/run-gap.js';
 import { expectationCountText, idleText, outcomeText, scopeText, withInterval } from '../../../report/metric-text.js';

@@ -1,7 +1,8 @@
 import { verdictsOf, type SimulationMode } from '../../../analysis/index.js';
 import type { Regression } from '../../../analysis/verdict/regressions.js';
 import { outcomeText as resultText } from '../../../modelling/scenarios/expectation-text.js';
-import { listed, variantOf, variantText, type Finding } from '../../../model/index.js';
+import { listed } from '../../../base/index.js';
+import { variantOf, variantText, type Finding } from '../../../model/index.js';
 import type { Comparison, Outcome } from '../../../review/comparison.js';
 import { gapText } from '../../../review/gaps.js';
 import { compareSimulated, summaryOf, type Simulations } from '../../../review/index.js';

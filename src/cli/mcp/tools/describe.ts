@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { loadArchitecture, standardCatalogue } from '../../../../language/index.js';
 import { RULES } from '../../../checks/index.js';
-import { oneLine, type Catalogue, type KindDeclaration } from '../../../model/index.js';
+import { oneLine } from '../../../base/index.js';
+import type { Catalogue, KindDeclaration } from '../../../model/index.js';
 import { LIBRARY } from '../../../modelling/generated/library.js';
 import { didYouMean } from '../../did-you-mean.js';
 import { CommandError } from '../../host.js';

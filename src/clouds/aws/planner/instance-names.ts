@@ -1,4 +1,4 @@
-import { nearest } from '../../../model/index.js';
+import { nearest } from '../../../base/index.js';
 import { sizesOfFamily } from '../infrastructure/instance-sizes.js';
 import { coresOfInstance } from '../infrastructure/instance-types.js';
 import { PRICES } from '../resources/prices.js';

@@ -1,4 +1,5 @@
-import { groupBy, isKind, type Component } from '../../../model/index.js';
+import { groupBy } from '../../../base/index.js';
+import { isKind, type Component } from '../../../model/index.js';
 import { isWritten } from '../resources/cloud-kind.js';
 
 /** Kinds through which users reach an entry point. */

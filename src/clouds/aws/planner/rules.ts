@@ -1,7 +1,8 @@
 import { instanceRules } from './instance-rules.js';
 import { unsupportedProperties } from './unsupported-properties.js';
 import { at, wholeRule, type Rule } from '../../../modelling/rule.js';
-import { isKind, memoiseByObject, providerOf, type Component } from '../../../model/index.js';
+import { memoiseByObject } from '../../../base/index.js';
+import { isKind, providerOf, type Component } from '../../../model/index.js';
 
 /** All components but the edited one stay the same between two keystrokes. */
 const unsupportedOf = memoiseByObject((component: Component) => unsupportedProperties(component));

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../model/index.js';
+import { groupBy } from '../../../base/index.js';
 import type { Keys } from '../resources/names.js';
 import { RULES_PER_GROUP, type AccessRule, type Party, type RegionPlan, type SharedGroup } from '../resources/plan.js';
 

@@ -1,5 +1,6 @@
 import { infrastructureOf } from '../../../clouds/infrastructure.js';
-import { groupBy, type Architecture, type Component } from '../../../model/index.js';
+import { groupBy } from '../../../base/index.js';
+import type { Architecture, Component } from '../../../model/index.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { regionOf } from '../../../modelling/primitives/network-distance.js';
 import { selector } from '../../../modelling/selector.js';

@@ -1,4 +1,5 @@
-import { formatQuantity, groupBy } from '../../../model/index.js';
+import { groupBy } from '../../../base/index.js';
+import { formatQuantity } from '../../../model/index.js';
 import { isEntry } from '../../../modelling/topology.js';
 import { clientLimitFor, roundUp } from '../../../modelling/primitives/rate-limit.js';
 import { at, rule, setProperty, type Rule } from '../../../modelling/rule.js';

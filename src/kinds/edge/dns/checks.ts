@@ -1,4 +1,5 @@
-import { formatQuantity, isKind, nearest, property, type Component } from '../../../model/index.js';
+import { nearest } from '../../../base/index.js';
+import { formatQuantity, isKind, property, type Component } from '../../../model/index.js';
 import { LOCATIONS } from '../../../network/geography.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { regionOf } from '../../../modelling/primitives/network-distance.js';

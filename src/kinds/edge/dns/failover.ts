@@ -1,4 +1,5 @@
-import { groupBy, type CallStep } from '../../../model/index.js';
+import { groupBy } from '../../../base/index.js';
+import type { CallStep } from '../../../model/index.js';
 import type { Disruption, Step } from '../../../network/index.js';
 import type { NetworkBuilder, View } from '../../../modelling/behaviour.js';
 import type { TimedHappening } from '../../../modelling/metrics/story.js';

@@ -1,4 +1,5 @@
-import { formatQuantity, groupBy, isKind, listed, quantityLiteral, type CallStep, type Expectation } from '../../../model/index.js';
+import { groupBy, listed } from '../../../base/index.js';
+import { formatQuantity, isKind, quantityLiteral, type CallStep, type Expectation } from '../../../model/index.js';
 import { callsIn, callsOf } from '../../../modelling/call-graph.js';
 import { setCallOption } from '../../../modelling/call-options.js';
 import { requiredAvailability, nines } from '../../../modelling/metrics/required-availability.js';

@@ -1,5 +1,6 @@
 // The names of units that a service and its calls do not share, which are usually typing errors.
-import { nearest, type Architecture, type CallStep } from '../../../model/index.js';
+import { nearest } from '../../../base/index.js';
+import type { Architecture, CallStep } from '../../../model/index.js';
 import { callsByCallee } from '../../../modelling/call-graph.js';
 import { entries } from '../../../modelling/view.js';
 import { unitNames, type Service } from './units.js';

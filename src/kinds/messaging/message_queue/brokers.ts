@@ -1,4 +1,5 @@
-import { groupBy, isKind, type Component } from '../../../model/index.js';
+import { groupBy } from '../../../base/index.js';
+import { isKind, type Component } from '../../../model/index.js';
 import type { View } from '../../../modelling/behaviour.js';
 import { selector } from '../../../modelling/selector.js';
 import { componentAt, viewOf, viewsOf } from '../../../modelling/view.js';

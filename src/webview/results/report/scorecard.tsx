@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { counted } from '../../../model/index.js';
+import { counted } from '../../../base/index.js';
 import { metricText } from '../../../report/metric-text.js';
 import type { FaultTrial, Growth, HeldBack, Scorecard, ScoreLine } from '../../../report/scorecard/card.js';
 import { countOfWrites, faultRemarks, gradeOf, lossOf, servedText, withoutText } from '../../../report/scorecard/wording.js';

@@ -3,7 +3,7 @@ import type { Trace, TraceName, TraceSpan } from '../../../analysis/explain/expl
 import { timeLabel, TRACE_LABELS, useLabel } from '../../../analysis/explain/labels.js';
 import type { Line } from '../../../analysis/explain/lines.js';
 import { waterfallRows } from '../../../analysis/explain/rows.js';
-import { counted } from '../../../model/index.js';
+import { counted } from '../../../base/index.js';
 import { percent, SourceRows } from './source-rows.js';
 
 const MAX_SPANS = 200;
