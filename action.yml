@@ -89,7 +89,7 @@ runs:
         folder=$GITHUB_ACTION_PATH/dist
         key=
         if [ ! -f "$folder/cli.js" ]; then
-          key=spandrel-$("$node" .config/source-hash.mjs)
+          key=spandrel-$("$node" .config/scripts/build/source-hash.mjs)
           folder=$RUNNER_TEMP/$key
           # An earlier step of this job has built it.
           [ ! -f "$folder/cli.js" ] || key=

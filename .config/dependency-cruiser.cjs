@@ -1,31 +1,20 @@
 // Import rules: a folder or a file may only import from layers below it, and never from its own layer.
+const within = (group, ...rows) => rows.map((row) => row.map((folder) => `src/${group}/${folder}`));
 const layers = [
   ['src/base'],
   ['src/model'],
-  ['src/network'],
-  ['src/solver', 'src/simulator'],
-  ['src/clouds/tables'],
-  ['src/clouds/aws/infrastructure', 'src/clouds/azure', 'src/clouds/google'],
-  ['src/clouds/infrastructure'],
-  ['src/modelling'],
-  ['src/clouds/aws/resources'],
-  ['src/kinds'],
-  ['src/clouds/aws/planner'],
-  ['src/clouds/stated-prices', 'src/clouds/rules', 'src/clouds/known-names'],
-  ['src/clouds/provider'],
+  ...within('queueing', ['network'], ['solver', 'simulator']),
+  ...within('catalogue', ['providers'], ['contracts'], ['aws-resources'], ['kinds'], ['aws-plan'], ['pricing']),
   ['src/analysis'],
-  ['src/checks', 'src/report', 'src/diagram', 'src/export', 'src/import'],
+  ...within('features', ['checks', 'report', 'diagram', 'export', 'import'], ['scorecard']),
   ['language'],
-  ['src/review', 'src/optimize'],
-  ['src/calibrate', 'src/markdown'],
-  // Code shared by the hosts: file access on Node, worker threads, and the clients of the panels.
-  ['src/files', 'src/workers', 'src/client'],
-  ['src/workbench'],
-  ['src/page'],
-  ['src/server', 'src/extension', 'src/webview', 'src/cli', 'src/site', 'src/library', 'src/markdown-it'],
+  ...within('features', ['edits'], ['review', 'optimize', 'sweep', 'shards'], ['suggest', 'what-if'], ['calibrate']),
+  ['src/protocol'],
+  ...within('platform', ['files', 'workers']),
+  ...within('ui', ['controllers', 'markdown'], ['panels', 'workbench'], ['shared-page']),
+  ...within('hosts', ['cli', 'language-server', 'vscode', 'playground', 'library', 'markdown-it'], ['mcp']),
 ];
-const PROTOCOL = '^src/server/[a-z-]*protocol\\.ts$';
-const at = (folders) => `^(${folders.join('|')})(/|\\.ts$)`;
+const at = (folders) => `^(${folders.join('|')})/`;
 
 const upward = layers.slice(0, -1).map((layer, level) => ({
   name: `layer-${level + 1}-imports-upwards`,
@@ -34,7 +23,6 @@ const upward = layers.slice(0, -1).map((layer, level) => ({
   from: { path: at(layer) },
   to: {
     path: at(layers.slice(level + 1).flat()),
-    ...(layer.some((folder) => /client|workbench|page/.test(folder)) && { pathNot: PROTOCOL }),
   },
 }));
 const sideways = layers
@@ -45,10 +33,8 @@ const sideways = layers
       severity: 'error',
       comment: 'Folders of one layer must not import each other. Shared code belongs in a lower layer.',
       from: { path: at([folder]) },
-      // All hosts may import the protocol, which contains only types and message names.
       to: {
         path: at(layer.filter((other) => other !== folder)),
-        pathNot: PROTOCOL,
       },
     })),
   );
@@ -57,31 +43,32 @@ module.exports = {
   forbidden: [
     ...upward,
     ...sideways,
+    { name: 'folder-without-a-layer', severity: 'error', from: {}, to: { path: '^src/', pathNot: at(layers.flat()) } },
     { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true } },
     {
       name: 'kind-imports-another-family',
       severity: 'error',
-      comment: 'Code that kinds of several families share belongs in src/modelling or src/clouds/aws/resources.',
-      from: { path: '^src/kinds/([^/]+)/', pathNot: '^src/kinds/generated/' },
+      comment: 'Code that kinds of several families share belongs in src/catalogue/contracts or src/catalogue/aws-resources.',
+      from: { path: '^src/catalogue/kinds/([^/]+)/', pathNot: '^src/catalogue/kinds/generated/' },
       to: {
-        path: '^src/kinds/',
-        pathNot: ['^src/kinds/$1/', '^src/kinds/(define-kind|define-engine|engine-registry|engine-limits)\\.ts$'],
+        path: '^src/catalogue/kinds/',
+        pathNot: ['^src/catalogue/kinds/$1/', '^src/catalogue/kinds/(define-kind|define-engine|engine-registry|engine-limits)\\.ts$'],
       },
     },
     {
       name: 'kind-imports-a-sibling',
       severity: 'error',
       comment: 'Code that kinds of one family share belongs in the folder of the family. A kind may import the kind that it extends.',
-      from: { path: '^src/kinds/([^/]+/[^/]+)/' },
-      to: { path: '^src/kinds/[^/]+/[^/]+/', pathNot: ['^src/kinds/$1/', '^src/kinds/compute/app_server/'] },
+      from: { path: '^src/catalogue/kinds/([^/]+/[^/]+)/' },
+      to: { path: '^src/catalogue/kinds/[^/]+/[^/]+/', pathNot: ['^src/catalogue/kinds/$1/', '^src/catalogue/kinds/compute/app_server/'] },
     },
     {
       name: 'neutral-code-imports-a-cloud',
       severity: 'error',
       comment:
-        'Use src/clouds/provider.ts, or src/clouds/infrastructure.ts below the kinds. `cloud-names.ts` checks the names in these folders.',
-      from: { path: '^src/(modelling|analysis|checks)/' },
-      to: { path: '^src/clouds/[^/]+/' },
+        'Use src/catalogue/pricing/provider.ts, or src/catalogue/providers/infrastructure.ts below the kinds. `cloud-names.ts` checks the names in these folders.',
+      from: { path: '^src/(catalogue/contracts|analysis|features/checks)/' },
+      to: { path: '^src/catalogue/(providers/[^/]+|aws-[^/]+)/' },
     },
     {
       name: 'language-imports-only-the-model',
@@ -99,36 +86,21 @@ module.exports = {
     {
       name: 'only-extension-imports-vscode',
       severity: 'error',
-      from: { path: '^(src|language)/', pathNot: '^src/extension/' },
+      from: { path: '^(src|language)/', pathNot: '^src/hosts/vscode/' },
       to: { path: '^vscode$' },
     },
     {
       name: 'core-runs-in-a-browser',
       severity: 'error',
-      comment: 'Only the hosts and src/files may use modules of Node.',
-      from: {
-        path: `${at(
-          layers
-            .slice(
-              0,
-              layers.findIndex((layer) => layer.includes('src/files')),
-            )
-            .flat(),
-        )}`,
-      },
+      comment: 'Only the hosts and src/platform/files may use modules of Node.',
+      from: { path: '^(src|language)/', pathNot: '^src/(platform|hosts)/' },
       to: { dependencyTypes: ['core'] },
     },
     {
       name: 'worker-pool-runs-in-a-browser',
       severity: 'error',
       comment: 'The worker pool must not depend on Node threads.',
-      from: { path: '^src/workers/', pathNot: '^src/workers/node-' },
-      to: { dependencyTypes: ['core'] },
-    },
-    {
-      name: 'clients-run-in-a-browser',
-      severity: 'error',
-      from: { path: '^src/(client|workbench|page)/' },
+      from: { path: '^src/platform/workers/', pathNot: '^src/platform/workers/node-' },
       to: { dependencyTypes: ['core'] },
     },
     { name: 'not-to-tests', severity: 'error', from: { path: '^(src|language)/' }, to: { path: '^test/' } },

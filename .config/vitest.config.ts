@@ -1,15 +1,15 @@
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { testFiles } from './test-files.mjs';
-import { TEST_WORKERS } from './test-workers.js';
+import { testFiles } from './scripts/test/test-files.mjs';
+import { TEST_WORKERS } from './scripts/test/test-workers.js';
 
 /** The test files that take longest. */
 const LONG =
-  /^(?:webview\/|site\/|diagram\/layout\/|cli\/(?:process|outage)\.|server\/(?:server|simulation)\.|package\/|kinds\/examples\.)/;
+  /(?:^|\/)(?:panels\/|playground\/|diagram\/layout\/|cli\/(?:process|outage)\.|language-server\/(?:server|simulation)\.|package\/|kinds\/examples\.)/;
 
 /** The test files that start many programs. A start copies the page tables of the worker, which has five times the memory after some minutes. */
-const SPAWNING = /^(?:review\/(?:base|ci|diff|editor|jobs)|export\/merge|optimize\/shards|cli\/(?:interrupted-writes|completion))\./;
+const SPAWNING = /\/(?:review\/(?:base|ci|diff|editor|jobs)|export\/merge|shards\/shards|cli\/(?:interrupted-writes|completion))\./;
 
 /** Starts with the files that profit from a new worker. The long files follow, so that no worker is left with one of them at the end. */
 class CheapestOrder extends BaseSequencer {

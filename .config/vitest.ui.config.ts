@@ -5,8 +5,8 @@ import { defineConfig } from 'vitest/config';
 export default defineConfig({
   root: path.resolve(import.meta.dirname, '..'),
   test: {
-    include: ['test/host/ui/**/*.ui.ts'],
-    globalSetup: ['test/host/ui/packaged.ts'],
+    include: ['test/vscode/ui/**/*.ui.ts'],
+    globalSetup: ['test/vscode/ui/packaged.ts'],
     // These limits only stop hanging tests: a busy machine takes ten times as long as an idle one.
     testTimeout: 300_000,
     hookTimeout: 240_000,

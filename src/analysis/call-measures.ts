@@ -1,6 +1,6 @@
 import { groupBy } from '../base/index.js';
 import type { Architecture, CallStep } from '../model/index.js';
-import { solveSites, type SiteMeasure } from '../solver/index.js';
+import { solveSites, type SiteMeasure } from '../queueing/solver/index.js';
 import { compile } from './compile.js';
 import { BASELINE } from './scenarios/experiment.js';
 

@@ -1,7 +1,7 @@
 import { isKind, property, type Architecture, type CallStep, type Component, type FlowStep } from '../model/index.js';
-import { componentAt } from '../modelling/view.js';
-import { operationSize } from '../kinds/storage/sizes.js';
-import { recordSize } from '../kinds/engine-limits.js';
+import { componentAt } from '../catalogue/contracts/view.js';
+import { operationSize } from '../catalogue/kinds/storage/sizes.js';
+import { recordSize } from '../catalogue/kinds/engine-limits.js';
 
 /** Bytes of a call in each direction. */
 export interface CallSize {

@@ -1,8 +1,8 @@
 // The solver describes one rate. A daily curve is judged at its peak. A ramp, a spike and steps are judged where their rates agree.
-import { isAccumulated } from '../modelling/metrics/accumulated.js';
-import type { ExpectationResult, Results } from '../modelling/metrics/results.js';
-import { dailyPeak, shapesOf, type Experiment, type LoadShape, type Measurements, type Network } from '../network/index.js';
-import { solve } from '../solver/index.js';
+import { isAccumulated } from '../catalogue/contracts/metrics/accumulated.js';
+import type { ExpectationResult, Results } from '../catalogue/contracts/metrics/results.js';
+import { dailyPeak, shapesOf, type Experiment, type LoadShape, type Measurements, type Network } from '../queueing/network/index.js';
+import { solve } from '../queueing/solver/index.js';
 import { withoutCause } from './causes/index.js';
 import type { Compiled } from './compile.js';
 import { onlyMetrics } from './metrics/figures.js';

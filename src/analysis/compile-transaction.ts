@@ -1,10 +1,10 @@
 import type { FlowStep, TransactionStep } from '../model/index.js';
-import type { Step } from '../network/index.js';
-import type { NetworkBuilder } from '../modelling/behaviour.js';
-import { connectionsRole } from '../modelling/connection-pools.js';
-import { choose, holding, sequence } from '../modelling/primitives/steps.js';
-import { viewOf } from '../modelling/view.js';
-import { behaviourOf } from '../kinds/registry.js';
+import type { Step } from '../queueing/network/index.js';
+import type { NetworkBuilder } from '../catalogue/contracts/behaviour.js';
+import { connectionsRole } from '../catalogue/contracts/connection-pools.js';
+import { choose, holding, sequence } from '../catalogue/contracts/primitives/steps.js';
+import { viewOf } from '../catalogue/contracts/view.js';
+import { behaviourOf } from '../catalogue/kinds/registry.js';
 
 /** Maximum number of percentage blocks that decide whether a transaction takes its lock. Each one repeats the steps after it. */
 const MAX_CHOICES = 6;

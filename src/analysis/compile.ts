@@ -1,31 +1,40 @@
 import { memoiseByObject } from '../base/index.js';
 import { isKind, type Architecture, type CallStep, type Component, type Flow, type FlowStep } from '../model/index.js';
-import { sourceRates, storeState, visits, type Call, type Network, type Program, type Step, type Visits } from '../network/index.js';
-import type { Visit } from '../modelling/behaviour.js';
-import type { CompiledDesign } from '../modelling/compiled-design.js';
-import { locationPart } from '../modelling/primitives/by-location.js';
-import { cancellationOf } from '../modelling/primitives/cancellation.js';
-import { distanceNote, locationsOf } from '../modelling/primitives/network-distance.js';
-import { commitsToRemoteCopies } from '../modelling/primitives/remote-copies.js';
-import { breakerRole, POOL, SENDS_WRITES_ONCE } from '../modelling/primitives/guard-roles.js';
-import { collector, type Collector, type RecordedDeclarations } from '../modelling/primitives/network-builder.js';
-import { refusesRecord, serverTimeout } from '../kinds/engine-limits.js';
-import { behaviourOf } from '../kinds/registry.js';
-import { choose, measuredAs, NOTHING, sequence, spawn } from '../modelling/primitives/steps.js';
-import { changesData } from '../modelling/response-cache.js';
-import { connectionsRole } from '../modelling/connection-pools.js';
-import { withHandshake } from '../modelling/primitives/tls.js';
+import {
+  sourceRates,
+  storeState,
+  visits,
+  type Call,
+  type Network,
+  type Program,
+  type Step,
+  type Visits,
+} from '../queueing/network/index.js';
+import type { Visit } from '../catalogue/contracts/behaviour.js';
+import type { CompiledDesign } from '../catalogue/contracts/compiled-design.js';
+import { locationPart } from '../catalogue/contracts/primitives/by-location.js';
+import { cancellationOf } from '../catalogue/contracts/primitives/cancellation.js';
+import { distanceNote, locationsOf } from '../catalogue/contracts/primitives/network-distance.js';
+import { commitsToRemoteCopies } from '../catalogue/contracts/primitives/remote-copies.js';
+import { breakerRole, POOL, SENDS_WRITES_ONCE } from '../catalogue/contracts/primitives/guard-roles.js';
+import { collector, type Collector, type RecordedDeclarations } from '../catalogue/contracts/primitives/network-builder.js';
+import { refusesRecord, serverTimeout } from '../catalogue/kinds/engine-limits.js';
+import { behaviourOf } from '../catalogue/kinds/registry.js';
+import { choose, measuredAs, NOTHING, sequence, spawn } from '../catalogue/contracts/primitives/steps.js';
+import { changesData } from '../catalogue/contracts/response-cache.js';
+import { connectionsRole } from '../catalogue/contracts/connection-pools.js';
+import { withHandshake } from '../catalogue/contracts/primitives/tls.js';
 import { trackArchitecture, unusedProperties } from './property-tracking.js';
 import { IncrementalDesign } from './incremental-design.js';
-import { ComputationCache } from '../modelling/incremental/computation-cache.js';
-import { computeNested } from '../modelling/incremental/computation.js';
-import { linkTransfers } from '../modelling/primitives/network-links.js';
+import { ComputationCache } from '../catalogue/contracts/incremental/computation-cache.js';
+import { computeNested } from '../catalogue/contracts/incremental/computation.js';
+import { linkTransfers } from '../catalogue/contracts/primitives/network-links.js';
 import { compileTransaction } from './compile-transaction.js';
 import { identitiesOf } from './callers/identities.js';
 import { openConnectionsOf } from './callers/senders.js';
 import { NO_SOCKET, withSocketLimits, type Admissions } from './callers/socket-limits.js';
 import { sizeOf } from './call-size.js';
-import { viewOf } from '../modelling/view.js';
+import { viewOf } from '../catalogue/contracts/view.js';
 import { withBoundaries } from './systems/boundaries.js';
 
 /** A compiled design with the state that later metrics and edits need. */

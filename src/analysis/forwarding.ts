@@ -1,13 +1,13 @@
 import { isKind, property, type Architecture, type CallStep, type Flow } from '../model/index.js';
-import { isCacheable } from '../modelling/response-cache.js';
-import { isLookup } from '../kinds/data/cache/calls.js';
-import { isFetch } from '../kinds/edge/cdn/behaviour.js';
-import { answers } from '../kinds/edge/dns/answers.js';
-import { targetsOf } from '../kinds/edge/dns/failover.js';
-import { splitOf } from '../kinds/edge/load_balancer/behaviour.js';
-import { blockedShare } from '../kinds/edge/waf/behaviour.js';
-import { locationsOf } from '../modelling/primitives/network-distance.js';
-import { componentAt, viewOf } from '../modelling/view.js';
+import { isCacheable } from '../catalogue/contracts/response-cache.js';
+import { isLookup } from '../catalogue/kinds/data/cache/calls.js';
+import { isFetch } from '../catalogue/kinds/edge/cdn/behaviour.js';
+import { answers } from '../catalogue/kinds/edge/dns/answers.js';
+import { targetsOf } from '../catalogue/kinds/edge/dns/failover.js';
+import { splitOf } from '../catalogue/kinds/edge/load_balancer/behaviour.js';
+import { blockedShare } from '../catalogue/kinds/edge/waf/behaviour.js';
+import { locationsOf } from '../catalogue/contracts/primitives/network-distance.js';
+import { componentAt, viewOf } from '../catalogue/contracts/view.js';
 
 /** The way in which a component runs the steps that follow its call in a flow. */
 export type Forwarding =

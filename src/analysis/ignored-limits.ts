@@ -1,10 +1,10 @@
 // Limits on connections that have no effect with the callers and the calls of a design.
-import { defaultConnectionLimit } from '../kinds/engine-limits.js';
+import { defaultConnectionLimit } from '../catalogue/kinds/engine-limits.js';
 import { isKind, property, type Architecture, type Component } from '../model/index.js';
-import { callGraph } from '../modelling/call-graph.js';
-import { connectionsTo, sumOf } from '../modelling/connection-pools.js';
-import { needs, notModelled, TRAFFIC, worsens, type Ignoring } from '../modelling/ignored-value.js';
-import { componentAt } from '../modelling/view.js';
+import { callGraph } from '../catalogue/contracts/call-graph.js';
+import { connectionsTo, sumOf } from '../catalogue/contracts/connection-pools.js';
+import { needs, notModelled, TRAFFIC, worsens, type Ignoring } from '../catalogue/contracts/ignored-value.js';
+import { componentAt } from '../catalogue/contracts/view.js';
 import { socketLimitOf, socketsOf } from './callers/open-sockets.js';
 
 const NO_SOCKETS = worsens(needs('a call whose `protocol` or `connections` keeps connections open', 'errors'));

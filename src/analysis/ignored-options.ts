@@ -1,9 +1,17 @@
-// The options of calls that have no effect in some designs. `test/kinds/ignored-options.test.ts` has a design for each case.
-import { ignoredValuesOf } from '../kinds/ignored-values.js';
+// The options of calls that have no effect in some designs. `test/catalogue/kinds/ignored-options.test.ts` has a design for each case.
+import { ignoredValuesOf } from '../catalogue/kinds/ignored-values.js';
 import { isKind, type Architecture, type CallStep, type Component } from '../model/index.js';
-import { callsByCallee } from '../modelling/call-graph.js';
-import { needs, notApplicable, notModelled, TRAFFIC, worsens, type IgnoredValue, type Ignoring } from '../modelling/ignored-value.js';
-import { componentAt } from '../modelling/view.js';
+import { callsByCallee } from '../catalogue/contracts/call-graph.js';
+import {
+  needs,
+  notApplicable,
+  notModelled,
+  TRAFFIC,
+  worsens,
+  type IgnoredValue,
+  type Ignoring,
+} from '../catalogue/contracts/ignored-value.js';
+import { componentAt } from '../catalogue/contracts/view.js';
 import { connectionsOf, headcountOf, isLongLived } from './callers/senders.js';
 import { ignoredLimits } from './ignored-limits.js';
 

@@ -1,8 +1,8 @@
 import { haveSameElements, isDeepEqual } from '../base/index.js';
 import type { Architecture, Component } from '../model/index.js';
 import { trackArchitecture, type TrackedArchitecture } from './property-tracking.js';
-import { nextRevision } from '../modelling/incremental/computation.js';
-import { TrackedTable } from '../modelling/incremental/tracked-table.js';
+import { nextRevision } from '../catalogue/contracts/incremental/computation.js';
+import { TrackedTable } from '../catalogue/contracts/incremental/tracked-table.js';
 
 /**
  * Keeps cached results valid from one design to the next while only properties of components change, as during typing. Computations that read none of the

@@ -14,4 +14,4 @@ export { simulateUntilCertain } from './verdict/until-certain.js';
 export { verdictsAfterRun } from './verdict/full-run.js';
 export { verdictKey } from './verdict/key.js';
 export { wantsSimulation, type SimulationMode } from './verdict/wanted.js';
-export { confirmationOf } from '../modelling/scenarios/confirmation.js';
+export { confirmationOf } from '../catalogue/contracts/scenarios/confirmation.js';

@@ -1,8 +1,8 @@
-import { sharedBrokers } from '../kinds/messaging/message_queue/brokers.js';
+import { sharedBrokers } from '../catalogue/kinds/messaging/message_queue/brokers.js';
 import { isKind, property, type Architecture, type Component } from '../model/index.js';
-import { hasTrait } from '../modelling/traits.js';
-import { componentAt, viewOf } from '../modelling/view.js';
-import { redundancyOf } from '../kinds/edge/load_balancer/settings.js';
+import { hasTrait } from '../catalogue/contracts/traits.js';
+import { componentAt, viewOf } from '../catalogue/contracts/view.js';
+import { redundancyOf } from '../catalogue/kinds/edge/load_balancer/settings.js';
 
 /** Number of machines of a component, over all shards and with its primaries. Null for a component without machines of its own. */
 export function machinesOf(architecture: Architecture, component: Component): number | null {

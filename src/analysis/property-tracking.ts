@@ -1,9 +1,9 @@
 import { isDeepEqual, memoise, memoiseByObject } from '../base/index.js';
 import { isAboutProperty, type Architecture, type Component, type Fields, type KindDeclaration, type Value } from '../model/index.js';
-import { isDescriptive, isExported } from '../kinds/registry.js';
-import { kindNamed } from '../modelling/metrics/units.js';
-import { Dependencies, Input, recordInput, recordInto } from '../modelling/incremental/computation.js';
-import { setView } from '../modelling/view.js';
+import { isDescriptive, isExported } from '../catalogue/kinds/registry.js';
+import { kindNamed } from '../catalogue/contracts/metrics/units.js';
+import { Dependencies, Input, recordInput, recordInto } from '../catalogue/contracts/incremental/computation.js';
+import { setView } from '../catalogue/contracts/view.js';
 
 /** An architecture whose components record every read of a property. */
 export interface TrackedArchitecture {

@@ -1,6 +1,6 @@
 // Daily curves with peaks at different times. They are judged with all peaks at once, which is safe for a pass and not for a failure.
-import type { ExpectationResult } from '../modelling/metrics/results.js';
-import { dailyPeak, DAY, shapesOf, type Experiment, type Network } from '../network/index.js';
+import type { ExpectationResult } from '../catalogue/contracts/metrics/results.js';
+import { dailyPeak, DAY, shapesOf, type Experiment, type Network } from '../queueing/network/index.js';
 import { withoutCause } from './causes/index.js';
 
 const TURN = 2 * Math.PI;

@@ -1,9 +1,17 @@
 import type { Architecture, CallStep, Scenario } from '../model/index.js';
-import type { Experiment, Measurements } from '../network/index.js';
-import type { FlowProgress, Results } from '../modelling/metrics/results.js';
-import { durationOf } from '../modelling/scenarios/duration.js';
-import { leftOutScenarioText } from '../modelling/scenarios/left-out.js';
-import { simulate, simulateShare, simulateShared, type Helper, type Part, type Share, type SimulationOptions } from '../simulator/index.js';
+import type { Experiment, Measurements } from '../queueing/network/index.js';
+import type { FlowProgress, Results } from '../catalogue/contracts/metrics/results.js';
+import { durationOf } from '../catalogue/contracts/scenarios/duration.js';
+import { leftOutScenarioText } from '../catalogue/contracts/scenarios/left-out.js';
+import {
+  simulate,
+  simulateShare,
+  simulateShared,
+  type Helper,
+  type Part,
+  type Share,
+  type SimulationOptions,
+} from '../queueing/simulator/index.js';
 import { compile, type Compiled } from './compile.js';
 import { resultsOf } from './metrics/results-of.js';
 import { experimentOf, BASELINE } from './scenarios/experiment.js';
@@ -88,7 +96,7 @@ export function simulateArchitectureShare(architecture: Architecture, settings: 
   return run === null ? { samples: [], stoppedAt: null } : simulateShare(run.compiled.network, run.experiment, run.options, share);
 }
 
-export type { Part as SimulationPart, Share as SimulationShare } from '../simulator/index.js';
+export type { Part as SimulationPart, Share as SimulationShare } from '../queueing/simulator/index.js';
 
 /** Compiles the design and translates the scenario. Null when there is no such scenario. */
 export function prepareRun(

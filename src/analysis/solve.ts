@@ -1,7 +1,7 @@
 import type { Architecture } from '../model/index.js';
-import { lastingPeak, shapesOf, type Experiment, type LoadShape, type Measurements, type Network } from '../network/index.js';
-import type { Results } from '../modelling/metrics/results.js';
-import { solve } from '../solver/index.js';
+import { lastingPeak, shapesOf, type Experiment, type LoadShape, type Measurements, type Network } from '../queueing/network/index.js';
+import type { Results } from '../catalogue/contracts/metrics/results.js';
+import { solve } from '../queueing/solver/index.js';
 import { withChangingLoad } from './changing-load.js';
 import { compile, compiledOf } from './compile.js';
 import { resultsOf } from './metrics/results-of.js';

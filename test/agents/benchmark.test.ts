@@ -147,7 +147,7 @@ test('the runner asks a command and counts the outcomes', async () => {
   const script = path.join(folder, 'replay.cjs');
   const reply = JSON.stringify(`\`\`\`arch\n${text}\`\`\`\n`);
   writeFileSync(script, `if (require('fs').readFileSync(0, 'utf8').includes('invoices')) process.exit(3); console.log(${reply});`);
-  const node = ['--import', './.config/typescript/register.mjs', 'test/bench/agents/run.ts'];
+  const node = ['--import', './.config/scripts/test/typescript/register.mjs', 'test/bench/agents/run.ts'];
   const args = ['01', '02', '03', '--command', `"${process.execPath}" "${script}"`, '--save', folder];
   const { stdout } = await promisify(execFile)(process.execPath, [...node, ...args], { cwd: ROOT });
   expect(stdout).toContain('1 of 3 tasks pass; incomplete: 1; unanswered: 1');

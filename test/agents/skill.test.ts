@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { llmsText, MISTAKE_CONTEXT, MISTAKES, SKILL_PAGE } from '../../.config/skill.js';
+import { llmsText, MISTAKE_CONTEXT, MISTAKES, SKILL_PAGE } from '../../.config/scripts/docs/skill.js';
 import { standardCatalogue } from '../../language/index.js';
-import { LIBRARY } from '../../src/modelling/generated/library.js';
+import { LIBRARY } from '../../src/catalogue/contracts/generated/library.js';
 import { read } from '../language/reading.js';
 import { ROOT } from '../support/bundle.js';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { roundTrip, LOCATIONS } from '../../src/network/geography.js';
-import { REGIONS } from '../../src/clouds/aws/infrastructure/regions.js';
-import { runText } from '../../src/report/index.js';
-import { ms, simulated, solved, value } from '../kinds/design.js';
-import { roundTripOn } from '../clouds/regions.js';
+import { roundTrip, LOCATIONS } from '../../src/queueing/network/geography.js';
+import { REGIONS } from '../../src/catalogue/providers/aws/regions.js';
+import { runText } from '../../src/features/report/index.js';
+import { ms, simulated, solved, value } from '../catalogue/kinds/design.js';
+import { roundTripOn } from '../catalogue/providers/regions.js';
 
 const call = (first: string, second: string, places = ''): string =>
   `${places} users u { rate: 1/s } app_server a { time: constant(1ms)  concurrency: 9  ${first} } app_server b { time: constant(1ms)  concurrency: 9  ${second} } flow f { u -> a -> b }`;

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { compiledOf } from '../../src/analysis/compile.js';
 import { solveArchitecture } from '../../src/analysis/index.js';
-import type { Results } from '../../src/modelling/metrics/results.js';
+import type { Results } from '../../src/catalogue/contracts/metrics/results.js';
 import type { Architecture } from '../../src/model/index.js';
 import { Workspace } from '../language/workspace/workspace.js';
 

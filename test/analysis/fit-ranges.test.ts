@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { verdictsOf } from '../../src/analysis/index.js';
-import { hintOf } from '../../src/report/hints.js';
-import { runText } from '../../src/report/run.js';
-import { design, simulated, solved } from '../kinds/design.js';
+import { hintOf } from '../../src/features/report/hints.js';
+import { runText } from '../../src/features/report/run.js';
+import { design, simulated, solved } from '../catalogue/kinds/design.js';
 
 /** M/M/1 with a time of 10 ms, which is uncertain by a tenth. */
 const queue = (rate: number, more = '', users = ''): string => `users u { rate: ${rate}/s ${users} }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { simulated, solved, value } from '../kinds/design.js';
+import { simulated, solved, value } from '../catalogue/kinds/design.js';
 
 const faulty = (fault: string, own = '', call = ''): string => `
   region virginia "us-east-1" { zones: 3 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Input, Dependencies, nextRevision } from '../../src/modelling/incremental/computation.js';
+import { Input, Dependencies, nextRevision } from '../../src/catalogue/contracts/incremental/computation.js';
 
 /** A computation with one input of its own, which reads other computations. */
 function reads(...others: Dependencies[]): Dependencies {

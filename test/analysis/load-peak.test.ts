@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { simulateArchitecture, solveArchitecture, verdictsOf } from '../../src/analysis/index.js';
-import { scorecardOf } from '../../src/report/scorecard/index.js';
-import { readResults, runText } from '../../src/report/index.js';
-import { design, simulated, solved, value } from '../kinds/design.js';
+import { scorecardOf } from '../../src/features/scorecard/index.js';
+import { readResults, runText } from '../../src/features/report/index.js';
+import { design, simulated, solved, value } from '../catalogue/kinds/design.js';
 
 /** The peak is 1.6 times the mean. */
 const DAILY = 'shape: diurnal(peak: 20:00, ratio: 4)';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { machinesOf } from '../../src/analysis/machines.js';
-import { componentAt } from '../../src/modelling/view.js';
-import { design } from '../kinds/design.js';
+import { componentAt } from '../../src/catalogue/contracts/view.js';
+import { design } from '../catalogue/kinds/design.js';
 
 test.each<[string, number | null]>([
   ['app_server x { replicas: 2 }', 2],

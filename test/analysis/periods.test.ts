@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { simulateArchitecture, simulateArchitectureShare, verdictsOf } from '../../src/analysis/index.js';
-import { decode, encode } from '../../src/optimize/shards/codec.js';
-import { joinedResults } from '../../src/optimize/shards/simulation.js';
-import { expectationSentence, readResults, runText, summaryOf } from '../../src/report/index.js';
-import { design, figure, simulated, value } from '../kinds/design.js';
+import { decode, encode } from '../../src/features/shards/codec.js';
+import { joinedResults } from '../../src/features/shards/simulation.js';
+import { expectationSentence, readResults, runText, summaryOf } from '../../src/features/report/index.js';
+import { design, figure, simulated, value } from '../catalogue/kinds/design.js';
 
 const SERVER = 'users u { rate: 100/s } app_server s { time: 5ms } flow f { u -> s }';
 const run = (body: string, system = SERVER) => simulated(`${system}\nscenario x {\n${body}\n}`, { scenario: 'x', replications: 3 });

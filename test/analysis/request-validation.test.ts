@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { figure, simulated, solved, value } from '../kinds/design.js';
+import { figure, simulated, solved, value } from '../catalogue/kinds/design.js';
 
 describe('rejected requests', () => {
   const GATE = (kind: string): string => `

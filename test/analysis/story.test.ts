@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { simulateArchitecture, simulateArchitectureShare } from '../../src/analysis/index.js';
-import type { Results } from '../../src/modelling/metrics/results.js';
-import type { Obstacle, StoryEvent } from '../../src/modelling/metrics/story.js';
-import { decode, encode } from '../../src/optimize/shards/codec.js';
-import { joinedResults } from '../../src/optimize/shards/simulation.js';
-import { readResults, resultsText, runText } from '../../src/report/index.js';
-import { design, simulated, value } from '../kinds/design.js';
+import type { Results } from '../../src/catalogue/contracts/metrics/results.js';
+import type { Obstacle, StoryEvent } from '../../src/catalogue/contracts/metrics/story.js';
+import { decode, encode } from '../../src/features/shards/codec.js';
+import { joinedResults } from '../../src/features/shards/simulation.js';
+import { readResults, resultsText, runText } from '../../src/features/report/index.js';
+import { design, simulated, value } from '../catalogue/kinds/design.js';
 
 /** Simulates a scenario. Every story must survive a run file. */
 async function run(system: string, scenario: string, replications = 3): Promise<Results> {

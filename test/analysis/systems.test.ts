@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { simulateArchitecture, solveArchitecture } from '../../src/analysis/index.js';
-import { checkArchitecture } from '../../src/checks/index.js';
-import { EXPORT_TARGETS, exportArchitecture } from '../../src/export/index.js';
+import { checkArchitecture } from '../../src/features/checks/index.js';
+import { EXPORT_TARGETS, exportArchitecture } from '../../src/features/export/index.js';
 import type { Architecture } from '../../src/model/index.js';
-import type { Results } from '../../src/modelling/metrics/results.js';
-import { runText } from '../../src/report/run.js';
-import { seeded } from '../diagram/random.js';
-import { design, figure, simulated, solved, value } from '../kinds/design.js';
-import { randomDesign } from '../simulation/random-design.js';
+import type { Results } from '../../src/catalogue/contracts/metrics/results.js';
+import { runText } from '../../src/features/report/run.js';
+import { seeded } from '../features/diagram/random.js';
+import { design, figure, simulated, solved, value } from '../catalogue/kinds/design.js';
+import { randomDesign } from '../accuracy/engines/random-design.js';
 import { runs } from '../support/campaign.js';
-import { scorecardOf, scorecardText } from '../../src/report/scorecard/index.js';
+import { scorecardOf, scorecardText } from '../../src/features/scorecard/index.js';
 
 /** Blocking probability of an M/M/1 queue without waiting places: Erlang's loss formula for one server. */
 const lost = (rate: number, time: number): number => (rate * time) / (1 + rate * time);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { readResults } from '../../src/report/run-file.js';
-import { runText } from '../../src/report/run.js';
-import { figure, simulated, solved } from '../kinds/design.js';
+import { readResults } from '../../src/features/report/run-file.js';
+import { runText } from '../../src/features/report/run.js';
+import { figure, simulated, solved } from '../catalogue/kinds/design.js';
 
 /** No request waits. The time is exponential with a mean of 100 ms, so e^−2 = 13.5 % of the tries time out. */
 const slow = (options: string, rest = ''): string =>

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { simulateArchitectureShare } from '../../src/analysis/index.js';
-import { joinedResults } from '../../src/optimize/shards/simulation.js';
-import type { Results } from '../../src/modelling/metrics/results.js';
-import { readResults, runText } from '../../src/report/index.js';
-import { figure, findings, design, simulated, value } from '../kinds/design.js';
-import { measureScorecard } from '../webview/measured-scorecard.js';
+import { joinedResults } from '../../src/features/shards/simulation.js';
+import type { Results } from '../../src/catalogue/contracts/metrics/results.js';
+import { readResults, runText } from '../../src/features/report/index.js';
+import { figure, findings, design, simulated, value } from '../catalogue/kinds/design.js';
+import { measureScorecard } from '../browser/panels/measured-scorecard.js';
 
 const ENGINES = ['kafka', 'sqs', 'rabbitmq', 'kinesis'];
 const run = (system: string, body: string, seed = 1): Promise<Results> =>

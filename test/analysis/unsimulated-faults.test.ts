@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { verdictsOf } from '../../src/analysis/verdict/index.js';
-import type { Results } from '../../src/modelling/metrics/results.js';
-import { outageSection } from '../../src/report/outages.js';
-import { design, simulated } from '../kinds/design.js';
-import { measureScorecard } from '../webview/measured-scorecard.js';
+import type { Results } from '../../src/catalogue/contracts/metrics/results.js';
+import { outageSection } from '../../src/features/report/outages.js';
+import { design, simulated } from '../catalogue/kinds/design.js';
+import { measureScorecard } from '../browser/panels/measured-scorecard.js';
 
 const SHOP = `region east "us-east-1" {
   app_server api { replicas: 3  memory: 512MiB }

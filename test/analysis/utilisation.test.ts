@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { simulated, solved, value } from '../kinds/design.js';
+import { simulated, solved, value } from '../catalogue/kinds/design.js';
 
 describe('the utilisation of a database with idle standbys', () => {
   // The primary is 200/s × 4 ms = 80 % busy. Its two replicas get no reads.

@@ -8,9 +8,9 @@ import {
   verdictsOf,
   type VerdictOptions,
 } from '../../src/analysis/index.js';
-import type { ExpectationResult, Results } from '../../src/modelling/metrics/results.js';
+import type { ExpectationResult, Results } from '../../src/catalogue/contracts/metrics/results.js';
 import { regressionsOf } from '../../src/analysis/verdict/regressions.js';
-import { design } from '../kinds/design.js';
+import { design } from '../catalogue/kinds/design.js';
 
 /** M/M/1 at 50 %: the mean is 20 ms, and p99 is ln 100 / 50 s = 92.1 ms. */
 const QUEUE = 'users u { rate: 50/s }\napp_server s { time: exponential(10ms) }\nflow f { u -> s }\n';

@@ -1,9 +1,9 @@
 // Prints the verdicts of `calibrate --check` for random healthy systems, and for those with an incident.
 //
 //   npx tsx test/bench/calibrate-alarms.ts [FIRST-SEED] [RUNS]
-import { read } from '../calibrate/read/support.js';
-import { INCIDENTS, recording } from '../calibrate/recordings.js';
-import { calibrated } from '../calibrate/support.js';
+import { read } from '../features/calibrate/read/support.js';
+import { INCIDENTS, recording } from '../features/calibrate/recordings.js';
+import { calibrated } from '../features/calibrate/support.js';
 import { args, sized } from './size.mjs';
 
 const [first = 20_000, runs = sized(40, 1)] = args.map(Number);

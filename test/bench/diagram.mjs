@@ -9,7 +9,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
-import { launchBrowser } from '../../.config/host/browser.mjs';
+import { launchBrowser } from '../../.config/scripts/vscode/browser.mjs';
 import { bundled, root } from './bundle.mjs';
 import { estate } from './estate.mjs';
 import { args, sized } from './size.mjs';
@@ -23,9 +23,9 @@ const URI = 'file:///bench.arch';
 const SECONDS = sized(4, 0.5);
 
 const { createArchServices, loadArchitecture, LIBRARY, graphOf, solveArchitecture, diagramPage } = await bundled(`
-  export { createArchServices, loadArchitecture } from './language/index.ts'; export { LIBRARY } from './src/modelling/generated/library.ts';
-  export { graphOf } from './src/diagram/index.ts'; export { solveArchitecture } from './src/analysis/index.ts';
-  export { diagramPage } from './src/extension/page.ts';`);
+  export { createArchServices, loadArchitecture } from './language/index.ts'; export { LIBRARY } from './src/catalogue/contracts/generated/library.ts';
+  export { graphOf } from './src/features/diagram/index.ts'; export { solveArchitecture } from './src/analysis/index.ts';
+  export { diagramPage } from './src/hosts/vscode/panels/page.ts';`);
 
 async function graphOfText(text) {
   const services = createArchServices({ library: LIBRARY });

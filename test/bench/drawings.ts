@@ -2,11 +2,11 @@
 // length and time.
 //   npx tsx test/bench/drawings.ts [--graphs 200] [--least 4] [--most 20]
 import { parseArgs } from 'node:util';
-import { elkInProcess } from '../../src/diagram/layout/elk-in-process.js';
-import { layout, type DiagramGraph, type Route } from '../../src/diagram/index.js';
-import { crossingPoints } from '../../src/diagram/layout/geometry.js';
-import { byEngine, SPACING, type Drawn } from '../diagram/nested.js';
-import { randomGraph } from '../diagram/random.js';
+import { elkInProcess } from '../../src/features/diagram/layout/elk-in-process.js';
+import { layout, type DiagramGraph, type Route } from '../../src/features/diagram/index.js';
+import { crossingPoints } from '../../src/features/diagram/layout/geometry.js';
+import { byEngine, SPACING, type Drawn } from '../features/diagram/nested.js';
+import { randomGraph } from '../features/diagram/random.js';
 import { args, sized } from './size.mjs';
 
 const { values: options } = parseArgs({

@@ -5,8 +5,8 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { createArchServices, loadArchitecture } from '../../language/index.ts';
-import { EXPORT_TARGETS, exportArchitecture } from '../../src/export/index.ts';
-import { LIBRARY } from '../../src/modelling/generated/library.ts';
+import { EXPORT_TARGETS, exportArchitecture } from '../../src/features/export/index.ts';
+import { LIBRARY } from '../../src/catalogue/contracts/generated/library.ts';
 import { estate } from './estate.mjs';
 import { median } from './server-client.mjs';
 import { args, sized } from './size.mjs';

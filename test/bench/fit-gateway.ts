@@ -2,14 +2,14 @@
 //   npx tsx test/bench/fit-gateway.ts FILE [SERIES…]
 // FILE has the columns below, from performance/benchmarks/summary.csv of wso2/product-microgateway. A series is named like `jwt/1024`.
 import { readFileSync } from 'node:fs';
-import { fit, predict, type Case, type FitAssignment, type Prediction } from '../../src/calibrate/fit/index.js';
-import type { ObservedMetric } from '../../src/calibrate/levels.js';
+import { fit, predict, type Case, type FitAssignment, type Prediction } from '../../src/features/calibrate/fit/index.js';
+import type { ObservedMetric } from '../../src/features/calibrate/levels.js';
 import { groupBy } from '../../src/base/index.js';
 import { compile } from '../../src/analysis/compile.js';
 import { BASELINE } from '../../src/analysis/scenarios/experiment.js';
-import { simulate } from '../../src/simulator/index.js';
-import { atLevel, predictionsIn } from '../../src/calibrate/fit/predict.js';
-import { design } from '../kinds/design.js';
+import { simulate } from '../../src/queueing/simulator/index.js';
+import { atLevel, predictionsIn } from '../../src/features/calibrate/fit/predict.js';
+import { design } from '../catalogue/kinds/design.js';
 import { args, isSmallest, sized } from './size.mjs';
 
 const HEAD = 'authentication,users,payload_bytes,backend_delay_ms,throughput_per_s,mean_ms,p90_ms,p95_ms,p99_ms';

@@ -1,6 +1,6 @@
 // Fits designs to data that the simulator wrote, and counts the runs in which all true values lie within the stated intervals.
 //   npx tsx test/bench/fit-intervals.ts [FIRST_SEED]
-import { STUDIES, trial } from '../calibrate/fit/simulated.js';
+import { STUDIES, trial } from '../features/calibrate/fit/simulated.js';
 import { args, sized } from './size.mjs';
 
 const [first, count] = [Number(args[0] ?? 1), sized(100, 1)];

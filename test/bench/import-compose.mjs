@@ -9,9 +9,9 @@ import { bundled } from './bundle.mjs';
 import { args, isSmallest, sized } from './size.mjs';
 
 const { loadProjects, newNotes, seeded } = await bundled(`
-  export { loadProjects } from './src/import/containers/compose-files.ts';
-  export { newNotes } from './src/import/system.ts';
-  export { seeded } from './test/import/specifications/expressions.ts';`);
+  export { loadProjects } from './src/features/import/containers/compose-files.ts';
+  export { newNotes } from './src/features/import/system.ts';
+  export { seeded } from './test/features/import/specifications/expressions.ts';`);
 const pick = seeded(Number(args[0] ?? 1));
 const one = (...options) => options[pick(options.length)];
 const some = (...options) => options.filter(() => pick(2) === 0);

@@ -27,7 +27,7 @@ if (absent.length > 0)
     absent.map(([name, { repository, commit }]) => `Check out ${repository} at ${commit} in ${path.join(checkouts, name)}.`).join('\n'),
   );
 const { readDesign, scoreImport } = await bundled(
-  "export { readDesign } from './test/import/design.ts'; export { scoreImport } from './test/bench/import-score.ts';",
+  "export { readDesign } from './test/features/import/design.ts'; export { scoreImport } from './test/bench/import-score.ts';",
 );
 
 /** Imports a repository. A failed import has no components. Kinds and calls are taken from the written design. */

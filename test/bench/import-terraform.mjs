@@ -9,7 +9,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { bundled } from './bundle.mjs';
 import { args, sized } from './size.mjs';
 
-const { randomExpression, seeded, valueOf } = await bundled("export * from './test/import/specifications/expressions.ts';");
+const { randomExpression, seeded, valueOf } = await bundled("export * from './test/features/import/specifications/expressions.ts';");
 const pick = seeded(Number(args[0] ?? 1));
 const expressions = [...new Set(Array.from({ length: sized(4000, 10) }, () => randomExpression(pick)))];
 const tried = (expression) => `try([${expression}], "error")`;

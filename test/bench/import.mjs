@@ -24,7 +24,7 @@ if (folders.length === 0) {
   console.error('Name a folder with expected.json files.');
   process.exit(64);
 }
-const { readDesign } = await bundled("export { readDesign } from './test/import/design.ts';");
+const { readDesign } = await bundled("export { readDesign } from './test/features/import/design.ts';");
 const plain = (name) => name.toLowerCase().replace(/[^a-z\d]/g, '');
 
 /** The expected name of each imported component: by its resource, or else by its name. */

@@ -25,7 +25,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { buildSync } from 'esbuild';
-import { needsBuild } from '../../.config/build.mjs';
+import { needsBuild } from '../../.config/scripts/build/build.mjs';
 import { arch, archWithConstants, GROUP, likec4 } from './models.mjs';
 import { median, sleep, start } from './server-client.mjs';
 import { args, sized } from './size.mjs';
@@ -41,7 +41,7 @@ const { values: options } = parseArgs({
 });
 const runs = Number(options.runs);
 const root = path.resolve(import.meta.dirname, '../..');
-if (needsBuild()) execFileSync(process.execPath, [path.join(root, '.config/build.mjs')], { cwd: root, stdio: 'inherit' });
+if (needsBuild()) execFileSync(process.execPath, [path.join(root, '.config/scripts/build/build.mjs')], { cwd: root, stdio: 'inherit' });
 const profiling = options.profile === undefined ? [] : ['--cpu-prof', `--cpu-prof-dir=${path.resolve(options.profile)}`];
 // The same options as in the extension.
 const SMALL_NURSERY = '--max-semi-space-size=4';

@@ -6,7 +6,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { launchBrowser } from '../../.config/host/browser.mjs';
+import { launchBrowser } from '../../.config/scripts/vscode/browser.mjs';
 import { bundled } from './bundle.mjs';
 import { designs } from './layout/designs.mjs';
 import { blankShare, crossings, movement, textSize, zoomOf } from './layout/measures.mjs';
@@ -27,10 +27,10 @@ const panel = { width: Number(options.width), height: Number(options.height) };
 
 if (!isSmallest) installPeers();
 const spandrel = await bundled(`
-  export { createArchServices, loadArchitecture } from './language/index.ts'; export { LIBRARY } from './src/modelling/generated/library.ts';
-  export * from './src/diagram/index.ts'; export { solveArchitecture } from './src/analysis/index.ts';
-  export { elkInProcess } from './src/diagram/layout/elk-in-process.ts'; export { FONT, MIN_TEXT } from './src/diagram/layout/sizes.ts';
-  export { byEngine } from './test/diagram/nested.ts';`);
+  export { createArchServices, loadArchitecture } from './language/index.ts'; export { LIBRARY } from './src/catalogue/contracts/generated/library.ts';
+  export * from './src/features/diagram/index.ts'; export { solveArchitecture } from './src/analysis/index.ts';
+  export { elkInProcess } from './src/features/diagram/layout/elk-in-process.ts'; export { FONT, MIN_TEXT } from './src/features/diagram/layout/sizes.ts';
+  export { byEngine } from './test/features/diagram/nested.ts';`);
 const { FONT, MIN_TEXT, NOTATIONS } = spandrel;
 const services = spandrel.createArchServices({ library: spandrel.LIBRARY });
 const elk = spandrel.elkInProcess();

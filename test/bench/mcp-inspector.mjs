@@ -5,9 +5,9 @@ import os from 'node:os';
 import path from 'node:path';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
-import { ensureBuilt } from '../../.config/fresh.mjs';
-import { ensureHost, hostNode } from '../../.config/host/install.mjs';
-import { main, root, run, Stop } from '../../.config/say.mjs';
+import { ensureBuilt } from '../../.config/scripts/fresh.mjs';
+import { ensureHost, hostNode } from '../../.config/scripts/vscode/install.mjs';
+import { main, root, run, Stop } from '../../.config/scripts/say.mjs';
 import { sized } from './size.mjs';
 
 const VERSION = '2.12.0';

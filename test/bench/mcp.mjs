@@ -4,7 +4,7 @@ import path from 'node:path';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { getEncoding } from 'js-tiktoken';
-import { root } from '../../.config/say.mjs';
+import { root } from '../../.config/scripts/say.mjs';
 import { estate } from './estate.mjs';
 import { sized } from './size.mjs';
 

@@ -6,8 +6,8 @@ import { closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { buildSync } from 'esbuild';
-import { haproxyLine, nginxLine, type Request } from '../calibrate/read/samples.js';
-import { randomOf, START } from '../calibrate/read/support.js';
+import { haproxyLine, nginxLine, type Request } from '../features/calibrate/read/samples.js';
+import { randomOf, START } from '../features/calibrate/read/support.js';
 import { args, sized } from './size.mjs';
 
 const BYTES = sized(1e9, 1e6);
@@ -29,7 +29,7 @@ const LOGS: Record<string, { line: (request: Request) => string; path: () => str
 };
 
 const READER = `
-import { readMeasurementFiles } from '../../src/files/measurement-files.js';
+import { readMeasurementFiles } from '../../src/platform/files/measurement-files.js';
 readMeasurementFiles([process.argv[2]]).then((result) => {
   if (result.error) throw new Error(result.error);
   const { series } = result[0];

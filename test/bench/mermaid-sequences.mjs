@@ -5,7 +5,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { launchBrowser } from '../../.config/host/browser.mjs';
+import { launchBrowser } from '../../.config/scripts/vscode/browser.mjs';
 import { bundled, root } from './bundle.mjs';
 import { installPeers, mermaidPage } from './layout/peers.mjs';
 import { isSmallest, sized } from './size.mjs';
@@ -26,9 +26,9 @@ const MORE_SYNTAX = [
 ];
 
 const spandrel = await bundled(`
-  export { createArchServices, loadArchitecture } from './language/index.ts'; export { LIBRARY } from './src/modelling/generated/library.ts';
-  export { flowDetailOf, SEQUENCE_FORMATS, sequenceWithHidden } from './src/diagram/index.ts'; export { drawable } from './src/diagram/drawing/text.ts';
-  export { solveArchitecture } from './src/analysis/index.ts'; export { HOSTILE } from './test/diagram/hostile.ts';`);
+  export { createArchServices, loadArchitecture } from './language/index.ts'; export { LIBRARY } from './src/catalogue/contracts/generated/library.ts';
+  export { flowDetailOf, SEQUENCE_FORMATS, sequenceWithHidden } from './src/features/diagram/index.ts'; export { drawable } from './src/features/diagram/drawing/text.ts';
+  export { solveArchitecture } from './src/analysis/index.ts'; export { HOSTILE } from './test/features/diagram/hostile.ts';`);
 const services = spandrel.createArchServices({ library: spandrel.LIBRARY });
 
 async function detailsOf(uri, text) {

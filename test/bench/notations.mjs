@@ -2,14 +2,14 @@
 // Gives diagrams with ordinary and hostile texts in every position to the real D2 and Mermaid. It fails when one of them rejects a diagram.
 // The first run installs both.
 //   node test/bench/notations.mjs
-import { launchBrowser } from '../../.config/host/browser.mjs';
+import { launchBrowser } from '../../.config/scripts/vscode/browser.mjs';
 import { bundled } from './bundle.mjs';
 import { installPeers, startD2, startMermaid } from './layout/peers.mjs';
 import { isSmallest, sized } from './size.mjs';
 
 const spandrel = await bundled(`
-  export { createArchServices, loadArchitecture } from './language/index.ts'; export { LIBRARY } from './src/modelling/generated/library.ts';
-  export { graphOf, NOTATIONS } from './src/diagram/index.ts'; export { HOSTILE } from './test/diagram/hostile.ts';`);
+  export { createArchServices, loadArchitecture } from './language/index.ts'; export { LIBRARY } from './src/catalogue/contracts/generated/library.ts';
+  export { graphOf, NOTATIONS } from './src/features/diagram/index.ts'; export { HOSTILE } from './test/features/diagram/hostile.ts';`);
 const services = spandrel.createArchServices({ library: spandrel.LIBRARY });
 
 const ORDINARY = [

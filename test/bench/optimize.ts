@@ -1,10 +1,10 @@
 // Processor time of the search for the cheapest design, without the simulations: `npx tsx test/bench/optimize.ts [FILE…]`.
 import { readFileSync } from 'node:fs';
 import { solveArchitecture } from '../../src/analysis/solve.js';
-import { cheapestDesign, spaceOf } from '../../src/optimize/search/cheapest.js';
-import { variablesOf } from '../../src/optimize/search/variables.js';
-import { design } from '../kinds/design.js';
-import { finished } from '../optimize/designs.js';
+import { cheapestDesign, spaceOf } from '../../src/features/optimize/search/cheapest.js';
+import { variablesOf } from '../../src/features/edits/variables.js';
+import { design } from '../catalogue/kinds/design.js';
+import { finished } from '../features/optimize/designs.js';
 import { args, sized } from './size.mjs';
 
 const LIMIT = 30;

@@ -1,7 +1,7 @@
 // Runs the built command line, and measures its process.
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
-import { root } from '../../.config/say.mjs';
+import { root } from '../../.config/scripts/say.mjs';
 
 const REPORT = `data:text/javascript,
 import { writeSync } from 'node:fs';

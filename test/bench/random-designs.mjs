@@ -24,10 +24,10 @@ const { values } = parseArgs({
 });
 
 const { createArchServices, LIBRARY, randomDesign, compareDesign, describeDesigns } = await bundled(`
-  export { createArchServices } from './language/index.ts'; export { LIBRARY } from './src/modelling/generated/library.ts';
-  export { randomDesign } from './test/simulation/random-design.ts';
-  export { compareDesign } from './test/simulation/design-difference.ts';
-  export { describeDesigns } from './test/simulation/design-summary.ts';`);
+  export { createArchServices } from './language/index.ts'; export { LIBRARY } from './src/catalogue/contracts/generated/library.ts';
+  export { randomDesign } from './test/accuracy/engines/random-design.ts';
+  export { compareDesign } from './test/accuracy/engines/design-difference.ts';
+  export { describeDesigns } from './test/accuracy/engines/design-summary.ts';`);
 
 const services = createArchServices({ library: LIBRARY });
 const first = Number(values.seed);

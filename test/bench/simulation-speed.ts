@@ -3,12 +3,12 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { createArchServices, loadArchitecture } from '../../language/index.js';
-import { LIBRARY } from '../../src/modelling/generated/library.js';
+import { LIBRARY } from '../../src/catalogue/contracts/generated/library.js';
 import { networkOf } from '../../src/analysis/index.js';
-import type { Network, Source } from '../../src/network/index.js';
-import { engineOf } from '../../src/simulator/engines.js';
-import * as op from '../../src/simulator/kernel/opcodes.js';
-import { prepare, type Model } from '../../src/simulator/program/model.js';
+import type { Network, Source } from '../../src/queueing/network/index.js';
+import { engineOf } from '../../src/queueing/simulator/engines.js';
+import * as op from '../../src/queueing/simulator/kernel/opcodes.js';
+import { prepare, type Model } from '../../src/queueing/simulator/program/model.js';
 
 const { values } = parseArgs({
   options: {

@@ -4,10 +4,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { isMainThread } from 'node:worker_threads';
 import { createArchServices, loadArchitecture } from '../../language/index.js';
-import { simulationPool } from '../../src/cli/simulation-pool.js';
-import { serveSimulations } from '../../src/cli/simulation-thread.js';
-import type { SimulationPool } from '../../src/workers/simulation.js';
-import { LIBRARY } from '../../src/modelling/generated/library.js';
+import { simulationPool } from '../../src/hosts/cli/simulation-pool.js';
+import { serveSimulations } from '../../src/hosts/cli/simulation-thread.js';
+import type { SimulationPool } from '../../src/platform/workers/simulation.js';
+import { LIBRARY } from '../../src/catalogue/contracts/generated/library.js';
 import type { Architecture } from '../../src/model/index.js';
 
 type Times = readonly [wall: number, busiest: number];

@@ -8,11 +8,11 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { ensureBuilt } from '../../.config/fresh.mjs';
-import { launchBrowser } from '../../.config/host/browser.mjs';
-import { buildSite } from '../../.config/site.mjs';
-import { writeLink } from '../../src/report/design-link.ts';
-import { serveSite } from '../site/serve.mjs';
+import { ensureBuilt } from '../../.config/scripts/fresh.mjs';
+import { launchBrowser } from '../../.config/scripts/vscode/browser.mjs';
+import { buildSite } from '../../.config/scripts/build/site.mjs';
+import { writeLink } from '../../src/features/report/design-link.ts';
+import { serveSite } from '../browser/playground/serve.mjs';
 import { root } from './bundle.mjs';
 import { median } from './server-client.mjs';
 import { isSmallest, sized } from './size.mjs';

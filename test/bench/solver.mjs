@@ -18,8 +18,8 @@ const LARGE = [
 const CASES = sized(LARGE, [{ components: 20, flows: 2, most: 10, warm: 1, runs: 1 }]);
 
 const { solve, networkOf, createArchServices, loadArchitecture, LIBRARY } = await bundled(`
-  export { solve } from './src/solver/index.ts'; export { networkOf } from './src/analysis/index.ts';
-  export { createArchServices, loadArchitecture } from './language/index.ts'; export { LIBRARY } from './src/modelling/generated/library.ts';`);
+  export { solve } from './src/queueing/solver/index.ts'; export { networkOf } from './src/analysis/index.ts';
+  export { createArchServices, loadArchitecture } from './language/index.ts'; export { LIBRARY } from './src/catalogue/contracts/generated/library.ts';`);
 
 const rows = {};
 for (const { components, flows, most, warm, runs } of CASES) {

@@ -20,9 +20,9 @@ const { values } = parseArgs({
 });
 
 const { createArchServices, LIBRARY, randomDesignWithAdditions, compareVerdicts, describeVerdicts } = await bundled(`
-  export { createArchServices } from './language/index.ts'; export { LIBRARY } from './src/modelling/generated/library.ts';
-  export { randomDesignWithAdditions } from './test/simulation/added-features.ts';
-  export { compareVerdicts, describeVerdicts } from './test/simulation/verdict-difference.ts';`);
+  export { createArchServices } from './language/index.ts'; export { LIBRARY } from './src/catalogue/contracts/generated/library.ts';
+  export { randomDesignWithAdditions } from './test/accuracy/engines/added-features.ts';
+  export { compareVerdicts, describeVerdicts } from './test/accuracy/engines/verdict-difference.ts';`);
 
 const services = createArchServices({ library: LIBRARY });
 const first = Number(values.seed);

@@ -6,7 +6,7 @@
 // thread and of the page's main thread. They work one after the other, so their sum is the wall time on an idle machine. The extension only passes messages on.
 import fs from 'node:fs';
 import path from 'node:path';
-import { launchBrowser } from '../../.config/host/browser.mjs';
+import { launchBrowser } from '../../.config/scripts/vscode/browser.mjs';
 import { root } from './bundle.mjs';
 import { median, start } from './server-client.mjs';
 import { sized } from './size.mjs';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ADDED_PROPERTIES } from '../../language/references/added-properties.js';
-import { design, solved, value } from '../kinds/design.js';
+import { design, solved, value } from '../catalogue/kinds/design.js';
 import { RELEASES } from './releases.js';
 
 test('the properties that released kinds have got since are listed as added', async () => {

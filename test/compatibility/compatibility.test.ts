@@ -2,9 +2,9 @@ import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
-import { readRunFile } from '../../src/report/index.js';
-import { workspace } from '../cli/run.js';
-import { withoutThreads } from '../optimize/threads.js';
+import { readRunFile } from '../../src/features/report/index.js';
+import { workspace } from '../hosts/cli/run.js';
+import { withoutThreads } from '../features/optimize/threads.js';
 import { RELEASES, type Surface } from './releases.js';
 import { exitCodesOf, EXPORT_TARGETS, fieldsOf, optionsOf, OUTPUTS } from './surface.mjs';
 

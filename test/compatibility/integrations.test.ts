@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import * as library from '../../src/library/index.js';
-import { workspace } from '../cli/run.js';
+import * as library from '../../src/hosts/library/index.js';
+import { workspace } from '../hosts/cli/run.js';
 import { build, SHORT_CLI } from '../support/built.js';
 import { RELEASES } from './releases.js';
 import { actionInputs, librarySurface, mcpSurface, type McpSurface, type SchemaField } from './surface.mjs';

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { LINK_PREFIX, readLink, writeLink, type LinkedDesign } from '../../src/report/design-link.js';
+import { LINK_PREFIX, readLink, writeLink, type LinkedDesign } from '../../src/features/report/design-link.js';
 
 const FOLDER = path.join(import.meta.dirname, 'links');
 const RECORDS = readdirSync(FOLDER).flatMap(

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { solveArchitecture } from '../../src/analysis/index.js';
-import { checkArchitecture } from '../../src/checks/index.js';
+import { checkArchitecture } from '../../src/features/checks/index.js';
 import { read } from '../language/reading.js';
 import { runs } from '../support/campaign.js';
 import { designWithNames, NEW_WORDS } from './own-names.js';

@@ -1,5 +1,5 @@
-import { Drawing } from '../simulation/drawing.js';
-import { randomDesign } from '../simulation/random-design.js';
+import { Drawing } from '../accuracy/engines/drawing.js';
+import { randomDesign } from '../accuracy/engines/random-design.js';
 
 /** Words that Arch has got since its first release. Older designs may use them as names. */
 export const NEW_WORDS = [

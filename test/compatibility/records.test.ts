@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Results } from '../../src/modelling/metrics/results.js';
-import { partText, readPart, type Part } from '../../src/optimize/shards/part.js';
-import { workspace } from '../cli/run.js';
+import type { Results } from '../../src/catalogue/contracts/metrics/results.js';
+import { partText, readPart, type Part } from '../../src/features/shards/part.js';
+import { workspace } from '../hosts/cli/run.js';
 import { RELEASES } from './releases.js';
 
 const WITH_RECORDS = RELEASES.filter(({ recorded }) => existsSync(path.join(recorded, 'project/imported.import.json')));

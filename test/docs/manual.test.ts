@@ -2,8 +2,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { RULES } from '../../src/checks/index.js';
-import { manual } from '../../.config/manual.js';
+import { RULES } from '../../src/features/checks/index.js';
+import { manual } from '../../.config/scripts/docs/manual.js';
 import { read } from '../language/reading.js';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));

@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { tutorialSteps } from '../../.config/tutorial-steps.js';
-import { workspace } from '../cli/run.js';
-import { withoutThreads } from '../optimize/threads.js';
+import { tutorialSteps } from '../../.config/scripts/docs/tutorial-steps.js';
+import { workspace } from '../hosts/cli/run.js';
+import { withoutThreads } from '../features/optimize/threads.js';
 import { GIT, needs } from '../support/platform.js';
 
 const AUTHOR = ['-c', 'user.name=Reader', '-c', 'user.email=reader@example.com'];

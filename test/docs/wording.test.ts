@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { standardCatalogue } from '../../language/index.js';
-import { RULES } from '../../src/checks/index.js';
-import { LIBRARY } from '../../src/modelling/generated/library.js';
+import { RULES } from '../../src/features/checks/index.js';
+import { LIBRARY } from '../../src/catalogue/contracts/generated/library.js';
 
 /** Words that hide the subject of a text. A text names the thing first: "Cached values never expire". */
 const OPENING = /^(?:What|Who|Whoever|Whether|Whatever|Nobody|Somebody|Nothing|Of|Those|That of|So many)\b/;

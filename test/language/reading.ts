@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { createArchServices, loadArchitecture, type LoadResult } from '../../language/index.js';
-import { LIBRARY } from '../../src/modelling/generated/library.js';
+import { LIBRARY } from '../../src/catalogue/contracts/generated/library.js';
 import type { Architecture, Component, Finding, Flow, FlowStep, Variant } from '../../src/model/index.js';
 
 /** The language with the standard library, shared by all tests of a file. */

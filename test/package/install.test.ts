@@ -4,9 +4,9 @@ import os from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { ensureBuilt } from '../../.config/fresh.mjs';
-import { ensureNpmPackage, tgz } from '../../.config/package.mjs';
-import { invocation } from '../../.config/processes.mjs';
+import { ensureBuilt } from '../../.config/scripts/fresh.mjs';
+import { ensureNpmPackage, tgz } from '../../.config/scripts/release/package.mjs';
+import { invocation } from '../../.config/scripts/processes.mjs';
 
 // Installs the package in an empty project outside the checkout and uses it there. `npm run verify:git-install` does the same with a git URL.
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { run } from '../../.config/say.mjs';
+import { run } from '../../.config/scripts/say.mjs';
 import { build } from '../support/built.js';
 import { ROOT } from '../support/bundle.js';
 import { isCampaign } from '../support/campaign.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nodeImports } from '../../.config/browser-programs.mjs';
+import { nodeImports } from '../../.config/scripts/build/browser-programs.mjs';
 
 test('the build names each module of Node that a program for browsers reaches', () => {
   const inputs = {

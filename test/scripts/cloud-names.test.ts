@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cloudNames } from '../../.config/cloud-names.js';
+import { cloudNames } from '../../.config/scripts/test/cloud-names.js';
 
 test.each([
   ["engine === 'sqs'", 'sqs'],

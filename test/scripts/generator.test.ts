@@ -1,8 +1,8 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { runIfOutdated } from '../../.config/generator.mjs';
-import { workspace } from '../cli/run.js';
+import { runIfOutdated } from '../../.config/scripts/generate/generator.mjs';
+import { workspace } from '../hosts/cli/run.js';
 
 test('a generator runs again after a change to what it imports, reads, lists, misses or writes, and only then', async () => {
   const { cwd } = workspace({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { logoNotice } from '../../.config/logos.mjs';
+import { logoNotice } from '../../.config/scripts/generate/logos.mjs';
 
 test('the notice of a logo has only the licence that Simple Icons states, and its brand guidelines', () => {
   const notice = logoNotice();

@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { checkNode } from '../../.config/fresh.mjs';
-import { root, run } from '../../.config/say.mjs';
-import { sourceText } from '../../.config/source-text.js';
-import { countVitest, summaryOf } from '../../.config/test-counts.mjs';
+import { checkNode } from '../../.config/scripts/fresh.mjs';
+import { root, run } from '../../.config/scripts/say.mjs';
+import { sourceText } from '../../.config/scripts/generate/source-text.js';
+import { countVitest, summaryOf } from '../../.config/scripts/test/test-counts.mjs';
 import manifest from '../../package.json' with { type: 'json' };
-import { workspace } from '../cli/run.js';
+import { workspace } from '../hosts/cli/run.js';
 import { GIT, needs } from '../support/platform.js';
 
 test('a program gets arguments with spaces and signs of the shell unchanged', async () => {

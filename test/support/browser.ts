@@ -1,5 +1,5 @@
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
-import { findPageBrowser, NO_BROWSER, TEST_BROWSER_ARGUMENTS } from '../../.config/host/browser.mjs';
+import { findPageBrowser, NO_BROWSER, TEST_BROWSER_ARGUMENTS } from '../../.config/scripts/vscode/browser.mjs';
 
 let browser: Browser | undefined;
 

@@ -1,9 +1,9 @@
 import { mkdirSync, rmdirSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { needsBuild } from '../../.config/build.mjs';
-import { ensureBuilt } from '../../.config/fresh.mjs';
-import { LATE_OPTIMISATION } from '../../.config/test-workers.js';
+import { needsBuild } from '../../.config/scripts/build/build.mjs';
+import { ensureBuilt } from '../../.config/scripts/fresh.mjs';
+import { LATE_OPTIMISATION } from '../../.config/scripts/test/test-workers.js';
 import { ROOT } from './bundle.js';
 
 /** The programs as they are shipped. Call `build` first. */

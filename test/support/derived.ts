@@ -1,11 +1,11 @@
 import path from 'node:path';
 import { afterAll, afterEach, expect } from 'vitest';
-import { DERIVATIONS, WITHOUT_FIGURES } from '../kinds/derivations.js';
-import { measuredKinds } from '../kinds/measured-kinds.js';
+import { DERIVATIONS, WITHOUT_FIGURES } from '../catalogue/kinds/derivations.js';
+import { measuredKinds } from '../catalogue/kinds/measured-kinds.js';
 
 // A test that is listed as the derivation of a kind must read a metric of a component of that kind. This check fails in the file that lists
 // the test.
-const KINDS = path.resolve(import.meta.dirname, '../kinds');
+const KINDS = path.resolve(import.meta.dirname, '../catalogue/kinds');
 const claims = Object.entries(DERIVATIONS)
   .filter(([kind]) => !WITHOUT_FIGURES.includes(kind))
   .flatMap(([kind, derivations]) =>

@@ -2,8 +2,8 @@
 import { resultsOf } from '../../src/analysis/metrics/results-of.js';
 import { prepareRun } from '../../src/analysis/simulate.js';
 import type { Architecture } from '../../src/model/index.js';
-import type { Results } from '../../src/modelling/metrics/results.js';
-import { simulate } from '../../src/simulator/index.js';
+import type { Results } from '../../src/catalogue/contracts/metrics/results.js';
+import { simulate } from '../../src/queueing/simulator/index.js';
 
 /** A design whose flow asks 200 shards `queries` times. The solver declines it for 300. */
 export function fanOut(queries: number): string {

@@ -1,6 +1,6 @@
 import type { Architecture } from '../../model/index.js';
-import { originalOf } from '../../modelling/call-graph.js';
-import type { CallerIdentities } from '../../modelling/caller-identities.js';
+import { originalOf } from '../../catalogue/contracts/call-graph.js';
+import type { CallerIdentities } from '../../catalogue/contracts/caller-identities.js';
 import { pinOf, routerCallers } from './pinning.js';
 import { clientOf, clientsOf, headcountOf } from './senders.js';
 

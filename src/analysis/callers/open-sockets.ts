@@ -1,10 +1,10 @@
 // Long-lived connections, counted against the limits of the balancers and servers that hold them.
 import { groupBy } from '../../base/index.js';
 import { isKind, property, type Architecture, type CallStep, type Component, type Flow } from '../../model/index.js';
-import { callsIn } from '../../modelling/call-graph.js';
+import { callsIn } from '../../catalogue/contracts/call-graph.js';
 import { connectionsOf, declaresConnections, headcountOf, parentOf } from './senders.js';
-import { selector } from '../../modelling/selector.js';
-import { componentAt } from '../../modelling/view.js';
+import { selector } from '../../catalogue/contracts/selector.js';
+import { componentAt } from '../../catalogue/contracts/view.js';
 import { forwardingOf, originsOf } from '../forwarding.js';
 
 /** The connections of one holder at one component on their way. Flows with the same way share them. */

@@ -1,13 +1,13 @@
 // The callers that a load balancer keeps on one replica: by their address, by a cookie, or by their connection.
 import { groupBy } from '../../base/index.js';
 import type { Architecture, CallStep } from '../../model/index.js';
-import type { Pin, Router } from '../../network/index.js';
-import { layerOf } from '../../kinds/edge/load_balancer/settings.js';
-import type { View } from '../../modelling/behaviour.js';
-import { callsIn } from '../../modelling/call-graph.js';
+import type { Pin, Router } from '../../queueing/network/index.js';
+import { layerOf } from '../../catalogue/kinds/edge/load_balancer/settings.js';
+import type { View } from '../../catalogue/contracts/behaviour.js';
+import { callsIn } from '../../catalogue/contracts/call-graph.js';
 import { addressOf, clientOf, connectionsOf, headcountOf, parentOf, type HeldConnections } from './senders.js';
-import { selector } from '../../modelling/selector.js';
-import { viewAt } from '../../modelling/view.js';
+import { selector } from '../../catalogue/contracts/selector.js';
+import { viewAt } from '../../catalogue/contracts/view.js';
 
 /** Number of addresses above which a hash spreads one caller like all others. */
 const FEW_ADDRESSES = 1000;

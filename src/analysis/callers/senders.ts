@@ -1,11 +1,11 @@
 // The identity of callers: the client, the address and the long-lived connection behind each call of a flow.
 import { isKind, type Architecture, type CallStep, type Component, type FlowStep } from '../../model/index.js';
-import type { Call } from '../../network/index.js';
-import { layerOf, redundancyOf } from '../../kinds/edge/load_balancer/settings.js';
-import { callsByCallee, callsOf } from '../../modelling/call-graph.js';
-import { selector } from '../../modelling/selector.js';
-import { hasTrait } from '../../modelling/traits.js';
-import { componentAt, viewOf } from '../../modelling/view.js';
+import type { Call } from '../../queueing/network/index.js';
+import { layerOf, redundancyOf } from '../../catalogue/kinds/edge/load_balancer/settings.js';
+import { callsByCallee, callsOf } from '../../catalogue/contracts/call-graph.js';
+import { selector } from '../../catalogue/contracts/selector.js';
+import { hasTrait } from '../../catalogue/contracts/traits.js';
+import { componentAt, viewOf } from '../../catalogue/contracts/view.js';
 
 /** Protocols that send all calls of a process over one connection (RFC 9113, section 9.1; RFC 9114, section 3.3). */
 const MULTIPLEXED = /^(?:grpcs?|h2c?|h3|http\/?[23](?:\.0)?|quic)$/i;

@@ -1,14 +1,14 @@
 // The effects of long-lived connections on the network and on the metrics: a caller without a connection gets no answer.
 import type { Architecture, CallStep, Component, Scenario } from '../../model/index.js';
-import type { Disruption, Effect, Estimate, Experiment, Step } from '../../network/index.js';
-import type { NetworkBuilder } from '../../modelling/behaviour.js';
-import { callsOf, originalOf } from '../../modelling/call-graph.js';
-import type { CompiledDesign } from '../../modelling/compiled-design.js';
-import { derive } from '../../modelling/metrics/estimate.js';
-import { MAIN } from '../../modelling/primitives/server.js';
-import { SOURCE } from '../../modelling/primitives/traffic-source.js';
-import { durationOf } from '../../modelling/scenarios/duration.js';
-import { componentAt } from '../../modelling/view.js';
+import type { Disruption, Effect, Estimate, Experiment, Step } from '../../queueing/network/index.js';
+import type { NetworkBuilder } from '../../catalogue/contracts/behaviour.js';
+import { callsOf, originalOf } from '../../catalogue/contracts/call-graph.js';
+import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
+import { derive } from '../../catalogue/contracts/metrics/estimate.js';
+import { MAIN } from '../../catalogue/contracts/primitives/server.js';
+import { SOURCE } from '../../catalogue/contracts/primitives/traffic-source.js';
+import { durationOf } from '../../catalogue/contracts/scenarios/duration.js';
+import { componentAt } from '../../catalogue/contracts/view.js';
 import { socketLimitOf, socketsOf, socketsUnder, type Sockets } from './open-sockets.js';
 import { connectionsOf, declaresConnections } from './senders.js';
 

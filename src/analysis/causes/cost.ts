@@ -1,7 +1,7 @@
 import { groupBy } from '../../base/index.js';
-import { largestCosts } from '../../modelling/metrics/cost-items.js';
-import type { Results } from '../../modelling/metrics/results.js';
-import type { VerdictCause } from '../../modelling/scenarios/cause.js';
+import { largestCosts } from '../../catalogue/contracts/metrics/cost-items.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import type { VerdictCause } from '../../catalogue/contracts/scenarios/cause.js';
 
 /** Least share of an item that is named after the first one. */
 const NOTABLE = 0.1;

@@ -1,8 +1,8 @@
 // Traces the failures of requests to the limit or the fault at which they arise.
 import { groupBy } from '../../base/index.js';
 import { property, type Expectation } from '../../model/index.js';
-import type { Failure, VerdictCause } from '../../modelling/scenarios/cause.js';
-import { CAUSES, handlingTime, type Call, type Cause, type Step } from '../../network/index.js';
+import type { Failure, VerdictCause } from '../../catalogue/contracts/scenarios/cause.js';
+import { CAUSES, handlingTime, type Call, type Cause, type Step } from '../../queueing/network/index.js';
 import { awaitedSteps, componentOf, faultAt, hitRatioIn, largest, requestsOf, type Observation } from './observation.js';
 import { bottleneckOf, poolResource, slowestIn, stationResource } from './resources.js';
 

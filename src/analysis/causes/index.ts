@@ -1,11 +1,11 @@
 // The cause of a failing expectation, from the measurements that gave its verdict. This needs no further run.
 import { systemAt, type Expectation } from '../../model/index.js';
-import type { CompiledDesign } from '../../modelling/compiled-design.js';
-import type { ExpectationResult, Fault, Results } from '../../modelling/metrics/results.js';
-import { causeText } from '../../modelling/scenarios/cause-text.js';
-import type { VerdictCause } from '../../modelling/scenarios/cause.js';
-import { metricOf } from '../../modelling/scenarios/expectations.js';
-import { atDailyPeak, type Experiment, type Measurements } from '../../network/index.js';
+import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
+import type { ExpectationResult, Fault, Results } from '../../catalogue/contracts/metrics/results.js';
+import { causeText } from '../../catalogue/contracts/scenarios/cause-text.js';
+import type { VerdictCause } from '../../catalogue/contracts/scenarios/cause.js';
+import { metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
+import { atDailyPeak, type Experiment, type Measurements } from '../../queueing/network/index.js';
 import { offeredLoad } from '../metrics/offered-load.js';
 import { isUtilisation } from '../metrics/simulated.js';
 import { costCause, idleCause } from './cost.js';

@@ -1,11 +1,11 @@
 // The cause of a latency, from the critical paths of the requests in a short traced simulation.
 import { groupBy } from '../../base/index.js';
 import { systemAt, type Architecture, type CallStep, type Expectation, type Span } from '../../model/index.js';
-import type { ExpectationResult, Results } from '../../modelling/metrics/results.js';
-import type { Delay, Resource, VerdictCause } from '../../modelling/scenarios/cause.js';
-import { cancellable, planOf, Simulation, startSimulation } from '../../simulator/index.js';
-import type { OnRequest, TaskRecord } from '../../simulator/tracing/task-record.js';
-import { tracingEngines } from '../../simulator/tracing/tracing-kernel.js';
+import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { Delay, Resource, VerdictCause } from '../../catalogue/contracts/scenarios/cause.js';
+import { cancellable, planOf, Simulation, startSimulation } from '../../queueing/simulator/index.js';
+import type { OnRequest, TaskRecord } from '../../queueing/simulator/tracing/task-record.js';
+import { tracingEngines } from '../../queueing/simulator/tracing/tracing-kernel.js';
 import type { LatencyPart, LatencySplit } from '../explain/explanation.js';
 import { FlowLatencies } from '../explain/flow-latencies.js';
 import { shortened } from '../explain/index.js';

@@ -1,8 +1,8 @@
 // The causes of a utilisation, a consumer lag and a hit ratio.
-import type { Figures } from '../../modelling/metrics/results.js';
-import { groupRole, LOG } from '../../modelling/primitives/log-roles.js';
-import type { Resource, VerdictCause } from '../../modelling/scenarios/cause.js';
-import { demandOf, type Step } from '../../network/index.js';
+import type { Figures } from '../../catalogue/contracts/metrics/results.js';
+import { groupRole, LOG } from '../../catalogue/contracts/primitives/log-roles.js';
+import type { Resource, VerdictCause } from '../../catalogue/contracts/scenarios/cause.js';
+import { demandOf, type Step } from '../../queueing/network/index.js';
 import { calleesOf } from './errors.js';
 import { faultAt, hitRatioIn, largest, stepsWhere, type Observation } from './observation.js';
 import { bottleneckOf, HOT, isOverloaded, slowestIn, stationResource } from './resources.js';

@@ -1,7 +1,15 @@
 import { systemAt, type Expectation } from '../../model/index.js';
-import type { CompiledDesign } from '../../modelling/compiled-design.js';
-import type { Fault } from '../../modelling/metrics/results.js';
-import { children, type Call, type Effect, type Experiment, type Measurements, type Step, type Visits } from '../../network/index.js';
+import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
+import type { Fault } from '../../catalogue/contracts/metrics/results.js';
+import {
+  children,
+  type Call,
+  type Effect,
+  type Experiment,
+  type Measurements,
+  type Step,
+  type Visits,
+} from '../../queueing/network/index.js';
 
 /** The run that an expectation has failed in. */
 export interface Observation {

@@ -1,6 +1,6 @@
 // The load of queues, pools and locks.
-import type { Resource } from '../../modelling/scenarios/cause.js';
-import { handlingTime, mean, poolSizeAt, type Call, type Step } from '../../network/index.js';
+import type { Resource } from '../../catalogue/contracts/scenarios/cause.js';
+import { handlingTime, mean, poolSizeAt, type Call, type Step } from '../../queueing/network/index.js';
 import { awaitedSteps, componentOf, hitRatioIn, largest, stepsWhere, type Observation, type Weighted } from './observation.js';
 
 /** Utilisation from which a resource counts as overloaded. A simulation that starts empty stays a little below 1. */

@@ -1,8 +1,8 @@
 // The branches, repetitions and cache misses that lead a flow to a call.
 import { isKind, type Architecture, type CallStep, type FlowStep } from '../../model/index.js';
-import type { Figures } from '../../modelling/metrics/results.js';
-import type { Route } from '../../modelling/scenarios/cause.js';
-import { componentAt } from '../../modelling/view.js';
+import type { Figures } from '../../catalogue/contracts/metrics/results.js';
+import type { Route } from '../../catalogue/contracts/scenarios/cause.js';
+import { componentAt } from '../../catalogue/contracts/view.js';
 
 /** The route to the first call that passes a test, from the last of the components `below`. Undefined for one plain call. */
 export function routeTo(

@@ -1,13 +1,13 @@
 // The causes of a replication lag, a recovery point and a use of storage.
-import { ageOf } from '../../kinds/recovery/data-copies.js';
-import { copiesOf } from '../../kinds/recovery/planned-recovery.js';
+import { ageOf } from '../../catalogue/kinds/recovery/data-copies.js';
+import { copiesOf } from '../../catalogue/kinds/recovery/planned-recovery.js';
 import { property } from '../../model/index.js';
-import { datasetOf } from '../../modelling/declarations.js';
-import type { Results } from '../../modelling/metrics/results.js';
-import { datasetSize } from '../../modelling/metrics/storage-use.js';
-import { COPY } from '../../modelling/primitives/leader-replication.js';
-import type { VerdictCause } from '../../modelling/scenarios/cause.js';
-import { componentAt, viewAt, viewsOf } from '../../modelling/view.js';
+import { datasetOf } from '../../catalogue/contracts/declarations.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { datasetSize } from '../../catalogue/contracts/metrics/storage-use.js';
+import { COPY } from '../../catalogue/contracts/primitives/leader-replication.js';
+import type { VerdictCause } from '../../catalogue/contracts/scenarios/cause.js';
+import { componentAt, viewAt, viewsOf } from '../../catalogue/contracts/view.js';
 import { faultAt, largest, type Observation } from './observation.js';
 import { isOverloaded, stationResource } from './resources.js';
 

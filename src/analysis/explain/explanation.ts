@@ -1,5 +1,5 @@
 import type { Span } from '../../model/index.js';
-import type { Cause } from '../../network/index.js';
+import type { Cause } from '../../queueing/network/index.js';
 
 /** The four uses of a request's time. */
 export const TIME_KINDS = ['network', 'waiting', 'work', 'retries'] as const;

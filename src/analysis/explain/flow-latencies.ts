@@ -1,5 +1,5 @@
 import type { Span } from '../../model/index.js';
-import type { TaskRecord } from '../../simulator/tracing/task-record.js';
+import type { TaskRecord } from '../../queueing/simulator/tracing/task-record.js';
 import { walkCriticalPath } from './critical-path.js';
 import type { FlowExplanation, LatencyPart, LatencySplit, TimeUse } from './explanation.js';
 import type { LocatedUse, Scope, TimeUses } from './time-uses.js';

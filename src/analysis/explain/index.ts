@@ -1,8 +1,8 @@
 import type { Architecture, CallStep } from '../../model/index.js';
-import type { Experiment, Network } from '../../network/index.js';
-import { planOf, Simulation, startSimulation, type SimulationOptions } from '../../simulator/index.js';
-import type { OnRequest } from '../../simulator/tracing/task-record.js';
-import { tracingEngines } from '../../simulator/tracing/tracing-kernel.js';
+import type { Experiment, Network } from '../../queueing/network/index.js';
+import { planOf, Simulation, startSimulation, type SimulationOptions } from '../../queueing/simulator/index.js';
+import type { OnRequest } from '../../queueing/simulator/tracing/task-record.js';
+import { tracingEngines } from '../../queueing/simulator/tracing/tracing-kernel.js';
 import { noScenarioError, prepareRun, type SimulationSettings } from '../simulate.js';
 import type { Explanation, FlowExplanation } from './explanation.js';
 import { FlowLatencies } from './flow-latencies.js';

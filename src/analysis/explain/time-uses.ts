@@ -1,8 +1,8 @@
 import type { CallStep, Span } from '../../model/index.js';
-import type { Call } from '../../network/index.js';
-import type { CompiledDesign } from '../../modelling/compiled-design.js';
-import { ownerRole } from '../../modelling/primitives/network-builder.js';
-import type { TaskState } from '../../simulator/tracing/task-record.js';
+import type { Call } from '../../queueing/network/index.js';
+import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
+import { ownerRole } from '../../catalogue/contracts/primitives/network-builder.js';
+import type { TaskState } from '../../queueing/simulator/tracing/task-record.js';
 import { ACTIVITIES, type Activity, type TimeUse } from './explanation.js';
 
 /** A state of a task, or a try that failed. The index of a try is its call. */

@@ -1,5 +1,5 @@
-import { CAUSES } from '../../network/index.js';
-import type { TaskRecord } from '../../simulator/tracing/task-record.js';
+import { CAUSES } from '../../queueing/network/index.js';
+import type { TaskRecord } from '../../queueing/simulator/tracing/task-record.js';
 import type { Trace, TraceSegment, TraceSpan } from './explanation.js';
 import type { Scope, TimeUses } from './time-uses.js';
 

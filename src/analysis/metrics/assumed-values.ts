@@ -1,7 +1,7 @@
 // Takes the verdict from an expectation that rests on an assumption.
 import type { Architecture, Expectation } from '../../model/index.js';
-import { assumptionsBehind, assumptionsText, limitOf } from '../../modelling/assumptions.js';
-import type { ExpectationResult } from '../../modelling/metrics/results.js';
+import { assumptionsBehind, assumptionsText, limitOf } from '../../catalogue/contracts/assumptions.js';
+import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
 
 /** The result of an expectation, which neither holds nor fails with an assumed limit or an assumed value behind its metric. */
 export function withAssumedValues(result: ExpectationResult, expectation: Expectation, architecture: Architecture): ExpectationResult {

@@ -1,11 +1,11 @@
 import { isKind, property, type Component } from '../../model/index.js';
-import type { Demand } from '../../network/index.js';
-import type { CompiledDesign } from '../../modelling/compiled-design.js';
-import { replicationOf } from '../../kinds/registry.js';
-import type { Leader } from '../../modelling/primitives/leader-replication.js';
-import { atLeast } from '../../modelling/metrics/k-of-n.js';
+import type { Demand } from '../../queueing/network/index.js';
+import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
+import { replicationOf } from '../../catalogue/kinds/registry.js';
+import type { Leader } from '../../catalogue/contracts/primitives/leader-replication.js';
+import { atLeast } from '../../catalogue/contracts/metrics/k-of-n.js';
 import { machinesOf } from '../machines.js';
-import { viewOf } from '../../modelling/view.js';
+import { viewOf } from '../../catalogue/contracts/view.js';
 
 /** The compiled design and its offered load. */
 interface OfferedLoad {

@@ -1,10 +1,10 @@
 import { memoiseByObject } from '../../base/index.js';
 import { copyTable, table, type Architecture, type MetricDeclaration } from '../../model/index.js';
-import type { CallMeasure, Estimate } from '../../network/index.js';
-import { unknown, errorRatio, type Estimates } from '../../modelling/metrics/estimate.js';
-import { NOT_MEASURED } from '../../modelling/metrics/missing-notes.js';
-import { metricValue, kindNamed, UNIT_OF } from '../../modelling/metrics/units.js';
-import type { MetricValue, Metrics } from '../../modelling/metrics/results.js';
+import type { CallMeasure, Estimate } from '../../queueing/network/index.js';
+import { unknown, errorRatio, type Estimates } from '../../catalogue/contracts/metrics/estimate.js';
+import { NOT_MEASURED } from '../../catalogue/contracts/metrics/missing-notes.js';
+import { metricValue, kindNamed, UNIT_OF } from '../../catalogue/contracts/metrics/units.js';
+import type { MetricValue, Metrics } from '../../catalogue/contracts/metrics/results.js';
 
 const NOT_CALLED = unknown('no flow calls it');
 

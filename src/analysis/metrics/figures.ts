@@ -1,5 +1,5 @@
 import { table } from '../../model/index.js';
-import type { Figures, MetricValue, Metrics } from '../../modelling/metrics/results.js';
+import type { Figures, MetricValue, Metrics } from '../../catalogue/contracts/metrics/results.js';
 
 type Test = (name: string, metric: MetricValue) => boolean;
 

@@ -2,9 +2,9 @@
 // squares. A simulated value gets the same changes.
 import { memoiseByObject } from '../../base/index.js';
 import type { Architecture } from '../../model/index.js';
-import { alternativesIn, withValues, type NewValue } from '../../modelling/fitted-values.js';
-import type { FitRange, MetricValue, Results } from '../../modelling/metrics/results.js';
-import type { Experiment } from '../../network/index.js';
+import { alternativesIn, withValues, type NewValue } from '../../catalogue/contracts/fitted-values.js';
+import type { FitRange, MetricValue, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { Experiment } from '../../queueing/network/index.js';
 
 type Solve = (design: Architecture, experiment: Experiment) => Results;
 type Load = Experiment['load'];

@@ -1,8 +1,8 @@
 // Carries the uncertainty of fitted values into metrics and verdicts.
 import { formatQuantity, table, type Architecture, type Component, type Expectation } from '../../model/index.js';
-import { callsIn } from '../../modelling/call-graph.js';
-import type { ExpectationResult, Metrics, Results } from '../../modelling/metrics/results.js';
-import { holds, isNearLimit, metricOf } from '../../modelling/scenarios/expectations.js';
+import { callsIn } from '../../catalogue/contracts/call-graph.js';
+import type { ExpectationResult, Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
+import { holds, isNearLimit, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
 import { MAX_ALTERNATIVES, type FitRanges } from './fit-ranges.js';
 
 const PARTIAL = 'it holds only in a part of its range';

@@ -1,9 +1,9 @@
 // Names, in a verdict, the stated values that its metric ignores.
 import { systemAt, type Architecture, type Expectation } from '../../model/index.js';
-import { callGraph, callsIn } from '../../modelling/call-graph.js';
-import { ignoredText, type MetricGroup } from '../../modelling/ignored-value.js';
-import type { ExpectationResult } from '../../modelling/metrics/results.js';
-import { selector } from '../../modelling/selector.js';
+import { callGraph, callsIn } from '../../catalogue/contracts/call-graph.js';
+import { ignoredText, type MetricGroup } from '../../catalogue/contracts/ignored-value.js';
+import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
+import { selector } from '../../catalogue/contracts/selector.js';
 import { ignoredValuesAt } from '../ignored-options.js';
 
 const GROUPS: readonly (readonly [RegExp, MetricGroup])[] = [

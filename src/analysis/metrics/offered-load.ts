@@ -1,5 +1,5 @@
-import type { CompiledDesign } from '../../modelling/compiled-design.js';
-import { sourceRates, visits, type Experiment, type Measurements, type Visits } from '../../network/index.js';
+import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
+import { sourceRates, visits, type Experiment, type Measurements, type Visits } from '../../queueing/network/index.js';
 
 /** The rate of each source, and the offered load with the measured hit ratios. */
 export function offeredLoad(

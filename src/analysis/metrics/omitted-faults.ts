@@ -1,7 +1,7 @@
 // Takes the verdict from an expectation that a fault could affect which the run has not simulated.
 import type { Expectation } from '../../model/index.js';
-import type { ExpectationResult, Results } from '../../modelling/metrics/results.js';
-import { omissionsFor } from '../../modelling/scenarios/omissions.js';
+import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
+import { omissionsFor } from '../../catalogue/contracts/scenarios/omissions.js';
 
 /** Metrics that a fault lowers. It raises the others. */
 const LOWERED = /^(?:availability|apdex|throughput|(?:byte_)?hit_ratio|offload|capacity|days_to_full|tolerated_losses)$/;

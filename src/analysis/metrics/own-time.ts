@@ -1,5 +1,5 @@
 import { groupBy } from '../../base/index.js';
-import { ownerRole } from '../../modelling/primitives/network-builder.js';
+import { ownerRole } from '../../catalogue/contracts/primitives/network-builder.js';
 import type { Run } from './component.js';
 
 /**

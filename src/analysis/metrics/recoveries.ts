@@ -1,7 +1,7 @@
 import { table, type Period, type Scenario } from '../../model/index.js';
-import type { Metrics, Results } from '../../modelling/metrics/results.js';
-import { metricValue } from '../../modelling/metrics/units.js';
-import { APDEX_THRESHOLD, type Experiment, type Measurements } from '../../network/index.js';
+import type { Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
+import { metricValue } from '../../catalogue/contracts/metrics/units.js';
+import { APDEX_THRESHOLD, type Experiment, type Measurements } from '../../queueing/network/index.js';
 import type { Compiled } from '../compile.js';
 import { lagCoursesOf } from '../scenarios/consumer-lag.js';
 import { courseOf } from '../scenarios/course.js';

@@ -9,7 +9,7 @@ import {
   type MetricDeclaration,
   type Scenario,
 } from '../../model/index.js';
-import { leftOutField } from '../../modelling/scenarios/left-out.js';
+import { leftOutField } from '../../catalogue/contracts/scenarios/left-out.js';
 import {
   lastingPeak,
   shapesOf,
@@ -18,38 +18,38 @@ import {
   type Experiment,
   type Measurements,
   type Network,
-} from '../../network/index.js';
-import { pricingOf } from '../../clouds/provider.js';
-import { hasMachineType } from '../../kinds/ignored-values.js';
-import { incompleteCost } from '../../modelling/bill.js';
-import type { Charge } from '../../modelling/metrics/results.js';
-import { locationPart } from '../../modelling/primitives/by-location.js';
+} from '../../queueing/network/index.js';
+import { pricingOf } from '../../catalogue/pricing/provider.js';
+import { hasMachineType } from '../../catalogue/kinds/ignored-values.js';
+import { incompleteCost } from '../../catalogue/contracts/bill.js';
+import type { Charge } from '../../catalogue/contracts/metrics/results.js';
+import { locationPart } from '../../catalogue/contracts/primitives/by-location.js';
 import { causeOf, observer, withCause } from '../causes/index.js';
 import { offeredLoad } from './offered-load.js';
 import { compile, type Compiled } from '../compile.js';
-import { locationsOf } from '../../modelling/primitives/network-distance.js';
-import { detectionOf } from '../../kinds/observability/alarms.js';
-import { ComputationCache } from '../../modelling/incremental/computation-cache.js';
-import { compareStrategies } from '../../kinds/recovery/strategies.js';
-import { evaluate } from '../../modelling/scenarios/expectations.js';
+import { locationsOf } from '../../catalogue/contracts/primitives/network-distance.js';
+import { detectionOf } from '../../catalogue/kinds/observability/alarms.js';
+import { ComputationCache } from '../../catalogue/contracts/incremental/computation-cache.js';
+import { compareStrategies } from '../../catalogue/kinds/recovery/strategies.js';
+import { evaluate } from '../../catalogue/contracts/scenarios/expectations.js';
 import { faultsOf, BASELINE } from '../scenarios/experiment.js';
 import { withStories } from '../story/stories.js';
 import { timelineOf } from '../scenarios/timeline.js';
-import { componentAt } from '../../modelling/view.js';
+import { componentAt } from '../../catalogue/contracts/view.js';
 import { componentMetrics, measuredOf, transfersIn, type ComponentMetrics, type Run } from './component.js';
-import { derive, unknown, worst, type Estimates } from '../../modelling/metrics/estimate.js';
+import { derive, unknown, worst, type Estimates } from '../../catalogue/contracts/metrics/estimate.js';
 import { recordEstimates, metricsOf, callEstimates } from './by-name.js';
-import { missingNotes } from '../../modelling/metrics/missing-notes.js';
-import { solve } from '../../solver/index.js';
+import { missingNotes } from '../../catalogue/contracts/metrics/missing-notes.js';
+import { solve } from '../../queueing/solver/index.js';
 import { withSeparatePeaks } from '../separate-peaks.js';
 import { RECOVERY_TIME, withRecoveries } from './recoveries.js';
 import { simulatedMetrics, withLoad, type MetricsAt } from './simulated.js';
-import { kindNamed } from '../../modelling/metrics/units.js';
-import { SCALER } from '../../modelling/primitives/server.js';
+import { kindNamed } from '../../catalogue/contracts/metrics/units.js';
+import { SCALER } from '../../catalogue/contracts/primitives/server.js';
 import { ownTimes } from './own-time.js';
-import type { ComponentFigures, Fault, Metrics, Results } from '../../modelling/metrics/results.js';
+import type { ComponentFigures, Fault, Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
 import { withIgnoredValues } from './ignored-values.js';
-import { withMemberFaults } from '../../modelling/scenarios/system-faults.js';
+import { withMemberFaults } from '../../catalogue/contracts/scenarios/system-faults.js';
 import { systemFigures } from '../systems/metrics.js';
 import { withUnstatedValues } from './unstated-values.js';
 import { fitRangesOf } from './fit-ranges.js';

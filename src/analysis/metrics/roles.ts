@@ -1,5 +1,5 @@
 import { groupBy } from '../../base/index.js';
-import type { CompiledDesign } from '../../modelling/compiled-design.js';
+import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
 
 /** A station of a component with its result. */
 export interface Servers<T> {

@@ -1,9 +1,9 @@
 // The metrics and verdicts of a simulation whose load changes, or of which parts are judged.
 import type { Expectation } from '../../model/index.js';
-import { isAccumulated } from '../../modelling/metrics/accumulated.js';
-import type { ExpectationResult, Results } from '../../modelling/metrics/results.js';
-import { atDailyPeak, shapesOf, type Experiment, type Measurements, type Network, type RunFacts } from '../../network/index.js';
-import { solve } from '../../solver/index.js';
+import { isAccumulated } from '../../catalogue/contracts/metrics/accumulated.js';
+import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
+import { atDailyPeak, shapesOf, type Experiment, type Measurements, type Network, type RunFacts } from '../../queueing/network/index.js';
+import { solve } from '../../queueing/solver/index.js';
 import { onlyMetrics, withMetrics } from './figures.js';
 
 /** Computes the metrics of some measurements, without verdicts. */

@@ -1,6 +1,6 @@
-import { replicationOf } from '../../kinds/registry.js';
+import { replicationOf } from '../../catalogue/kinds/registry.js';
 import type { Architecture } from '../../model/index.js';
-import { componentAt, viewOf } from '../../modelling/view.js';
+import { componentAt, viewOf } from '../../catalogue/contracts/view.js';
 
 /** True when the replication of a store lets a read miss an acknowledged write. A follower acknowledges a write before it applies it. */
 export function mayReadStale(id: string, architecture: Architecture): boolean {

@@ -1,11 +1,11 @@
 // Names, in a verdict, the values of external services that its metric needs and that the design does not state.
-import { outageLengthOf, unstatedOf, type Unstated } from '../../kinds/external/external_service/unstated.js';
-import { exhaustedMetric } from '../../kinds/messaging/message_queue/redelivery.js';
+import { outageLengthOf, unstatedOf, type Unstated } from '../../catalogue/kinds/external/external_service/unstated.js';
+import { exhaustedMetric } from '../../catalogue/kinds/messaging/message_queue/redelivery.js';
 import { systemAt, type Architecture, type Expectation, type FlowStep } from '../../model/index.js';
-import { callsByCallee, callsIn } from '../../modelling/call-graph.js';
-import type { ExpectationResult } from '../../modelling/metrics/results.js';
-import { selector } from '../../modelling/selector.js';
-import { viewsOf } from '../../modelling/view.js';
+import { callsByCallee, callsIn } from '../../catalogue/contracts/call-graph.js';
+import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
+import { selector } from '../../catalogue/contracts/selector.js';
+import { viewsOf } from '../../catalogue/contracts/view.js';
 
 const unstatedValues = selector((architecture) =>
   viewsOf(architecture, 'external_service').flatMap((service) => unstatedOf(service, architecture)),

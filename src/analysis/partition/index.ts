@@ -1,11 +1,11 @@
 import { formatQuantity, type Architecture, type Component } from '../../model/index.js';
-import { mean, type Measurements, type Timeline } from '../../network/index.js';
-import { simulate } from '../../simulator/index.js';
+import { mean, type Measurements, type Timeline } from '../../queueing/network/index.js';
+import { simulate } from '../../queueing/simulator/index.js';
 import { OPERATIONS } from './messages.js';
 import { withoutPartition, scheduleOf, isReplaced, nearSide, partition, RATE, storeNetwork, type PartitionSchedule } from './network.js';
-import type { CachedCopy, LeaderBased, Protocol } from '../../modelling/replication-protocol.js';
-import { replicationOf } from '../../kinds/registry.js';
-import { viewOf } from '../../modelling/view.js';
+import type { CachedCopy, LeaderBased, Protocol } from '../../catalogue/contracts/replication-protocol.js';
+import { replicationOf } from '../../catalogue/kinds/registry.js';
+import { viewOf } from '../../catalogue/contracts/view.js';
 
 /** The behaviour of a store during a network partition between its machines, and its CAP and PACELC class. */
 export interface PartitionOutcome {

@@ -1,6 +1,6 @@
-import type { Distribution, Step } from '../../network/index.js';
-import { delay, sequence } from '../../modelling/primitives/steps.js';
-import { CROSS_ZONE_RTT } from '../../network/geography.js';
+import type { Distribution, Step } from '../../queueing/network/index.js';
+import { delay, sequence } from '../../catalogue/contracts/primitives/steps.js';
+import { CROSS_ZONE_RTT } from '../../queueing/network/geography.js';
 
 /** The sides of a partition. The near side has the first leader, or the copy of a store. */
 export type Side = 'near' | 'far';

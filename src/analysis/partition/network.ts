@@ -1,8 +1,8 @@
-import type { Disruption, Effect, Network, ReplicaSet, Station, Step } from '../../network/index.js';
-import { sequence, spawn } from '../../modelling/primitives/steps.js';
+import type { Disruption, Effect, Network, ReplicaSet, Station, Step } from '../../queueing/network/index.js';
+import { sequence, spawn } from '../../catalogue/contracts/primitives/steps.js';
 import { copyStore, readCopy, writeCopy } from './replica.js';
 import { client, FIRST_LEADER, member, message, OPERATIONS, TIMEOUT, NEW_LEADER, serve, type Side } from './messages.js';
-import type { LeaderBased, Protocol } from '../../modelling/replication-protocol.js';
+import type { LeaderBased, Protocol } from '../../catalogue/contracts/replication-protocol.js';
 
 /** Requests per second of each operation on each side: some hundred of each during the partition, and hardly a queue. */
 export const RATE = 20;

@@ -1,7 +1,7 @@
-import type { Step, Store } from '../../network/index.js';
-import { NOTHING, sequence, spawn } from '../../modelling/primitives/steps.js';
+import type { Step, Store } from '../../queueing/network/index.js';
+import { NOTHING, sequence, spawn } from '../../catalogue/contracts/primitives/steps.js';
 import { client, member, message, serve, type Side } from './messages.js';
-import type { CachedCopy } from '../../modelling/replication-protocol.js';
+import type { CachedCopy } from '../../catalogue/contracts/replication-protocol.js';
 
 /** The copy is on the near side, its original on the far side. */
 const COPY = 0;

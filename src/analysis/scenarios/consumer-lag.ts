@@ -1,6 +1,6 @@
 // The consumers of the messages of a flow, and the times at which they are behind.
-import { SIGMAS, sum } from '../../modelling/scenarios/error-test.js';
-import { children, largestShare, type Delivery, type Experiment, type Measurements, type Step } from '../../network/index.js';
+import { SIGMAS, sum } from '../../catalogue/contracts/scenarios/error-test.js';
+import { children, largestShare, type Delivery, type Experiment, type Measurements, type Step } from '../../queueing/network/index.js';
 import type { Compiled } from '../compile.js';
 import { offeredLoad } from '../metrics/offered-load.js';
 

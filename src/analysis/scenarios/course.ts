@@ -1,6 +1,6 @@
-import type { Course } from '../../modelling/scenarios/error-test.js';
-import { CAUSES, type Experiment, type Measurements } from '../../network/index.js';
-import { solve } from '../../solver/index.js';
+import type { Course } from '../../catalogue/contracts/scenarios/error-test.js';
+import { CAUSES, type Experiment, type Measurements } from '../../queueing/network/index.js';
+import { solve } from '../../queueing/solver/index.js';
 import type { Compiled } from '../compile.js';
 
 /** The solved flows without the faults of a run. Only a run with failures needs them. */

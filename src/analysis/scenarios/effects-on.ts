@@ -1,5 +1,5 @@
-import type { CompiledDesign } from '../../modelling/compiled-design.js';
-import type { Disruption, Effect } from '../../network/index.js';
+import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
+import type { Disruption, Effect } from '../../queueing/network/index.js';
 
 /** The types of the effects on the machines, the data or the incoming calls of a component. */
 export function effectsOn(id: string, disruptions: readonly Disruption[], compiled: CompiledDesign): Effect['effect'][] {

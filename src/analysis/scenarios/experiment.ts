@@ -8,17 +8,17 @@ import {
   type Period,
   type Scenario,
 } from '../../model/index.js';
-import { shapesOf, type Disruption, type Experiment } from '../../network/index.js';
-import type { CompiledDesign } from '../../modelling/compiled-design.js';
+import { shapesOf, type Disruption, type Experiment } from '../../queueing/network/index.js';
+import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
 import { isUtilisation } from '../metrics/simulated.js';
 import { socketDisruptions } from '../callers/socket-limits.js';
 import { commonFault } from './faults.js';
-import { regionOf } from '../../modelling/primitives/network-distance.js';
-import { behaviourOf } from '../../kinds/registry.js';
-import type { Fault } from '../../modelling/metrics/results.js';
-import { SOURCE } from '../../modelling/primitives/traffic-source.js';
-import { componentAt, viewOf } from '../../modelling/view.js';
-import { memberFaults } from '../../modelling/scenarios/system-faults.js';
+import { regionOf } from '../../catalogue/contracts/primitives/network-distance.js';
+import { behaviourOf } from '../../catalogue/kinds/registry.js';
+import type { Fault } from '../../catalogue/contracts/metrics/results.js';
+import { SOURCE } from '../../catalogue/contracts/primitives/traffic-source.js';
+import { componentAt, viewOf } from '../../catalogue/contracts/view.js';
+import { memberFaults } from '../../catalogue/contracts/scenarios/system-faults.js';
 
 /** The effects of a scenario on the network, and notes about faults without an effect. */
 export interface ScenarioExperiment {

@@ -1,11 +1,11 @@
 import { isKind, systemAt, type Architecture, type CallStep, type Component, type FaultEvent, type Target } from '../../model/index.js';
-import type { Cause, Disruption, Effect } from '../../network/index.js';
-import type { CompiledDesign } from '../../modelling/compiled-design.js';
-import { regionOf } from '../../modelling/primitives/network-distance.js';
-import { callsOf } from '../../modelling/call-graph.js';
-import { replicationTo } from '../../modelling/primitives/remote-copies.js';
-import { disruption, isSpread, MAIN, slow } from '../../modelling/primitives/server.js';
-import { componentAt } from '../../modelling/view.js';
+import type { Cause, Disruption, Effect } from '../../queueing/network/index.js';
+import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
+import { regionOf } from '../../catalogue/contracts/primitives/network-distance.js';
+import { callsOf } from '../../catalogue/contracts/call-graph.js';
+import { replicationTo } from '../../catalogue/contracts/primitives/remote-copies.js';
+import { disruption, isSpread, MAIN, slow } from '../../catalogue/contracts/primitives/server.js';
+import { componentAt } from '../../catalogue/contracts/view.js';
 import { pause, skew, stress } from './resource-faults.js';
 import { entriesOf } from '../systems/boundaries.js';
 

@@ -1,6 +1,6 @@
 import type { Component } from '../../model/index.js';
-import { MAIN } from '../../modelling/primitives/server.js';
-import type { Disruption, Timeline } from '../../network/index.js';
+import { MAIN } from '../../catalogue/contracts/primitives/server.js';
+import type { Disruption, Timeline } from '../../queueing/network/index.js';
 import type { Compiled } from '../compile.js';
 import { machinesOf } from '../machines.js';
 

@@ -1,8 +1,8 @@
 // The outages of a flow in a scenario: from the start of a fault until the flow works as before the first one.
 import type { Period } from '../../model/index.js';
-import { unknown } from '../../modelling/metrics/estimate.js';
-import { errorTest, SIGMAS, sum, type Course } from '../../modelling/scenarios/error-test.js';
-import type { Estimate } from '../../network/index.js';
+import { unknown } from '../../catalogue/contracts/metrics/estimate.js';
+import { errorTest, SIGMAS, sum, type Course } from '../../catalogue/contracts/scenarios/error-test.js';
+import type { Estimate } from '../../queueing/network/index.js';
 import { lagTest, SLOWER, type LagCourse } from './consumer-lag.js';
 
 /** A flow has recovered when it works for these seconds, or for this ratio of a short run, and answers this number of requests. */

@@ -1,12 +1,12 @@
 import { isKind, type Component, type FaultEvent } from '../../model/index.js';
-import type { Disruption, Effect, ReplicaSet } from '../../network/index.js';
-import type { CompiledDesign } from '../../modelling/compiled-design.js';
-import { COPY } from '../../modelling/primitives/leader-replication.js';
-import { disruption } from '../../modelling/primitives/server.js';
-import { behaviourOf } from '../../kinds/registry.js';
-import { viewOf } from '../../modelling/view.js';
-import { engineOf } from '../../kinds/data/cache/engines/index.js';
-import { engineOfComponent } from '../../kinds/engine-registry.js';
+import type { Disruption, Effect, ReplicaSet } from '../../queueing/network/index.js';
+import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
+import { COPY } from '../../catalogue/contracts/primitives/leader-replication.js';
+import { disruption } from '../../catalogue/contracts/primitives/server.js';
+import { behaviourOf } from '../../catalogue/kinds/registry.js';
+import { viewOf } from '../../catalogue/contracts/view.js';
+import { engineOf } from '../../catalogue/kinds/data/cache/engines/index.js';
+import { engineOfComponent } from '../../catalogue/kinds/engine-registry.js';
 
 /**
  * Pauses a component without losing anything: a hanging process, a disk that does not respond (`disk`), or followers that get no writes

@@ -1,7 +1,7 @@
 import { table } from '../../model/index.js';
-import type { Disruption, Timeline } from '../../network/index.js';
+import type { Disruption, Timeline } from '../../queueing/network/index.js';
 import type { Compiled } from '../compile.js';
-import type { Results } from '../../modelling/metrics/results.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { stationsByRole, type Servers } from '../metrics/roles.js';
 import { machinesDown } from './machines-down.js';
 import { trafficSeries } from './traffic-timeline.js';

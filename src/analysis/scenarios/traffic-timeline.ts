@@ -1,6 +1,6 @@
 import type { CallStep } from '../../model/index.js';
-import { ownerRole } from '../../modelling/primitives/network-builder.js';
-import type { TrafficCourse } from '../../network/index.js';
+import { ownerRole } from '../../catalogue/contracts/primitives/network-builder.js';
+import type { TrafficCourse } from '../../queueing/network/index.js';
 import type { Compiled } from '../compile.js';
 
 type Series = readonly (readonly [name: string, values: readonly (number | null)[]])[];

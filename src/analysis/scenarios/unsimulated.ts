@@ -1,10 +1,10 @@
 // Finds the faults of a scenario that a run leaves out, and the subjects that they could affect.
-import { behaviourOf } from '../../kinds/registry.js';
+import { behaviourOf } from '../../catalogue/kinds/registry.js';
 import { isKind, type Architecture, type FaultEvent, type Scenario, type Target } from '../../model/index.js';
-import type { CompiledDesign } from '../../modelling/compiled-design.js';
-import { connectedGroups } from '../../modelling/connected-groups.js';
-import type { Fault, Results } from '../../modelling/metrics/results.js';
-import { componentAt, viewOf } from '../../modelling/view.js';
+import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
+import { connectedGroups } from '../../catalogue/contracts/connected-groups.js';
+import type { Fault, Results } from '../../catalogue/contracts/metrics/results.js';
+import { componentAt, viewOf } from '../../catalogue/contracts/view.js';
 import { effectsOn } from './effects-on.js';
 import { disruptionsOf, faultText } from './experiment.js';
 import { membersOf } from './faults.js';

@@ -1,6 +1,6 @@
 // The reasons why a flow is still down at the end of a run.
-import type { Obstacle, TimedHappening } from '../../modelling/metrics/story.js';
-import { children, type Call, type Disruption, type Effect, type Network, type Step } from '../../network/index.js';
+import type { Obstacle, TimedHappening } from '../../catalogue/contracts/metrics/story.js';
+import { children, type Call, type Disruption, type Effect, type Network, type Step } from '../../queueing/network/index.js';
 import { deliveriesOf, type LagCourse } from '../scenarios/consumer-lag.js';
 import { calmSeconds } from '../scenarios/recovery.js';
 import { added, ratioOf, sumOf, type Observed, type Series, type Window } from './series.js';

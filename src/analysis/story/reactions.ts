@@ -1,7 +1,7 @@
 // The reactions of balancers, databases, autoscalers, breakers and consumer groups in one replication.
 import { groupBy } from '../../base/index.js';
-import type { TimedHappening } from '../../modelling/metrics/story.js';
-import type { FaultRun, Network, Takeover } from '../../network/index.js';
+import type { TimedHappening } from '../../catalogue/contracts/metrics/story.js';
+import type { FaultRun, Network, Takeover } from '../../queueing/network/index.js';
 import { added, endOfStep, sumOf, type Window } from './series.js';
 
 export function reactionsIn(run: FaultRun, network: Network, window: Window): TimedHappening[] {

@@ -1,8 +1,8 @@
 // The series of a replication by component, and their parts.
 import { groupBy } from '../../base/index.js';
-import type { FaultRun } from '../../network/index.js';
-import { ownerRole } from '../../modelling/primitives/network-builder.js';
-import type { Results } from '../../modelling/metrics/results.js';
+import type { FaultRun } from '../../queueing/network/index.js';
+import { ownerRole } from '../../catalogue/contracts/primitives/network-builder.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import type { Compiled } from '../compile.js';
 
 export type Series = readonly number[];

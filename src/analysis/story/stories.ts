@@ -1,12 +1,12 @@
 // Divides a scenario into stories, and merges the events of its replications.
-import { behaviourOf } from '../../kinds/registry.js';
+import { behaviourOf } from '../../catalogue/kinds/registry.js';
 import { groupBy } from '../../base/index.js';
 import type { Scenario } from '../../model/index.js';
-import type { Results } from '../../modelling/metrics/results.js';
-import type { Story, StoryEvent, TimedHappening } from '../../modelling/metrics/story.js';
-import { MAIN } from '../../modelling/primitives/server.js';
-import { viewOf } from '../../modelling/view.js';
-import { APDEX_THRESHOLD, type Disruption, type Experiment, type FaultRun, type Measurements } from '../../network/index.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import type { Story, StoryEvent, TimedHappening } from '../../catalogue/contracts/metrics/story.js';
+import { MAIN } from '../../catalogue/contracts/primitives/server.js';
+import { viewOf } from '../../catalogue/contracts/view.js';
+import { APDEX_THRESHOLD, type Disruption, type Experiment, type FaultRun, type Measurements } from '../../queueing/network/index.js';
 import type { Compiled } from '../compile.js';
 import { lagCoursesOf, lagTest, type LagCourse } from '../scenarios/consumer-lag.js';
 import { courseOf } from '../scenarios/course.js';

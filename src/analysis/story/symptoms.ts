@@ -1,5 +1,5 @@
 // Backlogs, retries and cold caches in the replications. The values before the first fault tell them from chance.
-import type { TimedHappening } from '../../modelling/metrics/story.js';
+import type { TimedHappening } from '../../catalogue/contracts/metrics/story.js';
 import { added, blocksOf, endOfStep, ratioOf, sumOf, type Observed, type Series, type Window } from './series.js';
 
 /** A backlog has this number of requests more than twice the usual maximum. It is gone at the usual maximum, or at half this number. */

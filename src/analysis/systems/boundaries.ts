@@ -1,9 +1,9 @@
-import { behaviourOf } from '../../kinds/registry.js';
+import { behaviourOf } from '../../catalogue/kinds/registry.js';
 import { isKind, type Architecture, type System } from '../../model/index.js';
-import type { CompiledDesign } from '../../modelling/compiled-design.js';
-import { ownerRole } from '../../modelling/primitives/network-builder.js';
-import { componentAt } from '../../modelling/view.js';
-import { boundariesEntered, children, type Boundary, type Network, type Step } from '../../network/index.js';
+import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
+import { ownerRole } from '../../catalogue/contracts/primitives/network-builder.js';
+import { componentAt } from '../../catalogue/contracts/view.js';
+import { boundariesEntered, children, type Boundary, type Network, type Step } from '../../queueing/network/index.js';
 
 type Roles = CompiledDesign['roles'];
 

@@ -1,8 +1,8 @@
 import { ownerOfSystem, table, type Architecture } from '../../model/index.js';
-import { unknown, type Estimates } from '../../modelling/metrics/estimate.js';
-import type { Results, SystemFigures } from '../../modelling/metrics/results.js';
-import { declarationOf } from '../../modelling/metrics/units.js';
-import type { CallMeasure, Estimate, Measurements } from '../../network/index.js';
+import { unknown, type Estimates } from '../../catalogue/contracts/metrics/estimate.js';
+import type { Results, SystemFigures } from '../../catalogue/contracts/metrics/results.js';
+import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
+import type { CallMeasure, Estimate, Measurements } from '../../queueing/network/index.js';
 import { callEstimates, metricsOf, withFallback } from '../metrics/by-name.js';
 
 const NOT_CALLED = unknown('no call enters the system');

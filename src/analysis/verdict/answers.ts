@@ -1,5 +1,5 @@
 // Simulates a subject until its expectations are decided or the budget ends.
-import type { ExpectationResult } from '../../modelling/metrics/results.js';
+import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
 import { judge, type Question } from './judge.js';
 import { runsOf, type Budget, type End, type Run, type Subject } from './runs.js';
 

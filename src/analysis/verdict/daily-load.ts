@@ -1,5 +1,5 @@
 // Daily curves with peaks at different times. An expectation that fails only with all peaks at once needs a run of a whole day.
-import { DAY } from '../../network/index.js';
+import { DAY } from '../../queueing/network/index.js';
 import { hasSeparatePeaks } from '../separate-peaks.js';
 import { answersOf, verdictIn, type Answers } from './answers.js';
 import type { Question } from './judge.js';

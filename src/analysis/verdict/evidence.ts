@@ -1,8 +1,8 @@
 // The statement of one run about one expectation.
 import type { Expectation } from '../../model/index.js';
-import type { MetricValue } from '../../modelling/metrics/results.js';
-import { holds, metricOf } from '../../modelling/scenarios/expectations.js';
-import { longestPeriod } from '../../simulator/index.js';
+import type { MetricValue } from '../../catalogue/contracts/metrics/results.js';
+import { holds, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
+import { longestPeriod } from '../../queueing/simulator/index.js';
 import type { Run } from './runs.js';
 
 /** The reason why a run does not decide an expectation. */

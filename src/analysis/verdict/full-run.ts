@@ -1,5 +1,5 @@
 // The verdicts of a design after a run that the user has asked for.
-import type { ExpectationResult, Results } from '../../modelling/metrics/results.js';
+import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import { withCause } from '../causes/index.js';
 import { answerOf, onlyRepeats } from './judge.js';
 import { needsTraces } from './wanted.js';

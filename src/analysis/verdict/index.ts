@@ -1,9 +1,9 @@
 // The verdicts of expectations. The solver answers where theory holds, and the simulator decides the rest.
 import type { Architecture, Scenario } from '../../model/index.js';
-import type { Results } from '../../modelling/metrics/results.js';
-import { durationOf } from '../../modelling/scenarios/duration.js';
-import { metricOf } from '../../modelling/scenarios/expectations.js';
-import { errorMeasurements } from '../../simulator/index.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { durationOf } from '../../catalogue/contracts/scenarios/duration.js';
+import { metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
+import { errorMeasurements } from '../../queueing/simulator/index.js';
 import { withLatencyCauses } from '../causes/latency.js';
 import { compile } from '../compile.js';
 import { resultsOf } from '../metrics/results-of.js';

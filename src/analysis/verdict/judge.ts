@@ -1,7 +1,7 @@
 // The rules by which a simulation confirms, replaces or overrules the answer of the solver.
 import { formatQuantity, type Expectation } from '../../model/index.js';
-import type { ExpectationResult } from '../../modelling/metrics/results.js';
-import { holds, metricOf } from '../../modelling/scenarios/expectations.js';
+import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
+import { holds, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
 import { withCause, withoutCause } from '../causes/index.js';
 import { evidenceOf, type Evidence, type Gap } from './evidence.js';
 import type { Run } from './runs.js';

@@ -1,6 +1,6 @@
 // The expectations that an edit breaks. An expectation whose own text changes is not compared.
 import type { Architecture } from '../../model/index.js';
-import type { ExpectationResult } from '../../modelling/metrics/results.js';
+import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
 import { verdictsOf } from './index.js';
 import { verdictKey } from './key.js';
 

@@ -1,8 +1,8 @@
 // The simulations behind a verdict: longer and longer runs within a budget of events.
 import type { Scenario } from '../../model/index.js';
-import type { Results } from '../../modelling/metrics/results.js';
-import type { Experiment } from '../../network/index.js';
-import { cancellable, planOf, Simulation, startSimulation, type Plan } from '../../simulator/index.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import type { Experiment } from '../../queueing/network/index.js';
+import { cancellable, planOf, Simulation, startSimulation, type Plan } from '../../queueing/simulator/index.js';
 import type { Compiled } from '../compile.js';
 import { resultsOf } from '../metrics/results-of.js';
 

@@ -1,5 +1,5 @@
 import type { Architecture } from '../../model/index.js';
-import type { Results } from '../../modelling/metrics/results.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { simulateArchitecture, type OnProgress, type SimulationSettings } from '../simulate.js';
 import { plannedEvents, VERDICT_EVENTS, verdictsOf } from './index.js';
 

@@ -1,4 +1,4 @@
-import type { ExpectationResult } from '../../modelling/metrics/results.js';
+import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
 
 /** The expectations that are simulated: none, those that formulas do not settle, or all. */
 export type SimulationMode = 'never' | 'undecided' | 'all';

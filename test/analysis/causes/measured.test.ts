@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { solveArchitecture, verdictsOf } from '../../../src/analysis/index.js';
-import { readResults, runText } from '../../../src/report/index.js';
-import { LoadSearch } from '../../../src/report/scorecard/load-limit.js';
-import { design, findings, solved } from '../../kinds/design.js';
+import { readResults, runText } from '../../../src/features/report/index.js';
+import { LoadSearch } from '../../../src/features/scorecard/load-limit.js';
+import { design, findings, solved } from '../../catalogue/kinds/design.js';
 
 const OVERLOADED = 'users u { rate: 120/s }\napp_server api { replicas: 2  time: 20ms }\nflow f { u -> api }';
 const WRITES = 'users u { rate: 5/s }\nflow f { u -> db: write }\n';

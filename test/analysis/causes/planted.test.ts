@@ -4,8 +4,8 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { withLatencyCauses } from '../../../src/analysis/causes/latency.js';
 import { solveArchitecture, verdictsOf } from '../../../src/analysis/index.js';
-import { causeText } from '../../../src/modelling/scenarios/cause-text.js';
-import { design } from '../../kinds/design.js';
+import { causeText } from '../../../src/catalogue/contracts/scenarios/cause-text.js';
+import { design } from '../../catalogue/kinds/design.js';
 
 const FOLDER = path.join(import.meta.dirname, 'planted');
 const FEW = { events: 20_000 };

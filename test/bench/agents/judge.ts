@@ -1,7 +1,7 @@
 import { simulateArchitecture } from '../../../src/analysis/index.js';
 import type { Architecture, CallOptions, Component, FlowStep } from '../../../src/model/index.js';
-import type { ExpectationResult } from '../../../src/modelling/metrics/results.js';
-import { outcomeText } from '../../../src/report/metric-text.js';
+import type { ExpectationResult } from '../../../src/catalogue/contracts/metrics/results.js';
+import { outcomeText } from '../../../src/features/report/metric-text.js';
 import { CALL_CHOICES, choicesOf, factsOf, load, sourceText, type Task } from './task.js';
 import { callsIn, missingWork, requiredIds, strayTargets, workText } from './work.js';
 

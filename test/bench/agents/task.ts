@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { createArchServices, loadArchitecture } from '../../../language/index.js';
 import type { Architecture, Component, Span, WrittenProperty } from '../../../src/model/index.js';
-import { LIBRARY } from '../../../src/modelling/generated/library.js';
+import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 
 export interface Task {
   /** The file name without `.arch`. */

@@ -1,16 +1,22 @@
-// Fits the coefficients of the solver to seeded simulations of single stations, and writes src/solver/fitted.ts.
+// Fits the coefficients of the solver to seeded simulations of single stations, and writes src/queueing/solver/fitted.ts.
 //   npx tsx test/bench/fit/fit.ts
 // With `--smallest` it only prints the file.
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { squaredVariation, type Distribution, type Estimate, type Measurements, type Network } from '../../../src/network/index.js';
-import { simulate } from '../../../src/simulator/index.js';
-import { twoMomentErrors } from '../../../src/solver/accuracy/two-moments.js';
-import { tailShare } from '../../../src/solver/accuracy/wait-error.js';
-import { solve } from '../../../src/solver/index.js';
-import { solveQueue } from '../../../src/solver/stations/formulas/index.js';
-import { shortestQueueWaits } from '../../../src/solver/stations/formulas/shortest-queue.js';
-import { utilisationOf, type Queue } from '../../../src/solver/stations/queue.js';
+import {
+  squaredVariation,
+  type Distribution,
+  type Estimate,
+  type Measurements,
+  type Network,
+} from '../../../src/queueing/network/index.js';
+import { simulate } from '../../../src/queueing/simulator/index.js';
+import { twoMomentErrors } from '../../../src/queueing/solver/accuracy/two-moments.js';
+import { tailShare } from '../../../src/queueing/solver/accuracy/wait-error.js';
+import { solve } from '../../../src/queueing/solver/index.js';
+import { solveQueue } from '../../../src/queueing/solver/stations/formulas/index.js';
+import { shortestQueueWaits } from '../../../src/queueing/solver/stations/formulas/shortest-queue.js';
+import { utilisationOf, type Queue } from '../../../src/queueing/solver/stations/queue.js';
 import { isSmallest, sized } from '../size.mjs';
 
 /** Simulated requests of each station, over all replications. */
@@ -154,5 +160,5 @@ export const FITTED = {
   maxScv: ${Math.max(...SERVICES.map(squaredVariation))},
 };
 `;
-if (!isSmallest) writeFileSync(path.resolve(import.meta.dirname, '../../../src/solver/fitted.ts'), text);
+if (!isSmallest) writeFileSync(path.resolve(import.meta.dirname, '../../../src/queueing/solver/fitted.ts'), text);
 process.stdout.write(text);

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { standardCatalogue } from '../../../language/index.js';
 import { ANY_KIND, parseEntries } from '../../../language/vocabulary/vocabulary.js';
-import { LIBRARY } from '../../../src/modelling/generated/library.js';
+import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 import { runs } from '../../support/campaign.js';
 import { refusalsOf } from './refusals.js';
 

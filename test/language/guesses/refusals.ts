@@ -1,6 +1,6 @@
 // Follows a design through its quick fixes, and collects every error on the way. A fixed kind reveals the errors in its properties.
 import { applyEdits, compatibleFixes, createArchServices, withArchitecture } from '../../../language/index.js';
-import { LIBRARY } from '../../../src/modelling/generated/library.js';
+import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 import { sourceText } from '../../bench/agents/task.js';
 
 export interface Refusal {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { format } from '../../../language/index.js';
 import { solveArchitecture } from '../../../src/analysis/index.js';
-import { checkArchitecture } from '../../../src/checks/index.js';
+import { checkArchitecture } from '../../../src/features/checks/index.js';
 import type { Architecture, Variant } from '../../../src/model/index.js';
 import { architecture, component, flow, messages, problems, repaired, tree, type Files } from '../reading.js';
 

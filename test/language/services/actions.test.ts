@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { CodeAction } from 'vscode-languageserver';
-import { detailsOf } from '../../../src/server/details.js';
+import { detailsOf } from '../../../src/hosts/language-server/designs/details.js';
 import { editor } from './editor.js';
 
 type Files = string | Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { graphOf } from '../../../src/diagram/index.js';
+import { graphOf } from '../../../src/features/diagram/index.js';
 import { editor } from './editor.js';
 
 const KIND = `kind storefront extends placed {

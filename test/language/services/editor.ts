@@ -6,10 +6,10 @@ import type { ArchLanguageServices } from '../../../language/services/all-servic
 import type { ArchCompletion } from '../../../language/services/completion/completion.js';
 import { createLanguageServices } from '../../../language/services/module.js';
 import type { ArchDocument } from '../../../language/workspace/imports.js';
-import { LIBRARY } from '../../../src/modelling/generated/library.js';
-import { createAnalysisCache } from '../../../src/server/analysis-cache.js';
-import { createConfirmation } from '../../../src/server/confirmation/index.js';
-import { createInsight } from '../../../src/server/insight.js';
+import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
+import { createAnalysisCache } from '../../../src/hosts/language-server/designs/analysis-cache.js';
+import { createConfirmation } from '../../../src/hosts/language-server/confirmation/index.js';
+import { createInsight } from '../../../src/hosts/language-server/designs/insight.js';
 
 /** All tests of a file share the services, because creating a parser is slow. The files of each test are in their own folder. */
 let shared: Promise<ArchLanguageServices> | undefined;

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { shownDesignOf } from '../../../language/services/shown-design.js';
-import { graphOf } from '../../../src/diagram/index.js';
-import { analyse } from '../../../src/server/analysis.js';
+import { graphOf } from '../../../src/features/diagram/index.js';
+import { analyse } from '../../../src/hosts/language-server/designs/analysis.js';
 import { isCampaign, runs } from '../../support/campaign.js';
 import { editor } from './editor.js';
 

@@ -1,7 +1,7 @@
 import { Cancellation, delayNextTick, DocumentState, isOperationCancelled, URI } from 'langium';
 import { describe, expect, test, vi } from 'vitest';
 import { createArchServices, initialize } from '../../../language/index.js';
-import { LIBRARY } from '../../../src/modelling/generated/library.js';
+import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 
 describe('the listeners get the findings of a file once, when the change of another file cancels the build', () => {
   test.each(['during', 'after'] as const)('%s the validation', async (when) => {

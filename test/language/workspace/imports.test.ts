@@ -1,7 +1,7 @@
 import { DocumentState, URI, type FileSystemProvider, type LangiumDocument } from 'langium';
 import { describe, expect, test } from 'vitest';
 import { createArchServices, initialize, type ArchDocument } from '../../../language/index.js';
-import { LIBRARY } from '../../../src/modelling/generated/library.js';
+import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 import { architecture, flow, messages, problems, read, tree } from '../reading.js';
 
 describe('an import', () => {

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { LIBRARY } from '../../../src/modelling/generated/library.js';
+import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 import { read } from '../reading.js';
 import { isCampaign, runs } from '../../support/campaign.js';
 

@@ -2,7 +2,7 @@ import { AstUtils, isReference, type AstNode } from 'langium';
 import { expect, test } from 'vitest';
 import { createArchServices, initialize, loadArchitecture, standardCatalogue } from '../../../language/index.js';
 import type { LibraryFile } from '../../../language/context.js';
-import { LIBRARY } from '../../../src/modelling/generated/library.js';
+import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 
 const texts: readonly LibraryFile[] = LIBRARY.map(({ path, text }) => ({ path, text }));
 

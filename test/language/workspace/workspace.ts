@@ -4,7 +4,7 @@ import type { LoadResult } from '../../../language/lowering/architectures.js';
 import type { ArchLanguageServices } from '../../../language/services/all-services.js';
 import { createLanguageServices } from '../../../language/services/module.js';
 import type { ArchDocument } from '../../../language/workspace/imports.js';
-import { LIBRARY } from '../../../src/modelling/generated/library.js';
+import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 
 /** An edit that replaces a range of a file. */
 export interface Edit {

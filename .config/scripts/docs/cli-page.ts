@@ -1,0 +1,278 @@
+// The reference of the command line: the help of each verb, with explanations.
+import { run } from '../../../src/hosts/cli/program.js';
+
+/** Explanations that the help of a verb has no room for. */
+const GUIDES: Readonly<Record<string, string>> = {
+  explain: `
+[Latency](latency.md) describes the split, the waterfalls and the JSON.
+`,
+  diff: `
+[Design review](review.md) describes what is compared, the conditions of \`--fail-on\`, and the JSON.
+`,
+  ci: `
+[Design review](review.md#pull-requests) has the GitHub Action and the GitLab template.
+`,
+  optimize: `
+[Optimize](optimize.md) describes the gates, the sizes that may change, and the search.
+`,
+  sweep: `
+[Sweeps](optimize.md#sweeps) describes the ranges, the metrics and the formats.
+`,
+  merge: `
+[Shards](optimize.md#shards) describes runs on several machines.
+`,
+  calibrate: `
+[Calibrate](calibrate.md) describes the matching, the check for drift, the edits and the JSON.
+`,
+  import: `
+[Import](import.md) describes the formats, the evidence for calls, and updates.
+`,
+  check: `
+**Files.** A folder stands for the \`.arch\` files in it and below it. A pattern can contain \`*\`, \`**\`, \`?\`, \`[…]\` and \`{…,…}\`; put it in quotes, so that every shell passes it on
+unchanged. Folders and patterns leave out \`node_modules\`, folders whose name starts with a dot, and untracked files that Git ignores. A pattern without a match is an error (exit code 64).
+
+**Fixes.** \`--fix\` applies the safe fixes of rules (🔧 in the [list of rules](rules/README.md)) and the fixes of text errors that have only one solution. It repeats until none is left. It
+changes the named files, not the files that they import, and skips findings that \`arch-ignore\` or the configuration suppresses. \`--fix-all\` applies the other fixes as well; review the result.
+\`--dry-run\` prints the changes in the format of \`diff -u\` and writes nothing.
+
+After fixes, \`check\` compares the [verdicts](verdicts.md) of the design and of its scenarios with those before, within a budget of 20 million events for each file. It names each expectation that the fixes
+break or leave unknown, in JSON as \`regressions\`. The fixes stay, and the exit code does not depend on these verdicts.
+
+**Environments.** The base design and all environments are checked. [Findings](environments.md#findings) that the base design lacks name their environments.
+
+**Baselines.** \`--baseline known.json --update-baseline\` stores the current findings. Later runs with \`--baseline known.json\` print, count and fail for new findings only. A finding is identified
+by its file, rule and component, so it can move in the file and its message can change. Findings that are gone are listed until the baseline is updated. Errors in the text are never part of a baseline.
+
+**CI.** \`--format github\` prints workflow commands, which GitHub Actions shows beside the changed lines. \`--format sarif\` prints SARIF 2.1.0 for code scanning. It contains the rules with their reasons
+and sources, related locations, fixes as replacements, \`arch-ignore\` as suppressions in the source and, with a baseline, whether a finding is new or unchanged. \`--format json\` is stable: fields are
+added, never renamed. Hints appear only in the editor, in JSON and in SARIF. Workflow commands and SARIF name each file from the root of its repository.
+
+\`\`\`
+spandrel check .
+spandrel check 'designs/**/*.arch' --fix
+spandrel check --baseline known.json --max-warnings 0 --format github shop.arch
+\`\`\`
+`,
+  solve: `
+**Constants.** The calculated [constants](language.md#constants-and-arithmetic) come first; \`--details\` shows all. In JSON, \`constants\` has each one's \`name\`, \`value\` in SI units, \`dimension\`, \`text\`, \`shown\` result, and whether it is \`calculated\`.
+
+**Verdicts.** [A simulation decides](verdicts.md) the expectations that formulas do not settle. The column \`By\` and \`engine\` in the JSON name the engine of each verdict.
+
+**Limit.** For a design beyond a limit of the solver, the first line says so, \`error\` in the JSON has the reason, and the exit code is 64. \`check\` reports it as the error \`load/not-solved\`.
+
+**Text.** The summary has expectations, flows, components with their cost, and the errors and warnings of \`check\`. \`--details\` adds the rest, such as hit ratios and the itemised bill.
+
+**JSON.** A metric has a \`value\` in SI units (seconds, per second, bytes, ratios from 0 to 1, US dollars per month), its \`unit\`, its \`accuracy\` and the formula (\`method\`). When \`value\` is \`null\`, the
+metric is not defined, and \`method\` gives the reason. With \`unbounded: true\` the metric grows without limit, for example latency when more requests arrive than can be served. An expectation of such
+a metric fails, and the result names the overloaded component.
+`,
+  simulate: `
+**Warm-up.** \`--warmup\` is added to \`--duration\`, which is the measured time; a run with faults, \`after\`, \`until\` or a changing load has no warm-up.
+
+**Traces.** \`--traces\` writes [single requests as OTLP JSON](latency.md#traces-for-other-tools).
+
+**Aborted runs.** A run in which too much work accumulates is aborted, and its first line says so. If it has expectations, the exit code is 2 and they are failures in JUnit. In JSON, \`run.abortedAt\`
+has the time.
+
+**All scenarios.** \`--all\` simulates the design without a scenario, then every scenario. With a \`disaster_recovery\` plan it also compares the four recovery strategies. For that it simulates the loss of
+the plan’s primary region, in a scenario that loses it or in a run of its own. The manual steps (decide, start machines, restore data) are added to the measured time until clients are served again.
+In JSON the strategies are in \`strategies\`, beside \`runs\`.
+
+| Value | Rule |
+| --- | --- |
+| Recovery time | Only a lower bound (\`atLeast\` in JSON) when a restored store has no dataset with a size |
+| \`backup_restore\` | Not known when a store is in no backup that is copied, unless it is the strategy of the design |
+| Cost of the design’s strategy | The bill of the components in the secondary region, and of the backups that it restores |
+| Cost of another strategy | Estimated from the primary region; a warm standby runs the share \`scale\` of its machines. This also applies when the secondary region has no components |
+
+**Locations.** When users come \`from\` several locations, a table shows the metrics of each location. In JSON, also of \`solve\`, \`locations\` has the metrics of each flow by location, without \`apdex\`.
+`,
+  report: `
+The title says when the design could not be solved (exit code 64), or when a simulation did not finish; \`gaps\` in the JSON has the reasons.
+
+The scorecard has these aspects:
+
+| Aspect | Measurement |
+| --- | --- |
+| Scalability | The solver increases the load until an \`expect\` fails that holds at the stated load, or until all servers of a component are busy. It repeats this with two, three and four times the replicas of the component that limits the load. A load shape starts at its peak. A latency that fails already is solved without the service time of each component, to find its cause. |
+| Concurrency | The simulator counts the requests in flight. The result is compared with Little’s law. |
+| Consistency | The simulator counts stale reads and lost writes of every store, with the writes that had not reached the second region of a plan. Then each component that stores data (databases, caches, queues, search, storage, Hadoop) is partitioned in a run of its own. |
+| Fault tolerance | Every machine (\`primary\`, \`broker\`, \`replica(1)\`), zone and region fails in a run of its own. The objectives of a flow are evaluated after the failovers and health checks that respond to the fault. An objective that fails without a fault is left out and named. A flow without objectives may lose at most 1 % more of its responses. The outage excludes the manual steps of a plan, which are stated beside it. |
+| Availability | The product over all components that a flow needs, k of n machines each, from \`mtbf\` and \`mttr\`. A database with replicas is unavailable for its failover time whenever its leader fails. |
+| Efficiency | Capacity that is paid for and not used. |
+| Security | The findings at trust boundaries, and the effect of ten times the load. The load comes from \`malicious\` users when there are any. |
+
+Each aspect has a verdict. The limits are estimates of this project; your own limits belong in \`expect\` lines. An objective fails when the solver or the simulation without faults says so. An aspect that needs an unknown value, or a run that was aborted, is not rated.
+
+| Aspect | Fails | Needs a review |
+| --- | --- | --- |
+| Scalability | The design is overloaded, or an objective on latency, utilisation or queues fails at the stated load | The load limit is below 1.5 times the stated load |
+| Concurrency | A queue grows without limit | More than 70 % of the requests in flight wait |
+| Consistency | | A single fault loses acknowledged writes, or at least 1 % of the reads of a store are stale |
+| Fault tolerance | The loss of a machine or zone breaks an objective | Only the loss of a region does, requests keep failing after a fault, a store loses all its data, or the design fails without a fault |
+| Availability | An expectation on \`availability\` or \`errors\` fails, or the uptime is below 99 % | The uptime is below 99.9 % |
+| Efficiency | An expectation on cost fails | The machines are less than 20 % busy |
+| Security | A finding at a trust boundary is an error | There is such a finding, or a flow keeps less than 90 % of its throughput under attack |
+
+Each single fault has a mark:
+
+| Mark | Meaning |
+| --- | --- |
+| ✓ | The objectives hold, all flows are served again, and no write is lost |
+| ! | The objectives hold, but writes are lost or requests keep failing |
+| ✗ | An objective fails |
+| ? | An objective or a loss is not known, for example a p99 that is too near to its limit for the length of the run, or an availability that the usual errors of the flow can miss by chance |
+
+**Partitions.** The leader stays with a minority of the replicas. A cache without replicas, and a CDN, is separated from the data that it copies. Clients on both sides read and write one record. Refused
+requests, stale reads, diverging values and lost writes classify the store as CP, AP or neither; stale reads without a partition classify it as EL or EC (PACELC). An unreachable relational primary is
+not fenced in this run; with fencing it is consistent. Consumers of a queue are guaranteed all messages in order, but not the newest message immediately.
+
+**JSON.** \`lines\` has the aspects in this order. Each has a \`verdict\` (\`grade\`: \`good\`, \`warning\`, \`bad\` or \`unrated\`; \`headline\`; \`sentence\`), \`figures\` (\`name\`, and \`figure\` with \`value\`, \`unit\`, \`accuracy\` and \`method\`) and \`heldBackBy\` (\`component\`, \`why\`, \`file\`, \`line\`), the worst
+first. The tables are in \`growth\`, \`faults\`, \`stores\`, \`partitions\` and \`strategies\`.
+
+\`\`\`
+spandrel report --format html shop.arch > shop.html
+\`\`\`
+`,
+  diagram: `
+**Limits.** A picture holds at most 5,000 components and 15,000 connections. For more, the command ends with exit code 64 and the old picture stays: draw a view of a part. Mermaid, D2 and Structurizr
+files have no such limit.
+
+**Embedded design.** An SVG contains the text that it was drawn from, also after Inkscape has saved it. \`spandrel new shop.svg\` writes that text to a file.
+`,
+  export: `
+**Your changes.** \`.spandrel.json\` in the folder has the exported texts. The next export [merges](exports.md#export-again) its changes with yours. Only \`--force\` discards them.
+
+**Interruptions.** After a kill or on a full disk, run the same command again: it finishes the export. Two exports into one folder run one after the other.
+`,
+  format: `
+**Line ends and encoding.** A file keeps its line ends, its encoding and its byte-order mark.
+
+**Safe writes.** \`format\`, \`check --fix\`, \`diagram\` and \`export\` write a temporary file beside the old one and rename it, so that a kill or a full disk leaves the old file whole. Permissions and
+symbolic links stay; a hard link is separated from its other names. When a rename is impossible, as for a single file that is mounted into a container, the file is overwritten in place.
+
+**Inputs are not overwritten.** Every verb refuses an output that is a file which it has read, also through a link or in another case. So do the MCP server and the saves of the editor. Only \`format\`, \`check --fix\`, \`import --update\`, \`calibrate\` and \`optimize\` rewrite the design, on request. A file that the shell opens with \`<\` or \`>\` is not protected.
+`,
+  mcp: `
+[Coding agents](agents.md) describes the set-up of clients, the tools and their limits.
+`,
+  lsp: `
+The server speaks the Language Server Protocol. It offers the same findings, fixes, completion, hovers, navigation and formatting as in VS Code. The examples need \`spandrel\` in the \`PATH\`.
+
+After a pause in typing, the server [simulates the open designs](vscode.md#background-simulation) in one thread. The LSP settings \`{ "arch": { "simulation": { "background": false } } }\` turn that off.
+
+**Neovim** 0.11 or later, in \`init.lua\`:
+
+\`\`\`lua
+vim.filetype.add({ extension = { arch = 'arch' } })
+vim.lsp.config('spandrel', {
+  cmd = { 'spandrel', 'lsp', '--stdio' },
+  filetypes = { 'arch' },
+  root_markers = { '.archrc.json', '.git' },
+})
+vim.lsp.enable('spandrel')
+\`\`\`
+
+**Helix**, in \`languages.toml\`:
+
+\`\`\`toml
+[language-server.spandrel]
+command = "spandrel"
+args = ["lsp", "--stdio"]
+
+[[language]]
+name = "arch"
+scope = "source.arch"
+file-types = ["arch"]
+comment-tokens = "//"
+indent = { tab-width = 2, unit = "  " }
+language-servers = ["spandrel"]
+\`\`\`
+
+**Emacs** 29 or later, in the init file:
+
+\`\`\`elisp
+(define-derived-mode arch-mode prog-mode "Arch")
+(add-to-list 'auto-mode-alist '("\\\\.arch\\\\'" . arch-mode))
+(with-eval-after-load 'eglot
+  (add-to-list 'eglot-server-programs '(arch-mode . ("spandrel" "lsp" "--stdio"))))
+(add-hook 'arch-mode-hook #'eglot-ensure)
+\`\`\`
+`,
+  completion: `
+The script completes verbs, options, their values, file names, and the scenarios and views of a file.
+
+| Shell | Setup |
+| --- | --- |
+| bash | \`source <(spandrel completion bash)\` in \`~/.bashrc\` |
+| zsh | \`source <(spandrel completion zsh)\` in \`~/.zshrc\`, after \`compinit\` |
+| fish | \`spandrel completion fish > ~/.config/fish/completions/spandrel.fish\` |
+| PowerShell | \`spandrel completion powershell \\| Out-String \\| Invoke-Expression\` in \`$PROFILE\` |
+`,
+};
+
+/** The lines of the exit codes that every verb has. The page prints them once. */
+const COMMON_EXITS = /^ {2}(?:64|70|130) .*\n?/gm;
+
+/** The page, below a first line `note`. */
+export async function cliPage(note: string): Promise<string> {
+  const help = await helpOf([]);
+  const verbs = [...help.matchAll(/^ {2}(?!help )([a-z]+) /gm)].map(([, verb = '']) => verb);
+  const lines = [
+    note,
+    '# The command line',
+    '',
+    'The command `spandrel` checks, solves, simulates and exports architectures in a terminal and in CI.',
+    '',
+    '```',
+    help.trim(),
+    '```',
+    '',
+    'Every verb has these exit codes beside its own:',
+    '',
+    '```',
+    ((await helpOf(['kinds'])).match(COMMON_EXITS) ?? []).join('').trimEnd(),
+    '```',
+    '',
+  ];
+  for (const verb of verbs) {
+    const own = (await helpOf([verb])).replace(COMMON_EXITS, '').trim();
+    lines.push(`## spandrel ${verb}`, '', '```', own, '```', '', ...(GUIDES[verb] ?? '').split('\n').slice(1));
+  }
+  lines.push(ENVIRONMENT);
+  return `${lines.join('\n').trimEnd()}\n`;
+}
+
+const ENVIRONMENT = `## Terminal and environment
+
+- **Results** go to standard output, messages to standard error. Results that cannot be written completely, as on a full disk, give exit code 64. A reader that closes its pipe early changes no exit code.
+- **Tables** fit the width of the terminal. Standard output that is not a terminal gets one line per row.
+- **Colours** follow, in this order, \`--no-color\`, \`NO_COLOR\`, \`FORCE_COLOR\` (\`0\` disables them, \`1\` to \`3\` enable them) and whether standard output is a terminal.
+- **\`--watch\`** runs \`check\`, \`solve\` or \`diagram\` again when the file, an import, a CSV file or \`.archrc.json\` changes. Ctrl-C ends it with exit code 130.
+- **Compiled code** is cached in \`spandrel\` in your cache folder (\`$XDG_CACHE_HOME\` or \`~/.cache\`, \`~/Library/Caches\`, \`%LOCALAPPDATA%\`): at most 16 files of 1 to 4 MB. \`NODE_DISABLE_COMPILE_CACHE=1\` disables it.
+- **\`SPANDREL_TRACE=1\`** prints the stack trace of an internal error.
+
+## Threads
+
+Simulations run in one thread for each processor, as far as the CPU quota and the memory allow. The results do not depend on the number of threads.
+
+The memory is the limit of the container or control group, or else that of the machine. Spandrel reserves 384 MiB of it. Each thread counts with 1,280 MiB and 256 KiB for each component, which is [the measured peak](benchmarks.md#memory-of-threads) of an overload. So two threads need 3 GiB, and eight need 11 GiB. One thread always runs.
+
+The MCP server gives each of its two calls half of the memory. In the editor, the limit applies to each simulation, report or search.
+`;
+
+async function helpOf(verb: readonly string[]): Promise<string> {
+  let out = '';
+  await run([...verb, '--help'], {
+    cwd: '/',
+    env: {},
+    terminal: { out: false, err: false },
+    columns: 100,
+    manual: null,
+    out: (text) => (out += text),
+    err: (text) => (out += text),
+    stdin: () => Promise.resolve(new Uint8Array()),
+    onInterrupt: () => () => undefined,
+  });
+  return out;
+}

@@ -1,0 +1,34 @@
+// The sections of the manual that list, for each engine of a kind, what is modelled and what is not.
+import { engineOfComponent } from '../../../src/catalogue/kinds/engine-registry.js';
+import type { KindDeclaration } from '../../../src/model/index.js';
+import type { Source } from '../../../src/catalogue/contracts/rule-sources.js';
+
+/** The names in the property `engine` that a kind declares itself. */
+function enginesOf({ name: kind, properties }: KindDeclaration): readonly string[] {
+  return properties.find(({ name, declaredBy }) => name === 'engine' && declaredBy === kind)?.type.split(' | ') ?? [];
+}
+
+/** The lines for a page in `docs/kinds/`. */
+export function engineSections(kind: KindDeclaration): string[] {
+  return enginesOf(kind).flatMap((engine) => {
+    const record = engineOfComponent({ lineage: kind.lineage, properties: { engine } });
+    if (!record) throw new Error(`${kind.name} is missing in src/catalogue/kinds/engine-registry.ts`);
+    const { modelled, notModelled } = record.coverage;
+    const rows = modelled.map(([fact, source]) => `| ${cell(fact)} | ${cell(linked(source))} |`);
+    return [
+      `### ${kind.name}: ${engine}`,
+      '',
+      ...(rows.length > 0 ? ['| Modelled | Source |', '| --- | --- |', ...rows, ''] : []),
+      ...(notModelled.length > 0 ? ['Not modelled:', '', ...notModelled.map((text) => `- ${text}`), ''] : []),
+    ];
+  });
+}
+
+function linked({ text, url }: Source): string {
+  if (url === undefined) return text;
+  return `[${text}](${/^https?:/.test(url) ? url : `../${url}`})`;
+}
+
+function cell(text: string): string {
+  return text.replaceAll('|', '\\|');
+}

@@ -1,0 +1,191 @@
+// The reference manual, as Markdown: what the standard library, the design rules and the command line say of themselves. The guide to the language
+// (docs/language.md) is written by hand.
+import { standardCatalogue } from '../../../language/index.js';
+import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
+import { UNIT_OF } from '../../../src/catalogue/contracts/metrics/units.js';
+import type { KindDeclaration, MetricDeclaration, PropertyDeclaration } from '../../../src/model/index.js';
+import { cliPage } from './cli-page.js';
+import { engineSections } from './engine-sections.js';
+import { rulePages } from './rule-pages.js';
+import { SKILL_PAGE, skillPage } from './skill.js';
+
+const FAMILIES: Readonly<Record<string, string>> = {
+  edge: 'Edge: users, DNS, load balancers and gateways',
+  compute: 'Compute: servers, functions, workers and schedules',
+  external: 'External services: payment, mail and model APIs',
+  data: 'Data: databases and caches',
+  storage: 'Storage: disks, files and objects',
+  messaging: 'Messaging: queues and logs',
+  search: 'Search',
+  analytics: 'Analytics: clusters and jobs',
+  observability: 'Observability: metrics, logs, traces and alerts',
+  recovery: 'Recovery: backups and disaster recovery',
+  place: 'Regions and systems',
+  common: 'Common properties',
+};
+
+const NOTE = '<!-- Written by `npm run docs` from the standard library, the rules and the command line. Change those, not this file. -->\n';
+
+/** The generated pages of the manual, by path below docs/. */
+export async function manual(): Promise<ReadonlyMap<string, string>> {
+  const { kinds } = await standardCatalogue(LIBRARY);
+  const pages = new Map<string, string>();
+  const pageOf = new Map(kinds.map((kind) => [kind.name, familyOf(kind)]));
+  const families = [...new Set(kinds.map(familyOf))].sort((a, b) => Number(a === 'common') - Number(b === 'common'));
+  for (const family of families) {
+    const members = kinds.filter((kind) => familyOf(kind) === family);
+    pages.set(`kinds/${family}.md`, familyPage(family, members, kinds, pageOf));
+  }
+  for (const [page, text] of await rulePages(NOTE)) pages.set(page, text);
+  pages.set(SKILL_PAGE, await skillPage(kinds, NOTE));
+  pages.set('cli.md', await cliPage(NOTE));
+  pages.set('README.md', index(kinds, families));
+  return pages;
+}
+
+function familyOf(kind: KindDeclaration): string {
+  return kind.family === '' ? 'common' : kind.family;
+}
+
+function index(kinds: readonly KindDeclaration[], families: readonly string[]): string {
+  const lines = [
+    NOTE,
+    '# Reference manual',
+    '',
+    '- [Tutorial](tutorial.md): from six lines to an overload, its fix, a fault, a pull request and an export',
+    '- [VS Code](vscode.md): first steps and features of the extension',
+    '- [The language](language.md): what each line of an `.arch` file means',
+    '- [Systems](systems.md): groups of components, their metrics and faults',
+    '- [Design rules](rules/README.md): what is checked, and why',
+    '- [The command line](cli.md): verbs, options, exit codes and JSON',
+    '- [Diagrams](diagrams.md): reading, editing and saving them',
+    '- [Playground](playground.md): the editor in a browser, and a design as a link',
+    '- [What if](what-if.md): another load, other sizes and faults in the diagram, and the bill',
+    '- [Sharing](sharing.md): an interactive page in one file',
+    '- [Metrics](metrics.md): where they come from and how accurate they are',
+    '- [Latency](latency.md): where the time of a flow goes, with waterfalls and traces',
+    '- [Suggested edits](suggestions.md): the edits that help a failing expectation most',
+    '- [Verdicts](verdicts.md): when the solver decides an expectation, and when a simulation does',
+    '- [The story of a fault](stories.md): the events of a simulated scenario, and why a flow does not recover',
+    '- [Cost](cost.md): what the bill contains, and where its prices come from',
+    '- [Providers](providers.md): Azure, Google Cloud and data centres, with their regions, machine types and prices',
+    '- [Optimize](optimize.md): the cheapest design, sweeps, and runs on several machines',
+    '- [Import](import.md): a design from deployment files, traces and metrics',
+    '- [Calibrate](calibrate.md): the values of a design from load tests and production, and a check for drift',
+    '- [Measurements](measurements.md): the formats of load tests, logs and metrics that `calibrate` reads',
+    '- [Environments](environments.md): commands, findings, reviews and exports with `--environment` and `--set`',
+    '- [Design review](review.md): the effects of a change, in the terminal, in pull requests and in VS Code',
+    '- [Exports](exports.md): contents and limits',
+    '- [Coding agents](agents.md): the MCP server and the skill',
+    '- [Platforms](platforms.md): versions of Node and VS Code, and the systems that were tried',
+    '- [Troubleshooting](troubleshooting.md): symptoms, causes and solutions',
+    '- [Markdown](markdown.md): diagrams in the Markdown preview and in static sites',
+    '- [Library](library.md): the engine for Node and browsers',
+    '- [Compatibility](compatibility.md): what later versions keep',
+    '- [The fit](fit.md): the values that `calibrate` changes, their intervals, and the ranges of predictions',
+    '- [The solver](solver.md): its steps, formulas and doubts',
+    '- [Accuracy](accuracy.md): both engines against published results',
+    '- [Benchmarks](benchmarks.md): measured speed and quality, with their commands',
+    '',
+    '## Kinds',
+    '',
+    'Everything on the diagram is a component of a kind. The editor shows the same texts in its hovers, and `spandrel kinds NAME` in a terminal.',
+    '',
+  ];
+  for (const family of families) {
+    const members = kinds.filter((kind) => familyOf(kind) === family);
+    const links = members.map(({ name }) => `[\`${name}\`](kinds/${family}.md#${name})`);
+    lines.push(`- **[${FAMILIES[family] ?? family}](kinds/${family}.md)**: ${links.join(', ')}`);
+  }
+  return `${lines.join('\n')}\n`;
+}
+
+function familyPage(
+  family: string,
+  members: readonly KindDeclaration[],
+  all: readonly KindDeclaration[],
+  pageOf: ReadonlyMap<string, string>,
+): string {
+  const lines = [NOTE, `# ${FAMILIES[family] ?? family}`, ''];
+  lines.push(...members.map(({ name, doc }) => `- [\`${name}\`](#${name}): ${firstSentence(doc)}`), '');
+  for (const kind of members) lines.push(...kindSection(kind, all, pageOf));
+  return `${lines.join('\n').trimEnd()}\n`;
+}
+
+function kindSection(kind: KindDeclaration, all: readonly KindDeclaration[], pageOf: ReadonlyMap<string, string>): string[] {
+  const base = all.find(({ name }) => name === kind.extends);
+  const linkTo = (name: string): string =>
+    `[\`${name}\`](${pageOf.get(name) === familyOf(kind) ? '' : `${pageOf.get(name) ?? ''}.md`}#${name})`;
+  const lines = [`## ${kind.name}`, '', kind.doc, ''];
+  const facts = [
+    ...(kind.abstract ? ['No component is of this kind itself; others extend it.'] : []),
+    ...(base ? [`Extends ${linkTo(base.name)}, and has its properties and metrics as well.`] : []),
+    ...(kind.parts.length > 0 ? [`Parts: ${kind.parts.map((name) => `\`${name}\``).join(', ')}.`] : []),
+    ...(kind.operations.length > 0 ? [`Operations: ${kind.operations.map((name) => `\`${name}\``).join(', ')}.`] : []),
+  ];
+  if (facts.length > 0) lines.push(facts.join(' '), '');
+  const example = exampleOf(kind);
+  if (example !== null) lines.push('```arch', example, '```', '');
+
+  const own = kind.properties.filter(({ declaredBy }) => declaredBy === kind.name);
+  if (own.length > 0) lines.push(...propertyTable(own));
+  const inherited = new Map(base?.properties.map((property) => [property.name, property]));
+  const changed = kind.properties.filter(
+    (property) => property.declaredBy !== kind.name && property.default !== (inherited.get(property.name)?.default ?? null),
+  );
+  if (changed.length > 0) {
+    lines.push(`Other defaults than those of ${linkTo(kind.extends ?? '')}:`, '');
+    for (const { name, default: value, defaultDoc } of changed)
+      lines.push(`- \`${name}: ${value ?? ''}\`${defaultDoc === null ? '' : `: ${cell(defaultDoc)}`}`);
+    lines.push('');
+  }
+  const metrics = kind.metrics.filter(({ declaredBy }) => declaredBy === kind.name);
+  if (metrics.length > 0) lines.push(...metricTable(metrics));
+  return [...lines, ...engineSections(kind)];
+}
+
+function propertyTable(properties: readonly PropertyDeclaration[]): string[] {
+  return [
+    '| Property | Type | Default | |',
+    '| --- | --- | --- | --- |',
+    ...properties.map(({ name, type, default: value, doc, deprecated }) => {
+      const meaning = deprecated === null ? doc : `**Deprecated**: ${deprecated}`;
+      return `| \`${name}\` | ${code(type)} | ${value === null ? '' : code(value)} | ${cell(meaning)} |`;
+    }),
+    '',
+  ];
+}
+
+function metricTable(metrics: readonly MetricDeclaration[]): string[] {
+  return [
+    '| Metric | Unit | |',
+    '| --- | --- | --- |',
+    ...metrics.map(({ name, dimension, doc }) => `| \`${name}\` | ${UNIT_OF[dimension]} | ${cell(doc)} |`),
+    '',
+  ];
+}
+
+/** A component of a kind with the first of its own properties, each at its default: an example that says what may be changed. */
+function exampleOf(kind: KindDeclaration): string | null {
+  if (kind.abstract || !kind.lineage.includes('component')) return null;
+  const written = kind.properties
+    .filter(({ declaredBy, default: value, deprecated }) => declaredBy === kind.name && value !== null && deprecated === null)
+    .filter(({ default: value }) => value !== null && value.length < 40)
+    .slice(0, 3)
+    .map(({ name, default: value }) => `  ${name}: ${value ?? ''}`);
+  const name = `my_${kind.name}`;
+  return written.length > 0 ? `${kind.name} ${name} {\n${written.join('\n')}\n}` : `${kind.name} ${name}`;
+}
+
+function code(text: string): string {
+  return text === '' ? '' : `\`${text.replaceAll('|', '\\|')}\``;
+}
+
+function cell(text: string): string {
+  return text.replace(/\s*\n\s*/g, ' ').replaceAll('|', '\\|');
+}
+
+function firstSentence(doc: string): string {
+  const text = doc.replace(/\s*\n\s*/g, ' ');
+  return /^.*?[.:](?=\s|$)/.exec(text)?.[0].replace(/:$/, '.') ?? text;
+}

@@ -1,0 +1,104 @@
+// The scenes of `npm run screenshot`: a design, and the actions that bring it to the state in the picture.
+import fs from 'node:fs';
+import { estate } from '../../../test/bench/estate.mjs';
+import { tutorialSteps } from './tutorial-steps.js';
+
+const example = (name) => ({ name, text: fs.readFileSync(new URL(`../../../examples/${name}`, import.meta.url), 'utf8') });
+
+/** The design of the tutorial at the last command of a section. */
+const tutorial = (section) => ({ name: 'first.arch', text: tutorialSteps().findLast((step) => step.section === section).design });
+
+const WIDE = { width: 1440, height: 860, scale: 1.35 };
+const manual = (height) => ({ width: 1000, height, scale: 1.4 });
+
+/** Each scene has its `picture` below media/. `committed` is the text of the design in the last commit. */
+export const SCENES = {
+  first: { picture: 'manual/first.png', ...manual(520), ...tutorial(1), act: showDiagramBelow },
+  'what-if': { picture: 'manual/what-if.png', ...manual(440), ...tutorial(1), act: raiseLoad },
+  why: { picture: 'manual/why.png', ...manual(780), ...tutorial(3), act: explainLatency },
+  results: { picture: 'manual/results.png', ...manual(860), ...tutorial(5), act: runScenario },
+  scorecard: { picture: 'manual/scorecard.png', ...manual(640), ...tutorial(5), act: showScorecard },
+  review: { picture: 'manual/review.png', ...manual(560), ...tutorial(6), committed: tutorial(5).text, act: compare },
+  cheapest: { picture: 'manual/cheapest.png', ...manual(760), ...example('storage.arch'), act: findCheapest },
+  shop: { picture: 'screenshot.png', ...WIDE, ...example('shop.arch'), act: showDiagram },
+  estate: { picture: 'screenshot-estate.png', ...WIDE, name: 'estate.arch', text: estate(200), act: showDiagram },
+};
+
+const panel = (page) => page.frameLocator('iframe.webview.ready:visible').frameLocator('iframe#active-frame');
+
+async function command(page, title) {
+  await page.keyboard.press('F1');
+  await page.locator('.quick-input-widget input').first().fill(`>${title}`);
+  const entry = page.locator('.quick-input-list .monaco-list-row', { hasText: title });
+  await entry
+    .filter({ has: page.locator('.highlight') })
+    .first()
+    .click();
+}
+
+async function untilDrawn(page) {
+  await panel(page).locator('g.node').first().waitFor();
+  await panel(page).locator('.note').first().waitFor({ state: 'detached' });
+}
+
+async function showDiagram(page) {
+  await page.getByRole('button', { name: 'Show Diagram to the Side' }).click();
+  await untilDrawn(page);
+}
+
+async function showDiagramBelow(page) {
+  await showDiagram(page);
+  await command(page, 'Toggle Vertical/Horizontal Editor Layout');
+}
+
+async function maximisePanel(page) {
+  await page.locator('.editor-group-container').nth(1).locator('.tab').dblclick();
+}
+
+async function raiseLoad(page) {
+  await showDiagram(page);
+  await maximisePanel(page);
+  await panel(page)
+    .getByRole('button', { name: /^What If/ })
+    .click();
+  const slider = panel(page).getByRole('slider', { name: 'Load' });
+  while (Number.parseFloat(await slider.getAttribute('aria-valuetext')) < 2) await slider.press('ArrowRight');
+  await panel(page).getByRole('img', { name: 'fails; in the file: holds' }).waitFor();
+}
+
+async function explainLatency(page) {
+  await command(page, 'Spandrel: Explain Latency');
+  await maximisePanel(page);
+  await panel(page).getByText('Largest part of the mean').waitFor();
+}
+
+async function runScenario(page) {
+  await command(page, 'Spandrel: Run Simulation…');
+  await page.locator('.quick-input-list .monaco-list-row', { hasText: 'server_lost' }).click();
+  await maximisePanel(page);
+  await panel(page).getByRole('table', { name: 'Components' }).waitFor();
+}
+
+async function showScorecard(page) {
+  await command(page, 'Spandrel: Show Scorecard');
+  await maximisePanel(page);
+  await panel(page).locator('.row').first().waitFor();
+}
+
+async function compare(page) {
+  await command(page, 'Spandrel: Compare Design with Last Commit');
+  await maximisePanel(page);
+  await untilDrawn(page);
+  await panel(page)
+    .getByText(/breaks/)
+    .first()
+    .waitFor();
+}
+
+async function findCheapest(page) {
+  await command(page, 'Spandrel: Find the Cheapest Design…');
+  await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
+  await page.locator('.quick-input-list .monaco-list-row', { hasText: '1.5 times' }).click();
+  await maximisePanel(page);
+  await panel(page).getByRole('button', { name: 'Preview Edits…' }).waitFor();
+}

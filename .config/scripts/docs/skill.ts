@@ -1,0 +1,260 @@
+// The skill for coding agents and llms.txt. The examples, the values and the faults come from docs/language.md, and the properties from the
+// standard library.
+import { readFileSync } from 'node:fs';
+import { createArchServices, loadArchitecture } from '../../../language/index.js';
+import { solveArchitecture } from '../../../src/analysis/index.js';
+import type { KindDeclaration, PropertyDeclaration } from '../../../src/model/index.js';
+import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
+
+/** The page of the skill, below docs/. */
+export const SKILL_PAGE = 'skills/spandrel/SKILL.md';
+
+/** The properties that most designs need. Those of `placed` apply to every kind that serves requests. */
+const ESSENTIALS: Readonly<Record<string, string>> = {
+  placed: 'replicas time concurrency queue scaling in zones instance encryption',
+  users: 'rate count think arrivals from',
+  dns: 'routing targets primary secondary ttl health_check',
+  cdn: 'objects object_size ttl capacity',
+  load_balancer: 'algorithm health_check redundancy rate_limit burst tls',
+  web_server: 'rate_limit authentication',
+  app_server: 'timeout memory',
+  worker: 'batch idempotent',
+  function: 'cold_start provisioned concurrency_limit keep_warm timeout memory',
+  external_service: 'availability rate_limit concurrency_limit price',
+  cache: 'engine capacity ttl keys entry_size popularity shards stampede',
+  sql_database: 'engine replicas shards replication read_from failover connections pooler backup storage',
+  document_database: 'replicas shards read_preference write_concern',
+  wide_column_database: 'replicas N consistency',
+  key_value_store: 'engine replicas',
+  message_queue: 'engine partitions replication min_in_sync acks dead_letter',
+  search_engine: 'nodes shards replicas',
+  region: 'provider',
+};
+
+/** Facts about kinds that their properties do not show. */
+const REMARKS: Readonly<Record<string, string>> = {
+  placed: 'capacity is `replicas` × `concurrency` / `time`; waiting for a call holds only `workers`, `threads`, consumers and functions',
+  users: 'write `rate` or `count`',
+  load_balancer: 'each replica behind it has its own queue',
+  app_server: 'any service of your own',
+  external_service: 'API of another company; tokens: `units: { input: 1k }  unit_limit: 400k/min  unit_prices: { input: $3 per million }`',
+  worker: 'consumes a queue',
+  cache: '`replicas: 2` adds a standby',
+  sql_database: '`replicas` are in addition to the primary',
+  document_database: '`replicas` are in addition to the primary',
+  wide_column_database: 'Cassandra; `replicas` are nodes, `N` is the replication factor',
+  message_queue: 'each worker replica needs a partition; metrics `lag`, `lag_time`, `lost_messages`',
+  search_engine: '`replicas` are further copies of each shard',
+};
+
+/** The most frequent errors in the model-written designs of test/language/guesses. A test checks both columns in `MISTAKE_CONTEXT`. */
+export const MISTAKES: readonly (readonly [wrong: string, right: string])[] = [
+  ['service a { instances: 3  latency: 20ms }', 'app_server a { replicas: 3  time: 20ms }'],
+  ['postgres a { read_replicas: 2 }', 'sql_database a { engine: postgres  replicas: 2 }'],
+  ['queue a { fifo: true }', 'message_queue a { ordered: on }'],
+  ['users a { rps: 100 }', 'users a { rate: 100/s }'],
+  ['function a { timeout_ms: 500  memory: 256 }', 'function a { timeout: 500ms  memory: 256MiB }'],
+  ['app_server a { min_replicas: 2  max_replicas: 9 }', 'app_server a { scaling: { min: 2, max: 9 } }'],
+  ['load_balancer a { health_check { interval: 5s } }', 'load_balancer a { health_check: { interval: 5s } }'],
+  ['app_server a { region: "us-east-1" }', 'region r "us-east-1" { app_server a }'],
+  ['expect error_rate(api) < 0.01', 'expect errors(api) < 1%'],
+  ['expect utilization(api) < 70%', 'expect utilisation(api) < 70%'],
+  ['expect monthly_cost < 800', 'expect cost() < $800/mo'],
+  ['api -> db { async: true }', 'api ~> db'],
+  ['# comment', '// comment'],
+];
+
+export const MISTAKE_CONTEXT = 'users u { rate: 1/s }\napp_server api\nsql_database db\nu -> api\n';
+
+/** Constants, systems, external services, documentation and environments in one design. */
+const TEAM_EXAMPLE = `let orders = 400k / 1d * 3x
+users buyers { rate: orders }
+system shop {
+  description: "Sells"  links: { docs: "https://a.example" }
+  app_server api { replicas: ceil(orders * 0.2s)  technology: "Go" }
+}
+external_service psp { time: 300ms }
+buyers -> api -> psp "Charge" { timeout: 2s }
+environment staging { orders = 1/s  api { replicas: 1 } }`;
+
+const DESCRIPTION =
+  'Write, check, size and simulate designs of distributed systems in the Arch language (.arch files) with Spandrel. Use it for questions about capacity, latency, availability, failover or cost of an architecture.';
+
+export async function skillPage(kinds: readonly KindDeclaration[], note: string): Promise<string> {
+  return `---\nname: spandrel\ndescription: ${DESCRIPTION}\n---\n\n${note}\n# Spandrel\n\n${await guide(kinds)}`;
+}
+
+/** The format is that of llmstxt.org: a title, a summary, text without headings, and lists of links. */
+export async function llmsText(kinds: readonly KindDeclaration[]): Promise<string> {
+  return `# Spandrel
+
+> Spandrel checks, solves and simulates distributed systems that are described in the Arch language (.arch files).
+
+${(await guide(kinds)).replace(/^## (.+)$/gm, '**$1**')}
+## Docs
+
+- [Language](docs/language.md): the full manual
+- [Kinds](docs/README.md#kinds): all properties, defaults and metrics
+- [Coding agents](docs/agents.md): the MCP server and its tools
+- [Command line](docs/cli.md): verbs, exit codes and JSON
+
+## Optional
+
+- [Design rules](docs/rules/README.md): each finding with its reason and repair
+- [Examples](examples/README.md): designs from six lines to sixty components
+`;
+}
+
+/** Kinds whose price the skill states. */
+const PRICED = ['app_server', 'cache', 'sql_database', 'message_queue', 'search_engine'];
+
+/** The monthly prices of components with their defaults, with one significant digit, so that a new price list rarely changes them. */
+async function prices(): Promise<string> {
+  const text = PRICED.map((kind) => `${kind} a_${kind}`).join('\n');
+  const { architecture } = await loadArchitecture(createArchServices({ library: LIBRARY }), { uri: 'file:///prices.arch', text });
+  const components = architecture && solveArchitecture(architecture).components;
+  return PRICED.map((kind) => {
+    const cost = components?.[`a_${kind}`]?.metrics.cost?.value;
+    if (typeof cost !== 'number') throw new Error(`The skill needs the price of ${kind}`);
+    return `\`${kind}\` $${Number(cost.toPrecision(1))}`;
+  }).join(', ');
+}
+
+async function guide(kinds: readonly KindDeclaration[]): Promise<string> {
+  const manual = readFileSync(new URL('../../../docs/language.md', import.meta.url), 'utf8').replaceAll('\r\n', '\n');
+  /** The first match in a section of the manual. */
+  const from = (heading: string, pattern: RegExp): string => {
+    const found = pattern.exec(manual.split(/^## /m).find((section) => section.startsWith(`${heading}\n`)) ?? '')?.[0];
+    if (found === undefined) throw new Error(`The skill needs ${String(pattern)} in the section "${heading}" of docs/language.md`);
+    return found.trim();
+  };
+  const example = /^```arch\n[\s\S]*?^```$/m;
+  const codeIn = (text: string): string => [...new Set(text.match(/`[^`]+`/g))].join(' ');
+  const values = from('Values', /^\| Number[\s\S]+?^\| Flag.*/m)
+    .split('\n')
+    .map((row) => `${row.split('|')[1]?.trim().toLowerCase() ?? ''} ${codeIn(row)}`);
+  const faults = from('Scenarios and expectations', /^\| Fault \| Effect \|[\s\S]*?\n\n/m)
+    .split('\n')
+    .filter((row) => !row.includes('| Not simulated'))
+    .map((row) => row.split('|')[1] ?? '');
+  const others = kinds.filter(({ name, abstract, lineage }) => !abstract && lineage.includes('component') && !(name in ESSENTIALS));
+  const metricsOf = (name: string): string =>
+    kindNamed(kinds, name)
+      .metrics.map((metric) => metric.name)
+      .join(' ');
+  const ownMetrics = kindNamed(kinds, 'placed').metrics.filter(({ name }) => !metricsOf('flow').split(' ').includes(name));
+  return `## Steps
+
+1. Write the design with the user's numbers for load and service times, and each objective as an \`expect\`.
+2. Check it with the MCP tool \`check\`, or with \`spandrel check FILE\` and \`spandrel solve FILE\`. Fix the errors first.
+3. Simulate its scenarios: the tool \`simulate\`, or \`spandrel simulate FILE --all --strict\`.
+4. Report the verdicts and the assumed defaults. Never change a given number or an objective to make it hold.
+
+Look up properties with the tool \`describe\` or with \`spandrel kinds NAME\`; do not guess them. Size for a utilisation of 50% to 70%, also after a fault: p99 is at least 4.6 times an exponential \`time\`, and grows quickly above 80%.
+
+## Components and flows
+
+A component is \`KIND name "Title" { property: value }\`. Names have letters, digits and \`_\`. Without a \`flow\`, lines such as \`a -> b -> c\` form the flow \`default\`.
+
+${from('Flows', example)}
+
+${from('Flows', /^- `a -> b`[\s\S]*?(?=\n\n)/m)
+  .replace(
+    /see \[`call`\]\(.*\)/,
+    `\`${kindNamed(kinds, 'call')
+      .properties.map(({ name }) => name)
+      .join(' ')}\``,
+  )
+  .replace(/A text after the callee .*?of the call\. /, '')
+  .replace(/\n {2}/g, ' ')}
+- A queue has two lines: \`api -> jobs: publish\` and \`jobs ~> worker\`. DNS has one line for each target: \`names -> eu\` and \`names -> us\`.
+
+Values have units: ${values.join('; ')}. A plain \`time\` is the mean of an exponential distribution; others are ${codeIn(from('Values', /`constant\([\s\S]*?\)`\. /))}, and \`{ read: 4ms, write: 6ms }\`.
+
+## Constants, systems, environments
+
+\`\`\`arch
+${TEAM_EXAMPLE}
+\`\`\`
+
+Systems have \`cost\` and \`availability\`; calls name components. Verbs take \`--environment staging\` and \`--set orders=5/s\`.
+
+## Kinds
+
+Defaults follow \`=\`, or are the first of several words. Kinds have their own defaults for \`replicas\`, \`time\` and \`concurrency\`.
+
+${Object.entries(ESSENTIALS)
+  .map(([name, properties]) => kindLine(kindNamed(kinds, name), properties.split(' ')))
+  .join('\n')}
+- Others: \`${others.map(({ name }) => name).join(' ')}\`
+
+## Expectations and scenarios
+
+\`\`\`text
+${from('Scenarios and expectations', /^expect [\s\S]+?^\}$/m)}
+\`\`\`
+
+Comparisons: \`<\` \`<=\` \`>\` \`>=\` \`==\`. Metrics of flows and components: \`${metricsOf('flow').replace(' recovery_time', '')}\`. Components also have ${ownMetrics.map(({ name }) => `\`${name}\``).join(' ')} and those of their kind, such as \`hit_ratio\` and \`lost_writes\`. \`cost()\` is the total.
+
+Faults: ${codeIn(faults.join(' ')).replace(/ `[^`]*(?:X\.\w+\(1\)| L )[^`]*`/g, '')}. X can be a part: \`web.replica(1)\`, \`db.primary\`, \`home.zone(1)\`.
+
+## Behaviour
+
+- With their defaults, components cost about this much a month: ${await prices()}. A server's cost grows with \`replicas\` × \`concurrency\`.
+- Without a balancer, the remaining replicas take the requests of a dead one. Behind a balancer, its share fails for \`interval\` × \`failures\`, unless a retry reaches another replica.
+- Autoscaling keeps the utilisation near \`target\`, and a new replica serves after 90 s. Without faults, the bill is that of the settled number of replicas.
+- Caches start warm. The default \`time\` of caches, balancers and queues is below a millisecond.
+- With \`semi_sync\`, a commit waits for one replica, and with \`sync\` for all; commits stall while such a replica is down.
+- Each \`jobs ~> worker\` line is a consumer group that gets every message. \`lag_time\` is the mean wait in the slowest group.
+
+## Common mistakes
+
+| Wrong | Right |
+| --- | --- |
+${MISTAKES.map(([wrong, right]) => `| \`${wrong}\` | \`${right}\` |`).join('\n')}
+
+Leave out deployment details such as ports, images and subnets.
+`;
+}
+
+function kindNamed(kinds: readonly KindDeclaration[], name: string): KindDeclaration {
+  const kind = kinds.find((each) => each.name === name);
+  if (!kind) throw new Error(`The skill names the kind ${name}, which does not exist`);
+  return kind;
+}
+
+function kindLine(kind: KindDeclaration, names: readonly string[]): string {
+  const properties = names.map((name) => {
+    const property = kind.properties.find((each) => each.name === name);
+    if (!property) throw new Error(`The skill names the property ${name} of ${kind.name}, which does not exist`);
+    return propertyText(kind.abstract ? { ...property, default: null } : property);
+  });
+  const remark = REMARKS[kind.name];
+  const title = kind.name === 'placed' ? 'Every kind that serves requests' : `\`${kind.name}\``;
+  return `- ${title}${remark === undefined ? '' : ` (${remark})`}: \`${properties.join('  ')}\``;
+}
+
+/** Examples for types whose name does not show their syntax. */
+const SAMPLES: Readonly<Record<string, string>> = {
+  scaling: '{ min: 2, max: 9, target: 60% }',
+  health_check: '{ interval: 10s, failures: 3, timeout: 5s }',
+  encryption: 'none | at_rest | in_transit | both',
+  price: '$0.002 per request',
+  in: 'REGION',
+  from: '{ europe: 70%, asia: 30% }',
+  targets: '[a, b]',
+  rate_limit: '100/s | 5/s per client',
+  time: 'duration',
+};
+
+/** A property with its choices, or with its default when that shows the type. A default that is the first choice is left out. */
+function propertyText({ name, type, default: value }: PropertyDeclaration): string {
+  const plain =
+    (type === 'rate' ? '100/s' : SAMPLES[name]) ??
+    type
+      .replace(/integer (\d)\.\.1 /, '$1 | 1 ')
+      .replace(/ \d\S*\.\.\S*/g, '')
+      .replace(/^placed$/, 'NAME');
+  if (value === null || plain.startsWith(`${value} |`)) return `${name}: ${plain}`;
+  return plain.includes('|') ? `${name}: ${plain} = ${value}` : `${name} = ${value}`;
+}

@@ -1,0 +1,12 @@
+// Generates the parser with Langium's command.
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import { filesBelow } from '../fresh.mjs';
+
+/** The command has its own process, so its files become dependencies of this generator by being read here. */
+const dependOn = (...places) => filesBelow(places).forEach((file) => fs.readFileSync(file));
+
+dependOn('langium-config.json', 'language/grammar');
+const args = ['--import', new URL('group-by.mjs', import.meta.url).href, 'node_modules/langium-cli/bin/langium.js', 'generate'];
+process.exitCode = spawnSync(process.execPath, args, { stdio: 'inherit' }).status ?? 1;
+dependOn('language/generated');

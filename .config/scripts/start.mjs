@@ -1,0 +1,109 @@
+#!/usr/bin/env node
+// `npm start`: installs, builds and opens the examples in VS Code with the extension loaded.
+//   --desktop      uses the installed desktop VS Code instead of a local server
+//   --no-browser   only prints the address
+//   --port N       uses this port (or range A-B) instead of the first free one from 8600
+//   --home FOLDER  holds the copy of the examples and the settings of VS Code, instead of .vscode-test/start
+import fs from 'node:fs';
+import path from 'node:path';
+import { spawn } from 'node:child_process';
+import { checkNode, ensureBuilt, ensurePackages } from './fresh.mjs';
+import { ensureHost } from './vscode/install.mjs';
+import { main, root, run, say, Stop } from './say.mjs';
+
+function option(name) {
+  const at = process.argv.indexOf(`--${name}`);
+  return at < 0 ? undefined : (process.argv[at + 1] ?? '');
+}
+
+const home = path.resolve(option('home') || path.join(root, '.vscode-test', 'start'));
+/** VS Code gets a copy, because the opening page asks for edits and exports, and the tests read the originals. */
+const examples = path.join(home, 'examples');
+
+/** Runs a command on examples/shop.arch and prints its output. Findings and failed expectations do not stop the script. */
+async function show(verb) {
+  const command = `spandrel ${verb} examples/shop.arch`;
+  say(`\n> ${command}`);
+  const { code, output } = await run(process.execPath, ['dist/cli.js', verb, path.join('examples', 'shop.arch')]);
+  say(output.trimEnd());
+  if (code > 3) throw new Stop(`spandrel ${verb} ended with code ${String(code)}.`);
+}
+
+async function openDesktop() {
+  for (const name of ['code', 'code-insiders', 'codium', 'cursor']) {
+    if ((await run(name, ['--version'])).code !== 0) continue;
+    say(`\nOpening the examples in ${name}, with the extension of this checkout.`);
+    const args = [`--extensionDevelopmentPath=${root}`, '--new-window', examples];
+    const { code, output } = await run(name, args);
+    if (code !== 0) throw new Stop(`${name} did not open:\n${output}`);
+    return;
+  }
+  throw new Stop('No desktop VS Code was found: there is no command `code`. Without --desktop, npm start brings its own.');
+}
+
+const SETTINGS = {
+  'workbench.startupEditor': 'readme',
+  'editor.minimap.enabled': false,
+  'files.exclude': { '**/*.tfstate': true },
+};
+
+async function serve() {
+  const { startServer, folderUrl, isNoise, linkExtension } = await import('./vscode/server.mjs');
+  const extensionsDir = path.join(home, 'extensions');
+  linkExtension(extensionsDir);
+  const log = [];
+  const server = await startServer({
+    userDataDir: path.join(home, 'user-data'),
+    extensionsDir,
+    port: option('port') ?? '8600-8699',
+    settings: SETTINGS,
+    onLog: (line) => {
+      if (!isNoise(line)) log.push(line);
+      if (log.length > 200) log.shift();
+    },
+  });
+  const address = folderUrl(server, examples);
+  say(`\nVS Code shows the examples at\n\n  ${address}\n`);
+  say('Ctrl-C ends it.');
+  if (!process.argv.includes('--no-browser')) openBrowser(address);
+
+  let asked = false;
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
+    process.on(signal, () => {
+      if (asked) return;
+      asked = true;
+      void server.stop().then(() => {
+        say('\nStopped.');
+        process.exit(0);
+      });
+    });
+  }
+  const ended = await server.exited;
+  if (!asked) throw new Stop(`${ended}\n${log.join('\n')}`);
+  await new Promise(() => undefined); // The signal handler ends the process.
+}
+
+/** Opens the address in a browser when there is a display. */
+function openBrowser(address) {
+  const { platform, env } = process;
+  const opener = platform === 'darwin' ? ['open'] : platform === 'win32' ? ['rundll32', 'url.dll,FileProtocolHandler'] : ['xdg-open'];
+  if (platform === 'linux' && !env.DISPLAY && !env.WAYLAND_DISPLAY) return;
+  const [command, ...args] = opener;
+  const child = spawn(command, [...args, address], { stdio: 'ignore', detached: true });
+  child.on('error', () => say('(No browser could be opened; open the address yourself.)'));
+  child.unref();
+}
+
+await main(async () => {
+  checkNode();
+  await ensurePackages();
+  await ensureBuilt();
+  fs.cpSync(path.join(root, 'examples'), examples, { recursive: true, force: false });
+  await show('check');
+  await show('solve');
+  say('\nMore metrics and the itemised bill: npx spandrel solve examples/shop.arch --details');
+  say(`\nYour copy of the examples is in ${examples}. Edits stay; a deleted file is copied again.`);
+  if (process.argv.includes('--desktop')) return openDesktop();
+  await ensureHost();
+  return serve();
+});

@@ -1,0 +1,14 @@
+#!/usr/bin/env node
+// `npm run campaigns`: the long form of the tests.
+//   npm run campaigns -- test/queueing/solver   runs the files of this path alone
+import { spawnSync } from 'node:child_process';
+import { invocation } from '../processes.mjs';
+import { root } from '../say.mjs';
+
+const paths = process.argv.slice(2);
+const env = { ...process.env, SPANDREL_CAMPAIGN: '1' };
+const passes = (command, ...args) => spawnSync(...invocation(command, args, { cwd: root, env, stdio: 'inherit' })).status === 0;
+
+const passed = [passes('npx', 'vitest', 'run', '-c', '.config/vitest.config.ts', '--testTimeout=0', ...paths)];
+if (paths.length === 0) passed.push(passes('npm', 'run', 'proof'));
+process.exitCode = passed.includes(false) ? 1 : 0;

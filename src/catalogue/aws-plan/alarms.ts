@@ -1,0 +1,259 @@
+import { isKind, type Architecture, type Comparison, type Component, type Expectation } from '../../model/index.js';
+import { callsOf } from '../contracts/call-graph.js';
+import type { AlarmPlan, AlarmMetric, Origin, Severity } from '../aws-resources/plan.js';
+import { viewsOf } from '../contracts/view.js';
+import { BASELINE } from './security-defaults.js';
+import { isBudget } from './budget.js';
+import type { PlannedResource } from '../aws-resources/cloud-kind.js';
+import { alarmText, shorten, slug } from '../aws-resources/names.js';
+import { defaultAlarms } from './default-alarms.js';
+
+/** The condition of an alarm: an alert that is true, or an expectation that is false. */
+interface Condition {
+  readonly name: string;
+  readonly text: string;
+  readonly metric: string;
+  readonly subject: string | null;
+  readonly subjectKind: Expectation['subjectKind'];
+  /** The comparison that raises the alarm. */
+  readonly comparison: Comparison;
+  readonly limit: number;
+  readonly seconds: number;
+  readonly severity: Severity;
+  /** The alert; null for an expectation. */
+  readonly alert: Component | null;
+}
+
+/** The state of the planner that alarms need. */
+export interface AlarmContext {
+  readonly built: (id: string) => PlannedResource;
+  readonly origin: (component: Component) => Origin;
+  readonly find: (id: string) => Component | null;
+  readonly take: (name: string) => string;
+  /** Adds a note on a condition without an alarm. */
+  readonly note: (about: string, message: string) => void;
+}
+
+/** The period of alarms in seconds: the shortest one for most metrics of AWS services. */
+const PERIOD = 60;
+
+/** The alarms of a design, each with the key of its component. */
+export function alarmsOf(architecture: Architecture, context: AlarmContext): AlarmPlan[] {
+  const alarms = new Map<string, AlarmPlan>();
+  // An alert has no other resource, so its alarm uses its key.
+  const keyOf = ({ key, origin }: AlarmPlan): string => (key === origin.key ? key : context.take(key));
+  for (const alarm of designedAlarms(architecture, context)) {
+    const condition = conditionKey(alarm);
+    const duplicate = alarms.get(condition);
+    alarms.set(
+      condition,
+      duplicate
+        ? { ...duplicate, description: alarmText(`${duplicate.description}; ${alarm.description}`) }
+        : { ...alarm, key: keyOf(alarm) },
+    );
+  }
+  const designed = [...alarms.values()];
+  return [...designed, ...defaultAlarmsOf(architecture, context, designed)];
+}
+
+/** The default alarms, except for metrics with an alarm in the design. */
+function defaultAlarmsOf(architecture: Architecture, context: AlarmContext, designed: readonly AlarmPlan[]): AlarmPlan[] {
+  const metric = (reading: AlarmMetric): string => (reading.is === 'metric' ? reading.name : (reading.part[0] ?? ''));
+  return architecture.components.flatMap((component) => {
+    const built = context.built(component.id);
+    if (!built) return [];
+    const origin = context.origin(component);
+    const covered = new Set(designed.filter(({ watches }) => watches === origin.key).map(({ reading }) => metric(reading)));
+    return defaultAlarms(built)
+      .filter(({ reading, part }) => !covered.has(metric(reading)) || part !== null)
+      .map(({ name, summary, reading, comparison, threshold, seconds, parts, part }): AlarmPlan => ({
+        key: context.take(`${shorten(origin.key, 36)}_${name}`),
+        origin,
+        watches: origin.key,
+        description: alarmText(`${component.id} ${summary}`),
+        parts,
+        part,
+        reading,
+        comparison,
+        threshold: round(threshold),
+        periodSeconds: PERIOD,
+        periods: seconds / PERIOD,
+        severity: 'ticket',
+      }));
+  });
+}
+
+/** A key that is equal for alarms with the same condition and recipients, such as those of two flows through one load balancer. */
+function conditionKey({ origin, watches, reading, comparison, threshold, periods, severity }: AlarmPlan): string {
+  return JSON.stringify([origin.key, watches, reading, comparison, threshold, periods, severity]);
+}
+
+/** One alarm for each alert and expectation, with the name for its key. */
+function designedAlarms(architecture: Architecture, context: AlarmContext): AlarmPlan[] {
+  return conditionsOf(architecture, context).flatMap((condition) => {
+    const { text } = condition;
+    const component = condition.alert?.id ?? condition.subject ?? architecture.name;
+    const subject = subjectOf(condition, architecture, context);
+    const measure = subject && measureOf(condition, context.built(subject.id));
+    if (measure?.comparison === '==') {
+      context.note(component, `CloudWatch alarms cannot test for equality, so there is no alarm for \`${text}\`.`);
+      return [];
+    }
+    if (!subject || !measure) {
+      context.note(component, `CloudWatch has no metric for \`${text}\`, so there is no alarm for it.`);
+      return [];
+    }
+    const { reading, limit, comparison } = measure;
+    if (condition.subjectKind === 'flow' && flowsThrough(architecture, subject.id) > 1)
+      context.note(component, `\`${text}\` is measured at \`${subject.id}\`, where AWS counts the requests of all flows together.`);
+    return [
+      {
+        key: condition.alert ? context.origin(condition.alert).key : shorten(slug(condition.name), 36),
+        origin: context.origin(condition.alert ?? subject),
+        watches: context.origin(subject).key,
+        description: alarmText(condition.alert ? `${condition.alert.id}: ${text}` : `expected: ${text}`),
+        parts: subjectParts(context.built(subject.id)),
+        part: null,
+        reading,
+        comparison: OPERATORS[comparison],
+        threshold: round(limit),
+        periodSeconds: PERIOD,
+        periods: Math.max(1, Math.min(60, Math.round(condition.seconds / PERIOD))),
+        severity: condition.severity,
+      },
+    ];
+  });
+}
+
+/** The shards of a database have one alarm each. */
+function subjectParts(built: PlannedResource): AlarmPlan['parts'] {
+  return built?.as === 'database' && built.plan.shards.length > 1 ? built.plan.shards : null;
+}
+
+function round(value: number): number {
+  return Number(value.toPrecision(6));
+}
+
+function conditionsOf(architecture: Architecture, context: AlarmContext): Condition[] {
+  const alerts = viewsOf(architecture, 'alert').flatMap((view): Condition[] => {
+    const { when } = view;
+    if (!when) {
+      context.note(view.id, 'It has no condition, so there is no alarm.');
+      return [];
+    }
+    return [
+      {
+        name: view.id,
+        text: when.text,
+        metric: when.metric,
+        subject: when.subject ?? null,
+        subjectKind: when.subjectKind,
+        comparison: when.comparison,
+        limit: when.limit,
+        seconds: view.for,
+        severity: view.severity,
+        alert: view.component,
+      },
+    ];
+  });
+  const alerted = new Set(alerts.map(({ metric, subject }) => `${metric} ${subject ?? ''}`));
+  const expected = architecture.expectations
+    .filter((expectation) => !isBudget(expectation))
+    // Alerts take precedence, because they have a duration and a severity.
+    .filter(({ metric, subject }) => !alerted.has(`${metric} ${subject ?? ''}`))
+    .map(({ text, metric, subject, subjectKind, comparison, limit }): Condition => ({
+      name: `${subject ?? 'whole'}_${metric}`,
+      text,
+      metric,
+      subject,
+      subjectKind,
+      comparison: OPPOSITE[comparison],
+      limit,
+      seconds: BASELINE.alarms.usualSeconds,
+      severity: 'ticket',
+      alert: null,
+    }));
+  return [...alerts, ...expected];
+}
+
+const OPPOSITE: Readonly<Record<Comparison, Comparison>> = { '<': '>=', '<=': '>', '>': '<=', '>=': '<', '==': '==' };
+const OPERATORS: Readonly<Record<Exclude<Comparison, '=='>, AlarmPlan['comparison']>> = {
+  '>': 'GreaterThanThreshold',
+  '>=': 'GreaterThanOrEqualToThreshold',
+  '<': 'LessThanThreshold',
+  '<=': 'LessThanOrEqualToThreshold',
+};
+
+/** The component that measures a condition: the component itself, or the first load balancer of a flow or of the design. */
+function subjectOf({ subject, subjectKind }: Condition, architecture: Architecture, context: AlarmContext): Component | null {
+  if (subjectKind === 'system') return null;
+  if (subjectKind === 'component') return subject === null ? null : context.find(subject);
+  const flows = architecture.flows.filter(({ name }) => subjectKind === 'architecture' || name === subject);
+  for (const flow of flows) {
+    for (const { to } of callsOf(flow.steps)) {
+      const entry = context.find(to);
+      if (entry && isKind(entry, 'load_balancer') && context.built(to)?.as === 'balancer') return entry;
+    }
+  }
+  return null;
+}
+
+function flowsThrough(architecture: Architecture, id: string): number {
+  return architecture.flows.filter(({ steps }) => [...callsOf(steps)].some(({ to }) => to === id)).length;
+}
+
+const PERCENTILES: Readonly<Record<string, string>> = { p50: 'p50', p95: 'p95', p99: 'p99', p999: 'p99.9', mean: 'Average' };
+
+interface Measure {
+  readonly reading: AlarmMetric;
+  readonly limit: number;
+  readonly comparison: Comparison;
+}
+
+/**
+ * The CloudWatch metric for a condition (docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/aws-services-cloudwatch-metrics.html); null without
+ * one.
+ */
+function measureOf({ metric, limit, comparison }: Condition, built: PlannedResource): Measure | null {
+  const singleMetric = (namespace: string, name: string, statistic: string, at = limit): Measure => ({
+    reading: { is: 'metric', namespace, name, statistic },
+    limit: at,
+    comparison,
+  });
+  const statistic = PERCENTILES[metric];
+  const share = (namespace: string, part: readonly string[], of: readonly string[]): Measure | null => {
+    const reading: AlarmMetric = { is: 'share', namespace, part, of };
+    if (metric === 'errors') return { reading, limit, comparison };
+    // Availability is 1 minus the share of errors.
+    return metric === 'availability' ? { reading, limit: 1 - limit, comparison: MIRROR[comparison] } : null;
+  };
+  switch (built?.as) {
+    case 'balancer':
+      if (built.plan.type !== 'application') return null;
+      if (statistic !== undefined) return singleMetric('AWS/ApplicationELB', 'TargetResponseTime', statistic);
+      // A load balancer counts its own errors separately. Requests without a healthy target (503) are not in `RequestCount`
+      // (docs.aws.amazon.com/elasticloadbalancing/latest/application/load-balancer-cloudwatch-metrics.html).
+      return share(
+        'AWS/ApplicationELB',
+        ['HTTPCode_Target_5XX_Count', 'HTTPCode_ELB_5XX_Count'],
+        ['RequestCount', 'HTTPCode_ELB_503_Count'],
+      );
+    case 'service':
+      return metric === 'utilisation' ? singleMetric('AWS/ECS', 'CPUUtilization', 'Average', limit * 100) : null;
+    case 'database':
+      return metric === 'utilisation' ? singleMetric('AWS/RDS', 'CPUUtilization', 'Average', limit * 100) : null;
+    case 'managed': {
+      if (built.plan.is === 'function') {
+        if (statistic !== undefined) return singleMetric('AWS/Lambda', 'Duration', statistic, limit * 1000);
+        return share('AWS/Lambda', ['Errors'], ['Invocations']);
+      }
+      if (built.plan.is !== 'queue') return null;
+      if (metric === 'queue_length' || metric === 'lag') return singleMetric('AWS/SQS', 'ApproximateNumberOfMessagesVisible', 'Maximum');
+      return null;
+    }
+    default:
+      return null;
+  }
+}
+
+const MIRROR: Readonly<Record<Comparison, Comparison>> = { '<': '>', '<=': '>=', '>': '<', '>=': '<=', '==': '==' };

@@ -1,0 +1,14 @@
+import type { Architecture, Expectation } from '../../model/index.js';
+import type { BudgetPlan, RegionPlan } from '../aws-resources/plan.js';
+
+/** True for an expectation on the total monthly cost. A budget monitors it, not a CloudWatch alarm. */
+export function isBudget({ metric, subjectKind, comparison }: Pick<Expectation, 'metric' | 'subjectKind' | 'comparison'>): boolean {
+  return metric === 'cost' && subjectKind === 'architecture' && (comparison === '<' || comparison === '<=');
+}
+
+/** The lowest monthly cost limit of the design. Its notifications use the alarm topics, so there is no budget without alarms. */
+export function budgetOf({ expectations }: Architecture, home: RegionPlan | undefined): BudgetPlan | null {
+  const [lowest] = expectations.filter((each) => isBudget(each) && each.limit > 0).sort((a, b) => a.limit - b.limit);
+  if (!lowest || !home || home.alarms.length === 0) return null;
+  return { dollars: Math.max(1, Math.round(lowest.limit)), text: lowest.text };
+}

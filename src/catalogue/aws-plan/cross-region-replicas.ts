@@ -1,0 +1,206 @@
+import { isCluster, type FunctionPlan, type KafkaPlan, type ManagedPlan, type UsePlan } from '../aws-resources/managed-services.js';
+import { MANAGED_FACTS } from '../aws-resources/managed-facts.js';
+import {
+  READ_REPLICAS,
+  type AccessRule,
+  type AlarmPlan,
+  type BalancerPlan,
+  type DatabasePlan,
+  type Dependency,
+  type Origin,
+  type Party,
+  type RegionPlan,
+  type ServicePlan,
+} from '../aws-resources/plan.js';
+import { canHaveGlobalReplica, canHaveRegionalReplica } from '../aws-resources/database-cluster.js';
+import type { Keys } from '../aws-resources/names.js';
+import { describedAs } from '../aws-resources/plan-parts.js';
+
+/** The replicas of one region’s components in another region. */
+export type RegionReplicas = Pick<RegionPlan, 'services' | 'balancers' | 'caches' | 'databases' | 'managed' | 'alarms' | 'access'>;
+
+interface ReplicationRequest {
+  readonly from: RegionPlan;
+  readonly to: RegionPlan;
+  /** The ID of the region in the design. */
+  readonly called: string;
+  /** The share of the machines that runs before a failover, from 0 to 1. */
+  readonly share: number;
+  /** Databases that are written to, if both regions serve traffic. */
+  readonly forwarded: ReadonlySet<string>;
+  readonly keys: Keys;
+}
+
+/** True if a standby region has a counterpart of a service. Other services are restored from backups, or are missing. */
+export function hasReplica(plan: ManagedPlan | DatabasePlan): boolean {
+  if ('engine' in plan && 'shards' in plan) return canHaveRegionalReplica(plan) && plan.follows === null;
+  return 'is' in plan && (MANAGED_FACTS[plan.is].emptyStandby || isStreamed(plan));
+}
+
+export function isStreamed(plan: ManagedPlan): boolean {
+  return plan.is === 'table' || plan.is === 'bucket' || (isCluster(plan) && canHaveGlobalReplica(plan));
+}
+
+/** A Kafka cluster in the zones of another region. Replicas are in different zones, and writes must succeed without one zone. */
+function brokersIn(zones: readonly string[], plan: KafkaPlan): KafkaPlan {
+  const replicas = (replication: number): number => Math.min(zones.length, replication);
+  const inSync = (wanted: number, replication: number): number => Math.min(replicas(replication) - 1, wanted);
+  const settings = (all: KafkaPlan['settings'], replication: number): KafkaPlan['settings'] =>
+    all.map(([name, value]) => {
+      if (name === 'default.replication.factor') return [name, String(replicas(replication))];
+      return [name, name === 'min.insync.replicas' ? String(inSync(Number(value), replication)) : value];
+    });
+  const factor = Number(plan.settings.find(([name]) => name === 'default.replication.factor')?.[1] ?? zones.length);
+  return {
+    ...plan,
+    zones,
+    brokers: Math.ceil(plan.brokers / zones.length) * zones.length,
+    settings: settings(plan.settings, factor),
+    topics: plan.topics.map((topic) => ({
+      ...topic,
+      replication: replicas(topic.replication),
+      inSync: inSync(topic.inSync, topic.replication),
+      settings: settings(topic.settings, topic.replication),
+    })),
+  };
+}
+
+/**
+ * Replicates the components of a region in another one: services at the given share, data stores at full size. Stores replicate their original where
+ * AWS supports it. Keys are new, but environment variables and access rules stay the same.
+ */
+export function replicasIn({ from, to, called, share, forwarded, keys }: ReplicationRequest): RegionReplicas {
+  const origins = new Map<string, Origin>();
+  const add = ({ origin }: { readonly origin: Origin }): void => {
+    const component = `${origin.component}@${called}`;
+    const tags = origin.tags.map((tag) => (tag.key === 'Component' ? { ...tag, value: component } : tag));
+    const firstId = `${describedAs(origin)}@${to.origin?.firstId ?? called}`;
+    origins.set(origin.key, { ...origin, key: keys.take(`${origin.key}_${to.key}`), component, firstId, tags });
+  };
+  const databases = from.databases.filter(hasReplica);
+  const managed = from.managed.filter(hasReplica);
+  for (const each of [...from.services, ...from.balancers, ...from.caches, ...databases, ...managed]) add(each);
+  for (const each of managed) if (each.is === 'kafka') for (const topic of each.topics) if (!origins.has(topic.origin.key)) add(topic);
+
+  const keyOf = (key: string): string | null => origins.get(key)?.key ?? null;
+  const keysOf = (all: readonly string[]): string[] => all.flatMap((key) => keyOf(key) ?? []);
+  const originOf = (plan: { readonly origin: Origin }): Origin => origins.get(plan.origin.key) ?? plan.origin;
+  const scaled = (count: number): number => Math.ceil(count * share);
+  const calls = (all: readonly Dependency[]): Dependency[] =>
+    all.flatMap(({ on, key }) => {
+      const replica = keyOf(key);
+      return replica === null ? [] : [{ on, key: replica }];
+    });
+  const uses = (all: readonly UsePlan[]): UsePlan[] =>
+    all.flatMap(({ key, actions }) => {
+      const replica = keyOf(key);
+      return replica === null ? [] : [{ key: replica, actions }];
+    });
+  const zones = (all: readonly string[], min = 1): readonly string[] => {
+    const counterparts = all.flatMap((zone) => to.network.zones[from.network.zones.indexOf(zone)] ?? []);
+    return counterparts.length >= Math.min(min, all.length) && counterparts.length > 0 ? counterparts : to.network.zones;
+  };
+
+  const service = (plan: ServicePlan): ServicePlan => ({
+    ...plan,
+    origin: originOf(plan),
+    count: scaled(plan.count),
+    scaling: plan.scaling && { ...plan.scaling, min: scaled(plan.scaling.min), max: share === 0 ? 0 : plan.scaling.max },
+    takeOver: share === 1 ? null : { count: plan.count, scaling: plan.scaling },
+    zones: zones(plan.zones),
+    calls: calls(plan.calls),
+    uses: uses(plan.uses),
+    after: keysOf(plan.after),
+  });
+  const balancer = (plan: BalancerPlan): BalancerPlan => ({
+    ...plan,
+    origin: originOf(plan),
+    zones: zones(plan.zones, 2),
+    // User pools have no replica, and a load balancer can use only those of its own region.
+    signIn: plan.signIn && { users: null },
+    targets: plan.targets.map((target) => ({
+      ...target,
+      key: keys.take(`${originOf(plan).key}_${target.service}`),
+      service: keyOf(target.service) ?? target.service,
+    })),
+  });
+  const databaseReplica = (plan: DatabasePlan): DatabasePlan => ({
+    ...plan,
+    origin: originOf(plan),
+    replicas: 0,
+    layout: plan.layout === 'sharded' ? 'sharded' : 'single',
+    multiAz: plan.multiAz && share > 0,
+    follows: { region: from.key, key: plan.origin.key },
+    forwards: forwarded.has(plan.origin.component),
+    replicatesTo: [],
+    calledFrom: [],
+  });
+  const lambda = (plan: FunctionPlan): FunctionPlan => ({
+    ...plan,
+    origin: originOf(plan),
+    zones: zones(plan.zones),
+    provisioned: scaled(plan.provisioned),
+    calls: calls(plan.calls),
+    uses: uses(plan.uses),
+    sources: plan.sources.flatMap(({ key, topic }) => {
+      const replica = keyOf(key);
+      return replica === null ? [] : [{ key: replica, topic: topic === null ? null : keyOf(topic) }];
+    }),
+  });
+  const store = (plan: ManagedPlan): ManagedPlan => {
+    if (plan.is === 'function') return lambda(plan);
+    if (plan.is === 'spark') return { ...plan, origin: originOf(plan), uses: uses(plan.uses) };
+    const follows = { region: from.key, key: plan.origin.key };
+    if (plan.is === 'table') return { ...plan, origin: originOf(plan), capacity: null, follows, replicatesTo: [] };
+    if (plan.is === 'bucket') return { ...plan, origin: originOf(plan), follows, replicatesTo: [] };
+    // Replication needs at least one instance.
+    if (isCluster(plan))
+      return { ...plan, origin: originOf(plan), instances: Math.max(1, scaled(plan.instances)), follows, replicatesTo: [] };
+    if (plan.is === 'files') return { ...plan, origin: originOf(plan), zones: zones(plan.zones) };
+    // The same number of nodes in each zone, in two or three zones.
+    if (plan.is === 'search') {
+      const searchZones = zones(plan.zones).slice(0, plan.zones.length);
+      return {
+        ...plan,
+        origin: originOf(plan),
+        zones: searchZones,
+        nodes: Math.ceil(plan.nodes / searchZones.length) * searchZones.length,
+      };
+    }
+    if (plan.is === 'kafka') {
+      const topics = plan.topics.map((topic) => ({ ...topic, origin: originOf(topic) }));
+      return brokersIn(zones(plan.zones, 2).slice(0, 3), { ...plan, origin: originOf(plan), topics });
+    }
+    if (plan.is === 'queue')
+      return { ...plan, origin: originOf(plan), deadLetterQueue: plan.deadLetterQueue === null ? null : keyOf(plan.deadLetterQueue) };
+    return { ...plan, origin: originOf(plan) };
+  };
+  const party = (of: Party): Party | null => {
+    if (of.party === 'internet') return of;
+    // Connections to a third region are not replicated.
+    if (of.party === 'region') return of.key === from.key ? { party: 'region', key: to.key } : null;
+    const key = keyOf(of.key);
+    return key === null ? null : { party: 'component', key };
+  };
+  const rule = (of: AccessRule): AccessRule[] => {
+    const [caller, callee] = [party(of.from), party(of.to)];
+    return caller && callee ? [{ ...of, from: caller, to: callee }] : [];
+  };
+  const alarm = (plan: AlarmPlan): AlarmPlan[] => {
+    const watches = keyOf(plan.watches);
+    // A database replica has no read replicas of its own.
+    if (watches === null || share === 0 || plan.part === READ_REPLICAS) return [];
+    // The part of a load balancer is a service behind it, which has a new key.
+    const part = plan.part === null ? null : (keyOf(plan.part) ?? plan.part);
+    return [{ ...plan, key: keys.take(`${plan.key}_${to.key}`), watches, part, description: `${plan.description} (in ${to.code})` }];
+  };
+  return {
+    services: from.services.map(service),
+    balancers: from.balancers.map(balancer),
+    caches: from.caches.map((plan) => ({ ...plan, origin: originOf(plan) })),
+    databases: databases.map(databaseReplica),
+    managed: managed.map(store),
+    alarms: from.alarms.flatMap(alarm),
+    access: from.access.flatMap(rule),
+  };
+}

@@ -1,0 +1,440 @@
+import { isKind, withVariant, type Architecture, type Component } from '../../model/index.js';
+import {
+  homeOf,
+  type AlarmPlan,
+  type Origin,
+  type PeeringPlan,
+  type Placement,
+  type Plan,
+  type PlanNote,
+  type RegionPlan,
+} from '../aws-resources/plan.js';
+import { viewOf, viewsOf } from '../contracts/view.js';
+import { accessRules } from './access-rules.js';
+import { alarmsOf } from './alarms.js';
+import { awsPart } from './aws-part.js';
+import { budgetOf } from './budget.js';
+import { connected, crossRegionCalls, peeringsOf, type CrossRegionCall } from './cross-region-calls.js';
+import { withExternalCalls } from './external-calls.js';
+import { FunctionOrder } from './function-order.js';
+import { withoutUnusedHealthChecks } from '../aws-resources/health-path.js';
+import { cloudKindOf } from '../kinds/registry.js';
+import { withEntries } from './gateway-entries.js';
+import { KeptExtras } from './kept-extras.js';
+import { PHASES, type PlannedResource, type PlanContext } from '../aws-resources/cloud-kind.js';
+import { firstIdOf, namesToKeep, zonesToKeep, matchPreviousExport, type MatchedComponents } from './stable-names.js';
+import { NO_PREVIOUS_EXPORT, type PreviousExport } from '../aws-resources/previous-export.js';
+import type { FunctionPlan, ManagedPlan, UsePlan } from '../aws-resources/managed-services.js';
+import { BASE_ENVIRONMENT, environmentKey } from '../aws-resources/environment-names.js';
+import { kebab, Keys, shorten, slug } from '../aws-resources/names.js';
+import { FUNCTION_QUOTA } from '../providers/aws/function-quota.js';
+import { fileName, originOf } from '../aws-resources/origin.js';
+import { unsupportedProperties } from './unsupported-properties.js';
+import { addStandbyRegions } from './recovery.js';
+import { sitesOf, type Sites } from '../aws-resources/regions.js';
+import { trafficOf, type Traffic } from './traffic.js';
+import { addEventSources, deadLetterAfter } from './event-sources.js';
+import { accessOf, mergePermissions, permissionsFor } from '../aws-resources/permissions.js';
+import { missingSignals } from '../aws-resources/scaling-policies.js';
+import { withSharedGroups } from './shared-groups.js';
+import { isSameStore } from '../aws-resources/exported-stores.js';
+
+/** Length limits of the project prefix and its short form. The name of a load balancer has 32 characters, for prefix, environment and component. */
+const PROJECT_LENGTH = { full: 24, short: 12 };
+
+/**
+ * Plans the AWS resources of a design. Every design has a plan, with notes on unsupported parts. Resources of the previous export keep their names.
+ */
+export function plan(architecture: Architecture, kept: PreviousExport = NO_PREVIOUS_EXPORT): Plan {
+  const planner = new Planner(architecture, kept);
+  return planner.plan();
+}
+
+type Plans = { [B in NonNullable<PlannedResource> as B['as']]: B['plan'] };
+
+/** The phase of the plan in which a component is planned. */
+function phaseOf(component: Component): number {
+  return PHASES.indexOf(cloudKindOf(component)?.phase ?? 'resources');
+}
+
+class Planner {
+  private readonly keys = new Keys();
+  private readonly notes: PlanNote[] = [];
+  private readonly origins = new Map<string, Origin>();
+  private readonly built = new Map<string, PlannedResource>();
+  private readonly byId: ReadonlyMap<string, Component>;
+  private readonly traffic: Traffic;
+  private readonly sites: Sites;
+  private readonly context: PlanContext;
+  private readonly functions = new FunctionOrder((id) =>
+    this.traffic.edges.flatMap(({ from, to }) => (from === id && this.isFunction(to) ? [to] : [])),
+  );
+
+  private readonly matched: MatchedComponents;
+  private readonly extras: KeptExtras;
+
+  private readonly architecture: Architecture;
+
+  constructor(
+    design: Architecture,
+    private readonly kept: PreviousExport,
+  ) {
+    const part = awsPart(design);
+    const { architecture, traffic, entries } = withEntries(part.architecture, trafficOf(part.architecture));
+    this.architecture = architecture;
+    for (const { component, message, warning } of part.notes) this.noteAbout(component, message, warning);
+    for (const [gateway, id] of entries)
+      this.note(
+        gateway,
+        `API Gateway needs an internal load balancer to reach containers. The design has none, so the export adds \`${id}\`.`,
+      );
+    this.matched = matchPreviousExport(architecture, kept, this.keys);
+    this.extras = new KeptExtras(kept, this.noteAbout);
+    this.byId = new Map(architecture.components.map((component) => [component.id, component]));
+    this.traffic = traffic;
+    for (const { component, message } of this.traffic.impossible) this.note(component, message);
+    this.sites = sitesOf(architecture, this.keys, this.matched.known, this.note);
+    for (const component of architecture.components) this.origins.set(component.id, this.makeOrigin(component));
+    this.context = this.makeContext();
+  }
+
+  plan(): Plan {
+    const { architecture } = this;
+    const ordered = [...architecture.components].sort((a, b) => phaseOf(a) - phaseOf(b));
+    for (const component of ordered) this.build(component);
+    this.noteRenamedComponents();
+    const alarms = alarmsOf(architecture, {
+      built: (id) => this.built.get(id) ?? null,
+      origin: (component) => this.context.originOf(component),
+      find: (id) => this.byId.get(id) ?? null,
+      take: (name) => this.keys.take(name),
+      note: this.noteAbout,
+    });
+    const calls = crossRegionCalls(this.traffic.edges, {
+      find: (id) => this.byId.get(id) ?? null,
+      built: (id) => this.built.get(id) ?? null,
+      regionOf: (component) => this.sites.of(component).key,
+      note: this.note,
+    });
+    const planned = this.sites.all.map((site) => connected(this.region(site, alarms), calls));
+    for (const region of planned)
+      for (const service of region.services)
+        for (const message of missingSignals(region, service)) this.noteAbout(service.origin.component, message);
+    const {
+      regions,
+      domains: allDomains,
+      replicas,
+      calls: forwarded,
+    } = this.withStandbyRegions({ regions: planned, domains: this.all('domain') });
+    const domains = withoutUnusedHealthChecks(allDomains, this.noteAbout);
+    const peerings = peeringsOf([...calls, ...forwarded]);
+    const home = this.home();
+    const project = this.project();
+    const environment = this.environment();
+    const budget = budgetOf(architecture, homeOf({ home, regions }));
+    if (budget)
+      this.noteAbout(
+        architecture.name,
+        `\`${budget.text}\` is a budget for the resources with the tag \`Project\`. The owner of the billing account has to activate this tag for cost allocation.`,
+      );
+    const names = namesToKeep(architecture, this.matched, this.keys, {
+      project,
+      home,
+      keyOf: (id) => this.origins.get(id)?.key ?? '',
+      networkOf: (id) => this.sites.all.find(({ component }) => component?.id === id)?.number ?? null,
+      zonesOf: (id) => regions.filter(({ origin }) => origin?.component === id).map(zonesToKeep)[0] ?? null,
+    });
+    const design = { architecture, edges: this.traffic.edges, origins: this.origins, keys: this.keys, home };
+    const complete = regions.map((region) =>
+      withSharedGroups({ ...withExternalCalls(region, design), hasNat: this.hasNat(region) }, this.keys),
+    );
+    return {
+      home,
+      kept: { ...names, ...(environment !== null && { environment }), extras: this.extras.entries() },
+      name: architecture.name,
+      title: withVariant(architecture.title, architecture),
+      source: fileName(architecture.file),
+      project,
+      short: kebab(shorten(project, PROJECT_LENGTH.short)),
+      environment: environment ?? BASE_ENVIRONMENT,
+      projectTag: environment === null ? project : `${project}-${environment}`,
+      regions: complete,
+      domains,
+      peerings,
+      budget,
+      placements: [...architecture.components.map((component) => this.placement(component, peerings)), ...replicas],
+      notes: this.sortedNotes(),
+    };
+  }
+
+  /** Only containers and functions open connections to the internet. */
+  private hasNat({ services, managed, origin, key }: RegionPlan): boolean {
+    if (services.length > 0 || managed.some(({ is }) => is === 'function')) return true;
+    return this.extras.keeps(origin?.component ?? this.architecture.name, key, 'nat');
+  }
+
+  /** The prefix of resource names. It stays the same as in the previous export, because AWS would replace nearly every resource otherwise. */
+  private project(): string {
+    const { name } = this.architecture;
+    // AWS rejects load balancers whose names start with `internal-`.
+    const allowed = slug(name).replace(/^(?=internal(?:_|$))/, 'x_');
+    const current = kebab(shorten(allowed, PROJECT_LENGTH.full));
+    const previous = this.kept.project ?? current;
+    if (previous !== current)
+      this.noteAbout(
+        name,
+        `Its names on AWS begin with \`${previous}\`, as in the last export, so that no resource is replaced. To replace all resources, delete .spandrel.json.`,
+      );
+    return previous;
+  }
+
+  /** The environment in resource names. Null for the base design. It stays the same as in the previous export, like the prefix. */
+  private environment(): string | null {
+    const { architecture, kept } = this;
+    const { name, environment, environments = [] } = architecture;
+    if (environment === undefined) return kept.environment ?? null;
+    // A folder with names and without an environment was that of the base design.
+    const key = kept.environment ?? (kept.project === null ? environmentKey(environment, architecture) : BASE_ENVIRONMENT);
+    if (key !== environment) this.noteAbout(name, `Resource names have \`${key}\` for the environment ${environment}.`);
+    const twin = environments.find((each) => each.name !== environment && environmentKey(each.name, architecture) === key);
+    if (twin) {
+      const message = `A new export of the environment ${twin.name} gets the same resource names. Rename it, or deploy it to another account.`;
+      this.notes.push({ component: name, message, warning: 'action' });
+    }
+    return key;
+  }
+
+  /**
+   * The key of the home region, whose resource names do not contain the region. It is the first region, and stays the same in later exports. Null if
+   * it was removed and other regions remain.
+   */
+  private home(): string | null {
+    const [first] = this.sites.all;
+    const previous = this.kept.home;
+    if (previous !== null && this.sites.all.some(({ key }) => key === previous)) return previous;
+    return this.sites.all.some(({ component }) => this.matched.known.get(component?.id ?? '')?.network !== undefined)
+      ? null
+      : (first?.key ?? null);
+  }
+
+  /** Adds the replicas in standby regions, after the components of each region are known. */
+  private withStandbyRegions(
+    planned: Pick<Plan, 'regions' | 'domains'>,
+  ): Pick<Plan, 'regions' | 'domains'> & { replicas: Placement[]; calls: readonly CrossRegionCall[] } {
+    const recovery = addStandbyRegions(this.architecture, planned, this.traffic.edges, this.keys, this.noteAbout);
+    const replicas = recovery.replicas.map(({ of, origin, built }): Placement => {
+      const component = this.byId.get(of);
+      return { origin, built: (component && cloudKindOf(component)?.describe(built)) ?? null };
+    });
+    return { ...recovery, replicas };
+  }
+
+  private build(component: Component): void {
+    const kind = cloudKindOf(component);
+    if (!kind) {
+      const parts = this.architecture.components.some(({ parent }) => parent === component.id);
+      if (!parts) this.note(component, `The kind \`${component.kind}\` has no counterpart on AWS, so it is not exported.`);
+      return;
+    }
+    this.built.set(component.id, kind.plan(viewOf(component), this.context));
+    for (const { message } of unsupportedProperties(component, kind)) this.note(component, message);
+  }
+
+  private region(site: Sites['all'][number], alarms: readonly AlarmPlan[]): RegionPlan {
+    const resources = {
+      services: this.all('service')
+        .filter(({ origin }) => this.isInRegion(origin, site.key))
+        .map((service) => ({ ...service, uses: this.usesOf(service.origin) })),
+      balancers: this.all('balancer').filter(({ origin }) => this.isInRegion(origin, site.key)),
+      caches: this.all('cache').filter(({ origin }) => this.isInRegion(origin, site.key)),
+      databases: this.all('database').filter(({ origin }) => this.isInRegion(origin, site.key)),
+      managed: this.all('managed')
+        .filter(({ origin }) => this.isInRegion(origin, site.key))
+        .map((each): ManagedPlan => (each.is === 'function' ? this.withEventSources(each) : each))
+        .sort((a, b) => this.creationOrder(a) - this.creationOrder(b)),
+    };
+    const keys = new Set(Object.values(resources).flatMap((all) => all.map(({ origin: { key } }) => key)));
+    const access = accessRules({ ...resources, key: site.key }, this.traffic.edges, (id) => {
+      const component = this.byId.get(id);
+      return component && this.built.get(id) && this.sites.of(component).key === site.key ? (this.origins.get(id)?.key ?? null) : null;
+    });
+    const origin = site.component ? (this.origins.get(site.component.id) ?? null) : null;
+    return {
+      key: site.key,
+      origin,
+      code: site.code,
+      functionQuota: site.component ? viewOf<'region'>(site.component).concurrent_executions : FUNCTION_QUOTA,
+      network: site.network,
+      hasNat: true,
+      ...resources,
+      distant: [],
+      alarms: alarms.filter(({ watches }) => keys.has(watches)),
+      access,
+    };
+  }
+
+  /** The permissions of a caller on the managed services in its region. */
+  private usesOf(caller: Origin): UsePlan[] {
+    const from = this.byId.get(caller.component);
+    const permissions = this.traffic.edges
+      .filter((edge) => edge.from === caller.component)
+      .flatMap((edge) => {
+        const to = this.byId.get(edge.to);
+        const built = this.built.get(edge.to);
+        if (!from || !to || built?.as !== 'managed' || this.sites.of(from) !== this.sites.of(to)) return [];
+        if (isKind(from, 'function') && built.plan.is === 'function' && this.functions.isCircular(from.id, to.id)) {
+          this.note(
+            from,
+            `It and \`${to.id}\` call each other. Neither can be created first, so it gets no permission and no address for \`${to.id}\`.`,
+          );
+          return [];
+        }
+        return [permissionsFor(built.plan, accessOf(edge))];
+      })
+      .concat(from ? this.writesOf(from) : []);
+    return mergePermissions(permissions);
+  }
+
+  /** The permissions of a caller to write its metrics. A Prometheus server would scrape them instead. */
+  private writesOf(from: Component): UsePlan[] {
+    return viewsOf(this.architecture, 'prometheus').flatMap(({ component, scrapes }) => {
+      const built = this.built.get(component.id);
+      if (built?.as !== 'managed' || this.sites.of(from) !== this.sites.of(component)) return [];
+      const { instrument } = from.properties;
+      const isScraped = scrapes ? scrapes.includes(from.id) : Array.isArray(instrument) && (instrument as unknown[]).includes('metrics');
+      return isScraped ? [permissionsFor(built.plan, new Set(['write'] as const))] : [];
+    });
+  }
+
+  /** Adds the event sources of a function: queues, streams and topics. */
+  private withEventSources(plan: FunctionPlan): FunctionPlan {
+    return addEventSources(plan, this.usesOf(plan.origin), this.traffic.feeds.get(plan.origin.component) ?? [], this.all('managed'));
+  }
+
+  /** The creation order of managed services. Services that refer to others come later. */
+  private creationOrder(plan: ManagedPlan): number {
+    if (['spark', 'backup', 'boards', 'schedule', 'gateway', 'cdn'].includes(plan.is)) return Number.MAX_SAFE_INTEGER;
+    if (plan.is === 'queue') return deadLetterAfter(plan, this.all('managed'));
+    return plan.is === 'function' ? this.functions.depth(plan.origin.component) : 0;
+  }
+
+  private isFunction(id: string): boolean {
+    const built = this.built.get(id);
+    return built?.as === 'managed' && built.plan.is === 'function';
+  }
+
+  private noteRenamedComponents(): void {
+    for (const { component, message } of this.matched.notes) if (this.built.get(component)) this.noteAbout(component, message);
+    for (const { component, message } of this.matched.warnings)
+      if (['database', 'managed'].includes(this.built.get(component)?.as ?? '')) this.noteAbout(component, message);
+  }
+
+  private isInRegion(origin: Origin, site: string): boolean {
+    const component = this.byId.get(origin.component);
+    if (!component) return false;
+    // Services without a region of their own are in the region of their target.
+    const built = this.built.get(component.id);
+    const home = built?.as === 'managed' && 'home' in built.plan ? built.plan.home : null;
+    const at = home === null ? component : ([...this.byId.values()].find(({ id }) => this.origins.get(id)?.key === home) ?? component);
+    return this.sites.of(at).key === site;
+  }
+
+  private all<A extends keyof Plans>(as: A): Plans[A][] {
+    return this.architecture.components.flatMap(({ id }) => {
+      const built = this.built.get(id);
+      return built?.as === as ? [built.plan as Plans[A]] : [];
+    });
+  }
+
+  private placement(component: Component, peerings: readonly PeeringPlan[]): Placement {
+    const origin = this.origins.get(component.id) ?? this.makeOrigin(component);
+    const kind = cloudKindOf(component);
+    if (kind?.kind === 'region') {
+      const site = this.sites.all.find((each) => each.component === component);
+      if (!site) return { origin, built: null };
+      const peers = this.sites.all.filter(({ key }) =>
+        peerings.some(({ from, to }) => (from === site.key && to === key) || (to === site.key && from === key)),
+      );
+      const peering = peers.length > 0 ? `, peered with ${peers.map(({ code }) => code).join(' and ')}` : '';
+      return { origin, built: `VPC ${site.network.cidr} in ${site.code}, with ${site.network.zones.length} zones${peering}` };
+    }
+    return { origin, built: kind?.describe(this.built.get(component.id) ?? null) ?? null };
+  }
+
+  private makeOrigin(component: Component): Origin {
+    const site = this.sites.all.find((each) => each.component === component);
+    const { holds, content } = component.properties;
+    const data = [holds, content].flatMap((id) => (typeof id === 'string' ? [this.byId.get(id)] : []))[0] ?? null;
+    const former = this.matched.known.get(component.id);
+    const origin = originOf(component, site?.key ?? former?.key ?? this.keys.take(component.id), data, (message) => {
+      this.note(component, message);
+    });
+    return { ...origin, ...firstIdOf(former, component.id) };
+  }
+
+  private makeContext(): PlanContext {
+    const { edges, names, called } = this.traffic;
+    const originOf = (component: Component): Origin => {
+      const origin = this.origins.get(component.id);
+      if (!origin) throw new Error(`no origin for ${component.id}`);
+      return origin;
+    };
+    return {
+      originOf,
+      placeOf: (component) => {
+        const { key, code, network, usedZones } = this.sites.of(component);
+        const { zones, zone } = component.properties;
+        const pinned = typeof zone === 'number' ? network.zones[zone - 1] : undefined;
+        const spread = typeof zones === 'number' ? usedZones.slice(0, Math.max(1, zones)) : usedZones;
+        return { key, code, network: network.zones, zones: pinned === undefined ? spread : [pinned] };
+      },
+      newKey: (name) => this.keys.take(name),
+      note: this.note,
+      previous: (component, type) => {
+        const store = { key: originOf(component).key, type, region: this.sites.of(component).code };
+        return this.kept.stores?.find((each) => isSameStore(each, store))?.settings ?? {};
+      },
+      keeps: (component, extra) => this.extras.keeps(component.id, originOf(component).key, extra),
+      find: (id) => (id === undefined ? null : (this.byId.get(id) ?? null)),
+      callsTo: (id) => edges.filter((edge) => edge.to === id),
+      callsFrom: (id) => edges.filter((edge) => edge.from === id),
+      isCalled: (id) => called.has(id),
+      isPrivate: (id) => this.traffic.private.has(id),
+      domainsOf: (id) =>
+        [...names].flatMap(([domain, targets]) => {
+          const component = this.byId.get(domain);
+          return component && targets.includes(id) && !this.traffic.private.has(domain) ? [originOf(component).key] : [];
+        }),
+      targetsOfDomain: (domain) => names.get(domain) ?? [],
+      managed: (component) => {
+        const built = this.built.get(component.id);
+        return built?.as === 'managed' ? built.plan : null;
+      },
+      balancer: (component) => {
+        const built = this.built.get(component.id);
+        return built?.as === 'balancer' ? built.plan : null;
+      },
+      components: this.architecture.components,
+      regionCode: (region) => this.sites.codeOf(region),
+      wafsBefore: (id) => [...this.traffic.guards].flatMap(([guard, before]) => (before.includes(id) ? [guard] : [])),
+      targetsOfWaf: (id) => this.traffic.guards.get(id) ?? [],
+      originsOfCdn: (id) => this.traffic.fetches.get(id) ?? [],
+      isBuilt: (component, as) => this.built.get(component.id)?.as === as,
+    };
+  }
+
+  private readonly note: PlanContext['note'] = (component, message, warning) => {
+    this.noteAbout(component.id, message, warning);
+  };
+
+  private readonly noteAbout = (component: string, message: string, warning?: PlanNote['warning']): void => {
+    if (!this.notes.some((note) => note.component === component && note.message === message))
+      this.notes.push({ component, message, ...(warning && { warning }) });
+  };
+
+  /** The notes in the order of the design, so that the same design gives the same export. */
+  private sortedNotes(): PlanNote[] {
+    const order = new Map(this.architecture.components.map(({ id }, index) => [id, index]));
+    return [...this.notes].sort((a, b) => (order.get(a.component) ?? 0) - (order.get(b.component) ?? 0));
+  }
+}

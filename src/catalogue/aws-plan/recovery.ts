@@ -1,0 +1,281 @@
+import type { Architecture } from '../../model/index.js';
+import { isCluster, type ManagedPlan } from '../aws-resources/managed-services.js';
+import type { DatabasePlan, DomainPlan, Origin, RecordPlan, RegionPlan } from '../aws-resources/plan.js';
+import type { View } from '../contracts/behaviour.js';
+import { viewsOf } from '../contracts/view.js';
+import { connected, type CrossRegionCall } from './cross-region-calls.js';
+import type { PlannedResource } from '../aws-resources/cloud-kind.js';
+import { descriptionText, type Keys } from '../aws-resources/names.js';
+import type { Edge } from '../aws-resources/traffic-edge.js';
+import { hasReplica, isStreamed, replicasIn, type RegionReplicas } from './cross-region-replicas.js';
+import { accessOf } from '../aws-resources/permissions.js';
+import { isReplicated, survivingData } from './surviving-data.js';
+
+/** The regions and domains of a plan, with or without standby regions. */
+interface RecoveryInput {
+  readonly regions: readonly RegionPlan[];
+  readonly domains: readonly DomainPlan[];
+}
+
+interface RecoveryResult extends RecoveryInput {
+  /** Writes to databases in the primary region, because replicas are read-only. */
+  readonly calls: readonly CrossRegionCall[];
+  /** The added replicas, each with the ID of its original component. */
+  readonly replicas: readonly { readonly of: string; readonly origin: Origin; readonly built: NonNullable<PlannedResource> }[];
+}
+
+/** Adds the standby regions of all recovery plans. A plan that is not supported gets a note. */
+export function addStandbyRegions(
+  architecture: Architecture,
+  planned: RecoveryInput,
+  edges: readonly Edge[],
+  keys: Keys,
+  note: (component: string, message: string) => void,
+): RecoveryResult {
+  const plans = viewsOf(architecture, 'disaster_recovery');
+  const written = new Set(edges.filter((edge) => accessOf(edge).has('write')).map(({ to }) => to));
+  return plans.reduce<RecoveryResult>(
+    (all, plan) => {
+      if (plan.strategy === 'backup_restore' || plan.primary === undefined || plan.secondary === undefined) return all;
+      const obstacle = obstacleTo(plan, all.regions, plans, architecture);
+      if (obstacle !== null) {
+        note(plan.id, obstacle);
+        return all;
+      }
+      const result = addStandbyRegion(plan, all, written, keys, (message) => {
+        note(plan.id, message);
+      });
+      if (result.replicas.length > 0 && !isReplicated(plan, architecture))
+        note(
+          plan.id,
+          'The design does not have all of these replicas, so its `rpo` does not count them. Model those of relational databases with `follows`.',
+        );
+      return { ...result, replicas: [...all.replicas, ...result.replicas], calls: [...all.calls, ...result.calls] };
+    },
+    { ...planned, replicas: [], calls: [] },
+  );
+}
+
+/** The reason why a standby region is not supported; null if it is. */
+function obstacleTo(
+  plan: View<'disaster_recovery'>,
+  regions: readonly RegionPlan[],
+  all: readonly View<'disaster_recovery'>[],
+  architecture: Architecture,
+): string | null {
+  const { from, to } = regionsOf(plan, regions);
+  if (!from || !to) return 'Its `primary` region contains no components, so there is nothing to fail over.';
+  if (to.services.length > 0 || to.balancers.length > 0)
+    return `\`${plan.strategy}\` uses the components that the design has in \`${plan.secondary ?? ''}\`. The export adds none there. ${survivingData(plan, architecture)}`;
+  const others = all.filter(({ id, strategy }) => id !== plan.id && strategy !== 'backup_restore');
+  if (others.some(({ primary }) => primary === plan.secondary))
+    return `\`${plan.secondary ?? ''}\` has a standby region itself, and two regions that are standbys of each other are not supported.`;
+  const [first] = all.filter(({ primary, strategy }) => primary === plan.primary && strategy !== 'backup_restore');
+  if (first && first.id !== plan.id)
+    return `\`${first.id}\` already has a standby region for \`${plan.primary ?? ''}\`, and a second one is not supported.`;
+  return null;
+}
+
+function regionsOf(
+  plan: View<'disaster_recovery'>,
+  all: readonly RegionPlan[],
+): { from: RegionPlan | undefined; to: RegionPlan | undefined } {
+  const of = (id: string | undefined): RegionPlan | undefined => all.find(({ origin }) => origin !== null && origin.component === id);
+  return { from: of(plan.primary), to: of(plan.secondary) };
+}
+
+/** The share of the machines that runs in the standby region before a failover. The cost estimate of the design uses the same share. */
+export function shareOf({ strategy, scale }: Pick<View<'disaster_recovery'>, 'strategy' | 'scale'>): number {
+  if (strategy === 'pilot_light') return 0;
+  return strategy === 'warm_standby' ? Math.min(1, Math.max(0, scale)) : 1;
+}
+
+/** Adds a standby region: replicates components and data, and points DNS records there. `written` has the IDs of components with writes. */
+function addStandbyRegion(
+  plan: View<'disaster_recovery'>,
+  { regions, domains }: RecoveryInput,
+  written: ReadonlySet<string>,
+  keys: Keys,
+  note: (message: string) => void,
+): RecoveryResult {
+  const { from, to } = regionsOf(plan, regions);
+  if (!from || !to) return { regions, domains, replicas: [], calls: [] };
+  const called = plan.secondary ?? to.key;
+  const share = shareOf(plan);
+  const isActive = plan.strategy === 'active_active';
+  const added = replicasIn({ from, to, called, share, forwarded: isActive ? written : new Set(), keys });
+  noteUnreplicated(from, to.code, note);
+  if (isActive) noteRemoteWrites(from, to.code, written, note);
+  const calls = forwardedCalls(from, to, added);
+  const updated = regions.map((region): RegionPlan => {
+    if (region === from) return connected(replicated(from, to, added), calls);
+    return region === to ? connected(merged(to, added), calls) : region;
+  });
+  const componentOf = new Map(resourcesOf(from).map(({ origin }) => [`${origin.component}@${called}`, origin.component]));
+  const replicas = [
+    ...added.services.map((each) => ({ as: 'service', plan: each }) as const),
+    ...added.balancers.map((each) => ({ as: 'balancer', plan: each }) as const),
+    ...added.caches.map((each) => ({ as: 'cache', plan: each }) as const),
+    ...added.databases.map((each) => ({ as: 'database', plan: each }) as const),
+    ...added.managed.map((each) => ({ as: 'managed', plan: each }) as const),
+  ].map((built) => ({ of: componentOf.get(built.plan.origin.component) ?? '', origin: built.plan.origin, built }));
+  return {
+    regions: updated,
+    domains: domains.map((domain) => withFailoverRecords(domain, { from, to, added }, plan.strategy, keys, note)),
+    replicas,
+    calls,
+  };
+}
+
+/** Calls to databases whose writes go to the primary region. */
+function forwardedCalls(from: RegionPlan, to: RegionPlan, added: RegionReplicas): CrossRegionCall[] {
+  const callers = [...added.services, ...added.managed.filter((each) => each.is === 'function')];
+  return added.databases.flatMap((database) => {
+    const source = from.databases.find(({ origin }) => database.forwards && origin.key === database.follows?.key);
+    if (!source) return [];
+    return callers
+      .filter(({ calls }) => calls.some(({ on, key }) => on === 'database' && key === database.origin.key))
+      .map(({ origin }): CrossRegionCall => ({
+        caller: origin.key,
+        from: to.key,
+        to: from.key,
+        database: source,
+        reason: descriptionText(`${origin.component} writes to ${source.origin.component}`),
+      }));
+  });
+}
+
+/**
+ * Notes on writes when both regions serve. Relational databases forward them. Clusters accept them in the primary region only, and give other regions
+ * no address for them.
+ */
+function noteRemoteWrites(from: RegionPlan, code: string, written: ReadonlySet<string>, note: (message: string) => void): void {
+  if (from.databases.some((each) => hasReplica(each) && written.has(each.origin.component)))
+    note(`Writes to relational databases in ${code} go to ${from.code}, which adds a network round trip.`);
+  for (const { origin } of from.managed.filter((each) => isCluster(each) && isStreamed(each)))
+    if (written.has(origin.component))
+      note(`\`${origin.component}\` takes writes only in ${from.code}: in ${code} they fail until it is promoted there.`);
+}
+
+function resourcesOf(region: RegionPlan): readonly { readonly origin: Origin }[] {
+  return [...region.services, ...region.balancers, ...region.caches, ...region.databases, ...region.managed];
+}
+
+function merged(region: RegionPlan, added: RegionReplicas): RegionPlan {
+  return {
+    ...region,
+    services: [...region.services, ...added.services],
+    balancers: [...region.balancers, ...added.balancers],
+    caches: [...region.caches, ...added.caches],
+    databases: [...region.databases, ...added.databases],
+    managed: [...added.managed, ...region.managed],
+    alarms: [...region.alarms, ...added.alarms],
+    access: [...region.access, ...added.access],
+  };
+}
+
+/** Adds the replica region to the original data stores. A DynamoDB table with replicas is billed on demand here. */
+function replicated(from: RegionPlan, to: RegionPlan, added: RegionReplicas): RegionPlan {
+  const replicaKey = (key: string): string =>
+    added.managed.find((each) => (each.is === 'bucket' || each.is === 'table') && each.follows?.key === key)?.origin.key ?? key;
+  return {
+    ...from,
+    databases: from.databases.map((each): DatabasePlan =>
+      hasReplica(each) ? { ...each, replicatesTo: [...each.replicatesTo, to.key] } : each,
+    ),
+    managed: from.managed.map((each): ManagedPlan => {
+      if (each.is === 'table') return { ...each, capacity: null, replicatesTo: [...each.replicatesTo, to.key] };
+      if (isCluster(each) && isStreamed(each)) return { ...each, replicatesTo: [...each.replicatesTo, to.key] };
+      if (each.is === 'bucket')
+        return { ...each, replicatesTo: [...each.replicatesTo, { region: to.key, key: replicaKey(each.origin.key) }] };
+      if (each.is === 'cdn')
+        return {
+          ...each,
+          origins: each.origins.map((origin) =>
+            origin.on === 'bucket' && replicaKey(origin.to) !== origin.to
+              ? { ...origin, spare: { region: to.key, key: replicaKey(origin.to) } }
+              : origin,
+          ),
+        };
+      return each;
+    }),
+  };
+}
+
+function noteUnreplicated(from: RegionPlan, code: string, note: (message: string) => void): void {
+  // CloudFront is global.
+  const unreplicated = [...from.databases, ...from.managed].filter(
+    (each) => !hasReplica(each) && !('is' in each && ['backup', 'cdn'].includes(each.is)),
+  );
+  for (const plan of unreplicated) {
+    const reason = 'is' in plan && isCluster(plan) ? ' (AWS replicates clusters of `r5` and `r6g` instances, 15 at most)' : '';
+    const remedy = 'engine' in plan && plan.follows ? 'It is a replica itself, so use its source.' : 'Restore it there from its backups.';
+    note(`\`${plan.origin.component}\` has no replica in ${code}${reason}. ${remedy}`);
+  }
+  for (const each of from.managed)
+    if (each.is === 'table' && each.capacity !== null)
+      note(
+        `\`${each.origin.component}\` has a replica in ${code}. Tables with replicas use on-demand billing, so no capacity is provisioned.`,
+      );
+  for (const { origin } of from.managed.filter(({ is }) => is === 'bucket'))
+    note(
+      `S3 replicates only new objects of \`${origin.component}\` to ${code}. If the bucket already has objects, run the command in its output for S3 Batch Replication once.`,
+    );
+  for (const { origin } of from.balancers.filter(({ signIn }) => signIn?.users))
+    note(`The user pool of \`${origin.component}\` is not in ${code}. The load balancer there needs the settings of an OIDC provider.`);
+  for (const { database } of from.distant) note(`\`${database.origin.component}\` is in another region and cannot be called from ${code}.`);
+  for (const { origin } of from.caches)
+    note(`\`${origin.component}\` starts empty in ${code}, because caches are not replicated between regions.`);
+  for (const { is, origin } of from.managed)
+    if (is === 'files' || is === 'keyspace' || is === 'search')
+      note(
+        `\`${origin.component}\` starts empty in ${code}, because its replication between regions is not exported. Fill it from a backup or its source before a failover.`,
+      );
+    else if (is === 'queue' || is === 'stream' || is === 'kafka')
+      note(
+        `\`${origin.component}\` starts empty in ${code}, because its replication between regions is not exported. Messages that wait in ${from.code} are lost with that region.`,
+      );
+  if (from.databases.some(hasReplica) || from.managed.some(isStreamed))
+    note(`Data is replicated to ${code} automatically, with a lag that AWS reports but does not guarantee.`);
+}
+
+/** The health check for failover records without one in the design, with the defaults of AWS. */
+const HEALTH = { interval: 30, failures: 3 } as const;
+
+/** Adds DNS records for the standby region: failover records, or latency records if both regions serve. */
+function withFailoverRecords(
+  domain: DomainPlan,
+  { from, to, added }: { readonly from: RegionPlan; readonly to: RegionPlan; readonly added: RegionReplicas },
+  strategy: View<'disaster_recovery'>['strategy'],
+  keys: Keys,
+  note: (message: string) => void,
+): DomainPlan {
+  const records = domain.records.flatMap((record): RecordPlan[] => {
+    const index = from.balancers.findIndex(({ origin }) => record.on === 'balancer' && origin.key === record.to);
+    const secondary = added.balancers[index];
+    const primary = from.balancers[index];
+    if (!primary || !secondary) return [record];
+    const isActive = strategy === 'active_active';
+    if (record.routing.policy !== 'simple' && !(isActive && record.routing.policy === 'latency')) {
+      note(
+        `\`${domain.origin.component}\` uses \`${record.routing.policy}\` routing, so no DNS record points to \`${secondary.origin.component}\`. Add one for a failover.`,
+      );
+      return [record];
+    }
+    const tcp = primary.type === 'network';
+    const path = primary.targets[0]?.health.path ?? '/';
+    const health =
+      record.health ?? ({ protocol: tcp ? 'TCP' : 'HTTPS', port: primary.listener.port, path: tcp ? null : path, ...HEALTH } as const);
+    const second = { ...record, key: keys.take(`${record.key}_${to.key}`), to: secondary.origin.key, health };
+    if (isActive)
+      return [
+        { ...record, identifier: from.key, routing: { policy: 'latency', region: from.code }, health },
+        { ...second, identifier: to.key, routing: { policy: 'latency', region: to.code } },
+      ];
+    return [
+      { ...record, identifier: 'primary', routing: { policy: 'failover', role: 'PRIMARY' }, health },
+      { ...second, identifier: 'secondary', routing: { policy: 'failover', role: 'SECONDARY' } },
+    ];
+  });
+  return { ...domain, records };
+}

@@ -1,0 +1,95 @@
+import { engineOfComponent } from '../kinds/engine-registry.js';
+import { isKind, property, providerOf, type Architecture, type Component } from '../../model/index.js';
+import type { Bill, CallTraffic, ComponentUsage } from '../contracts/bill.js';
+import { known } from '../contracts/metrics/estimate.js';
+import { isOutside, regionOf } from '../contracts/primitives/network-distance.js';
+import type { Estimate } from '../../queueing/network/index.js';
+import { BillBuilder, monthly } from '../aws-resources/bill-builder.js';
+import { isService } from '../aws-resources/container-service.js';
+import { pricesFor } from '../aws-resources/prices.js';
+
+/** The traffic of a component in bytes per second, by the network boundary that they cross. */
+interface Traffic {
+  /** From it to users, external services and other providers. Traffic from the internet is free. */
+  readonly internet: number;
+  /** Between it and its callees in other zones of its region. */
+  readonly zones: number;
+  /** Between it and its callees in other regions. */
+  readonly regions: number;
+  /** Between it and AWS services that it reaches through NAT gateways. */
+  readonly nat: number;
+}
+
+/** Monthly traffic with the internet at the first price, in gigabytes. */
+const FIRST_TIER = 10 * 1024;
+
+/** The bill of outgoing traffic. Traffic between zones is charged on both sides, traffic between regions once. */
+export function awsTrafficCharges({ architecture, component }: ComponentUsage, calls: readonly CallTraffic[]): Bill {
+  const { internet, zones, regions, nat } = trafficOf(architecture, component, calls);
+  const bill = new BillBuilder({ priceOf: pricesFor(architecture, component) });
+  const sent = (bytes: number): Estimate => monthly(known(bytes, 'what flows send in a month'));
+  const gigabytes = sent(internet).value ?? 0;
+  if (internet > 0)
+    bill.line('traffic to users, the first 10 TB', 'xfer.internet', known(Math.min(gigabytes, FIRST_TIER), 'what flows send in a month'));
+  if (gigabytes > FIRST_TIER)
+    bill.line('traffic to users beyond 10 TB', 'xfer.internet.more', known(gigabytes - FIRST_TIER, 'what flows send in a month'));
+  if (zones > 0) bill.line('traffic to other zones, out and in', 'xfer.az', sent(2 * zones));
+  if (regions > 0) bill.line('traffic to other regions', 'xfer.region', sent(regions));
+  if (nat > 0) bill.line('traffic through NAT gateways', 'nat.gb', sent(nat));
+  return bill.bill();
+}
+
+/** Billable traffic of a component: what it sends to its callees, and what it sends to users. Without a region, it crosses no known boundary. */
+function trafficOf(architecture: Architecture, component: Component, calls: readonly CallTraffic[]): Traffic {
+  const here = regionOf(architecture, component);
+  const traffic = { internet: 0, zones: 0, regions: 0, nat: 0 };
+  // The price of CloudFront includes its responses, and its traffic with origins on AWS is free.
+  if (!here || isKind(component, 'cdn')) return traffic;
+  for (const { caller, callee, bytes, responseBytes, crossZoneShare } of calls) {
+    if (callee.id === component.id && (isOutside(caller, architecture) || providerOf(caller) !== 'aws')) traffic.internet += responseBytes;
+    if (passesNat(component, caller, callee, architecture)) traffic.nat += bytes;
+    if (caller.id !== component.id) continue;
+    if (isKind(callee, 'external_service')) traffic.internet += bytes - responseBytes;
+    const there = regionOf(architecture, callee);
+    if (!there) continue;
+    if (providerOf(there) !== 'aws') traffic.internet += bytes - responseBytes;
+    else if (there.id !== here.id) traffic.regions += bytes;
+    // The price of an Application Load Balancer includes its traffic to other zones, and a WAF is part of the component that it protects.
+    // Between a cache and a machine in another zone, AWS charges only the side of the machine (Amazon ElastiCache, pricing).
+    else if (
+      !isKind(caller, 'load_balancer') &&
+      !isKind(caller, 'waf') &&
+      !isInEveryZone(isKind(caller, 'message_queue') ? caller : callee)
+    )
+      traffic.zones += (isKind(callee, 'cache') ? 0.5 : 1) * bytes * crossZoneShare();
+  }
+  return traffic;
+}
+
+/**
+ * True for regional services, whose traffic within the region is free: managed services, and stores and queues without machines (Amazon
+ * EC2, on-demand pricing, "Data transfer within the same AWS Region").
+ */
+function isInEveryZone(component: Component): boolean {
+  return (
+    (property(component, 'managed') === true && property(component, 'zone') === undefined) ||
+    engineOfComponent(component)?.isRegionalApi === true
+  );
+}
+
+/**
+ * True when `component` pays NAT gateways for a call. Servers and functions run in private subnets, and reach the public endpoints of AWS through
+ * them, and other providers too. S3 and DynamoDB have free gateway endpoints in the same region, and Lambda polls queues from outside the network.
+ */
+function passesNat(component: Component, caller: Component, callee: Component, architecture: Architecture): boolean {
+  const isCaller = caller.id === component.id;
+  if (!isService(component) && !(isCaller && isKind(component, 'function'))) return false;
+  if (providerOf(isCaller ? callee : caller) !== 'aws') return isCaller;
+  const endpoint = engineOfComponent(isCaller ? callee : caller)?.aws.endpoint;
+  if (endpoint === 'public') return true;
+  if (!isCaller) return false;
+  if (endpoint !== 'gateway' && !isKind(callee, 'object_storage'))
+    return isKind(callee, 'identity_provider') || isKind(callee, 'api_gateway') || isKind(callee, 'external_service');
+  const there = regionOf(architecture, callee);
+  return there !== null && there.id !== regionOf(architecture, caller)?.id;
+}

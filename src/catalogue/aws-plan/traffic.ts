@@ -1,0 +1,148 @@
+import { isKind, type Architecture, type Component } from '../../model/index.js';
+import type { Edge } from '../aws-resources/traffic-edge.js';
+import { callsOf } from '../contracts/call-graph.js';
+import { sharedBrokers } from '../kinds/messaging/message_queue/brokers.js';
+import { cloudKindOf } from '../kinds/registry.js';
+import { entries } from '../contracts/view.js';
+import { privateComponents } from './private-components.js';
+
+export interface Traffic {
+  readonly edges: readonly Edge[];
+  /** Targets of each `dns`, by its id. */
+  readonly names: ReadonlyMap<string, readonly string[]>;
+  /** Components behind each `waf`, by its id. */
+  readonly guards: ReadonlyMap<string, readonly string[]>;
+  /** Queues that each component consumes, by its id. */
+  readonly feeds: ReadonlyMap<string, readonly string[]>;
+  /** Origins of each `cdn`, by its id. */
+  readonly fetches: ReadonlyMap<string, readonly string[]>;
+  /** Components that callers reach by their own names, although the connection can go to another component. */
+  readonly called: ReadonlySet<string>;
+  /** Components that must not be reachable from the internet. Users who call one are inside the network. */
+  readonly private: ReadonlySet<string>;
+  /** Calls by managed services that open no connections. */
+  readonly impossible: readonly { readonly component: Component; readonly message: string }[];
+}
+
+interface Call {
+  readonly from: string;
+  readonly to: string;
+  readonly flow: string | null;
+  readonly operation: string | null;
+}
+
+/**
+ * The network connections of a design, from its flows and connections. They differ from the diagram: users are the internet. Clients of a `dns` connect to its
+ * targets. Managed caches and databases open no connections, so callers of a cache connect to the store behind it. Consumers connect to their queues.
+ */
+export function trafficOf(architecture: Architecture): Traffic {
+  const components = new Map(architecture.components.map((component) => [component.id, component]));
+  const find = (id: string): Component | null => components.get(id) ?? null;
+  /** The component that a connection goes to. Topics are on the brokers of their cluster. */
+  const reached = (to: Component): string => sharedBrokers(to, find)?.id ?? to.id;
+  const calls = [...callsIn(architecture)];
+  const privateIds = privateComponents(architecture.components, calls);
+  const impossible = new Map<string, { component: Component; message: string }>();
+  const edges = new Map<string, { from: string | null; to: string; flows: Set<string>; operations: Set<string | null> }>();
+  const join = (from: string | null, to: string, { flow, operation }: Pick<Call, 'flow' | 'operation'>): void => {
+    const key = `${from ?? ''} ${to}`;
+    const edge = edges.get(key) ?? { from, to, flows: new Set(), operations: new Set() };
+    if (flow !== null) edge.flows.add(flow);
+    edge.operations.add(operation);
+    edges.set(key, edge);
+  };
+
+  /** The components that open a connection for a call of `id`. */
+  const openers = (id: string, seen: ReadonlySet<string>): readonly (string | null)[] => {
+    const component = components.get(id);
+    if (!component || seen.has(id)) return [];
+    // Points of presence and the senders of webhooks are in the internet.
+    if (isKind(component, 'users') || (isKind(component, 'cdn') && !privateIds.has(id)) || isKind(component, 'external_service'))
+      return [null];
+    if (!['dns', 'cache', 'waf', 'cdn'].some((kind) => isKind(component, kind))) return [id];
+    const callers = calls.filter((call) => call.to === id).flatMap((call) => openers(call.from, new Set([...seen, id])));
+    return isKind(component, 'dns') && callers.length === 0 && !privateIds.has(id) ? [null] : [...new Set(callers)];
+  };
+
+  const feeds = new Map<string, Set<string>>();
+  const feed = (queue: Component, to: Component): void => {
+    feeds.set(to.id, (feeds.get(to.id) ?? new Set()).add(queue.id));
+  };
+
+  for (const call of calls) {
+    const from = components.get(call.from);
+    const to = components.get(call.to);
+    if (!from || !to || isKind(to, 'dns') || isKind(to, 'users')) continue;
+    const closed = cloudKindOf(from)?.opensNoConnections;
+    if (closed !== undefined) {
+      const message = `${closed} opens no connections, so nothing is built for its call to \`${to.id}\`.`;
+      impossible.set(`${from.id} ${to.id}`, { component: from, message });
+      continue;
+    }
+    if (isKind(from, 'message_queue')) {
+      // Consumers fetch messages. Queues do not push them.
+      if (!isKind(to, 'message_queue')) {
+        join(to.id, reached(from), { flow: call.flow, operation: 'consume' });
+        feed(from, to);
+      }
+      continue;
+    }
+    if (isKind(to, 'message_queue') && call.operation === 'consume') feed(to, from);
+    if (isKind(from, 'cache')) {
+      const message = `A managed cache does not read through: its callers call \`${to.id}\` on a miss, and get access to it.`;
+      impossible.set(`${from.id} ${to.id}`, { component: from, message });
+    }
+    for (const opener of openers(from.id, new Set())) {
+      if (opener !== to.id) join(opener, reached(to), call);
+    }
+  }
+  const leading = (kind: string): Map<string, string[]> => {
+    const led = new Map<string, string[]>();
+    for (const { from, to } of calls) {
+      const component = components.get(from);
+      if (component && isKind(component, kind)) led.set(from, [...new Set([...(led.get(from) ?? []), to])]);
+    }
+    return led;
+  };
+  const guards = leading('waf');
+  return {
+    edges: [...edges.values()].map((edge) => ({ ...edge, flows: [...edge.flows], operations: [...edge.operations] })),
+    names: unguarded(leading('dns'), guards),
+    guards,
+    feeds: new Map([...feeds].map(([to, queues]) => [to, [...queues]])),
+    fetches: leading('cdn'),
+    called: new Set(calls.map(({ to }) => to)),
+    private: privateIds,
+    impossible: [...impossible.values()],
+  };
+}
+
+/** Replaces a WAF by the components behind it, because a WAF has no address. */
+function unguarded(names: ReadonlyMap<string, readonly string[]>, guards: ReadonlyMap<string, readonly string[]>): Map<string, string[]> {
+  const behind = (id: string, seen: ReadonlySet<string>): readonly string[] => {
+    const before = guards.get(id);
+    if (!before || seen.has(id)) return [id];
+    return before.flatMap((each) => behind(each, new Set([...seen, id])));
+  };
+  return new Map([...names].map(([name, targets]) => [name, [...new Set(targets.flatMap((each) => behind(each, new Set())))]]));
+}
+
+function* callsIn(architecture: Architecture): Generator<Call> {
+  for (const flow of architecture.flows)
+    for (const call of callsOf(flow.steps)) yield { from: call.from, to: call.to, flow: flow.name, operation: call.operation };
+  for (const { from, to } of architecture.connections) yield { from, to, flow: null, operation: null };
+  for (const dns of architecture.components.filter((component) => isKind(component, 'dns'))) {
+    for (const to of targetsOf(dns)) yield { from: dns.id, to, flow: null, operation: null };
+  }
+  for (const { id, properties } of architecture.components.filter((component) => isKind(component, 'cdn')))
+    if (typeof properties.origin === 'string') yield { from: id, to: properties.origin, flow: null, operation: null };
+}
+
+/** Targets in the properties of a `dns`. */
+function targetsOf(dns: Component): readonly string[] {
+  const { targets, primary, secondary, locations } = dns.properties;
+  const named = [...(Array.isArray(targets) ? (targets as readonly unknown[]) : []), primary, secondary];
+  if (typeof locations === 'object' && !Array.isArray(locations))
+    named.push(...entries(locations as Record<string, unknown>).map(([, to]) => to));
+  return [...new Set(named.filter((id): id is string => typeof id === 'string'))];
+}

@@ -1,0 +1,58 @@
+import { isAboutProperty, type Component } from '../../model/index.js';
+import type { View } from '../contracts/behaviour.js';
+import type { KindName } from '../contracts/generated/kinds.js';
+import { viewOf } from '../contracts/view.js';
+import type { CloudKind } from '../aws-resources/cloud-kind.js';
+import { cloudKindOf } from '../kinds/registry.js';
+
+/** A property that the export to AWS does not support, or only in part. */
+export interface UnsupportedProperty {
+  readonly property: string;
+  /** A sentence with a full stop. */
+  readonly message: string;
+  /** True if AWS has no counterpart. False if something else sets it, such as the application. */
+  readonly isUnsupported: boolean;
+}
+
+interface PropertyLists {
+  readonly supported: ReadonlySet<string>;
+  readonly external: ReadonlyMap<string, string>;
+  readonly unsupported: ReadonlyMap<string, string>;
+}
+
+/** Cached, because the editor needs them for every component after each keystroke. */
+const lists = new Map<CloudKind, PropertyLists>();
+
+function listsOf(kind: CloudKind): PropertyLists {
+  let found = lists.get(kind);
+  if (!found) {
+    found = {
+      supported: new Set<string>([...kind.exported, ...kind.modelOnly]),
+      external: new Map<string, string>(Object.entries(kind.external ?? {})),
+      unsupported: new Map<string, string>(Object.entries(kind.unsupported ?? {})),
+    };
+    lists.set(kind, found);
+  }
+  return found;
+}
+
+/** The properties of a component that the export to AWS does not support. */
+export function unsupportedProperties(
+  component: Component,
+  kind: CloudKind | null = cloudKindOf(component),
+): readonly UnsupportedProperty[] {
+  if (!kind) return [];
+  const { supported, external, unsupported } = listsOf(kind);
+  const notes = component.written.flatMap(({ name }): UnsupportedProperty[] => {
+    if (supported.has(name) || isAboutProperty(component, name)) return [];
+    const reason = external.get(name) ?? unsupported.get(name) ?? 'has no counterpart on AWS, so it is not exported';
+    return [{ property: name, message: `\`${name}\` ${reason}.`, isUnsupported: !external.has(name) }];
+  });
+  const view = viewOf(component);
+  const valueChecks: Readonly<Record<string, (of: View<KindName>) => string | null>> = kind.unsupportedValues ?? {};
+  const valueNotes = Object.entries(valueChecks).flatMap(([property, check]): UnsupportedProperty[] => {
+    const message = check(view);
+    return message === null ? [] : [{ property, message, isUnsupported: true }];
+  });
+  return [...valueNotes, ...notes];
+}

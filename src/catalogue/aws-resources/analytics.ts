@@ -1,0 +1,69 @@
+import type { Component } from '../../model/index.js';
+import type { View } from '../contracts/behaviour.js';
+import type { SparkPlan, UsePlan } from './managed-services.js';
+import { viewOf } from '../contracts/view.js';
+import { isWritten, type PlannedResource, type PlanContext } from './cloud-kind.js';
+import { permissionsFor } from './permissions.js';
+
+const GIB = 2 ** 30;
+/** The EMR release of applications (docs.aws.amazon.com/emr/latest/EMR-Serverless-UserGuide/release-versions.html). */
+const RELEASE = 'emr-7.5.0';
+
+/** Exports a Spark or Hadoop cluster as an EMR Serverless application, which allocates workers only while jobs run. */
+export function planAnalytics(
+  view: View<'spark_cluster'> | View<'hadoop_cluster'>,
+  type: SparkPlan['type'],
+  context: PlanContext,
+): PlannedResource {
+  const { component } = view;
+  if (type === 'Hive')
+    context.note(
+      component,
+      'Hadoop is exported as Hive on EMR Serverless, with Tez and S3. There is no HDFS, and plain MapReduce jobs do not run.',
+    );
+  if (view.public && isWritten(component, 'public')) context.note(component, 'It is never reachable from the internet.');
+  return {
+    as: 'managed',
+    plan: {
+      is: 'spark',
+      origin: context.originOf(component),
+      port: null,
+      release: RELEASE,
+      type,
+      cpu: Math.max(1, Math.ceil(view.nodes * view.cores)),
+      memory: Math.max(2, Math.ceil((view.nodes * view.memory) / GIB)),
+      uses: readBy(component, context),
+    },
+  };
+}
+
+/** Read permissions for the jobs of a cluster: on buckets and tables in its own region. */
+function readBy(cluster: Component, context: PlanContext): UsePlan[] {
+  const jobs = context.components.filter((each) => each.kind === 'job').map((each) => viewOf<'job'>(each));
+  const here = jobs.filter(({ on }) => on === cluster.id);
+  return context.components.flatMap((store) => {
+    const plan = context.managed(store);
+    if ((plan?.is !== 'bucket' && plan?.is !== 'table') || context.placeOf(store).key !== context.placeOf(cluster).key) return [];
+    const read = here.some(({ from, reads }) => from === store.id || (reads !== undefined && store.properties.holds === reads));
+    return read ? [permissionsFor(plan, new Set(['read'] as const))] : [];
+  });
+}
+
+export function describeAnalytics(built: PlannedResource): string | null {
+  if (built?.as !== 'managed' || built.plan.is !== 'spark') return null;
+  return `EMR Serverless for ${built.plan.type}: ${built.plan.cpu} vCPU and ${built.plan.memory} GiB at most`;
+}
+
+/** Properties that EMR Serverless or each job sets, with the text of their notes. */
+export const SERVERLESS_DECIDES = {
+  block_size: 'is up to S3 and to each job',
+  replication: 'is up to S3, where the data is',
+  instance: 'has no effect: EMR Serverless has no instance types',
+  scaling: 'is up to EMR Serverless, which allocates machines while jobs run',
+} as const;
+
+/** Properties that jobs or other properties set, with the text of their notes. */
+export const JOBS_DECIDE = {
+  speculative: 'is a setting of each job (`spark.speculation`)',
+  replicas: 'is set by `nodes`',
+} as const;

@@ -1,0 +1,81 @@
+import { SECONDS_PER_MONTH } from '../../model/index.js';
+import type { Estimate } from '../../queueing/network/index.js';
+import { derive, known } from '../contracts/metrics/estimate.js';
+import type { Bill, BillLine, ComponentUsage } from '../contracts/bill.js';
+import { volumeTiers, type FixedItem } from './price-rules.js';
+import { GIB, HOURS_PER_MONTH, type PriceOf } from './prices.js';
+
+/** The usage of a component, with the prices of its region. */
+export interface Usage extends ComponentUsage {
+  readonly priceOf: PriceOf;
+}
+
+/** A metric of the component. An unknown metric counts as 0, so that the fixed part of the price is still known. */
+export function metricOrZero(usage: Usage, name: string): Estimate {
+  const metric = usage.metrics(name);
+  return metric && metric.value !== null ? metric : known(0, 'no traffic');
+}
+
+/** Builds a bill line by line. */
+export class BillBuilder {
+  private readonly lines: (BillLine | string)[] = [];
+
+  constructor(private readonly usage: Pick<Usage, 'priceOf'>) {}
+
+  /** Adds a line for each volume tier that the quantity reaches. */
+  line(what: string, sku: string, quantity: Estimate, hired = false): this {
+    const tiers = volumeTiers({ what, sku, quantity: quantity.value ?? 0 });
+    for (const tier of tiers) {
+      const price = this.usage.priceOf(tier.sku);
+      const part = tiers.length === 1 ? quantity : derive(quantity.method, [quantity], tier.partOf);
+      this.lines.push(
+        price
+          ? { what: tier.what, quantity: part, price, hired }
+          : `the price list has no ${tier.sku}; write \`cost\`, or add it to the \`prices\` of the region`,
+      );
+    }
+    return this;
+  }
+
+  /** Adds resources whose cost does not depend on the load. */
+  fixed(items: readonly FixedItem[], hired = false): this {
+    for (const { what, sku, quantity } of items) if (quantity > 0) this.line(what, sku, known(quantity, 'as provisioned'), hired);
+    return this;
+  }
+
+  /** Adds machines that run all month. */
+  machines(count: Estimate, sku: string, what: string): this {
+    return this.line(
+      what,
+      sku,
+      derive(`${count.method} × ${HOURS_PER_MONTH} h`, [count], (number) => number * HOURS_PER_MONTH),
+      true,
+    );
+  }
+
+  storage(what: string, sku: string, bytes: Estimate): this {
+    return this.line(what, sku, gigabytes(bytes));
+  }
+
+  /** Adds events, from their rate per second. */
+  events(what: string, sku: string, rate: Estimate): this {
+    return this.line(
+      what,
+      sku,
+      derive(rate.method, [rate], (each) => (each * SECONDS_PER_MONTH) / 1e6),
+    );
+  }
+
+  bill(): Bill {
+    return this.lines;
+  }
+}
+
+export function gigabytes(bytes: Estimate): Estimate {
+  return derive(bytes.method, [bytes], (each) => each / GIB);
+}
+
+/** Converts bytes per second to GiB per month. */
+export function monthly(rate: Estimate): Estimate {
+  return derive(rate.method, [rate], (bytes) => (bytes * SECONDS_PER_MONTH) / GIB);
+}

@@ -1,0 +1,170 @@
+import type { View } from '../contracts/behaviour.js';
+import type { Dependency, ScalingPlan, ServicePlan } from './plan.js';
+import { isKind, type Component } from '../../model/index.js';
+import { concurrencyOf, cpuLimitOf } from '../contracts/primitives/machine-cores.js';
+import { scalingTargets } from '../contracts/scaling-targets.js';
+import { viewOf } from '../contracts/view.js';
+import { CONTAINER_PORT, DEFAULT_TASK, machineOf, taskSizeFor, taskSizeOnMachine, taskSizeOfType, type TaskSize } from './offerings.js';
+import { isAccelerated } from '../providers/aws/instance-types.js';
+import { isWritten, type PlannedResource, type PlanContext } from './cloud-kind.js';
+
+type ServiceView = View<'web_server'> | View<'app_server'>;
+
+/**
+ * The stop timeout of ECS tasks in seconds: its default and its maximum
+ * (docs.aws.amazon.com/AmazonECS/latest/APIReference/API_ContainerDefinition.html).
+ */
+const STOP_TIMEOUT = { default: 30, max: 120 };
+
+/** Exports a web or application server as an ECS service: on Fargate, or on EC2 instances of the type in the design. */
+export function planService(view: ServiceView, context: PlanContext): PlannedResource {
+  const { component } = view;
+  const callers = context.callsTo(view.id);
+  const balancers = callers.flatMap(({ from }) => {
+    const caller = context.find(from ?? undefined);
+    return caller && isKind(caller, 'load_balancer') ? [viewOf<'load_balancer'>(caller)] : [];
+  });
+  const services = callers.flatMap(({ from }) => {
+    const caller = context.find(from ?? undefined);
+    return caller && isService(caller) ? [caller] : [];
+  });
+
+  if (callers.some(({ from }) => from === null) || (view.public && isWritten(component, 'public'))) {
+    context.note(component, 'Only load balancers are reachable from the internet: place one in front of it.');
+  }
+  if (view.encryption === 'in_transit' || view.encryption === 'both') {
+    context.note(
+      component,
+      'Calls between services are not encrypted inside the network. That needs a private certificate authority, which the export does not create.',
+    );
+  }
+
+  const scaling = scalingOf(view, context);
+  const machine = view.instance === undefined ? null : machineOf(view.instance);
+  if (machine?.arm) context.note(component, `Build its image for Arm, the CPU architecture of \`${machine.type}\`.`);
+  const plan: ServicePlan = {
+    origin: context.originOf(component),
+    port: CONTAINER_PORT,
+    ...(machine ? taskSizeOnMachine(machine) : sizeOf(view, context)),
+    machine,
+    count: scaling ? Math.min(scaling.max, Math.max(scaling.min, view.replicas)) : view.replicas,
+    scaling,
+    takeOver: null,
+    zones: context.placeOf(component).zones,
+    stopTimeout: Math.min(
+      STOP_TIMEOUT.max,
+      Math.max(2, Math.ceil(Math.max(...balancers.map(({ drain }) => drain), balancers.length > 0 ? 0 : STOP_TIMEOUT.default))),
+    ),
+    grace: balancers.length > 0 ? Math.ceil(view.scaling?.delay ?? 60) : null,
+    discoverable: services.length > 0,
+    calls: dependenciesOf(view, context),
+    uses: [],
+    after: startDependencies(view, context),
+  };
+  return { as: 'service', plan };
+}
+
+export function describeService(built: PlannedResource): string | null {
+  if (built?.as !== 'service') return null;
+  const { count, cpu, memory, scaling, machine } = built.plan;
+  const tasks = scaling ? `${scaling.min} to ${scaling.max} tasks` : `${count} ${count === 1 ? 'task' : 'tasks'}`;
+  if (machine) return `ECS service on EC2: ${tasks}, each on its own ${machine.type}`;
+  return `ECS service on Fargate: ${tasks} of ${cpu / 1024} vCPU and ${memory / 1024} GiB`;
+}
+
+export function isService(component: { readonly lineage: readonly string[] }): boolean {
+  return component.lineage.includes('web_server') || component.lineage.includes('app_server');
+}
+
+/** The vCPUs that the metrics of a server assume for each replica: its `cpu_share`, or one for each request in service. */
+export function modelledCpus(component: Component): number {
+  return cpuLimitOf(component) ?? requestsInService(component);
+}
+
+/** Requests on which a replica works at once, whatever its machine. */
+export function requestsInService(component: Component): number {
+  return concurrencyOf({ component, concurrency: viewOf<'placed'>(component).concurrency }, 1);
+}
+
+/** The task size from the design: from `instance`, or from the vCPUs and the `memory` of a server. */
+export function requestedTaskSize(component: Component): TaskSize | null {
+  const { instance } = viewOf<'placed'>(component);
+  if (instance !== undefined) return taskSizeOfType(instance);
+  if (!isService(component)) return DEFAULT_TASK;
+  const memory = isKind(component, 'app_server') ? viewOf<'app_server'>(component).memory : undefined;
+  return taskSizeFor(modelledCpus(component), memory ?? DEFAULT_TASK.memory * 2 ** 20);
+}
+
+function sizeOf(view: ServiceView, context: PlanContext): TaskSize {
+  if (view.instance === undefined) {
+    const { cpu, memory } = requestedTaskSize(view.component) ?? DEFAULT_TASK;
+    const cpus = cpu / 1024;
+    const wanted = modelledCpus(view.component);
+    if (wanted > cpus)
+      context.note(
+        view.component,
+        `Its metrics assume ${wanted} vCPU for each replica, and the largest Fargate task has ${cpus}. Use more replicas, or an \`instance\`.`,
+      );
+    return { cpu, memory };
+  }
+  const size = taskSizeOfType(view.instance) ?? DEFAULT_TASK;
+  const lacksAccelerator = isAccelerated(view.instance);
+  context.note(
+    view.component,
+    `Its \`instance\` is not in the EC2 families C, M or R, so it runs on Fargate with ${size.cpu / 1024} vCPU and ${size.memory / 1024} GiB per task${lacksAccelerator ? ', without a GPU or another accelerator' : ''}. Its metrics and \`cost()\` are those of the instance type, not of this export.`,
+    lacksAccelerator ? 'action' : undefined,
+  );
+  return size;
+}
+
+function scalingOf(view: ServiceView, context: PlanContext): ScalingPlan | null {
+  const { scaling } = view;
+  if (!scaling) return null;
+  const min = Math.round(scaling.min);
+  const max = Math.round(scaling.max ?? Math.max(min, view.replicas));
+  if (max < min) context.note(view.component, `Its scaling has a \`max\` (${max}) below its \`min\` (${min}), so both are ${min}.`);
+  const { target, requests, lag } = scalingTargets(view);
+  const signals = {
+    ...(requests !== undefined && { requestsPerMinute: Math.max(1, Math.round(requests * 60)) }),
+    ...(lag !== undefined && { lag }),
+    isOnly: target === undefined,
+  };
+  return {
+    min,
+    max: Math.max(min, max),
+    target: Math.min(100, Math.max(1, Math.round(scaling.target * 100))),
+    cooldown: Math.round(scaling.cooldown),
+    ...((requests ?? lag) !== undefined && { signals }),
+  };
+}
+
+export function dependenciesOf(view: { readonly id: string; readonly component: Component }, context: PlanContext): Dependency[] {
+  const regionKey = context.placeOf(view.component).key;
+  return context.callsFrom(view.id).flatMap(({ to }): Dependency[] => {
+    const callee = context.find(to);
+    if (!callee) return [];
+    const { key } = context.originOf(callee);
+    // Only databases can be called from another region.
+    if (isKind(callee, 'sql_database')) return [{ on: 'database', key }];
+    if (context.placeOf(callee).key !== regionKey) return [];
+    if (isService(callee)) return [{ on: 'service', key }];
+    if (isKind(callee, 'load_balancer')) return [{ on: 'balancer', key }];
+    return isKind(callee, 'cache') ? [{ on: 'cache', key }] : [];
+  });
+}
+
+/** The services that must start first: its callees, except those that call it back. This avoids cycles. */
+function startDependencies(view: ServiceView, context: PlanContext): string[] {
+  const regionKey = context.placeOf(view.component).key;
+  const leadsBack = (id: string, seen: Set<string>): boolean => {
+    if (id === view.id) return true;
+    if (seen.has(id)) return false;
+    seen.add(id);
+    return context.callsFrom(id).some(({ to }) => leadsBack(to, seen));
+  };
+  return context.callsFrom(view.id).flatMap(({ to }) => {
+    const callee = context.find(to);
+    if (!callee || !isService(callee) || context.placeOf(callee).key !== regionKey || leadsBack(to, new Set())) return [];
+    return [context.originOf(callee).key];
+  });
+}

@@ -1,0 +1,82 @@
+import type { Component } from '../../model/index.js';
+import type { DocumentsPlan, GraphPlan } from './managed-services.js';
+import type { DatabasePlan } from './plan.js';
+import { isWritten, type PlanContext } from './cloud-kind.js';
+
+/**
+ * The instance classes of each service (docs.aws.amazon.com/documentdb/latest/developerguide/db-instance-classes.html,
+ * docs.aws.amazon.com/neptune/latest/userguide/instance-types.html).
+ */
+const CLASSES = {
+  DocumentDB: /^(?:t3\.medium|t4g\.medium|(?:r5|r6g|r8g)\.(?:large|(?:[248]|12|16|24)?xlarge)|r6gd\.(?:[248]|12|16)?xlarge)$/,
+  Neptune:
+    /^(?:t3\.medium|t4g\.medium|(?:r5|r5d|r6g|r6gd|r6i|r7g|r7i|r8g|x2g)\.(?:large|(?:[248]|12|16|24)?xlarge)|x2iedn\.(?:[248]|16|24|32)?xlarge)$/,
+} as const;
+
+interface Sized {
+  readonly component: Component;
+  readonly instance?: string;
+}
+
+/** The instance class of a database: the one in the design, with the prefix `db.`, if the service has it. */
+export function classOf(view: Sized, defaultClass: string, service: keyof typeof CLASSES, context: PlanContext): string {
+  if (view.instance === undefined) return defaultClass;
+  const size = view.instance.replace(/^db\./, '');
+  if (CLASSES[service].test(size)) return `db.${size}`;
+  context.note(view.component, `Its \`instance\` is not an instance class of ${service}, so \`${defaultClass}\` is used.`);
+  return defaultClass;
+}
+
+/** Maximum number of instances in DocumentDB and Neptune: a primary and 15 replicas (docs.aws.amazon.com/documentdb, docs.aws.amazon.com/neptune). */
+const MAX_INSTANCES = 16;
+
+/** Number of instances for a primary with a number of replicas. */
+export function instancesOf(replicas: number, component: Component, service: string, context: PlanContext): number {
+  const wanted = 1 + replicas;
+  const instances = Math.min(MAX_INSTANCES, Math.max(1, Math.round(wanted)));
+  if (instances !== wanted)
+    context.note(component, `A ${service} cluster has 1 to ${MAX_INSTANCES} instances, so it gets ${instances} instead of ${wanted}.`);
+  return instances;
+}
+
+/** Retention of backups in days, with `backup` on and off. Without any backup, lost data could not be restored. */
+const BACKUP_DAYS = { on: 14, off: 7 };
+
+/** The backup retention of a database cluster, with the notes that all clusters share. */
+export function backupsOf(
+  view: { readonly component: Component; readonly backup: boolean; readonly public: boolean },
+  context: PlanContext,
+): number {
+  const { component } = view;
+  if (view.public && isWritten(component, 'public'))
+    context.note(component, 'A database is never reachable from the internet: it runs in the isolated subnets.');
+  if (!view.backup && isWritten(component, 'backup'))
+    context.note(
+      component,
+      `Backups are retained for ${BACKUP_DAYS.off} days although \`backup\` is \`off\`, so that lost data can be restored.`,
+    );
+  return view.backup ? BACKUP_DAYS.on : BACKUP_DAYS.off;
+}
+
+type Cluster = Pick<DocumentsPlan | GraphPlan, 'instances' | 'instanceClass'>;
+
+/**
+ * True if a cluster can have a replica in another region. This needs instances of r5 or r6g, and one free place among the 16 instances for the
+ * replication (docs.aws.amazon.com/documentdb/latest/developerguide/global-clusters.get-started.html,
+ * docs.aws.amazon.com/neptune/latest/userguide/neptune-gdb-setup.html).
+ */
+export function canHaveGlobalReplica({ instances, instanceClass }: Cluster): boolean {
+  return instances < MAX_INSTANCES && /^db\.(?:r5|r6g)\./.test(instanceClass);
+}
+
+/** Text on replication, for the table of components in the README. */
+export function replicaText({ follows }: Pick<DocumentsPlan, 'follows'>): string {
+  return follows ? ', a replica of the primary in another region' : '';
+}
+
+/**
+ * True if RDS supports cross-region read replicas: for PostgreSQL and MySQL. SQL Server needs the Enterprise Edition, which the export does not use.
+ */
+export function canHaveRegionalReplica({ engine }: Pick<DatabasePlan, 'engine'>): boolean {
+  return engine === 'postgres' || engine === 'mysql';
+}

@@ -1,0 +1,20 @@
+import { isKind } from '../../model/index.js';
+import type { View } from '../contracts/behaviour.js';
+import { callGraph } from '../contracts/call-graph.js';
+import { known } from '../contracts/metrics/estimate.js';
+import { componentAt } from '../contracts/view.js';
+import { metricOrZero, type Usage, type BillBuilder } from './bill-builder.js';
+
+/** Adds the AWS WAF that enforces the `rate_limit` of a load balancer. A `waf` in front of it pays for the web ACL and its requests. */
+export function addRateLimit(bill: BillBuilder, view: View<'load_balancer'>, usage: Usage): BillBuilder {
+  if (view.rate_limit === undefined) return bill;
+  const { architecture } = usage;
+  const callers = callGraph(architecture)
+    .callers(view.id)
+    .flatMap((id) => componentAt(architecture, id) ?? []);
+  bill.line('AWS WAF rule, for `rate_limit`', 'waf.rule', known(1, 'one'));
+  if (callers.some((caller) => isKind(caller, 'waf'))) return bill;
+  return bill
+    .line('AWS WAF web ACL, for `rate_limit`', 'waf.acl', known(1, 'one'))
+    .events('AWS WAF requests, for `rate_limit`', 'waf.request', metricOrZero(usage, 'throughput'));
+}

@@ -1,0 +1,71 @@
+import type { Component } from '../../model/index.js';
+import type { Origin, Tag } from './plan.js';
+import { entries } from '../contracts/view.js';
+import { tagText } from './names.js';
+
+/** Tag keys that the exporters set. */
+const RESERVED = new Set(['name', 'project', 'environment', 'managedby', 'component', 'owner', 'dataclassification']);
+
+/**
+ * Maximum number of tags for a component. AWS allows 50, and some belong to the project
+ * (docs.aws.amazon.com/tag-editor/latest/userguide/best-practices-and-strats.html).
+ */
+const MAX_TAGS = 40;
+
+/** The origin of a component’s resources: its key, its place in the file and its tags. `data` is the dataset that it holds. */
+export function originOf(component: Component, key: string, data: Component | null, note: (message: string) => void): Origin {
+  const noteChange = (label: string, value: string, tag: string): void => {
+    if (tag !== value)
+      note(
+        `Its tag \`${label}\` becomes \`${tag}\`: AWS allows letters, digits, spaces and \`_.:/=+-@\` in tags, and at most 256 characters.`,
+      );
+  };
+  const tags: Tag[] = [{ key: 'Component', value: tagText(component.id, 256) }];
+  const { owner, tags: written } = component.properties;
+  if (typeof owner === 'string') {
+    const tag = tagText(owner, 256);
+    noteChange('Owner', owner, tag);
+    if (tag !== '') tags.push({ key: 'Owner', value: tag });
+  }
+  if (data && typeof data.properties.classification === 'string')
+    tags.push({ key: 'DataClassification', value: data.properties.classification });
+  const taken = new Set(RESERVED);
+  for (const [name, value] of entries<unknown>(
+    typeof written === 'object' && !Array.isArray(written) ? (written as Record<string, unknown>) : undefined,
+  )) {
+    const label = tagText(name, 128);
+    if (label === '' || /^aws:/i.test(label) || taken.has(label.toLowerCase()) || tags.length >= MAX_TAGS) {
+      note(`Its tag \`${label}\` is not exported: AWS, the export or another tag already uses the name, or there are too many tags.`);
+      continue;
+    }
+    taken.add(label.toLowerCase());
+    if (label !== name) note(`The name of its tag becomes \`${label}\`: AWS allows no other characters.`);
+    const tag = tagText(String(value), 256);
+    noteChange(label, String(value), tag);
+    tags.push({ key: label, value: tag });
+  }
+  const { file, start } = component.nameSource;
+  return {
+    key,
+    component: component.id,
+    variablePrefix: key,
+    kind: component.kind,
+    title: component.title,
+    file: fileName(file),
+    line: start.line + 1,
+    tags,
+  };
+}
+
+/** The file name of a URI or path, without characters that would break a line or leave a folder. */
+export function fileName(uri: string): string {
+  const last = uri.split(/[/\\]/).pop() ?? '';
+  let plain = last;
+  try {
+    plain = decodeURIComponent(last);
+  } catch {
+    // The name contains a `%` that starts no escape.
+  }
+  const safe = plain.replace(/[^\p{L}\p{N} ._@()+-]+/gu, '_').slice(0, 100);
+  return safe === '' ? 'design.arch' : safe;
+}

@@ -1,0 +1,34 @@
+import { property, type Architecture, type Component } from '../../model/index.js';
+import { regionOf } from '../contracts/primitives/network-distance.js';
+import { entries } from '../contracts/view.js';
+import list from './price-list.json' with { type: 'json' };
+import { priceTable, scaledPrice } from './price-table.js';
+import { AS_WRITTEN, type Price } from '../contracts/bill.js';
+
+/** Hours per month, as in the AWS Pricing Calculator. */
+export const HOURS_PER_MONTH = 730;
+/** AWS bills storage and traffic in GiB, even where it writes GB. */
+export const GIB = 2 ** 30;
+
+/**
+ * The price list: on demand, in us-east-1, by names such as `fargate.vcpu`. Further volume tiers have a number: `s3.hot.2`. `npm run prices`
+ * updates it.
+ */
+export const PRICES: ReadonlyMap<string, Price> = priceTable(list);
+
+/** Finds a price for a component by its name. */
+export type PriceOf = (sku: string) => Price | undefined;
+
+/** The prices for a component: those of its region first, then the price list. */
+export function pricesFor(architecture: Architecture, component: Component): PriceOf {
+  const region = regionOf(architecture, component);
+  const own = region ? property(region, 'prices') : undefined;
+  const written = new Map(typeof own === 'object' && !Array.isArray(own) ? entries<unknown>(own as Readonly<Record<string, unknown>>) : []);
+  return (sku) => {
+    // A written price also applies to its further volume tiers.
+    const usd = written.size === 0 ? undefined : (written.get(sku) ?? written.get(sku.replace(/\.\d$/, '')));
+    const listed = PRICES.get(sku) ?? scaledPrice(PRICES, sku);
+    if (typeof usd !== 'number') return listed;
+    return { sku, usd, per: listed?.per ?? 'hour', source: `\`prices\` of ${region?.id ?? ''}`, date: AS_WRITTEN };
+  };
+}

@@ -1,0 +1,98 @@
+import { machineFor } from '../providers/infrastructure.js';
+import { formatQuantity, providerOf, type Architecture } from '../../model/index.js';
+import type { View } from '../contracts/behaviour.js';
+import { regionOf } from '../contracts/primitives/network-distance.js';
+import { countRange, instanceRange, type Count, type Size, type SizeRange } from '../contracts/sizing.js';
+import { viewOf } from '../contracts/view.js';
+import { DEFAULT_TASK, machineOf, taskSizeFor } from './offerings.js';
+
+/** The processors and memory that a server states apart from its `concurrency`. */
+export interface ServiceNeeds {
+  /** The default of `concurrency`. */
+  readonly usual: number;
+  readonly cpus?: number | undefined;
+  readonly memory?: number | undefined;
+}
+
+/** The number of replicas of a server, or the limits of its autoscaling, and the size of each replica. */
+export function serviceSizing(view: View<'placed'>, architecture: Architecture, needs: ServiceNeeds): readonly (SizeRange | null)[] {
+  const redundancy = redundancyOf(view, architecture);
+  const counts = view.scaling ? scalingRanges(view, view.scaling, redundancy) : [replicaRange(view, redundancy)];
+  return [...counts, view.instance === undefined ? taskRange(view, needs) : machineRange(view, view.instance, needs)];
+}
+
+/** The replicas that a server keeps: two, and one in each zone that it uses. */
+function redundancyOf({ zones, zone, component }: View<'placed'>, architecture: Architecture): Pick<Count, 'least' | 'floor'> {
+  const region = regionOf(architecture, component);
+  const spread = region && zone === undefined ? Math.min(zones ?? Infinity, viewOf<'region'>(region).zones) : 1;
+  return spread > 2
+    ? { least: spread, floor: 'it keeps a replica in each of its zones' }
+    : { least: 2, floor: 'one replica would be a single point of failure' };
+}
+
+function replicaRange({ replicas }: View<'placed'>, redundancy: Pick<Count, 'least' | 'floor'>): SizeRange {
+  const effect = (count: number): string | undefined =>
+    count === 2 && replicas > 2 ? 'after the loss of a replica, a single one remains' : undefined;
+  return { ...countRange({ name: 'replicas', written: replicas, ...redundancy, effect }), isPool: true };
+}
+
+function scalingRanges(
+  { replicas }: View<'placed'>,
+  { min, max }: NonNullable<View<'placed'>['scaling']>,
+  redundancy: Pick<Count, 'least' | 'floor'>,
+): SizeRange[] {
+  const lowest = countRange({
+    name: 'scaling.min',
+    written: min,
+    most: min,
+    ...redundancy,
+    effect: () => 'a sudden surge meets fewer replicas until autoscaling adds more',
+  });
+  // Scenarios start with `replicas`. It falls with the minimum, so that they test the smaller deployment.
+  const withStart = (size: Size): Size => {
+    const start = replicas - (min - Number(size.text));
+    if (size.settings.length === 0 || max === undefined || replicas < min) return size;
+    const settings = [...size.settings, { property: 'replicas', value: start, text: String(start) }];
+    return { ...size, settings, effect: `it starts with ${start} replicas instead of ${replicas}; ${size.effect ?? ''}` };
+  };
+  const highest = max ?? Math.max(min, replicas);
+  return [
+    { ...lowest, sizes: lowest.sizes.map(withStart), isPool: true },
+    countRange({ name: 'scaling.max', written: highest, least: highest, floor: 'a high maximum costs nothing' }),
+  ];
+}
+
+/** Smaller Fargate tasks. Larger ones are not offered, because the program may not be able to use more processors. */
+function taskRange(
+  { concurrency, component }: View<'placed'>,
+  { cpus, memory = DEFAULT_TASK.memory * 2 ** 20 }: ServiceNeeds,
+): SizeRange | null {
+  if (cpus !== undefined) return null;
+  const task = (count: number): string => {
+    if (providerOf(component) !== 'aws') return `${count} vCPU`;
+    const size = taskSizeFor(count, memory);
+    return `${size.cpu / 1024} vCPU and ${formatQuantity(size.memory * 2 ** 20, 'size')}`;
+  };
+  const smaller = [1, 2, 4, 8, 16].filter((count) => count < concurrency);
+  const sizes = smaller.map((count): Size => ({
+    text: String(count),
+    settings: [{ property: 'concurrency', value: count, text: String(count) }],
+    effect: `each task has ${task(count)} instead of ${task(concurrency)}; the metrics ignore memory`,
+  }));
+  return { name: 'concurrency', sizes: [...sizes, { text: String(concurrency), settings: [] }], floor: 'a task keeps one processor' };
+}
+
+function machineRange(view: View<'placed'>, instance: string, { usual, cpus = 0, memory = 0 }: ServiceNeeds): SizeRange | null {
+  const perCore = memoryPerCore(view, instance);
+  return perCore === null ? null : instanceRange(view, { usual, leastCores: Math.max(cpus, memory / perCore) });
+}
+
+/** Bytes of memory for each vCPU. Null when they are unknown, and for a type of AWS on which the export runs no server. */
+function memoryPerCore({ component }: View<'placed'>, instance: string): number | null {
+  if (providerOf(component) === 'aws') {
+    const machine = machineOf(instance);
+    return machine && (machine.memory * 2 ** 20) / machine.cpus;
+  }
+  const { cores = 1, memory = null } = machineFor(component, instance) ?? {};
+  return memory === null ? null : memory / cores;
+}

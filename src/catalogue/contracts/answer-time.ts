@@ -1,0 +1,44 @@
+import { handlingTime, type Call, type Step } from '../../queueing/network/index.js';
+import { ownerRole } from './primitives/network-builder.js';
+import type { RuleContext } from './rule.js';
+
+/** Multiple of the mean work that a normal answer takes at most. Our estimate: 1% of exponential times exceed 4.6 times their mean. */
+const NORMAL = 20;
+
+/**
+ * True when a longer timeout lets more calls of a component succeed. When the timeout is many times the work of a call, the calls wait in a
+ * queue that grows, and a longer timeout only makes them wait longer.
+ */
+export function longerTimeoutHelps(component: string, timeout: number, context: RuleContext): boolean {
+  const { network, roles } = context.compiled;
+  const owner = roles.get(component)?.get(ownerRole());
+  const calls = network.flows.flatMap(({ body }) => [...callsIn(body)]).filter((call) => call.owner === owner);
+  return timeout < NORMAL * Math.max(0, ...calls.map(({ body }) => handlingTime(body, (store) => context.hitRatio(store))));
+}
+
+function* callsIn(step: Step): Generator<Call> {
+  if (step.do === 'call') yield step;
+  for (const part of partsOf(step)) yield* callsIn(part);
+}
+
+function partsOf(step: Step): readonly Step[] {
+  switch (step.do) {
+    case 'sequence':
+      return step.steps;
+    case 'lookup':
+      return [step.hit, step.miss];
+    case 'fork':
+      return step.branches;
+    case 'choose':
+      return step.choices.map((choice) => choice.step);
+    case 'repeat':
+    case 'spawn':
+      return [step.body];
+    case 'call':
+      return step.onFailure ? [step.body, step.onFailure] : [step.body];
+    case 'publish':
+      return step.deliveries.map(({ body }) => body);
+    default:
+      return [];
+  }
+}

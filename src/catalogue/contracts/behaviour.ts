@@ -1,0 +1,204 @@
+import type { Architecture, CallStep, Component, FaultEvent, FlowStep, Scenario } from '../../model/index.js';
+import type {
+  Breaker,
+  CallMeasure,
+  Demand,
+  Disruption,
+  Effect,
+  Estimate,
+  Limiter,
+  Log,
+  Measurements,
+  Pool,
+  LogDemand,
+  ReplicaSet,
+  RetryBudget,
+  Router,
+  Scaler,
+  Shedder,
+  Source,
+  Station,
+  Step,
+  Store,
+} from '../../queueing/network/index.js';
+import type { Bill } from './bill.js';
+import type { CallerIdentities } from './caller-identities.js';
+import type { KindName, Properties } from './generated/kinds.js';
+import type { TimedHappening } from './metrics/story.js';
+import type { Course } from './scenarios/error-test.js';
+
+/** A component with the properties of its kind, typed: `cache.ttl` is seconds or undefined. */
+export type View<K extends KindName> = Properties[K] & {
+  readonly id: string;
+  readonly name: string;
+  readonly component: Component;
+};
+
+/**
+ * The behaviour of a kind: the only code of a kind that knows the queueing network. A behaviour declares its primitives once (`build`) and
+ * translates each call (`visit`) and each fault (`fault`). It reads the metrics of its kind from the measurements (`measure`).
+ */
+export interface Behaviour<K extends KindName = KindName> {
+  /** Adds the component's primitives to the network and stores their indices under roles of its own. */
+  build(view: View<K>, net: NetworkBuilder): void;
+  /**
+   * Runs after every component is built. Adds primitives that depend on other components, such as the routers to the stations behind a load
+   * balancer.
+   */
+  connect?(view: View<K>, net: NetworkBuilder): void;
+  /** The steps of one call. The part in `visit.answered(…)` is measured as the component's own. */
+  visit(view: View<K>, visit: Visit, net: NetworkBuilder): Step;
+  /** The resources that a `transaction` block holds at the component. */
+  transaction?(view: View<K>, net: NetworkBuilder): TransactionResources;
+  /** True when the component only redirects its callers, like DNS: the caller itself makes the calls that follow in the flow. */
+  readonly redirects?: boolean;
+  /**
+   * The effects of a fault on the component or a part of it. `[]` when the fault has no effect, such as the loss of a standby. Null, or the
+   * reason as text, when the kind does not support the fault or the part.
+   */
+  fault?(view: View<K>, event: FaultEvent, net: NetworkBuilder): readonly Disruption[] | string | null;
+  /**
+   * Further effects on its primitives in a scenario, for a component that reacts to others. `disruptions` are the effects on all
+   * components.
+   */
+  derivedDisruptions?(view: View<K>, disruptions: readonly Disruption[], net: NetworkBuilder): readonly Disruption[];
+  /** Names a reaction of the real component to a fault that the model lacks. `isHit` is true for the components that the fault disrupts. */
+  missingReaction?(view: View<K>, isHit: (component: string) => boolean, architecture: Architecture): string | null;
+  /** The steps of the reaction behind `derivedDisruptions`, for the story of a fault. */
+  reactions?(view: View<K>, disruptions: readonly Disruption[], net: NetworkBuilder): readonly TimedHappening[];
+  /** The kind's own metrics, by the names in its `.arch` file. The metrics that all kinds have are added elsewhere. */
+  measure?(view: View<K>, measured: Measured): Readonly<Record<string, Estimate>>;
+  /** The monthly bill of a kind whose prices are in the design, and not in the price list of a cloud. */
+  bill?(view: View<K>, measured: Measured): Bill;
+}
+
+export interface TransactionResources {
+  /** Runs steps with a connection. */
+  readonly connected: (body: Step) => Step;
+  /** Runs steps with the lock that a write takes. Null when writes take none. */
+  readonly locked: ((body: Step) => Step) | null;
+}
+
+/** A call that reaches a component. */
+export interface Visit {
+  readonly call: CallStep;
+  /** Size of the request and the answer together. */
+  readonly bytes: number;
+  /** The part of `bytes` that is the answer. */
+  readonly responseBytes: number;
+  /** The calling component. Behind a `dns` it is the client that was redirected. */
+  readonly caller: string;
+  /** The user location of the request when it is known; see `location` of `then`. */
+  readonly location: string | null;
+  /** The component that generates the load of the flow. */
+  readonly origin: string;
+  /** The transaction whose connection the call uses. Null outside of one. */
+  readonly transaction: { readonly hasLock: boolean } | null;
+  /**
+   * Compiles the steps that follow the call in the flow (`call.then`, or some of them), for requests from one location when it is given.
+   */
+  then(steps?: readonly FlowStep[], location?: string): Step;
+  /** The steps of the caller on a cache miss (`on miss`), compiled. Null when the flow has none. */
+  readonly onMiss: Step | null;
+  /** The steps of the caller after the last failed attempt (`on failure`), compiled. Null when the flow has none. */
+  readonly onFailure: Step | null;
+  /**
+   * Wraps the component's own work in a call: adds the network round trip, the flow's timeout and retries, and measures it. `onFailure`
+   * handles a failure; by default the steps of the flow.
+   */
+  answered(body: Step, onFailure?: Step | null): Step;
+}
+
+/** Collects the primitives of the network. The methods return indices in the finished network. */
+export interface NetworkBuilder {
+  readonly architecture: Architecture;
+  source(source: Source): number;
+  station(station: Station): number;
+  router(router: Router): number;
+  store(store: Store): number;
+  limiter(limiter: Limiter): number;
+  replicaSet(set: ReplicaSet): number;
+  breaker(breaker: Breaker): number;
+  pool(pool: Pool): number;
+  retryBudget(budget: RetryBudget): number;
+  shedder(shedder: Shedder): number;
+  log(log: Log): number;
+  scaler(scaler: Scaler): number;
+  stationAt(index: number): Station;
+  /** The load of a station in the steady state, for visits that depend on it. Null in the first pass, which determines the load. */
+  demand(station: number): Demand | null;
+  /** Lookups per second in a store in the steady state. Null in the first pass. */
+  lookups(store: number): number | null;
+  /** Indices of all stations of a component. */
+  stations(owner: string): readonly number[];
+  /** Stores the index of a primitive by component and role: `net.register(id, 'primary', 3)`. `lookup` returns it. */
+  register(component: string, role: string, index: number): void;
+  lookup(component: string, role: string): number | null;
+  readonly component: (id: string) => Component | null;
+  /** Callers of a component, in a flow or by a connection. */
+  callers(id: string): readonly Component[];
+  /** Callees of a component, in a flow or by a connection. */
+  callees(id: string): readonly Component[];
+  /** The index of a traffic split whose probabilities may change (`shift`). The same component and role always give the same index. */
+  split(component: string, role: string): number;
+  /** The index under which the calls of a component are measured, or those of a part of it: `owner('gate', 'login')`. */
+  owner(component: string, part?: string): number;
+  /** The zones of machines that are assigned to the component's zones in turn, numbered from 1. Empty when the component has no region. */
+  zones(component: Component, machines: number, first?: number): readonly number[];
+  /** The number of clients of all users. */
+  readonly clients: number;
+  readonly identities: CallerIdentities;
+  /** Adds a note to the results about a limit of the model. Each note appears once. */
+  note(sentence: string): void;
+}
+
+/** The traffic from one component to another: calls and bytes per second. */
+export interface Received {
+  readonly from: string;
+  readonly calls: number;
+  readonly bytes: number;
+}
+
+/** An outage of a station's machines, in seconds after the start. */
+export interface Outage {
+  readonly from: number;
+  /** Infinity when the machines stay down. */
+  readonly to: number;
+  /** Indices of the machines, from 0. Null for all. */
+  readonly replicas: readonly number[] | null;
+}
+
+/** The measurements of one component's primitives, by the roles that the component gave them. */
+export interface Measured {
+  readonly measurements: Measurements;
+  index(role: string): number | null;
+  /** The index of a primitive of another component. */
+  indexOf(component: string, role: string): number | null;
+  /** The calls of the component, or of a part that `net.owner` named. Undefined without calls. */
+  calls(part?: string): CallMeasure | undefined;
+  /** Indices of all roles with a prefix: `router:` for every router of a load balancer. */
+  indices(prefix: string): readonly number[];
+  /** The offered load of every station, which ignores losses on the way and may exceed the capacity. */
+  readonly demands: readonly Demand[];
+  /** The messages that every log gets, and the load of its consumers, in the steady state. */
+  readonly published: readonly LogDemand[];
+  /** The traffic to the component by caller id, in the steady state. */
+  readonly received: readonly Received[];
+  /** The calls of another component. Undefined without calls. */
+  callsOf(component: string): CallMeasure | undefined;
+  /** The outages of a station in the scenario, in the order of its events. */
+  outages(station: number): readonly Outage[];
+  /** True when the scenario has one of these effects on the machines, the data or the incoming calls of a component. */
+  isDisrupted(component: string, effects: readonly Effect['effect'][]): boolean;
+  /** True when a read of a store can miss an acknowledged write, also without a fault. */
+  mayReadStale(component: string): boolean;
+  /** The simulated scenario. Null for the design without one. */
+  readonly scenario: Scenario | null;
+  /** Monthly cost of the components by id, for components that are measured after all others. */
+  readonly costs: ReadonlyMap<string, Estimate>;
+  /** A metric over time in a simulation, by its name in the timeline: `flows.checkout.p99`. Null when it was not recorded. */
+  timeSeries(name: string): { readonly step: number; readonly values: readonly (number | null)[] } | null;
+  /** The answers and failures of a flow over time in a scenario, by its index. Null when they were not recorded. */
+  course(flow: number): Course | null;
+  readonly architecture: Architecture;
+}

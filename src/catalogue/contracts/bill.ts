@@ -1,0 +1,113 @@
+import { memoiseByObject } from '../../base/index.js';
+import type { Architecture, Component } from '../../model/index.js';
+import type { Estimate } from '../../queueing/network/index.js';
+import { derive, unknown, worst, type Estimates } from './metrics/estimate.js';
+import type { Charge } from './metrics/results.js';
+
+/**
+ * An entry of a price list, with its source and date. Prices are estimates, not offers. The `prices` of a region override them by name.
+ */
+export interface Price {
+  /** The name of the price in its list. */
+  readonly sku: string;
+  readonly usd: number;
+  /** The unit: `hour`, `GB-month`. */
+  readonly per: string;
+  readonly source: string;
+  /** The date of the price, such as `2024-07-01`, or `as written` for a price of the design. */
+  readonly date: string;
+}
+
+/** The date of a price of the design. */
+export const AS_WRITTEN = 'as written';
+
+/** One line of a component’s bill. Its monthly cost is quantity × price. */
+export interface BillLine {
+  readonly what: string;
+  /** The quantity per month, in units of the price. */
+  readonly quantity: Estimate;
+  readonly price: Price;
+  /** True for machines with a fixed hourly price, whatever their load. */
+  readonly hired: boolean;
+}
+
+/** The bill of a component. An item without a price is a text with the reason. */
+export type Bill = readonly (BillLine | string)[];
+
+/** The usage of a component, as far as its price depends on it. */
+export interface ComponentUsage {
+  readonly architecture: Architecture;
+  readonly component: Component;
+  readonly metrics: Estimates;
+  /** Requests to it and its responses, in bytes per second. */
+  readonly received: number;
+}
+
+/** The usage of a component, with its traffic. */
+export interface BilledUsage extends ComponentUsage {
+  readonly calls: readonly CallTraffic[];
+  /** Its machines as written, over all shards. Null without machines of its own, and for a provider with a price list. */
+  readonly machines: number | null;
+}
+
+/** The calls from one component to another. */
+export interface CallTraffic {
+  readonly caller: Component;
+  readonly callee: Component;
+  /** Requests and responses, in bytes per second. */
+  readonly bytes: number;
+  /** The part of `bytes` that travels from the callee to the caller. */
+  readonly responseBytes: number;
+  /** The ratio of the calls between machines in different zones. A function, because only some calls are charged by it. */
+  readonly crossZoneShare: () => number;
+}
+
+function pricedLines(bill: Bill): BillLine[] {
+  return bill.filter((line) => typeof line !== 'string');
+}
+
+/** The total of a bill. It is an estimate, because prices differ by region and change. With a missing price, only a lower bound is known. */
+export function totalOf(bill: Bill): Estimate {
+  const lines = pricedLines(bill);
+  const sum = derive(
+    methodOf(lines),
+    lines.map(({ quantity }) => quantity),
+    (...quantities) => quantities.reduce((all, quantity, index) => all + quantity * (lines[index]?.price.usd ?? 0), 0),
+  );
+  const missing = bill.find((line) => typeof line === 'string');
+  if (missing !== undefined) return incompleteCost(sum.value ?? 0, missing);
+  return sum.value === null ? sum : { ...sum, accuracy: worst(['fair', sum.accuracy]) };
+}
+
+/** A cost of which only a part is known. */
+export function incompleteCost(atLeast: number, reason: string): Estimate {
+  const cost: Estimate = { ...unknown(reason), lacks: 'price' };
+  return atLeast > 0 ? { ...cost, accuracy: 'fair', atLeast } : cost;
+}
+
+function methodOf(bill: readonly BillLine[]): string {
+  if (bill.length === 0) return 'nothing of it is charged';
+  return bill.map(({ what, price }) => `${what} at ${priceText(price)}`).join(', ');
+}
+
+const priceText = memoiseByObject(({ usd, per, date }: Price) => `$${Number(usd.toPrecision(6))} per ${per} (${date})`);
+
+export function chargesOf(component: string, bill: Bill): Charge[] {
+  return pricedLines(bill).flatMap(({ what, quantity, price, hired }) => {
+    const number = quantity.value ?? 0;
+    if (number === 0) return [];
+    return [
+      {
+        component,
+        what,
+        quantity: number,
+        unit: price.per,
+        price: price.usd,
+        amount: number * price.usd,
+        hired,
+        source: price.source,
+        date: price.date,
+      },
+    ];
+  });
+}

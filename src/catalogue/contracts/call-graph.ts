@@ -1,0 +1,102 @@
+import { groupBy, haveSameElements, memoiseByObject } from '../../base/index.js';
+import type { Architecture, CallStep, Flow, FlowStep } from '../../model/index.js';
+import { selector } from './selector.js';
+
+/**
+ * Every call of a list of steps, with nested calls, in order. `awaited` leaves out the calls that the sender of the request does not wait
+ * for.
+ */
+export function* callsOf(steps: readonly FlowStep[], which: 'all' | 'awaited' = 'all'): Generator<CallStep> {
+  for (const step of steps) {
+    switch (step.step) {
+      case 'call':
+        if (which === 'awaited' && step.mode === 'async') break;
+        yield step;
+        yield* callsOf(step.then, which);
+        if (step.onMiss) yield* callsOf(step.onMiss, which);
+        if (step.onFailure) yield* callsOf(step.onFailure, which);
+        break;
+      case 'parallel':
+        yield* callsOf(step.branches, which);
+        break;
+      case 'chance':
+      case 'repeat':
+      case 'transaction':
+        yield* callsOf(step.steps, which);
+        break;
+    }
+  }
+}
+
+/** Every call of a flow, in order. It is memoised, because dozens of rules read it. */
+export const callsIn = memoiseByObject(({ steps }: Flow): readonly CallStep[] => [...callsOf(steps)]);
+
+/** A call that a component makes although the flow does not contain it: it calls `to` and does nothing else. `visit.then` compiles it. */
+export function ownCall(from: string, to: string, operation: string | null, cause: CallStep): CallStep {
+  const { source } = cause;
+  return { step: 'call', from, to, mode: 'sync', operation, options: {}, then: [], onMiss: null, onFailure: null, source };
+}
+
+const originals = new WeakMap<CallStep, CallStep>();
+
+/** A call of a flow with other fields. `originalOf` finds the call again, and so its place in the flow. */
+export function changedCall(call: CallStep, fields: Partial<CallStep>): CallStep {
+  const changed = { ...call, ...fields };
+  originals.set(changed, originalOf(call));
+  return changed;
+}
+
+export function originalOf(call: CallStep): CallStep {
+  return originals.get(call) ?? call;
+}
+
+/** Callers and callees of each component, in flows and by connections outside of flows. */
+export interface CallGraph {
+  callers(id: string): readonly string[];
+  callees(id: string): readonly string[];
+}
+
+/** The graph that was built last. An edit of a property leaves all flows and connections as they are. */
+let last: (Pick<Architecture, 'connections' | 'flows'> & { readonly graph: CallGraph }) | null = null;
+
+export const callGraph = selector(({ connections, flows }): CallGraph => {
+  if (!last || !haveSameElements(last.flows, flows) || !haveSameElements(last.connections, connections))
+    last = { connections, flows, graph: graphOf(connections, flows) };
+  return last.graph;
+});
+
+function graphOf(connections: Architecture['connections'], flows: readonly Flow[]): CallGraph {
+  const callers = new Map<string, Set<string>>();
+  const callees = new Map<string, Set<string>>();
+  const add = (table: Map<string, Set<string>>, key: string, value: string): void => {
+    const set = table.get(key);
+    if (set) set.add(value);
+    else table.set(key, new Set([value]));
+  };
+  const edge = (from: string, to: string): void => {
+    add(callers, to, from);
+    add(callees, from, to);
+  };
+  for (const { from, to } of connections) edge(from, to);
+  for (const flow of flows) for (const call of callsIn(flow)) edge(call.from, call.to);
+  return { callers: lookupIn(callers), callees: lookupIn(callees) };
+}
+
+function lookupIn(sets: ReadonlyMap<string, ReadonlySet<string>>): (id: string) => readonly string[] {
+  const lists = new Map([...sets].map(([id, set]) => [id, [...set]]));
+  return (id) => lists.get(id) ?? [];
+}
+
+/** A call and its flow. */
+export interface CallIn {
+  readonly flow: Flow;
+  readonly call: CallStep;
+}
+
+/** The calls of all flows, by callee. */
+export const callsByCallee = selector(({ flows }) =>
+  groupBy(
+    flows.flatMap((flow) => callsIn(flow).map((call): CallIn => ({ flow, call }))),
+    ({ call }) => call.to,
+  ),
+);

@@ -1,0 +1,14 @@
+import type { CallStep } from '../../model/index.js';
+import type { Router } from '../../queueing/network/index.js';
+
+/** The clients, addresses and connections behind the calls of a design. They depend on the kinds on the way of each call. */
+export interface CallerIdentities {
+  /** The number of clients of each caller that a component can tell apart: the users of a source, or the replicas of a service. */
+  clientCounts(component: string): readonly number[];
+  /** The position of a call's clients in the `clientCounts` of its callee. −1 for a call that no flow contains. */
+  clientIndex(call: CallStep): number;
+  /** The fields of a router that describe its callers. */
+  routerCallers(balancer: string, callee: string): Pick<Router, 'clients' | 'pins'>;
+  /** The field of a `serve` step that names its pin among those of the router. */
+  pinOf(call: CallStep): { readonly pin?: number };
+}

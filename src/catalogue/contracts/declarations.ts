@@ -1,0 +1,58 @@
+import { memoiseByObject } from '../../base/index.js';
+import { isKind, property, type Architecture, type Component, type KindDeclaration } from '../../model/index.js';
+import type { View } from './behaviour.js';
+import { datasetSize } from './metrics/storage-use.js';
+import { declarationOf } from './metrics/units.js';
+import { callsByCallee } from './call-graph.js';
+import { viewAt } from './view.js';
+
+/** Properties of a component that follow from the declaration of its kind. */
+
+/** The family of a component's kind: `data`, `observability`, …. */
+export function familyOf(architecture: Architecture, component: Component): string {
+  return declarationOf(architecture, component)?.family ?? '';
+}
+
+/** True when a component's kind has a property of this name. */
+export function has(architecture: Architecture, component: Component, name: string): boolean {
+  const declaration = declarationOf(architecture, component);
+  return declaration !== null && propertyNames(declaration).has(name);
+}
+
+const propertyNames = memoiseByObject(({ properties }: KindDeclaration) => new Set(properties.map(({ name }) => name)));
+
+/** The dataset that a component stores, from `holds` or `content`. */
+export function datasetOf(architecture: Architecture, component: Component): View<'dataset'> | null {
+  const id = property(component, 'holds') ?? property(component, 'content');
+  return typeof id === 'string' ? viewAt(architecture, id, 'dataset') : null;
+}
+
+/** Size of the data of a component in bytes, without replicas. 0 when it is unknown. */
+export function sizeOf(architecture: Architecture, component: Component): number {
+  const dataset = datasetOf(architecture, component);
+  return (dataset && datasetSize(architecture, dataset.id)) ?? 0;
+}
+
+/**
+ * True when the loss of a component loses data: it holds a dataset, is a database, or is storage that a flow writes to. Caches only hold
+ * copies.
+ */
+export function isStateful(architecture: Architecture, component: Component): boolean {
+  if (!isKind(component, 'placed') || isKind(component, 'cache') || isKind(component, 'cdn')) return false;
+  if (property(component, 'holds') !== undefined || familyOf(architecture, component) === 'data') return true;
+  return (
+    isKind(component, 'storage') && (callsByCallee(architecture).get(component.id) ?? []).some(({ call }) => call.operation === 'write')
+  );
+}
+
+/** The classifications of personal data, with their names in messages. */
+export const PERSONAL: ReadonlyMap<string, string> = new Map([
+  ['pii', 'personal data'],
+  ['payment', 'payment data'],
+  ['health', 'health data'],
+]);
+
+/** True for databases, caches, storage, queues and search engines. */
+export function storesData(architecture: Architecture, component: Component): boolean {
+  return ['data', 'storage', 'messaging', 'search'].includes(familyOf(architecture, component));
+}

@@ -1,0 +1,61 @@
+import type { CallStep, Component } from '../../model/index.js';
+
+/**
+ * The reason why a stated value has no effect.
+ * - `needs_property`: it holds only together with another property.
+ * - `other_engine`: it holds only for another engine.
+ * - `not_applicable`: the component has no such thing, for example no machines.
+ * - `not_modelled`: it has an effect in reality, and the model omits it.
+ */
+export type IgnoredCause = 'needs_property' | 'other_engine' | 'not_applicable' | 'not_modelled';
+
+/** `latency` includes utilisation and throughput. `own` are the metrics that the kind of the component adds. */
+export type MetricGroup = 'latency' | 'errors' | 'cost' | 'own';
+
+/** The circumstances in which a property has no effect. */
+export interface Ignoring {
+  readonly cause: IgnoredCause;
+  /** The end of the sentence "`PROPERTY` of NAME has no effect…". */
+  readonly text: string;
+  /** The metrics that the value would change. */
+  readonly changes: readonly MetricGroup[];
+  /** True when the value would make them worse. An expectation on them cannot hold then. */
+  readonly worsens?: true;
+  /** True when a rule of the kind reports it. */
+  readonly hasRule?: true;
+}
+
+export const TRAFFIC: readonly MetricGroup[] = ['latency', 'errors', 'own'];
+
+export function needs(setting: string, ...changes: MetricGroup[]): Ignoring {
+  return { cause: 'needs_property', text: ` without ${setting}`, changes };
+}
+
+export function otherEngine({ engine }: { readonly engine: string }, reason: string, ...changes: MetricGroup[]): Ignoring {
+  return { cause: 'other_engine', text: ` with \`engine: ${engine}\`: ${reason}`, changes };
+}
+
+export function notApplicable(reason: string, ...changes: MetricGroup[]): Ignoring {
+  return { cause: 'not_applicable', text: `: ${reason}`, changes };
+}
+
+export function notModelled(advice: string, ...changes: MetricGroup[]): Ignoring {
+  return { cause: 'not_modelled', text: ` on the metrics: ${advice}`, changes };
+}
+
+export function worsens(ignoring: Ignoring): Ignoring {
+  return { ...ignoring, worsens: true };
+}
+
+/** A value that a design states and that no metric includes. */
+export interface IgnoredValue extends Ignoring {
+  readonly component: Component;
+  /** The name of a property, with a dot before a field. */
+  readonly property: string;
+  /** Set when the property is an option of this call, which leads to the component. */
+  readonly call?: CallStep;
+}
+
+export function ignoredText({ component, property, call, text }: IgnoredValue): string {
+  return `\`${property}\` of ${call ? `${call.from} ${call.mode === 'async' ? '~>' : '->'} ${call.to}` : component.name} has no effect${text}`;
+}

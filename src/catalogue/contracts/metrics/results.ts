@@ -1,0 +1,251 @@
+import type { Period, Variant } from '../../../model/index.js';
+import type { Accuracy, Bounds, Doubt } from '../../../queueing/network/index.js';
+import type { SoFar } from '../../../queueing/simulator/index.js';
+import type { IgnoredCause } from '../ignored-value.js';
+import type { Story } from './story.js';
+import type { VerdictCause } from '../scenarios/cause.js';
+
+/** The results of the solver or the simulator, as in the JSON of the command line. Objects with user-chosen keys have no prototype. */
+export interface Results extends Variant {
+  readonly architecture: string;
+  readonly engine: 'solver' | 'simulator';
+  readonly scenario: string | null;
+  readonly seed: number | null;
+  readonly flows: Readonly<Record<string, Metrics>>;
+  /**
+   * Metrics by flow and by the location of its users. Flows with users in one place, or without a location, are left out. Absent when no
+   * flow is left.
+   */
+  readonly locations?: Readonly<Record<string, Readonly<Record<string, Metrics>>>>;
+  readonly components: Readonly<Record<string, ComponentFigures>>;
+  /** Absent without systems. */
+  readonly systems?: Readonly<Record<string, SystemFigures>>;
+  /** Metrics of the whole architecture: `cost`, `efficiency`. */
+  readonly whole: Metrics;
+  /** The lines of the bill: quantity × price. Costs that are written in the design, and items without a price, have none. */
+  readonly bill?: readonly Charge[];
+  /** The results of the four recovery strategies, for each recovery plan. Absent without a plan. */
+  readonly strategies?: readonly StrategyFigures[];
+  /** The metrics that are judged at the peak of a load shape, when the others are not for that load. */
+  readonly peak?: Figures;
+  /** The metrics of the parts of a scenario that expectations cover. Absent without one. */
+  readonly periods?: readonly (Period & Figures)[];
+  readonly expectations: readonly ExpectationResult[];
+  /** The expectations of this run that its environment leaves out. Absent without any. */
+  readonly leftOut?: readonly LeftOutResult[];
+  /** The faults of the scenario, in its order. Empty without a scenario. */
+  readonly faults: readonly Fault[];
+  /** By flow: the times from a fault until it worked as before. `until` is null when it did not. Absent in a run without a fault. */
+  readonly outages?: Readonly<Record<string, readonly Period[]>>;
+  /** The events after the faults, in the order of time. Absent in a run without a fault that has an effect. */
+  readonly stories?: readonly Story[];
+  readonly timeline: { readonly step: number; readonly series: Readonly<Record<string, readonly (number | null)[]>> } | null;
+  readonly run: {
+    readonly events: number;
+    readonly simulatedSeconds: number;
+    readonly warmupSeconds: number;
+    readonly wallSeconds: number;
+    readonly replications: number;
+    /** Simulated seconds after which a replication was aborted. Expectations are unknown then. Absent when all were completed. */
+    readonly abortedAt?: number;
+    /** Set when every daily curve stayed at its peak. Cost and stored data are solved for the daily mean then. */
+    readonly atDailyPeak?: true;
+  } | null;
+  /** The simulations behind the verdicts: the events of all of them, and the size of the last one. Absent when none has run. */
+  readonly confirmation?: { readonly seed: number; readonly events: number; readonly replications: number; readonly duration: number };
+  readonly notes: readonly string[];
+  /** The reason why there are no results (no such scenario, too large, cancelled); every value is null then. Absent on success. */
+  readonly error?: string;
+}
+
+export type Figures = Pick<Results, 'flows' | 'components' | 'systems' | 'whole'>;
+
+export interface ComponentFigures {
+  readonly kind: string;
+  readonly metrics: Metrics;
+  /** Mean seconds that a request waits and is served here, without the network and calls. Null when unbounded. Absent without requests. */
+  readonly ownTime?: number | null;
+  /** Mean number of replicas that autoscaling runs. Absent without autoscaling. */
+  readonly scaledReplicas?: number;
+  /** Set when its load is far beyond that at which its values were fitted. */
+  readonly beyondMeasured?: true;
+}
+
+export interface SystemFigures {
+  /** The system that directly contains this one. */
+  readonly system: string | null;
+  /** Its own owner, or that of the nearest system around it. */
+  readonly owner: string | null;
+  /** The ids of its components, with those of the systems inside. */
+  readonly components: readonly string[];
+  readonly metrics: Metrics;
+}
+
+/** Metrics of a flow while its simulation still runs: partial, and without a confidence interval. */
+export interface FlowProgress extends SoFar {
+  readonly flow: string;
+}
+
+export type Metrics = Readonly<Record<string, MetricValue>>;
+
+/** SI base units, spelled as in the command line's JSON. */
+export type Unit = 's' | '1/s' | 'B' | 'B/s' | 'ratio' | 'USD' | 'USD/mo' | '1';
+
+export interface MetricValue {
+  readonly value: number | null;
+  /** Set when the value grows without end. `value` is null then, because JSON has no infinity. */
+  readonly unbounded?: true;
+  readonly ci: readonly [number, number] | null;
+  readonly unit: Unit;
+  readonly accuracy: Accuracy;
+  /** The method that the value was computed with. */
+  readonly method: string;
+  /** A feature that the solver ignores and that can change the value by factors. Absent when there is none. */
+  readonly doubt?: Doubt;
+  /** The text of `doubt`. */
+  readonly ignores?: string;
+  /** The overloaded components at which the requests of a solved latency wait. Absent when there is none. */
+  readonly overloaded?: readonly string[];
+  /** The cause of a null value that a simulation, a price or a mechanism that is not modelled would give. */
+  readonly lacks?: 'simulation' | 'price' | 'mechanism';
+  /** Ratio by which a solved value may be too low, when the solver has a closer estimate than the limit of `accuracy`. */
+  readonly margin?: number;
+  /** Limits of a solved value that hold whatever the solver ignores. Absent where they say no more than the value. */
+  readonly bounds?: Bounds;
+  /** The values that the uncertainty of fitted values allows. Absent when no fit affects the metric. */
+  readonly fitRange?: FitRange;
+  /** The known part of a sum whose value is null: of a cost with a missing price, a recovery time with an unknown step, or stale reads. */
+  readonly atLeast?: number;
+  /** The mean over all servers, beside a utilisation that is that of the busiest of several roles. */
+  readonly allRoles?: number;
+  /**
+   * A latency over the answered requests and those that timed out, each with the time that its caller waited. Verdicts use it. `value` covers
+   * the answered requests only. Absent when none timed out.
+   */
+  readonly withTimeouts?: Pick<MetricValue, 'value' | 'ci' | 'accuracy'>;
+  /** The least value of a simulated latency with the requests that still wait at the end, and their ratio. Absent when they do not raise it. */
+  readonly withUnfinished?: { readonly value: number; readonly ratio: number };
+}
+
+/** The upper end is null for a value that can grow without end. */
+export type FitRange = readonly [low: number, high: number | null];
+
+/** A fault that a scenario injected. */
+export interface Fault {
+  /** The fault as the language writes it: `fail orders.primary`. */
+  readonly text: string;
+  /** The id of the target: a component or a system. */
+  readonly component: string;
+  /** Set for `fail X.zone(n)`. */
+  readonly failedZone?: number;
+  /** Seconds after the start. */
+  readonly at: number;
+  /** Duration in seconds. Null when the fault lasts to the end. */
+  readonly duration: number | null;
+  /**
+   * The first alert that reported the fault, and its delay in seconds. Null when no alert did. Absent when none could: no alerts in the
+   * design, or no simulation.
+   */
+  readonly detected?: { readonly alert: string; readonly after: number } | null;
+  /** Set when the run lacks the fault or one of its effects. `subjects` are the components, flows and systems that it could affect. */
+  readonly notSimulated?: { readonly reason: string; readonly subjects: readonly string[] };
+}
+
+export interface ExpectationResult {
+  readonly text: string;
+  /** The name of the metric, and its flow or component: null for the architecture. Absent in runs that were saved without them. */
+  readonly metric?: string;
+  readonly subject?: string | null;
+  readonly value: number | null;
+  /** Set when the value grows without end, as in `MetricValue`. */
+  readonly unbounded?: true;
+  readonly limit: number;
+  readonly unit: Unit;
+  /** Accuracy of the value. Absent without a value. */
+  readonly accuracy?: Accuracy;
+  /** Null when this engine does not know the value. */
+  readonly passed: boolean | null;
+  /** Set when the solved value meets the limit, and another one within its possible error does not. `passed` is null then. */
+  readonly uncertain?: true;
+  /** Set when the solver has no verdict and a simulation can give one. */
+  readonly needsSimulation?: true;
+  /** Set when a verdict of the solver could be wrong: the metric has a doubt, or it misses the limit by less than its possible error. */
+  readonly provisional?: true;
+  /** The engine that gave the value and the verdict. Absent in runs that were saved without it. */
+  readonly engine?: Results['engine'];
+  /** The solver's answer, when a simulation has replaced it. */
+  readonly solved?: Pick<ExpectationResult, 'value' | 'unbounded' | 'accuracy' | 'passed'>;
+  /** The 95% confidence interval of a simulated value in a verdict. */
+  readonly ci?: readonly [number, number];
+  /** Set when a simulation that could decide the expectation needs more events than the budget of a verdict has. */
+  readonly overBudget?: true;
+  /** The latency of the answered requests alone, when `value` includes requests that timed out. Null when too few were answered. */
+  readonly answered?: number | null;
+  /** The load that the value is for: the peak, the mean or the lowest rate of a `shape`, or a run that follows it. Absent without one. */
+  readonly load?: 'peak' | 'mean' | 'lowest' | 'whole';
+  /** The stated values that would change the metric and have no effect. `reason` has their texts. Absent when there is none. */
+  readonly ignored?: readonly {
+    readonly component: string;
+    readonly property: string;
+    readonly cause: IgnoredCause | 'not_stated';
+    readonly caller?: string;
+  }[];
+  /** Set when the `limit` is assumed, or else `values` behind the metric. `passed` is null then, and `reason` names them. */
+  readonly assumed?: 'limit' | 'values';
+  /** Set when a fault that could change the verdict is not simulated. `passed` is null then, and `value` is that without the fault. */
+  readonly lacksFault?: true;
+  /** The values that the uncertainty of fitted values allows. */
+  readonly fitRange?: FitRange;
+  /** Set when the expectation holds only in a part of `fitRange`. `passed` is null then. */
+  readonly dependsOnFit?: true;
+  /** The fitted components behind the metric whose load is far beyond the measured one. Absent when there is none. */
+  readonly beyondMeasured?: readonly string[];
+  /** The main cause of a failure. Absent when it is not known. */
+  readonly cause?: VerdictCause;
+  /** The sentence of `cause`. */
+  readonly why?: string;
+  /** Line number, from 1 as in editors. */
+  readonly line: number;
+  readonly file: string;
+  readonly reason: string | null;
+}
+
+/** An expectation or a scenario that was not checked, because the environment leaves it out. */
+export interface LeftOutResult extends Pick<ExpectationResult, 'text' | 'line' | 'file'> {
+  readonly reason: string;
+}
+
+/** A strategy against the loss of a region, with its results for one recovery plan. */
+export interface StrategyFigures {
+  /** The id of the recovery plan. */
+  readonly plan: string;
+  readonly strategy: string;
+  /** Measured when a run lost the primary region of the plan, otherwise planned. */
+  readonly rpo: MetricValue;
+  readonly rto: MetricValue;
+  /** Acknowledged writes that no replica had. Null without such a run. */
+  readonly lostWrites: MetricValue;
+  /** The lost writes of each store. Absent without such a run. */
+  readonly stores?: readonly { readonly store: string; readonly lostWrites: MetricValue }[];
+  /** Values that follow from the plan alone. With backups at intervals, the worst case. */
+  readonly planned: { readonly rpo: MetricValue; readonly rto: MetricValue };
+  /** Cost of the standby resources, in US dollars per month. */
+  readonly cost: MetricValue;
+}
+
+/** A line of the bill. */
+export interface Charge {
+  readonly component: string;
+  readonly what: string;
+  readonly quantity: number;
+  /** The unit of the quantity, such as `GB-month`. */
+  readonly unit: string;
+  /** Price of one unit in US dollars. */
+  readonly price: number;
+  /** US dollars per month: quantity × price. */
+  readonly amount: number;
+  /** True for machines that are paid by the hour. Their cost is the same when they are idle. */
+  readonly hired: boolean;
+  readonly source: string;
+  readonly date: string;
+}

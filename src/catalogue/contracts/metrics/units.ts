@@ -1,0 +1,73 @@
+import { memoiseByObject } from '../../../base/index.js';
+import type { Architecture, Component, Dimension, KindDeclaration } from '../../../model/index.js';
+import { doubtText, type Estimate } from '../../../queueing/network/index.js';
+import type { MetricValue, Unit } from './results.js';
+
+/** The unit of a dimension's base values. */
+export const UNIT_OF: Readonly<Record<Dimension, Unit>> = {
+  number: '1',
+  factor: '1',
+  duration: 's',
+  rate: '1/s',
+  size: 'B',
+  bandwidth: 'B/s',
+  percent: 'ratio',
+  money: 'USD',
+  price: 'USD/mo',
+};
+
+/** The dimension of a unit, for printing: `0.61` of unit `ratio` is written `61%`. */
+export const DIMENSION_OF: Readonly<Record<Unit, Dimension>> = {
+  '1': 'number',
+  s: 'duration',
+  '1/s': 'rate',
+  B: 'size',
+  'B/s': 'bandwidth',
+  ratio: 'percent',
+  USD: 'money',
+  'USD/mo': 'price',
+};
+
+/** Significant digits to print, by accuracy. A value that may be off by more than 10% has two. */
+export const DIGITS_OF: Readonly<Record<MetricValue['accuracy'], number>> = { exact: 4, close: 3, fair: 3, rough: 2, simulated: 4 };
+
+export function metricValue(estimate: Estimate, unit: Unit): MetricValue {
+  const { value, ci, accuracy, method, doubt, overloaded, lacks, bounds, withTimeouts, withUnfinished } = estimate;
+  if (Number.isNaN(value)) return { value: null, ci: null, unit, accuracy, method: `not computable: ${method}` };
+  const plain: MetricValue =
+    value === Infinity ? { value: null, unbounded: true, ci: null, unit, accuracy, method } : { value, ci, unit, accuracy, method };
+  const metric =
+    (bounds ?? overloaded ?? lacks ?? withTimeouts ?? withUnfinished)
+      ? {
+          ...plain,
+          ...(bounds && { bounds }),
+          ...(overloaded && { overloaded }),
+          ...(lacks && { lacks }),
+          ...(withTimeouts && { withTimeouts }),
+          ...(withUnfinished && { withUnfinished }),
+        }
+      : plain;
+  if (estimate.atLeast !== undefined) return { ...metric, atLeast: estimate.atLeast };
+  const known = estimate.allRoles === undefined ? metric : { ...metric, allRoles: estimate.allRoles };
+  if (doubt) return { ...known, doubt, ignores: doubtText(doubt) };
+  return estimate.margin === undefined ? known : { ...known, margin: estimate.margin };
+}
+
+/** The declaration of a component's kind; the nearest known ancestor's when the catalogue lacks the kind itself. */
+export function declarationOf(architecture: Architecture, component: Component): KindDeclaration | null {
+  for (const kind of component.lineage) {
+    const declared = kindNamed(architecture, kind);
+    if (declared) return declared;
+  }
+  return null;
+}
+
+/** Kinds by name for each catalogue. Catalogues are immutable, and every component looks up its kind. */
+const kindsByName = memoiseByObject(
+  // When two kinds have the same name, the first one counts.
+  ({ kinds }: Architecture['catalogue']) => new Map(kinds.toReversed().map((each) => [each.name, each])),
+);
+
+export function kindNamed({ catalogue }: Architecture, name: string): KindDeclaration | null {
+  return kindsByName(catalogue).get(name) ?? null;
+}

@@ -1,0 +1,19 @@
+import { formatQuantity } from '../../../model/index.js';
+import type { FitRange, MetricValue, Unit } from './results.js';
+import { DIGITS_OF, DIMENSION_OF } from './units.js';
+
+/** Formats a value: `24.1ms`, `61%`, `12k/s`, or a dash when it is undefined. The accuracy limits the number of digits. */
+export function metricText(value: number | null, unit: Unit, accuracy: MetricValue['accuracy'] = 'exact'): string {
+  if (value === null) return '–';
+  return formatQuantity(Math.abs(value) < smallestShown(unit) ? 0 : value, DIMENSION_OF[unit], DIGITS_OF[accuracy]);
+}
+
+/** Smaller values are shown as 0: ratios below 10⁻⁶, counts below 10⁻³ and times below a nanosecond. */
+export function smallestShown(unit: Unit): number {
+  return unit === 's' ? 1e-9 : unit === '1' ? 1e-3 : 1e-6;
+}
+
+/** The range of a metric under the uncertainty of a fit: `80ms to 95.2ms`. */
+export function fitRangeText([low, high]: FitRange, unit: Unit): string {
+  return `${metricText(low, unit, 'close')} to ${metricText(high ?? Infinity, unit, 'close')}`;
+}

@@ -1,0 +1,86 @@
+import { memoise } from '../../../base/index.js';
+import { keyGroups, storeKey, storeState, type Store } from '../../../queueing/network/index.js';
+
+/**
+ * Staleness and warm-up of a cache, computed key by key for independent requests: `rate` lookups per second of the keys of a store, by its
+ * popularity. A key that is requested at rate λ and cached for T seconds is loaded once in T + 1/λ (Jung, Berger & Balakrishnan 2003). This
+ * is exact without evictions. An evicted value counts as missing after the mean time that values are cached.
+ */
+
+/**
+ * The share of misses that come within `grace` seconds after a value expired: (1 − e^(−λ grace)), weighted by the miss rate of each key, 1
+ * / (T + 1/λ). Evicted values cannot be served again.
+ */
+export function withinGrace(store: Store, rate: number, grace: number): number {
+  if (store.ttl === null || rate <= 0 || grace <= 0) return 0;
+  let missed = 0;
+  let within = 0;
+  for (const { count, probability } of keyGroups(store.popularity, store.keys)) {
+    const keyRate = rate * probability;
+    const misses = (count * keyRate) / (1 + keyRate * store.ttl);
+    missed += misses;
+    within += misses * -Math.expm1(-keyRate * grace);
+  }
+  const { evictions, expirations } = storeState(store, rate);
+  const expired = evictions + expirations > 0 ? expirations / (evictions + expirations) : 0;
+  return missed > 0 ? (within / missed) * expired : 0;
+}
+
+/**
+ * The share of lookups that return an outdated value, with `writes` per second that do not invalidate the cache, spread over the keys like
+ * the lookups. The age of a cached value is uniform between 0 and T, so that the value is outdated with probability 1 − (1 − e^(−wT)) /
+ * (wT).
+ */
+export function staleShare(store: Store, rate: number, writes: number): number {
+  if (rate <= 0 || writes <= 0) return 0;
+  const { characteristicTime } = storeState(store, rate);
+  let outdated = 0;
+  for (const { count, probability } of keyGroups(store.popularity, store.keys)) {
+    const keyRate = rate * probability;
+    // A value that is evicted only when idle lives (e^(λ t) − 1) / λ on average, where t is the characteristic time.
+    const idle = Math.min(characteristicTime / rate, 1e15);
+    const lifetime = Math.min(store.ttl ?? Infinity, Math.expm1(Math.min(690, keyRate * idle)) / keyRate);
+    const hits = count * keyRate * (lifetime === Infinity ? 1 : (keyRate * lifetime) / (1 + keyRate * lifetime));
+    const changes = writes * probability * lifetime;
+    outdated += hits * (changes > 1e-9 ? 1 + Math.expm1(-changes) / changes : changes / 2);
+  }
+  return outdated / rate;
+}
+
+/** A cache is warm when its hit ratio reaches this share of the steady-state hit ratio. */
+const WARM = 0.9;
+
+/**
+ * Warm-up time: seconds from an empty cache until the hit ratio is within a tenth of the steady state. Until the cache is full, a lookup
+ * hits when its key was requested before (within its time to live), which at time t has probability Σ p (1 − e^(−λ p t)). Null when no
+ * lookup ever hits.
+ */
+export const warmUp = memoise(storeKey, timeToWarm, 4096);
+
+function timeToWarm(store: Store, rate: number): number | null {
+  const steadyHitRatio = storeState(store, rate).hitRatio;
+  if (rate <= 0 || steadyHitRatio <= 0) return null;
+  const groups = keyGroups(store.popularity, store.keys);
+  const hitRatioAt = (time: number): number =>
+    groups.reduce((sum, { count, probability }) => {
+      const lifetime = Math.min(time, store.ttl ?? Infinity);
+      const keyRate = rate * probability;
+      // No value expires before the first time to live is over.
+      return (
+        sum -
+        count *
+          probability *
+          (time < (store.ttl ?? Infinity) ? Math.expm1(-keyRate * lifetime) : -(keyRate * lifetime) / (1 + keyRate * lifetime))
+      );
+    }, 0);
+  let [cold, warm] = [0, 1 / rate];
+  while (hitRatioAt(warm) < WARM * steadyHitRatio && warm < 1e12) [cold, warm] = [warm, warm * 2];
+  for (let step = 0; step < 60; step++) {
+    const middle = (cold + warm) / 2;
+    // No floating-point number lies between the two.
+    if (middle === cold || middle === warm) break;
+    if (hitRatioAt(middle) < WARM * steadyHitRatio) cold = middle;
+    else warm = middle;
+  }
+  return warm;
+}

@@ -1,0 +1,37 @@
+import type { Distribution, Estimate, Step } from '../../../queueing/network/index.js';
+import type { Measured, NetworkBuilder, Visit } from '../behaviour.js';
+import { derive, known, unknown } from '../metrics/estimate.js';
+import type { PlacedProperties } from '../generated/kinds.js';
+import { measuredAs } from './steps.js';
+import { serviceTime } from './service-time.js';
+
+interface Indexed extends Pick<PlacedProperties, 'time'> {
+  readonly id: string;
+  /** True for operations that an index serves. Operations that are not listed have an index. */
+  readonly indexes?: Readonly<Record<string, boolean>>;
+}
+
+const SCAN = 'scan';
+
+/** The service time of an operation: the time of a scan when no index serves it. */
+export function indexedTime(view: Indexed, operation: string | null): Distribution {
+  return serviceTime(view, scans(view, operation) ? SCAN : operation);
+}
+
+/** Runs the step of a call, and measures full scans separately as well. */
+export function countScans(view: Indexed, visit: Visit, net: NetworkBuilder, step: Step): Step {
+  return scans(view, visit.call.operation) ? measuredAs(net.owner(view.id, SCAN), step) : step;
+}
+
+/** The share of requests that need a full scan. */
+export function scanShare(measured: Measured): Estimate {
+  const all = measured.calls();
+  const scanning = measured.calls(SCAN);
+  if (!all) return unknown('no flow calls it');
+  if (!scanning) return known(0, 'an index serves every operation in use');
+  return derive('scans / all calls', [scanning.arrivalRate, all.arrivalRate], (some, total) => some / total);
+}
+
+function scans(view: Indexed, operation: string | null): boolean {
+  return operation === SCAN || (operation !== null && view.indexes?.[operation] === false);
+}

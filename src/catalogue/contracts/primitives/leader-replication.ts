@@ -1,0 +1,374 @@
+import type { Component, FaultEvent } from '../../../model/index.js';
+import type {
+  Disruption,
+  Distribution,
+  Election,
+  Estimate,
+  ReplicaSet,
+  ReplicaSetMeasure,
+  StationMeasure,
+  Step,
+} from '../../../queueing/network/index.js';
+import { mean } from '../../../queueing/network/moments.js';
+import type { Measured, NetworkBuilder, Visit } from '../behaviour.js';
+import { derive, known, notModelled, total, unknown, weighted } from '../metrics/estimate.js';
+import { recordsOf } from '../metrics/records.js';
+import { CROSS_ZONE_RTT } from '../../../queueing/network/geography.js';
+import { breakdowns, disruption, slow, stationFault } from './server.js';
+import { primaryRole, replicasRole } from './leader-roles.js';
+import { majorityOf, needsQuorum } from './random-quorum.js';
+import { chooseReader, type Readers } from './reader-failover.js';
+import { choose, sequence, spawn } from './steps.js';
+import { viewOf } from '../view.js';
+import { withOwnWrites } from '../data-calls.js';
+
+/**
+ * A store with leader-based replication: the common properties of the databases whose writes go to one machine and are replicated to
+ * others.
+ */
+export interface Leader extends Readers {
+  readonly component: Component;
+  /** The dataset that it stores. */
+  readonly holds: string | undefined;
+  /** Requests that a machine serves at the same time. */
+  readonly servers: number;
+  /** Queue length of each machine. Null without a limit. */
+  readonly waiting: number | null;
+  /** Queue length of a leader, when it differs from `waiting`. */
+  readonly waitingAtLeader?: number | null;
+  /** Wraps a read that chooses the leader of a shard instead of a follower. */
+  readonly atLeader?: (read: Step, shard: number) => Step;
+  /** Number of followers that store a write before it is acknowledged. */
+  readonly acknowledgements: number;
+  /** Time that a follower takes to write a commit to its disk. */
+  readonly flush: Distribution;
+  /** Replication lag of an asynchronous follower. */
+  readonly lag: Distribution;
+  /** Seconds until the loss of a leader is detected, and until a follower is promoted. */
+  readonly failover: { readonly detect: number; readonly promote: number };
+  /** The election of a leader by more than half of the members. Null when a system beside them promotes a follower. */
+  readonly vote: Vote | null;
+  /** Seconds after which commits stop waiting for a follower that is unavailable. Infinity when they wait until it is back. */
+  readonly patience: number;
+  /** Seconds between two flushes to the disk of the leader, when commits do not wait for them. */
+  readonly flushInterval?: number;
+  /** Seconds for which a driver waits for a leader before it sends a request. */
+  readonly selection?: number;
+  /** True when the store can be restored from a backup if it has no follower. */
+  readonly backup: boolean;
+  time(operation: string | null): Distribution;
+}
+
+export interface Vote extends Election {
+  /** True when a write is lost that a member forwards to a dead leader. Its caller then waits for the whole `hold`. */
+  readonly losesWrites?: boolean;
+  /** True when the leader asks a majority before it answers a read. */
+  readonly confirmsReads: boolean;
+}
+
+/** Mean seconds to write a commit to a follower's disk: an fdatasync on an SSD takes less than 1 ms (etcd's hardware guide). */
+export const FLUSH: Distribution = { type: 'exponential', mean: 0.5e-3 };
+
+/**
+ * Age of the newest recovery point of an RDS backup in seconds: transaction logs are uploaded to S3 every five minutes (AWS, "Restoring a
+ * DB instance to a specified time").
+ */
+const BACKUP_AGE = 300;
+
+/** The role of the replica set that a store forms with the store whose changes it follows. */
+export const COPY = 'copy';
+
+export function buildLeader(leader: Leader, net: NetworkBuilder): void {
+  const machine = {
+    owner: leader.id,
+    servers: leader.servers,
+    queueing: 'per_replica' as const,
+    capacity: leader.waiting,
+    detection: 0,
+    takeover: 0,
+    ...breakdowns(viewOf<'placed'>(leader.component)),
+  };
+  const replaced = replacement(leader, net);
+  const { waitingAtLeader: capacity = leader.waiting } = leader;
+  const primaries = leader.shards.map((_, shard) => {
+    const zones = net.zones(leader.component, 1, shard);
+    const primary = net.station({ ...machine, ...replaced, capacity, role: 'primary', replicas: 1, zones });
+    net.register(leader.id, primaryRole(shard), primary);
+    return primary;
+  });
+  const followers = leader.shards.map((_, shard) => {
+    if (leader.followers === 0) return null;
+    const zones = net.zones(leader.component, leader.followers, shard + 1);
+    const station = net.station({ ...machine, role: 'replicas', replicas: leader.followers, zones });
+    net.register(leader.id, replicasRole(shard), station);
+    return station;
+  });
+  net.register(leader.id, 'set', net.replicaSet({ ...replicationOf(leader, net), primaries, followers }));
+}
+
+/** The properties of a replica set, without its machines. */
+export function replicationOf(leader: Leader, net: NetworkBuilder): Omit<ReplicaSet, 'primaries' | 'followers'> {
+  const { acknowledgements, followers } = leader;
+  const records = recordsOf(net.architecture, leader.holds);
+  return {
+    owner: leader.id,
+    ...(records && { records: Math.ceil(records.count / leader.shards.length), popularity: records.popularity }),
+    replication: acknowledgements === 0 ? 'async' : acknowledgements >= followers ? 'sync' : 'semi_sync',
+    lag: leader.lag,
+    failover: leader.failover,
+    acknowledgements: Math.min(acknowledgements, followers),
+    ...(leader.patience < Infinity ? { patience: leader.patience } : {}),
+    ...(leader.vote ? { vote: leader.vote } : {}),
+    ...(leader.flushInterval === undefined ? {} : { flushInterval: leader.flushInterval }),
+    ...(leader.selection === undefined ? {} : { selection: leader.selection }),
+    shardShares: leader.shards,
+  };
+}
+
+/**
+ * A leader that fails at random (`mtbf`) is replaced like one that a scenario fails: after the failover time, unless it is repaired before.
+ */
+function replacement({ id, component, followers, failover }: Leader, net: NetworkBuilder): { readonly takeover: number } | null {
+  if (followers === 0 || viewOf<'placed'>(component).mtbf === undefined) return null;
+  net.note(
+    `${id}: a leader that fails by \`mtbf\` is unavailable until a failover or its repair; lost writes and leader changes are counted only in scenarios`,
+  );
+  return { takeover: failover.detect + failover.promote };
+}
+
+/** The steps of a request, in the shard of its key: writes go to the leader, other operations to the machines that serve reads. */
+export function visitLeader(leader: Leader, visit: Visit, net: NetworkBuilder): Step {
+  const work = visit.call.operation === 'write' ? writeTo : readFrom;
+  return choose(leader.shards.map((weight, shard) => ({ weight, step: work(leader, visit.call.operation, net, shard) })));
+}
+
+function writeTo(leader: Leader, operation: string | null, net: NetworkBuilder, shard: number): Step {
+  const set = net.lookup(leader.id, 'set');
+  const primary = net.lookup(leader.id, primaryRole(shard));
+  const followers = net.lookup(leader.id, replicasRole(shard));
+  if (set === null || primary === null) return sequence();
+  const time = leader.time(operation);
+  const commit: Step = { do: 'commit', set, shard };
+  const write: Step = { do: 'serve', station: primary, time, router: null };
+  if (followers === null) return sequence(write, commit);
+
+  // A commit that waits for the repair of a follower counts as unavailable.
+  const members = needsMembers(leader, primary, followers, leader.patience === Infinity ? leader.acknowledgements : 0, net);
+  const elected = untilElected(leader, leader.vote?.losesWrites ? 'forwarding' : 'election', set, shard);
+  return sequence(members, elected, write, acknowledged(leader, net, primary), commit, spawn(applyOnReplicas(leader, time, followers)));
+}
+
+/** The step in which a request waits for the election of a leader. */
+function untilElected({ vote, selection }: Leader, needs: 'election' | 'forwarding', set: number, shard: number): Step | null {
+  return (selection ?? vote?.hold) === undefined ? null : { do: 'read', set, shard, from: 'primary', needs };
+}
+
+/** The step that fails while random failures leave no majority, or fewer followers than must acknowledge the request. */
+function needsMembers(leader: Leader, primary: number, followers: number, acknowledgements: number, net: NetworkBuilder): Step | null {
+  const needed = Math.min(acknowledgements, leader.followers);
+  if (!leader.vote) return needed > 0 ? needsQuorum({ stations: [followers], copies: leader.followers, needed }, net) : null;
+  const copies = leader.followers + 1;
+  return needsQuorum({ stations: [primary, followers], copies, needed: Math.max(majorityOf(copies), needed + 1) }, net);
+}
+
+/**
+ * The steps that apply a write on every replica, asynchronously. The writes are spread over the replicas at random, which gives each of
+ * them the same load.
+ */
+function applyOnReplicas({ followers }: Leader, time: Distribution, station: number): Step {
+  return { do: 'repeat', times: followers, body: { do: 'serve', station, time, router: null, isReplay: true } };
+}
+
+/** The steps that apply a write of another store, for a store that follows its changes. */
+export function replicateWrite(leader: Leader, net: NetworkBuilder): Step {
+  const time = leader.time('write');
+  return choose(
+    leader.shards.map((weight, shard) => {
+      const [primary, followers] = [net.lookup(leader.id, primaryRole(shard)), net.lookup(leader.id, replicasRole(shard))];
+      return {
+        weight,
+        step: sequence(
+          primary === null ? null : { do: 'serve', station: primary, time, router: null, isReplay: true },
+          followers === null ? null : applyOnReplicas(leader, time, followers),
+        ),
+      };
+    }),
+  );
+}
+
+/** The step in which a write waits for the required number of acknowledgements. */
+export function acknowledged(leader: Leader, net: NetworkBuilder, primary: number): Step | null {
+  if (leader.acknowledgements === 0) return null;
+  const acknowledgementDelay: Step = { do: 'delay', time: acknowledgement(leader, net, primary), purpose: 'replication' };
+  if (leader.followers === 1) return acknowledgementDelay;
+  const branches = Array.from({ length: leader.followers }, () => acknowledgementDelay);
+  return { do: 'fork', branches, need: Math.min(leader.acknowledgements, leader.followers) };
+}
+
+/** Time of one acknowledgement: the round trip to a follower and its flush to disk. */
+export function acknowledgement({ flush }: Leader, net: NetworkBuilder, primary: number): Distribution {
+  const roundTrip = net.stationAt(primary).zones.length > 0 ? CROSS_ZONE_RTT : 0;
+  return { type: 'sum', parts: [{ type: 'constant', value: roundTrip }, flush] };
+}
+
+type ReadSource = Pick<Extract<Step, { do: 'read' }>, 'from' | 'needs'>;
+
+function readFrom(leader: Leader, operation: string | null, net: NetworkBuilder, shard: number): Step {
+  const set = net.lookup(leader.id, 'set');
+  const primary = net.lookup(leader.id, primaryRole(shard));
+  const followers = net.lookup(leader.id, replicasRole(shard));
+  if (set === null || primary === null) return sequence();
+  const time = leader.time(operation);
+  const copy = net.lookup(leader.id, COPY);
+  const from = (station: number, read: ReadSource): Step =>
+    sequence(
+      { do: 'serve', station, time, router: null },
+      copy === null ? { do: 'read', set, shard, ...read } : { do: 'read', set: copy, shard: 0, from: 'follower' },
+    );
+  if (followers === null) return from(primary, { from: 'primary' });
+  // Without a majority, a leader that steps down still serves reads that any member may serve.
+  if (leader.readFrom === 'primary')
+    return sequence(
+      needsMembers(leader, primary, followers, 0, net),
+      untilElected(leader, 'election', set, shard),
+      from(primary, { from: 'primary', ...(leader.vote && { needs: leader.vote.confirmsReads ? 'majority' : 'primary' }) }),
+    );
+  if (leader.readFrom === 'replicas') return from(followers, { from: 'follower' });
+  const own = from(primary, { from: 'primary' });
+  return chooseReader(leader, shard, net, leader.atLeader?.(own, shard) ?? own, from(followers, { from: 'follower' }));
+}
+
+/**
+ * Translates a fault of the store or of a part. `primary` and `primary(n)` are the leader of the first or the nth shard, `shard(n)` is the
+ * whole nth shard, and `replica(n)` the nth follower of the first shard.
+ */
+export function leaderFault(leader: Leader, event: FaultEvent, net: NetworkBuilder): readonly Disruption[] | null {
+  const { part, index } = event.target;
+  if (part !== 'primary' && part !== 'shard' && part !== 'replica') return stationFault(leader.id, event, net);
+  const shard = part === 'replica' ? 0 : (index ?? 1) - 1;
+  const primary = net.lookup(leader.id, primaryRole(shard));
+  const followers = net.lookup(leader.id, replicasRole(shard));
+  if (primary === null) return null;
+  if (part === 'replica') {
+    const replica = (index ?? 1) - 1;
+    if (followers === null || replica < 0 || replica >= leader.followers) return null;
+    if (event.fault === 'slow') return [disruption(event, [{ ...slow(followers, event), replicas: [replica] }])];
+    if (event.fault !== 'fail') return null;
+    return [disruption(event, [{ effect: 'down', station: followers, replicas: [replica] }])];
+  }
+  const stations = part === 'shard' && followers !== null ? [primary, followers] : [primary];
+  if (event.fault === 'slow')
+    return [
+      disruption(
+        event,
+        stations.map((station) => slow(station, event)),
+      ),
+    ];
+  if (event.fault !== 'fail') return null;
+  return [
+    disruption(
+      event,
+      stations.map((station) => ({ effect: 'down', station, replicas: null })),
+    ),
+  ];
+}
+
+/** The metrics that all stores with a leader have. */
+export function leaderMetrics(leader: Leader, measured: Measured): Readonly<Record<string, Estimate>> {
+  const index = measured.index('set');
+  const set = index === null ? undefined : measured.measurements.replicaSets[index];
+  if (!set) return {};
+  const copy = measured.measurements.replicaSets[measured.index(COPY) ?? -1];
+  const withoutReplicas = unknown('it has no replicas');
+  return {
+    primary_utilisation: utilisation(measured, 'primary:'),
+    replica_utilisation: leader.followers > 0 ? utilisation(measured, 'replicas:') : withoutReplicas,
+    replication_lag: copy
+      ? withBacklog(copy.lag, measured, 'primary:')
+      : leader.followers > 0
+        ? withBacklog(set.lag, measured, measured.index(replicasRole(0)) === null ? 'primary:' : 'replicas:')
+        : withoutReplicas,
+    lost_writes: set.lostWrites,
+    stale_reads: copy ? staleShare(leader, copy, measured) : staleReads(leader, set, measured),
+    failover_time: failoverTime(leader, set, measured),
+    rpo: copy ? unknown('the source database stores all writes') : recoveryPoint(leader, measured),
+    shard_imbalance: known(leader.shards.length * Math.max(...leader.shards), 'load of the hottest shard / mean'),
+  };
+}
+
+/** The measured time of a failover. Without one it is the configured time, unless the run contradicts that. */
+function failoverTime({ id, followers, failover }: Leader, set: ReplicaSetMeasure, measured: Measured): Estimate {
+  if (followers === 0) return unknown('no replica can take over');
+  if (set.failoverTime.value !== null) return set.failoverTime;
+  const planned = failover.detect + failover.promote;
+  const outages = measured.indices('primary:').flatMap((station) => measured.outages(station));
+  if (outages.some(({ from, to }) => to - from > planned)) return unknown('no replica took over in the run');
+  return measured.isDisrupted(id, ['pause']) ? notModelled('a failover from a paused machine') : known(planned, 'detection + promotion');
+}
+
+/** Adds the time for which a write waits at the machines that apply it. By Little's law, it also counts the writes that still wait. */
+function withBacklog(lag: Estimate, measured: Measured, prefix: string): Estimate {
+  const stations = measured.indices(prefix).flatMap((index) => measured.measurements.stations[index] ?? []);
+  const rate = stations.reduce((sum, { arrivalRate }) => sum + (arrivalRate.value ?? 0), 0);
+  const queues = stations.map(({ queueLength }) => queueLength);
+  if (rate === 0 || queues.every(({ value }) => value === 0)) return lag;
+  const sum = derive('lag + wait at the replicas', [lag, total('all shards', queues)], (own, waiting) => own + waiting / rate);
+  return lag.value !== null && sum.value !== null && sum.value <= (1 + INVISIBLE) * lag.value ? lag : sum;
+}
+
+/** Part of a lag below which a wait does not change it. */
+const INVISIBLE = 1e-3;
+
+function staleReads(leader: Leader, set: ReplicaSetMeasure, measured: Measured): Estimate {
+  const isAtPrimary = leader.readFrom === 'primary' || (leader.readFrom === 'primary_preferred' && set.staleReads.value === null);
+  if (leader.followers === 0 || isAtPrimary) return known(0, 'reads go to the primary');
+  if (leader.acknowledgements >= leader.followers)
+    return withOwnWrites(known(0, 'a commit waits for every replica'), leader.id, measured.architecture);
+  return staleShare(leader, set, measured);
+}
+
+/** The share of stale reads. It depends on the number of records, and is unknown without it. */
+function staleShare(leader: Leader, { staleReads: share }: ReplicaSetMeasure, { architecture }: Measured): Estimate {
+  const independent = recordsOf(architecture, leader.holds) ? share : unknown('no dataset with a number of records');
+  return withOwnWrites(independent, leader.id, architecture);
+}
+
+function utilisation(measured: Measured, prefix: string): Estimate {
+  const stations = measured.indices(prefix).flatMap((index): readonly StationMeasure[] => {
+    const station = measured.measurements.stations[index];
+    return station ? [station] : [];
+  });
+  return weighted(
+    'mean over the shards',
+    stations.map((station) => ({ estimate: station.utilisation, weight: 1 })),
+  );
+}
+
+/** Recovery point: the seconds of writes that are lost with a leader. */
+function recoveryPoint(leader: Leader, measured: Measured): Estimate {
+  if (leader.followers === 0) {
+    return leader.backup
+      ? known(BACKUP_AGE, 'no replica: restored from a backup that is at most five minutes old')
+      : known(Infinity, 'no replica and no backup: all data is lost');
+  }
+  if (leader.acknowledgements > 0) return known(0, 'a commit waits for a replica');
+  const usual = known(mean(leader.lag), 'mean replication lag');
+  return measured.isDisrupted(leader.id, ['pause_replication', 'pause'])
+    ? notModelled('the recovery point during a pause; `replication_lag` and `lost_writes` are simulated', usual)
+    : usual;
+}
+
+/** Load share of each shard. The first shard has `skew` times the mean, the others split the rest evenly. */
+export function shardShares(count: number, skew: number): readonly number[] {
+  const shards = Math.max(1, Math.round(count));
+  if (shards === 1) return [1];
+  const hottest = Math.min(1, Math.max(1, skew) / shards);
+  return Array.from({ length: shards }, (_, shard) => (shard === 0 ? hottest : (1 - hottest) / (shards - 1)));
+}
+
+/** Queue length of a machine, limited by `queue` and by the connections that it accepts. Null without a limit. */
+export function waitingPlaces(queue: number | undefined, connections: number | undefined, servers: number): number | null {
+  const byConnections = connections === undefined ? null : Math.max(0, connections - servers);
+  if (queue === undefined) return byConnections;
+  return byConnections === null ? queue : Math.min(queue, byConnections);
+}

@@ -1,0 +1,267 @@
+import { isKind, type Architecture, type Component } from '../../../model/index.js';
+import type {
+  Breaker,
+  Limiter,
+  Log,
+  Network,
+  Pool,
+  Program,
+  ReplicaSet,
+  RetryBudget,
+  Router,
+  Scaler,
+  Shedder,
+  Source,
+  Station,
+  Step,
+  Store,
+  Visits,
+} from '../../../queueing/network/index.js';
+import type { NetworkBuilder } from '../behaviour.js';
+import type { CallerIdentities } from '../caller-identities.js';
+import { regionOf, networkDelay } from './network-distance.js';
+import { callGraph } from '../call-graph.js';
+import { currentDependencies, compute, recordComputation, type Dependencies, type Computed } from '../incremental/computation.js';
+import { componentAt, viewOf, viewsOf } from '../view.js';
+
+/** The index of each primitive, by component and by the role that the component's behaviour gave it. */
+export type Roles = ReadonlyMap<string, ReadonlyMap<string, number>>;
+
+/** The builder with the methods that only the compiler uses. */
+export interface Collector extends NetworkBuilder {
+  readonly roles: Roles;
+  readonly notes: readonly string[];
+  /** Number of times that a behaviour requested a demand that was not known yet. */
+  readonly missingDemands: number;
+  /** Sets the load of the stations and stores, which behaviours can read from then on. */
+  setDemands(demands: Pick<Visits, 'stations' | 'stores'>): void;
+  /** The zones of the machines that serve requests: all stations of a component except read replicas. */
+  servingZones(component: string): readonly number[];
+  /**
+   * The round trip of a call, see `network-distance.ts`. All calls between the same two components from the same location share one step.
+   */
+  networkDelay(from: Component, to: Component, location: string | null): Step | null;
+  network(programs: readonly Program[]): Network;
+  /** Everything that has been declared so far, in order. Two designs with equal lists have the same indices. */
+  readonly declared: readonly (string | number)[];
+  /** Runs a function and records its declarations. Repeating them has the same effect on the network of another design. */
+  recordDeclarations<T>(run: () => T): RecordedDeclarations<T>;
+}
+
+export interface RecordedDeclarations<T> {
+  readonly value: T;
+  readonly declarations: readonly ((net: NetworkBuilder) => void)[];
+}
+
+/** The role under which the calls of a component, or of a part of it, are measured. */
+export function ownerRole(part?: string): string {
+  return part === undefined ? 'owner' : `owner ${part}`;
+}
+
+export function collector(architecture: Architecture, identities: CallerIdentities): Collector {
+  let demands: Pick<Visits, 'stations' | 'stores'> | null = null;
+  let missingDemands = 0;
+  let splits = 0;
+  const sources: Source[] = [];
+  const stations: Station[] = [];
+  const routers: Router[] = [];
+  const stores: Store[] = [];
+  const limiters: Limiter[] = [];
+  const replicaSets: ReplicaSet[] = [];
+  const breakers: Breaker[] = [];
+  const pools: Pool[] = [];
+  const retryBudgets: RetryBudget[] = [];
+  const shedders: Shedder[] = [];
+  const logs: Log[] = [];
+  const scalers: Scaler[] = [];
+  const owners: string[] = [];
+  const ownerIndex = new Map<string, number>();
+  const roles = new Map<string, Map<string, number>>();
+  const notes = new Set<string>();
+  const owned = new Map<string, number[]>();
+  const serving = new Map<string, Computed<readonly number[]>>();
+  /** The inputs that each station was computed from. */
+  const origins: Dependencies[] = [];
+  /** Round trips by caller, then by callee and location. */
+  const networkDelays = new Map<string, Map<string, Computed<Step | null>>>();
+  const graph = callGraph(architecture);
+  const clients = compute(() => clientsOf(architecture));
+  const declared: (string | number)[] = [];
+  /** The declarations of the function that `recordDeclarations` runs. Null outside of it. */
+  let declarations: ((net: NetworkBuilder) => void)[] | null = null;
+  const add = <T>(type: string, list: T[], item: T): number => {
+    declared.push(type, list.length);
+    return list.push(item) - 1;
+  };
+  const present = (ids: readonly string[]): Component[] =>
+    ids.map((id) => componentAt(architecture, id)).filter((component) => component !== null);
+
+  const stationAt = (index: number): Station => {
+    const station = stations[index];
+    const origin = origins[index];
+    if (!station || !origin) throw new RangeError(`no station ${index}`);
+    recordComputation(origin);
+    return station;
+  };
+  const servingZones = (component: string): readonly number[] => {
+    let zones = serving.get(component);
+    if (!zones) {
+      const own = (): Station[] => (owned.get(component) ?? []).map(stationAt).filter(({ role }) => role !== 'replicas');
+      serving.set(component, (zones = compute(() => own().flatMap((station) => station.zones))));
+    }
+    recordComputation(zones.dependencies);
+    return zones.value;
+  };
+
+  const lookup = (component: string, role: string): number | null => roles.get(component)?.get(role) ?? null;
+  const register = (component: string, role: string, index: number): void => {
+    declared.push(component, role, index);
+    const own = roles.get(component);
+    if (own) own.set(role, index);
+    else roles.set(component, new Map([[role, index]]));
+  };
+
+  return {
+    architecture,
+    identities,
+    roles,
+    get notes() {
+      return [...notes];
+    },
+    get clients() {
+      recordComputation(clients.dependencies);
+      return clients.value;
+    },
+    source: (source) => add('source', sources, source),
+    station: (station) => {
+      const index = add('station', stations, withSharedShape(station));
+      origins.push(currentDependencies());
+      const own = owned.get(station.owner);
+      if (own) own.push(index);
+      else owned.set(station.owner, [index]);
+      serving.delete(station.owner);
+      if (networkDelays.size > 0) networkDelays.clear();
+      return index;
+    },
+    router: (router) => add('router', routers, router),
+    store: (store) => add('store', stores, store),
+    limiter: (limiter) => add('limiter', limiters, limiter),
+    replicaSet: (set) => add('replicaSet', replicaSets, withSharedShape(set)),
+    breaker: (breaker) => add('breaker', breakers, breaker),
+    pool: (pool) => add('pool', pools, pool),
+    retryBudget: (budget) => add('retryBudget', retryBudgets, budget),
+    shedder: (shedder) => add('shedder', shedders, shedder),
+    log: (log) => add('log', logs, log),
+    scaler: (scaler) => add('scaler', scalers, scaler),
+    get missingDemands() {
+      return missingDemands;
+    },
+    setDemands: (all) => {
+      demands = all;
+    },
+    demand: (station) => {
+      if (demands !== null) return demands.stations[station] ?? null;
+      missingDemands++;
+      declarations?.push((net) => net.demand(station));
+      return null;
+    },
+    lookups: (store) => {
+      if (demands !== null) return demands.stores[store] ?? null;
+      missingDemands++;
+      declarations?.push((net) => net.lookups(store));
+      return null;
+    },
+    stationAt,
+    servingZones,
+    networkDelay: (from, to, location) => {
+      let known = networkDelays.get(from.id);
+      if (!known) networkDelays.set(from.id, (known = new Map<string, Computed<Step | null>>()));
+      const key = location === null ? to.id : `${to.id} ${location}`;
+      let step = known.get(key);
+      if (!step) known.set(key, (step = compute(() => networkDelay(architecture, from, to, location, servingZones))));
+      recordComputation(step.dependencies);
+      return step.value;
+    },
+    stations: (owner) => owned.get(owner) ?? [],
+    register,
+    lookup,
+    split: (component, role) => {
+      declarations?.push((net) => net.split(component, role));
+      const known = lookup(component, role);
+      if (known === null) register(component, role, splits);
+      return known ?? splits++;
+    },
+    component: (id) => componentAt(architecture, id),
+    callers: (id) => present(graph.callers(id)),
+    callees: (id) => present(graph.callees(id)),
+    zones: (component, machines, first = 0) => zonesOfMachines(architecture, component, machines, first),
+    note: (sentence) => {
+      declarations?.push((net) => {
+        net.note(sentence);
+      });
+      notes.add(sentence);
+    },
+    owner: (component, part) => {
+      declarations?.push((net) => net.owner(component, part));
+      // Component names contain no spaces.
+      const name = part === undefined ? component : `${component} ${part}`;
+      const existing = ownerIndex.get(name);
+      if (existing !== undefined) return existing;
+      const index = add('owner', owners, name);
+      ownerIndex.set(name, index);
+      const own = roles.get(component) ?? new Map<string, number>();
+      roles.set(component, own.set(ownerRole(part), index));
+      return index;
+    },
+    declared,
+    recordDeclarations: (run) => {
+      const outer = declarations;
+      const own: ((net: NetworkBuilder) => void)[] = [];
+      declarations = own;
+      try {
+        return { value: run(), declarations: own };
+      } finally {
+        declarations = outer;
+      }
+    },
+    network: (flows) => ({
+      sources,
+      stations,
+      routers,
+      stores,
+      limiters,
+      replicaSets,
+      ...(breakers.length > 0 ? { breakers } : {}),
+      ...(pools.length > 0 ? { pools } : {}),
+      ...(retryBudgets.length > 0 ? { retryBudgets } : {}),
+      ...(shedders.length > 0 ? { shedders } : {}),
+      ...(logs.length > 0 ? { logs } : {}),
+      ...(scalers.length > 0 ? { scalers } : {}),
+      flows,
+      owners,
+    }),
+  };
+}
+
+/** V8 gives each literal that begins with a spread and adds fields a hidden class of its own, which makes every read slow. Copies share one. */
+function withSharedShape<T extends object>(primitive: T): T {
+  return Object.assign({}, primitive);
+}
+
+/** Machines are assigned to the zones of their component in turn. The zones of a region are numbered from 1 to `zones`. */
+export function zonesOfMachines(architecture: Architecture, component: Component, machines: number, first: number): number[] {
+  const region = regionOf(architecture, component);
+  if (!region || !isKind(component, 'placed')) return [];
+  const available = Math.max(1, viewOf<'region'>(region).zones);
+  const { zone } = viewOf<'placed'>(component);
+  if (zone !== undefined) return Array<number>(machines).fill(Math.min(available, zone));
+  const used = Math.min(available, Math.max(1, viewOf<'placed'>(component).zones ?? available));
+  const zones: number[] = [];
+  for (let machine = 0; machine < machines; machine++) zones.push(((first + machine) % used) + 1);
+  return zones;
+}
+
+function clientsOf(architecture: Architecture): number {
+  const clients = viewsOf(architecture, 'users').reduce((sum, users) => sum + (users.count ?? users.clients), 0);
+  return Math.max(1, Math.round(clients));
+}

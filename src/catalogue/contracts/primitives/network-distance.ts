@@ -1,0 +1,152 @@
+import { memoise } from '../../../base/index.js';
+import { isKind, type Architecture, type Component } from '../../../model/index.js';
+import type { Step } from '../../../queueing/network/index.js';
+import {
+  cityRoundTrip,
+  CROSS_ZONE_RTT,
+  ESTIMATE_ERROR,
+  LOCATIONS,
+  roundTrip,
+  SAME_ZONE_RTT,
+  type Region,
+} from '../../../queueing/network/geography.js';
+import { infrastructureOf, locationNamed } from '../../providers/infrastructure.js';
+import { choose, delay } from './steps.js';
+import { componentAt, entries, viewOf } from '../view.js';
+
+/** The zones of a component's serving machines, one entry for each machine. */
+export type ZonesOf = (component: string) => readonly number[];
+
+/** The region of a component, also through nested containers. Null when it has none. */
+export function regionOf(architecture: Architecture, component: Component): Component | null {
+  const seen = new Set<string>();
+  let container = component.container;
+  while (container !== null && !seen.has(container)) {
+    seen.add(container);
+    const place = componentAt(architecture, container);
+    if (!place) return null;
+    if (isKind(place, 'region')) return place;
+    container = place.container;
+  }
+  return null;
+}
+
+/** The name of a region at its provider: its title, or else its own name. */
+export function regionName(region: Component): string {
+  const title = region.title ?? '';
+  const isKnown = (name: string): boolean => infrastructureOf(region).region(name).place !== null;
+  return !isKnown(title) && isKnown(region.name) ? region.name : title;
+}
+
+/** The place and the jurisdiction of a region: as it states them, or else as its provider has them. */
+export function siteOf(region: Component): Region {
+  const { location, jurisdiction } = viewOf<'region'>(region);
+  const site = location === undefined ? infrastructureOf(region).region(regionName(region)) : locationNamed(location);
+  return jurisdiction === undefined ? site : { ...site, jurisdiction };
+}
+
+/** The round trip between two regions, in seconds. Null when the place of one is unknown. */
+function routeBetween(from: Component, to: Component): { readonly seconds: number; readonly isEstimated: boolean } | null {
+  const [here, there] = [siteOf(from).place, siteOf(to).place];
+  if (!here || !there) return null;
+  const provider = infrastructureOf(from);
+  const isOneNetwork = provider === infrastructureOf(to);
+  const [one, other] = [regionName(from), regionName(to)];
+  const isSame = isOneNetwork && one === other && here === there;
+  const measured = (isOneNetwork ? provider.measuredRoundTrip(one, other) : null) ?? cityRoundTrip(here, there);
+  if (measured !== null) return { seconds: measured, isEstimated: false };
+  return { seconds: roundTrip(here, there) + (isOneNetwork && !isSame ? provider.overhead : 0), isEstimated: !isSame };
+}
+
+/** Round trip between two regions, in seconds: measured, or else estimated from the distance. Null when the place of one is unknown. */
+export function regionRoundTrip(from: Component, to: Component): number | null {
+  return routeBetween(from, to)?.seconds ?? null;
+}
+
+/** The locations of users, with weights. Empty when the design has none. */
+export function locationsOf(users: Component): readonly { readonly location: string; readonly weight: number }[] {
+  return entries(viewOf<'users'>(users).from)
+    .filter(([location, share]) => LOCATIONS.has(location) && share > 0)
+    .map(([location, weight]) => ({ location, weight }));
+}
+
+/**
+ * The round trip of a call, as a step. Null when the distance is unknown: the caller or the callee has no region, or the users have no
+ * location. Requests of users come from all their locations, unless `location` gives one.
+ */
+export function networkDelay(
+  architecture: Architecture,
+  from: Component,
+  to: Component,
+  location: string | null,
+  zonesOf: ZonesOf,
+): Step | null {
+  const there = regionOf(architecture, to);
+  if (!there) return null;
+  // A point of presence is where the users are, and the request has their location.
+  if (isKind(from, 'users') || (isKind(from, 'cdn') && !regionOf(architecture, from))) {
+    const mix = location === null ? (isKind(from, 'users') ? locationsOf(from) : []) : [{ location, weight: 1 }];
+    const times = mix.map((each) => ({ weight: each.weight, step: delay(userRoundTrip(each.location, there) ?? 0) }));
+    return times.length > 0 ? choose(times) : null;
+  }
+  const here = regionOf(architecture, from);
+  if (!here) return null;
+  if (here.id !== there.id) return withDistanceError(delay(regionRoundTrip(here, there) ?? 0), here, there);
+  return withinRegion(sameZoneShare(zonesOf(from.id), zonesOf(to.id)), messagesPerTrip(from, to));
+}
+
+/** Marks a delay between two regions as an estimate when their round trip is not measured. */
+export function withDistanceError(step: Step, here: Component | null, there: Component | null): Step {
+  return step.do === 'delay' && here && there && routeBetween(here, there)?.isEstimated ? { ...step, error: ESTIMATE_ERROR } : step;
+}
+
+/** The note for a call between regions without a measured round trip. Null for other calls. */
+export function distanceNote(architecture: Architecture, from: Component, to: Component): string | null {
+  const [here, there] = [regionOf(architecture, from), regionOf(architecture, to)];
+  if (!here || !there || here === there || !routeBetween(here, there)?.isEstimated) return null;
+  return `The round trip between ${[here.id, there.id].sort().join(' and ')} is estimated from their distance. The accuracy of solved latencies includes its error, and simulated intervals do not`;
+}
+
+/** The round trip within a region. Equal round trips are one step, so that the solver computes each once. */
+const withinRegion = memoise(
+  (sameZone: number, messages: number) => `${sameZone} ${messages}`,
+  (sameZone, messages): Step =>
+    choose([
+      { weight: sameZone, step: delay(SAME_ZONE_RTT / messages) },
+      { weight: 1 - sameZone, step: delay(CROSS_ZONE_RTT / messages) },
+    ]),
+  1024,
+);
+
+/** Number of messages that one round trip carries: a consumer fetches a batch at once. */
+function messagesPerTrip(from: Component, to: Component): number {
+  return isKind(from, 'message_queue') && isKind(to, 'worker') ? Math.max(1, viewOf<'worker'>(to).batch) : 1;
+}
+
+/** Round trip between a user location and a region, in seconds. Null when one of them is unknown. */
+export function userRoundTrip(location: string, region: Component): number | null {
+  const user = LOCATIONS.get(location);
+  const { place } = siteOf(region);
+  return user && place ? roundTrip(user, place) : null;
+}
+
+/** Probability that traffic between the machines of two components crosses zones. */
+export function crossZoneShare(here: readonly number[], there: readonly number[]): number {
+  return 1 - sameZoneShare(here, there);
+}
+
+/** Probability that two random machines, one of each component, are in the same zone. 1 when the zones of one are unknown. */
+function sameZoneShare(here: readonly number[], there: readonly number[]): number {
+  if (here.length === 0 || there.length === 0) return 1;
+  const machines = new Map<number, number>();
+  for (const zone of here) machines.set(zone, (machines.get(zone) ?? 0) + 1);
+  let pairs = 0;
+  for (const zone of there) pairs += machines.get(zone) ?? 0;
+  return pairs / (here.length * there.length);
+}
+
+/** True for users, for external services, and for a WAF without a region, which passes on the traffic of users. A schedule runs in the cloud. */
+export function isOutside(caller: Component, architecture: Architecture): boolean {
+  if (isKind(caller, 'external_service')) return true;
+  return (isKind(caller, 'source') && !isKind(caller, 'schedule')) || (isKind(caller, 'waf') && regionOf(architecture, caller) === null);
+}

@@ -1,0 +1,49 @@
+import type { Component } from '../../../model/index.js';
+import type { Estimate, Step } from '../../../queueing/network/index.js';
+import type { Measured, NetworkBuilder, View } from '../behaviour.js';
+import { primaryOf } from '../followers.js';
+import { total } from '../metrics/estimate.js';
+import { componentAt, viewsOf } from '../view.js';
+import { MAIN } from './server.js';
+
+/** The steps that send bytes over the links between two components. */
+export function linkTransfers(from: Component, to: Component, bytes: number, net: NetworkBuilder): Step[] {
+  return viewsOf(net.architecture, 'network_link').flatMap((link): Step[] => {
+    const station = net.lookup(link.id, MAIN);
+    if (station === null || !connects(link, from.id, to.id, net)) return [];
+    // A link without bandwidth has no server, so that its transfers fail.
+    return [{ do: 'serve', station, time: { type: 'constant', value: bytes / (link.bandwidth || 1) }, router: null }];
+  });
+}
+
+type Components = Pick<NetworkBuilder, 'component'>;
+
+/** Mean seconds for which the changes of a primary wait at the links to an asynchronous follower. Null when they pass none. */
+export function linkBacklog(follower: View<'sql_database'>, measured: Measured): Estimate | null {
+  const { architecture, measurements } = measured;
+  const leader = follower.replication === 'async' ? primaryOf(follower, architecture) : null;
+  const components: Components = { component: (id) => componentAt(architecture, id) };
+  const waits = viewsOf(architecture, 'network_link').flatMap((link) => {
+    const wait = measurements.stations[measured.indexOf(link.id, MAIN) ?? -1]?.wait;
+    return leader && wait?.value && connects(link, leader.id, follower.id, components) ? [wait] : [];
+  });
+  return waits.length > 0 ? total('waits at its links', waits) : null;
+}
+
+/** True when two components are at different ends of a link. */
+export function connects({ between = [] }: View<'network_link'>, from: string, to: string, net: Components): boolean {
+  const [here, there] = [endOf(from, between, net), endOf(to, between, net)];
+  return here !== null && there !== null && here !== there;
+}
+
+/** The innermost end that is the component or contains it. */
+function endOf(component: string, ends: readonly string[], net: Components): string | null {
+  const around = new Set([component]);
+  for (const id of around) {
+    if (ends.includes(id)) return id;
+    const { parent, container } = net.component(id) ?? {};
+    if (parent) around.add(parent);
+    if (container) around.add(container);
+  }
+  return null;
+}

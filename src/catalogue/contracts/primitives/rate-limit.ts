@@ -1,0 +1,111 @@
+import type { Architecture } from '../../../model/index.js';
+import type { Estimate, Limiter, Step } from '../../../queueing/network/index.js';
+import type { Measured, NetworkBuilder, View, Visit } from '../behaviour.js';
+import { known, unknown, weighted } from '../metrics/estimate.js';
+import { selector } from '../selector.js';
+import { viewsOf } from '../view.js';
+
+/** A rate limit as written: `50/s` for all clients together, or `50/s per client`. */
+type RateLimit = number | { readonly amount: number; readonly per: 'client' };
+
+/**
+ * Adds a token bucket for all clients, or one for each client. It holds `burst` tokens; by default the tokens of one second, and at least
+ * one.
+ */
+export function addLimiter(
+  owner: string,
+  limit: RateLimit | undefined,
+  burst: number | undefined,
+  net: NetworkBuilder,
+  role = 'limiter',
+): void {
+  if (limit !== undefined) register(limiterOf(owner, limit, burst, net), limit, role, net);
+}
+
+function limiterOf(owner: string, limit: RateLimit, burst: number | undefined, net: NetworkBuilder): Limiter {
+  const perClient = typeof limit === 'object';
+  const rate = perClient ? limit.amount : limit;
+  return { owner, rate, burst: Math.max(1, burst ?? rate), clients: perClient ? net.clients : 1 };
+}
+
+/** The meaning of `burst` for an engine. */
+export interface BurstRules {
+  /** True when `burst` counts the requests beyond the first one, and is 0 by default. */
+  readonly countsExcess: boolean;
+  /** The default of `burst_delay`. */
+  readonly delays: boolean;
+}
+
+/** Adds the rate limit of a proxy, by the rules of its engine. */
+export function addProxyLimiter(view: View<'load_balancer' | 'web_server'>, rules: BurstRules | undefined, net: NetworkBuilder): void {
+  if (view.rate_limit === undefined) return;
+  const limiter = limiterOf(view.id, view.rate_limit, rules?.countsExcess ? 1 + (view.burst ?? 0) : view.burst, net);
+  const delays = (view.burst_delay ?? rules?.delays) === true && limiter.burst > 1;
+  register(delays ? { ...limiter, delays } : limiter, view.rate_limit, limiterRole(0), net);
+}
+
+/** A limit per client has a limiter for each caller, because their users and replicas send different loads. */
+function register(limiter: Limiter, limit: RateLimit, role: string, net: NetworkBuilder): void {
+  const callers = typeof limit === 'object' ? net.identities.clientCounts(limiter.owner) : [];
+  for (const [index, clients] of (callers.length > 0 ? callers : [limiter.clients]).entries())
+    net.register(limiter.owner, limiterRole(index, role), net.limiter({ ...limiter, clients }));
+}
+
+export function limiterRole(caller: number, role = 'limiter'): string {
+  return caller > 0 ? `${role} ${caller}` : role;
+}
+
+/** The step that takes a token of the component's limiter. Null without a limiter. */
+export function limit(owner: string, { call }: Visit, net: NetworkBuilder): Step | null {
+  const hasSeveral = net.lookup(owner, limiterRole(1)) !== null;
+  const client = hasSeveral ? net.identities.clientIndex(call) : 0;
+  const limiter = net.lookup(owner, limiterRole(client));
+  return limiter === null ? null : { do: 'limit', limiter };
+}
+
+/** The share of requests that the rate limit of a component rejects. 0 without a limit. */
+export function limitedShare(hasLimit: boolean, measured: Measured): Estimate {
+  if (!hasLimit) return known(0, 'no rate limit');
+  const limiters = measured.indices(limiterRole(0)).flatMap((index) => measured.measurements.limiters[index] ?? []);
+  const parts = limiters.map(({ refused, arrivalRate }) => ({ estimate: refused, weight: arrivalRate?.value ?? 0 }));
+  if (parts.some(({ weight }) => weight > 0)) return weighted('mean over its clients, by requests', parts);
+  return limiters[0]?.refused ?? unknown('no flow calls it');
+}
+
+/** The smallest limit that fixes suggest, in requests per second and client. */
+const SMALL_LIMIT = 50;
+
+/**
+ * A rate limit for each client, as text, that ordinary clients do not reach: at least twice what one of them sends at the peak of the load. `rate` is
+ * the mean load of a client at the component, when it is known.
+ */
+export function clientLimitFor(architecture: Architecture, rate = 0): string {
+  const peak = Math.max(
+    rate,
+    ...viewsOf(architecture, 'users').map((users) => (peakOf(users, architecture) * (users.rate ?? 0)) / Math.max(1, users.clients)),
+  );
+  let limit = SMALL_LIMIT;
+  while (limit < 2 * peak) limit *= 2;
+  return `${limit}/s per client`;
+}
+
+/** Requests per second that all users send at their peaks. A user who waits for answers counts as one per second. */
+export const peakRate = selector((architecture): number =>
+  viewsOf(architecture, 'users').reduce((sum, users) => sum + peakOf(users, architecture) * (users.count ?? users.rate ?? 0), 0),
+);
+
+/** Highest multiple of their rate that users send, by their shape and in scenarios. */
+function peakOf({ id, shape }: View<'users'>, { scenarios }: Architecture): number {
+  const surges = scenarios.flatMap(({ events }) => events.filter(({ fault, target }) => fault === 'surge' && target.component === id));
+  const loads = scenarios.flatMap(({ load }) => load.filter(({ users }) => users === id));
+  const surge = Math.max(1, ...surges.map(({ amount }) => amount ?? 1)) * Math.max(1, ...loads.map(({ factor }) => factor));
+  if (shape === 'flat') return surge;
+  if (shape.call === 'diurnal') return (surge * 2 * Math.max(1, shape.ratio)) / (Math.max(1, shape.ratio) + 1);
+  return surge * Math.max(1, ...(shape.call === 'steps' ? shape.factors : [shape.to]));
+}
+
+/** Rounds a rate up to two significant digits, and at least to 1. */
+export function roundUp(rate: number): number {
+  const scale = 10 ** Math.max(0, Math.floor(Math.log10(Math.max(1, rate))) - 1);
+  return Math.max(1, Math.ceil(rate / scale - 1e-9) * scale);
+}

@@ -1,0 +1,80 @@
+import type { Disruption, Step } from '../../../queueing/network/index.js';
+import type { NetworkBuilder } from '../behaviour.js';
+import { primaryRole, replicasRole } from './leader-roles.js';
+
+/** The members of a store with a leader, and those that serve reads. */
+export interface Readers {
+  readonly id: string;
+  /** Number of followers in each shard. */
+  readonly followers: number;
+  /** Load share of each shard. The shares add up to 1. */
+  readonly shards: readonly number[];
+  /** The members that serve reads. The other members replace a preferred one that is down. */
+  readonly readFrom: 'primary' | 'primary_preferred' | 'replicas' | 'replicas_preferred' | 'any';
+}
+
+/** The choice of a reader between the leader and the followers of a shard. */
+const readersRole = (shard: number): string => `readers:${shard}`;
+
+/** Probabilities of a read from the leader, and from the followers that are up. The drivers of databases read only from members that answer. */
+function sharesOf(readFrom: Readers['readFrom'], leaders: number, followers: number): readonly [number, number] | null {
+  if (leaders + followers === 0) return null;
+  switch (readFrom) {
+    case 'any':
+      return [leaders / (leaders + followers), followers / (leaders + followers)];
+    case 'primary_preferred':
+      return leaders > 0 ? [1, 0] : [0, 1];
+    case 'replicas_preferred':
+      return followers > 0 ? [0, 1] : [1, 0];
+    case 'primary':
+    case 'replicas':
+      return null;
+  }
+}
+
+/** A read from the leader or from the followers of a shard, by preference. */
+export function chooseReader(leader: Readers, shard: number, net: NetworkBuilder, primary: Step, followers: Step): Step {
+  const [own, others] = sharesOf(leader.readFrom, 1, leader.followers) ?? [1, 0];
+  return {
+    do: 'choose',
+    split: net.split(leader.id, readersRole(shard)),
+    choices: [
+      { probability: own, step: primary },
+      { probability: others, step: followers },
+    ],
+  };
+}
+
+/** The changes of these choices while members are down. */
+export function readerFailover(leader: Readers, disruptions: readonly Disruption[], net: NetworkBuilder): readonly Disruption[] {
+  return leader.shards.flatMap((_, shard) => {
+    const split = net.lookup(leader.id, readersRole(shard));
+    const [primary, followers] = [net.lookup(leader.id, primaryRole(shard)), net.lookup(leader.id, replicasRole(shard))];
+    const normal = sharesOf(leader.readFrom, 1, leader.followers);
+    if (split === null || primary === null || followers === null || normal === null) return [];
+    const hits = disruptions.filter(({ effects }) =>
+      effects.some((effect) => effect.effect === 'down' && (effect.station === primary || effect.station === followers)),
+    );
+    const times = [...new Set(hits.flatMap(({ at, duration }) => [at, at + (duration ?? Infinity)]))].sort((a, b) => a - b);
+    return times.flatMap((at, index): Disruption[] => {
+      const down = (station: number, machines: number): number =>
+        Array.from({ length: machines }, (_each, machine) => machine).filter((machine) => isDown(hits, station, machine, at)).length;
+      const shares = sharesOf(leader.readFrom, 1 - down(primary, 1), leader.followers - down(followers, leader.followers));
+      if (at === Infinity || shares === null || shares[0] === normal[0]) return [];
+      const end = times[index + 1] ?? Infinity;
+      return [{ at, duration: end === Infinity ? null : end - at, effects: [{ effect: 'shift', split, from: shares, to: shares }] }];
+    });
+  });
+}
+
+function isDown(disruptions: readonly Disruption[], station: number, machine: number, time: number): boolean {
+  return disruptions.some(
+    ({ at, duration, effects }) =>
+      at <= time &&
+      time < at + (duration ?? Infinity) &&
+      effects.some(
+        (effect) =>
+          effect.effect === 'down' && effect.station === station && (effect.replicas === null || effect.replicas.includes(machine)),
+      ),
+  );
+}

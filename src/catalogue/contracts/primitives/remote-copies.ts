@@ -1,0 +1,29 @@
+import type { CallStep } from '../../../model/index.js';
+import type { Step } from '../../../queueing/network/index.js';
+import type { Roles } from './network-builder.js';
+
+const ROLE = 'elsewhere ';
+
+/**
+ * The role of a store's replica in another place: in a component, or in a region. A store may have several. Further names distinguish replicas
+ * in the same place.
+ */
+export function copyRole(place: string, ...names: readonly string[]): string {
+  return ROLE + [place, ...names].join(' ');
+}
+
+/** The replica sets by which a store is replicated to one of these places. */
+export function replicationTo(places: ReadonlySet<string>, store: string, roles: Roles): number[] {
+  return [...(roles.get(store) ?? [])].flatMap(([role, set]) => {
+    const [place = ''] = role.startsWith(ROLE) ? role.slice(ROLE.length).split(' ') : [];
+    return places.has(place) ? [set] : [];
+  });
+}
+
+const CHANGES: ReadonlySet<string> = new Set(['write', 'put', 'index', 'append', 'delete']);
+
+/** The steps that replicate an acknowledged write to the replicas of a store in other places. */
+export function commitsToRemoteCopies(store: string, { operation }: CallStep, roles: Roles): Step[] {
+  if (!CHANGES.has(operation ?? '')) return [];
+  return [...(roles.get(store) ?? [])].flatMap(([role, set]): Step[] => (role.startsWith(ROLE) ? [{ do: 'commit', set, shard: 0 }] : []));
+}

@@ -1,0 +1,173 @@
+import { isKind, property, type Component, type FaultEvent } from '../../../model/index.js';
+import type { Disruption, Effect, Estimate, Station, Step } from '../../../queueing/network/index.js';
+import type { Behaviour, Measured, NetworkBuilder, View, Visit } from '../behaviour.js';
+import { known, unknown } from '../metrics/estimate.js';
+import { scalingTargets } from '../scaling-targets.js';
+import { sequence } from './steps.js';
+import { serviceTime } from './service-time.js';
+
+/** The role of a component's only station. */
+export const MAIN = 'main';
+
+type Placed = View<'placed'>;
+
+/**
+ * Adds the station of a component: its replicas with their servers. The replicas share one queue. Behind a load balancer, each replica has
+ * its own.
+ */
+export function addStation(view: Placed, net: NetworkBuilder, own: Partial<Station> = {}): number {
+  const { initial: replicas, most } = replicaRange(view);
+  const balanced = net.callers(view.id).some((caller) => isKind(caller, 'load_balancer'));
+  const station = net.station({
+    owner: view.id,
+    role: '',
+    replicas,
+    servers: Math.max(1, Math.round(view.concurrency)),
+    queueing: balanced ? 'per_replica' : 'central',
+    capacity: view.queue ?? null,
+    zones: net.zones(view.component, own.replicas ?? most),
+    detection: 0,
+    takeover: 0,
+    ...breakdowns(view),
+    ...own,
+  });
+  net.register(view.id, own.role === undefined || own.role === '' ? MAIN : own.role, station);
+  if (view.scaling && own.replicas === undefined) addScaler(view, view.scaling, station, net);
+  else if (view.scaling)
+    net.note(`${view.id}: \`scaling\` has no effect on the metrics: other properties determine its number of machines`);
+  return station;
+}
+
+/** Random failures of the machines, when the component has an `mtbf`. */
+export function breakdowns(view: Placed): Pick<Station, 'breakdowns'> {
+  if (view.mtbf === undefined) return {};
+  return { breakdowns: { mtbf: Math.max(1e-3, view.mtbf), mttr: Math.max(0, view.mttr) } };
+}
+
+/** Load shedding of the station: CoDel drops requests that have waited too long. The interval is at least 1 ms. */
+export function shedding(codel: Station['codel']): Pick<Station, 'codel'> {
+  return codel ? { codel: { target: Math.max(0, codel.target), interval: Math.max(1e-3, codel.interval) } } : {};
+}
+
+/** The queue timeout of a station or a pool, in seconds. */
+export function queueTimeout(seconds: number | undefined): Pick<Station, 'queueTimeout'> {
+  return seconds === undefined ? {} : { queueTimeout: Math.max(0, seconds) };
+}
+
+/** The role of a component's scaler. */
+export const SCALER = 'scaler';
+
+/** The metrics of autoscaling: the number of replicas in service, and the time until new replicas serve requests. */
+export function scalingMetrics(replicas: number, measured: Measured): Readonly<Record<'instances' | 'scaling_lag', Estimate>> {
+  const index = measured.index(SCALER);
+  const scaler = index === null ? undefined : measured.measurements.scalers?.[index];
+  if (!scaler) return { instances: known(replicas, 'as written'), scaling_lag: unknown('it does not scale') };
+  return { instances: scaler.instances, scaling_lag: scaler.lag };
+}
+
+/** Seconds between two decisions of the autoscaler: the default of Kubernetes (`--horizontal-pod-autoscaler-sync-period`). */
+const LOOKS_EVERY = 15;
+
+/** The replicas of a component at the start, and the most that autoscaling can reach. */
+export function replicaRange({ replicas, scaling }: Placed): { readonly initial: number; readonly most: number } {
+  const written = Math.max(0, Math.round(replicas));
+  if (!scaling) return { initial: written, most: written };
+  const min = Math.max(1, Math.round(scaling.min));
+  const most = Math.max(min, Math.round(scaling.max ?? written));
+  return { initial: Math.min(most, Math.max(min, written)), most };
+}
+
+function addScaler(view: Placed, scaling: NonNullable<Placed['scaling']>, station: number, net: NetworkBuilder): void {
+  const { delay, cooldown } = scaling;
+  const min = Math.max(1, Math.round(scaling.min));
+  const max = replicaRange(view).most;
+  const scaler = { owner: view.id, station, min, max, ...scalingTargets(view), delay, cooldown, tick: LOOKS_EVERY };
+  net.register(view.id, SCALER, net.scaler(scaler));
+}
+
+/**
+ * The step that serves a call at the component's own station, for the service time of its operation. The router of the caller picks the
+ * replica, when the caller has one.
+ */
+export function serve(view: Placed, visit: Visit, net: NetworkBuilder): Step {
+  const station = net.lookup(view.id, MAIN);
+  if (station === null) return sequence();
+  const router = net.lookup(visit.caller, routerRole(view.id));
+  return {
+    do: 'serve',
+    station,
+    time: serviceTime(view, visit.call.operation),
+    router,
+    ...(router !== null && net.identities.pinOf(visit.call)),
+  };
+}
+
+/** The role of a load balancer's router to a component. */
+export function routerRole(callee: string): string {
+  return `router:${callee}`;
+}
+
+/** The behaviour of kinds without their own: the component serves the request, then runs the steps that follow in the flow. */
+export const server: Behaviour<'placed'> = {
+  build: (view, net) => {
+    addStation(view, net);
+  },
+  visit: (view, visit, net) => visit.answered(sequence(serve(view, visit, net), visit.then())),
+  fault: (view, event, net) => stationFault(view.id, event, net),
+};
+
+/** The effect of `fail` and `slow` on the stations of a component: on all of it, on a replica of its main station, or on a zone. */
+export function stationFault(owner: string, event: FaultEvent, net: NetworkBuilder): readonly Disruption[] | null {
+  const stations = net.stations(owner);
+  const { part, index } = event.target;
+  if (stations.length === 0) return null;
+  if (event.fault === 'slow' && part === null)
+    return [
+      disruption(
+        event,
+        stations.map((station) => slow(station, event)),
+      ),
+    ];
+  const main = net.lookup(owner, MAIN);
+  const replica = (index ?? 1) - 1;
+  if (event.fault === 'slow' && part === 'replica' && main !== null) return slowReplica(main, replica, event, net);
+  if (event.fault !== 'fail') return null;
+  if (part === null)
+    return [
+      disruption(
+        event,
+        stations.map((station) => ({ effect: 'down', station, replicas: null })),
+      ),
+    ];
+  // A managed service in several zones survives the loss of one.
+  if (part === 'zone') return isSpread(net.component(owner)) ? [] : zoneFault(stations, event, net);
+  if (part !== 'replica' || main === null) return null;
+  // The loss of a standby has no effect.
+  return replica < net.stationAt(main).replicas ? [disruption(event, [{ effect: 'down', station: main, replicas: [replica] }])] : [];
+}
+
+function slowReplica(station: number, replica: number, event: FaultEvent, net: NetworkBuilder): readonly Disruption[] {
+  return replica < net.stationAt(station).replicas ? [disruption(event, [{ ...slow(station, event), replicas: [replica] }])] : [];
+}
+
+/** True for a managed service that runs in several zones. */
+export function isSpread(component: Component | null): boolean {
+  return component !== null && property(component, 'managed') === true && property(component, 'zone') === undefined;
+}
+
+/** Stops the machines of the stations that run in the zone. */
+export function zoneFault(stations: readonly number[], event: FaultEvent, net: NetworkBuilder): readonly Disruption[] {
+  const effects = stations.flatMap((station): Effect[] => {
+    const replicas = net.stationAt(station).zones.flatMap((zone, replica) => (zone === event.target.index ? [replica] : []));
+    return replicas.length > 0 ? [{ effect: 'down', station, replicas }] : [];
+  });
+  return effects.length > 0 ? [disruption(event, effects)] : [];
+}
+
+export function slow(station: number, event: FaultEvent): Extract<Effect, { effect: 'slow' }> {
+  return { effect: 'slow', station, factor: Math.max(0, event.amount ?? 1) };
+}
+
+export function disruption(event: FaultEvent, effects: readonly Effect[]): Disruption {
+  return { at: event.at, duration: event.duration, effects };
+}

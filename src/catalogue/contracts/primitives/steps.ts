@@ -1,0 +1,47 @@
+import type { DelayPurpose, Step } from '../../../queueing/network/index.js';
+
+export const NOTHING: Step = { do: 'sequence', steps: [] };
+
+export function isNothing(step: Step): boolean {
+  return step.do === 'sequence' && step.steps.length === 0;
+}
+
+/** Runs steps one after the other. Nested sequences are flattened, so that the engines walk fewer steps. */
+export function sequence(...steps: readonly (Step | null)[]): Step {
+  const flat: Step[] = [];
+  for (const step of steps) {
+    if (step === null) continue;
+    if (step.do === 'sequence') flat.push(...step.steps);
+    else flat.push(step);
+  }
+  const [only] = flat;
+  return flat.length === 1 && only ? only : { do: 'sequence', steps: flat };
+}
+
+/** Runs one of several steps. The weights need not add up to 1. */
+export function choose(choices: readonly { readonly weight: number; readonly step: Step }[]): Step {
+  const possible = choices.filter(({ weight }) => weight > 0);
+  const total = possible.reduce((sum, { weight }) => sum + weight, 0);
+  const [only] = possible;
+  if (possible.length === 1 && only) return only.step;
+  return { do: 'choose', choices: possible.map(({ weight, step }) => ({ probability: weight / total, step })) };
+}
+
+/** Runs a step without waiting for it. */
+export function spawn(body: Step): Step {
+  return isNothing(body) ? NOTHING : { do: 'spawn', body };
+}
+
+/** Runs a step and measures it as a call of its own owner. */
+export function measuredAs(owner: number, body: Step): Step {
+  return { do: 'call', owner, body, timeout: null, retries: 0, backoff: 0, onFailure: null };
+}
+
+/** Runs a step while it holds a place of a pool. */
+export function holding(pool: number, owner: number, body: Step): Step {
+  return { do: 'call', owner, body, timeout: null, retries: 0, backoff: 0, onFailure: null, pool };
+}
+
+export function delay(seconds: number, purpose?: DelayPurpose): Step {
+  return seconds > 0 ? { do: 'delay', time: { type: 'constant', value: seconds }, ...(purpose && { purpose }) } : NOTHING;
+}

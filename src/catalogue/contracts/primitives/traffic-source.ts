@@ -1,0 +1,58 @@
+import { groupBy } from '../../../base/index.js';
+import type { Flow } from '../../../model/index.js';
+import type { Estimate, Source } from '../../../queueing/network/index.js';
+import type { Measured, NetworkBuilder } from '../behaviour.js';
+import { unknown, weighted, errorRatio } from '../metrics/estimate.js';
+import { METRICS } from '../generated/kinds.js';
+import { selector } from '../selector.js';
+
+/** The role of the source of a component that sends requests. */
+export const SOURCE = 'source';
+
+/** The metrics of a component that sends requests, over all its flows. */
+export function sourceMetrics(measured: Measured, kind: 'users' | 'schedule', origin: string): Readonly<Record<string, Estimate>> {
+  const calls = measured.calls();
+  if (!calls) return Object.fromEntries(METRICS[kind].map((metric) => [metric, unknown('no flow starts here')]));
+  return {
+    offered: calls.arrivalRate,
+    goodput: calls.throughput,
+    errors: errorRatio(calls),
+    ...calls.latency,
+    apdex: apdexOf(measured, origin),
+  };
+}
+
+/** The Apdex over all flows, weighted by their requests. Each flow has its own threshold. */
+function apdexOf({ architecture, measurements }: Measured, origin: string): Estimate {
+  const flows = architecture.flows.flatMap((flow, index) => {
+    const calls = flow.origin === origin ? measurements.flows[index] : undefined;
+    return calls ? [{ estimate: calls.apdex, weight: calls.arrivalRate.value ?? 0 }] : [];
+  });
+  return flows.some(({ weight }) => weight > 0) ? weighted('mean over their flows, by requests', flows) : unknown('no requests are sent');
+}
+
+/** The flows of a source with the share of requests that each gets. */
+export function flowMix(origin: string, net: NetworkBuilder): Source['mix'] {
+  const flows = flowsByOrigin(net.architecture).get(origin) ?? [];
+  const shares = flowShares(flows.map(({ flow }) => flow));
+  return flows.map(({ index }, i) => ({ flow: index, share: shares[i] ?? 0 }));
+}
+
+/**
+ * The share of requests of each flow. Flows without `share` split the rest evenly. Shares that add up to more than 1 are scaled down to 1.
+ * When they add up to less and every flow has one, the rest of the requests does nothing.
+ */
+export function flowShares(flows: readonly Pick<Flow, 'share'>[]): readonly number[] {
+  const total = flows.reduce((sum, { share }) => sum + Math.max(0, share ?? 0), 0);
+  const withoutShare = flows.filter(({ share }) => share === null).length;
+  const rest = withoutShare > 0 ? Math.max(0, 1 - total) / withoutShare : 0;
+  const scale = total > 1 ? 1 / total : 1;
+  return flows.map(({ share }) => (share === null ? rest : Math.max(0, share) * scale));
+}
+
+const flowsByOrigin = selector(({ flows }) =>
+  groupBy(
+    flows.map((flow, index) => ({ flow, index })),
+    ({ flow }) => flow.origin,
+  ),
+);

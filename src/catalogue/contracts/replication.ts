@@ -1,0 +1,64 @@
+import type { Distribution } from '../../queueing/network/index.js';
+import type { View } from './behaviour.js';
+import type { KindName } from './generated/kinds.js';
+import type { Leader } from './primitives/leader-replication.js';
+import type { CachedCopy, LeaderBased, Protocol } from './replication-protocol.js';
+
+/** How the machines of a kind replicate data, as the partition tests and the availability of its components need it. */
+export interface Replication<K extends KindName = KindName> {
+  /** The protocol under a network partition; null when this component has no replicas that a partition could separate. */
+  protocol(view: View<K>): Protocol | null;
+  /** The leader that takes the writes. Kinds without one leave this out. */
+  leader?(view: View<K>): Leader | null;
+}
+
+/** Seconds until a managed service has a new leader. Our estimate: DynamoDB's leader lease expires within seconds (Elhemali et al., USENIX ATC 2022), and other services are assumed to be alike. */
+export const LEASE = 2;
+
+/** Replication inside a managed service of AWS: three replicas in three zones, two of which have a write when it is acknowledged (source as for `LEASE`). */
+export const MANAGED = { members: 3, acknowledgements: 1, failover: LEASE, stepsDown: LEASE } as const;
+
+const IMMEDIATELY: Distribution = { type: 'constant', value: 0 };
+
+/** A copy of data that another component owns. */
+export function copyProtocol(own: Partial<Omit<CachedCopy, 'style' | 'members'>>): CachedCopy {
+  return { style: 'copy', members: 2, ttl: null, complete: false, invalidated: false, write: 'around', ...own };
+}
+
+type LedOptions = Pick<LeaderBased, 'election' | 'failover'> & Partial<Omit<LeaderBased, 'style'>>;
+
+/** Replicas with a leader. A leader without followers is its own majority and needs no confirmation. */
+export function ledProtocol(members: number, options: LedOptions): LeaderBased {
+  const common = {
+    acknowledgements: 0,
+    reads: 'leader',
+    stepsDown: null,
+    lag: IMMEDIATELY,
+    minReplicas: 1,
+    acknowledged: true,
+    readsNewest: true,
+  } as const;
+  const protocol: LeaderBased = { style: 'led', members, ...common, ...options };
+  return protocol.members > 1 ? protocol : { ...protocol, reads: 'leader', stepsDown: null };
+}
+
+const READS = {
+  primary: 'leader',
+  primary_preferred: 'leader',
+  replicas: 'followers',
+  replicas_preferred: 'followers',
+  any: 'any',
+} as const;
+
+/** The protocol of a database with a leader. */
+export function leaderProtocol(leader: Leader): LeaderBased {
+  const reads = READS[leader.readFrom];
+  return ledProtocol(leader.followers + 1, {
+    acknowledgements: Math.min(leader.acknowledgements, leader.followers),
+    reads: reads === 'leader' && leader.vote?.confirmsReads ? 'confirmed leader' : reads,
+    election: leader.vote ? 'majority' : 'outside',
+    failover: leader.failover.detect + leader.failover.promote,
+    stepsDown: leader.vote?.stepsDown ?? null,
+    lag: leader.followers > 0 ? leader.lag : IMMEDIATELY,
+  });
+}

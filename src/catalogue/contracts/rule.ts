@@ -1,0 +1,141 @@
+import type { CallIn } from './call-graph.js';
+import type { Architecture, Change, Component, Fix, Severity, Span } from '../../model/index.js';
+import type { Demand, Visits } from '../../queueing/network/index.js';
+import type { View } from './behaviour.js';
+import type { CompiledDesign } from './compiled-design.js';
+import type { KindName } from './generated/kinds.js';
+import type { Results } from './metrics/results.js';
+import { itemsOf, type Source } from './rule-sources.js';
+
+/** A design rule: its code, severity, texts, sources and check. */
+export interface Rule {
+  readonly code: string;
+  readonly severity: Severity;
+  /** A short statement of the fault: "Cached values never expire". */
+  readonly title: string;
+  /** The reason and the remedy, in Markdown. */
+  readonly doc: string;
+  /** The kind that the rule checks, or null for a rule about the whole architecture. */
+  readonly on: KindName | null;
+  readonly fixable: boolean;
+  /**
+   * True when the first fix can be applied without a review: it neither chooses a value, a number of machines or the behaviour of code, nor
+   * adds cost.
+   */
+  readonly safe: boolean;
+  /** The items of published lists that the rule follows, separated by `; `: "OWASP Top 10:2025 A04 (Cryptographic Failures)". */
+  readonly standard: string | null;
+  /** The items of `standard` first, then other sources. Every rule has at least one. */
+  readonly sources: readonly Source[];
+  /** True for rules that need solver results or the compiled network. They run after all others. */
+  readonly solved: boolean;
+  readonly check: (subject: View<KindName> | null, context: RuleContext, found: Found) => void;
+}
+
+export interface RuleContext {
+  readonly architecture: Architecture;
+  /** The solver results; null when the design cannot be solved. */
+  readonly results: Results | null;
+  /** The queueing network of the design. */
+  readonly compiled: CompiledDesign;
+  /** The offered load of all stations, when every step succeeds. */
+  offered(): Visits;
+  /** The offered load while a store is empty, by station, for the stations of all flows that read the store. */
+  offeredWithout(store: number): ReadonlyMap<number, Demand>;
+  /** The solved hit ratio of a store; 0 when it is not known. */
+  hitRatio(store: number): number;
+  /** Components that call this one in a flow or by a connection, and its own callees. */
+  readonly callers: (id: string) => readonly Component[];
+  readonly callees: (id: string) => readonly Component[];
+  /** The calls of a component, in the order of the text. */
+  readonly callsOf: (id: string) => readonly CallIn[];
+  readonly component: (id: string) => Component | null;
+}
+
+/** The place of a finding: the name of a component, one of its properties (or the name, when the text does not set the property), or a span. */
+export type Where = Component | { readonly component: Component; readonly property: string } | Span;
+
+/** Reports a finding. Fixes (best first) and related places follow the message in any order. */
+export type Found = (where: Where, message: string, ...more: (Fix | RelatedPlace)[]) => void;
+
+export interface RelatedPlace {
+  readonly related: Where;
+  readonly message: string;
+}
+
+/** Another place that belongs to a finding. */
+export function see(related: Where, message: string): RelatedPlace {
+  return { related, message };
+}
+
+/** A property of a component, as the place of a finding. */
+export function at(view: { readonly component: Component }, property: string): Where {
+  return { component: view.component, property };
+}
+
+interface RuleOptions<K extends KindName | null> {
+  readonly on: K;
+  readonly severity: Severity;
+  readonly title: string;
+  readonly doc: string;
+  readonly fixable?: boolean;
+  /** Default: the value of `fixable`. */
+  readonly safe?: boolean;
+  readonly standard?: string;
+  /** Optional when `standard` is set. */
+  readonly sources?: readonly Source[];
+  readonly solved?: boolean;
+}
+
+function common(options: Omit<RuleOptions<null>, 'on'>): Pick<Rule, 'fixable' | 'safe' | 'standard' | 'sources' | 'solved'> {
+  const { fixable = false, safe = fixable, standard = null, sources = [], solved = false } = options;
+  return { fixable, safe, standard, sources: [...(standard === null ? [] : itemsOf(standard)), ...sources], solved };
+}
+
+/** Declares a rule about components of one kind (and of kinds that extend it). */
+export function rule<K extends KindName>(
+  code: string,
+  options: RuleOptions<K>,
+  check: (subject: View<K>, found: Found, context: RuleContext) => void,
+): Rule {
+  return {
+    code,
+    severity: options.severity,
+    title: options.title,
+    doc: options.doc,
+    on: options.on,
+    ...common(options),
+    check: (subject, context, found) => {
+      if (subject) check(subject as unknown as View<K>, found, context);
+    },
+  };
+}
+
+/** Declares a rule over the whole architecture. */
+export function wholeRule(code: string, options: Omit<RuleOptions<null>, 'on'>, check: (found: Found, context: RuleContext) => void): Rule {
+  return {
+    code,
+    severity: options.severity,
+    title: options.title,
+    doc: options.doc,
+    on: null,
+    ...common(options),
+    check: (_, context, found) => {
+      check(found, context);
+    },
+  };
+}
+
+/** A fix that writes a property: "Add `ttl: 5m`", or "Set" when the text has the property. */
+export function setProperty(component: Component, property: string, value: string): Fix {
+  const verb = component.written.some((written) => written.name === property) ? 'Set' : 'Add';
+  return { title: `${verb} \`${property}: ${value}\``, changes: [{ change: 'set', component: component.id, property, value }] };
+}
+
+export function removeProperty(component: Component, property: string): Fix {
+  return { title: `Remove \`${property}\``, changes: [{ change: 'remove', component: component.id, property }] };
+}
+
+export function repair(title: string, ...changes: Change[]): Fix {
+  return { title, changes };
+}

@@ -1,0 +1,199 @@
+/** The sentence of each cause. It starts in lower case and has no full stop, because it follows a verdict. */
+import { counted, listed } from '../../../base/index.js';
+import { formatQuantity } from '../../../model/index.js';
+import type { Delay, Failure, Resource, Route, VerdictCause } from './cause.js';
+
+const time = (seconds: number): string => formatQuantity(seconds, 'duration', 3);
+const rate = (perSecond: number): string => formatQuantity(perSecond, 'rate', 3);
+const number = (value: number): string => formatQuantity(value, 'number', 3);
+const price = (amount: number): string => formatQuantity(amount, 'price', 3);
+const percent = (ratio: number): string => formatQuantity(ratio, 'percent', 2);
+
+/** A sentence for each variant of a union, by the value of its field `Key`. */
+type Table<Union extends Record<Key, string>, Key extends string, More extends unknown[] = []> = {
+  readonly [Name in Union[Key]]: (value: Union & Record<Key, Name>, ...more: More) => string;
+};
+
+const bytes = (size: number): string => formatQuantity(size, 'size', 3);
+const DAY = 86_400;
+
+/** Share by which the traced requests may differ from the value of a verdict before their times are left out. */
+const AGREES = 0.2;
+
+const SENTENCES: Table<VerdictCause, 'type', [value: number | null]> = {
+  overload: ({ resource, most }) =>
+    `${nameOf(resource)} is overloaded: ${loadText(resource)}${most ? `, and flow ${most.flow} causes ${percent(most.share)} of its work${routeText(most.route)}` : ''}`,
+  latency: ({ percentile, total, delays }, value) => {
+    // The times come from another run than the verdict, so their total is never shown.
+    const isTimed = value === null || Math.abs(total - value) <= AGREES * value;
+    const parts = delays.map((delay, index) => {
+      const share = `${Math.round((100 * delay.seconds) / total)}%${index === 0 ? ' of the time' : ''}`;
+      const fits = isTimed && delay.seconds <= (1 + 1e-3) * (value ?? Infinity);
+      return `${DELAYS[delay.in](delay)} ${fits ? `${time(delay.seconds)}, ` : ''}${share}${contextText(delay)}`;
+    });
+    return `${percentile === null ? 'on average' : `in requests near ${percentile}`}, ${parts.join(', and ')}`;
+  },
+  errors: ({ component, share, failure }) =>
+    `${percent(share)} of the requests ${(FAILURES[failure.by] as (own: Failure, at: string) => string)(failure, component)}`,
+  utilisation: ({ resource, flows, fault }) => {
+    const parts = flows.map(
+      (each, index) =>
+        `${each.flow} ${index === 0 ? `causes ${percent(each.share)} of the work of ${resource.component}` : percent(each.share)} (${rate(each.rate)} × ${time(each.time)}${routeText(each.route)})`,
+    );
+    return `${retriesText(resource, ', and ')}flow ${listed(parts)}, on ${counted(resource.size, 'server')}${hotText(resource)}${fault === undefined ? '' : ` before the fault "${fault}"`}`;
+  },
+  lag: ({ resource, limit, busy, fault }) => {
+    const { component, size } = resource;
+    const load = `${component} gets ${rate(resource.rate)}, and ${counted(size, 'consumer')} can process ${rate(size / resource.time)} at ${time(resource.time)} a message${heldText(resource)}`;
+    if (fault !== undefined) return `messages pile up during the fault "${fault}": otherwise ${load}`;
+    if (busy) return `${component} waits for ${nameOf(busy)}, which is overloaded: ${loadText(busy)}`;
+    if (limit?.by === 'skew') return `the busiest partition gets ${number(limit.skew)} times the mean and has one consumer: ${load}`;
+    return limit ? `only ${limit.partitions} of ${limit.consumers} consumers have a partition: ${load}` : load;
+  },
+  cost: ({ items }) =>
+    listed(
+      items.map(
+        ({ component, what, amount, share }, index) =>
+          `${index === 0 ? `${component} costs ` : component === items[index - 1]?.component ? '' : `${component} `}${price(amount)}${what === 'total' ? '' : ` for ${what}`} (${percent(share)})`,
+      ),
+    ),
+  idle: ({ items }) =>
+    `idle machines cost ${listed(items.map(({ component, amount, share }) => `${price(amount)} at ${component} (${percent(share)} idle)`))}`,
+  replication_lag: (cause) => {
+    const changes = `the changes of ${cause.component}`;
+    const fault = cause.fault === undefined ? '' : `, with the fault "${cause.fault}"`;
+    if (cause.in === 'replication') return `${changes} take ${time(cause.seconds)} to reach a replica, by its lag and its distance${fault}`;
+    if (cause.in === 'link') return `${changes} wait at a network link${fault}`;
+    return `${changes} wait in the queue of the machines that apply them: ${loadText(cause.resource)}${fault}`;
+  },
+  recovery_point: (cause) => {
+    const { component } = cause;
+    switch (cause.copy) {
+      case 'none':
+        return `${component} has no replica and no backup`;
+      case 'none_in_region':
+        return `${component} has no replica and no backup in the secondary region`;
+      case 'restore':
+        return `${component} has no replica, and its backup can be ${time(cause.seconds)} old`;
+      case 'unflushed':
+        return `${component} acknowledges commits up to ${time(cause.seconds)} before they are on the disk`;
+      case 'replica':
+        return `${component} replicates asynchronously, and its replica is ${Number.isFinite(cause.seconds) ? time(cause.seconds) : 'ever further'} behind`;
+      case 'backup': {
+        const late = cause.seconds > cause.every ? `, and is complete ${time(cause.seconds - cause.every)} later` : '';
+        return `${cause.store === undefined ? 'a backup' : `a backup of ${cause.store}`} starts every ${time(cause.every)}${late}`;
+      }
+    }
+  },
+  storage: (cause) => {
+    const { component, room, growth } = cause;
+    const daily = growth ? `${bytes(growth * DAY)} a day` : null;
+    const data =
+      cause.by === 'dataset'
+        ? `the dataset ${cause.dataset} of ${bytes(cause.size)}${daily === null ? '' : `, which grows by ${daily}`}`
+        : `${daily ?? 'its data'} for ${time(cause.retention)}`;
+    return `${component} stores ${data}${room === null ? '' : `, with ${bytes(room)} on each machine`}`;
+  },
+  misses: (cause) =>
+    cause.by === 'size'
+      ? `${cause.component} has room for ${number(cause.entries)} of ${number(cause.keys)} keys`
+      : `the ${number(cause.keys)} keys of ${cause.component} expire after ${time(cause.ttl)}, often before their next read`,
+};
+
+/** Each continues "5% of the requests". */
+const FAILURES: Table<Failure, 'by', [component: string]> = {
+  queue: ({ places, resource }, at) =>
+    `are rejected ${places === null ? `after too long a wait in the queue of ${at}` : `by the full queue of ${at} (${counted(places, 'place')})`}: ${loadText(resource)}`,
+  connection_limit: ({ connections, resource }, at) =>
+    `are rejected by the limit of ${counted(connections, 'connection')} of ${at}: ${loadText(resource)}`,
+  pool: ({ resource }) => `are rejected by ${nameOf(resource)}: ${loadText(resource)}`,
+  concurrency_limit: ({ resource }, at) => `are rejected by the concurrency limit of ${at}: ${loadText(resource)}`,
+  overload: ({ resource }) => `get no answer, because ${nameOf(resource)} is overloaded: ${loadText(resource)}`,
+  rate_limit: ({ limit, clients, rate: offered }, at) =>
+    `are refused by the rate limit of ${at}: it gets ${rate(offered)} and allows ${rate(limit)}${clients > 1 ? ` for each of ${number(clients)} clients or partitions` : ''}`,
+  timeout: (failure, at) => {
+    const { timeout, busy, fault } = failure;
+    const late = `exceed the timeout of ${time(timeout)} of the call to ${at}`;
+    if (fault !== undefined) return `${late} after the fault "${fault}"`;
+    if (busy) return `${late}, because ${nameOf(busy)} is ${percent(busy.utilisation)} busy: ${loadText(busy)}`;
+    return `${late}, which takes ${time(failure.time)} on average without waits${heldText(failure)}`;
+  },
+  breaker: ({ caller }, at) => `are refused by the open circuit breaker of ${caller} for ${at}`,
+  fault: ({ fault }, at) => `fail at ${at} after the fault "${fault}"`,
+  shedding: (_, at) => `are refused by the load shedding of ${at}`,
+  policy: (_, at) => `are refused by ${at} as invalid or not allowed`,
+  outage: (_, at) => `fail during the outages of ${at}, by its stated availability`,
+  machine_failures: (_, at) => `fail while machines of ${at} are down (mtbf and mttr)`,
+  sockets: (_, at) => `are rejected by the limit of ${at} on open connections`,
+};
+
+/** Each is followed by a time. */
+const DELAYS: Readonly<Record<Delay['in'], (delay: Delay) => string>> = {
+  service: ({ component }) => `the own work of ${component} takes`,
+  cold_start: ({ component }) => `cold starts of ${component} take`,
+  round_trip: ({ component, caller }) => `network round trips ${caller === undefined ? '' : `from ${caller} `}to ${component} take`,
+  transfer: ({ component }) => `the network transfer over ${component} takes`,
+  queue: ({ component }) => `waiting in the queue of ${component} takes`,
+  pool: ({ component, resource }) => `waiting for ${resource?.pool ?? `a pool of ${component}`} takes`,
+  lock: ({ component }) => `waiting for the lock of a hot row of ${component} takes`,
+  cpu_limit: ({ component }) => `throttling by the CPU limit of ${component} takes`,
+  rate_limit: ({ component }) => `waiting for the rate limit of ${component} takes`,
+  replication: ({ component }) => `waiting for the replicas or the leader of ${component} takes`,
+  publish: ({ component }) => `waiting for the batch and the acknowledgement of ${component} takes`,
+  coalescing: ({ component }) => `waiting for another request that loads the same key of ${component} takes`,
+  retries: ({ component }) => `retries of the call to ${component} (failed tries and backoff) take`,
+  hedge_delay: ({ component }) => `the delay before the hedged call to ${component} takes`,
+};
+
+function contextText({ resource, loadedBy, route, fault }: Delay): string {
+  const facts = resource && [
+    resource.pool === null ? counted(resource.size, 'server') : resource.size > 1 ? `size ${number(resource.size)}` : '',
+    `${percent(resource.utilisation)} busy${loadedBy === undefined ? '' : `, mostly with flow ${loadedBy}`}${hotText(resource)}`,
+    retriesText(resource, ''),
+    resource.pool === null ? '' : `held for ${time(resource.time)}${heldText(resource)}`,
+  ];
+  const load = facts ? ` (${facts.filter((fact) => fact !== '').join(', ')})` : '';
+  return `${load}${routeText(route)}${fault === undefined ? '' : `, with the fault "${fault}"`}`;
+}
+
+function nameOf({ component, pool }: Resource): string {
+  return pool ?? component;
+}
+
+/** `it gets 120/s and can serve 100/s (2 × 20ms)`. */
+function loadText(resource: Resource): string {
+  const { size, pool } = resource;
+  const held = pool === null ? `${counted(size, 'server')}, ` : size > 1 ? `size ${number(size)}, ` : '';
+  const each = pool === null ? `${time(resource.time)} a request` : `held for ${time(resource.time)}${heldText(resource)}`;
+  const arrivals = resource.firstTries === undefined ? `it gets ${rate(resource.rate)}` : retriesText(resource, ',');
+  return `${arrivals} and ${resource.firstTries === undefined ? '' : 'it '}can serve ${rate(size / resource.time)} (${held}${each}${hotText(resource)})`;
+}
+
+function retriesText({ firstTries, rate: all }: Resource, after: string): string {
+  return firstTries === undefined ? '' : `retries raise the load from ${rate(firstTries)} to ${rate(all)}${after}`;
+}
+
+function hotText({ hot }: Resource): string {
+  if (!hot) return '';
+  return `, ${hot.part === 'shard' ? 'at a hot shard' : 'with a hot replica'} that gets ${number(hot.factor)} times the mean load`;
+}
+
+function heldText({ heldFor }: Pick<Resource, 'heldFor'>): string {
+  return heldFor === undefined ? '' : `, mostly in ${heldFor}`;
+}
+
+function routeText({ chance, miss, fallback, repeated, parallel }: Route = {}): string {
+  const ratio = miss?.ratio ?? null;
+  return [
+    parallel === undefined ? '' : `, as the slowest of ${parallel} parallel calls`,
+    repeated === undefined ? '' : `, in ${repeated} calls one after another`,
+    fallback === undefined ? '' : `, as the fallback after a failure of ${fallback}`,
+    miss ? `, after a cache miss at ${miss.cache}${ratio === null ? '' : ` (${percent(ratio)} of its lookups)`}` : '',
+    chance === undefined ? '' : `, on a branch that ${percent(chance)} of the requests take`,
+  ].join('');
+}
+
+/** `value` is that of the verdict, when it is a time. */
+export function causeText(cause: VerdictCause, value: number | null = null): string {
+  return (SENTENCES[cause.type] as (own: VerdictCause, value: number | null) => string)(cause, value);
+}

@@ -1,0 +1,95 @@
+/** The sentences about evaluated expectations, for diagnostics, reports and panels. */
+import { shortList } from '../../../base/index.js';
+import { formatQuantity } from '../../../model/index.js';
+import type { ExpectationResult } from '../metrics/results.js';
+import { DIGITS_OF, DIMENSION_OF } from '../metrics/units.js';
+import { NOTABLE } from '../metrics/timeouts.js';
+import { fitRangeText, metricText } from '../metrics/value-text.js';
+
+/**
+ * The measured value of an expectation. It has as many digits as its accuracy allows, and more when they are needed to show on which side
+ * of the limit it is.
+ */
+export function outcomeText({ value, unbounded, limit, unit, accuracy = 'exact' }: ExpectationResult): string {
+  if (unbounded) return metricText(Infinity, unit);
+  if (value === null) return metricText(value, unit);
+  for (let digits = DIGITS_OF[accuracy]; digits < 4; digits++) {
+    const text = formatQuantity(value, DIMENSION_OF[unit], digits);
+    if (text !== formatQuantity(limit, DIMENSION_OF[unit], digits)) return text;
+  }
+  return metricText(value, unit);
+}
+
+/** The value of an expectation beside its limit: `p99(order) is 1.43s, above 1s`. */
+export function expectationSentence(result: ExpectationResult): string {
+  const scope = scopeText(result);
+  return scope === null ? comparisonText(result) : `${comparisonText(result)} (${scope})`;
+}
+
+/** The cause of a failure, to append to its verdict: `: db is overloaded…`. Empty when it is not known. */
+export function whyText({ why }: Pick<ExpectationResult, 'why'>): string {
+  return why === undefined ? '' : `: ${why}`;
+}
+
+const LOADS: Readonly<Record<NonNullable<ExpectationResult['load']>, string>> = {
+  peak: 'at the peak load',
+  mean: 'at the mean load',
+  lowest: 'at the lowest load',
+  whole: 'over the whole load shape',
+};
+
+/** The load and the requests that a value covers: `at the peak load; with timeouts, 14ms without`. Null when that needs no remark. */
+export function scopeText(result: ExpectationResult): string | null {
+  const { load, fitRange, unit, beyondMeasured } = result;
+  const parts = [
+    load && LOADS[load],
+    timeoutText(result),
+    fitRange && `the fit allows ${fitRangeText(fitRange, unit)}`,
+    beyondMeasured && `far beyond the measured load of ${shortList(beyondMeasured, 3)}`,
+  ].filter((part) => typeof part === 'string');
+  return parts.length > 0 ? parts.join('; ') : null;
+}
+
+function timeoutText(result: ExpectationResult): string | null {
+  const { value, answered } = result;
+  if (value === null || answered === undefined) return null;
+  if (answered === null) return 'with timeouts';
+  return Math.abs(value - answered) > NOTABLE * value ? `with timeouts, ${outcomeText({ ...result, value: answered })} without` : null;
+}
+
+function comparisonText(result: ExpectationResult): string {
+  const { text, limit, unit, passed, reason } = result;
+  const metric = text.replace(/\s*(?:[<>]|==)[^<>]*?(?=(?: (?:after|until) \S+)*$)/, '');
+  const value = result.unbounded ? Infinity : result.value;
+  // Bounds of the solver can decide an expectation without a value.
+  if (value === null) return `${metric} is ${passed === null || reason === null ? 'not known' : reason}`;
+  const [shown, bound] = [outcomeText(result), formatQuantity(limit, DIMENSION_OF[unit])];
+  if (value === limit) return `${metric} is exactly ${bound}`;
+  const side = value > limit ? 'above' : 'below';
+  return shown === bound ? `${metric} is just ${side} ${bound}` : `${metric} is ${shown}, ${side} ${bound}`;
+}
+
+/** The solver's answer beside a simulated verdict: `confirms the solved 241ms`. Null when the solver had no verdict. */
+export function solvedText(result: ExpectationResult): string | null {
+  const { solved, unbounded: _, ...rest } = result;
+  if (!solved || solved.passed === null) return null;
+  const value = solved.value === null && !solved.unbounded ? 'verdict' : outcomeText({ ...rest, ...solved });
+  if (result.passed === null) return `does not confirm the solved ${value}`;
+  return `${solved.passed === result.passed ? 'confirms' : 'overrules'} the solved ${value}`;
+}
+
+/** Counts outcomes, the worst first: `1 expectation fails`, `2 of 5 expectations fail, 1 is not known`, `3 expectations hold`. */
+export function expectationCountText(results: readonly Pick<ExpectationResult, 'passed'>[]): string {
+  const count = (outcome: boolean | null): number => results.filter(({ passed }) => passed === outcome).length;
+  const [failed, unknown, all] = [count(false), count(null), results.length];
+  const subject = (some: number): string => `${some === all ? '' : `${some} of `}${all} ${all === 1 ? 'expectation' : 'expectations'}`;
+  const notKnown = `${unknown === 1 ? 'is' : 'are'} not known`;
+  if (failed > 0) return `${subject(failed)} ${failed === 1 ? 'fails' : 'fail'}${unknown > 0 ? `, ${unknown} ${notKnown}` : ''}`;
+  return unknown > 0 ? `${subject(unknown)} ${notKnown}` : `${subject(all)} ${all === 1 ? 'holds' : 'hold'}`;
+}
+
+/** False when an expectation fails. Otherwise null when one is not known, and true when all hold. */
+export function overallOutcome(results: readonly Pick<ExpectationResult, 'passed'>[]): boolean | null {
+  if (results.some(({ passed }) => passed === false)) return false;
+  return results.every(({ passed }) => passed === true) ? true : null;
+}

@@ -1,0 +1,234 @@
+import { metricText } from '../metrics/value-text.js';
+import { formatQuantity, type Comparison, type Expectation } from '../../../model/index.js';
+import { effectOf, type Accuracy, type Bounds, type Doubt } from '../../../queueing/network/index.js';
+import type { ExpectationResult, MetricValue, Results } from '../metrics/results.js';
+
+type Figures = Pick<Results, 'flows' | 'components' | 'systems' | 'whole' | 'peak' | 'periods' | 'run'>;
+
+/** Metrics that the solver computes with queueing theory. */
+const QUEUEING_METRICS = /^(?:mean|p\d+|errors|availability|apdex|throughput|utilisation|queue_length|in_flight|busy_instances)$/;
+/** Ratios of the requests that fail for one cause. */
+const CAUSE_METRICS = /^(?:rejected|refused|timed_out|throttled)$/;
+
+/** Possible error of a solved value without a margin of its own, as a ratio of it. */
+const MARGINS: Readonly<Record<Accuracy, number>> = { exact: 0, close: 0.02, fair: 0.1, rough: 0.5, simulated: 0 };
+/**
+ * A rough ratio of failures depends exponentially on the load, so its logarithm has the error: it may be as high as its own power. Retries
+ * after timeouts add to the load when it is high already.
+ */
+const FAILURE_POWER = 0.65;
+const TIMEOUT_POWER = 0.5;
+/** A verdict on a rough value is checked up to a factor of four from its limit: twice the factor that the label promises. */
+const ROUGH_CHECKED = 3;
+
+/**
+ * Evaluates an expectation. It neither passes nor fails with an unknown metric, with a metric that ignores an important feature, or when the run
+ * was aborted at `abortedAt`: the rest of an overload would count. It does not pass either when the limit is within the error of a solved value.
+ * Bounds of the solver decide it all the same.
+ */
+export function evaluate(expectation: Expectation, figures: Figures, abortedAt?: number): ExpectationResult {
+  const found = metricOf(expectation, figures);
+  const result = byValue(expectation, found, figures, abortedAt);
+  if (result.passed === null) return found?.bounds ? byBounds(expectation, found.bounds, result) : result;
+  return found && isProvisional(expectation, found, figures) ? { ...result, provisional: true } : result;
+}
+
+/** Returns true when a verdict of the solver rests on a value with a doubt, or on one whose possible error includes the limit. */
+function isProvisional(expectation: Expectation, found: MetricValue, figures: Figures): boolean {
+  if (found.accuracy === 'simulated') return false;
+  if (found.ignores !== undefined) return true;
+  // A simulation has the same prices as the solver.
+  if (found.unit.startsWith('USD')) return false;
+  if (found.value === null) return false;
+  const margin = marginOf(expectation, found.value, found, figures);
+  return crossesLimit(expectation, found.value, found.accuracy === 'rough' ? Math.max(margin, ROUGH_CHECKED) : margin);
+}
+
+/** Returns true when the possible error of the solver, around another value of the metric, includes the limit. */
+export function isNearLimit(expectation: Expectation, value: number, figures: Figures): boolean {
+  const found = metricOf(expectation, figures);
+  return found !== undefined && isProvisional(expectation, { ...found, value }, figures);
+}
+
+/** Decides an open expectation when every possible value gives the same verdict. */
+function byBounds({ comparison, limit }: Expectation, { low = 0, high = Infinity }: Bounds, open: ExpectationResult): ExpectationResult {
+  const passed = holds(low, comparison, limit);
+  if (comparison === '==' || passed !== holds(high, comparison, limit)) return open;
+  const { uncertain: _, needsSimulation: __, ...result } = open;
+  const text = (value: number): string => formatQuantity(value, open.unit === 's' ? 'duration' : 'percent', 3);
+  return { ...result, passed, reason: low >= limit ? `at least ${text(low)} in any case` : `at most ${text(high)} in any case` };
+}
+
+function byValue(expectation: Expectation, found: MetricValue | undefined, figures: Figures, abortedAt?: number): ExpectationResult {
+  // The known part of a sum decides the expectation when it is above the limit already.
+  const bound = found?.atLeast !== undefined && found.atLeast > expectation.limit ? found.atLeast : null;
+  const value =
+    found?.unbounded === true || (found?.value === null && timesOutAlways(expectation, figures)) ? Infinity : (found?.value ?? bound);
+  const doubt = found === undefined || value === null ? null : doubtAbout(expectation, value, found, figures);
+  const isIgnored = found?.doubt !== undefined && !(value !== null && isDecided(expectation, value, found.doubt));
+  const plain = measuredBy(expectation, figures);
+  const isOpen = value === null ? found?.lacks === 'simulation' || found?.overloaded !== undefined : doubt !== null;
+  return {
+    text: expectation.text,
+    metric: expectation.metric,
+    subject: expectation.subject,
+    ...(value === Infinity ? { value: null, unbounded: true } : { value }),
+    ...(plain && countsTimeouts(expectation, plain) ? { answered: plain.value } : {}),
+    limit: expectation.limit,
+    unit: found?.unit ?? '1',
+    ...(found && value !== null ? { accuracy: found.accuracy } : {}),
+    passed:
+      value === null || isIgnored || abortedAt !== undefined || doubt !== null
+        ? null
+        : holds(value, expectation.comparison, expectation.limit),
+    ...(doubt === null ? {} : { uncertain: true }),
+    ...((isIgnored || isOpen) && found?.accuracy !== 'simulated' ? { needsSimulation: true } : {}),
+    line: expectation.source.start.line + 1,
+    file: expectation.source.file,
+    reason:
+      abortedAt === undefined
+        ? found?.doubt && !isIgnored
+          ? doubt
+          : (reasonOf(expectation, found) ?? doubt)
+        : `the run was aborted after ${formatQuantity(abortedAt, 'duration', 2)}, because too much work had accumulated`,
+  };
+}
+
+/** Percentiles and means of requests. */
+const LATENCIES = /^(?:mean|p\d+)$/;
+/** Ratio of failed requests above which the latency of the others says little: during an overload they take longer and longer. */
+const MOST = 0.5;
+/** The same for requests that are rejected. */
+const NEARLY_ALL = 0.95;
+
+/** Returns true when an upper limit has the same verdict for every value that an ignored feature can cause. */
+function isDecided({ metric, comparison, limit }: Expectation, value: number, doubt: Doubt): boolean {
+  const affected = LATENCIES.test(metric) ? 'latency' : metric === 'errors' || metric === 'utilisation' ? metric : null;
+  if (affected === null || !comparison.startsWith('<')) return false;
+  const { least, most, bounds } = effectOf(doubt, affected);
+  if (bounds && value === Infinity) return false;
+  return (least !== undefined && value * least > limit) || (most !== undefined && value * most < limit);
+}
+
+/** Returns true for the solved latency of requests of which none is answered before its timeout, or by an overloaded component. No limit on it holds. */
+function timesOutAlways(expectation: Expectation, figures: Figures): boolean {
+  if (!LATENCIES.test(expectation.metric)) return false;
+  const errors = metricOf({ ...expectation, metric: 'errors' }, figures);
+  const late = metricOf({ ...expectation, metric: 'timed_out' }, figures);
+  if (errors?.accuracy === 'simulated') return false;
+  const isOverloaded = metricOf(expectation, figures)?.overloaded !== undefined && (errors?.value ?? 0) > 0;
+  return isOverloaded || ((errors?.value ?? 0) > 1 - 1e-6 && (late?.value ?? 0) > 0);
+}
+
+/** The reason why an expectation that holds for a solved value may fail all the same. Null when it fails, or holds in any case. */
+function doubtAbout(expectation: Expectation, value: number, found: MetricValue, figures: Figures): string | null {
+  const { comparison, limit, metric } = expectation;
+  // A run without errors gives only an upper bound.
+  const sawNoError = found.unit === 'ratio' && value === (metric === 'availability' ? 1 : 0);
+  if (sawNoError && found.ci && found.ci[0] < limit && limit < found.ci[1]) return 'the run is too short for such rare errors';
+  if (found.accuracy === 'simulated' || !(QUEUEING_METRICS.test(metric) || CAUSE_METRICS.test(metric)) || !holds(value, comparison, limit))
+    return null;
+  const ratioOf = (name: string): number => metricOf({ ...expectation, metric: name }, figures)?.value ?? 0;
+  // A request that is turned away at once leaves no queue behind.
+  const stuck = ratioOf('errors') - ratioOf('rejected') - ratioOf('refused');
+  if (LATENCIES.test(metric) && (stuck > MOST || ratioOf('errors') > NEARLY_ALL))
+    return 'most requests fail, so the latency of the others is unknown; simulate the design';
+  if (LATENCIES.test(metric) && found.overloaded && ratioOf('timed_out') > 0)
+    return 'requests wait at an overloaded component until they time out; simulate the design';
+  const margin = marginOf(expectation, value, found, figures);
+  if (!crossesLimit(expectation, value, margin)) return null;
+  return `the limit is within the possible error of the solved value (${margin >= 1 ? `a factor of ${Number((1 + margin).toPrecision(2))}` : `${Math.round(100 * margin)}%`}); simulate the design`;
+}
+
+/** Possible error of a solved value, as a ratio of it. That of an availability is a ratio of the errors. */
+function marginOf(expectation: Expectation, value: number, found: MetricValue, figures: Figures): number {
+  const { metric } = expectation;
+  const errors = metricOf({ ...expectation, metric: 'errors' }, figures);
+  const late = metricOf({ ...expectation, metric: 'timed_out' }, figures)?.value ?? 0;
+  const { accuracy, margin } = metric === 'availability' ? (errors ?? found) : found;
+  const ratio = metric === 'availability' || metric === 'errors' ? (errors?.value ?? 0) : CAUSE_METRICS.test(metric) ? value : 0;
+  const failures = accuracy === 'rough' ? ratio : 0;
+  const power = late > failures / 2 ? TIMEOUT_POWER : FAILURE_POWER;
+  return margin ?? Math.max(MARGINS[accuracy], failures > 0 ? failures ** (power - 1) - 1 : 0);
+}
+
+/** Returns true when the values within a margin have different verdicts. */
+function crossesLimit({ metric, comparison, limit }: Expectation, value: number, margin: number): boolean {
+  const times = (factor: number): number => (metric === 'availability' ? 1 - (1 - value) * factor : value * factor);
+  if (margin === 0 || comparison === '==') return false;
+  return holds(times(1 + margin), comparison, limit) !== holds(times(1 / (1 + margin)), comparison, limit);
+}
+
+/** The metric that an expectation is about. */
+export function metricOf(expectation: Expectation, figures: Figures): MetricValue | undefined {
+  const found = measuredBy(expectation, figures);
+  if (!found) return undefined;
+  const ended = countsTimeouts(expectation, found) ? { ...found, ...found.withTimeouts } : found;
+  return brokenByBacklog(expectation, ended) ?? ended;
+}
+
+/** A bound of a simulated latency whose limit only the requests that still wait break. Null otherwise. */
+function brokenByBacklog({ comparison, limit }: Expectation, ended: MetricValue): MetricValue | null {
+  const { withUnfinished: all, value, unit, accuracy } = ended;
+  if (!all || all.value <= limit || !comparison.startsWith('<') || (value !== null && !holds(value, comparison, limit))) return null;
+  const method = `${formatQuantity(all.ratio, 'percent', 2)} of the requests still wait at the end of the run`;
+  return { value: all.value, atLeast: all.value, ci: null, unit, accuracy, method };
+}
+
+/** Returns true for a latency that includes timeouts in a verdict. Timeouts without any answer can break a limit, and never meet it. */
+function countsTimeouts({ comparison, limit }: Expectation, found: MetricValue | undefined): boolean {
+  const all = found?.withTimeouts?.value ?? null;
+  return all !== null && (found?.value !== null || !holds(all, comparison, limit));
+}
+
+/** The metric in the period of an expectation, or else at the peak of the load when it is judged there. */
+function measuredBy(expectation: Expectation, figures: Figures): MetricValue | undefined {
+  const { period } = expectation;
+  if (!period) return (figures.peak && metricIn(expectation, figures.peak)) ?? metricIn(expectation, figures);
+  const own = figures.periods?.find(({ from, until }) => from === period.from && until === period.until);
+  if (own) return metricIn(expectation, own);
+  const unit = metricIn(expectation, figures)?.unit;
+  return unit && { value: null, ci: null, unit, accuracy: 'simulated', method: 'the run does not cover this part of the scenario' };
+}
+
+function metricIn({ metric, subject, subjectKind }: Expectation, figures: Omit<Figures, 'run'>): MetricValue | undefined {
+  switch (subjectKind) {
+    case 'architecture':
+      return figures.whole[metric];
+    case 'flow':
+      return subject === null ? undefined : figures.flows[subject]?.[metric];
+    case 'system':
+      return subject === null ? undefined : figures.systems?.[subject]?.metrics[metric];
+    case 'component':
+      return subject === null ? undefined : figures.components[subject]?.metrics[metric];
+  }
+}
+
+/** Compares a value with a limit, both in base units. */
+export function holds(value: number, comparison: Comparison, limit: number): boolean {
+  switch (comparison) {
+    case '<':
+      return value < limit;
+    case '<=':
+      return value <= limit;
+    case '>':
+      return value > limit;
+    case '>=':
+      return value >= limit;
+    case '==':
+      // Floating-point results are equal within a relative error of 10⁻⁹.
+      return Math.abs(value - limit) <= 1e-9 * Math.max(1, Math.abs(limit));
+  }
+}
+
+/** The reason why the metric is unknown or the result is uncertain. Null when there is nothing to add. */
+function reasonOf(expectation: Expectation, found: MetricValue | undefined): string | null {
+  if (!found) return `${expectation.subject ?? 'the architecture'} has no metric ${expectation.metric}`;
+  if (found.ignores !== undefined) return `the solver ignores ${found.ignores}; simulate the design`;
+  if (found.atLeast !== undefined) return `at least ${metricText(found.atLeast, found.unit)}; ${found.method}`;
+  if (found.value === null) return found.method;
+  if (!found.ci) return null;
+  const [low, high] = found.ci;
+  const decided = holds(low, expectation.comparison, expectation.limit) === holds(high, expectation.comparison, expectation.limit);
+  return decided ? null : 'the limit lies within the confidence interval; run more replications';
+}

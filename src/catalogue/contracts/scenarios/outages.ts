@@ -1,0 +1,11 @@
+import type { Scenario } from '../../../model/index.js';
+import { durationOf } from './duration.js';
+
+/** The complete outages of a component in a scenario, each with its length in seconds, and the duration of the scenario in seconds. */
+export function outages(id: string, scenario: Scenario | null): { readonly times: readonly number[]; readonly duration: number } {
+  const duration = durationOf(scenario) ?? 1;
+  const events = (scenario?.events ?? []).filter(
+    ({ fault, target }) => fault === 'fail' && target.component === id && target.part === null,
+  );
+  return { times: events.map((event) => Math.max(0, Math.min(duration, event.at + (event.duration ?? duration)) - event.at)), duration };
+}

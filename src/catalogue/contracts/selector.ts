@@ -1,0 +1,23 @@
+import { memoiseByObject } from '../../base/index.js';
+import type { Architecture } from '../../model/index.js';
+import { compute, recordComputation, type Computed } from './incremental/computation.js';
+
+/** The results of all selectors about a design, by the number of the selector. */
+const resultsOf = memoiseByObject<Architecture, (Computed<unknown> | undefined)[]>(() => []);
+let selectors = 0;
+
+/** The design that was read last. Rules read one design a hundred thousand times in a row. */
+let last: { readonly architecture: Architecture; readonly results: ReturnType<typeof resultsOf> } | null = null;
+
+/** Memoises a function of a design. Architectures are immutable, so a result stays valid. A computation that uses it also depends on what it read. */
+export function selector<T>(select: (architecture: Architecture) => T): (architecture: Architecture) => T {
+  const number = selectors++;
+  const computed = (architecture: Architecture): Computed<T> => compute(() => select(architecture));
+  return (architecture) => {
+    if (last?.architecture !== architecture) last = { architecture, results: resultsOf(architecture) };
+    const { results } = last;
+    const { value, dependencies } = (results[number] ??= computed(architecture));
+    recordComputation(dependencies);
+    return value as T;
+  };
+}

@@ -1,0 +1,147 @@
+import { familyFor, machineFor } from '../providers/infrastructure.js';
+import { formatQuantity, type Architecture, type Value } from '../../model/index.js';
+import type { View } from './behaviour.js';
+import { datasetOf } from './declarations.js';
+import type { KindName } from './generated/kinds.js';
+import { datasetSize } from './metrics/storage-use.js';
+import { concurrencyOf } from './primitives/machine-cores.js';
+
+/** The sizes of a component that the search for the cheapest design may change. */
+export type SizingOf<K extends KindName = KindName> = (view: View<K>, architecture: Architecture) => readonly (SizeRange | null)[];
+
+/** One size of a component, such as its replicas, with the values that it may take. */
+export interface SizeRange {
+  /** The property, or the property and its field: `replicas`, `scaling.min`. */
+  readonly name: string;
+  /** From the smallest to the largest. The size as written is one of them, and has no settings. */
+  readonly sizes: readonly Size[];
+  /** The reason why no smaller size is offered. */
+  readonly floor: string;
+  /** True when a larger size takes load from other components. */
+  readonly relievesOthers?: true;
+  /** True when the machines share the load, so that the others must carry it after the loss of some. */
+  readonly isPool?: true;
+}
+
+export interface Size {
+  /** The value as the language writes it. */
+  readonly text: string;
+  readonly settings: readonly Setting[];
+  /** A consequence of this size that the metrics do not show. */
+  readonly effect?: string;
+}
+
+export interface Setting {
+  readonly property: string;
+  /** The field of a record, such as `min` of `scaling`. */
+  readonly field?: string;
+  readonly value: Value;
+  readonly text: string;
+}
+
+export interface Count {
+  readonly name: string;
+  readonly written: number;
+  /** A written value below `least` stays possible. */
+  readonly least: number;
+  /** Default: ten times the written value, and at least 32. */
+  readonly most?: number;
+  readonly step?: number;
+  readonly floor: string;
+  readonly effect?: (count: number) => string | undefined;
+}
+
+/** The whole numbers of a property. Above 100, neighbours differ by about 1 %. */
+export function countRange({ name, written, least, most = Math.max(32, 10 * written), step = 1, floor, effect }: Count): SizeRange {
+  const [property = name, field] = name.split('.');
+  const counts = new Set([written]);
+  for (let count = Math.min(least, written); count <= most; count += step * Math.max(1, Math.floor(count / 100))) counts.add(count);
+  const sizes = [...counts]
+    .sort((a, b) => a - b)
+    .map((count): Size => {
+      const text = String(count);
+      if (count === written) return { text, settings: [] };
+      const consequence = effect?.(count);
+      return {
+        text,
+        settings: [{ property, ...(field === undefined ? {} : { field }), value: count, text }],
+        ...(consequence === undefined ? {} : { effect: consequence }),
+      };
+    });
+  return { name, sizes, floor };
+}
+
+/** Replicas that each store all data of their primary. With two of them, the data survives the loss of two machines. */
+export function followerRange(written: number, step = 1): SizeRange {
+  return countRange({
+    name: 'replicas',
+    written,
+    least: 2,
+    most: written === 0 ? 0 : 15,
+    step,
+    floor: 'data is never stored on fewer than 3 machines, or fewer than before',
+    effect: (count) => (count < written ? `each record is on ${count + 1} machines instead of ${written + 1}` : undefined),
+  });
+}
+
+/** Share of the storage that the data may fill after a year of growth. */
+const FULL = 0.8;
+const YEAR = 365 * 86_400;
+
+export interface DataCount extends Pick<Count, 'name' | 'written' | 'least'> {
+  /** Bytes of one machine. */
+  readonly storage: number;
+  /** Number of times that these machines store each record. */
+  readonly copies: number;
+}
+
+/** Shards or nodes over which data is spread. They keep room for a year of growth, and are not reduced when the size of the data is unknown. */
+export function dataRange(view: View<'placed'>, architecture: Architecture, { storage, copies, ...count }: DataCount): SizeRange {
+  const dataset = datasetOf(architecture, view.component);
+  const size = datasetSize(architecture, dataset?.id);
+  const needed = size === null ? count.written : Math.ceil((copies * (size + (dataset?.growth ?? 0) * YEAR)) / (FULL * storage));
+  const total = (machines: number): string => formatQuantity(machines * storage, 'size');
+  const byData = size === null ? 'the size of its data is unknown without `holds`' : 'the data of the next year needs the storage';
+  return countRange({
+    ...count,
+    least: Math.max(count.least, needed),
+    // A store on one machine needs changes to the application before it can be split.
+    most: count.written === 1 ? 1 : Math.max(16, 4 * count.written),
+    floor: needed > count.least ? byData : `it keeps at least ${count.least}`,
+    effect: (machines) => `data must be moved; the storage is ${total(machines)} instead of ${total(count.written)}`,
+  });
+}
+
+export interface Instances {
+  /** The default of `concurrency`, and the requests that a processor serves at once, as for `concurrencyOf`. */
+  readonly usual: number;
+  readonly perCore?: number;
+  /** Smallest number of processors. Default: half of those that are written, because the metrics ignore how much data fits into memory. */
+  readonly leastCores?: number;
+}
+
+/** The sizes in the family of the written `instance`. Null without one, and for a type without a family. */
+export function instanceRange(view: View<'placed'>, { usual, perCore = 1, leastCores }: Instances): SizeRange | null {
+  const { instance: written, concurrency, component } = view;
+  const coresOf = (type: string): number | null => machineFor(component, type)?.cores ?? null;
+  const offered = familyFor(component, written ?? '');
+  const cores = coresOf(written ?? '');
+  if (written === undefined || offered === null || cores === null) return null;
+  const served = (instance: string): number => concurrencyOf({ instance, concurrency, component }, usual, perCore);
+  const sizes = [...new Set([written, ...offered])]
+    .map((instance) => ({ instance, own: coresOf(instance) ?? cores }))
+    .filter(({ instance, own }) => own >= cores || (own >= (leastCores ?? cores / 2) && own * perCore >= served(instance)))
+    .sort((a, b) => a.own - b.own)
+    .map(({ instance, own }): Size => {
+      const text = JSON.stringify(instance);
+      if (instance === written) return { text, settings: [] };
+      const memory = own < cores ? `, and ${formatQuantity(own / cores, 'percent')} of the memory, which the metrics ignore` : '';
+      return { text, settings: [{ property: 'instance', value: instance, text }], effect: `${own} vCPUs instead of ${cores}${memory}` };
+    });
+  const isHalved =
+    leastCores === undefined && cores > 4 && sizes[0]?.text === JSON.stringify(offered.find((each) => coresOf(each) === cores / 2));
+  const floor = isHalved
+    ? 'one search removes at most half of the memory, because the metrics ignore it'
+    : 'the family has no smaller type with enough processors and memory';
+  return { name: 'instance', sizes, floor };
+}

@@ -1,0 +1,39 @@
+import type { Behaviour, View } from '../../contracts/behaviour.js';
+import { known, unknown } from '../../contracts/metrics/estimate.js';
+import { server } from '../../contracts/primitives/server.js';
+import { viewsOf } from '../../contracts/view.js';
+import { coresOf, roughEstimate, workOf, type Work } from './job-work.js';
+
+const DAY = 86_400;
+
+export const analyticsCluster: Behaviour<'analytics_cluster'> = {
+  ...server,
+  measure: (view, { architecture }) => {
+    const jobs = viewsOf(architecture, 'job').filter(({ on }) => on === view.id);
+    const done = jobs.flatMap((each): { readonly each: View<'job'>; readonly work: Work }[] => {
+      const work = workOf(each, architecture);
+      return typeof work === 'string' ? [] : [{ each, work }];
+    });
+    if (done.length === 0) {
+      const idle = unknown(jobs.length === 0 ? 'no job runs on it' : 'the size of the data that its jobs read is unknown');
+      return { makespan: idle, data_read: idle, shuffle: idle, core_utilisation: idle };
+    }
+    const daily = (of: (work: Work) => number): number =>
+      done.reduce((sum, { each, work }) => sum + (of(work) * DAY) / Math.max(1, each.every), 0);
+    const busy = Math.min(1, daily(({ coreSeconds }) => coreSeconds) / (DAY * coresOf(view)));
+    const share = roughEstimate(busy, 'core time of its jobs in a day / cores × a day');
+    return {
+      makespan: roughEstimate(Math.max(...done.map(({ work }) => work.makespan)), 'makespan of its longest job'),
+      data_read: known(
+        daily(({ bytes }) => bytes),
+        'sizes of its jobs × runs in a day',
+      ),
+      shuffle: known(
+        daily(({ shuffled }) => shuffled),
+        'shuffled bytes of its jobs × runs in a day',
+      ),
+      core_utilisation: share,
+      utilisation: share,
+    };
+  },
+};

@@ -1,0 +1,49 @@
+import { SECONDS_PER_MONTH } from '../../../../model/index.js';
+import type { Estimate } from '../../../../queueing/network/index.js';
+import type { Behaviour } from '../../../contracts/behaviour.js';
+import { derive, known, unknown } from '../../../contracts/metrics/estimate.js';
+import { viewsOf } from '../../../contracts/view.js';
+import { coresOf, roughEstimate, workOf, type Work } from '../job-work.js';
+
+export const job: Behaviour<'job'> = {
+  build: (view, net) => {
+    if (view.from !== undefined) net.note(`${view.id}: the metrics of ${view.from} do not include the load of this job`);
+  },
+  visit: (_, visit) => visit.then(),
+  measure: (view, { architecture, costs }) => {
+    const work = workOf(view, architecture);
+    if (typeof work === 'string') {
+      const missing = unknown(work);
+      return {
+        makespan: missing,
+        data_read: missing,
+        shuffle_bytes: missing,
+        tasks: missing,
+        core_utilisation: missing,
+        stragglers: missing,
+        cost_per_run: missing,
+        freshness: missing,
+      };
+    }
+    const cluster = viewsOf(architecture, 'analytics_cluster').find(({ id }) => id === view.on);
+    const cores = cluster ? coresOf(cluster) : 1;
+    return {
+      makespan: roughEstimate(work.makespan, 'reading in waves, then shuffling and processing in each later stage'),
+      data_read: known(work.bytes, 'size of the dataset'),
+      shuffle_bytes: known(work.shuffled, 'size × shuffle × (stages - 1)'),
+      tasks: known(work.tasks, 'size / block size'),
+      core_utilisation: roughEstimate(Math.min(1, work.coreSeconds / (work.makespan * cores)), 'core time of its tasks / cores × makespan'),
+      stragglers: roughEstimate(work.waiting, 'time of the slowest task beyond the mean, over all stages'),
+      cost_per_run: costOf(work, cores, costs.get(view.on ?? '')),
+      freshness: roughEstimate(view.every + work.makespan, 'interval + makespan'),
+    };
+  },
+};
+
+/** The cost of the core time that a run uses. Idle time of the cluster is not charged to any job. */
+function costOf({ coreSeconds }: Work, cores: number, cluster: Estimate | undefined): Estimate {
+  if (!cluster) return unknown('the cost of its cluster is unknown');
+  const share = coreSeconds / (cores * SECONDS_PER_MONTH);
+  const cost = derive('cost of its cluster × core time of a run / core time of a month', [cluster], (price) => price * share);
+  return cost.value === null ? cost : { ...cost, accuracy: 'rough' };
+}

@@ -1,0 +1,180 @@
+import { formatQuantity, type Architecture } from '../../../../model/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { at, repair, rule, see, setProperty, type Rule } from '../../../contracts/rule.js';
+import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+import { viewAt, viewsOf } from '../../../contracts/view.js';
+import { coresOf, workOf, type Work } from '../job-work.js';
+
+/** Largest proposed block size, in MiB. Several tasks of a node have to fit into its memory side by side. Our estimate. */
+const LARGEST_BLOCK = 1024;
+
+export const jobRules: readonly Rule[] = [
+  rule(
+    'job/no-cluster',
+    {
+      on: 'job',
+      severity: 'warning',
+      title: 'The job has no cluster',
+      doc: '`on` names the cluster that runs the job. Without it the job has neither metrics nor costs.',
+      sources: [{ text: 'Definition of `on` of `job`', url: 'kinds/analytics.md#job' }],
+      fixable: true,
+    },
+    (job, found, { architecture }) => {
+      if (job.on !== undefined) return;
+      const [cluster, ...others] = viewsOf(architecture, 'analytics_cluster');
+      found(
+        job.component,
+        `${job.name} has no cluster to run on`,
+        ...(cluster && others.length === 0 ? [setProperty(job.component, 'on', cluster.id)] : []),
+      );
+    },
+  ),
+  rule(
+    'job/longer-than-interval',
+    {
+      on: 'job',
+      severity: 'error',
+      solved: true,
+      title: 'The job takes longer than its interval',
+      doc: 'The metric `makespan` is the duration of a run: reading in waves of as many tasks as there are cores, then shuffling and processing in each later stage. When it exceeds the time between two starts, each result is later than the one before. The fix sets the number of nodes that finish a run in 70% of that time, where more nodes help.',
+      sources: [{ text: 'Definition of `makespan` of `job`', url: 'kinds/analytics.md#job' }],
+      fixable: true,
+      safe: false,
+    },
+    (job, found, { architecture }) => {
+      const run = runOf(job, architecture);
+      if (!run || run.work.makespan <= job.every) return;
+      const { cluster, work } = run;
+      const nodes = nodesFor(job, cluster, architecture);
+      found(
+        at(job, 'every'),
+        `${job.name} starts every ${formatQuantity(job.every, 'duration')}, and runs for ${formatQuantity(work.makespan, 'duration')} on ${cluster.name}`,
+        ...(nodes === null ? [] : [setProperty(cluster.component, 'nodes', String(nodes))]),
+        see(cluster.component, `${cluster.name} has ${cluster.nodes} nodes of ${cluster.cores} cores`),
+      );
+    },
+  ),
+  rule(
+    'job/reads-from-primary',
+    {
+      on: 'job',
+      severity: 'warning',
+      title: 'The job reads from the primary of a live database',
+      doc: 'A job that reads everything evicts the data of user requests from memory and competes for the disks. A replica returns the same data, a moment later.',
+      sources: [
+        {
+          text: 'Amazon RDS User Guide, “Working with DB instance read replicas”',
+          url: 'https://docs.aws.amazon.com/AmazonRDS/latest/UserGuide/USER_ReadRepl.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (job, found, { architecture }) => {
+      const database = viewAt(architecture, job.from, 'sql_database');
+      if (!database || (database.read_from !== 'primary' && database.replicas > 0)) return;
+      found(
+        at(job, 'from'),
+        `${job.name} reads from the primary of ${database.name}, which serves requests`,
+        repair(
+          'Read from replicas',
+          ...(database.replicas > 0 ? [] : [{ change: 'set', component: database.id, property: 'replicas', value: '1' } as const]),
+          { change: 'set', component: database.id, property: 'read_from', value: 'replicas' },
+        ),
+        see(database.component, `${database.name} has ${database.replicas} replicas`),
+      );
+    },
+  ),
+  rule(
+    'job/few-tasks',
+    {
+      on: 'job',
+      severity: 'info',
+      title: 'The job has fewer tasks than the cluster has cores',
+      doc: 'Each block is one task, and each task uses one core: surplus cores are idle. Spark advises two to four tasks per core.',
+      sources: [
+        {
+          text: 'Apache Spark, “RDD Programming Guide”: parallelized collections',
+          url: 'https://spark.apache.org/docs/latest/rdd-programming-guide.html#parallelized-collections',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (job, found, { architecture }) => {
+      const run = runOf(job, architecture);
+      if (!run || run.work.tasks >= run.cores) return;
+      const { cluster, cores } = run;
+      const { bytes, tasks } = run.work;
+      const block = Math.floor(bytes / (2 * cores) / 2 ** 20);
+      found(
+        job.component,
+        `${job.name} has ${tasks} tasks for the ${cores} cores of ${cluster.name}`,
+        ...(block >= 1 ? [setProperty(cluster.component, 'block_size', `${block}MiB`)] : []),
+      );
+    },
+  ),
+  rule(
+    'job/many-tasks',
+    {
+      on: 'job',
+      severity: 'info',
+      title: 'The job has too many small tasks',
+      doc: 'Every task has a start-up time and takes memory of the driver. With thousands of tasks per core, starting them takes longer than processing. Larger blocks give fewer tasks.',
+      sources: [
+        {
+          text: 'Dean & Ghemawat, “MapReduce: Simplified Data Processing on Large Clusters”, OSDI 2004, section 3.5',
+          url: 'https://research.google/pubs/mapreduce-simplified-data-processing-on-large-clusters/',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (job, found, { architecture }) => {
+      const run = runOf(job, architecture);
+      if (!run || run.work.tasks <= 1000 * run.cores) return;
+      const { cluster, cores } = run;
+      const { bytes, tasks } = run.work;
+      const block = Math.min(LARGEST_BLOCK, Math.ceil(bytes / (100 * cores) / 2 ** 20));
+      found(
+        job.component,
+        `${job.name} has ${formatQuantity(tasks, 'number')} tasks for the ${cores} cores of ${cluster.name}`,
+        ...(bytes / (block * 2 ** 20) <= 1000 * cores
+          ? [setProperty(cluster.component, 'block_size', block % 1024 === 0 ? `${block / 1024}GiB` : `${block}MiB`)]
+          : []),
+      );
+    },
+  ),
+];
+
+interface Run {
+  readonly cluster: View<'analytics_cluster'>;
+  readonly cores: number;
+  readonly work: Work;
+}
+
+/** The work of one run of a job, as in its metrics; null when it reads no data or has no cluster. */
+function runOf(job: View<'job'>, architecture: Architecture): Run | null {
+  const cluster = viewAt(architecture, job.on, 'analytics_cluster');
+  const work = workOf(job, architecture);
+  return cluster && typeof work !== 'string' && work.bytes > 0 ? { cluster, cores: coresOf(cluster), work } : null;
+}
+
+/** Maximum number of nodes of a cluster. */
+const MAX_NODES = 100_000;
+
+/** The smallest number of nodes that finish a run within the target share of the interval, by bisection; null when no number is enough. */
+function nodesFor(job: View<'job'>, { nodes }: View<'analytics_cluster'>, architecture: Architecture): number | null {
+  const fits = (count: number): boolean => {
+    const work = workOf(job, architecture, count);
+    return typeof work !== 'string' && work.makespan <= TARGET_UTILISATION * job.every;
+  };
+  let [tooFew, enough] = [nodes, MAX_NODES];
+  if (!fits(enough)) return null;
+  while (enough - tooFew > 1) {
+    const middle = Math.floor((tooFew + enough) / 2);
+    if (fits(middle)) enough = middle;
+    else tooFew = middle;
+  }
+  return enough;
+}

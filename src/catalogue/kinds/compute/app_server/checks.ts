@@ -1,0 +1,130 @@
+import { formatQuantity, quantityLiteral, type Component } from '../../../../model/index.js';
+import { longerTimeoutHelps } from '../../../contracts/answer-time.js';
+import { MAIN } from '../../../contracts/primitives/server.js';
+import { at, rule, see, setProperty, type Rule, type RuleContext } from '../../../contracts/rule.js';
+import { viewOf, viewsOf } from '../../../contracts/view.js';
+import { reachable } from '../../../contracts/topology.js';
+import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+import { serversOf } from './behaviour.js';
+
+const ON = 'app_server';
+
+export const appServerRules: readonly Rule[] = [
+  rule(
+    'app/no-scaling',
+    {
+      on: ON,
+      severity: 'warning',
+      solved: true,
+      title: 'The peak load exceeds the fixed number of servers',
+      standard: 'AWS Well-Architected REL07-BP01 (Use automation when obtaining or scaling resources)',
+      doc: 'The load varies and the number of servers does not: the mean load fits, the peak does not. `scaling` follows the load. Enough replicas for the peak also work, but are idle the rest of the time.',
+      fixable: true,
+      safe: false,
+    },
+    (app, found, context) => {
+      if (app.scaling) return;
+      const station = context.compiled.builder.lookup(app.id, MAIN);
+      const work = station === null ? 0 : (context.offered().stations[station]?.work ?? 0);
+      const servers = app.replicas * serversOf(app);
+      const peak = highestPeak(app.component, context);
+      if (!peak || work >= servers || work * peak.factor < servers) return;
+      const most = Math.ceil((work * peak.factor) / serversOf(app) / TARGET_UTILISATION - 1e-9);
+      found(
+        app.component,
+        `at the peak of ${peak.users.name}, the load of ${app.name} is ${formatQuantity((work * peak.factor) / servers, 'percent')} of the capacity of ${app.replicas === 1 ? 'its one replica' : `${app.replicas} replicas`}, and it does not scale`,
+        setProperty(app.component, 'scaling', `{ min: ${app.replicas}, max: ${most} }`),
+        see(peak.users, `the load peaks at ${formatQuantity(peak.factor, 'factor')} its mean`),
+      );
+    },
+  ),
+  rule(
+    'app/beyond-usl-peak',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'More concurrency lowers the throughput',
+      doc: 'By the Universal Scalability Law throughput peaks at √((1 − σ) / κ) servers. Beyond that, another one costs more coordination than it adds capacity.',
+      sources: [
+        {
+          text: 'Gunther, “Guerrilla Capacity Planning”, Springer 2007: the Universal Scalability Law',
+          url: 'http://www.perfdynamics.com/Manifesto/USLscalability.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (app, found) => {
+      if (app.coherency <= 0) return;
+      const peak = Math.max(1, Math.floor(Math.sqrt((1 - app.contention) / app.coherency)));
+      if (app.concurrency <= peak) return;
+      found(
+        at(app, 'concurrency'),
+        `${app.name} serves ${app.concurrency} requests at once, and with its coherency the throughput peaks at ${peak}`,
+        setProperty(app.component, 'concurrency', String(peak)),
+      );
+    },
+  ),
+  rule(
+    'app/timeout-below-callee',
+    {
+      on: ON,
+      severity: 'warning',
+      solved: true,
+      title: 'The server times out before its callee answers',
+      standard: 'AWS Well-Architected REL05-BP05 (Set client timeouts)',
+      doc: 'The callee finishes its work, and the result is discarded. Set the timeout above the 99th percentile of the callee, and below the timeout of the server’s own caller.',
+      fixable: true,
+      safe: false,
+    },
+    (app, found, context) => {
+      if (app.timeout === undefined) return;
+      for (const callee of context.callees(app.id)) {
+        const p99 = context.results?.components[callee.id]?.metrics.p99?.value;
+        if (typeof p99 !== 'number' || p99 <= app.timeout) continue;
+        found(
+          at(app, 'timeout'),
+          `${app.name} times out after ${formatQuantity(app.timeout, 'duration')}, and one answer in a hundred of ${callee.name} takes longer than ${formatQuantity(p99, 'duration')}`,
+          ...(longerTimeoutHelps(callee.id, app.timeout, context)
+            ? [setProperty(app.component, 'timeout', quantityLiteral(roundUp(2 * p99), 'duration'))]
+            : []),
+          see(callee, `${app.name} calls ${callee.name}`),
+        );
+        return;
+      }
+    },
+  ),
+];
+
+/** Rounds up to two significant digits. */
+function roundUp(seconds: number): number {
+  const scale = 10 ** (Math.floor(Math.log10(seconds)) - 1);
+  return Math.ceil(seconds / scale) * scale;
+}
+
+/** The users of a component with the highest peak, relative to their mean load; null when their load is constant. */
+function highestPeak(component: Component, context: RuleContext): { readonly users: Component; readonly factor: number } | null {
+  let highest: { users: Component; factor: number } | null = null;
+  for (const { component: users } of viewsOf(context.architecture, 'users')) {
+    const factor = peakFactor(viewOf<'users'>(users).shape);
+    if (factor <= 1 || (highest && factor <= highest.factor) || !reachable(users.id, context).has(component.id)) continue;
+    highest = { users, factor };
+  }
+  return highest;
+}
+
+/** The peak of a load shape, relative to its mean. The peak of a diurnal shape is r times its minimum, so it is 2 r / (r + 1) times the mean. */
+function peakFactor(shape: ReturnType<typeof viewOf<'users'>>['shape']): number {
+  if (shape === 'flat') return 1;
+  switch (shape.call) {
+    case 'diurnal':
+      return (2 * shape.ratio) / (shape.ratio + 1);
+    case 'ramp':
+      return shape.to;
+    case 'steps':
+      return Math.max(1, ...shape.factors);
+    // A spike ends before a new replica is ready.
+    case 'spike':
+      return 1;
+  }
+}

@@ -1,0 +1,19 @@
+import { serviceSizing } from '../../../aws-resources/service-sizing.js';
+import { serviceBill } from '../../../aws-resources/machine-bill.js';
+import { OWN_PROGRAM } from '../../../contracts/container.js';
+import { appServerOnAws } from './aws.js';
+import { appServer } from './behaviour.js';
+import { appServerRules } from './checks.js';
+import { scalingRules } from './scaling-checks.js';
+import { workerRules } from './worker-checks.js';
+import { defineKind, none } from '../../define-kind.js';
+
+export const appServerKind = defineKind('app_server', {
+  behaviour: appServer,
+  rules: [...appServerRules, ...workerRules, ...scalingRules],
+  descriptive: ['authentication'],
+  clouds: { aws: { plan: appServerOnAws, bill: serviceBill } },
+  sizing: (view, architecture) => serviceSizing(view, architecture, { usual: 1, cpus: view.cpu_share, memory: view.memory }),
+  partition: none('stores no data'),
+  container: OWN_PROGRAM,
+});

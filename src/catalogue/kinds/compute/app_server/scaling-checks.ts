@@ -1,0 +1,98 @@
+// Rules for an autoscaler whose signal does not follow the load.
+import { formatQuantity, quantityLiteral, type Fix } from '../../../../model/index.js';
+import { groupsAt, type Scaler } from '../../../../queueing/network/index.js';
+import { SCALING_TOLERANCE } from '../../../../queueing/network/replicas-wanted.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { POOL } from '../../../contracts/primitives/guard-roles.js';
+import { SCALER } from '../../../contracts/primitives/server.js';
+import { withField } from '../../../contracts/record-text.js';
+import { at, rule, setProperty, type Rule, type RuleContext } from '../../../contracts/rule.js';
+import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+
+const SOURCES = [{ text: 'Autoscaling', url: 'language.md#autoscaling' }];
+
+/** Seconds of work that the lag of a replica holds after the fix. Our estimate: less than new replicas need to start. */
+const BACKLOG = 30;
+
+export const scalingRules: readonly Rule[] = [
+  rule(
+    'app/scaling-never-starts',
+    {
+      on: 'app_server',
+      severity: 'warning',
+      solved: true,
+      title: 'The CPU utilisation cannot reach the target of the autoscaler',
+      doc: 'A consumer, a worker or a thread is occupied while it waits for a call, and uses no CPU then. When all of them are occupied below the `target`, no load makes the autoscaler add a replica. Scale a consumer on its `lag`, and a server on its `requests`.',
+      sources: SOURCES,
+      fixable: true,
+      safe: false,
+    },
+    (app, found, context) => {
+      const scaler = scalerOf(app, context);
+      if (scaler?.target === undefined || (scaler.lag ?? scaler.requests) !== undefined || scaler.min >= scaler.max) return;
+      const full = fullReplica(app, scaler, context);
+      if (!full || !(full.utilisation <= Math.min(1, scaler.target * (1 + SCALING_TOLERANCE))) || full.utilisation > 1 - 1e-9) return;
+      found(
+        at(app, 'scaling'),
+        `${app.name} waits for its calls, so its CPUs are at most ${formatQuantity(full.utilisation, 'percent')} busy, and the \`target\` of ${formatQuantity(scaler.target, 'percent')} never adds a replica`,
+        ...(full.isConsumer
+          ? withSignal(app, 'lag', String(Math.ceil(Number((full.rate * BACKLOG).toPrecision(2)) + full.places)))
+          : withSignal(app, 'requests', quantityLiteral(Number((full.rate * TARGET_UTILISATION).toPrecision(2)), 'rate'))),
+      );
+    },
+  ),
+  rule(
+    'app/scaling-without-queue',
+    {
+      on: 'placed',
+      severity: 'warning',
+      title: 'The autoscaler follows a lag, and the component consumes no queue',
+      doc: '`lag` counts the unfinished messages of the queues that the component consumes. Without a queue it is always 0. Scale a server on its `requests` or its CPU `target`.',
+      sources: SOURCES,
+      fixable: false,
+    },
+    (placed, found, context) => {
+      if (placed.scaling?.lag === undefined || context.callers(placed.id).some(({ lineage }) => lineage.includes('message_queue'))) return;
+      found(at(placed, 'scaling'), `${placed.name} scales on \`lag\` and consumes no queue`);
+    },
+  ),
+];
+
+function scalerOf({ id }: View<'placed'>, { compiled: { network, builder } }: RuleContext): Scaler | undefined {
+  return network.scalers?.[builder.lookup(id, SCALER) ?? -1];
+}
+
+/** A replica whose consumers or threads are all occupied: their number, its requests per second, and its CPU utilisation. */
+interface FullReplica {
+  readonly places: number;
+  readonly rate: number;
+  readonly utilisation: number;
+  readonly isConsumer: boolean;
+}
+
+/** Null when no consumers or threads limit all requests of the server. */
+function fullReplica({ id }: View<'placed'>, { station }: Scaler, context: RuleContext): FullReplica | null {
+  const { network, builder } = context.compiled;
+  const offered = context.offered();
+  const { rate = 0, work = 0 } = offered.stations[station] ?? {};
+  const servers = network.stations[station]?.servers ?? 1;
+  const withPlaces = (places: number, held: number, isConsumer: boolean): FullReplica | null =>
+    places > 0 && held > 0 && held < Infinity
+      ? { places, rate: (places * rate) / held, utilisation: (places * work) / held / servers, isConsumer }
+      : null;
+  const groups = groupsAt(network, station, offered);
+  const sum = (read: (group: (typeof groups)[number]) => number): number => groups.reduce((all, group) => all + read(group), 0);
+  if (groups.length > 0 && sum(({ own }) => own) > work * (1 - 1e-9))
+    return withPlaces(
+      sum(({ group }) => group.perReplica ?? 0),
+      sum((group) => group.work),
+      true,
+    );
+  const pool = builder.lookup(id, POOL) ?? -1;
+  return withPlaces(network.pools?.[pool]?.replicas?.each ?? 0, offered.pools[pool]?.work ?? 0, false);
+}
+
+function withSignal({ component }: View<'placed'>, field: 'lag' | 'requests', value: string): Fix[] {
+  const written = component.written.findLast(({ name }) => name === 'scaling')?.text;
+  return written?.startsWith('{') ? [setProperty(component, 'scaling', withField(written, field, value))] : [];
+}

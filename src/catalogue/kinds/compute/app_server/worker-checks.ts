@@ -1,0 +1,114 @@
+// Rules for the spellings of "eight workers" that mean something else.
+import { formatQuantity, type Fix } from '../../../../model/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { threadsOf } from '../../../contracts/primitives/machine-cores.js';
+import { MAIN, replicaRange } from '../../../contracts/primitives/server.js';
+import { at, repair, rule, setProperty, type Rule, type RuleContext } from '../../../contracts/rule.js';
+import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+import { serversOf } from './behaviour.js';
+
+type Server = View<'app_server'>;
+
+const ON = 'app_server';
+const SOURCES = [{ text: 'Workers, threads and CPUs', url: 'language.md#workers-threads-and-cpus' }];
+
+/** Utilisation of a single CPU from which the wait for it is as long as the work. */
+const BUSY = 0.5;
+/** Utilisation below which `concurrency` can hardly be the number of CPUs that the work needs. */
+const IDLE = 0.1;
+/** The most workers that the language accepts. */
+const MAX_WORKERS = 10_000;
+
+export const workerRules: readonly Rule[] = [
+  rule(
+    'app/threads-on-one-cpu',
+    {
+      on: ON,
+      severity: 'warning',
+      solved: true,
+      title: 'All threads share one CPU',
+      doc: '`threads` limits the requests inside a replica, and adds no capacity: one request at a time spends its `time`. Write `workers` for processes that work in parallel, or `concurrency` for the number of CPUs.',
+      sources: SOURCES,
+      fixable: true,
+      safe: false,
+    },
+    (app, found, context) => {
+      const { threads = 1, workers, instance, cpu_share: share } = app;
+      if (threads < 2 || (workers ?? instance ?? share) !== undefined || app.concurrency > 1 || isWritten(app, 'concurrency')) return;
+      const load = workOf(app, context) / Math.max(1, replicaRange(app).most);
+      if (load < BUSY) return;
+      found(
+        at(app, 'threads'),
+        `the ${threads} threads of ${app.name} share one CPU, which gets ${formatQuantity(load, 'percent')} of its capacity`,
+        ...asWorkers(app, 'threads', threads),
+      );
+    },
+  ),
+  rule(
+    'app/concurrency-holds-no-calls',
+    {
+      on: ON,
+      severity: 'info',
+      solved: true,
+      title: 'The concurrency does not count requests that wait for a call',
+      doc: 'The replica mostly waits for its calls, and the model lets any number of requests do so. That is right for an event loop. A worker process is occupied during a call, so a slow callee uses up all workers: write `workers` then.',
+      sources: SOURCES,
+      fixable: true,
+      safe: false,
+    },
+    (app, found, context) => {
+      const { concurrency, component } = app;
+      if (concurrency < 2 || !isWritten(app, 'concurrency') || threadsOf(component) !== undefined) return;
+      const metrics = context.results?.components[app.id]?.metrics;
+      const [inside, replicas] = [metrics?.in_flight?.value ?? 0, Math.max(1, metrics?.instances?.value ?? app.replicas)];
+      if (inside < TARGET_UTILISATION * concurrency * replicas || workOf(app, context) > IDLE * concurrency * replicas) return;
+      found(
+        at(app, 'concurrency'),
+        `each replica of ${app.name} has ${formatQuantity(inside / replicas, 'number', 2)} requests inside on average, and \`concurrency: ${concurrency}\` does not limit those that wait for a call`,
+        ...asWorkers(app, 'concurrency', concurrency),
+      );
+    },
+  ),
+  rule(
+    'app/unusable-cpus',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'A replica has more CPUs than requests that can use them',
+      doc: 'Each request uses one CPU. The bill counts `cpu_share`, or `concurrency` without it. The capacity follows the lowest of `cpu_share`, `concurrency` and the workers with their threads.',
+      sources: SOURCES,
+      fixable: true,
+      safe: false,
+    },
+    (app, found) => {
+      const { component, cpu_share: share } = app;
+      const [servers, held] = [serversOf(app), threadsOf(component) ?? Infinity];
+      const cpus = Math.floor(share ?? (isWritten(app, 'concurrency') ? servers : 0));
+      const usable = Math.min(servers, held);
+      if (cpus <= usable) return;
+      const byWorkers = app.workers !== undefined && (held < servers || !isWritten(app, 'concurrency'));
+      const limit = byWorkers ? 'workers' : held < servers ? 'threads' : 'concurrency';
+      found(
+        at(app, share === undefined ? 'concurrency' : 'cpu_share'),
+        `each replica of ${app.name} has ${cpus} CPUs, and \`${limit}\` lets it work on ${usable === 1 ? 'one request' : `${usable} requests`} at once`,
+        ...(cpus > MAX_WORKERS ? [] : [setProperty(component, limit, String(cpus))]),
+      );
+    },
+  ),
+];
+
+function isWritten({ component }: Server, name: string): boolean {
+  return component.written.some((each) => each.name === name);
+}
+
+/** Mean number of busy CPUs of all replicas. */
+function workOf({ id }: Server, context: RuleContext): number {
+  const station = context.compiled.builder.lookup(id, MAIN);
+  return station === null ? 0 : (context.offered().stations[station]?.work ?? 0);
+}
+
+function asWorkers(app: Server, property: string, count: number): Fix[] {
+  const source = app.component.written.findLast(({ name }) => name === property)?.source;
+  const text = `workers: ${count}`;
+  return source && count <= MAX_WORKERS ? [repair(`Replace with \`${text}\``, { change: 'replace', source, text })] : [];
+}

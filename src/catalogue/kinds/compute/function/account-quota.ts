@@ -1,0 +1,62 @@
+import { infrastructureOf } from '../../../providers/infrastructure.js';
+import { groupBy } from '../../../../base/index.js';
+import type { Architecture, Component } from '../../../../model/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { regionOf } from '../../../contracts/primitives/network-distance.js';
+import { selector } from '../../../contracts/selector.js';
+import { viewOf, viewsOf } from '../../../contracts/view.js';
+
+type Function = View<'function'>;
+
+/** The default of `concurrency_limit` and of `concurrent_executions`. */
+const USUAL_LIMIT = 1000;
+
+/** All functions of an account and region, which share one quota of instances. */
+export interface Account {
+  readonly functions: readonly Function[];
+  /** Functions without a limit of their own. */
+  readonly sharing: readonly Function[];
+  /** Quota of the account and region. Infinite where the provider has no default quota and the region states none. */
+  readonly quota: number;
+  /** Sum of the limits that functions have of their own. AWS reserves them. */
+  readonly reserved: number;
+  /** Instances that remain for the functions without a limit of their own. */
+  readonly shared: number;
+}
+
+const byRegion = selector((architecture) =>
+  groupBy(viewsOf(architecture, 'function'), ({ component }) => regionOf(architecture, component)?.id ?? null),
+);
+
+/** The functions that share the quota of a function. */
+export function accountOf({ component }: Function, architecture: Architecture): Account {
+  const region = regionOf(architecture, component);
+  const functions = byRegion(architecture).get(region?.id ?? null) ?? [];
+  const { quotas } = infrastructureOf(component);
+  const quota = region ? quotaOf(region) : (quotas?.functions ?? Infinity);
+  if (quota === Infinity) return { functions, sharing: [], quota, reserved: 0, shared: quota };
+  const sharing = functions.filter((each) => !hasOwnLimit(each));
+  const reserved = functions.reduce((sum, each) => sum + (hasOwnLimit(each) ? limitOf(each) : 0), 0);
+  return { functions, sharing, quota, reserved, shared: Math.max(quotas?.unreservedFunctions ?? 1, quota - reserved) };
+}
+
+function quotaOf(region: Component): number {
+  const quota = viewOf<'region'>(region).concurrent_executions;
+  const isStated = quota !== USUAL_LIMIT || region.written.some(({ name }) => name === 'concurrent_executions');
+  return isStated || infrastructureOf(region).quotas ? quota : Infinity;
+}
+
+/** True when the text limits the function. AWS reserves that many instances of the quota for it. */
+function hasOwnLimit({ concurrency_limit: limit, component }: Function): boolean {
+  return limit !== USUAL_LIMIT || component.written.some(({ name }) => name === 'concurrency_limit');
+}
+
+function limitOf({ concurrency_limit: limit }: Function): number {
+  return Math.max(1, Math.round(limit));
+}
+
+/** Maximum number of instances of a function: its own limit, or all that the functions without one share. Without a quota, the default of its limit. */
+export function maxInstances(view: Function, architecture: Architecture): number {
+  const shared = hasOwnLimit(view) ? Infinity : accountOf(view, architecture).shared;
+  return shared === Infinity ? limitOf(view) : Math.round(shared);
+}

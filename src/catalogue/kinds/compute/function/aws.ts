@@ -1,0 +1,94 @@
+import { isKind } from '../../../../model/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { cloudKind, OPERATIONS_PROPERTIES, isWritten, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
+import { dependenciesOf } from '../../../aws-resources/container-service.js';
+import type { FunctionPlan } from '../../../aws-resources/managed-services.js';
+import { engineOfComponent } from '../../engine-registry.js';
+
+export const functionOnAws = cloudKind<'function'>({
+  kind: 'function',
+  exported: [
+    'in',
+    'zones',
+    'zone',
+    'runtime',
+    'memory',
+    'timeout',
+    'concurrency_limit',
+    'provisioned',
+    'public',
+    'encryption',
+    'owner',
+    'tags',
+  ],
+  modelOnly: ['cost', 'time', 'queue', 'cold_start', ...OPERATIONS_PROPERTIES],
+  unsupported: {
+    replicas: 'is up to Lambda, which starts an instance for each concurrent request',
+    concurrency: 'is always 1 on Lambda: an instance serves one request at a time',
+    keep_warm: 'is up to Lambda; `provisioned` keeps instances warm permanently',
+    instance: 'is not exported: Lambda allocates CPU in proportion to memory',
+    scaling: 'is up to Lambda',
+  },
+  plan: planFunction,
+  describe: (built) => {
+    if (built?.as !== 'managed' || built.plan.is !== 'function') return null;
+    const { memory, reserved, provisioned } = built.plan;
+    const instances = [
+      ...(reserved === null ? [] : [`${reserved} concurrent`]),
+      ...(provisioned > 0 ? [`${provisioned} provisioned`] : []),
+    ];
+    return [`Lambda function of ${memory} MiB`, ...instances].join(', ');
+  },
+});
+
+const MIB = 2 ** 20;
+/** Quotas of Lambda (docs.aws.amazon.com/lambda/latest/dg/gettingstarted-limits.html). */
+const MEMORY = { least: 128, most: 10_240 };
+const TIMEOUT = { least: 1, most: 900 };
+
+function planFunction(view: View<'function'>, context: PlanContext): PlannedResource {
+  const { component } = view;
+  const wanted = Math.round(view.memory / MIB);
+  const memory = Math.min(MEMORY.most, Math.max(MEMORY.least, wanted));
+  if (memory !== wanted)
+    context.note(component, `Lambda supports ${MEMORY.least} to ${MEMORY.most} MiB of memory: ${memory} instead of ${wanted} MiB.`);
+  const timeout = Math.min(TIMEOUT.most, Math.max(TIMEOUT.least, Math.ceil(view.timeout)));
+  if (timeout !== view.timeout)
+    context.note(component, `Lambda supports timeouts of 1 s to 15 min, in whole seconds: ${timeout} s instead of ${view.timeout} s.`);
+  if (view.runtime !== undefined)
+    context.note(component, '`runtime` is not exported: the container image of the function contains its runtime.');
+  if (view.public && isWritten(component, 'public'))
+    context.note(component, 'A function is not reachable from the internet. Place an API gateway in front of it.');
+  // Reserved concurrency reduces the concurrency of all other functions. A new account has 1000, and Lambda leaves at least 100 unreserved.
+  const reserved = isWritten(component, 'concurrency_limit') ? Math.max(1, Math.round(view.concurrency_limit)) : null;
+  const provisioned = Math.min(reserved ?? Infinity, Math.max(0, Math.round(view.provisioned)));
+  const calls = dependenciesOf(view, context);
+  for (const { on } of calls)
+    if (on === 'service') {
+      context.note(component, 'Functions cannot use Service Connect names. They reach a service only through a load balancer.');
+      break;
+    }
+  const called = context.callsFrom(view.id).flatMap(({ to }) => context.find(to) ?? []);
+  for (const { to, operations } of context.callsFrom(view.id)) {
+    const source = operations.includes('consume') ? context.find(to) : null;
+    if (source && engineOfComponent(source)?.aws.hasEventPoller)
+      context.note(component, `A Lambda event poller reads the messages of \`${to}\`. AWS bills it by the hour.`);
+  }
+  const [mounted, ...others] = called.filter((each) => isKind(each, 'file_storage'));
+  for (const { id } of others)
+    context.note(component, `Lambda mounts one file system per function: \`${mounted?.id ?? ''}\` is mounted, \`${id}\` is not.`);
+  const plan: FunctionPlan = {
+    is: 'function',
+    origin: context.originOf(component),
+    port: null,
+    zones: context.placeOf(component).zones,
+    memory,
+    timeoutSeconds: timeout,
+    reserved,
+    provisioned,
+    calls: calls.filter(({ on }) => on !== 'service'),
+    uses: [],
+    sources: [],
+  };
+  return { as: 'managed', plan };
+}

@@ -1,0 +1,221 @@
+import { infrastructureOf } from '../../../providers/infrastructure.js';
+import { formatQuantity, property } from '../../../../model/index.js';
+import { mean } from '../../../../queueing/network/index.js';
+import { callsOf } from '../../../contracts/call-graph.js';
+import { MAIN } from '../../../contracts/primitives/server.js';
+import { ignoredShare } from '../../../contracts/topology.js';
+import { expectationsOf } from '../../../contracts/design-index.js';
+import { at, rule, see, setProperty, type Rule, type RuleContext } from '../../../contracts/rule.js';
+import { regionOf } from '../../../contracts/primitives/network-distance.js';
+import { accountOf, maxInstances } from './account-quota.js';
+import { INSTANCE, INSTANCES } from './instances.js';
+import { ownerRole } from '../../../contracts/primitives/network-builder.js';
+import { distributionOf } from '../../../contracts/primitives/service-time.js';
+import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+
+const ON = 'function';
+
+const CONCURRENCY = {
+  text: 'AWS Lambda Developer Guide, “Understanding Lambda function scaling”',
+  url: 'https://docs.aws.amazon.com/lambda/latest/dg/lambda-concurrency.html',
+};
+const QUOTAS = {
+  text: 'AWS Lambda Developer Guide, “Lambda quotas”',
+  url: 'https://docs.aws.amazon.com/lambda/latest/dg/gettingstarted-limits.html',
+};
+const RESERVED = {
+  text: 'AWS Lambda Developer Guide, “Configuring reserved concurrency for a function”',
+  url: 'https://docs.aws.amazon.com/lambda/latest/dg/configuration-concurrency.html',
+};
+
+export const functionRules: readonly Rule[] = [
+  rule(
+    'function/too-few-instances',
+    {
+      on: ON,
+      severity: 'error',
+      solved: true,
+      title: 'The function exceeds its concurrency limit',
+      doc: 'By Little’s law the number of busy instances is the arrival rate × the mean time of a request, including that of the calls for which it waits. Requests that arrive when all are busy are rejected. 1,000 is AWS Lambda’s default for an account; AWS can raise the limit on request.',
+      sources: [
+        CONCURRENCY,
+        {
+          text: 'Little, “A Proof for the Queuing Formula: L = λW”, Operations Research 9(3), 1961',
+          url: 'https://doi.org/10.1287/opre.9.3.383',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (fn, found, context) => {
+      const busy = busyInstances(fn.id, context);
+      const limit = maxInstances(fn, context.architecture);
+      if (busy <= limit) return;
+      found(
+        at(fn, 'concurrency_limit'),
+        `${fn.name} needs ${formatQuantity(busy, 'number')} instances at once on average and may have ${limit}`,
+        setProperty(fn.component, 'concurrency_limit', String(Math.ceil(busy / TARGET_UTILISATION))),
+      );
+    },
+  ),
+  rule(
+    'function/account-limit',
+    {
+      on: ON,
+      severity: 'warning',
+      solved: true,
+      title: 'The functions together exceed the concurrency quota of the account',
+      doc: 'AWS gives an account one quota of instances in each region, 1,000 by default. All functions without a `concurrency_limit` share what the limits of the others leave. Requests that arrive when all shared instances are busy are rejected, whichever function they call. AWS raises the quota on request; then set `concurrent_executions` of the region.',
+      sources: [CONCURRENCY, QUOTAS],
+      fixable: true,
+      safe: false,
+    },
+    (fn, found, context) => {
+      const { sharing, shared, reserved } = accountOf(fn, context.architecture);
+      if (sharing.length < 2 || sharing[0]?.id !== fn.id) return;
+      const busy = sharing.reduce((sum, { id }) => sum + busyInstances(id, context), 0);
+      if (busy <= shared) return;
+      const region = regionOf(context.architecture, fn.component);
+      found(
+        fn.component,
+        `${sharing.map(({ name }) => name).join(', ')} need ${formatQuantity(busy, 'number')} instances at once on average, and the account has ${shared} for them together`,
+        ...(region ? [setProperty(region, 'concurrent_executions', String(reserved + Math.ceil(busy / TARGET_UTILISATION)))] : []),
+      );
+    },
+  ),
+  rule(
+    'function/reserved-above-quota',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'Functions reserve more instances than the account has',
+      doc: 'A `concurrency_limit` reserves instances of the quota of the account and region. AWS keeps 100 for functions without a limit, and rejects the deployment of a function that reserves more than the rest. Ask AWS for a higher quota, and set `concurrent_executions` of the region to it.',
+      sources: [RESERVED, QUOTAS],
+      fixable: true,
+      safe: false,
+    },
+    (fn, found, { architecture }) => {
+      const { functions, reserved, quota } = accountOf(fn, architecture);
+      const region = regionOf(architecture, fn.component);
+      const { quotas, title } = infrastructureOf(fn.component);
+      const kept = quotas?.unreservedFunctions ?? 0;
+      if (!region || functions[0]?.id !== fn.id || reserved + kept <= quota) return;
+      found(
+        region,
+        `the functions in ${region.name} reserve ${reserved} instances, and ${quotas ? `${title} allows ${quota - kept} with a quota of` : 'its quota is'} ${quota}`,
+        setProperty(region, 'concurrent_executions', String(reserved + kept)),
+      );
+    },
+  ),
+  rule(
+    'function/cold-start-breaks-objective',
+    {
+      on: ON,
+      severity: 'warning',
+      solved: true,
+      title: 'Cold starts break a latency objective',
+      doc: 'The first request of a new instance waits for the cold start. The objective fails, however fast the function is, when a cold start takes longer than the objective allows and affects more requests than the percentile ignores (1% for a 99th percentile). `provisioned` keeps instances ready.',
+      sources: [
+        {
+          text: 'AWS Lambda Developer Guide, “Understanding the Lambda execution environment lifecycle”',
+          url: 'https://docs.aws.amazon.com/lambda/latest/dg/lambda-runtime-environment.html',
+        },
+        {
+          text: 'AWS Lambda Developer Guide, “Configuring provisioned concurrency for a function”',
+          url: 'https://docs.aws.amazon.com/lambda/latest/dg/provisioned-concurrency.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (fn, found, context) => {
+      const start = mean(distributionOf(fn.cold_start));
+      const often = context.results?.components[fn.id]?.metrics.cold_starts?.value ?? 0;
+      if (fn.provisioned > 0 || often === 0) return;
+      for (const { flow } of context.callsOf(fn.id)) {
+        const promise = expectationsOf(context.architecture, flow.name).find(
+          ({ metric, limit, comparison }) =>
+            /^p\d+$/.test(metric) && comparison.startsWith('<') && limit < start && often > ignoredShare(metric),
+        );
+        if (!promise || ![...callsOf(flow.steps, 'awaited')].some(({ to }) => to === fn.id)) continue;
+        found(
+          at(fn, 'cold_start'),
+          `${formatQuantity(often, 'percent')} of the requests of ${fn.name} wait ${formatQuantity(start, 'duration')} for a cold start, and \`${promise.text}\` is expected`,
+          setProperty(fn.component, 'provisioned', String(Math.max(1, Math.ceil(busyInstances(fn.id, context) / TARGET_UTILISATION)))),
+          see(promise.source, 'the expectation'),
+        );
+        return;
+      }
+    },
+  ),
+  rule(
+    'function/timeout-too-short',
+    {
+      on: ON,
+      severity: 'error',
+      solved: true,
+      title: 'The function times out before it finishes',
+      doc: 'A run that times out has used its time without a result, and the caller retries. AWS Lambda allows 15 minutes.',
+      sources: [
+        {
+          text: 'AWS Lambda Developer Guide, “Configure Lambda function timeout”',
+          url: 'https://docs.aws.amazon.com/lambda/latest/dg/configuration-timeout.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (fn, found, context) => {
+      const { rate = 0, work = 0 } = context.offered().stations[context.compiled.builder.lookup(fn.id, MAIN) ?? -1] ?? {};
+      const time = rate > 0 ? work / rate : typeof fn.time === 'number' ? fn.time : 0;
+      if (time < fn.timeout) return;
+      const longest = infrastructureOf(fn.component).quotas ? 900 : Infinity;
+      found(
+        at(fn, 'timeout'),
+        `${fn.name} runs for ${formatQuantity(time, 'duration')} on average and times out after ${formatQuantity(fn.timeout, 'duration')}`,
+        ...(2 * time <= longest ? [setProperty(fn.component, 'timeout', `${Math.ceil(2 * time)}s`)] : []),
+      );
+    },
+  ),
+  rule(
+    'function/too-many-connections',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The function can exhaust the connections of a database',
+      doc: 'Each instance opens its own connection, and there can be as many instances as the concurrency limit allows. A connection pooler shares few connections among many instances (Amazon RDS Proxy, PgBouncer).',
+      sources: [
+        { text: 'Amazon RDS User Guide, “Amazon RDS Proxy”', url: 'https://docs.aws.amazon.com/AmazonRDS/latest/UserGuide/rds-proxy.html' },
+        {
+          text: 'PostgreSQL documentation, `max_connections`',
+          url: 'https://www.postgresql.org/docs/current/runtime-config-connection.html#GUC-MAX-CONNECTIONS',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (fn, found, context) => {
+      for (const database of context.callees(fn.id)) {
+        const connections = property(database, 'connections');
+        const limit = maxInstances(fn, context.architecture);
+        if (typeof connections !== 'number' || connections >= limit || property(database, 'pooler') === true) continue;
+        found(
+          fn.component,
+          `${fn.name} may have ${limit} instances, and ${database.name} accepts ${connections} connections`,
+          database.lineage.includes('sql_database')
+            ? setProperty(database, 'pooler', 'on')
+            : setProperty(fn.component, 'concurrency_limit', String(connections)),
+          see(database, `${fn.name} calls ${database.name}`),
+        );
+      }
+    },
+  ),
+];
+
+/** Busy instances without the concurrency limit: arrival rate × mean time of the service and of the calls. */
+function busyInstances(id: string, context: RuleContext): number {
+  const { builder } = context.compiled;
+  const own = context.offered().stations[builder.lookup(id, MAIN) ?? -1]?.work ?? 0;
+  const held = context.offered().pools[builder.lookup(id, INSTANCES) ?? -1]?.byOwner.get(builder.lookup(id, ownerRole(INSTANCE)) ?? -1);
+  return Math.max(own, held ?? 0);
+}

@@ -1,0 +1,45 @@
+import { isKind, type Architecture } from '../../../../model/index.js';
+import type { Step } from '../../../../queueing/network/index.js';
+import type { NetworkBuilder, View } from '../../../contracts/behaviour.js';
+import { accountOf, maxInstances } from './account-quota.js';
+
+type Function = View<'function'>;
+
+/** The role of the pool with the instances, and the part of a function that holds one. */
+export const INSTANCES = 'instances';
+export const INSTANCE = 'instance';
+
+/**
+ * Declares the pool of instances of a function, and returns true when it has one. An instance stays busy while the function waits for its
+ * calls (AWS Lambda Developer Guide, "Understanding Lambda function scaling"). A function without calls and with instances of its own needs no
+ * pool, because its station has the same limit, unless a queue sends it only as many messages as it has instances.
+ */
+export function declareInstances(view: Function, net: NetworkBuilder): boolean {
+  const { sharing } = accountOf(view, net.architecture);
+  const isShared = sharesInstances(view, net.architecture);
+  if (isShared && view.queue)
+    net.note(`${view.id}: its \`queue\` is ignored, because it shares its instances; give it a \`concurrency_limit\``);
+  const isConsumer = net.callers(view.id).some((caller) => isKind(caller, 'message_queue'));
+  if (!isShared && !isConsumer && net.callees(view.id).length === 0) return false;
+  const others = isShared ? net.lookup(sharing[0]?.id ?? '', INSTANCES) : null;
+  const waiting = isShared ? 0 : (view.queue ?? 0);
+  net.register(
+    view.id,
+    INSTANCES,
+    others ?? net.pool({ owner: view.id, name: `the instance pool of ${view.id}`, size: maxInstances(view, net.architecture), waiting }),
+  );
+  return true;
+}
+
+/** Returns true when the function and others take their instances from the quota of the account. */
+export function sharesInstances(view: Function, architecture: Architecture): boolean {
+  const { sharing } = accountOf(view, architecture);
+  return sharing.length > 1 && sharing.some(({ id }) => id === view.id);
+}
+
+/** Runs steps in an instance, which they hold until their end or the timeout of the function. */
+export function inInstance(view: Function, body: Step, net: NetworkBuilder): Step {
+  const pool = net.lookup(view.id, INSTANCES);
+  if (pool === null) return body;
+  return { do: 'call', owner: net.owner(view.id, INSTANCE), body, timeout: view.timeout, retries: 0, backoff: 0, onFailure: null, pool };
+}

@@ -1,0 +1,49 @@
+import { quantityLiteral } from '../../../../model/index.js';
+import { at, rule, setProperty, type Rule } from '../../../contracts/rule.js';
+
+const ON = 'schedule';
+
+export const scheduleRules: readonly Rule[] = [
+  rule(
+    'schedule/no-interval',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The schedule has no interval',
+      doc: 'Without `every` the schedule starts nothing, so its calls are neither solved nor simulated.',
+      sources: [{ text: 'Definition of `every` of `schedule`', url: 'kinds/compute.md#schedule' }],
+      fixable: true,
+      safe: false,
+    },
+    (schedule, found) => {
+      if (schedule.every !== undefined && schedule.every > 0) return;
+      found(schedule.component, `${schedule.name} has no \`every\` and starts nothing`, setProperty(schedule.component, 'every', '1h'));
+    },
+  ),
+  rule(
+    'schedule/all-at-once',
+    {
+      on: ON,
+      severity: 'info',
+      title: 'The schedule sends all requests at once',
+      doc: 'Requests that arrive at the same moment wait for one another, while the servers are idle before and after. Spread over a period (`jitter`), the same servers process them without a queue.',
+      sources: [
+        {
+          text: 'Amazon Builders’ Library, “Timeouts, retries, and backoff with jitter”',
+          url: 'https://aws.amazon.com/builders-library/timeouts-retries-and-backoff-with-jitter/',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (schedule, found) => {
+      if (schedule.every === undefined || schedule.count < 100 || schedule.jitter > 0) return;
+      const over = quantityLiteral(Math.max(1, Math.floor(schedule.every / 10)), 'duration');
+      found(
+        at(schedule, 'count'),
+        `${schedule.name} sends ${schedule.count} requests at the same moment`,
+        setProperty(schedule.component, 'jitter', over),
+      );
+    },
+  ),
+];

@@ -1,0 +1,24 @@
+import type { Behaviour } from '../../../contracts/behaviour.js';
+import { callGraph } from '../../../contracts/call-graph.js';
+import { known } from '../../../contracts/metrics/estimate.js';
+import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+import { LOG, readerRole } from '../../../contracts/primitives/log-roles.js';
+import { appServer, serversOf } from '../app_server/behaviour.js';
+
+/** An application server that needs enough replicas for the messages that it handles at the same time. */
+export const worker: Behaviour<'worker'> = {
+  ...appServer,
+  measure: (view, measured) => {
+    const metrics = appServer.measure?.(view, measured) ?? {};
+    // A consumer takes its next message only after the calls of the last one.
+    const busy = callGraph(measured.architecture)
+      .callers(view.id)
+      .map((queue) => {
+        const [log, group] = [measured.indexOf(queue, LOG), measured.index(readerRole(queue))];
+        return log === null || group === null ? 0 : (measured.published[log]?.work[group] ?? 0);
+      });
+    const needed = Math.ceil(Math.max(0, ...busy) / serversOf(view) / TARGET_UTILISATION - 1e-9);
+    if (!(needed > (metrics.replicas_needed?.value ?? 0))) return metrics;
+    return { ...metrics, replicas_needed: known(needed, 'busy consumers, calls included / servers of a replica / 70 %') };
+  },
+};

@@ -1,0 +1,80 @@
+import { cloudKind, OPERATIONS_PROPERTIES, isWritten, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { engineOf } from './engines/index.js';
+
+type Cache = View<'cache'>;
+
+const APPLICATION = 'is up to the application';
+
+export const cacheOnAws = cloudKind<'cache'>({
+  kind: 'cache',
+  exported: [
+    'in',
+    'replicas',
+    'zones',
+    'zone',
+    'engine',
+    'eviction',
+    'capacity',
+    'content',
+    'shards',
+    'persistence',
+    'instance',
+    'encryption',
+    'public',
+    'owner',
+    'tags',
+  ],
+  modelOnly: [
+    'cost',
+    'time',
+    'concurrency',
+    'queue',
+    'keys',
+    'entry_size',
+    'key_size',
+    'entry_overhead',
+    'popularity',
+    ...OPERATIONS_PROPERTIES,
+  ],
+  external: {
+    ttl: 'is set by the application for each value that it writes',
+    write: APPLICATION,
+    flush_every: APPLICATION,
+    stampede: APPLICATION,
+    consistency: APPLICATION,
+  },
+  unsupported: {
+    max_record_size: 'is not exported: set it in the parameter group',
+    connections: 'is not exported: ElastiCache sets its own limit',
+    takeover: 'is up to ElastiCache',
+    scaling: 'is not exported: the number and size of the ElastiCache nodes are fixed',
+  },
+  unsupportedValues: {
+    eviction: (view) => engineOf(view).aws.unsupportedEviction(view.eviction),
+    persistence: (view) => {
+      const { name, persists } = engineOf(view);
+      return !persists && view.persistence ? `${name} has no persistence, so \`persistence\` is not exported.` : null;
+    },
+    replicas: (view) => {
+      const { name, replicates } = engineOf(view);
+      return !replicates && view.replicas > 1 ? `${name} does not replicate: each shard has one node.` : null;
+    },
+  },
+  plan: planCache,
+  describe: describeCache,
+});
+
+function planCache(view: Cache, context: PlanContext): PlannedResource {
+  const { component } = view;
+  if (view.public && isWritten(component, 'public'))
+    context.note(component, 'A cache is not reachable from the internet. It is in the isolated subnets.');
+  return { as: 'cache', plan: engineOf(view).aws.plan(view, context) };
+}
+
+function describeCache(built: PlannedResource): string | null {
+  if (built?.as !== 'cache') return null;
+  const { shards, replicas, nodeType } = built.plan;
+  if (built.plan.engine === 'memcached') return `ElastiCache for Memcached: ${shards} × ${nodeType}`;
+  return `ElastiCache for Valkey: ${shards} ${shards === 1 ? 'shard' : 'shards'} of ${1 + replicas} × ${nodeType}`;
+}

@@ -1,0 +1,153 @@
+import type { FaultEvent } from '../../../../model/index.js';
+import type { Disruption, Effect, Step } from '../../../../queueing/network/index.js';
+import type { Behaviour, NetworkBuilder, View, Visit } from '../../../contracts/behaviour.js';
+import { derive, unknown } from '../../../contracts/metrics/estimate.js';
+import { waitingPlaces } from '../../../contracts/primitives/leader-replication.js';
+import { addStation, disruption, MAIN, serve, stationFault, zoneFault } from '../../../contracts/primitives/server.js';
+import { choose, measuredAs, NOTHING, sequence, spawn } from '../../../contracts/primitives/steps.js';
+import { REMOVALS, bypassesCache, isLookup } from './calls.js';
+import { entryMemory, hasStandby, refreshTime, storeOf, threadsOf } from './content.js';
+import { lostEntries } from './lost-entries.js';
+import { withinGrace } from '../../../contracts/primitives/cache-staleness.js';
+import { freshnessMetrics, effectiveHitRatio, LOAD, lostWrites, WITHOUT_LOOKUPS, WRITING } from './metrics.js';
+import { engineOf } from './engines/index.js';
+
+type Cache = View<'cache'>;
+
+export const cache: Behaviour<'cache'> = {
+  build: (view, net) => {
+    const shards = Math.max(1, Math.round(view.shards));
+    const servers = Math.min(threadsOf(view), view.connections ?? Infinity);
+    // One node serves the keys of each shard. The other nodes of the shard are standbys.
+    addStation(view, net, {
+      replicas: shards,
+      servers,
+      capacity: waitingPlaces(view.queue, view.connections, servers),
+      zones: net.zones(view.component, shards),
+      queueing: 'per_replica',
+      detection: engineOf(view).spreadsLostKeys ? 0 : Infinity,
+      takeover: hasStandby(view) ? view.takeover : 0,
+    });
+    net.register(view.id, 'store', net.store(storeOf(view, net.architecture)));
+  },
+
+  visit: (view, visit, net) => {
+    const store = net.lookup(view.id, 'store');
+    const operation = serve(view, visit, net);
+    if (store === null) return visit.answered(sequence(operation, visit.then()));
+    if (!isLookup(visit.call)) return visit.answered(measuredAs(net.owner(view.id, WRITING), write(view, visit, operation, store)));
+    return lookup(view, visit, net, operation, store);
+  },
+
+  fault: (view, event, net) => {
+    const store = net.lookup(view.id, 'store');
+    const station = net.lookup(view.id, MAIN);
+    if (store === null || station === null) return null;
+    if (event.fault === 'flush') {
+      const flush = flushOf(event, store, net.stationAt(station).replicas);
+      return flush && [disruption({ ...event, duration: null }, [flush])];
+    }
+    if (event.fault === 'skew') {
+      const lives = engineOf(view).expiresByClock && view.ttl !== undefined && event.target.part === null;
+      return lives ? [disruption(event, [{ effect: 'skew', store, seconds: Math.max(0, event.amount ?? 0) }])] : null;
+    }
+    if (event.fault !== 'fail') return stationFault(view.id, event, net);
+
+    return event.target.part === 'zone' ? zoneFault([station], event, net) : nodeFault(event, net, station);
+  },
+
+  derivedDisruptions: (view, disruptions, net) => {
+    const store = net.lookup(view.id, 'store');
+    const station = net.lookup(view.id, MAIN);
+    if (store === null || station === null) return [];
+    return lostEntries(view, disruptions, store, station, net.stationAt(station).replicas);
+  },
+
+  measure: (view, measured) => {
+    const index = measured.index('store');
+    const store = index === null ? undefined : measured.measurements.stores[index];
+    if (!store) return {};
+    const size = entryMemory(view, measured.architecture);
+    const asked = store.lookups.value !== 0;
+    return {
+      hit_ratio: asked ? effectiveHitRatio(view, store, measured.architecture) : unknown('no flow reads from it'),
+      ...(asked ? freshnessMetrics(view, store, measured) : WITHOUT_LOOKUPS),
+      lost_writes: lostWrites(view, measured),
+      evictions: store.evictions,
+      expirations: store.expirations,
+      memory_used: derive('entries × (value + overhead)', [store.entries], (entries) => entries * size),
+      offload: asked ? derive('lookups × hit ratio', [store.lookups, store.hitRatio], (rate, hits) => rate * hits) : store.lookups,
+    };
+  },
+};
+
+/** `flush X`, `flush 25% of X` and `flush X.shard(1)`. */
+function flushOf({ target: { part, index }, amount }: FaultEvent, store: number, shards: number): Effect | null {
+  if (part === null) return { effect: 'flush', store, share: amount ?? 1 };
+  const shard = (index ?? 1) - 1;
+  if (part !== 'shard' || amount !== null || shard >= shards) return null;
+  return { effect: 'flush', store, node: { index: shard, of: shards } };
+}
+
+/** `replica(n)` is node n of the first shard, whose first node serves. `shard(n)` is the serving node of shard n. */
+function nodeFault(event: FaultEvent, net: NetworkBuilder, station: number): readonly Disruption[] | null {
+  const { part, index } = event.target;
+  if (part === null) return [disruption(event, [{ effect: 'down', station, replicas: null }])];
+  if (part === 'replica') return index === null || index === 1 ? [disruption(event, [{ effect: 'down', station, replicas: [0] }])] : [];
+  const shard = (index ?? 1) - 1;
+  if (part !== 'shard' || shard < 0 || shard >= net.stationAt(station).replicas) return null;
+  return [disruption(event, [{ effect: 'down', station, replicas: [shard] }])];
+}
+
+function lookup(view: Cache, visit: Visit, net: NetworkBuilder, operation: Step, store: number): Step {
+  // After a miss, the value is written to the cache in the background.
+  const fill = spawn(serve(view, { ...visit, call: { ...visit.call, operation: 'write' } }, net));
+  const loaded = (body: Step): Step => sequence(measuredAs(net.owner(view.id, LOAD), body), fill);
+  const early = earlyShare(view, store, net);
+  if (visit.onMiss === null) {
+    const load = loaded(visit.then());
+    const miss = choose([
+      { weight: early, step: spawn(load) },
+      { weight: 1 - early, step: load },
+    ]);
+    return visit.answered(sequence(operation, { do: 'lookup', store, hit: NOTHING, miss }));
+  }
+  // Cache-aside: the steps of the caller on a miss are not part of the cache's response time. An unavailable cache counts as a miss when the flow
+  // has steps for a failure. The fallback replaces them, so that they run once.
+  const hit = visit.answered(sequence(operation, visit.then()));
+  const missed = visit.answered(sequence(operation, visit.then()), visit.onFailure === null ? null : NOTHING);
+  const load = loaded(visit.onMiss);
+  const miss = choose([
+    { weight: early, step: sequence(hit, spawn(load)) },
+    { weight: 1 - early, step: sequence(missed, load) },
+  ]);
+  return { do: 'lookup', store, hit, miss };
+}
+
+/** A write. `around` writes only to the store, `through` waits for the store, and `back` updates the store later. */
+function write(view: Cache, visit: Visit, operation: Step, store: number): Step {
+  const drop = REMOVALS.has(visit.call.operation ?? '');
+  const how = view.write === 'around' && !bypassesCache(view, visit.call) ? 'through' : view.write;
+  switch (how) {
+    case 'around':
+      return sequence(operation, drop || view.consistency === 'invalidate' ? { do: 'put', store, mode: 'invalidate' } : null, visit.then());
+    case 'through':
+      return sequence(operation, { do: 'put', store, mode: drop ? 'invalidate' : 'put' }, visit.then());
+    case 'back':
+      return sequence(operation, { do: 'put', store, mode: drop ? 'invalidate' : 'put' }, spawn(sequence(flushed(view), visit.then())));
+  }
+}
+
+/** The wait of a change for the next flush, which is uniform over the flush interval. */
+function flushed({ flush_every: every }: Cache): Step | null {
+  return every !== undefined && every > 0 ? { do: 'delay', time: { type: 'uniform', min: 0, max: every } } : null;
+}
+
+/** With early refresh: the share of the misses that return the old value, while it is refreshed in the background. */
+function earlyShare(view: Cache, store: number, net: NetworkBuilder): number {
+  const time = refreshTime(view);
+  const rate = time > 0 ? net.lookups(store) : null;
+  if (rate === null) return 0;
+  net.note(`${view.id}: the share of early refreshes is calculated for a constant load, also while a scenario changes the load`);
+  return withinGrace(storeOf(view, net.architecture), rate, time);
+}

@@ -1,0 +1,15 @@
+import { copyProtocol, ledProtocol, type Replication } from '../../../contracts/replication.js';
+import { hasStandby } from './content.js';
+
+/**
+ * Redis acknowledges a write before its standbys have it. In a cluster with several shards, a node that does not reach a majority stops serving after
+ * the takeover time (Redis, "Redis cluster specification"). A single shard keeps serving.
+ */
+export const cacheReplication: Replication<'cache'> = {
+  protocol: (view) => {
+    if (!hasStandby(view))
+      return copyProtocol({ ttl: view.ttl ?? null, invalidated: view.consistency === 'invalidate', write: view.write });
+    const members = Math.round(view.replicas);
+    return ledProtocol(members, { election: 'outside', failover: view.takeover, stepsDown: view.shards > 1 ? view.takeover : null });
+  },
+};

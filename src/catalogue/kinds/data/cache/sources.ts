@@ -1,0 +1,35 @@
+// The stores from which a cache loads its values.
+import { isKind, type Architecture } from '../../../../model/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { callsByCallee, callsIn, callsOf } from '../../../contracts/call-graph.js';
+import { isChange } from '../../../contracts/data-calls.js';
+import { componentAt, holdersOf } from '../../../contracts/view.js';
+import { isFilling, isLookup, storesBehind } from './calls.js';
+
+type Cache = View<'cache'>;
+
+/** The components that a miss reads. */
+export function sourcesOf({ id }: Cache, architecture: Architecture): string[] {
+  const loads = (callsByCallee(architecture).get(id) ?? []).flatMap(({ call }) =>
+    isLookup(call) ? [...callsOf(call.onMiss ?? call.then, 'awaited')] : [],
+  );
+  return [...new Set(loads.flatMap((load) => (load.to === id || isChange(load) ? [] : load.to)))];
+}
+
+/** True when a flow writes a value to the cache that no store has. */
+export function hasOnlyCopy(view: Cache, architecture: Architecture): boolean {
+  const holders = view.content === undefined ? [] : holdersOf(architecture, view.content).map(({ id }) => id);
+  const sources = new Set([...sourcesOf(view, architecture), ...holders]);
+  const isStore = (id: string): boolean => {
+    const component = componentAt(architecture, id);
+    return component !== null && isKind(component, 'data_store');
+  };
+  return (callsByCallee(architecture).get(view.id) ?? []).some(
+    ({ flow, call }) =>
+      isFilling(call) &&
+      storesBehind(call).length === 0 &&
+      !callsIn(flow).some(
+        (each) => sources.has(each.to) || (isChange(each) && isStore(each.to) && ![...callsOf(call.then)].includes(each)),
+      ),
+  );
+}

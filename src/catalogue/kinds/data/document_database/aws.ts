@@ -1,0 +1,56 @@
+import type { View } from '../../../contracts/behaviour.js';
+import { backupsOf, classOf, replicaText, instancesOf } from '../../../aws-resources/database-cluster.js';
+import { cloudKind, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
+import type { DocumentsPlan } from '../../../aws-resources/managed-services.js';
+import { engineOf } from './engines/index.js';
+
+export const documentDatabaseOnAws = cloudKind<'document_database'>({
+  kind: 'document_database',
+  opensNoConnections: 'A managed database',
+  exported: ['engine', 'in', 'replicas', 'shards', 'holds', 'backup', 'instance', 'encryption', 'public', 'owner', 'tags'],
+  modelOnly: ['cost', 'time', 'concurrency', 'queue', 'lag', 'key_skew', 'consistency', 'storage', ...OPERATIONS_PROPERTIES],
+  external: {
+    read_concern: 'is chosen by the application with each read',
+    read_preference: 'is chosen by the application with each read',
+    shard_key: 'is up to the application',
+    indexes: 'is up to the application',
+  },
+  unsupported: {
+    zones: 'is up to DocumentDB, which spreads instances over the zones of the network',
+    zone: 'is up to DocumentDB, which spreads instances over the zones of the network',
+    write_concern: 'is up to DocumentDB, which acknowledges a write when it is on disk in three zones',
+    connections: 'is up to the size of the instance',
+    failover: 'is up to DocumentDB, which promotes a reader in about 30 s',
+    scaling: 'is not exported: the number and size of the instances are fixed',
+  },
+  plan: planDocuments,
+  describe: (built) => {
+    if (built?.as !== 'managed' || built.plan.is !== 'documents') return null;
+    return `DocumentDB cluster: ${built.plan.instances} × ${built.plan.instanceClass}${replicaText(built.plan)}`;
+  },
+});
+
+function planDocuments(view: View<'document_database'>, context: PlanContext): PlannedResource {
+  const { component } = view;
+  const { substitute } = engineOf(view).aws;
+  if (substitute) context.note(component, substitute);
+  if (view.shards > 1) context.note(component, `Storage of a DocumentDB cluster grows without shards: 1 shard instead of ${view.shards}.`);
+  const plan: DocumentsPlan = {
+    is: 'documents',
+    origin: context.originOf(component),
+    port: 27017,
+    version: '5.0.0',
+    family: 'docdb5.0',
+    instances: instancesOf(view.replicas, component, 'DocumentDB', context),
+    instanceClass: classOf(view, 'db.r6g.large', 'DocumentDB', context),
+    backupDays: backupsOf(view, context),
+    follows: null,
+    replicatesTo: [],
+    parameters: [
+      { name: 'audit_logs', value: 'enabled', apply: 'immediate' },
+      { name: 'profiler', value: 'enabled', apply: 'immediate' },
+      { name: 'tls', value: 'enabled', apply: 'pending-reboot' },
+    ],
+  };
+  return { as: 'managed', plan };
+}

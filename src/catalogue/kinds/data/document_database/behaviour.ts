@@ -1,0 +1,107 @@
+import { meanDetection, type ElectionTimers } from '../../../../queueing/network/index.js';
+import type { Behaviour, View } from '../../../contracts/behaviour.js';
+import { derive } from '../../../contracts/metrics/estimate.js';
+import { concurrencyOf } from '../../../contracts/primitives/machine-cores.js';
+import { storageUse } from '../../../contracts/metrics/storage-use.js';
+import { countScans, indexedTime } from '../../../contracts/primitives/index-scans.js';
+import {
+  buildLeader,
+  FLUSH,
+  leaderFault,
+  leaderMetrics,
+  shardShares,
+  visitLeader,
+  waitingPlaces,
+  type Leader,
+} from '../../../contracts/primitives/leader-replication.js';
+import { readerFailover } from '../../../contracts/primitives/reader-failover.js';
+import { sequence } from '../../../contracts/primitives/steps.js';
+import { distributionOf } from '../../../contracts/primitives/service-time.js';
+import { onSharedStorage } from '../../../contracts/primitives/shared-storage.js';
+import { isStated } from '../../../contracts/stated.js';
+import { engineOf } from './engines/index.js';
+
+type Documents = View<'document_database'>;
+
+/** The default of `serverSelectionTimeoutMS` in MongoDB's drivers, in seconds. */
+const SERVER_SELECTION = 30;
+
+/** A secondary calls an election after `electionTimeoutMillis` and a random offset (`replElectionTimeoutOffsetLimitFraction`). */
+const TIMERS: ElectionTimers = { timeout: 10, spread: 0.15, needs: 'first' };
+
+export const documentDatabase: Behaviour<'document_database'> = {
+  build: (view, net) => {
+    buildLeader(documentLeader(view), net);
+  },
+
+  visit: (view, visit, net) =>
+    visit.answered(sequence(countScans(view, visit, net, visitLeader(documentLeader(view), visit, net)), visit.then())),
+
+  fault: (view, event, net) => leaderFault(documentLeader(view), event, net),
+
+  derivedDisruptions: (view, disruptions, net) => readerFailover(documentLeader(view), disruptions, net),
+
+  measure: (view, measured) => {
+    const leader = documentLeader(view);
+    const metrics = leaderMetrics(leader, measured);
+    return {
+      ...metrics,
+      // Writes on a majority are never rolled back. Writes that only the old primary acknowledged are rolled back when it returns.
+      ...(metrics.lost_writes
+        ? { rolled_back_writes: derive('acknowledged writes that were lost', [metrics.lost_writes], (lost) => lost) }
+        : {}),
+      ...storageUse(measured.architecture, view.holds, view.storage, 1 / leader.shards.length),
+    };
+  },
+};
+
+export function documentLeader(view: Documents): Leader {
+  const followers = Math.max(0, Math.round(view.replicas));
+  const servers = Math.max(1, Math.round(Math.min(concurrencyOf(view, 8), view.connections ?? Infinity)));
+  const { sharedStorage } = engineOf(view);
+  const failover = isStated(view.component, 'failover', { detect: 10, promote: 2 }) ? view.failover : null;
+  return {
+    id: view.id,
+    component: view.component,
+    holds: view.holds,
+    followers,
+    shards: shardShares(view.shards, view.key_skew),
+    servers,
+    waiting: waitingPlaces(view.queue, view.connections, servers),
+    acknowledgements: Math.min(followers, acknowledgementsOf(view.write_concern, followers)),
+    flush: FLUSH,
+    lag: distributionOf(view.lag),
+    failover: failover ?? { detect: meanDetection(TIMERS, followers + 1), promote: 0 },
+    // A primary that has not reached a majority for `electionTimeoutMillis` steps down (MongoDB manual, "Replica set elections").
+    vote: { stepsDown: view.failover.detect, confirmsReads: view.read_concern === 'linearizable', ...(!failover && { timers: TIMERS }) },
+    selection: SERVER_SELECTION,
+    patience: Infinity,
+    readFrom: readFrom(view),
+    backup: view.backup,
+    time: (operation) => indexedTime(view, operation),
+    ...(sharedStorage && onSharedStorage(sharedStorage, followers, failover)),
+  };
+}
+
+/** Acknowledgements of other members. The primary counts as one, so a majority of five members needs two others. */
+function acknowledgementsOf(concern: Documents['write_concern'], followers: number): number {
+  if (concern === 'all') return followers;
+  if (concern === 'majority') return Math.floor((followers + 1) / 2);
+  return Math.max(0, Math.round(concern) - 1);
+}
+
+/** Linearizable reads always use the primary. */
+function readFrom(view: Documents): Leader['readFrom'] {
+  if (view.read_concern === 'linearizable') return 'primary';
+  switch (view.read_preference) {
+    case 'primary':
+    case 'primary_preferred':
+      return view.read_preference;
+    case 'secondary':
+      return 'replicas';
+    case 'secondary_preferred':
+      return 'replicas_preferred';
+    case 'nearest':
+      return 'any';
+  }
+}

@@ -1,0 +1,57 @@
+import { BillBuilder, type Usage } from '../../../../aws-resources/bill-builder.js';
+import { prefixed } from '../../../../aws-resources/machine-bill.js';
+import type { View } from '../../../../contracts/behaviour.js';
+import type { Bill } from '../../../../contracts/bill.js';
+import { known } from '../../../../contracts/metrics/estimate.js';
+import type { DocumentEngine } from '../engine.js';
+import { mongodb } from './mongodb.js';
+
+export const documentdb: DocumentEngine = {
+  // AWS publishes only the total.
+  sharedStorage: { failover: { detect: 10, promote: 20 } },
+  limits: { record: 16 * 2 ** 20, followers: 15 },
+  container: mongodb.container,
+  aws: { isExclusive: true, backupPrice: 'docdb.backup', bill },
+  coverage: {
+    modelled: [
+      [
+        'A document has 16 MiB at most. Writes of larger ones fail.',
+        { text: 'DocumentDB guide, “Quotas and limits”', url: 'https://docs.aws.amazon.com/documentdb/latest/developerguide/limits.html' },
+      ],
+      [
+        'Up to 15 replicas share the storage of the primary. A write needs no majority of them, and a failover loses no write.',
+        { text: 'DocumentDB guide, “How it works”', url: 'https://docs.aws.amazon.com/documentdb/latest/developerguide/how-it-works.html' },
+      ],
+      [
+        'A failover takes 30 s (`failover`).',
+        { text: 'DocumentDB guide, “Failover”', url: 'https://docs.aws.amazon.com/documentdb/latest/developerguide/failover.html' },
+      ],
+      [
+        'During a failover, a request waits for the new primary for up to 30 s (`serverSelectionTimeoutMS`), or until its `timeout`.',
+        {
+          text: 'MongoDB specifications, “Server Selection”',
+          url: 'https://github.com/mongodb/specifications/blob/master/source/server-selection/server-selection.md',
+        },
+      ],
+    ],
+    notModelled: [
+      'The single retry of a read by a driver (`retryReads`). Write `retries: 1` on the call.',
+      'The wait of a driver with `mtbf`, without replicas, or for a secondary. Requests then fail at once.',
+      'The connection and cursor limits of each instance type. Write `connections`.',
+      'The price of I/O requests, and the growth of the volume up to 128 TiB.',
+      'Stale reads from a single replica.',
+    ],
+  },
+};
+
+function bill(view: View<'document_database'>, usage: Usage, count: number): Bill {
+  const instance = prefixed('db.', view.instance ?? 'r6g.large');
+  const lines = new BillBuilder(usage)
+    .machines(known(count, 'instances'), `docdb.${instance}`, instance)
+    .storage('storage', 'docdb.storage', known(Math.max(1, view.shards) * view.storage, 'shards × storage'));
+  return (
+    view.backup
+      ? lines.storage('backups, for `backup`', 'docdb.backup', known(view.shards * view.storage, 'as much as the storage'))
+      : lines
+  ).bill();
+}

@@ -1,0 +1,101 @@
+import type { Distribution, Estimate } from '../../../../queueing/network/index.js';
+import type { Behaviour, Measured, View } from '../../../contracts/behaviour.js';
+import { derive, known, rough, unknown } from '../../../contracts/metrics/estimate.js';
+import { concurrencyOf } from '../../../contracts/primitives/machine-cores.js';
+import { storageUse } from '../../../contracts/metrics/storage-use.js';
+import {
+  buildLeader,
+  FLUSH,
+  leaderFault,
+  leaderMetrics,
+  visitLeader,
+  type Leader,
+} from '../../../contracts/primitives/leader-replication.js';
+import { readerFailover } from '../../../contracts/primitives/reader-failover.js';
+import { sequence } from '../../../contracts/primitives/steps.js';
+import { distributionOf, serviceTime } from '../../../contracts/primitives/service-time.js';
+import { onSharedStorage } from '../../../contracts/primitives/shared-storage.js';
+import { isStated } from '../../../contracts/stated.js';
+import { engineOf } from './engines/index.js';
+
+type Graph = View<'graph_database'>;
+
+/** Operations that do not traverse edges. */
+const WRITES: ReadonlySet<string> = new Set(['write', 'scan']);
+
+export const graphDatabase: Behaviour<'graph_database'> = {
+  build: (view, net) => {
+    buildLeader(graphLeader(view), net);
+  },
+
+  visit: (view, visit, net) => visit.answered(sequence(visitLeader(graphLeader(view), visit, net), visit.then())),
+
+  fault: (view, event, net) => leaderFault(graphLeader(view), event, net),
+
+  derivedDisruptions: (view, disruptions, net) => readerFailover(graphLeader(view), disruptions, net),
+
+  measure: (view, measured) => ({
+    ...leaderMetrics(graphLeader(view), measured),
+    ...storageUse(measured.architecture, view.holds, view.storage, 1),
+    ...byDepth(view, measured),
+    vertices_visited: known(verticesOf(view, view.hops), 'sum of fan-out^k over the hops, at most the limit'),
+  }),
+};
+
+/** The p99 for other depths. Each vertex takes the same time, so other numbers of vertices shift the distribution. The queueing time is left unchanged. */
+function byDepth(view: Graph, measured: Measured): Readonly<Record<'p99_one_hop' | 'p99_two_hops' | 'p99_three_hops', Estimate>> {
+  const p99 = measured.calls()?.latency.p99;
+  const at = (hops: number): Estimate => {
+    if (!p99) return unknown('no flow calls it');
+    const difference = (verticesOf(view, hops) - verticesOf(view, view.hops)) * Math.max(0, view.vertex_time);
+    return rough(derive('p99 + difference in vertices × time per vertex', [p99], (time) => Math.max(0, time + difference)));
+  };
+  return { p99_one_hop: at(1), p99_two_hops: at(2), p99_three_hops: at(3) };
+}
+
+/** Vertices that a query visits: the first vertex, its neighbours, their neighbours and so on: 1 + f + f² + … + f^h, at most the limit. */
+function verticesOf(view: Graph, depth: number): number {
+  const hops = Math.max(0, Math.round(depth));
+  const limit = view.limit ?? Infinity;
+  let total = 1;
+  let layer = 1;
+  for (let hop = 1; hop <= hops && total < limit; hop++) {
+    layer *= Math.max(0, view.fan_out);
+    total += layer;
+  }
+  return Math.min(total, limit);
+}
+
+function timeOf(view: Graph, operation: string | null): Distribution {
+  const first = serviceTime(view, operation);
+  const others = (verticesOf(view, view.hops) - 1) * Math.max(0, view.vertex_time);
+  if (WRITES.has(operation ?? '') || others <= 0) return first;
+  return { type: 'sum', parts: [first, { type: 'constant', value: others }] };
+}
+
+export function graphLeader(view: Graph): Leader {
+  const servers = concurrencyOf(view, 8);
+  const followers = Math.max(0, Math.round(view.replicas));
+  const { queue, sharedStorage } = engineOf(view);
+  const failover = isStated(view.component, 'failover', { detect: 5, promote: 2 }) ? view.failover : null;
+  return {
+    id: view.id,
+    component: view.component,
+    holds: view.holds,
+    followers,
+    shards: [1],
+    servers,
+    waiting: view.queue ?? queue(servers),
+    // A Neo4j cluster commits when a majority of its members has the transaction.
+    acknowledgements: Math.floor((followers + 1) / 2),
+    flush: FLUSH,
+    lag: distributionOf(view.lag),
+    failover: view.failover,
+    vote: { stepsDown: view.failover.detect, confirmsReads: false },
+    patience: Infinity,
+    readFrom: view.read_from,
+    backup: view.backup,
+    time: (operation) => timeOf(view, operation),
+    ...(sharedStorage && onSharedStorage(sharedStorage, followers, failover)),
+  };
+}

@@ -1,0 +1,56 @@
+import { BillBuilder, type Usage } from '../../../../aws-resources/bill-builder.js';
+import { prefixed } from '../../../../aws-resources/machine-bill.js';
+import type { View } from '../../../../contracts/behaviour.js';
+import type { Bill } from '../../../../contracts/bill.js';
+import { known } from '../../../../contracts/metrics/estimate.js';
+import type { GraphEngine } from '../engine.js';
+import { neo4j } from './neo4j.js';
+
+export const neptune: GraphEngine = {
+  followerStep: 1,
+  queue: () => 8192,
+  // AWS publishes only the total.
+  sharedStorage: { failover: { detect: 10, promote: 50 } },
+  limits: { followers: 15, timeouts: { read: 120, write: 120, query: 120, scan: 120 } },
+  container: neo4j.container,
+  aws: { isExclusive: true, bill },
+  coverage: {
+    modelled: [
+      [
+        'An instance queues 8,192 requests and rejects further ones (`queue`).',
+        { text: 'Neptune guide, “Query queuing”', url: 'https://docs.aws.amazon.com/neptune/latest/userguide/access-graph-queuing.html' },
+      ],
+      [
+        'A query fails after 120 s, its wait included (`timeout`).',
+        { text: 'Neptune guide, “Parameters”', url: 'https://docs.aws.amazon.com/neptune/latest/userguide/parameters.html' },
+      ],
+      [
+        'Up to 15 replicas share the storage of the primary. A write needs no majority of them, and a failover loses no write.',
+        {
+          text: 'Neptune guide, “DB clusters and instances”',
+          url: 'https://docs.aws.amazon.com/neptune/latest/userguide/feature-overview-db-clusters.html',
+        },
+      ],
+      [
+        'A failover takes 60 s (`failover`). AWS states less than 120 s, and often less than 60 s.',
+        {
+          text: 'Neptune guide, “Fault tolerance”',
+          url: 'https://docs.aws.amazon.com/neptune/latest/userguide/backup-restore-overview-fault-tolerance.html',
+        },
+      ],
+    ],
+    notModelled: [
+      'Two worker threads for each virtual CPU: here, one request runs on each.',
+      'Conflicts between concurrent writes, and the price of I/O requests.',
+      'Stale reads from a single replica.',
+    ],
+  },
+};
+
+function bill(view: View<'graph_database'>, usage: Usage, count: number): Bill {
+  const instance = prefixed('db.', view.instance ?? 'r6g.large');
+  return new BillBuilder(usage)
+    .machines(known(count, 'instances'), `neptune.${instance}`, instance)
+    .storage('storage', 'neptune.storage', known(view.storage, 'storage'))
+    .bill();
+}

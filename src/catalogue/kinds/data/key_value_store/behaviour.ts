@@ -1,0 +1,133 @@
+import type { Estimate, Step } from '../../../../queueing/network/index.js';
+import { mean } from '../../../../queueing/network/index.js';
+import type { Behaviour, Measured, NetworkBuilder, View, Visit } from '../../../contracts/behaviour.js';
+import { derive, known, unknown } from '../../../contracts/metrics/estimate.js';
+import { concurrencyOf } from '../../../contracts/primitives/machine-cores.js';
+import { storageUse } from '../../../contracts/metrics/storage-use.js';
+import {
+  buildLeader,
+  leaderFault,
+  leaderMetrics,
+  visitLeader,
+  waitingPlaces,
+  type Leader,
+} from '../../../contracts/primitives/leader-replication.js';
+import { readerFailover } from '../../../contracts/primitives/reader-failover.js';
+import { addStation, serve, stationFault } from '../../../contracts/primitives/server.js';
+import { measuredAs, sequence } from '../../../contracts/primitives/steps.js';
+import { distributionOf, serviceTime } from '../../../contracts/primitives/service-time.js';
+import { operationOf } from '../../../contracts/capacity-units.js';
+import { capacityOf, unitsOf } from './capacity-units.js';
+import { electionOf } from './elections.js';
+import { engineOf } from './engines/index.js';
+
+type Store = View<'key_value_store'>;
+
+const NO_LEADER = 'DynamoDB does not show the leaders of its partitions';
+
+/** A Raft group, or DynamoDB partitions with provisioned capacity. */
+export const keyValueStore: Behaviour<'key_value_store'> = {
+  build: (view, net) => {
+    const { partition } = engineOf(view);
+    if (!partition) {
+      buildLeader(keyValueLeader(view), net);
+      return;
+    }
+    addStation(view, net);
+    for (const operation of ['read', 'write'] as const) {
+      const units = unitsOf(view, operation, partition, net.architecture);
+      if (units.isMixed) net.note(`${view.id}: its ${operation}s differ in size, and each counts with their mean capacity units`);
+      const rate = capacityOf(view, operation, partition) / units.mean;
+      // Unused capacity of the last five minutes can be used at once (DynamoDB's burst capacity).
+      net.register(view.id, operation, net.limiter({ owner: view.id, rate, burst: 300 * rate, clients: 1 }));
+    }
+  },
+
+  visit: (view, visit, net) => {
+    const work = engineOf(view).partition ? limitedByCapacity(view, visit, net) : visitLeader(keyValueLeader(view), visit, net);
+    const counted = isWrite(visit) ? measuredAs(net.owner(view.id, 'write'), work) : work;
+    return visit.answered(sequence(counted, visit.then()));
+  },
+
+  fault: (view, event, net) =>
+    engineOf(view).partition ? stationFault(view.id, event, net) : leaderFault(keyValueLeader(view), event, net),
+
+  derivedDisruptions: (view, disruptions, net) => (engineOf(view).partition ? [] : readerFailover(keyValueLeader(view), disruptions, net)),
+
+  measure: (view, measured) => ({
+    ...(engineOf(view).partition ? dynamoMetrics(measured) : raftMetrics(view, measured)),
+    // For the bill.
+    writes: measured.calls('write')?.throughput ?? known(0, 'no flow writes to it'),
+    commit_latency: measured.calls('write')?.latency.mean ?? unknown('no flow writes to it'),
+    ...storageUse(measured.architecture, view.holds, view.storage, 1),
+  }),
+};
+
+function isWrite(visit: Visit): boolean {
+  return operationOf(visit.call) === 'write';
+}
+
+/** Raft: the leader counts as one acknowledgement, so a majority of five members needs two others. Strongly consistent reads use the leader. */
+export function keyValueLeader(view: Store): Leader {
+  const members = Math.max(1, Math.round(view.replicas));
+  const servers = concurrencyOf(view, 4);
+  const { vote, detect } = electionOf(view, members);
+  return {
+    id: view.id,
+    component: view.component,
+    holds: view.holds,
+    followers: members - 1,
+    shards: [1],
+    servers,
+    waiting: waitingPlaces(view.queue, undefined, servers),
+    acknowledgements: Math.floor(members / 2),
+    flush: distributionOf(view.fsync),
+    lag: distributionOf(view.lag),
+    failover: { detect, promote: mean(distributionOf(view.fsync)) },
+    vote,
+    patience: Infinity,
+    readFrom: view.consistency === 'strong' ? 'primary' : 'any',
+    backup: view.backup,
+    time: (operation) => serviceTime(view, operation),
+  };
+}
+
+function raftMetrics(view: Store, measured: Measured): Readonly<Record<string, Estimate>> {
+  const leader = keyValueLeader(view);
+  const { lost_writes, stale_reads, rpo } = leaderMetrics(leader, measured);
+  const members = leader.followers + 1;
+  return {
+    ...(lost_writes ? { lost_writes } : {}),
+    ...(stale_reads ? { stale_reads } : {}),
+    ...(rpo ? { rpo } : {}),
+    ...leaderChanges(measured),
+    tolerated_losses: known(Math.ceil(members / 2) - 1, `a majority of ${members} must remain`),
+    throttled: known(0, 'no capacity is provisioned'),
+  };
+}
+
+/** The number of leader changes, and the total time without a leader. */
+function leaderChanges(measured: Measured): Readonly<Record<string, Estimate>> {
+  const index = measured.index('set');
+  const set = index === null ? undefined : measured.measurements.replicaSets[index];
+  if (!set) return {};
+  return { leader_changes: set.failovers, leaderless_time: set.leaderless };
+}
+
+function limitedByCapacity(view: Store, visit: Visit, net: NetworkBuilder): Step {
+  const limiter = net.lookup(view.id, operationOf(visit.call));
+  return sequence(limiter === null ? null : { do: 'limit', limiter }, serve(view, visit, net));
+}
+
+function dynamoMetrics(measured: Measured): Readonly<Record<string, Estimate>> {
+  const calls = measured.calls();
+  return {
+    throttled: calls ? derive('share of rejected calls', [calls.errors.refused], (share) => share) : unknown('no flow calls it'),
+    lost_writes: known(0, 'every write is on several disks before it is acknowledged'),
+    stale_reads: unknown(NO_LEADER),
+    rpo: known(0, 'every write is on several disks before it is acknowledged'),
+    leader_changes: unknown(NO_LEADER),
+    leaderless_time: unknown(NO_LEADER),
+    tolerated_losses: unknown(NO_LEADER),
+  };
+}

@@ -1,0 +1,35 @@
+import type { Architecture } from '../../../../model/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { requestUnits, type Operation, type Units } from '../../../contracts/capacity-units.js';
+import type { PartitionLimits } from './engine.js';
+
+type Store = View<'key_value_store'>;
+
+export function unitsOf(view: Store, operation: Operation, limits: PartitionLimits, architecture: Architecture): Units {
+  return requestUnits(
+    { id: view.id, holds: view.holds, readsEventually: view.consistency === 'eventual' },
+    operation,
+    limits,
+    architecture,
+  );
+}
+
+/** The partitions of a table: as written, or as many as the service creates for its capacity. On demand, they grow with the load. */
+export function partitionsOf(view: Store, operation: Operation, limits: PartitionLimits): number {
+  if (hasFixedPartitions(view)) return Math.max(1, Math.round(view.partitions));
+  if (view[`${operation}_capacity`] === undefined) return Math.ceil(limits.quota / limits.write);
+  return Math.max(1, Math.ceil((view.read_capacity ?? 0) / limits.read + (view.write_capacity ?? 0) / limits.write));
+}
+
+/** True when the design or one of its kinds sets `partitions`. */
+export function hasFixedPartitions({ partitions, component }: Store): boolean {
+  return partitions !== 1 || component.written.some(({ name }) => name === 'partitions');
+}
+
+/** Usable capacity units per second. The hottest partition limits them. */
+export function capacityOf(view: Store, operation: Operation, limits: PartitionLimits): number {
+  const partitions = partitionsOf(view, operation, limits);
+  const provisioned = view[`${operation}_capacity`];
+  const usable = Math.min(provisioned ?? Infinity, partitions * limits[operation]) / Math.min(partitions, Math.max(1, view.key_skew));
+  return provisioned === undefined && !hasFixedPartitions(view) ? Math.min(limits.quota, usable) : usable;
+}

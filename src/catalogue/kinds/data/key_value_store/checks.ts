@@ -1,0 +1,85 @@
+import { formatQuantity, type Change, type Fix } from '../../../../model/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { at, repair, rule, setProperty, type Rule } from '../../../contracts/rule.js';
+import { capacityOf, hasFixedPartitions, partitionsOf, unitsOf } from './capacity-units.js';
+import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+import type { Operation } from '../../../contracts/capacity-units.js';
+import type { PartitionLimits } from './engine.js';
+import { engineOf } from './engines/index.js';
+
+const ON = 'key_value_store';
+const GIB = 2 ** 30;
+
+export const keyValueStoreRules: readonly Rule[] = [
+  rule(
+    'keyvalue/throttled',
+    {
+      on: ON,
+      severity: 'warning',
+      solved: true,
+      title: 'Traffic exceeds the provisioned capacity',
+      doc: 'Requests beyond the provisioned capacity are rejected, and clients retry them. A write takes one unit for each 1 KiB, a read one for each 4 KiB, and an eventually consistent read half of that. A partition serves at most 3,000 read units and 1,000 write units per second, whatever capacity is provisioned, and the hottest partition is full first. The fix provisions the capacity that keeps utilisation at or below 70%, on enough partitions.',
+      sources: [
+        {
+          text: 'Amazon DynamoDB Developer Guide, “Best practices for designing and using partition keys effectively”',
+          url: 'https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/bp-partition-key-design.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (store, found, context) => {
+      const { partition } = engineOf(store);
+      if (!partition) return;
+      for (const operation of ['read', 'write'] as const) {
+        const limiter = context.compiled.builder.lookup(store.id, operation);
+        const asked = limiter === null ? 0 : (context.offered().limiters[limiter] ?? 0);
+        const units = unitsOf(store, operation, partition, context.architecture).mean;
+        const capacity = capacityOf(store, operation, partition) / units;
+        const each = units === 1 ? '' : ` of ${formatQuantity(units, 'number')} capacity units`;
+        if (asked <= capacity) continue;
+        found(
+          at(store, `${operation}_capacity`),
+          `${store.name} gets ${formatQuantity(asked, 'rate')} ${operation}s${each} and can serve ${formatQuantity(capacity, 'rate')}: ${formatQuantity(1 - capacity / asked, 'percent')} of them are rejected`,
+          provision(store, operation, (asked * units) / TARGET_UTILISATION, partition),
+        );
+      }
+    },
+  ),
+  rule(
+    'keyvalue/too-large',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The key-value store exceeds 8 GiB',
+      doc: 'Every member of an etcd-like store holds all data in memory and sends all of it to a member that joins. The guide of etcd advises 8 GiB at most. Store larger data in a database.',
+      sources: [{ text: 'etcd documentation, “System limits”', url: 'https://etcd.io/docs/v3.5/dev-guide/limit/' }],
+      fixable: true,
+      safe: false,
+    },
+    (store, found) => {
+      if (engineOf(store).partition || store.storage <= 8 * GIB) return;
+      found(
+        at(store, 'storage'),
+        `${store.name} has ${formatQuantity(store.storage, 'size')} of storage, and ${store.engine} is designed for 8GiB at most`,
+        setProperty(store.component, 'storage', '8GiB'),
+      );
+    },
+  ),
+];
+
+/** Raises the provisioned capacity to the need of the hottest partition, and adds partitions when they limit it. */
+function provision(store: View<'key_value_store'>, operation: Operation, wanted: number, partition: PartitionLimits): Fix {
+  const skew = Math.max(1, store.key_skew);
+  const property = `${operation}_capacity` as const;
+  // The service adds the partitions for a provisioned capacity.
+  if (store[property] !== undefined && !hasFixedPartitions(store))
+    return setProperty(store.component, property, `${Math.ceil(wanted * skew)}/s`);
+  const partitions = Math.max(partitionsOf(store, operation, partition), Math.ceil((wanted * skew) / partition[operation]));
+  const bought = Math.ceil(wanted * Math.min(partitions, skew));
+  const changes: Change[] = [];
+  if (store[property] !== undefined) changes.push({ change: 'set', component: store.id, property, value: `${bought}/s` });
+  if (partitions > store.partitions)
+    changes.push({ change: 'set', component: store.id, property: 'partitions', value: String(partitions) });
+  return repair(`Provision ${bought}/s on ${partitions} ${partitions === 1 ? 'partition' : 'partitions'}`, ...changes);
+}

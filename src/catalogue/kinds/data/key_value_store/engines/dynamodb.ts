@@ -1,0 +1,114 @@
+import { BillBuilder, metricOrZero, type Usage } from '../../../../aws-resources/bill-builder.js';
+import { isWritten, type PlanContext, type PlannedResource } from '../../../../aws-resources/cloud-kind.js';
+import { HOURS_PER_MONTH } from '../../../../aws-resources/prices.js';
+import type { View } from '../../../../contracts/behaviour.js';
+import type { Bill } from '../../../../contracts/bill.js';
+import type { Operation } from '../../../../contracts/capacity-units.js';
+import { derive, known } from '../../../../contracts/metrics/estimate.js';
+import { unitsOf } from '../capacity-units.js';
+import type { KeyValueEngine, PartitionLimits } from '../engine.js';
+
+/** Quota of read units, and of write units, for a table in a new account (docs.aws.amazon.com/amazondynamodb/latest/developerguide/ServiceQuotas.html). */
+const UNIT_QUOTA = 40_000;
+
+/** Amazon DynamoDB Developer Guide, "Best practices for designing and using partition keys" and "DynamoDB read and write operations". */
+const LIMITS: PartitionLimits = { read: 3000, write: 1000, unitSize: { read: 4096, write: 1024 }, eventualRead: 0.5, quota: UNIT_QUOTA };
+
+const QUOTAS = {
+  text: 'DynamoDB guide, “Quotas”',
+  url: 'https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/ServiceQuotas.html',
+};
+const PARTITION_KEYS = {
+  text: 'DynamoDB guide, “Designing partition keys”',
+  url: 'https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/bp-partition-key-design.html',
+};
+
+export const dynamodb: KeyValueEngine = {
+  isRegionalApi: true,
+  hasElasticStorage: true,
+  partition: LIMITS,
+  limits: { record: 400 * 1024 },
+  container: () => ({
+    image: 'amazon/dynamodb-local:2.5.4',
+    command: ['-jar', 'DynamoDBLocal.jar', '-sharedDb', '-dbPath', '/data'],
+    needsRoot: true,
+    port: 8000,
+    data: '/data',
+  }),
+  aws: { isExclusive: true, endpoint: 'gateway', backupPrice: 'dynamodb.backup', plan: planTable, bill: tableBill },
+  coverage: {
+    modelled: [
+      ['A write takes one unit for each 1 KiB, a read one for each 4 KiB, and an eventually consistent read half of that.', QUOTAS],
+      ['A table on demand serves 40,000 read units and 40,000 write units per second.', QUOTAS],
+      ['An item has 400 KiB at most. Writes of larger ones fail.', QUOTAS],
+      ['A partition serves 3,000 read units and 1,000 write units per second.', PARTITION_KEYS],
+      ['The unused capacity of the last 300 s is available for a burst.', PARTITION_KEYS],
+    ],
+    notModelled: [
+      'Throttling on demand when the load more than doubles within 30 minutes.',
+      'Adaptive capacity, which moves units to a hot partition.',
+      'The units of secondary indexes and of transactions. Write a larger `size` on the call.',
+      'The retries of the SDKs. Write `retries` on the call.',
+    ],
+  },
+};
+
+function planTable(view: View<'key_value_store'>, context: PlanContext): PlannedResource {
+  const { component } = view;
+  if (view.public && isWritten(component, 'public'))
+    context.note(component, 'DynamoDB is a public AWS endpoint, and only callers with IAM permissions can use it.');
+  if (!view.backup && isWritten(component, 'backup'))
+    context.note(
+      component,
+      'Point-in-time recovery covers the last 35 days although `backup` is `off`, because nothing else can restore lost data.',
+    );
+  const { read_capacity: read, write_capacity: write } = view;
+  const provisioned = read !== undefined || write !== undefined;
+  if (provisioned && (read === undefined || write === undefined))
+    context.note(component, 'DynamoDB provisions read and write capacity together. The missing one is 5 units.');
+  const units = (wanted: number | undefined): number => Math.min(UNIT_QUOTA, Math.max(1, Math.ceil(wanted ?? 5)));
+  if (Math.max(read ?? 0, write ?? 0) > UNIT_QUOTA)
+    context.note(
+      component,
+      `The quota of a DynamoDB table is ${UNIT_QUOTA} read units and ${UNIT_QUOTA} write units, unless AWS raises it.`,
+    );
+  return {
+    as: 'managed',
+    plan: {
+      is: 'table',
+      origin: context.originOf(component),
+      port: null,
+      capacity: provisioned ? { read: units(read), write: units(write) } : null,
+      follows: null,
+      replicatesTo: [],
+    },
+  };
+}
+
+/** The provisioned capacity, or a price for the units of each request. */
+function tableBill(view: View<'key_value_store'>, usage: Usage): Bill {
+  const bill = new BillBuilder(usage);
+  const writes = metricOrZero(usage, 'writes');
+  const all = metricOrZero(usage, 'throughput');
+  const { read_capacity: reading, write_capacity: writing } = view;
+  const units = (operation: Operation): number => unitsOf(view, operation, LIMITS, usage.architecture).mean;
+  if (reading === undefined)
+    bill.events(
+      'read units of 4 KiB',
+      'dynamodb.read',
+      derive('(calls - writes) × units', [all, writes], (each, some) => Math.max(0, each - some) * units('read')),
+    );
+  else bill.line('read capacity, for `read_capacity`', 'dynamodb.rcu', known(reading * HOURS_PER_MONTH, 'provisioned units × 730 h'));
+  if (writing === undefined)
+    bill.events(
+      'write units of 1 KiB',
+      'dynamodb.write',
+      derive('writes × units', [writes], (rate) => rate * units('write')),
+    );
+  else bill.line('write capacity, for `write_capacity`', 'dynamodb.wcu', known(writing * HOURS_PER_MONTH, 'provisioned units × 730 h'));
+  const stored = usage.metrics('storage_used');
+  bill.storage('storage', 'dynamodb.storage', stored && stored.value !== null ? stored : known(view.storage, 'storage'));
+  if (view.backup)
+    bill.storage('backups, for `backup`', 'dynamodb.backup', stored && stored.value !== null ? stored : known(view.storage, 'storage'));
+  return bill.bill();
+}

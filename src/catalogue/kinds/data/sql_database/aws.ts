@@ -1,0 +1,296 @@
+import {
+  cloudKind,
+  OPERATIONS_PROPERTIES,
+  noteZone,
+  isWritten,
+  type PlannedResource,
+  type PlanContext,
+} from '../../../aws-resources/cloud-kind.js';
+import { shorten } from '../../../aws-resources/names.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { canHaveRegionalReplica } from '../../../aws-resources/database-cluster.js';
+import { isKind } from '../../../../model/index.js';
+import type { DatabasePlan, Parameter } from '../../../aws-resources/plan.js';
+import { viewOf } from '../../../contracts/view.js';
+import { isDatabaseClass } from '../../../aws-resources/instance-classes.js';
+import { editionOf, grownStorage, layoutOf, sortedAsTextOf, wasPrimary, withoutDowngrade, previousOf } from './aws-edits.js';
+import { noteKept } from '../../../aws-resources/kept-settings.js';
+import type { RdsEngine } from './engine.js';
+import { engineOf } from './engines/index.js';
+
+type Database = View<'sql_database'>;
+
+export const sqlDatabaseOnAws = cloudKind<'sql_database'>({
+  kind: 'sql_database',
+  opensNoConnections: 'A managed database',
+  exported: [
+    'in',
+    'replicas',
+    'zones',
+    'zone',
+    'engine',
+    'version',
+    'holds',
+    'replication',
+    'follows',
+    'promote',
+    'shards',
+    'read_from',
+    'write_to',
+    'connections',
+    'backup',
+    'storage',
+    'instance',
+    'encryption',
+    'public',
+    'acid',
+    'owner',
+    'tags',
+  ],
+  modelOnly: ['cost', 'time', 'concurrency', 'queue', 'lag', 'key_skew', 'consistency', 'hot_rows', ...OPERATIONS_PROPERTIES],
+  external: {
+    shard_key: 'is up to the application',
+    indexes: 'is up to the schema',
+    isolation: 'is up to the application',
+    lock_timeout: 'is set by the application for its sessions',
+  },
+  unsupported: {
+    max_record_size: 'is not exported: set `max_allowed_packet` in the parameter group',
+    pooler: 'is not exported: the export has no RDS Proxy',
+    failover: 'is up to RDS, which fails over to the standby in another zone in 60 to 120 s',
+    scaling: 'is not exported: an RDS instance has a fixed size',
+  },
+  unsupportedValues: {
+    acid: ({ acid }) => (acid ? null : '`acid: off` is not exported, because the engines of RDS are transactional.'),
+    promote: ({ promote }) =>
+      promote === 'manual' ? null : 'RDS promotes a replica in another region only on request. The export has no automatic promotion.',
+    write_to: ({ write_to }) => (write_to === 'primary' ? null : 'RDS has one primary. Several primaries are not exported.'),
+  },
+  plan: planDatabase,
+  describe: describeDatabase,
+});
+
+/** Retention of automated backups, in days. Without `backup` it is a week and not 0, because read replicas and recovery need automated backups. */
+const BACKUP_DAYS = { on: 14, off: 7 };
+
+/** Maximum number of read replicas of an RDS instance (docs.aws.amazon.com/AmazonRDS/latest/UserGuide/USER_ReadRepl.html). */
+const MAX_REPLICAS = 15;
+
+/** Quota of RDS instances in a region of an account (docs.aws.amazon.com/AmazonRDS/latest/UserGuide/CHAP_Limits.html). */
+const INSTANCE_QUOTA = 40;
+
+const GIB = 2 ** 30;
+
+function planDatabase(view: Database, context: PlanContext): PlannedResource {
+  const { component } = view;
+  const origin = context.originOf(component);
+  const facts = engineOf(view).aws;
+  const source = sourceOf(view, context);
+  if (view.follows !== undefined && wasPrimary(view, context)) {
+    noteKept(component, 'its own data instead of following another database, because RDS cannot turn a primary into a replica', context);
+  } else if (view.follows !== undefined && !source) {
+    context.note(component, whyNotExported(view, context));
+    return null;
+  }
+  const wantedReaders = source ? 0 : readersOf(view, context);
+  const engine = editionOf(view, wantedReaders, context);
+  const readers = facts.enterprise && engine !== facts.enterprise ? 0 : wantedReaders;
+  if (engine === facts.enterprise)
+    context.note(
+      component,
+      'Read replicas of SQL Server need its Enterprise Edition, which costs several times as much as the Standard Edition.',
+    );
+  noteZone(component, 'RDS', context);
+  const multiAz = view.replicas > 0 && context.placeOf(component).zones.length > 1;
+  if (view.replicas > 0 && !multiAz) context.note(component, 'It runs in one zone, so it has no standby for the loss of that zone.');
+  noteFixedSettings(view, context);
+  const instances = view.shards * (1 + readers);
+  if (instances > INSTANCE_QUOTA)
+    context.note(
+      component,
+      `It has ${instances} instances. The quota of an account is ${INSTANCE_QUOTA} per region, unless AWS raises it.`,
+    );
+  const version = versionOf(view, facts, engine, context);
+  const instanceClass = instanceClassOf(view, facts, engine, context);
+  const first = firstOfChain(view, context);
+  if (source && view.replicas > 0)
+    context.note(component, 'Its `replicas` are one standby in another zone. A database that follows another one has no read replicas.');
+  if (source && view.replication !== 'async')
+    context.note(component, 'RDS replicates between regions asynchronously, so no write waits for this replica.');
+
+  const plan: DatabasePlan = {
+    origin,
+    engine,
+    ...version,
+    instanceClass,
+    port: facts.port,
+    username: 'app',
+    // A follower has the users, databases and shards of its source.
+    databaseName: databaseNameOf(first, context),
+    shards: Array.from({ length: first.shards }, (_, index) => String(index + 1)),
+    sortedAsText: sortedAsTextOf(first, context),
+    ...layoutOf(view, first.shards, readers, context),
+    replicas: readers,
+    multiAz,
+    ...storageOf(view, context),
+    backupDays: view.backup ? BACKUP_DAYS.on : BACKUP_DAYS.off,
+    parameters: parametersOf(view),
+    logs: facts.logs,
+    iamAuthentication: facts.hasIamAuthentication,
+    insights: !facts.withoutInsights?.test(instanceClass),
+    follows: source && { region: context.placeOf(source.component).key, key: context.originOf(source.component).key },
+    replicatesTo: followersOf(view, context),
+    forwards: false,
+    calledFrom: [],
+  };
+  return { as: 'database', plan };
+}
+
+/** The name of the initial database. A promoted follower keeps that of its source, because another name would replace it. */
+function databaseNameOf(view: Database, context: PlanContext): string | null {
+  if (!engineOf(view).aws.hasInitialDatabase) return null;
+  return previousOf(view, context).databaseName ?? `${shorten(context.originOf(view.component).key, 50)}_db`;
+}
+
+/** The database in `follows`, if RDS can replicate it: it has the same engine and is in another region. */
+function replicableSource(view: Database, context: PlanContext): Database | null {
+  const named = context.find(view.follows);
+  if (!named || !isKind(named, 'sql_database') || wasPrimary(view, context)) return null;
+  const source = viewOf<'sql_database'>(named);
+  const far = context.placeOf(named).key !== context.placeOf(view.component).key;
+  return far && source.engine === view.engine && canHaveRegionalReplica(engineOf(view).aws) ? source : null;
+}
+
+/** The source of a database; null for databases that follow each other in a circle. */
+function sourceOf(view: Database, context: PlanContext): Database | null {
+  const source = replicableSource(view, context);
+  const seen = new Set([view.id]);
+  for (let next = source; next; next = replicableSource(next, context)) {
+    if (seen.has(next.id)) return null;
+    seen.add(next.id);
+  }
+  return source;
+}
+
+/** The first database of a chain of followers. */
+function firstOfChain(view: Database, context: PlanContext): Database {
+  const source = sourceOf(view, context);
+  return source ? firstOfChain(source, context) : view;
+}
+
+/** Keys of the regions with followers of a database. */
+function followersOf(view: Database, context: PlanContext): string[] {
+  const followers = context.components.filter(
+    (each) => isKind(each, 'sql_database') && sourceOf(viewOf<'sql_database'>(each), context)?.id === view.id,
+  );
+  return [...new Set(followers.map((each) => context.placeOf(each).key))];
+}
+
+function whyNotExported(view: Database, context: PlanContext): string {
+  const source = context.find(view.follows);
+  if (source && context.placeOf(source).key === context.placeOf(view.component).key)
+    return `It is not exported, because it is in the region of \`${source.id}\`. Use \`replicas\` of \`${source.id}\` instead.`;
+  return 'It is not exported. RDS replicates between regions only for PostgreSQL and MySQL, and only with the same engine.';
+}
+
+/**
+ * The number of read replicas. RDS promotes only the standby of a Multi-AZ deployment automatically, and its read replicas are asynchronous. With
+ * synchronous replication and reads from the primary only, one of the design's replicas is the standby. Otherwise the standby is added to them.
+ */
+function readersOf(view: Database, context: PlanContext): number {
+  const { component } = view;
+  if (view.replicas === 0) return 0;
+  const wanted = Math.min(MAX_REPLICAS, view.replicas);
+  if (wanted < view.replicas)
+    context.note(
+      component,
+      `RDS supports at most ${MAX_REPLICAS} read replicas per instance: ${MAX_REPLICAS} instead of ${view.replicas}.`,
+    );
+  if (engineOf(view).aws.enterprise && view.read_from === 'primary') {
+    context.note(
+      component,
+      'Its `replicas` are one standby in another zone. No flow reads from them, and read replicas of SQL Server need the Enterprise Edition.',
+    );
+    return 0;
+  }
+  if (view.replication !== 'async') {
+    const readers = view.read_from === 'primary' ? wanted - 1 : wanted;
+    const rest = readers > 0 ? ` The ${readers === 1 ? 'read replica follows' : `${readers} read replicas follow`} asynchronously.` : '';
+    context.note(component, `On RDS, a commit waits only for the standby in another zone (Multi-AZ).${rest}`);
+    return readers;
+  }
+  context.note(
+    component,
+    'RDS does not promote read replicas automatically, so each primary also has a synchronous standby in another zone (Multi-AZ).',
+  );
+  return wanted;
+}
+
+function noteFixedSettings(view: Database, context: PlanContext): void {
+  const { component } = view;
+  if (view.public && isWritten(component, 'public'))
+    context.note(component, 'A database is not reachable from the internet. It is in the isolated subnets.');
+  if (!view.backup && isWritten(component, 'backup'))
+    context.note(
+      component,
+      `Backups have a retention of ${BACKUP_DAYS.off} days although \`backup\` is \`off\`, because nothing else can restore lost data.`,
+    );
+}
+
+/** The engine version, if it has the form of an RDS version: numbers and dots, and a suffix such as `.v1` for SQL Server. */
+function versionOf(view: Database, facts: RdsEngine, engine: string, context: PlanContext): Pick<DatabasePlan, 'version' | 'family'> {
+  const written = view.version ?? facts.version;
+  const usable = /^\d{1,2}(?:\.\d{1,5}){0,3}(?:\.v\d)?$/.test(written) && written.split('.').length >= facts.versionParts.least;
+  if (!usable) context.note(view.component, `Its \`version\` is not a version of RDS, so ${facts.version} is used.`);
+  const version = withoutDowngrade(view, usable ? written : facts.version, context);
+  return { version, family: facts.family(version.split('.'), engine) };
+}
+
+function instanceClassOf(view: Database, facts: RdsEngine, engine: string, context: PlanContext): string {
+  if (view.instance === undefined) return facts.instanceClass;
+  const named = view.instance.replace(/^db\./, '');
+  if (isDatabaseClass(named, engine)) return `db.${named}`;
+  context.note(view.component, `Its \`instance\` is not an instance class of RDS for this engine, so \`${facts.instanceClass}\` is used.`);
+  return facts.instanceClass;
+}
+
+/**
+ * Storage of an instance. gp3 volumes have at least 20 GiB
+ * (docs.aws.amazon.com/AmazonRDS/latest/UserGuide/CHAP_Storage.html). With a growing dataset, RDS may double the volume automatically.
+ */
+function storageOf(view: Database, context: PlanContext): Pick<DatabasePlan, 'storage' | 'maxStorage'> {
+  const maximum = engineOf(view).aws.maxStorage;
+  const wanted = Math.ceil(view.storage / GIB);
+  const supported = Math.min(maximum, Math.max(20, wanted));
+  const storage = grownStorage(view, supported, maximum, context);
+  if (supported !== wanted)
+    context.note(view.component, `RDS supports volumes of 20 to ${maximum} GiB: ${supported} GiB instead of ${wanted} GiB.`);
+  const growth = context.find(view.holds)?.properties.growth;
+  const grows = typeof growth === 'number' && growth > 0;
+  const limit = Math.min(maximum, storage * 2);
+  // RDS requires a limit of at least 110% of the volume.
+  return { storage, maxStorage: grows && limit >= storage * 1.1 ? limit : null };
+}
+
+/** Engine parameters: encrypted connections only, slow query logs, and the connection limit of the design (docs.aws.amazon.com/AmazonRDS/latest/UserGuide/USER_WorkingWithParamGroups.html). */
+function parametersOf(view: Database): Parameter[] {
+  const {
+    parameters,
+    connections: { name, apply },
+  } = engineOf(view).aws;
+  return [...parameters, ...(view.connections === undefined ? [] : [{ name, value: String(view.connections), apply }])];
+}
+
+const NAMES = {
+  postgres: 'PostgreSQL',
+  mysql: 'MySQL',
+  'sqlserver-se': 'SQL Server Standard',
+  'sqlserver-ee': 'SQL Server Enterprise',
+} as const;
+
+function describeDatabase(built: PlannedResource): string | null {
+  if (built?.as !== 'database') return null;
+  const { engine, shards, replicas, multiAz, instanceClass, storage, follows } = built.plan;
+  const each = `${instanceClass} with ${storage} GiB${multiAz ? ' and a standby' : ''}${replicas > 0 ? `, ${replicas} read ${replicas === 1 ? 'replica' : 'replicas'}` : ''}`;
+  return `RDS for ${NAMES[engine]}: ${shards.length === 1 ? '' : `${shards.length} shards, each `}${each}${follows ? ', following the primary in another region' : ''}`;
+}

@@ -1,0 +1,170 @@
+import { mean, scaleTime, type Distribution, type Estimate, type Step } from '../../../../queueing/network/index.js';
+import type { Behaviour, Measured, NetworkBuilder, View, Visit } from '../../../contracts/behaviour.js';
+import { linkBacklog } from '../../../contracts/primitives/network-links.js';
+import { derive, known, unknown } from '../../../contracts/metrics/estimate.js';
+import { storageUse } from '../../../contracts/metrics/storage-use.js';
+import { countScans, indexedTime, scanShare } from '../../../contracts/primitives/index-scans.js';
+import { concurrencyOf } from '../../../contracts/primitives/machine-cores.js';
+import {
+  buildLeader,
+  FLUSH,
+  leaderFault,
+  leaderMetrics,
+  shardShares,
+  visitLeader,
+  waitingPlaces,
+  replicateWrite,
+  type Leader,
+} from '../../../contracts/primitives/leader-replication.js';
+import {
+  buildMultiLeader,
+  multiLeaderFault,
+  multiLeaderMetrics,
+  visitMultiLeader,
+} from '../../../contracts/primitives/multi-leader-replication.js';
+import { readerFailover } from '../../../contracts/primitives/reader-failover.js';
+import { sequence } from '../../../contracts/primitives/steps.js';
+import { distributionOf } from '../../../contracts/primitives/service-time.js';
+import { abortsOf, withAborts } from './isolation.js';
+import { connectFollower, replicatedSteps } from './followers.js';
+import { promotion, promotionEvents, untilPromoted } from './promotion.js';
+import { declareLocks, hasLocks, locked } from './row-locks.js';
+import { connected, declareSessions, hasSessions, inSession, needsSessions, poolWait, transactionFailures } from './sessions.js';
+import { transactionsOn } from '../../../contracts/transactions.js';
+import { engineOf } from './engines/index.js';
+import { retainedLog } from './change-feed.js';
+
+type Database = View<'sql_database'>;
+
+export const sqlDatabase: Behaviour<'sql_database'> = {
+  build: (view, net) => {
+    const leader = sqlLeader(view);
+    if (hasPeers(view)) {
+      // Several primaries lock only their own replica of a row. Concurrent writes are counted in `conflicts` instead.
+      buildMultiLeader(leader, net);
+      if (view.connections !== undefined && transactionsOn(net.architecture, view.id).length > 0)
+        declareSessions(view, leader, leader.followers + 1, net);
+      return;
+    }
+    const isPooled = needsSessions(view, leader, net);
+    buildLeader(isPooled ? { ...leader, waitingAtLeader: view.pooler ? null : (view.queue ?? null) } : leader, net);
+    declareLocks(view, net);
+    if (isPooled) declareSessions(view, leader, 1, net);
+  },
+
+  connect: (view, net) => {
+    connectFollower(view, net);
+  },
+
+  visit: (view, visit, net) => {
+    const leader = sqlLeader(view);
+    if (visit.transaction) return visit.answered(sequence(statement(view, { ...leader, readFrom: 'primary' }, visit, net), visit.then()));
+    if (!hasSessions(view, net)) return visit.answered(sequence(statement(view, leader, visit, net), visit.then()));
+    const calls = visit.then();
+    if (visit.call.operation === 'write' || leader.readFrom === 'primary' || leader.followers === 0 || hasPeers(view))
+      return visit.answered(connected(view, leader, 'session', (one) => sequence(statement(view, one, visit, net), calls), net));
+    const atLeader = (read: Step, shard: number): Step => inSession(view, 'session', read, shard, net);
+    return visit.answered(sequence(statement(view, { ...leader, atLeader }, visit, net), calls));
+  },
+
+  transaction: (view, net) => ({
+    connected: (body) => connected(view, sqlLeader(view), 'transaction', () => body, net),
+    locked: hasLocks(view, net) ? (body) => locked(view, body, net) : null,
+  }),
+
+  fault: (view, event, net) => (hasPeers(view) ? multiLeaderFault : leaderFault)(sqlLeader(view), event, net),
+
+  derivedDisruptions: (view, disruptions, net) => [
+    ...promotion(view, disruptions, net),
+    ...readerFailover(sqlLeader(view), disruptions, net),
+  ],
+  reactions: promotionEvents,
+  missingReaction: retainedLog,
+
+  measure: (view, measured) => {
+    const leader = sqlLeader(view);
+    return {
+      ...(hasPeers(view) ? multiLeaderMetrics(leader, measured) : { ...leaderMetrics(leader, measured), conflicts: ONE_LEADER }),
+      ...behindLinks(view, leader, measured),
+      ...storageUse(measured.architecture, view.holds, view.storage, 1 / leader.shards.length),
+      ...(view.acid ? {} : unflushed(view, leader, measured)),
+      ...transactionFailures(measured, leader),
+      scan_share: scanShare(measured),
+      aborts: abortsOf(view, measured),
+      pool_wait: view.pooler ? poolWait(measured) : unknown('it has no pooler, so it rejects requests without a connection'),
+    };
+  },
+};
+
+/** The work of a call. A write waits for the lock of its row, unless its transaction has it. */
+function statement(view: Database, leader: Leader, visit: Visit, net: NetworkBuilder): Step {
+  const work = untilPromoted(view, visit, net, (hasPeers(view) ? visitMultiLeader : visitLeader)(leader, visit, net));
+  if (visit.call.operation !== 'write') return countScans(view, visit, net, work);
+  const write = sequence(
+    withAborts(view, leader, work, net),
+    replicatedSteps(view, visit.bytes, net, (each) => replicateWrite(sqlLeader(each), net)),
+  );
+  return countScans(view, visit, net, visit.transaction?.hasLock ? write : locked(view, write, net));
+}
+
+/** A follower lags by the wait of its changes at a network link too. */
+function behindLinks(view: Database, leader: Leader, measured: Measured): Readonly<Record<string, Estimate>> {
+  const backlog = linkBacklog(view, measured);
+  const lag = backlog && leaderMetrics(leader, measured).replication_lag;
+  return backlog && lag ? { replication_lag: derive('lag + wait at network links', [lag, backlog], (own, wait) => own + wait) } : {};
+}
+
+/** Without `acid`, a crash also loses the commits that are not on the disk yet. */
+function unflushed(view: Database, leader: Leader, measured: Measured): Readonly<Record<'rpo', Estimate>> {
+  const { rpo = unknown('no flow writes to it') } = leaderMetrics(leader, measured);
+  return {
+    rpo: derive(`${rpo.method}, and commits that are not on the disk`, [rpo], (time) => Math.max(time, engineOf(view).unflushed.most)),
+  };
+}
+
+const ONE_LEADER = known(0, 'one primary accepts all writes');
+
+/** True when several primaries accept writes. */
+export function hasPeers(view: Database): boolean {
+  return view.write_to === 'any' && replicasOf(view) > 0;
+}
+
+export function sqlLeader(view: Database): Leader {
+  const followers = replicasOf(view);
+  // Connections limit the number of requests in service.
+  const servers = Math.max(1, Math.round(Math.min(concurrencyOf(view, 16, 2), view.connections ?? Infinity)));
+  return {
+    id: view.id,
+    component: view.component,
+    holds: view.holds,
+    followers,
+    shards: sharesOf(view),
+    servers,
+    waiting: view.pooler ? (view.queue ?? null) : waitingPlaces(view.queue, view.connections, servers),
+    acknowledgements: view.replication === 'async' ? 0 : view.replication === 'sync' ? followers : Math.min(1, followers),
+    flush: FLUSH,
+    lag: distributionOf(view.lag),
+    failover: view.failover,
+    vote: hasPeers(view) && view.replication === 'sync' ? { stepsDown: view.failover.detect, confirmsReads: false } : null,
+    patience: hasPeers(view) ? view.failover.detect : engineOf(view).patience,
+    readFrom: view.read_from,
+    backup: view.backup,
+    ...(!view.acid && { flushInterval: engineOf(view).unflushed.interval }),
+    time: (operation) => (operation === 'write' && !view.acid ? withoutFlush(indexedTime(view, operation)) : indexedTime(view, operation)),
+  };
+}
+
+/** The time of a write that does not wait until its commit is on the disk. */
+function withoutFlush(time: Distribution): Distribution {
+  const whole = mean(time);
+  return whole > 0 ? scaleTime(time, Math.max(0.1, 1 - mean(FLUSH) / whole)) : time;
+}
+
+/** The share of the load of each shard. */
+export function sharesOf(view: Database): readonly number[] {
+  return shardShares(view.shards, view.key_skew);
+}
+
+export function replicasOf(view: Database): number {
+  return Math.max(0, Math.round(view.replicas));
+}

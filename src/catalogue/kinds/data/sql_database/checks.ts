@@ -1,0 +1,246 @@
+import { formatQuantity } from '../../../../model/index.js';
+import { mean } from '../../../../queueing/network/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import type { CompiledDesign } from '../../../contracts/compiled-design.js';
+import { distributionOf } from '../../../contracts/primitives/service-time.js';
+import { backupsOf, expectationsOf, hasOtherReplicas, hasAvailabilityObjective } from '../../../contracts/design-index.js';
+import { at, rule, see, setProperty, type Rule } from '../../../contracts/rule.js';
+import { viewAt } from '../../../contracts/view.js';
+import { primaryOf } from '../../../contracts/followers.js';
+import { hasPeers, replicasOf, sharesOf } from './behaviour.js';
+import { followerRules } from './follower-checks.js';
+
+const ON = 'sql_database';
+const GIB = 2 ** 30;
+const DAY = 86_400;
+/** Share of conflicting writes from which the rule reports them. Our estimate. */
+const CONFLICTS = 0.001;
+/** Maximum storage of an RDS instance, in GiB (Amazon RDS User Guide, “Amazon RDS DB instance storage”). */
+const MAX_STORAGE = 64 * 1024;
+/** Time until the storage is full, below which the rule reports it. Our estimate. */
+const SOON = 90 * DAY;
+
+export const sqlDatabaseRules: readonly Rule[] = [
+  ...followerRules,
+  rule(
+    'sql/no-replica',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The database has no replica to fail over to',
+      standard: 'AWS Well-Architected REL11-BP02 (Fail over to healthy resources)',
+      doc: 'When the machine of a primary without replica fails, reads and writes stop until a backup is restored, and changes since that backup are lost. A replica takes over within a minute or two.',
+      fixable: true,
+      safe: false,
+    },
+    (database, found, { architecture }) => {
+      // The data of a follower is also on its source.
+      if (replicasOf(database) > 0 || primaryOf(database, architecture)) return;
+      if (!hasAvailabilityObjective(architecture) && !hasOtherReplicas(architecture, database.component)) return;
+      found(
+        database.component,
+        `${database.name} has no replica to take over when its machine fails`,
+        setProperty(database.component, 'replicas', '1'),
+      );
+    },
+  ),
+  rule(
+    'sql/no-backup',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The database has no backup',
+      standard: 'AWS Well-Architected REL09-BP01 (Identify and back up all data that needs to be backed up)',
+      doc: 'Replicas repeat a mistaken `DELETE` within milliseconds. Only a backup restores an earlier state.',
+      fixable: true,
+      safe: false,
+    },
+    (database, found, { architecture }) => {
+      if (database.backup || backupsOf(architecture, database.id).length > 0 || primaryOf(database, architecture)) return;
+      found(
+        database.component,
+        `${database.name} has no backup: data that is deleted by mistake is lost`,
+        setProperty(database.component, 'backup', 'on'),
+      );
+    },
+  ),
+  rule(
+    'sql/strong-on-async',
+    {
+      on: ON,
+      severity: 'error',
+      title: 'Strong consistency is promised on replicas that lag',
+      doc: 'An asynchronous replica shows a commit after the replication lag, so reads from it return old data in the meantime. Read from the primary, or use synchronous replication.',
+      sources: [{ text: 'PostgreSQL documentation, “Hot Standby”', url: 'https://www.postgresql.org/docs/current/hot-standby.html' }],
+      fixable: true,
+      safe: false,
+    },
+    (database, found, { architecture }) => {
+      if (database.replication === 'sync' || (database.read_from === 'primary' && !hasPeers(database)) || replicasOf(database) === 0)
+        return;
+      const promise = expectationsOf(architecture, database.id).find(({ metric, limit }) => metric === 'stale_reads' && limit === 0);
+      if (database.consistency !== 'strong' && !promise) return;
+      found(
+        at(database, database.consistency === 'strong' ? 'consistency' : 'read_from'),
+        `${database.name} promises ${database.consistency === 'strong' ? 'strong consistency' : 'that no read is stale'} and reads from ${database.replication} replicas, which show a commit ${formatQuantity(mean(distributionOf(database.lag)), 'duration')} later on average`,
+        ...(hasPeers(database) ? [] : [setProperty(database.component, 'read_from', 'primary')]),
+        setProperty(database.component, 'replication', 'sync'),
+        ...(promise ? [see(promise.source, 'the expectation')] : []),
+      );
+    },
+  ),
+  rule(
+    'sql/reads-from-nothing',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'Reads go to replicas that do not exist',
+      doc: 'Without replicas, the primary serves all reads, whatever `read_from` says.',
+      sources: [{ text: 'Definition of `read_from` of `sql_database`', url: 'kinds/data.md#sql_database' }],
+      fixable: true,
+      safe: false,
+    },
+    (database, found) => {
+      if (database.read_from === 'primary' || replicasOf(database) > 0) return;
+      found(
+        at(database, 'read_from'),
+        `${database.name} reads from ${database.read_from} and has no replicas: the primary serves all reads`,
+        setProperty(database.component, 'replicas', '1'),
+        setProperty(database.component, 'read_from', 'primary'),
+      );
+    },
+  ),
+  rule(
+    'sql/conflicts',
+    {
+      on: ON,
+      severity: 'warning',
+      solved: true,
+      title: 'Writes to several leaders conflict',
+      doc: 'With several leaders, two of them can change the same record before either has received the other’s change. Asynchronous replication then silently discards the earlier change; synchronous replication rejects the later transaction. Conflicts grow with the traffic and with the replication delay. Send all writes to one leader, or give each leader its own records.',
+      sources: [
+        {
+          text: 'Gray, Helland, O’Neil & Shasha, “The Dangers of Replication and a Solution”, ACM SIGMOD 1996',
+          url: 'https://doi.org/10.1145/233269.233330',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (database, found, { results }) => {
+      const share = results?.components[database.id]?.metrics.conflicts?.value ?? 0;
+      if (!hasPeers(database) || share < CONFLICTS) return;
+      found(
+        at(database, 'write_to'),
+        `${formatQuantity(share, 'percent')} of the writes to ${database.name} conflict with a change on another of its ${replicasOf(database) + 1} leaders: one of the two changes is undone`,
+        setProperty(database.component, 'write_to', 'primary'),
+      );
+    },
+  ),
+  rule(
+    'sql/public',
+    {
+      on: ON,
+      severity: 'error',
+      title: 'The database is reachable from the internet',
+      standard: 'CIS AWS Foundations Benchmark 3.0 2.3.3 (RDS: no public access); OWASP Top 10:2025 A02 (Security Misconfiguration)',
+      doc: 'A guessed or stolen password is enough to log in. Let applications reach the database inside the network, and people through a bastion host or a tunnel.',
+      fixable: true,
+    },
+    (database, found) => {
+      if (!database.public) return;
+      found(at(database, 'public'), `${database.name} is reachable from the internet`, setProperty(database.component, 'public', 'off'));
+    },
+  ),
+  rule(
+    'sql/no-acid',
+    {
+      on: ON,
+      severity: 'error',
+      title: 'Payments are stored without transactions',
+      doc: 'Without atomic transactions, a payment can be taken from one account and never reach the other.',
+      sources: [
+        { text: 'PostgreSQL documentation, “Transactions”', url: 'https://www.postgresql.org/docs/current/tutorial-transactions.html' },
+        {
+          text: 'Härder & Reuter, “Principles of Transaction-Oriented Database Recovery”, ACM Computing Surveys 15(4), 1983',
+          url: 'https://doi.org/10.1145/289.291',
+        },
+      ],
+      fixable: true,
+    },
+    (database, found, { architecture }) => {
+      const dataset = viewAt(architecture, database.holds, 'dataset');
+      if (database.acid || dataset?.classification !== 'payment') return;
+      found(
+        at(database, 'acid'),
+        `${database.name} stores payments (${dataset.name}) without transactions`,
+        setProperty(database.component, 'acid', 'on'),
+      );
+    },
+  ),
+  rule(
+    'sql/storage',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The database runs out of storage',
+      doc: 'A full disk stops a database. The rule compares the size and the growth of the dataset with the storage of all shards.',
+      sources: [{ text: 'PostgreSQL documentation, “Disk Full Failure”', url: 'https://www.postgresql.org/docs/current/disk-full.html' }],
+      fixable: true,
+      safe: false,
+    },
+    (database, found, { architecture }) => {
+      const dataset = viewAt(architecture, database.holds, 'dataset');
+      if (!dataset) return;
+      const room = database.storage * sharesOf(database).length;
+      const size = dataset.size ?? (dataset.objects ?? 0) * (dataset.record_size ?? dataset.object_size ?? 0);
+      const left = room - size;
+      const days = dataset.growth === undefined || dataset.growth <= 0 ? Infinity : left / dataset.growth;
+      if (left >= 0 && days >= SOON) return;
+      const yearly = size + Math.max(0, dataset.growth ?? 0) * 4 * SOON;
+      const wanted = Math.ceil(yearly / sharesOf(database).length / (100 * GIB)) * 100;
+      found(
+        at(database, 'storage'),
+        left < 0
+          ? `${database.name} has room for ${formatQuantity(room, 'size')}, and ${dataset.name} is ${formatQuantity(size, 'size')}`
+          : `${database.name} is full in ${formatQuantity(days, 'duration')}: ${dataset.name} grows by ${formatQuantity((dataset.growth ?? 0) * DAY, 'size')} a day, and ${formatQuantity(left, 'size')} are free`,
+        ...(wanted <= MAX_STORAGE ? [setProperty(database.component, 'storage', `${wanted}GiB`)] : []),
+      );
+    },
+  ),
+  rule(
+    'sql/hot-shard',
+    {
+      on: ON,
+      severity: 'warning',
+      solved: true,
+      title: 'One shard carries too much of the load',
+      doc: 'Sharding helps only as far as the load spreads over the shards. The hottest shard is full first, and more shards do not relieve it. Choose another shard key.',
+      sources: [
+        { text: 'Kleppmann, “Designing Data-Intensive Applications”, O’Reilly 2017, chapter 6: skewed workloads and relieving hot spots' },
+      ],
+    },
+    (database, found, context) => {
+      const shares = sharesOf(database);
+      if (shares.length < 2 || database.key_skew <= 1) return;
+      const hot = busy(database, 0, context.compiled, context.offered().stations);
+      const mean =
+        shares.reduce((sum, _, shard) => sum + busy(database, shard, context.compiled, context.offered().stations), 0) / shares.length;
+      if (hot < 0.7 || hot < 1.5 * mean) return;
+      found(
+        at(database, 'key_skew'),
+        `the hottest of the ${shares.length} shards of ${database.name} is ${formatQuantity(hot, 'percent')} busy, and the mean is ${formatQuantity(mean, 'percent')}`,
+      );
+    },
+  ),
+];
+
+function busy(
+  database: View<'sql_database'>,
+  shard: number,
+  compiled: CompiledDesign,
+  demands: readonly { readonly work: number }[],
+): number {
+  const station = compiled.builder.lookup(database.id, `primary:${shard}`);
+  return station === null ? 0 : (demands[station]?.work ?? 0) / compiled.builder.stationAt(station).servers;
+}

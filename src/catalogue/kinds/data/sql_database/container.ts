@@ -1,0 +1,10 @@
+import type { SoftwareOf } from '../../../contracts/container.js';
+import { engineOf } from './engines/index.js';
+
+export const sqlContainer: SoftwareOf<'sql_database'> = (view, key) => {
+  const notes = [
+    ...(view.replicas > 0 || view.shards > 1 ? ['It is one server here, without replicas and shards.'] : []),
+    ...(view.follows === undefined ? [] : [`It is an independent database here, and does not replicate \`${view.follows}\`.`]),
+  ];
+  return { ...engineOf(view).container(view, key), notes };
+};

@@ -1,0 +1,43 @@
+import type { DatabasePlan, Parameter } from '../../../aws-resources/plan.js';
+import type { Engine, EngineOnAws } from '../../define-engine.js';
+
+export interface SqlEngine extends Engine<'sql_database'> {
+  /** Seconds after which commits stop waiting for a synchronous replica that does not answer. */
+  readonly patience: number;
+  /** True when the writers that wait for a row race for it after each commit. Otherwise they get it in order of arrival. */
+  readonly racesForLocks: boolean;
+  /** Seconds between two flushes of the log with `acid: off`, and the longest time span of the commits that a crash loses. */
+  readonly unflushed: { readonly interval: number; readonly most: number };
+  /** The default of `lock_timeout`, in seconds. Absent without a limit. */
+  readonly lockTimeout?: number;
+  readonly aws: RdsEngine;
+}
+
+/** An engine of RDS (docs.aws.amazon.com/AmazonRDS/latest/UserGuide/Welcome.html, and the chapters on each engine). */
+export interface RdsEngine extends EngineOnAws {
+  /** The type under which the manifest of an export stores its settings. */
+  readonly store: 'postgres' | 'mysql' | 'sqlserver';
+  readonly engine: DatabasePlan['engine'];
+  /** The edition that read replicas need, if `engine` has none. */
+  readonly enterprise?: DatabasePlan['engine'];
+  readonly port: number;
+  /** The default version. */
+  readonly version: string;
+  /** The parts of a version: the least number that RDS accepts, and the number that counts for a downgrade. */
+  readonly versionParts: { readonly least: number; readonly compared: number };
+  /** The parameter group family of a version. */
+  readonly family: (version: readonly string[], edition: string) => string;
+  readonly logs: readonly string[];
+  readonly instanceClass: string;
+  /** Instance classes without Performance Insights (docs.aws.amazon.com/AmazonRDS/latest/UserGuide/USER_PerfInsights.Overview.Engines.html). */
+  readonly withoutInsights?: RegExp;
+  /** Largest gp3 volume, in GiB (docs.aws.amazon.com/AmazonRDS/latest/UserGuide/CHAP_Storage.html). */
+  readonly maxStorage: number;
+  /** True when RDS creates a database in a new instance. */
+  readonly hasInitialDatabase: boolean;
+  readonly hasIamAuthentication: boolean;
+  /** Parameters of every instance: encrypted connections only, and slow query logs. */
+  readonly parameters: readonly Parameter[];
+  /** The parameter of the connection limit. */
+  readonly connections: Omit<Parameter, 'value'>;
+}

@@ -1,0 +1,75 @@
+import { password } from '../../../../contracts/container.js';
+import type { SqlEngine } from '../engine.js';
+
+export const mysql: SqlEngine = {
+  // The default of `rpl_semi_sync_source_timeout`.
+  patience: 10,
+  racesForLocks: false,
+  lockTimeout: 50,
+  // `innodb_flush_log_at_trx_commit = 0` flushes once per second.
+  unflushed: { interval: 1, most: 1 },
+  limits: { connections: 151, record: 64 * 2 ** 20, recordSetting: 'max_allowed_packet' },
+  container: (_, key) => ({
+    image: 'mysql:8.4',
+    environment: {
+      MYSQL_DATABASE: 'app',
+      MYSQL_USER: 'app',
+      MYSQL_PASSWORD: password(key),
+      MYSQL_RANDOM_ROOT_PASSWORD: 'yes',
+    },
+    account: { user: 'app', database: 'app' },
+    ready: ['mysqladmin', 'ping', '-h', '127.0.0.1'],
+    port: 3306,
+    data: '/var/lib/mysql',
+  }),
+  aws: {
+    store: 'mysql',
+    engine: 'mysql',
+    port: 3306,
+    version: '8.4.7',
+    versionParts: { least: 2, compared: 4 },
+    family: (version) => `mysql${version.slice(0, 2).join('.')}`,
+    logs: ['error', 'slowquery'],
+    instanceClass: 'db.m7g.large',
+    withoutInsights: /^db\.t\d[a-z]?\.(?:micro|small)$/,
+    maxStorage: 65_536,
+    hasInitialDatabase: true,
+    hasIamAuthentication: true,
+    parameters: [
+      { name: 'require_secure_transport', value: 'ON', apply: 'immediate' },
+      // Without these, the log of slow queries in CloudWatch stays empty (docs.aws.amazon.com/AmazonRDS/latest/UserGuide/USER_LogAccess.MySQL.LogFileSize.html).
+      { name: 'log_output', value: 'FILE', apply: 'immediate' },
+      { name: 'slow_query_log', value: '1', apply: 'immediate' },
+    ],
+    connections: { name: 'max_connections', apply: 'immediate' },
+  },
+  coverage: {
+    modelled: [
+      [
+        'A server accepts 151 connections. `check` compares the pools of the callers with it when `connections`, `pooler` and `instance` are not written. Only a written limit rejects requests, so expectations on errors are not known with larger pools.',
+        { text: 'MySQL manual, `max_connections`', url: 'https://dev.mysql.com/doc/refman/8.4/en/server-system-variables.html' },
+      ],
+      [
+        'A row has 64 MiB at most (`max_record_size`).',
+        { text: 'MySQL manual, `max_allowed_packet`', url: 'https://dev.mysql.com/doc/refman/8.4/en/server-system-variables.html' },
+      ],
+      [
+        'A write is rejected after 50 s without its row lock (`lock_timeout`).',
+        { text: 'MySQL manual, `innodb_lock_wait_timeout`', url: 'https://dev.mysql.com/doc/refman/8.4/en/innodb-parameters.html' },
+      ],
+      ['Commits go on without a lost synchronous replica after 10 s.', { text: 'MySQL manual, `rpl_semi_sync_source_timeout`' }],
+      [
+        'With `acid: off`, commits are flushed once per second.',
+        { text: 'MySQL manual, `innodb_flush_log_at_trx_commit`', url: 'https://dev.mysql.com/doc/refman/8.4/en/innodb-parameters.html' },
+      ],
+    ],
+    notModelled: [
+      'Idle connections with shards, with reads from replicas, or against callers without a `connection_pool`. When the pools can take all `connections`, expectations on errors are then not known.',
+      'Pools that open connections in advance.',
+      'The defaults of managed services.',
+      'The default isolation level, which is repeatable read. Its writes wait for locks and are not rolled back, as with `read_committed`.',
+      'The number of replication workers. A replica applies as many writes at once as its `concurrency`.',
+      'Gap locks, deadlocks, and lock scheduling by weight. Writes get a row in order of arrival.',
+    ],
+  },
+};

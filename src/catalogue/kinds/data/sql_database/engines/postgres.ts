@@ -1,0 +1,87 @@
+import { password } from '../../../../contracts/container.js';
+import type { SqlEngine } from '../engine.js';
+
+export const postgres: SqlEngine = {
+  // It waits until the replica is back (manual, "Planning for High Availability").
+  patience: Infinity,
+  // Writers queue for one version of a row. After an update they follow it to the next version and wait for its transaction, which wakes all
+  // of them at once (source code: `heapam_tuple_lock`, and src/backend/access/heap/README.tuplock).
+  racesForLocks: true,
+  // `wal_writer_delay`, and three times that (manual, "Asynchronous Commit").
+  unflushed: { interval: 0.2, most: 0.6 },
+  limits: { connections: 100 },
+  container: (_, key) => ({
+    image: 'postgres:17-alpine',
+    environment: {
+      POSTGRES_DB: 'app',
+      POSTGRES_USER: 'app',
+      POSTGRES_PASSWORD: password(key),
+      // PostgreSQL requires a data folder that its own user owns. The root of a volume belongs to root.
+      PGDATA: '/var/lib/postgresql/data/pgdata',
+    },
+    account: { user: 'app', database: 'app' },
+    ready: ['pg_isready', '-U', 'app'],
+    port: 5432,
+    metrics: {
+      image: 'quay.io/prometheuscommunity/postgres-exporter:v0.20.1',
+      port: 9187,
+      settings: (host) => ({
+        environment: { DATA_SOURCE_URI: `${host}:5432/app?sslmode=disable`, DATA_SOURCE_USER: 'app', DATA_SOURCE_PASS: password(key) },
+      }),
+    },
+    data: '/var/lib/postgresql/data',
+  }),
+  kubernetes: 'CloudNativePG',
+  aws: {
+    store: 'postgres',
+    engine: 'postgres',
+    port: 5432,
+    version: '17.7',
+    // Only the major version is exported.
+    versionParts: { least: 1, compared: 1 },
+    family: ([major = '']) => `postgres${major}`,
+    logs: ['postgresql', 'upgrade'],
+    instanceClass: 'db.m7g.large',
+    maxStorage: 65_536,
+    hasInitialDatabase: true,
+    hasIamAuthentication: true,
+    parameters: [{ name: 'rds.force_ssl', value: '1', apply: 'immediate' }],
+    connections: { name: 'max_connections', apply: 'pending-reboot' },
+  },
+  coverage: {
+    modelled: [
+      [
+        'A server accepts 100 connections. `check` compares the pools of the callers with it when `connections`, `pooler` and `instance` are not written. Only a written limit rejects requests, so expectations on errors are not known with larger pools.',
+        { text: 'PostgreSQL manual, `max_connections`', url: 'https://www.postgresql.org/docs/current/runtime-config-connection.html' },
+      ],
+      [
+        'A write waits for a row lock without a limit (`lock_timeout`).',
+        { text: 'PostgreSQL manual, `lock_timeout`', url: 'https://www.postgresql.org/docs/current/runtime-config-client.html' },
+      ],
+      [
+        'Writes that wait for a row race for it after each commit, so later ones can overtake.',
+        {
+          text: 'PostgreSQL source code, `heapam_tuple_lock` and `README.tuplock`',
+          url: 'https://github.com/postgres/postgres/blob/master/src/backend/access/heap/README.tuplock',
+        },
+      ],
+      [
+        'A commit waits for a lost synchronous replica until it is back.',
+        { text: 'PostgreSQL manual, “Planning for High Availability”', url: 'https://www.postgresql.org/docs/current/warm-standby.html' },
+      ],
+      [
+        'With `acid: off` (`synchronous_commit = off`), commits are flushed every 0.2 s, and a crash loses those of 0.6 s at most.',
+        { text: 'PostgreSQL manual, “Asynchronous Commit”', url: 'https://www.postgresql.org/docs/current/wal-async-commit.html' },
+      ],
+    ],
+    notModelled: [
+      'Idle connections with shards, with reads from replicas, or against callers without a `connection_pool`. When the pools can take all `connections`, expectations on errors are then not known.',
+      'Pools that open connections in advance.',
+      'Reserved connections, and the higher defaults of managed services. Write the usable number as `connections`.',
+      'Replay in a single process. A replica applies as many writes at once as its `concurrency`.',
+      'Deadlocks, vacuum, checkpoints and conflicts with recovery.',
+      '`statement_timeout` and the `query_wait_timeout` of PgBouncer. Write `timeout` on the call.',
+      'The limit of 1 GB for a field.',
+    ],
+  },
+};

@@ -1,0 +1,100 @@
+import type { Architecture, FlowStep } from '../../../../model/index.js';
+import { keyGroups, mean, type Demand, type Estimate, type Step } from '../../../../queueing/network/index.js';
+import type { Measured, NetworkBuilder, View } from '../../../contracts/behaviour.js';
+import { known, rough, unknown } from '../../../contracts/metrics/estimate.js';
+import { recordsOf } from '../../../contracts/metrics/records.js';
+import type { Leader } from '../../../contracts/primitives/leader-replication.js';
+import { primaryRole } from '../../../contracts/primitives/leader-roles.js';
+import { choose, NOTHING, sequence } from '../../../contracts/primitives/steps.js';
+import { serviceTime } from '../../../contracts/primitives/service-time.js';
+import { selector } from '../../../contracts/selector.js';
+
+type Database = View<'sql_database'>;
+
+/** Highest probability of an abort in the model. Above it, a transaction is repeated many times. */
+const MAX_ABORTS = 0.5;
+
+/**
+ * Probability that a write is rolled back because another transaction has touched its record meanwhile. With `repeatable_read` that is
+ * another write, with `serializable` also a read (PostgreSQL documentation, “Transaction Isolation”). With Poisson arrivals the probability
+ * is 1 − e^(−λ T Σ p²), for λ other transactions per second, the duration T of a write, and the popularity p of each record. Null when the
+ * number of records is unknown.
+ */
+function abortRatio(view: Database, architecture: Architecture, demand: Demand): number | null {
+  if (view.isolation === 'read_committed') return 0;
+  const records = recordsOf(architecture, view.holds);
+  if (!records && view.hot_rows === undefined) return null;
+  const same =
+    view.hot_rows !== undefined
+      ? 1 / Math.max(1, view.hot_rows)
+      : keyGroups(records?.popularity ?? { type: 'uniform' }, Math.max(1, Math.ceil((records?.count ?? 1) / view.shards))).reduce(
+          (sum, { count, probability }) => sum + count * probability ** 2,
+          0,
+        );
+  const others = demand.rate * (view.isolation === 'serializable' ? 1 : writeRatio(view.id, architecture));
+  return Math.min(MAX_ABORTS, -Math.expm1(-others * mean(serviceTime(view, 'write')) * same));
+}
+
+/** A write with the work of the attempts that are rolled back before it. */
+export function withAborts(view: Database, leader: Leader, work: Step, net: NetworkBuilder): Step {
+  if (view.isolation === 'read_committed') return work;
+  const primary = net.lookup(view.id, primaryRole(0));
+  const demand = primary === null ? null : net.demand(primary);
+  const aborted = demand && abortRatio(view, net.architecture, demand);
+  if (!aborted) return work;
+  net.note(`${view.id}: the share of aborted transactions is calculated for a constant load, also while a scenario changes the load`);
+  const attempt = choose(
+    leader.shards.map((weight, shard) => {
+      const station = net.lookup(view.id, primaryRole(shard));
+      return { weight, step: station === null ? NOTHING : { do: 'serve', station, time: leader.time('write'), router: null } };
+    }),
+  );
+  return choose([
+    { weight: aborted, step: sequence(attempt, work) },
+    { weight: 1 - aborted, step: work },
+  ]);
+}
+
+/** The share of the writes that are rolled back. */
+export function abortsOf(view: Database, measured: Measured): Estimate {
+  if (view.isolation === 'read_committed') return known(0, '`read_committed` transactions wait for each other');
+  const demand = measured.demands[measured.index(primaryRole(0)) ?? -1];
+  const aborted = demand ? abortRatio(view, measured.architecture, demand) : 0;
+  if (aborted === null) return unknown('no dataset with a number of records, and no `hot_rows`');
+  return rough(known(aborted, 'other transactions on the same record during a write'));
+}
+
+/** The writes among the calls of a database, as they are in the flows. */
+function writeRatio(id: string, architecture: Architecture): number {
+  const { writes = 0, all = 1 } = callsByDatabase(architecture).get(id) ?? {};
+  return writes / all;
+}
+
+const callsByDatabase = selector(({ flows }) => {
+  const found = new Map<string, { writes: number; all: number }>();
+  const walk = (steps: readonly FlowStep[], times: number): void => {
+    for (const step of steps) {
+      switch (step.step) {
+        case 'call': {
+          const calls = found.get(step.to) ?? { writes: 0, all: 0 };
+          found.set(step.to, { writes: calls.writes + (step.operation === 'write' ? times : 0), all: calls.all + times });
+          for (const inner of [step.then, step.onMiss ?? []]) walk(inner, times);
+          break;
+        }
+        case 'parallel':
+          walk(step.branches, times);
+          break;
+        case 'chance':
+          walk(step.steps, times * step.probability);
+          break;
+        case 'transaction':
+          walk(step.steps, times);
+          break;
+        case 'repeat':
+          walk(step.steps, times * step.times);
+      }
+    }
+  };
+  for (const { steps, share } of flows) walk(steps, share ?? 1);
+  return found;
+});

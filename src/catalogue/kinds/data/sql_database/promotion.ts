@@ -1,0 +1,109 @@
+import { formatQuantity, type Architecture } from '../../../../model/index.js';
+import type { Disruption, Step } from '../../../../queueing/network/index.js';
+import type { NetworkBuilder, View, Visit } from '../../../contracts/behaviour.js';
+import { isPlannedStandby, primaryOf } from '../../../contracts/followers.js';
+import type { TimedHappening } from '../../../contracts/metrics/story.js';
+import { COPY } from '../../../contracts/primitives/leader-replication.js';
+
+type Database = View<'sql_database'>;
+
+/** The choice between a follower that rejects writes and one that has been promoted. */
+const PROMOTED = 'promoted';
+const REJECTS: Step = { do: 'refuse', probability: 1 };
+
+/**
+ * Seconds after the loss of its primary until a follower accepts writes. Null when it never does. The manual steps of a recovery plan are not
+ * simulated: its `rto` adds them.
+ */
+export function promotionDelay(follower: Database, leader: Database, architecture: Architecture): number | null {
+  if (follower.promote === 'automatic') return leader.failover.detect + leader.failover.promote;
+  return isPlannedStandby(follower, leader, architecture) ? 0 : null;
+}
+
+/** The steps of a request. A follower rejects writes until it is promoted. */
+export function untilPromoted(view: Database, { call }: Visit, net: NetworkBuilder, work: Step): Step {
+  const leader = call.operation === 'write' ? primaryOf(view, net.architecture) : null;
+  if (!leader) return work;
+  if (promotionDelay(view, leader, net.architecture) === null) return REJECTS;
+  return {
+    do: 'choose',
+    split: net.split(view.id, PROMOTED),
+    choices: [
+      { probability: 1, step: REJECTS },
+      { probability: 0, step: work },
+    ],
+  };
+}
+
+interface Promotion {
+  readonly leader: Database;
+  readonly split: number;
+  readonly lost: Period;
+  readonly at: number;
+}
+
+/** The promotion of a follower after its primary was lost with all its machines, or was cut off. Null without one. */
+function promotionOf(view: Database, disruptions: readonly Disruption[], net: NetworkBuilder): Promotion | null {
+  const leader = primaryOf(view, net.architecture);
+  const split = net.lookup(view.id, PROMOTED);
+  const delay = leader && promotionDelay(view, leader, net.architecture);
+  if (!leader || split === null || delay === null) return null;
+  const [lost] = unreachable(view, leader, disruptions, net)
+    .filter(({ at, end }) => end > at + delay)
+    .sort((a, b) => a.at - b.at);
+  return lost ? { leader, split, lost, at: lost.at + delay } : null;
+}
+
+export function promotionEvents(view: Database, disruptions: readonly Disruption[], net: NetworkBuilder): readonly TimedHappening[] {
+  const found = promotionOf(view, disruptions, net);
+  return found ? [{ type: 'promoted', component: view.id, target: found.leader.id, at: found.at }] : [];
+}
+
+/** The effect of a promotion. It lasts until the end. */
+export function promotion(view: Database, disruptions: readonly Disruption[], net: NetworkBuilder): readonly Disruption[] {
+  const found = promotionOf(view, disruptions, net);
+  if (!found) return [];
+  const { leader, split, lost, at } = found;
+  if (lost.end < Infinity)
+    net.note(
+      `${view.id} is promoted at ${formatQuantity(at, 'duration')}. Nothing fences ${leader.id}: ${lost.isCut ? 'both accept writes from then on' : `both accept writes from ${formatQuantity(lost.end, 'duration')} on`}, and their changes must be merged by hand`,
+    );
+  return [{ at, duration: null, effects: [{ effect: 'shift', split, from: [0, 1], to: [0, 1] }] }];
+}
+
+interface Period {
+  readonly at: number;
+  readonly end: number;
+  readonly isCut: boolean;
+}
+
+/** The periods in which a follower does not reach its primary. A plan reacts to the loss of a region, and not to a partition. */
+function unreachable(view: Database, leader: Database, disruptions: readonly Disruption[], net: NetworkBuilder): Period[] {
+  const set = view.promote === 'automatic' ? net.lookup(view.id, COPY) : null;
+  const cuts = disruptions.flatMap(({ at, duration, effects }): Period[] =>
+    effects.some((effect) => effect.effect === 'pause_replication' && effect.isCut && effect.set === set)
+      ? [{ at, end: at + (duration ?? Infinity), isCut: true }]
+      : [],
+  );
+  const stations = net.stations(leader.id);
+  const isLost = (time: number): boolean => stations.every((station) => isDown(station, time, disruptions, net));
+  const times = [...new Set(disruptions.flatMap(({ at, duration }) => [at, at + (duration ?? Infinity)]))].sort((a, b) => a - b);
+  const losses = times.flatMap((at, index): Period[] => {
+    if (at === Infinity || !isLost(at) || (index > 0 && isLost(times[index - 1] ?? 0))) return [];
+    return [{ at, end: times.find((time) => time > at && (time === Infinity || !isLost(time))) ?? Infinity, isCut: false }];
+  });
+  return [...cuts, ...losses];
+}
+
+/** True when all machines of a station are down at a time. */
+function isDown(station: number, time: number, disruptions: readonly Disruption[], net: NetworkBuilder): boolean {
+  const down = new Set<number>();
+  const { replicas } = net.stationAt(station);
+  for (const { at, duration, effects } of disruptions) {
+    if (time < at || time >= at + (duration ?? Infinity)) continue;
+    for (const effect of effects)
+      if (effect.effect === 'down' && effect.station === station)
+        for (const replica of effect.replicas ?? Array.from({ length: replicas }, (_, machine) => machine)) down.add(replica);
+  }
+  return down.size >= replicas;
+}

@@ -1,0 +1,30 @@
+import type { Leader } from '../../../contracts/primitives/leader-replication.js';
+import { distributionOf } from '../../../contracts/primitives/service-time.js';
+import { leaderProtocol, ledProtocol, type Replication } from '../../../contracts/replication.js';
+import type { Leaderless } from '../../../contracts/replication-protocol.js';
+import { hasPeers, sqlLeader } from './behaviour.js';
+
+/**
+ * A system beside the replicas promotes one of them: the store of Patroni, or the control plane of the provider. It cannot stop a primary that it does
+ * not reach, so the model assumes that an unreachable primary is not fenced.
+ */
+export const sqlReplication: Replication<'sql_database'> = {
+  protocol: (view) => {
+    // A read replica in another region is never promoted. It keeps answering with the data that it has.
+    if (view.follows !== undefined) {
+      const acknowledgements = view.replication === 'async' ? 0 : 1;
+      return ledProtocol(2, { acknowledgements, reads: 'followers', election: 'none', failover: 0, lag: distributionOf(view.lag) });
+    }
+    return hasPeers(view) ? peers(sqlLeader(view)) : leaderProtocol(sqlLeader(view));
+  },
+  leader: sqlLeader,
+};
+
+/** Several primaries. With synchronous replication, only a majority keeps serving (Galera's primary component). With asynchronous replication, each one accepts writes, and they merge later. */
+function peers({ followers, acknowledgements }: Leader): Leaderless {
+  const members = followers + 1;
+  const majority = Math.floor(members / 2) + 1;
+  return acknowledgements >= followers
+    ? { style: 'leaderless', members, read: majority, write: majority }
+    : { style: 'leaderless', members, read: 1, write: 1 + acknowledgements };
+}

@@ -1,0 +1,56 @@
+import type { Behaviour, View } from '../../../contracts/behaviour.js';
+import { derive, known } from '../../../contracts/metrics/estimate.js';
+import { concurrencyOf } from '../../../contracts/primitives/machine-cores.js';
+import { addStation, serve, stationFault } from '../../../contracts/primitives/server.js';
+import { withExtraTime } from '../../../contracts/primitives/service-time.js';
+import { measuredAs, sequence } from '../../../contracts/primitives/steps.js';
+import { waitingPlaces } from '../../../contracts/primitives/leader-replication.js';
+import { engineOf } from './engines/index.js';
+
+const DAY = 86_400;
+
+/** The part of its calls that writes points. */
+const WRITING = 'writing';
+
+export const timeSeriesDatabase: Behaviour<'time_series_database'> = {
+  build: (view, net) => {
+    const servers = Math.min(concurrencyOf(view, 4), view.connections ?? Infinity);
+    const held = view.connections ?? (view.queue === undefined ? engineOf(view).requests : undefined);
+    // A series is on one node, so a request cannot move to another one.
+    addStation(view, net, { servers, capacity: waitingPlaces(view.queue, held, servers), queueing: 'per_replica' });
+  },
+
+  visit: (view, visit, net) => {
+    const work = serve(view, visit, net);
+    if (visit.call.operation !== 'write') return visit.answered(sequence(work, visit.then()));
+    const points = { type: 'constant', value: Math.max(1, view.batch) * Math.max(0, view.point_time) } as const;
+    return visit.answered(sequence(measuredAs(net.owner(view.id, WRITING), withExtraTime(work, points)), visit.then()));
+  },
+
+  fault: (view, event, net) => stationFault(view.id, event, net),
+
+  measure: (view, measured) => {
+    const writes = measured.calls(WRITING)?.throughput ?? known(0, 'no flow writes to it');
+    const points = derive('writes × points in one write', [writes], (rate) => rate * Math.max(1, view.batch));
+    return {
+      points,
+      memory_used: known(memoryNeeded(view), 'series of a node × memory of one series'),
+      storage_used: derive('points × size × retention / nodes', [points], (rate) => storageNeeded(view, rate)),
+      bytes_per_day: derive('points × size × a day', [points], (rate) => rate * view.point_size * DAY),
+    };
+  },
+};
+
+function nodesOf(view: View<'time_series_database'>): number {
+  return Math.max(1, Math.round(view.replicas));
+}
+
+/** Bytes of memory that the series of one node need. */
+export function memoryNeeded(view: View<'time_series_database'>): number {
+  return (view.cardinality / nodesOf(view)) * view.series_memory;
+}
+
+/** Bytes on the disk of one node after the full retention time. `points` is the number of points per second. */
+export function storageNeeded(view: View<'time_series_database'>, points: number): number {
+  return (points * view.point_size * view.retention) / nodesOf(view);
+}

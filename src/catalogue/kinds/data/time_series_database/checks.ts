@@ -1,0 +1,64 @@
+import { formatQuantity } from '../../../../model/index.js';
+import { at, rule, setProperty, type Rule } from '../../../contracts/rule.js';
+import { memoryNeeded, storageNeeded } from './behaviour.js';
+
+const ON = 'time_series_database';
+const GIB = 2 ** 30;
+const DAY = 86_400;
+
+/** Share of the memory and of the disk that the fixes leave free. */
+const FREE = 0.2;
+
+const SIZING = {
+  text: 'InfluxDB documentation, “Hardware sizing guidelines”',
+  url: 'https://docs.influxdata.com/influxdb/v1/guides/hardware_sizing/',
+};
+
+export const timeSeriesDatabaseRules: readonly Rule[] = [
+  rule(
+    'timeseries/cardinality',
+    {
+      on: ON,
+      severity: 'error',
+      title: 'The time-series database has too little memory for its series',
+      doc: 'The index of the series is in memory, so the memory limits the cardinality. A tag with many values, such as a user or request ID, multiplies the number of series. Store such values as fields, or add memory.',
+      sources: [SIZING],
+      fixable: true,
+      safe: false,
+    },
+    (database, found) => {
+      const needed = memoryNeeded(database);
+      if (needed <= database.memory) return;
+      found(
+        at(database, 'cardinality'),
+        `the ${formatQuantity(database.cardinality, 'number')} series of ${database.name} need ${formatQuantity(needed, 'size')} of memory on each node, and a node has ${formatQuantity(database.memory, 'size')}`,
+        setProperty(database.component, 'memory', `${Math.ceil(needed / (1 - FREE) / GIB)}GiB`),
+      );
+    },
+  ),
+  rule(
+    'timeseries/retention',
+    {
+      on: ON,
+      severity: 'warning',
+      solved: true,
+      title: 'The disk is full before the retention time ends',
+      doc: 'Storage grows with the number of points per second until the retention time has passed. The rule compares the size at that time with the storage of each node. Shorten the retention time, write fewer points, or add storage.',
+      sources: [SIZING],
+      fixable: true,
+      safe: false,
+    },
+    (database, found, { results }) => {
+      const points = results?.components[database.id]?.metrics.points?.value ?? 0;
+      const needed = storageNeeded(database, points);
+      if (needed <= database.storage) return;
+      const days = Math.floor((database.retention * database.storage * (1 - FREE)) / needed / DAY);
+      found(
+        at(database, 'retention'),
+        `${database.name} stores ${formatQuantity(needed, 'size')} on each node after ${formatQuantity(database.retention, 'duration')} of ${formatQuantity(points, 'rate')} points, and a node has ${formatQuantity(database.storage, 'size')}`,
+        setProperty(database.component, 'storage', `${Math.ceil(needed / (1 - FREE) / GIB)}GiB`),
+        ...(days >= 1 ? [setProperty(database.component, 'retention', `${days}d`)] : []),
+      );
+    },
+  ),
+];

@@ -1,0 +1,138 @@
+import { mean, type Disruption, type Effect, type Estimate, type Step } from '../../../../queueing/network/index.js';
+import type { Behaviour, NetworkBuilder, View, Visit } from '../../../contracts/behaviour.js';
+import { known } from '../../../contracts/metrics/estimate.js';
+import { storageUse } from '../../../contracts/metrics/storage-use.js';
+import { ownerRole } from '../../../contracts/primitives/network-builder.js';
+import { concurrencyOf } from '../../../contracts/primitives/machine-cores.js';
+import { needsReplicas } from '../../../contracts/primitives/random-quorum.js';
+import { addStation, MAIN, stationFault } from '../../../contracts/primitives/server.js';
+import { measuredAs, sequence } from '../../../contracts/primitives/steps.js';
+import { distributionOf, serviceTime } from '../../../contracts/primitives/service-time.js';
+import { periodsWithoutNodes, shareWithout } from './missing-replicas.js';
+import { choose, quorumMetrics, WRITING, type Quorum } from './quorum.js';
+import { operationOf } from '../../../contracts/capacity-units.js';
+import { engineOf } from './engines/index.js';
+import { readsOne, unitsOf } from './request-units.js';
+
+type Ring = View<'wide_column_database'>;
+
+/** Servers in each zone of a service without nodes: so many that its quota is reached first. */
+const SERVICE_SERVERS = 1000;
+
+/**
+ * A request goes to random nodes of the ring, which represent the replicas of its row. A write goes to all N replicas and waits for W of them. A read goes
+ * to R replicas and waits for all of them.
+ */
+export const wideColumnDatabase: Behaviour<'wide_column_database'> = {
+  build: (view, net) => {
+    const { units } = engineOf(view);
+    if (!units) {
+      addStation(view, net, { servers: concurrencyOf(view, 8), queueing: 'per_replica' });
+      return;
+    }
+    const { copies } = quorumOf(view);
+    addStation(view, net, {
+      servers: SERVICE_SERVERS,
+      replicas: copies,
+      zones: net.zones(view.component, copies),
+      queueing: 'per_replica',
+    });
+    for (const operation of ['read', 'write'] as const) {
+      const rate = units.quota / unitsOf(view, operation, units, net.architecture);
+      net.register(view.id, operation, net.limiter({ owner: view.id, rate, burst: rate, clients: 1 }));
+    }
+  },
+
+  visit: (view, visit, net) => {
+    const limiter = net.lookup(view.id, operationOf(visit.call));
+    return visit.answered(sequence(limiter === null ? null : { do: 'limit', limiter }, asked(view, visit, net), visit.then()));
+  },
+
+  fault: (view, event, net) => {
+    // The effect of a fast clock on writes is calculated in `lost_writes`.
+    if (event.fault === 'skew') return event.target.part === null || event.target.part === 'replica' ? [] : null;
+    return stationFault(view.id, event, net);
+  },
+
+  // Requests for rows with too few replicas fail at once (`UnavailableException`). The other nodes serve all other requests.
+  derivedDisruptions: (view, disruptions, net) => {
+    const station = net.lookup(view.id, MAIN);
+    if (station === null) return [];
+    const { replicas, zones } = net.stationAt(station);
+    const { copies, read, write } = quorumOf(view);
+    return periodsWithoutNodes(station, replicas, zones, disruptions).flatMap(({ at, duration, zones: nodes }): Disruption[] => {
+      const [reads, writes] = [shareWithout(read, copies, nodes), shareWithout(write, copies, nodes)];
+      const both = Math.min(reads, writes);
+      const effects = [
+        unavailable(net.lookup(view.id, ownerRole()), both),
+        // The operation that needs more replicas loses more of the requests that are left.
+        unavailable(
+          net.lookup(view.id, ownerRole(writes > reads ? WRITING : READING)),
+          both < 1 ? 1 - (1 - Math.max(reads, writes)) / (1 - both) : 0,
+        ),
+      ].flat();
+      return effects.length > 0 ? [{ at, duration, effects }] : [];
+    });
+  },
+
+  measure: (view, measured) => {
+    const quorum = quorumOf(view);
+    const { copies, read, write } = quorum;
+    const nodes = Math.max(1, Math.round(view.replicas));
+    return {
+      ...quorumMetrics(view, quorum, measured),
+      // For the bill.
+      writes: measured.calls(WRITING)?.throughput ?? known(0, 'no flow writes to it'),
+      t_visibility: read + write > copies ? known(0, 'each read includes a replica with the last write') : visibility(view, quorum),
+      ...storageUse(measured.architecture, view.holds, view.storage, Math.min(1, copies / nodes)),
+    };
+  },
+};
+
+/**
+ * Time after a write from which 99.9% of the reads see it. A read misses the write when its R replicas are all among the N - W that did not acknowledge it,
+ * and none of them has it yet: C(N - W, R) / C(N, R) × P(lag > t)^R (Bailis et al., "Probabilistically Bounded Staleness", VLDB 2012, with independent
+ * lags). The result is the solution for t with an exponential lag of the same mean.
+ */
+function visibility(view: Ring, { copies, read, write }: Quorum): Estimate {
+  const chance = choose(copies - write, read) / choose(copies, read);
+  const lag = mean(distributionOf(view.lag));
+  const time = chance <= 0.001 ? 0 : (lag / read) * Math.log(chance / 0.001);
+  return { value: time, ci: null, accuracy: typeof view.lag === 'number' ? 'close' : 'rough', method: 'partial quorums (Bailis et al.)' };
+}
+
+/** N, R and W. Missing values of R and W follow from `consistency`. */
+export function quorumOf(view: Ring): Quorum {
+  if (engineOf(view).units) return { copies: 3, read: readsOne(view) ? 1 : 2, write: 2 };
+  const copies = Math.max(1, Math.min(Math.round(view.N), Math.round(view.replicas)));
+  const needed = view.consistency === 'one' ? 1 : view.consistency === 'all' ? copies : Math.floor(copies / 2) + 1;
+  const within = (wanted: number | undefined): number => Math.min(copies, Math.max(1, Math.round(wanted ?? needed)));
+  return { copies, read: within(view.R), write: within(view.W) };
+}
+
+/** The calls that read. They are measured separately when they need more replicas than writes. */
+const READING = 'reading';
+
+/** The steps of a request at its replicas. Writes are measured separately. */
+function asked(view: Ring, visit: Visit, net: NetworkBuilder): Step {
+  const work = quorum(view, visit, net);
+  if (visit.call.operation === 'write') return measuredAs(net.owner(view.id, WRITING), work);
+  const { read, write } = quorumOf(view);
+  return read > write ? measuredAs(net.owner(view.id, READING), work) : work;
+}
+
+function unavailable(to: number | null, share: number): Effect[] {
+  return to !== null && share > 0 ? [{ effect: 'errors', from: null, to, share, cause: 'unavailable' }] : [];
+}
+
+function quorum(view: Ring, visit: Visit, net: NetworkBuilder): Step {
+  const station = net.lookup(view.id, MAIN);
+  if (station === null) return sequence();
+  const { copies, read, write } = quorumOf(view);
+  const work: Step = { do: 'serve', station, time: serviceTime(view, visit.call.operation), router: null };
+  const writes = visit.call.operation === 'write';
+  const asked = writes ? copies : read;
+  const need = writes ? write : read;
+  const branches = Array.from({ length: asked }, () => work);
+  return sequence(needsReplicas(station, copies, need, net), asked === 1 ? work : { do: 'fork', branches, need });
+}

@@ -1,0 +1,131 @@
+import type { View } from '../../../contracts/behaviour.js';
+import { expectationsOf, hasAvailabilityObjective } from '../../../contracts/design-index.js';
+import { at, repair, rule, see, setProperty, type Rule } from '../../../contracts/rule.js';
+import type { Change } from '../../../../model/index.js';
+
+const ON = 'wide_column_database';
+
+export const wideColumnDatabaseRules: readonly Rule[] = [
+  rule(
+    'wide/reads-miss-writes',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'Reads can miss the last write',
+      doc: 'With R + W > N, a read and the last write have at least one replica in common. With less, a read may return old data however long ago the write was acknowledged. `consistency: quorum` reads and writes more than half of the replicas.',
+      sources: [
+        {
+          text: 'Apache Cassandra documentation, “Dynamo”: replication, and tunable consistency',
+          url: 'https://cassandra.apache.org/doc/latest/cassandra/architecture/dynamo.html',
+        },
+        { text: 'Gifford, “Weighted Voting for Replicated Data”, SOSP 1979', url: 'https://doi.org/10.1145/800215.806583' },
+      ],
+      fixable: true,
+    },
+    (database, found, { architecture }) => {
+      const [read, write] = copies(database);
+      if (read + write > database.N) return;
+      const promise = expectationsOf(architecture, database.id).find(({ metric }) => metric === 'stale_reads');
+      // `consistency: one` chooses speed on purpose. `R` and `W` that undo a quorum are probably a mistake.
+      if (!promise && database.consistency === 'one') return;
+      found(
+        at(database, database.R === undefined ? 'consistency' : 'R'),
+        `${database.name} reads ${read} and writes ${write} of ${database.N} replicas: ${read} + ${write} is not more than ${database.N}`,
+        quorum(database),
+        ...(promise ? [see(promise.source, 'the expectation')] : []),
+      );
+    },
+  ),
+  rule(
+    'wide/more-copies-than-nodes',
+    {
+      on: ON,
+      severity: 'error',
+      title: 'The replication factor exceeds the number of nodes',
+      doc: 'Each replica needs its own node. With fewer nodes than replicas, requests that need all replicas are rejected.',
+      sources: [
+        {
+          text: 'DataStax, “Data replication”',
+          url: 'https://docs.datastax.com/en/dse/5.1/architecture/database-architecture/replicate-data.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (database, found) => {
+      if (database.N <= database.replicas || database.replicas === 0) return;
+      found(
+        at(database, 'N'),
+        `${database.name} needs a node for each of ${database.N} replicas, and has ${database.replicas} ${database.replicas === 1 ? 'node' : 'nodes'}`,
+        setProperty(database.component, 'replicas', String(database.N)),
+      );
+    },
+  ),
+  rule(
+    'wide/one-copy',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'Each row is stored on only one node',
+      doc: 'With one replica, a node that fails takes its rows with it. With three, a majority still answers while one node is down.',
+      sources: [
+        {
+          text: 'DataStax, “Data replication”',
+          url: 'https://docs.datastax.com/en/dse/5.1/architecture/database-architecture/replicate-data.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (database, found) => {
+      if (database.N !== 1) return;
+      const changes: Change[] = [{ change: 'set', component: database.id, property: 'N', value: '3' }];
+      if (database.replicas < 3) changes.push({ change: 'set', component: database.id, property: 'replicas', value: '3' });
+      found(
+        at(database, 'N'),
+        `${database.name} stores each row on one node: a node that fails takes its rows with it`,
+        repair('Store three replicas', ...changes),
+      );
+    },
+  ),
+  rule(
+    'wide/needs-every-copy',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The failure of one node stops requests',
+      doc: 'A request that waits for all replicas fails when one node is down. More than half of the replicas are enough for reads to see every write.',
+      sources: [
+        {
+          text: 'Apache Cassandra documentation, “Dynamo”: replication, and tunable consistency',
+          url: 'https://cassandra.apache.org/doc/latest/cassandra/architecture/dynamo.html',
+        },
+      ],
+      fixable: true,
+    },
+    (database, found, { architecture }) => {
+      const [read, write] = copies(database);
+      if (database.N < 2 || (read < database.N && write < database.N) || !hasAvailabilityObjective(architecture)) return;
+      found(
+        at(database, 'consistency'),
+        `${write >= database.N ? 'writes' : 'reads'} of ${database.name} need all ${database.N} replicas: the failure of one node stops them`,
+        quorum(database),
+      );
+    },
+  ),
+];
+
+/** The numbers of replicas that a read and a write need. */
+function copies({ N, R, W, consistency }: View<'wide_column_database'>): readonly [number, number] {
+  const each = consistency === 'one' ? 1 : consistency === 'all' ? N : Math.floor(N / 2) + 1;
+  return [R ?? each, W ?? each];
+}
+
+function quorum(database: View<'wide_column_database'>): ReturnType<typeof repair> {
+  const written = ['R', 'W'].filter((name) => database.component.written.some((each) => each.name === name));
+  return repair(
+    'Read and write a quorum (`consistency: quorum`)',
+    ...written.map((property) => ({ change: 'remove', component: database.id, property }) as const),
+    { change: 'set', component: database.id, property: 'consistency', value: 'quorum' },
+  );
+}

@@ -1,0 +1,62 @@
+import { BillBuilder, metricOrZero, type Usage } from '../../../../aws-resources/bill-builder.js';
+import type { View } from '../../../../contracts/behaviour.js';
+import type { Bill } from '../../../../contracts/bill.js';
+import type { Operation, UnitSizes } from '../../../../contracts/capacity-units.js';
+import { derive, known } from '../../../../contracts/metrics/estimate.js';
+import { unitsOf } from '../request-units.js';
+import type { WideColumnEngine } from '../engine.js';
+import { cassandra } from './cassandra.js';
+
+const UNITS: UnitSizes = { unitSize: { read: 4096, write: 1024 }, eventualRead: 0.5, quota: 40_000 };
+
+const QUOTAS = { text: 'Keyspaces guide, “Quotas”', url: 'https://docs.aws.amazon.com/keyspaces/latest/devguide/quotas.html' };
+const LEVELS = {
+  text: 'Keyspaces guide, “Consistency levels”',
+  url: 'https://docs.aws.amazon.com/keyspaces/latest/devguide/consistency.html',
+};
+
+export const keyspaces: WideColumnEngine = {
+  hasElasticStorage: true,
+  units: UNITS,
+  limits: { record: 2 ** 20 },
+  container: cassandra.container,
+  aws: { isExclusive: true, bill },
+  coverage: {
+    modelled: [
+      [
+        'A write takes one unit for each 1 KiB, a read one for each 4 KiB, and a read with `consistency: one` half of that. The bill has these units, on demand.',
+        LEVELS,
+      ],
+      ['Each row has three replicas, and a write waits for two. A read asks one or two.', LEVELS],
+      ['A table serves 40,000 read units and 40,000 write units per second, and refuses further requests. No machine limits it.', QUOTAS],
+      ['A row has 1 MiB at most. Writes of larger ones fail.', QUOTAS],
+    ],
+    notModelled: [
+      'Provisioned capacity, and raised quotas. Several tables need a component each.',
+      'The limits of a partition (3,000 read units and 1,000 write units per second) and of a connection (3,000 queries per second).',
+      'Throttling when the load more than doubles within 30 minutes.',
+    ],
+  },
+};
+
+/** Request units on demand, and the stored data. */
+function bill(view: View<'wide_column_database'>, usage: Usage): Bill {
+  const writes = metricOrZero(usage, 'writes');
+  const reads = derive('calls - writes', [metricOrZero(usage, 'throughput'), writes], (all, some) => Math.max(0, all - some));
+  const units = (operation: Operation): number => unitsOf(view, operation, UNITS, usage.architecture);
+  const used = usage.metrics('storage_used');
+  const stored = used && used.value !== null ? used : known(view.storage, 'storage');
+  const lines = new BillBuilder(usage)
+    .events(
+      'read units of 4 KiB',
+      'keyspaces.read',
+      derive('reads × units', [reads], (rate) => rate * units('read')),
+    )
+    .events(
+      'write units of 1 KiB',
+      'keyspaces.write',
+      derive('writes × units', [writes], (rate) => rate * units('write')),
+    )
+    .storage('storage', 'keyspaces.storage', stored);
+  return (view.backup ? lines.storage('backups, for `backup`', 'keyspaces.backup', stored) : lines).bill();
+}

@@ -1,0 +1,84 @@
+import type { SoftwareOf } from '../contracts/container.js';
+import type { KindName, Properties } from '../contracts/generated/kinds.js';
+import type { SharedStorage } from '../contracts/primitives/shared-storage.js';
+import type { Source } from '../contracts/rule-sources.js';
+
+/** The kinds that declare the property `engine`. */
+export type KindWithEngine = { [K in KindName]: Properties[K] extends { readonly engine: string } ? K : never }[KindName];
+
+/** The facts of an engine that code outside its kind reads. */
+export interface EngineFacts {
+  /** True for a regional service without machines. Callers use its HTTPS API with their identity. */
+  readonly isRegionalApi?: boolean;
+  /** True when callers of its managed services need no user and password. */
+  readonly hasNoLogin?: boolean;
+  /** True when the provider extends its storage, so that no disk fills up. */
+  readonly hasElasticStorage?: boolean;
+  /** The operator that runs it on Kubernetes, or `pod` for a single pod. Without it, the store runs outside the cluster. */
+  readonly kubernetes?: 'CloudNativePG' | 'Strimzi' | 'RabbitMQ Cluster Operator' | 'pod';
+  /** Ports of managed services that differ from the port of its container. */
+  readonly managedPorts?: readonly number[];
+  /** The only network layer on which a load balancer works. */
+  readonly layer?: 'l4' | 'l7';
+  /** Absent when each member has its own disk, and the members elect the primary. */
+  readonly sharedStorage?: SharedStorage;
+  readonly limits?: EngineLimits;
+  readonly aws: EngineOnAws;
+  /** The section of the engine in the manual. The build removes this field, so no code in `src/` may read it. */
+  readonly coverage: Coverage;
+}
+
+/** The published limits of a store or a cache. `src/catalogue/kinds/engine-limits.ts` applies the properties that override them. */
+export interface EngineLimits {
+  /** Bytes of the largest record. Writes of larger ones are refused. */
+  readonly record?: number;
+  /** The setting that raises `record`. A design states it as `max_record_size`. Without one, the limit is fixed. */
+  readonly recordSetting?: string;
+  /** Maximum number of followers of a leader. */
+  readonly followers?: number;
+  /** Connections that a machine accepts, unless the design sets `connections`. */
+  readonly connections?: number;
+  /** Seconds after which the server fails a request, by operation, unless the design sets `timeout`. */
+  readonly timeouts?: Readonly<Record<string, number>>;
+}
+
+/** The behaviour of an engine that the metrics and the rules include, and the behaviour that they omit. Texts are sentences in Markdown. */
+export interface Coverage {
+  /** Each default or limit that changes a metric or causes a finding, with its source. */
+  readonly modelled: readonly (readonly [fact: string, source: Source])[];
+  readonly notModelled: readonly string[];
+}
+
+export interface EngineOnAws {
+  /** True for a service that only AWS offers. */
+  readonly isExclusive?: boolean;
+  /** The reason why the engine is not exported. */
+  readonly unsupported?: string;
+  /** The note of an engine for which AWS runs another product. */
+  readonly substitute?: string;
+  /** The endpoint of a service outside the network. Calls to a `public` one pass NAT gateways. A `gateway` is free within its region. */
+  readonly endpoint?: 'public' | 'gateway';
+  /** The price list entry for its backups. Without it, they are snapshots of disks. */
+  readonly backupPrice?: string;
+  /** True when functions read from it through an event poller of Lambda. */
+  readonly hasEventPoller?: boolean;
+}
+
+/** The common part of the record of an engine. The `engine.ts` of a kind adds the facts in which its engines differ. */
+export interface Engine<K extends KindWithEngine> extends EngineFacts {
+  /** Software for Docker Compose and Kubernetes. */
+  readonly container: SoftwareOf<K>;
+}
+
+/**
+ * Takes one record for each engine that the `.arch` file of a kind declares, with the default first. Returns the function that finds the record
+ * of a view. A kind of a design may declare `engine` again with other values, which get the record of the default.
+ */
+export function defineEngines<K extends KindWithEngine, E extends EngineFacts = Engine<K>>(
+  records: Readonly<Record<Properties[K]['engine'], E>>,
+): (view: { readonly engine?: unknown }) => E {
+  const byName = new Map<unknown, E>(Object.entries(records));
+  const [usual] = byName.values();
+  if (!usual) throw new Error('A kind with the property `engine` needs the record of an engine');
+  return ({ engine }) => byName.get(engine) ?? usual;
+}

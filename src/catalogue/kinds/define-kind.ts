@@ -1,0 +1,92 @@
+import type { Bill } from '../contracts/bill.js';
+import type { Usage } from '../aws-resources/bill-builder.js';
+import type { CloudKind } from '../aws-resources/cloud-kind.js';
+import type { Behaviour, View } from '../contracts/behaviour.js';
+import type { OWN_PROGRAM, SoftwareOf } from '../contracts/container.js';
+import type { KindName, PlacedProperties, Properties } from '../contracts/generated/kinds.js';
+import type { Replication } from '../contracts/replication.js';
+import type { Rule } from '../contracts/rule.js';
+import type { SizingOf } from '../contracts/sizing.js';
+import type { Estimate } from '../../queueing/network/index.js';
+
+/** Marks a part that the kind takes from the kind that it extends. */
+export const inherited = Symbol('inherited');
+
+/** Marks a part that a kind does not have. */
+export interface Absent {
+  readonly absent: string;
+}
+
+/** Declares that a kind has no such part, and why. */
+export function none(reason: string): Absent {
+  return { absent: reason };
+}
+
+export type Part<T> = T | Absent | typeof inherited;
+
+/** Calculates the monthly bill of a component from the price list. */
+export type BillOf<K extends KindName = KindName> = (view: View<K>, usage: Usage) => Bill;
+
+/** Calculates the metrics that need prices, such as savings. The metrics of `usage` are those of the kind's behaviour. */
+export type PricedMetricsOf<K extends KindName = KindName> = (
+  view: View<K>,
+  usage: Omit<Usage, 'received'>,
+) => Readonly<Record<string, Estimate>>;
+
+/** The monthly price of a kind on a cloud. Only kinds that run somewhere need one. */
+type Billed<K extends KindName> = Properties[K] extends PlacedProperties
+  ? { readonly bill: Part<BillOf<K>> }
+  : { readonly bill?: Part<BillOf<K>> };
+
+/** The exported resources (`plan`) and the price of a kind on each cloud. */
+interface Clouds<K extends KindName> {
+  readonly aws?: { readonly plan: Part<CloudKind & { readonly kind: K }>; readonly pricedMetrics?: PricedMetricsOf<K> } & Billed<K>;
+}
+
+/** The `Clouds` of a registered kind. */
+export interface CloudParts {
+  readonly aws?: { readonly plan: Part<CloudKind>; readonly bill?: Part<BillOf>; readonly pricedMetrics?: PricedMetricsOf };
+}
+
+interface CommonParts<K extends KindName> {
+  /** Handles requests in the solver and in the simulator. */
+  readonly behaviour: Part<Behaviour<K>>;
+  /** Design rules, in the order of `spandrel rules`. A base kind may have rules for the kinds that extend it. */
+  readonly rules: readonly Rule[];
+  /** On a cloud that is missing here, the kind has no export and no price. */
+  readonly clouds: Clouds<K> | typeof inherited;
+  /** Properties that have no effect on metrics on purpose: rules check them, or people read them. */
+  readonly descriptive?: readonly (keyof Properties[K])[];
+}
+
+interface PlacedParts<K extends KindName> {
+  /** The sizes that `spandrel optimize` may change. Default: those of the kind that it extends. */
+  readonly sizing?: Part<SizingOf<K>>;
+  /** Replication of data, for partition tests. */
+  readonly partition: Part<Replication<K>>;
+  /** Software for Docker Compose and Kubernetes. The reason of `none` is a note of the Compose export that follows "It". */
+  readonly container: Part<SoftwareOf<K> | typeof OWN_PROGRAM>;
+}
+
+/** All parts of a kind. Components that run somewhere also have replication and a container. */
+export type KindParts<K extends KindName> = CommonParts<K> &
+  (Properties[K] extends PlacedProperties ? PlacedParts<K> : Partial<PlacedParts<K>>);
+
+/** A registered kind. Its parts are called with components of this kind and of kinds that extend it. */
+export interface KindDefinition {
+  readonly kind: KindName;
+  readonly behaviour: Part<Behaviour>;
+  readonly rules: readonly Rule[];
+  readonly clouds: CloudParts | typeof inherited;
+  readonly descriptive: readonly string[];
+  readonly sizing: Part<SizingOf>;
+  readonly partition: Part<Replication>;
+  readonly container: Part<SoftwareOf | typeof OWN_PROGRAM>;
+}
+
+/** Registers a kind. The `index.ts` beside its `.arch` file exports the result as `cacheKind` for the kind `cache`. */
+export function defineKind<K extends KindName>(kind: K, parts: KindParts<NoInfer<K>>): KindDefinition {
+  const definition = { descriptive: [], sizing: inherited, partition: inherited, container: inherited, ...parts, kind };
+  // The registry finds a definition by the kind of the component, so each part gets views of its own kind.
+  return definition as unknown as KindDefinition;
+}

@@ -1,0 +1,155 @@
+import { isKind } from '../../../../model/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { cloudKind, OPERATIONS_PROPERTIES, isWritten, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
+import { kebab, slug } from '../../../aws-resources/names.js';
+import type { GatewayPlan, RoutePlan } from '../../../aws-resources/managed-services.js';
+import { viewOf } from '../../../contracts/view.js';
+
+type Gateway = View<'api_gateway'>;
+
+export const apiGatewayOnAws = cloudKind<'api_gateway'>({
+  kind: 'api_gateway',
+  phase: 'gateways',
+  exported: ['in', 'authentication', 'identity_provider', 'rate_limit', 'burst', 'timeout', 'tls', 'public', 'encryption', 'owner', 'tags'],
+  // API Gateway uses three zones, and its size is unlimited.
+  modelOnly: [
+    'cost',
+    'time',
+    'concurrency',
+    'queue',
+    'zones',
+    'zone',
+    'replicas',
+    'authentication_time',
+    'unauthenticated',
+    'unauthorized',
+    'invalid',
+    ...OPERATIONS_PROPERTIES,
+  ],
+  external: {
+    authorization: 'is up to the application behind it',
+    validate_requests: 'is up to the application behind it: an HTTP API does not validate bodies',
+  },
+  unsupported: {
+    cache: 'is not exported: an HTTP API has no response cache',
+    instance: 'is not exported: API Gateway has no instances',
+    scaling: 'is up to API Gateway',
+  },
+  plan: planGateway,
+  describe: (built) => {
+    if (built?.as !== 'managed' || built.plan.is !== 'gateway') return null;
+    const { routes, throttle } = built.plan;
+    return `API Gateway (HTTP API): ${routes.length} ${routes.length === 1 ? 'route' : 'routes'}, ${throttle.rate} requests/s`;
+  },
+});
+
+/** Minimum and maximum timeout of an integration of an HTTP API, in milliseconds (docs.aws.amazon.com/apigateway/latest/developerguide/limits.html). */
+const TIMEOUT = { least: 50, most: 30_000 };
+
+function planGateway(view: Gateway, context: PlanContext): PlannedResource {
+  const { component } = view;
+  const origin = context.originOf(component);
+  const here = context.placeOf(component).key;
+  const routes: RoutePlan[] = [];
+  for (const { to } of context.callsFrom(view.id)) {
+    const callee = context.find(to);
+    if (!callee || callee.kind === 'identity_provider') continue;
+    const on = context.managed(callee)?.is === 'function' ? 'function' : context.balancer(callee) ? 'balancer' : null;
+    const listener = context.balancer(callee)?.listener;
+    if (on === null || context.placeOf(callee).key !== here) {
+      context.note(component, `It has no route to \`${to}\`, because that is not an exported load balancer or function in its region.`);
+      continue;
+    }
+    if (listener?.protocol === 'HTTPS' || listener?.protocol === 'TLS') {
+      context.note(
+        component,
+        `It has no route to \`${to}\`, because it cannot verify the certificate there. Write \`tls: none\` in \`${to}\`.`,
+      );
+      continue;
+    }
+    const isDefault = routes.length === 0;
+    const path = `/${kebab(slug(callee.name))}`;
+    if (!isDefault) context.note(component, `Requests under \`${path}\` go to \`${to}\`, because the flows contain no paths.`);
+    const { key } = context.originOf(callee);
+    routes.push({ key: context.newKey(`${origin.key}_${key}`), to: key, on, path: isDefault ? null : path });
+  }
+  if (routes.length === 0) {
+    context.note(component, 'It is not exported, because it has no route.');
+    return null;
+  }
+  if (view.tls === 'passthrough')
+    context.note(component, '`tls: passthrough` is exported as `terminate`, because API Gateway reads the requests.');
+  const wanted = Math.round(view.timeout * 1000);
+  const timeoutMs = Math.min(TIMEOUT.most, Math.max(TIMEOUT.least, wanted));
+  if (timeoutMs !== wanted)
+    context.note(component, `API Gateway supports timeouts of 50 ms to 30 s: ${timeoutMs} ms instead of ${wanted} ms.`);
+  return {
+    as: 'managed',
+    plan: {
+      is: 'gateway',
+      origin,
+      port: null,
+      routes,
+      throttle: throttleOf(view, context),
+      timeoutMs,
+      authorization: authorizationOf(view, context),
+    },
+  };
+}
+
+/**
+ * Quota of an account for all gateways of a region (docs.aws.amazon.com/apigateway/latest/developerguide/limits.html). The export always contains a
+ * limit: the Terraform provider replaces a missing one with 0, which rejects all requests.
+ */
+const ACCOUNT = { rate: 10_000, burst: 5000 };
+
+function throttleOf(view: Gateway, context: PlanContext): GatewayPlan['throttle'] {
+  const limit = view.rate_limit;
+  if (limit === undefined) {
+    const { code } = context.placeOf(view.component);
+    const region = context.components.find((each) => isKind(each, 'region') && context.regionCode(each) === code);
+    return region ? { ...ACCOUNT, rate: Math.max(1, Math.round(viewOf<'region'>(region).gateway_requests)) } : ACCOUNT;
+  }
+  if (typeof limit !== 'number')
+    context.note(view.component, 'An HTTP API has one rate limit for all clients together, not one per client.');
+  const rate = Math.max(1, Math.round(typeof limit === 'number' ? limit : limit.amount));
+  return { rate, burst: Math.max(1, Math.round(view.burst ?? rate)) };
+}
+
+function authorizationOf(view: Gateway, context: PlanContext): GatewayPlan['authorization'] {
+  const { component } = view;
+  if (context.isPrivate(view.id)) {
+    context.note(
+      component,
+      'It is private, and an HTTP API has no private endpoint, so IAM authorization protects it. Callers must sign their requests with Signature Version 4, and need `execute-api:Invoke`. The servers and functions that call it in its region have that permission.',
+      'action',
+    );
+    if (view.authentication !== 'none')
+      context.note(
+        component,
+        `\`authentication: ${view.authentication}\` is up to the application behind it, because a route has only one type of authorization.`,
+        'action',
+      );
+    return { by: 'iam' };
+  }
+  const users = context.find(view.identity_provider);
+  if (view.authentication === 'oidc' && users && context.managed(users)?.is === 'users')
+    return { by: 'tokens', users: context.originOf(users).key };
+  if (view.authentication === 'mtls' || view.authentication === 'api_key') {
+    context.note(
+      component,
+      `\`authentication: ${view.authentication}\` is exported as IAM authorization, because an HTTP API without a custom domain does not support it. Clients sign their requests.`,
+    );
+    return { by: 'iam' };
+  }
+  if (view.authentication !== 'none')
+    context.note(
+      component,
+      view.authentication === 'oidc'
+        ? 'It has no exported `identity_provider`, so it accepts all requests.'
+        : '`authentication: session` is up to the application behind it. The API accepts all requests.',
+    );
+  else if (isWritten(component, 'identity_provider'))
+    context.note(component, 'It does not validate tokens without `authentication: oidc`.');
+  return null;
+}

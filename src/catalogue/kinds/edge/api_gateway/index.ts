@@ -1,0 +1,14 @@
+import { apiGatewayOnAws } from './aws.js';
+import { apiGateway } from './behaviour.js';
+import { gatewayBill } from './bill.js';
+import { apiGatewayRules } from './checks.js';
+import { defineKind, none } from '../../define-kind.js';
+
+export const apiGatewayKind = defineKind('api_gateway', {
+  behaviour: apiGateway,
+  rules: apiGatewayRules,
+  descriptive: ['managed', 'tls'],
+  clouds: { aws: { plan: apiGatewayOnAws, bill: (_, usage) => gatewayBill(usage) } },
+  partition: none('stores no data'),
+  container: none('is HAProxy, which src/features/export/compose/haproxy.ts configures'),
+});

@@ -1,0 +1,185 @@
+import type { CallStep, FlowStep } from '../../../../model/index.js';
+import type { Estimate, Popularity, Step, Store } from '../../../../queueing/network/index.js';
+import type { Behaviour, Measured, NetworkBuilder, View, Visit } from '../../../contracts/behaviour.js';
+import { withinGrace } from '../../../contracts/primitives/cache-staleness.js';
+import { byLocation } from '../../../contracts/primitives/by-location.js';
+import { ownCall } from '../../../contracts/call-graph.js';
+import { datasetSize } from '../../../contracts/metrics/storage-use.js';
+import { derive, known, unknown } from '../../../contracts/metrics/estimate.js';
+import { popularityOf } from '../../../contracts/metrics/records.js';
+import { nearestRoundTrip } from '../../../../queueing/network/geography.js';
+import { addStation, serve, stationFault } from '../../../contracts/primitives/server.js';
+import { choose, delay, isNothing, measuredAs, NOTHING, sequence, spawn } from '../../../contracts/primitives/steps.js';
+import { viewAt } from '../../../contracts/view.js';
+
+type Cdn = View<'cdn'>;
+
+/** Operations that change the origin, so that the CDN forwards them. */
+const WRITES: ReadonlySet<string> = new Set(['write', 'put', 'publish', 'purge', 'delete']);
+
+/** True when a call fetches an object, which may be cached. */
+export function isFetch({ operation }: Pick<CallStep, 'operation'>): boolean {
+  return !WRITES.has(operation ?? '');
+}
+
+/** Compressed size of text, as a share of its size. Our estimate. */
+const COMPRESSED = 0.3;
+
+/**
+ * Requests are spread evenly over P points of presence. One store represents all of them: it has the capacity of one point, receives all requests, and
+ * keeps an object for TTL / P. In that time it gets as many requests as one point in the full TTL, so the hit ratio in the steady state is the same. After
+ * a purge, it warms up P times as fast as the real points.
+ */
+export const cdn: Behaviour<'cdn'> = {
+  build: (view, net) => {
+    addStation(view, net);
+    if (view.mode === 'push') return;
+    net.register(view.id, 'store', net.store(storeOf(view, net)));
+  },
+
+  visit: (view, visit, net) => {
+    const near = nearestRoundTrip(view.points_of_presence);
+    const located = byLocation(visit, net, (location) => handle(view, visit, net, delay(near), location));
+    return located ?? handle(view, visit, net, NOTHING, undefined);
+  },
+
+  fault: (view, event, net) => {
+    const store = net.lookup(view.id, 'store');
+    if (event.fault !== 'flush') return stationFault(view.id, event, net);
+    if (store === null || event.target.part !== null) return null;
+    return [{ at: event.at, duration: null, effects: [{ effect: 'flush', store, share: event.amount ?? 1 }] }];
+  },
+
+  measure: (view, measured) => {
+    const calls = measured.calls();
+    if (!calls) return {};
+    const { size } = contentOf(view, measured);
+    const sent = size * (view.compress ? COMPRESSED : 1);
+    const uploads = measured.calls('write')?.throughput ?? known(0, 'no flow writes to it');
+    const egress = derive('fetches × object size', [calls.throughput, uploads], (all, some) => Math.max(0, all - some) * sent);
+    return { ...hits(view, measured), egress };
+  },
+};
+
+/** Serves a request at the nearest point of presence, which has the object or fetches it from the origin. Without a location, clients are not near any point. */
+function handle(view: Cdn, visit: Visit, net: NetworkBuilder, near: Step, location: string | undefined): Step {
+  const served = sequence(near, serve(view, visit, net));
+  const origin = (): Step => {
+    const fetch = sequence(visit.then(onward(view, visit), location), visit.onMiss);
+    return isNothing(fetch) ? NOTHING : measuredAs(net.owner(view.id, 'origin'), fetch);
+  };
+  if (!isFetch(visit.call))
+    return visit.answered(measuredAs(net.owner(view.id, 'write'), sequence(served, visit.then(onward(view, visit), location))));
+  const store = net.lookup(view.id, 'store');
+  if (store === null) return visit.answered(served);
+  return visit.answered(sequence(served, { do: 'lookup', store, hit: NOTHING, miss: refresh(view, store, origin(), net) }));
+}
+
+/** The store that represents all points of presence. */
+function storeOf(view: Cdn, net: Pick<NetworkBuilder, 'architecture'>): Store {
+  const { objects, size, popularity } = contentOf(view, net);
+  const entries = Math.max(1, Math.floor(view.capacity / size));
+  const points = pointsOf(view);
+  return {
+    owner: view.id,
+    eviction: 'lru',
+    entries,
+    ttl: view.ttl / points,
+    keys: objects,
+    popularity,
+    consistency: 'ttl',
+    represents: points,
+  };
+}
+
+function pointsOf(view: Cdn): number {
+  return Math.max(1, Math.round(view.points_of_presence));
+}
+
+/** The time for which the store may return an expired object, in seconds. Like the TTL, it is divided by the number of points. */
+function usableTime(view: Cdn): number {
+  return Math.max(0, view.stale_while_revalidate ?? 0) / pointsOf(view);
+}
+
+/** Fetches from the origin: in the background while an expired object may be used, and otherwise while the user waits. */
+function refresh(view: Cdn, store: number, origin: Step, net: NetworkBuilder): Step {
+  const time = usableTime(view);
+  const rate = time > 0 ? net.lookups(store) : null;
+  if (rate === null) return origin;
+  net.note(`${view.id}: the share of stale responses is calculated for a constant load, also while a scenario changes the load`);
+  const usable = withinGrace(storeOf(view, net), rate, time);
+  return choose([
+    { weight: usable, step: spawn(origin) },
+    { weight: 1 - usable, step: origin },
+  ]);
+}
+
+/** The next steps of the flow, or a call of the origin when the flow has none. */
+function onward(view: Cdn, visit: Visit): readonly FlowStep[] {
+  const { then } = visit.call;
+  if (view.origin === undefined || then.length > 0 || visit.onMiss !== null) return then;
+  return [ownCall(view.id, view.origin, null, visit.call)];
+}
+
+function hits(view: Cdn, measured: Measured): Readonly<Record<string, Estimate>> {
+  const calls = measured.calls();
+  const none = known(0, 'no request waits for the origin');
+  const publish = known(publishTime(view, measured), 'size of the content / bandwidth');
+  if (view.mode === 'push') {
+    const all = known(1, 'all objects are published');
+    return {
+      hit_ratio: all,
+      byte_hit_ratio: all,
+      offload: calls?.throughput ?? unknown('no flow calls it'),
+      origin_requests: none,
+      stale_responses: known(0, 'published objects are current'),
+      publish_delay: publish,
+      miss_penalty: none,
+    };
+  }
+  const index = measured.index('store');
+  const store = index === null ? undefined : measured.measurements.stores[index];
+  if (!store) return {};
+  const penalty = measured.calls('origin')?.latency.mean ?? unknown('it has no origin');
+  const time = usableTime(view);
+  const stale =
+    time === 0
+      ? known(0, 'it never returns expired objects')
+      : derive('requests within `stale_while_revalidate`', [store.hitRatio, store.lookups], (found, rate) => {
+          return (1 - found) * withinGrace(storeOf(view, measured), rate, time);
+        });
+  const ratio = time === 0 ? store.hitRatio : derive('hits + stale responses', [store.hitRatio, stale], (fresh, old) => fresh + old);
+  return {
+    hit_ratio: ratio,
+    byte_hit_ratio: derive('hit ratio, because all objects have the same size', [ratio], (share) => share),
+    stale_responses: stale,
+    offload: derive('lookups × hit ratio', [store.lookups, store.hitRatio], (rate, ratio) => rate * ratio),
+    origin_requests: derive('lookups × (1 - hit ratio)', [store.lookups, store.hitRatio], (rate, ratio) => rate * (1 - ratio)),
+    publish_delay: known(0, 'it does not publish objects in advance'),
+    miss_penalty: penalty,
+  };
+}
+
+function publishTime(view: Cdn, measured: Measured): number {
+  const { objects, size } = contentOf(view, measured);
+  return (datasetSize(measured.architecture, view.content) ?? objects * size) / Math.max(1, view.publish_bandwidth);
+}
+
+interface Content {
+  readonly objects: number;
+  readonly size: number;
+  readonly popularity: Popularity;
+}
+
+/** Served objects: those of the dataset, or those that the properties of the CDN describe. */
+function contentOf(view: Cdn, { architecture }: Pick<NetworkBuilder, 'architecture'>): Content {
+  const dataset = viewAt(architecture, view.content, 'dataset');
+  const size = Math.max(1, dataset?.object_size ?? dataset?.record_size ?? view.object_size);
+  const objects = dataset?.objects ?? (dataset?.size === undefined ? view.objects : dataset.size / size);
+  const popularity = dataset ? dataset.popularity : view.popularity;
+  return {
+    objects: Math.max(1, Math.round(objects)),
+    size,
+    popularity: popularityOf(popularity),
+  };
+}

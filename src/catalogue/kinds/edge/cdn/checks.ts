@@ -1,0 +1,247 @@
+import {
+  formatQuantity,
+  isKind,
+  property,
+  type CallStep,
+  type Change,
+  type Component,
+  type Fix,
+  type FlowStep,
+} from '../../../../model/index.js';
+import { regionOf, userRoundTrip } from '../../../contracts/primitives/network-distance.js';
+import { datasetOf, familyOf, PERSONAL } from '../../../contracts/declarations.js';
+import { callsIn, callsOf } from '../../../contracts/call-graph.js';
+import { at, repair, rule, see, setProperty, wholeRule, type Rule, type RuleContext } from '../../../contracts/rule.js';
+import { componentsOf, entries, viewAt, viewOf } from '../../../contracts/view.js';
+
+const ON = 'cdn';
+/** Classifications of private data. */
+const PRIVATE: readonly string[] = ['confidential', 'pii', 'payment', 'health'];
+/** Noticeable round-trip time, in seconds: 0.1 s is the limit for an instantaneous response (Nielsen, "Response Times", 1993). */
+const NOTICEABLE = 0.1;
+
+export const cdnRules: readonly Rule[] = [
+  rule(
+    'cdn/private-content',
+    {
+      on: ON,
+      severity: 'error',
+      title: 'The CDN caches private data',
+      doc: 'A point of presence returns its cached copy to any client that requests the same address. Personal, confidential, payment and health data must bypass the CDN: let the flow call the origin directly, as the fix does in a chain, or remove the dataset from `content`.',
+      standard: 'OWASP Top 10:2025 A01 (Broken Access Control); CWE-524 (Use of Cache Containing Sensitive Information)',
+      fixable: true,
+      safe: false,
+    },
+    (cdn, found, context) => {
+      const content = viewAt(context.architecture, cdn.content, 'dataset');
+      if (!content || !PRIVATE.includes(content.classification)) return;
+      found(
+        at(cdn, 'content'),
+        `${cdn.name} caches ${content.name} (${PERSONAL.get(content.classification) ?? content.classification}), and any client can request it`,
+        ...bypass(cdn.component, context),
+        see(content.component, `${content.name} is classified here`),
+      );
+    },
+  ),
+  rule(
+    'cdn/writes',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'A write may be answered from the CDN cache',
+      doc: 'The steps after a CDN in a flow run only on a cache miss. A request that writes there is often answered from the cache, and then nothing is written. Mark the call of the CDN with `: write`: such requests always go to the origin, as POST, PUT and DELETE do through CloudFront. Or let the flow call the origin directly.',
+      sources: [
+        {
+          text: 'RFC 9111, section 4: a cache passes requests with unsafe methods on to the origin',
+          url: 'https://www.rfc-editor.org/rfc/rfc9111#section-4',
+        },
+      ],
+      fixable: true,
+    },
+    (cdn, found, context) => {
+      if (cdn.mode !== 'pull') return;
+      for (const { flow, call } of context.callsOf(cdn.id)) {
+        if (call.operation !== null && call.operation !== 'read' && call.operation !== 'query') continue;
+        const write = onlyWrite(call.then, context);
+        if (!write) continue;
+        const end = call.source.end;
+        const hasNothingBehind = call.operation === null && call.label === undefined && (call.written ?? []).length === 0;
+        found(
+          call.source,
+          `${flow.name} writes to ${context.component(write.to)?.name ?? write.to} only on a cache miss in ${cdn.name}`,
+          ...(hasNothingBehind
+            ? [
+                repair('Forward it to the origin (`: write`)', {
+                  change: 'replace',
+                  source: { ...call.source, start: end },
+                  text: ': write',
+                }),
+              ]
+            : []),
+          see(write.source, 'the write'),
+        );
+      }
+    },
+  ),
+  rule(
+    'cdn/no-ttl',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The CDN caches nothing',
+      doc: 'With a TTL of 0 every request goes to the origin: the CDN adds cost and a hop, and saves no load. CloudFront caches for 24 hours when a response sets no lifetime.',
+      sources: [
+        {
+          text: 'Amazon CloudFront Developer Guide, “Manage how long content stays in the cache”',
+          url: 'https://docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide/Expiration.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (cdn, found) => {
+      if (cdn.mode !== 'pull' || cdn.ttl > 0) return;
+      found(
+        at(cdn, 'ttl'),
+        `${cdn.name} caches nothing: its TTL is 0, and every request goes to the origin`,
+        setProperty(cdn.component, 'ttl', '1d'),
+      );
+    },
+  ),
+  rule(
+    'cdn/never-published',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'No flow publishes to the push CDN',
+      doc: 'With `mode: push` a point of presence serves only published content and fetches nothing. Add a flow that calls the CDN with `: publish`.',
+      sources: [{ text: 'Definition of `mode` of `cdn`', url: 'kinds/edge.md#cdn' }],
+      fixable: true,
+      safe: false,
+    },
+    (cdn, found, context) => {
+      if (cdn.mode !== 'push' || context.callers(cdn.id).length === 0) return;
+      if (context.callsOf(cdn.id).some(({ call }) => call.operation === 'publish')) return;
+      found(at(cdn, 'mode'), `no flow publishes to ${cdn.name}`, setProperty(cdn.component, 'mode', 'pull'));
+    },
+  ),
+  rule(
+    'cdn/origin-exposed',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The origin is reachable without the CDN',
+      doc: 'A client that knows the address of the origin bypasses the cache, the WAF and the rate limits in front of it. Let the origin accept requests from the CDN only: with an origin access control for a bucket, or a VPC origin for a load balancer.',
+      standard: 'AWS Well-Architected SEC05-BP02 (Control traffic flow within your network layers)',
+      fixable: true,
+    },
+    (cdn, found, context) => {
+      const origins = new Set(context.callees(cdn.id));
+      const written = cdn.origin === undefined ? null : context.component(cdn.origin);
+      if (written) origins.add(written);
+      for (const origin of origins) {
+        if (property(origin, 'public') !== true || calledByOthers(origin, cdn.id, context.callers(origin.id))) continue;
+        // Another rule reports a store that is not public.
+        if (
+          STORING_FAMILIES.includes(familyOf(context.architecture, origin)) &&
+          datasetOf(context.architecture, origin)?.classification !== 'public'
+        )
+          continue;
+        found(
+          { component: origin, property: 'public' },
+          `${origin.name} is the origin of ${cdn.name} and is reachable without it`,
+          setProperty(origin, 'public', 'off'),
+          see(cdn.component, `${cdn.name} is in front of it`),
+        );
+      }
+    },
+  ),
+  wholeRule(
+    'cdn/none',
+    {
+      severity: 'info',
+      title: 'Distant users download files without a CDN',
+      doc: 'A CDN caches files that are the same for all users in a location near them. This rule reports users who call a bucket directly, and users who reach one through servers when its dataset is classified `public`. Without a CDN each request travels the whole distance, several times when a connection is opened. The message gives the round trip (light in fibre, with the detour of real cables).',
+      sources: [
+        {
+          text: 'Singla, Chandrasekaran, Godfrey & Maggs, “The Internet at the Speed of Light”, HotNets 2014',
+          url: 'https://doi.org/10.1145/2670518.2673876',
+        },
+      ],
+    },
+    (found, context) => {
+      const { architecture } = context;
+      for (const store of componentsOf(architecture, 'object_storage')) {
+        const region = regionOf(architecture, store);
+        if (!region) continue;
+        for (const users of usersWithoutCdn(store, context)) {
+          const far = entries(viewOf<'users'>(users).from)
+            .map(([location, share]) => ({ location, share, time: userRoundTrip(location, region) ?? 0 }))
+            .filter(({ share, time }) => share > 0 && time >= NOTICEABLE)
+            .sort((a, b) => b.time - a.time)[0];
+          if (!far) continue;
+          found(
+            store,
+            `${formatQuantity(far.share, 'percent')} of ${users.name} are in ${far.location} and download from ${store.name} in ${region.name}, a round trip of ${formatQuantity(far.time, 'duration')}`,
+            see(users, `${users.name} download from it`),
+          );
+        }
+      }
+    },
+  ),
+];
+
+/** Users whose flows read from a bucket without a CDN: directly, or public data through servers. */
+function usersWithoutCdn(store: Component, context: RuleContext): Component[] {
+  const { classification } = datasetOf(context.architecture, store) ?? {};
+  const isPublic = classification === 'public';
+  // A CDN must not cache private data.
+  if (classification !== undefined && PRIVATE.includes(classification)) return [];
+  const origins = context.callsOf(store.id).flatMap(({ flow, call }) => {
+    const users = context.component(flow.origin);
+    if (!users || !isKind(users, 'users') || call.operation === 'write') return [];
+    if (call.from !== flow.origin && !isPublic) return [];
+    const passesCopies = callsIn(flow).some((each) => each !== call && isKind(context.component(each.to) ?? store, 'cdn'));
+    return passesCopies ? [] : [users];
+  });
+  return [...new Set(origins)];
+}
+
+/** Replaces the calls of a CDN by calls of the component behind it, and removes its content. Empty when a flow ends at the CDN or continues in another line. */
+function bypass(cdn: Component, context: RuleContext): Fix[] {
+  const calls = context.callsOf(cdn.id).map(({ call }) => call);
+  const isChained = ({ operation, label, written = [], then: [next, ...others], source }: CallStep): boolean =>
+    operation === null &&
+    label === undefined &&
+    written.length === 0 &&
+    next?.step === 'call' &&
+    others.length === 0 &&
+    next.source.start.line === source.end.line &&
+    next.source.start.character - source.end.character === 1;
+  if (calls.length === 0 || !calls.every(isChained)) return [];
+  const changes = calls.map(({ source, then: [next] }): Change => {
+    const end = next?.step === 'call' ? next.source.start : source.end;
+    return { change: 'replace', source: { ...source, end }, text: '' };
+  });
+  return [repair(`Bypass \`${cdn.id}\` and call the origin`, ...changes, { change: 'remove', component: cdn.id, property: 'content' })];
+}
+
+/** The first write to a store in some steps that do not read from it. When they read, the write can store a value after a miss. */
+function onlyWrite(steps: readonly FlowStep[], context: RuleContext): CallStep | null {
+  let write: CallStep | null = null;
+  for (const call of callsOf(steps)) {
+    const callee = context.component(call.to);
+    if (!callee || !STORING_FAMILIES.includes(familyOf(context.architecture, callee)) || isKind(callee, 'cache')) continue;
+    if (call.operation !== 'write') return null;
+    write ??= call;
+  }
+  return write;
+}
+
+/** Families of kinds that store data. */
+const STORING_FAMILIES: readonly string[] = ['data', 'storage', 'search'];
+
+/** True when users or a DNS name call the origin without the CDN. */
+function calledByOthers(origin: Component, cdn: string, callers: readonly Component[]): boolean {
+  return callers.some((caller) => caller.id !== cdn && caller.id !== origin.id && (isKind(caller, 'users') || isKind(caller, 'dns')));
+}

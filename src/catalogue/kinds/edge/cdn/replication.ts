@@ -1,0 +1,8 @@
+import { copyProtocol, type Replication } from '../../../contracts/replication.js';
+
+export const cdnReplication: Replication<'cdn'> = {
+  protocol: (view) =>
+    view.mode === 'push'
+      ? copyProtocol({ complete: true, invalidated: true })
+      : copyProtocol({ ttl: view.ttl + Math.max(0, view.stale_while_revalidate ?? 0) }),
+};

@@ -1,0 +1,291 @@
+import type { Component } from '../../../../model/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import {
+  cloudKind,
+  OPERATIONS_PROPERTIES,
+  severalZones,
+  isWritten,
+  type PlannedResource,
+  type PlanContext,
+} from '../../../aws-resources/cloud-kind.js';
+import { CONTAINER_PORT } from '../../../aws-resources/offerings.js';
+import { firewallOf } from '../../../aws-resources/firewall.js';
+import { healthPath } from '../../../aws-resources/health-path.js';
+import { kebab, slug } from '../../../aws-resources/names.js';
+import { isService } from '../../../aws-resources/container-service.js';
+import type { BalancerPlan, TargetHealth, TargetPlan } from '../../../aws-resources/plan.js';
+import { sharesOf } from './behaviour.js';
+import { signInOf } from './aws-sign-in.js';
+import { engineOf } from './engines/index.js';
+import { healthCheckOf, layerOf } from './settings.js';
+
+type Balancer = View<'load_balancer'>;
+
+export const loadBalancerOnAws = cloudKind<'load_balancer'>({
+  kind: 'load_balancer',
+  exported: [
+    'in',
+    'zones',
+    'zone',
+    'engine',
+    'type',
+    'layer',
+    'algorithm',
+    'weights',
+    'redundancy',
+    'health_check',
+    'tls',
+    'authentication',
+    'rate_limit',
+    'drain',
+    'sticky',
+    'split',
+    'public',
+    'replicas',
+    'owner',
+    'tags',
+  ],
+  modelOnly: ['cost', 'time', 'concurrency', 'queue', 'takeover', 'unauthorized', ...OPERATIONS_PROPERTIES],
+  external: {
+    authorization: 'is up to the application behind it',
+    encryption: 'is exported by `tls`',
+  },
+  unsupported: {
+    burst: 'is not exported: AWS WAF counts requests over a window',
+    burst_delay: 'is not exported: AWS WAF does not delay requests',
+    retry: 'is not exported: a load balancer of AWS does not retry requests',
+    passive_check: 'is not exported: a load balancer of AWS has only active health checks',
+    circuit_breaker: 'is not exported: a load balancer of AWS has only health checks',
+    connection_limit: 'is not exported: AWS sizes load balancers automatically',
+    shed: 'is not exported: a load balancer of AWS does not shed load',
+    instance: 'is not exported: AWS sizes load balancers automatically',
+    scaling: 'is not exported: AWS scales load balancers automatically',
+  },
+  unsupportedValues: {
+    engine: (view) => engineOf(view).aws.substitute ?? null,
+    type: ({ type }) =>
+      type === 'hardware' ? '`type: hardware` is exported as a load balancer of AWS, because the cloud has no appliances.' : null,
+    redundancy: ({ component, redundancy }) =>
+      redundancy !== 'active_active' && isWritten(component, 'redundancy')
+        ? `\`redundancy: ${redundancy}\` is not exported, because a load balancer on AWS is active in each of its zones.`
+        : null,
+    replicas: ({ component }) =>
+      isWritten(component, 'replicas') ? '`replicas` is not exported, because AWS sizes load balancers automatically.' : null,
+    split: (view) =>
+      layerOf(view) === 'l4' && view.split !== undefined
+        ? '`split` is not exported for layer 4, because AWS splits requests only on layer 7.'
+        : null,
+    algorithm: (view) => {
+      const { component, algorithm } = view;
+      if (layerOf(view) === 'l7') return ALGORITHMS[algorithm][1];
+      return algorithm !== 'ip_hash' && isWritten(component, 'algorithm')
+        ? `\`algorithm: ${algorithm}\` is not exported, because a layer 4 balancer on AWS always hashes the connection.`
+        : null;
+    },
+  },
+  plan: planBalancer,
+  describe: describeBalancer,
+});
+
+function planBalancer(view: Balancer, context: PlanContext): PlannedResource {
+  const { component } = view;
+  const origin = context.originOf(component);
+  const place = context.placeOf(component);
+  const behind = context
+    .callsFrom(view.id)
+    .map(({ to }) => context.find(to))
+    .filter((callee): callee is Component => callee !== null && isService(callee) && context.placeOf(callee).key === place.key);
+  if (behind.length === 0) {
+    context.note(component, 'It is not exported, because it calls no web or application server in its region.');
+    return null;
+  }
+  noteFixedSettings(view, context);
+
+  const exposed = context.callsTo(view.id).some(({ from }) => from === null);
+  const isPrivate = context.isPrivate(view.id);
+  if (exposed && isPrivate)
+    context.note(component, 'Users call it, but it is not public, so only clients in the network can reach it.', 'action');
+  const open = !isPrivate && (exposed || isWritten(component, 'public'));
+  const application = layerOf(view) === 'l7';
+  const listener = listenerOf(view, open, context);
+  const encrypted = listener.protocol === 'HTTPS' || listener.protocol === 'TLS';
+  const domains = context.domainsOf(view.id);
+  if (!application && behind.length > 1) {
+    context.note(
+      component,
+      `A layer 4 balancer has one target, so all requests go to \`${behind[0]?.id ?? ''}\`, and none to ${behind
+        .slice(1)
+        .map(({ id }) => `\`${id}\``)
+        .join(', ')}.`,
+    );
+  }
+  const weights = application ? weightsOf(view, behind, context) : null;
+  const plan: BalancerPlan = {
+    origin,
+    type: application ? 'application' : 'network',
+    public: open,
+    zones: severalZones(component, 'A load balancer on AWS', context),
+    listener,
+    redirect: listener.protocol === 'HTTPS' && open,
+    certificate: !encrypted ? null : domains.length > 0 ? { from: 'domains', domains } : { from: 'given' },
+    targets: (application ? behind : behind.slice(0, 1)).map((service, index) =>
+      targetOf(view, { service, first: index === 0, weight: weights?.[index] ?? null, listener: listener.protocol }, context),
+    ),
+    firewall: application ? firewallOf(view, open, context) : noFirewall(view, context),
+    signIn: signInOf(view, listener, context),
+    logs: application || encrypted,
+  };
+  return { as: 'balancer', plan };
+}
+
+/** The listener. A public one always has TLS. */
+function listenerOf(view: Balancer, open: boolean, context: PlanContext): BalancerPlan['listener'] {
+  if (view.tls === 'none' && open) {
+    context.note(view.component, 'Its listener has TLS although `tls` is `none`, because it is public.');
+  }
+  const secure = open || view.tls !== 'none';
+  if (layerOf(view) === 'l7') {
+    if (view.tls === 'passthrough')
+      context.note(view.component, '`tls: passthrough` is exported as `terminate`, because a layer 7 balancer reads the requests.');
+    return secure ? { port: 443, protocol: 'HTTPS' } : { port: 80, protocol: 'HTTP' };
+  }
+  if (view.tls === 'passthrough') return { port: 443, protocol: 'TCP' };
+  return secure ? { port: 443, protocol: 'TLS' } : { port: 80, protocol: 'TCP' };
+}
+
+/** Maximum number of target groups of a forward action (docs.aws.amazon.com/elasticloadbalancing/latest/application/load-balancer-limits.html). */
+const MAX_GROUPS = 5;
+/** Maximum weight of a target group (docs.aws.amazon.com/elasticloadbalancing/latest/APIReference/API_TargetGroupTuple.html). */
+const MAX_WEIGHT = 999;
+
+/** The weights of the services for `split`, in percent, or in thousandths when the shares are not whole percents. */
+function weightsOf(view: Balancer, behind: readonly Component[], context: PlanContext): readonly number[] | null {
+  if (view.split === undefined || behind.length < 2) return null;
+  if (behind.length > MAX_GROUPS) {
+    context.note(view.component, `\`split\` is not exported for ${behind.length} services, because AWS supports at most ${MAX_GROUPS}.`);
+    return null;
+  }
+  const shares = sharesOf(
+    view.split,
+    behind.map(({ id }) => id),
+  );
+  const whole = shares.every((share) => Math.abs(share * 100 - Math.round(share * 100)) < 1e-6);
+  return shares.map((share) => Math.min(MAX_WEIGHT, Math.round(share * (whole ? 100 : 1000))));
+}
+
+interface Behind {
+  readonly service: Component;
+  readonly first: boolean;
+  readonly weight: number | null;
+  readonly listener: BalancerPlan['listener']['protocol'];
+}
+
+function targetOf(view: Balancer, { service, first, weight, listener }: Behind, context: PlanContext): TargetPlan {
+  const { key } = context.originOf(service);
+  const reencrypts = view.tls === 'reencrypt' || (view.tls !== 'passthrough' && service.properties.tls === 'terminate');
+  const application = layerOf(view) === 'l7';
+  // A TCP listener forwards all data unchanged, with or without TLS.
+  const protocol = application ? (reencrypts ? 'HTTPS' : 'HTTP') : reencrypts && listener === 'TLS' ? 'TLS' : 'TCP';
+  const path = first || weight !== null ? null : `/${kebab(slug(service.name))}/*`;
+  if (path !== null)
+    context.note(view.component, `Requests under \`${path}\` go to \`${service.id}\`, because the flows contain no paths.`);
+  return {
+    key: context.newKey(`${context.originOf(view.component).key}_${key}`),
+    service: key,
+    port: CONTAINER_PORT,
+    protocol,
+    path,
+    weight,
+    ...distributionOf(view, protocol, context),
+    drain: Math.min(3600, Math.max(0, Math.round(view.drain))),
+    health: healthOf(view, first, context),
+  };
+}
+
+/** Algorithms of target groups, with a note when AWS has no equivalent (docs.aws.amazon.com/elasticloadbalancing/latest/application/edit-target-group-attributes.html). */
+const ALGORITHMS = {
+  round_robin: ['round_robin', null],
+  random: ['weighted_random', null],
+  least_connections: ['least_outstanding_requests', null],
+  weighted_round_robin: [
+    'round_robin',
+    '`algorithm: weighted_round_robin` is exported as round robin, because tasks of a service have no weights on AWS.',
+  ],
+  least_response_time: [
+    'least_outstanding_requests',
+    '`algorithm: least_response_time` is exported as least outstanding requests, the closest algorithm of AWS.',
+  ],
+  power_of_two: [
+    'least_outstanding_requests',
+    '`algorithm: power_of_two` is exported as least outstanding requests, the closest algorithm of AWS.',
+  ],
+  ip_hash: [
+    'round_robin',
+    '`algorithm: ip_hash` is exported as a cookie that keeps a client on one task, because AWS does not hash addresses on layer 7.',
+  ],
+} as const;
+
+function distributionOf(
+  view: Balancer,
+  protocol: TargetPlan['protocol'],
+  context: PlanContext,
+): Pick<TargetPlan, 'algorithm' | 'stickiness'> {
+  const hashes = view.algorithm === 'ip_hash';
+  const sticky = view.sticky || hashes;
+  if (layerOf(view) === 'l4') {
+    // docs.aws.amazon.com/elasticloadbalancing/latest/network/edit-target-group-attributes.html
+    const refused = sticky && protocol === 'TLS';
+    if (refused)
+      context.note(
+        view.component,
+        '`sticky` is not exported with `tls: reencrypt` on layer 4. AWS supports it with `tls: terminate` and `tls: passthrough`.',
+      );
+    return { algorithm: null, stickiness: sticky && !refused ? 'source_ip' : null };
+  }
+  const [algorithm] = ALGORITHMS[view.algorithm];
+  return { algorithm, stickiness: sticky ? 'cookie' : null };
+}
+
+/** The health check of the design within the limits of AWS, or the defaults of AWS (docs.aws.amazon.com/elasticloadbalancing/latest/application/target-group-health-checks.html). */
+function healthOf(view: Balancer, first: boolean, context: PlanContext): TargetHealth {
+  const wanted = healthCheckOf(view) ?? { interval: 30, failures: 2, successes: 2, timeout: 5, path: '/' };
+  const note = (message: string): void => {
+    if (first) context.note(view.component, message);
+  };
+  const interval = Math.min(300, Math.max(5, Math.round(wanted.interval)));
+  if (interval !== wanted.interval) note(`AWS checks health every 5 to 300 s: ${interval} s instead of ${wanted.interval} s.`);
+  const unhealthy = Math.min(10, Math.max(2, Math.round(wanted.failures)));
+  if (unhealthy !== wanted.failures) note(`AWS removes a target after 2 to 10 failures: ${unhealthy} instead of ${wanted.failures}.`);
+  const timeout = Math.min(interval - 1, 120, Math.max(2, Math.round(wanted.timeout)));
+  if (timeout !== wanted.timeout)
+    note(`AWS supports health check timeouts of 2 to 120 s, shorter than the interval: ${timeout} s instead of ${wanted.timeout} s.`);
+  const healthy = Math.min(10, Math.max(2, Math.round(wanted.successes)));
+  if (healthy !== (view.health_check?.successes ?? healthy))
+    note(`AWS returns a target after 2 to 10 successes: ${healthy} instead of ${wanted.successes}.`);
+  const protocol = layerOf(view) === 'l7' ? 'http' : 'tcp';
+  if (protocol !== (view.health_check?.protocol ?? protocol))
+    note(`Its health check is exported with \`protocol: ${protocol}\`, that of its layer.`);
+  return { path: layerOf(view) === 'l7' ? healthPath(wanted.path, note) : null, interval, timeout, healthy, unhealthy };
+}
+
+function noFirewall(view: Balancer, context: PlanContext): null {
+  const [waf] = context.wafsBefore(view.id).flatMap((id) => context.find(id) ?? []);
+  if (view.rate_limit !== undefined || waf?.properties.rate_limit !== undefined)
+    context.note(view.component, '`rate_limit` is not exported, because AWS limits the request rate only on layer 7.');
+  return null;
+}
+
+function noteFixedSettings(view: Balancer, context: PlanContext): void {
+  const { component } = view;
+  if (view.weights !== undefined && view.algorithm !== 'weighted_round_robin')
+    context.note(component, '`weights` are not exported, because only `algorithm: weighted_round_robin` uses them.');
+}
+
+function describeBalancer(built: PlannedResource): string | null {
+  if (built?.as !== 'balancer') return null;
+  const { type, listener, firewall } = built.plan;
+  const rate = firewall?.rate;
+  const limit = rate ? `, ${rate.limit} requests per ${rate.window} s${rate.per === 'client' ? ' and client' : ''}` : '';
+  const where = built.plan.public ? 'public' : 'internal';
+  return `${type === 'application' ? 'Application' : 'Network'} Load Balancer: ${where}, ${listener.protocol} on port ${listener.port}${firewall ? `, firewall${limit}` : ''}`;
+}

@@ -1,0 +1,157 @@
+import type { CallStep } from '../../../../model/index.js';
+import type { Estimate, RouterPolicy, Step } from '../../../../queueing/network/index.js';
+import type { Behaviour, Measured, NetworkBuilder, View, Visit } from '../../../contracts/behaviour.js';
+import { withDefaultTimeout } from '../../../contracts/default-timeout.js';
+import { derive, known, total, unknown } from '../../../contracts/metrics/estimate.js';
+import { rejectionStep, rejectionMetrics, type RequestValidation } from '../../../contracts/primitives/request-validation.js';
+import { addProxyLimiter, limit, limitedShare } from '../../../contracts/primitives/rate-limit.js';
+import { addStation, MAIN, routerRole, serve, stationFault } from '../../../contracts/primitives/server.js';
+import { serviceTime } from '../../../contracts/primitives/service-time.js';
+import { choose, sequence } from '../../../contracts/primitives/steps.js';
+import { entries } from '../../../contracts/view.js';
+import { engineOf } from './engines/index.js';
+import { failoverOf } from './failover.js';
+import { addConnections, addGuards, guardMetrics, sheds, withUpstreamLimit } from './guards.js';
+import { layerOf, redundancyOf, timeOf } from './settings.js';
+
+type Balancer = View<'load_balancer'>;
+
+export const loadBalancer: Behaviour<'load_balancer'> = {
+  build: (view, net) => {
+    // Standbys do not serve requests. Without redundancy, only one balancer serves, for any number of `replicas`.
+    if (redundancyOf(view) === 'active_active') addStation(view, net);
+    else addStation(view, net, { replicas: 1, takeover: redundancyOf(view) === 'active_passive' && view.replicas > 1 ? view.takeover : 0 });
+    addProxyLimiter(view, engineOf(view).burst, net);
+    addConnections(view, net);
+  },
+
+  connect: (view, net) => {
+    for (const callee of net.callees(view.id)) {
+      addGuards(view, callee.id, net);
+      const station = net.lookup(callee.id, MAIN);
+      if (station === null || net.stationAt(station).queueing !== 'per_replica') continue;
+      const weights = view.algorithm === 'weighted_round_robin' ? weightsOf(view, net.stationAt(station).replicas) : null;
+      const router = net.router({
+        owner: view.id,
+        policy: policyOf(view),
+        station,
+        weights,
+        ...failoverOf(view, callee.id, net),
+        ...net.identities.routerCallers(view.id, callee.id),
+      });
+      net.register(view.id, routerRole(callee.id), router);
+    }
+  },
+
+  visit: (view, visit, net) =>
+    visit.answered(
+      sequence(
+        limit(view.id, visit, net),
+        ...sheds(view, visit, net),
+        process(view, visit, net),
+        rejectionStep(validationOf(view)),
+        onward(view, visit, net),
+      ),
+    ),
+
+  fault: (view, event, net) => stationFault(view.id, event, net),
+
+  measure: (view, measured) => {
+    const routers = measured.indices('router:').flatMap((index) => measured.measurements.routers[index] ?? []);
+    const limited = limitedShare(view.rate_limit !== undefined, measured);
+    const unused = unknown('no flow calls servers through it');
+    return {
+      added_latency: addedLatency(view, measured),
+      imbalance: derive('maximum over its callees', routers.length > 0 ? routers.map((router) => router.imbalance) : [unused], Math.max),
+      limited,
+      unauthorized_rejected: rejectionMetrics(validationOf(view), limited, measured).unauthorized_rejected,
+      active_connections: measured.calls()?.inFlight ?? unused,
+      takeover_time: takeoverTime(view, measured),
+      ...guardMetrics(view, measured),
+      healthy_backends:
+        routers.length > 0
+          ? total(
+              'sum over its callees',
+              routers.map((router) => router.healthy),
+            )
+          : unused,
+    };
+  },
+};
+
+/** The waiting time, plus the service time by Little's law. */
+function addedLatency(view: Balancer, measured: Measured): Estimate {
+  const station = measured.measurements.stations[measured.index(MAIN) ?? -1];
+  if (!station || !measured.calls()) return unknown('no flow passes through it');
+  const servers = view.concurrency * (redundancyOf(view) === 'active_active' ? view.replicas : 1);
+  return derive(
+    'wait + busy servers / requests per second',
+    [station.wait, station.utilisation, station.arrivalRate],
+    (wait, busy, rate) => wait + (busy * servers) / rate,
+  );
+}
+
+/** A load balancer rejects only unauthorized requests. Its identity provider rejects unauthenticated ones, and it does not detect invalid ones. */
+function validationOf({ authentication, authorization, unauthorized }: Balancer): RequestValidation {
+  return { authentication, unauthenticated: 0, authorization, unauthorized, validate_requests: false, invalid: 0 };
+}
+
+/** The shares of the callees, by their ids. Callees that are not in `split` share the rest evenly. */
+export function sharesOf(split: NonNullable<Balancer['split']>, behind: readonly string[]): readonly number[] {
+  const shares = new Map(entries(split));
+  const given = behind.map((id) => shares.get(id) ?? null);
+  const rest = Math.max(0, 1 - given.reduce<number>((sum, share) => sum + (share ?? 0), 0));
+  const unnamed = given.filter((share) => share === null).length;
+  return given.map((share) => Math.max(0, share ?? rest / unnamed));
+}
+
+/** The shares of the next calls of a flow when `split` chooses one of them for each request. Null when each request makes all of them. */
+export function splitOf({ split }: Balancer, { then }: CallStep): readonly number[] | null {
+  const targets = then.filter((step): step is CallStep => step.step === 'call');
+  if (split === undefined || targets.length === 0 || targets.length < then.length) return null;
+  return sharesOf(
+    split,
+    targets.map(({ to }) => to),
+  );
+}
+
+function process(view: Balancer, visit: Visit, net: NetworkBuilder): Step {
+  const work = serve(view, visit, net);
+  return work.do === 'serve' ? { ...work, time: serviceTime({ time: timeOf(view) }, visit.call.operation) } : work;
+}
+
+function onward(view: Balancer, visit: Visit, net: NetworkBuilder): Step {
+  const shares = splitOf(view, visit.call);
+  const steps = withDefaultTimeout(visit.call.then, layerOf(view) === 'l7' ? engineOf(view).timeout : undefined).map((step) =>
+    withUpstreamLimit(view, step, visit.then([step]), net),
+  );
+  return shares === null ? sequence(...steps) : choose(steps.map((step, i) => ({ weight: shares[i] ?? 0, step })));
+}
+
+function takeoverTime(view: Balancer, measured: Measured): Estimate {
+  const outages = measured.outages(measured.index(MAIN) ?? -1);
+  if (outages.some(({ replicas }) => replicas === null)) return unknown('all its replicas fail, so none takes over');
+  switch (redundancyOf(view)) {
+    case 'active_passive':
+      return view.replicas > 1 ? known(view.takeover, '`takeover`') : unknown('it has no standby');
+    case 'active_active':
+      return known(0, 'the other replicas continue');
+    case 'none':
+      return unknown('it has no redundancy');
+  }
+}
+
+/**
+ * Sticky clients are distributed like a hash of their addresses. On layer 4, the algorithm distributes connections, and each request goes
+ * to the replica of its connection: with many connections that is a random one.
+ */
+function policyOf(view: Balancer): RouterPolicy {
+  if (view.sticky) return 'ip_hash';
+  return layerOf(view) === 'l4' && view.algorithm !== 'ip_hash' && view.algorithm !== 'weighted_round_robin' ? 'random' : view.algorithm;
+}
+
+/** The weight of each replica. The default is 1. */
+function weightsOf(view: Balancer, replicas: number): readonly number[] {
+  const weights = Array.from({ length: replicas }, (_, i) => Math.max(0, view.weights?.[i] ?? 1));
+  return weights.some((weight) => weight > 0) ? weights : weights.map(() => 1);
+}

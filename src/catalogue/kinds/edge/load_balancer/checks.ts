@@ -1,0 +1,335 @@
+import { formatQuantity, isKind } from '../../../../model/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { clientLimitFor } from '../../../contracts/primitives/rate-limit.js';
+import { regionOf } from '../../../contracts/primitives/network-distance.js';
+import { isEntry, reachable } from '../../../contracts/topology.js';
+import { at, repair, rule, see, setProperty, type Rule, type RuleContext } from '../../../contracts/rule.js';
+import { wholePercentages } from '../../../contracts/whole-percentages.js';
+import { entries, viewOf } from '../../../contracts/view.js';
+import { engineOf } from './engines/index.js';
+import { healthCheckOf, layerOf, passiveCheckOf, retryOf } from './settings.js';
+
+const ON = 'load_balancer';
+/** Room of a proposed rate limit above the offered load. */
+const BURSTS = 1.2;
+/** Utilisation up to which a queue stays short. */
+const HIGH_UTILISATION = 0.85;
+
+export const loadBalancerRules: readonly Rule[] = [
+  rule(
+    'lb/no-redundancy',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The load balancer is a single point of failure',
+      standard: 'AWS Well-Architected REL11-BP02 (Fail over to healthy resources)',
+      doc: 'All traffic passes through the load balancer, so its failure stops everything. Run two that both serve (`active_active`), or one with a standby (`active_passive`, which loses the requests of the takeover time).',
+      fixable: true,
+      safe: false,
+    },
+    (balancer, found) => {
+      if (engineOf(balancer).isManaged) return;
+      if (balancer.redundancy === 'none') {
+        found(
+          balancer.component,
+          balancer.replicas > 1 && balancer.component.written.some(({ name }) => name === 'replicas')
+            ? `${balancer.name} has ${balancer.replicas} replicas, but with \`redundancy: none\` one serves and no other takes over`
+            : `${balancer.name} is a single load balancer without failover`,
+          setProperty(balancer.component, 'redundancy', 'active_active'),
+        );
+      } else if (balancer.replicas < 2) {
+        found(
+          at(balancer, 'replicas'),
+          `${balancer.name} is ${balancer.redundancy} with ${balancer.replicas} replica`,
+          setProperty(balancer.component, 'replicas', '2'),
+        );
+      }
+    },
+  ),
+  rule(
+    'lb/no-health-check',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The load balancer has no health check',
+      standard: 'AWS Well-Architected REL11-BP01 (Monitor all components of the workload to detect failures)',
+      doc: 'Without a health check, a dead replica keeps its share of the requests, and all of them fail. With one, the replica is removed after about `interval × failures`. A passive check also removes it, and a retry on the next replica saves its requests. nginx has both by default, and the balancers of AWS always check: name the product with `engine`.',
+      fixable: true,
+    },
+    (balancer, found, context) => {
+      if (healthCheckOf(balancer)) return;
+      const backend = context.callees(balancer.id).find((callee) => isKind(callee, 'placed') && viewOf<'placed'>(callee).replicas > 1);
+      if (!backend) return;
+      const { replicas } = viewOf<'placed'>(backend);
+      const passive = passiveCheckOf(balancer);
+      const retry = retryOf(balancer, replicas);
+      if ((passive?.maxEjected ?? 0) * replicas >= 1 - 1e-9 || (retry?.replica === 'next' && retry.on.includes('connect'))) return;
+      const reason = passive
+        ? `ejects at most ${formatQuantity(passive.maxEjected, 'percent')} of the replicas, and has no health check`
+        : 'has no health check';
+      const isRetried = context.callsOf(backend.id).some(({ call }) => call.from === balancer.id && (call.options.retries ?? 0) > 0);
+      const unless = engineOf(balancer).product === null ? ', unless its `engine` retries them' : '';
+      // The share of a dead replica depends on how long the balancer counts its requests.
+      const isEven = ['round_robin', 'random', 'ip_hash'].includes(balancer.algorithm);
+      const share = isEven ? formatQuantity(1 / replicas, 'percent') : 'some';
+      found(
+        balancer.component,
+        `${balancer.name} ${reason}: when one of the ${replicas} replicas of ${backend.name} dies, ${share} of the requests ${isRetried ? 'need a retry' : `keep failing${unless}`}`,
+        setProperty(balancer.component, 'health_check', '{ interval: 10s, failures: 3 }'),
+      );
+    },
+  ),
+  rule(
+    'lb/no-rate-limit',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The public load balancer has no rate limit',
+      standard: 'OWASP API Security Top 10:2023 API4 (Unrestricted Resource Consumption)',
+      doc: 'One client that misbehaves, by accident or on purpose, takes the capacity of all others. A limit per client at the load balancer, or at the web server behind it, bounds its share. A layer-4 balancer cannot count requests: set at least a `connection_limit` there.',
+      fixable: true,
+      safe: false,
+    },
+    (balancer, found, context) => {
+      if (!balancer.public || balancer.rate_limit !== undefined || !isEntry(balancer.id, context)) return;
+      const behind = context.callees(balancer.id).filter((callee) => isKind(callee, 'web_server'));
+      const open = behind.filter((callee) => viewOf<'web_server'>(callee).rate_limit === undefined);
+      if (behind.length > 0 && open.length === 0) return;
+      // Layer 4 balancers cannot count requests. A web server behind them can, and a connection limit helps too.
+      if (layerOf(balancer) === 'l4' && balancer.connection_limit !== undefined) return;
+      const able = layerOf(balancer) === 'l4' ? open : [balancer.component];
+      const [first] = able;
+      const limit = clientLimitFor(context.architecture);
+      found(
+        balancer.component,
+        `${balancer.name} is a public entry without a rate limit${first ? '' : ', and layer 4 cannot limit requests'}`,
+        ...(first && able.length === 1 ? [setProperty(first, 'rate_limit', limit)] : []),
+        ...(able.length > 1
+          ? [
+              repair(
+                `Add \`rate_limit: ${limit}\` to ${able.map(({ name }) => name).join(', ')}`,
+                ...able.map(({ id }) => ({ change: 'set', component: id, property: 'rate_limit', value: limit }) as const),
+              ),
+            ]
+          : []),
+      );
+    },
+  ),
+  rule(
+    'lb/limit-above-capacity',
+    {
+      on: ON,
+      severity: 'warning',
+      solved: true,
+      title: 'The rate limit exceeds the capacity of the backends',
+      doc: 'A total rate limit protects the backends only when it is below their capacity. Queue consumers do not count, because a burst waits in the queue. The fix sets 85% of the capacity, or more when the offered load needs more room.',
+      sources: [
+        {
+          text: 'Amazon Builders’ Library, “Using load shedding to avoid overload”',
+          url: 'https://aws.amazon.com/builders-library/using-load-shedding-to-avoid-overload/',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (balancer, found, context) => {
+      const limit = balancer.rate_limit;
+      const most = capacityBehind(balancer, context);
+      // An overloaded backend needs more machines before it needs a limit.
+      if (typeof limit !== 'number' || most === null || limit <= most.rate || most.offered >= most.rate) return;
+      // The limit should keep the queue short, and must not reject the bursts of the offered load.
+      const proposed = Math.max(roundDown(HIGH_UTILISATION * most.rate), Math.min(Math.floor(most.rate), Math.ceil(BURSTS * most.offered)));
+      if (proposed < most.offered || proposed > most.rate) return;
+      found(
+        at(balancer, 'rate_limit'),
+        `${balancer.name} lets ${formatQuantity(limit, 'rate')} through, and ${most.name} reaches its capacity at ${formatQuantity(most.rate, 'rate')}`,
+        setProperty(balancer.component, 'rate_limit', `${proposed}/s`),
+      );
+    },
+  ),
+  rule(
+    'lb/l4-with-l7-features',
+    {
+      on: ON,
+      severity: 'error',
+      title: 'The layer-4 load balancer has layer-7 settings',
+      doc: 'A layer-4 balancer forwards connections without reading requests: it can neither authenticate or authorise users nor count requests. These settings need `layer: l7`.',
+      sources: [
+        {
+          text: 'Elastic Load Balancing, “What is a Network Load Balancer?”',
+          url: 'https://docs.aws.amazon.com/elasticloadbalancing/latest/network/introduction.html',
+        },
+      ],
+      fixable: true,
+    },
+    (balancer, found) => {
+      if (layerOf(balancer) !== 'l4') return;
+      const wanted = [
+        ...(balancer.authentication === 'oidc' ? [{ property: 'authentication', what: 'authenticate users (`oidc`)' }] : []),
+        ...(balancer.authorization !== 'none' ? [{ property: 'authorization', what: 'authorise users' }] : []),
+        ...(balancer.rate_limit !== undefined ? [{ property: 'rate_limit', what: 'count requests for a rate limit' }] : []),
+      ];
+      for (const { property, what } of wanted) {
+        found(
+          at(balancer, property),
+          `${balancer.name} works on layer 4 and cannot ${what}`,
+          engineOf(balancer).layer ? setProperty(balancer.component, 'engine', 'alb') : setProperty(balancer.component, 'layer', 'l7'),
+        );
+      }
+    },
+  ),
+  rule(
+    'lb/split-shares',
+    {
+      on: ON,
+      severity: 'error',
+      title: 'The shares of the load balancer exceed 100%',
+      doc: 'Every request goes to one backend. Shares that add up to more than 100% are scaled in proportion, which is seldom intended. Backends that `split` does not name get the rest.',
+      sources: [{ text: 'Definition of `split` of `load_balancer`', url: 'kinds/edge.md#load_balancer' }],
+      fixable: true,
+    },
+    (balancer, found) => {
+      const shares = balancer.split === undefined ? [] : entries(balancer.split);
+      const sum = shares.reduce((total, [, share]) => total + share, 0);
+      if (sum <= 1 + 1e-6) return;
+      const message = `the shares of ${balancer.name} add up to ${formatQuantity(sum, 'percent')}`;
+      found(at(balancer, 'split'), message, setProperty(balancer.component, 'split', wholePercentages(shares)));
+    },
+  ),
+  rule(
+    'lb/choice-of-one',
+    {
+      on: ON,
+      severity: 'info',
+      title: 'The balancing algorithm has only one replica to choose from',
+      doc: 'With one replica every algorithm does the same, so the configured one has no effect yet.',
+      sources: [{ text: 'Definition of `algorithm` of `load_balancer`', url: 'kinds/edge.md#load_balancer' }],
+      fixable: true,
+      safe: false,
+    },
+    (balancer, found, context) => {
+      if (!['least_connections', 'least_response_time', 'power_of_two'].includes(balancer.algorithm)) return;
+      const backends = context.callees(balancer.id).filter((callee) => isKind(callee, 'placed'));
+      const [only] = backends;
+      // A function starts an instance for each request, so it has no replicas to choose from.
+      if (backends.length !== 1 || !only || isKind(only, 'function')) return;
+      const backend = viewOf<'placed'>(only);
+      if (backend.replicas > 1) return;
+      found(
+        at(balancer, 'algorithm'),
+        `${balancer.name} picks by ${balancer.algorithm} from the one replica of ${backend.name}`,
+        setProperty(only, 'replicas', '2'),
+      );
+    },
+  ),
+  rule(
+    'lb/ip-hash-behind-proxy',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'IP hashing sees only the address of a proxy',
+      doc: 'Behind a CDN or another load balancer, all requests come from a few addresses. A hash of the address sends most of them to the same backends.',
+      sources: [
+        { text: 'nginx documentation, `ip_hash`', url: 'https://nginx.org/en/docs/http/ngx_http_upstream_module.html#ip_hash' },
+        { text: 'RFC 7239, section 1: a proxy hides the address of its clients', url: 'https://www.rfc-editor.org/rfc/rfc7239#section-1' },
+      ],
+      fixable: true,
+    },
+    (balancer, found, context) => {
+      if (balancer.algorithm !== 'ip_hash') return;
+      const seesUsers = ({ id }: { readonly id: string }): boolean => {
+        const calls = context.callsOf(balancer.id).filter(({ call }) => call.from === id);
+        return calls.length > 0 && calls.every(({ call }) => call.options.forward_client === true);
+      };
+      const proxy = context.callers(balancer.id).find((caller) => !isKind(caller, 'users') && !isKind(caller, 'dns') && !seesUsers(caller));
+      if (!proxy) return;
+      found(
+        at(balancer, 'algorithm'),
+        `${balancer.name} hashes the address of the client, and all requests come from ${proxy.name}`,
+        setProperty(balancer.component, 'algorithm', 'least_connections'),
+        see(proxy, `${proxy.name} is in front of it`),
+      );
+    },
+  ),
+  rule(
+    'lb/hardware-in-cloud',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'A hardware load balancer is in a cloud region',
+      doc: 'An appliance cannot be installed in a cloud region. The export creates the load balancer of the cloud provider instead.',
+      sources: [{ text: 'AWS, “Shared Responsibility Model”', url: 'https://aws.amazon.com/compliance/shared-responsibility-model/' }],
+      fixable: true,
+    },
+    (balancer, found, context) => {
+      const region = regionOf(context.architecture, balancer.component);
+      if (balancer.type !== 'hardware' || !region) return;
+      found(
+        at(balancer, 'type'),
+        `${balancer.name} is hardware, but ${region.name} is a cloud region`,
+        setProperty(balancer.component, 'type', 'software'),
+      );
+    },
+  ),
+  rule(
+    'lb/sticky-and-algorithm',
+    {
+      on: ON,
+      severity: 'info',
+      title: 'Sticky sessions override the balancing algorithm',
+      doc: 'With sticky sessions the algorithm picks a replica only for new clients. Store sessions in a cache, so that any replica can serve any request.',
+      sources: [
+        {
+          text: 'Elastic Load Balancing, “Sticky sessions for your Application Load Balancer”',
+          url: 'https://docs.aws.amazon.com/elasticloadbalancing/latest/application/sticky-sessions.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (balancer, found) => {
+      // Stickiness does not contradict round robin.
+      if (!balancer.sticky || ['ip_hash', 'round_robin'].includes(balancer.algorithm)) return;
+      if (!balancer.component.written.some(({ name }) => name === 'algorithm')) return;
+      found(
+        at(balancer, 'sticky'),
+        `${balancer.name} keeps clients on their replica, so ${balancer.algorithm} decides only where a new client goes`,
+        repair('Remove `sticky`', { change: 'remove', component: balancer.id, property: 'sticky' }),
+      );
+    },
+  ),
+];
+
+/** The request rate at which the first component behind a balancer is saturated; null when it is unknown. */
+function capacityBehind(
+  balancer: View<'load_balancer'>,
+  context: RuleContext,
+): { readonly rate: number; readonly offered: number; readonly name: string } | null {
+  const { stations } = context.offered();
+  const index = (id: string): readonly number[] => context.compiled.builder.stations(id);
+  const own = index(balancer.id).reduce((sum, station) => sum + (stations[station]?.rate ?? 0), 0);
+  if (own === 0) return null;
+  let full: { rate: number; offered: number; name: string } | null = null;
+  const all = [...reachable(balancer.id, context)];
+  const later = new Set(
+    all.flatMap((id) => {
+      const component = context.component(id);
+      return component && isKind(component, 'message_queue') ? [...reachable(id, context)] : [];
+    }),
+  );
+  for (const id of all.filter((each) => !later.has(each))) {
+    for (const station of index(id)) {
+      const { replicas, servers } = context.compiled.builder.stationAt(station);
+      const rate = (own * replicas * servers) / Math.max(1e-12, stations[station]?.work ?? 0);
+      if (Number.isFinite(rate) && (full === null || rate < full.rate))
+        full = { rate, offered: own, name: context.component(id)?.name ?? id };
+    }
+  }
+  return full;
+}
+
+/** Rounds down to two significant digits. */
+function roundDown(rate: number): number {
+  const scale = 10 ** Math.max(0, Math.floor(Math.log10(Math.max(1, rate))) - 1);
+  return Math.max(1, Math.floor(rate / scale) * scale);
+}

@@ -1,0 +1,38 @@
+import type { NetworkBuilder, View } from '../../../contracts/behaviour.js';
+import { SENDS_WRITES_ONCE } from '../../../contracts/primitives/guard-roles.js';
+import { replicaRange } from '../../../contracts/primitives/server.js';
+import { viewAt } from '../../../contracts/view.js';
+import type { Router } from '../../../../queueing/network/index.js';
+import { engineOf } from './engines/index.js';
+import { healthCheckOf, passiveCheckOf, retryOf } from './settings.js';
+
+type Failover = Pick<Router, 'detection' | 'check' | 'passive' | 'retry' | 'panicBelow'>;
+
+/** Shortest interval of a health check in seconds. The simulation must not consist of checks. */
+const MIN_INTERVAL = 0.01;
+
+/** The ways in which the router to a callee handles failed replicas. */
+export function failoverOf(view: View<'load_balancer'>, callee: string, net: NetworkBuilder): Failover {
+  const engine = engineOf(view);
+  const placed = viewAt(net.architecture, callee, 'placed');
+  const check = healthCheckOf(view);
+  const passive = passiveCheckOf(view);
+  const retry = retryOf(view, placed ? replicaRange(placed).most : 1);
+  if (retry && engine.sendsWritesOnce) net.register(view.id, SENDS_WRITES_ONCE, 1);
+  return {
+    // The first failed check comes after half an interval on average.
+    detection: check ? check.interval * (check.failures - 0.5) : null,
+    ...(check && {
+      check: {
+        interval: Math.max(MIN_INTERVAL, check.interval),
+        failures: Math.max(1, Math.round(check.failures)),
+        successes: Math.max(1, Math.round(check.successes)),
+        timeout: check.protocol === 'http' ? Math.max(0, check.timeout) : null,
+        hasFixedRate: engine.check.hasFixedRate,
+      },
+    }),
+    ...(passive && { passive }),
+    ...(retry && { retry }),
+    ...((check ?? passive) && { panicBelow: engine.panicBelow }),
+  };
+}

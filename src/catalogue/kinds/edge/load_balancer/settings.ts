@@ -1,0 +1,81 @@
+// The settings of a load balancer: those of the design, and the defaults of its engine for the others.
+import type { View } from '../../../contracts/behaviour.js';
+import type { PassiveCheck, RouterRetry } from '../../../../queueing/network/index.js';
+import { engineOf } from './engines/index.js';
+
+type Balancer = View<'load_balancer'>;
+
+export type CheckSettings = Required<NonNullable<Balancer['health_check']>>;
+
+export function layerOf(view: Balancer): Balancer['layer'] {
+  return engineOf(view).layer ?? view.layer;
+}
+
+export function redundancyOf(view: Balancer): Balancer['redundancy'] {
+  return engineOf(view).isManaged ? 'active_active' : view.redundancy;
+}
+
+/** The defaults of the type `health_check`. */
+const USUAL_CHECK = { interval: 10, failures: 3, timeout: 5, path: '/' } as const;
+
+/** The active health check. Null without one. */
+export function healthCheckOf(view: Balancer): CheckSettings | null {
+  const { check: defaults } = engineOf(view);
+  const { health_check: check, component } = view;
+  if (!check && !defaults.isAlwaysOn) return null;
+  // A record that comes from a kind of the design has no list of written fields, and counts as complete.
+  const fields = component.written.findLast(({ name }) => name === 'health_check')?.fields;
+  const stated = (field: 'interval' | 'failures' | 'timeout'): number | undefined =>
+    fields?.includes(field) === false ? undefined : check?.[field];
+  const interval = stated('interval') ?? defaults.interval ?? USUAL_CHECK.interval;
+  const usualProtocol = defaults.protocol ?? (layerOf(view) === 'l4' ? 'tcp' : 'http');
+  const hasPath = fields ? fields.includes('path') : check !== undefined && check.path !== USUAL_CHECK.path;
+  return {
+    interval,
+    failures: stated('failures') ?? defaults.failures ?? USUAL_CHECK.failures,
+    successes: check?.successes ?? defaults.successes,
+    timeout: stated('timeout') ?? (defaults.timeout === 'interval' ? interval : defaults.timeout) ?? USUAL_CHECK.timeout,
+    protocol: check?.protocol ?? (hasPath ? 'http' : usualProtocol),
+    path: check?.path ?? USUAL_CHECK.path,
+  };
+}
+
+/** The passive health check. Null without one. */
+export function passiveCheckOf(view: Balancer): PassiveCheck | null {
+  const { passive: defaults, isManaged } = engineOf(view);
+  const check = view.passive_check;
+  if (isManaged ?? (!check && !defaults.isAlwaysOn)) return null;
+  const failures = Math.round(check?.failures ?? defaults.failures);
+  const duration = check?.duration ?? defaults.duration;
+  const maxEjected = check?.max_ejected ?? defaults.maxEjected;
+  return failures > 0 && duration > 0 ? { counts: defaults.counts, failures, duration, maxEjected } : null;
+}
+
+/** The retries at a component with a number of replicas. Null without any. */
+export function retryOf(view: Balancer, replicas: number): RouterRetry | null {
+  const { retry: defaults, isManaged } = engineOf(view);
+  const { retry } = view;
+  if (isManaged ?? (!retry && !defaults.isAlwaysOn)) return null;
+  const times = Math.round(
+    defaults.times === 'others' ? Math.min(retry?.times ?? Infinity, replicas - 1) : (retry?.times ?? defaults.times),
+  );
+  // On layer 4, a balancer cannot tell where a request begins, and so cannot send it again.
+  const on = (retry?.errors ?? defaults.on).filter((failure) => failure === 'connect' || layerOf(view) === 'l7');
+  return times > 0 && on.length > 0
+    ? { times, on, replica: retry?.replica ?? defaults.replica, delay: retry?.delay ?? defaults.delay }
+    : null;
+}
+
+/** The default of `time`, in seconds. */
+const USUAL_TIME = 200e-6;
+/**
+ * Time on layer 4 as a ratio of that on layer 7. The kernel does about the same work for both. It has 85% of the time in TCP mode, and 70% in
+ * HTTP keep-alive mode (HAProxy Starter Guide, "How HAProxy works").
+ */
+const LAYER_4 = 0.7 / 0.85;
+
+/** The processing time of a request. */
+export function timeOf(view: Balancer): Balancer['time'] {
+  const isUsual = view.time === USUAL_TIME && !view.component.written.some(({ name }) => name === 'time');
+  return isUsual && layerOf(view) === 'l4' ? LAYER_4 * USUAL_TIME : view.time;
+}

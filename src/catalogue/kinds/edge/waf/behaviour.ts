@@ -1,0 +1,64 @@
+import type { Architecture } from '../../../../model/index.js';
+import type { Estimate, Step } from '../../../../queueing/network/index.js';
+import type { Behaviour, Measured, NetworkBuilder, View, Visit } from '../../../contracts/behaviour.js';
+import { derive, known, unknown } from '../../../contracts/metrics/estimate.js';
+import { addLimiter, limit, limitedShare } from '../../../contracts/primitives/rate-limit.js';
+import { addStation, serve, stationFault } from '../../../contracts/primitives/server.js';
+import { measuredAs, sequence } from '../../../contracts/primitives/steps.js';
+import { withExtraTime } from '../../../contracts/primitives/service-time.js';
+import { viewAt } from '../../../contracts/view.js';
+
+type Waf = View<'waf'>;
+
+export const waf: Behaviour<'waf'> = {
+  build: (view, net) => {
+    addStation(view, net);
+    addLimiter(view.id, view.rate_limit, view.burst, net);
+  },
+
+  // Each request is checked against all rules, one after the other.
+  visit: (view, visit, net) => {
+    const rules = Math.max(0, view.rules) * Math.max(0, view.rule_time);
+    const work = withExtraTime(serve(view, visit, net), { type: 'constant', value: rules });
+    return visit.answered(sequence(limit(view.id, visit, net), work, verdict(view, visit, net), visit.then()));
+  },
+
+  fault: (view, event, net) => stationFault(view.id, event, net),
+
+  measure: (view, measured) => ({
+    limited: limitedShare(view.rate_limit !== undefined, measured),
+    ...verdicts(measured),
+  }),
+};
+
+/** Blocks a share of the attacks, and a small share of the other requests (false positives). Both groups are measured separately. */
+function verdict(view: Waf, visit: Visit, net: NetworkBuilder): Step {
+  const chance = blockedShare(view, visit.origin, net.architecture);
+  const refuse: Step = chance > 0 ? { do: 'refuse', probability: chance } : sequence();
+  return measuredAs(net.owner(view.id, isAttack(visit.origin, net.architecture) ? 'attack' : 'ordinary'), refuse);
+}
+
+function isAttack(origin: string, architecture: Architecture): boolean {
+  return viewAt(architecture, origin, 'users')?.malicious === true;
+}
+
+/** The share of the requests of some users that the rules block. */
+export function blockedShare({ mode, detection, false_positives: mistaken }: Waf, origin: string, architecture: Architecture): number {
+  return mode === 'block' ? Math.min(1, Math.max(0, isAttack(origin, architecture) ? detection : mistaken)) : 0;
+}
+
+function verdicts(measured: Measured): Readonly<Record<string, Estimate>> {
+  const all = measured.calls();
+  const classes = (['attack', 'ordinary'] as const).map((part) => measured.calls(part));
+  if (!all) return { blocked: unknown('no flow calls it'), attack_share: unknown('no flow calls it') };
+  const arrived = classes.map((calls) => calls?.arrivalRate ?? known(0, 'no such requests'));
+  const passed = classes.map((calls) => calls?.throughput ?? known(0, 'no such requests'));
+  return {
+    blocked: derive(
+      'blocked requests / all requests',
+      [all.arrivalRate, ...arrived, ...passed],
+      (total, a, b, x, y) => (a + b - x - y) / total,
+    ),
+    attack_share: derive('forwarded attacks / all forwarded requests', passed, (attacks, others) => attacks / (attacks + others)),
+  };
+}

@@ -1,0 +1,75 @@
+import { providerOf, formatQuantity, isKind, type Component } from '../../../../model/index.js';
+import { regionOf } from '../../../contracts/primitives/network-distance.js';
+import { MAIN } from '../../../contracts/primitives/server.js';
+import { at, rule, setProperty, type Rule } from '../../../contracts/rule.js';
+
+const ON = 'waf';
+/** Requests per second for each web ACL. */
+const QUOTA = 100_000;
+
+export const wafRules: readonly Rule[] = [
+  rule(
+    'waf/counts-only',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The WAF only counts attacks and blocks none',
+      doc: 'With `mode: count` the WAF logs matching requests and lets them pass. That suits the first days of a new rule, but gives no protection.',
+      standard:
+        'OWASP Top 10:2025 A02 (Security Misconfiguration); AWS Well-Architected SEC05-BP03 (Implement inspection-based protection)',
+      fixable: true,
+      safe: false,
+    },
+    (waf, found, context) => {
+      const [behind] = context.callees(waf.id);
+      if (waf.mode !== 'count' || !behind) return;
+      found(at(waf, 'mode'), `${waf.name} counts attacks on ${behind.name} and blocks none`, setProperty(waf.component, 'mode', 'block'));
+    },
+  ),
+  rule(
+    'waf/above-quota',
+    {
+      on: ON,
+      severity: 'warning',
+      solved: true,
+      title: 'The WAF gets more requests than its default quota',
+      doc: 'A web ACL of AWS WAF in front of a load balancer handles 100,000 requests per second by default. The quota can be raised. The metrics do not include it.',
+      sources: [
+        { text: 'AWS WAF Developer Guide, “AWS WAF quotas”', url: 'https://docs.aws.amazon.com/waf/latest/developerguide/limits.html' },
+      ],
+    },
+    (waf, found, context) => {
+      const rate = context.offered().stations[context.compiled.builder.lookup(waf.id, MAIN) ?? -1]?.rate ?? 0;
+      if (rate <= QUOTA || !waf.managed || providerOf(waf.component) !== 'aws') return;
+      const isRegional = (callee: Component): boolean => isKind(callee, 'load_balancer') && regionOf(context.architecture, callee) !== null;
+      if (!context.callees(waf.id).some(isRegional)) return;
+      found(
+        waf.component,
+        `${waf.name} gets ${formatQuantity(rate, 'rate')}, and the default quota of a web ACL is ${formatQuantity(QUOTA, 'rate')}`,
+      );
+    },
+  ),
+  rule(
+    'waf/false-alarms',
+    {
+      on: ON,
+      severity: 'info',
+      title: 'The WAF blocks legitimate requests',
+      doc: 'A rule that blocks one legitimate request in a hundred costs more customers than most attacks do. Tune the rules, or run them in count mode before they block.',
+      sources: [
+        {
+          text: 'Axelsson, “The Base-Rate Fallacy and the Difficulty of Intrusion Detection”, ACM TISSEC 3(3), 2000',
+          url: 'https://doi.org/10.1145/357830.357849',
+        },
+        {
+          text: 'AWS WAF Developer Guide, “Testing and tuning your AWS WAF protections”',
+          url: 'https://docs.aws.amazon.com/waf/latest/developerguide/web-acl-testing.html',
+        },
+      ],
+    },
+    (waf, found) => {
+      if (waf.mode !== 'block' || waf.false_positives < 0.01) return;
+      found(at(waf, 'false_positives'), `${waf.name} blocks ${formatQuantity(waf.false_positives, 'percent')} of the legitimate requests`);
+    },
+  ),
+];

@@ -1,0 +1,37 @@
+import { cloudKind, OPERATIONS_PROPERTIES } from '../../../aws-resources/cloud-kind.js';
+import { describeService, planService } from '../../../aws-resources/container-service.js';
+
+const APPLICATION = 'is up to the application in the container';
+
+export const webServerOnAws = cloudKind<'web_server'>({
+  kind: 'web_server',
+  exported: ['in', 'replicas', 'zones', 'zone', 'scaling', 'instance', 'concurrency', 'public', 'encryption', 'tls', 'owner', 'tags'],
+  modelOnly: [
+    'cost',
+    'engine',
+    'time',
+    'invalid',
+    'unauthenticated',
+    'unauthorized',
+    'stateless',
+    'requests_per_connection',
+    ...OPERATIONS_PROPERTIES,
+  ],
+  external: {
+    codel: 'is up to the application in the container',
+    queue: 'is a setting of the application in the container',
+    queue_timeout: 'is a setting of the application in the container',
+    drop_cancelled: 'is up to the application in the container',
+    socket_limit: 'is a setting of the application in the container',
+    validate_requests: APPLICATION,
+    authentication: APPLICATION,
+    authorization: APPLICATION,
+    tls_resumption: APPLICATION,
+    cache: APPLICATION,
+    burst: APPLICATION,
+    burst_delay: APPLICATION,
+    rate_limit: `${APPLICATION}; the rate limit of a load balancer is exported, as a rule of its WAF`,
+  },
+  plan: planService,
+  describe: describeService,
+});

@@ -1,0 +1,90 @@
+import type { Estimate, Step } from '../../../../queueing/network/index.js';
+import type { Behaviour, Measured, View } from '../../../contracts/behaviour.js';
+import { withDefaultTimeout } from '../../../contracts/default-timeout.js';
+import { derive, known, notModelled, unknown } from '../../../contracts/metrics/estimate.js';
+import { addResponseCache, cacheHitRatio, throughCache } from '../../../contracts/response-cache.js';
+import { concurrencyOf } from '../../../contracts/primitives/machine-cores.js';
+import { rejectionStep, rejectionMetrics } from '../../../contracts/primitives/request-validation.js';
+import { addStation, MAIN, queueTimeout, serve, shedding, stationFault } from '../../../contracts/primitives/server.js';
+import { addProxyLimiter, limit, limitedShare } from '../../../contracts/primitives/rate-limit.js';
+import { withExtraTime } from '../../../contracts/primitives/service-time.js';
+import { choose, sequence } from '../../../contracts/primitives/steps.js';
+import { engineOf } from './engines/index.js';
+
+/** CPU time of the server's RSA-2048 signature in a TLS handshake, in seconds, by `openssl speed`. A resumed session needs no signature. */
+const SIGNATURE = 0.36e-3;
+
+export const webServer: Behaviour<'web_server'> = {
+  build: (view, net) => {
+    addStation(view, net, { servers: concurrencyOf(view, 8), ...shedding(view.codel), ...queueTimeout(view.queue_timeout) });
+    addProxyLimiter(view, engineOf(view).burst, net);
+    addResponseCache(view.id, view.cache, net);
+  },
+
+  visit: (view, visit, net) =>
+    visit.answered(
+      sequence(
+        limit(view.id, visit, net),
+        withSignatures(view, serve(view, visit, net)),
+        rejectionStep(view),
+        throughCache(view.id, visit, net, withDefaultTimeout(visit.call.then, engineOf(view).timeout)),
+      ),
+    ),
+
+  fault: (view, event, net) => stationFault(view.id, event, net),
+
+  measure: (view, measured) => {
+    const limited = limitedShare(view.rate_limit !== undefined, measured);
+    return {
+      limited,
+      ...rejectionMetrics(view, limited, measured),
+      cache_hit_ratio: cacheHitRatio(measured),
+      lost_sessions: lostSessions(view, measured),
+      ...handshakes(view, measured),
+    };
+  },
+};
+
+/** The share of the sessions that are lost with the replicas that fail in the scenario. Each replica has the same number of sessions. */
+function lostSessions(view: View<'web_server'>, measured: Measured): Estimate {
+  if (view.stateless) return known(0, 'it stores no sessions');
+  const station = measured.index(MAIN);
+  const outages = station === null ? [] : measured.outages(station);
+  const kept = outages.reduce((rest, { replicas }) => rest * (replicas ? 1 - replicas.length / Math.max(1, view.replicas) : 0), 1);
+  const failed = known(1 - Math.max(0, kept), 'failed replicas / replicas');
+  return measured.isDisrupted(view.id, ['away']) ? notModelled('the loss of sessions in a restart', failed) : failed;
+}
+
+/** Share of the requests that begin with a signature: the first of each connection, unless it resumes a session. */
+function signedShare({ tls, requests_per_connection: requests, tls_resumption: resumed }: View<'web_server'>): number {
+  return tls === 'terminate' ? (1 - Math.min(1, Math.max(0, resumed))) / Math.max(1, requests) : 0;
+}
+
+/** The service with the processor time of the TLS handshakes. */
+function withSignatures(view: View<'web_server'>, work: Step): Step {
+  const signed = signedShare(view);
+  if (signed === 0) return work;
+  return choose([
+    { weight: signed, step: withExtraTime(work, { type: 'constant', value: SIGNATURE }) },
+    { weight: 1 - signed, step: work },
+  ]);
+}
+
+/** The part of TLS in the load: a handshake for each connection, with a signature unless the session is resumed. */
+function handshakes(view: View<'web_server'>, measured: Measured): { readonly tls_handshakes: Estimate; readonly tls_share: Estimate } {
+  const calls = measured.calls();
+  if (view.tls !== 'terminate') {
+    return { tls_handshakes: known(0, 'it does not terminate TLS'), tls_share: known(0, 'it does not terminate TLS') };
+  }
+  if (!calls) return { tls_handshakes: unknown('no flow calls it'), tls_share: unknown('no flow calls it') };
+  const requestsPerConnection = Math.max(1, view.requests_per_connection);
+  const servers = Math.max(1, view.replicas) * concurrencyOf(view, 8);
+  return {
+    tls_handshakes: derive('arrivals / requests per connection', [calls.arrivalRate], (rate) => rate / requestsPerConnection),
+    tls_share: derive(
+      'handshakes that are not resumed × 0.36 ms / servers',
+      [calls.arrivalRate],
+      (rate) => (rate * signedShare(view) * SIGNATURE) / servers,
+    ),
+  };
+}

@@ -1,0 +1,18 @@
+import { serviceSizing } from '../../../aws-resources/service-sizing.js';
+import { serviceBill } from '../../../aws-resources/machine-bill.js';
+import { OWN_PROGRAM } from '../../../contracts/container.js';
+import { webServerOnAws } from './aws.js';
+import { webServer } from './behaviour.js';
+import { webServerRules } from './checks.js';
+import { webServerReplication } from './replication.js';
+import { defineKind } from '../../define-kind.js';
+
+export const webServerKind = defineKind('web_server', {
+  behaviour: webServer,
+  rules: webServerRules,
+  descriptive: ['authentication', 'stateless', 'tls'],
+  clouds: { aws: { plan: webServerOnAws, bill: serviceBill } },
+  sizing: (view, architecture) => serviceSizing(view, architecture, { usual: 8 }),
+  partition: webServerReplication,
+  container: OWN_PROGRAM,
+});

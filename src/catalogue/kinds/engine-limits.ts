@@ -1,0 +1,49 @@
+import { isKind, property, type Architecture, type CallStep, type Component } from '../../model/index.js';
+import { viewAt } from '../contracts/view.js';
+import { engineOfComponent } from './engine-registry.js';
+
+// The limits of a component's engine, with the values that its design writes.
+
+/** Bytes of one record or object of a cache or a database. Undefined when unknown. */
+export function recordSize(store: Component, architecture: Architecture): number | undefined {
+  const named = property(store, 'content') ?? property(store, 'holds');
+  const data = typeof named === 'string' ? viewAt(architecture, named, 'dataset') : null;
+  const size = isKind(store, 'cache') ? (data?.object_size ?? property(store, 'entry_size')) : (data?.record_size ?? data?.object_size);
+  return typeof size === 'number' ? size : undefined;
+}
+
+/** The size of the records of a store and its limit, when they exceed it. The size of a call does not count: it can be that of a batch. */
+export function oversizedRecord(store: Component, architecture: Architecture): { readonly size: number; readonly limit: number } | null {
+  const { record, recordSetting } = engineOfComponent(store)?.limits ?? {};
+  if (record === undefined) return null;
+  const written = recordSetting === undefined ? undefined : property(store, 'max_record_size');
+  const limit = typeof written === 'number' ? written : record;
+  const size = recordSize(store, architecture) ?? 0;
+  return size > limit ? { size, limit } : null;
+}
+
+/** Operations that store a record. */
+const WRITES: ReadonlySet<string | null> = new Set(['write', 'put', 'set', 'index']);
+
+/** True when the callee refuses the record of a call. */
+export function refusesRecord(callee: Component, { operation }: CallStep, architecture: Architecture): boolean {
+  return WRITES.has(operation) && oversizedRecord(callee, architecture) !== null;
+}
+
+/** Seconds after which the callee itself fails a call. A call without an operation is a read. */
+export function serverTimeout(callee: Component, { operation }: CallStep): number | undefined {
+  const written = property(callee, 'timeout');
+  if (typeof written === 'number') return written;
+  const timeouts = engineOfComponent(callee)?.limits?.timeouts ?? {};
+  const name = operation ?? 'read';
+  return Object.hasOwn(timeouts, name) ? timeouts[name] : undefined;
+}
+
+/** The connection limit of the engine, for a component that states none and to which it applies. */
+export function defaultConnectionLimit(component: Component): number | undefined {
+  if (property(component, 'connections') !== undefined) return undefined;
+  // A pooler opens few connections, and RDS derives its limit from the memory of the instance.
+  if (isKind(component, 'sql_database') && (property(component, 'pooler') === true || property(component, 'instance') !== undefined))
+    return undefined;
+  return engineOfComponent(component)?.limits?.connections;
+}

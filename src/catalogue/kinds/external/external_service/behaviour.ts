@@ -1,0 +1,67 @@
+import type { Distribution, Step } from '../../../../queueing/network/index.js';
+import type { Behaviour, NetworkBuilder } from '../../../contracts/behaviour.js';
+import { MAIN, stationFault } from '../../../contracts/primitives/server.js';
+import { serviceTime, withExtraTime } from '../../../contracts/primitives/service-time.js';
+import { measuredAs, sequence } from '../../../contracts/primitives/steps.js';
+import { entries } from '../../../contracts/view.js';
+import { externalBill } from './bill.js';
+import { externalMetrics, QUOTAS } from './metrics.js';
+import { amountOf, largestAmount, quotasOf, usageOf, usagesOf, type Service, type Usage } from './units.js';
+import { ASSUMED_TIME, unstatedOf } from './unstated.js';
+
+/** Servers of a service without a concurrency limit. No request waits for one (M/G/∞). */
+const UNLIMITED = 1_000_000;
+
+const OUTAGE: Step = { do: 'refuse', probability: 1, cause: 'unavailable' };
+
+/** Token buckets in front of servers without a queue (Erlang's loss system). */
+export const externalService: Behaviour<'external_service'> = {
+  build: (view, net) => {
+    const { id: owner, concurrency_limit: limit } = view;
+    const servers = limit === undefined ? { servers: UNLIMITED, capacity: null } : { servers: limit, capacity: 0 };
+    const station = net.station({ owner, role: '', replicas: 1, ...servers, queueing: 'central', zones: [], detection: 0, takeover: 0 });
+    net.register(owner, MAIN, station);
+    const usages = usagesOf(view, net.architecture);
+    for (const quota of quotasOf(view)) {
+      const token = largestAmount(quota, usages);
+      if (token > 0)
+        net.register(owner, quota.role, net.limiter({ owner, rate: quota.rate / token, burst: quota.size / token, clients: 1 }));
+    }
+    for (const text of new Set(unstatedOf(view, net.architecture).map((each) => each.text))) net.note(text);
+  },
+
+  visit: (view, visit, net) => {
+    const usage = usageOf(view, visit.call);
+    const time = serviceTime({ time: view.time ?? ASSUMED_TIME }, visit.call.operation);
+    const station = net.lookup(view.id, MAIN) ?? -1;
+    const served = withExtraTime({ do: 'serve', station, time, router: null }, unitTime(view, usage));
+    const answered = visit.answered(sequence(quotaStep(view, usage, net), measuredAs(net.owner(view.id, usage.key), served), visit.then()));
+    const { availability = 1 } = view;
+    if (availability >= 1) return answered;
+    if (availability <= 0) return visit.answered(OUTAGE);
+    const choices = [
+      { probability: availability, step: answered },
+      { probability: 1 - availability, step: visit.answered(OUTAGE) },
+    ];
+    return { do: 'choose', choices, outageOf: station };
+  },
+
+  fault: (view, event, net) => (event.target.part === null ? stationFault(view.id, event, net) : null),
+  measure: externalMetrics,
+  bill: externalBill,
+};
+
+/** Takes the amounts of a call from the quotas. Null when it uses none. */
+function quotaStep(view: Service, usage: Usage, net: NetworkBuilder): Step | null {
+  const steps = quotasOf(view).flatMap((quota): Step[] => {
+    const limiter = net.lookup(view.id, quota.role);
+    if (limiter === null || quota.amountOf(usage) === 0) return [];
+    const tokens = quota.amountOf(usage) / largestAmount(quota, usagesOf(view, net.architecture));
+    return [{ do: 'limit', limiter, ...(tokens < 1 && { tokens }) }];
+  });
+  return steps.length > 0 ? measuredAs(net.owner(view.id, QUOTAS), sequence(...steps)) : null;
+}
+
+function unitTime(view: Service, usage: Usage): Distribution {
+  return { type: 'constant', value: entries(view.unit_time).reduce((sum, [unit, each]) => sum + each * amountOf(usage, unit), 0) };
+}

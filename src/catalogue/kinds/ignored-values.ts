@@ -1,0 +1,239 @@
+import { isKind, type Architecture, type Component } from '../../model/index.js';
+import type { View } from '../contracts/behaviour.js';
+import { ignoresIdleConnections } from '../contracts/connection-pools.js';
+import type { KindName, Properties } from '../contracts/generated/kinds.js';
+import {
+  needs,
+  notApplicable,
+  notModelled,
+  otherEngine,
+  TRAFFIC,
+  worsens,
+  type IgnoredValue,
+  type Ignoring,
+} from '../contracts/ignored-value.js';
+import { kindNamed } from '../contracts/metrics/units.js';
+import { viewOf } from '../contracts/view.js';
+import { engineOf as cacheEngine } from './data/cache/engines/index.js';
+import { engineOf as documentEngine } from './data/document_database/engines/index.js';
+import { engineOf as keyValueEngine } from './data/key_value_store/engines/index.js';
+import { engineOf as wideColumnEngine } from './data/wide_column_database/engines/index.js';
+import { engineOf as balancerEngine } from './edge/load_balancer/engines/index.js';
+import { engineOfComponent } from './engine-registry.js';
+import { engineOf as queueEngine } from './messaging/message_queue/engines/index.js';
+import { KINDS } from './registry.js';
+
+// The properties that have no effect in some designs. `test/catalogue/kinds/ignored-values.test.ts` finds the cases that are missing here.
+
+/** For each property or field, the circumstances that apply to a component, or false when it has its effect. */
+type Conditions<K extends KindName> = (view: View<K>) => Readonly<Partial<Record<Name<K> | `${Name<K>}.${string}`, Ignoring | false>>>;
+
+type Name<K extends KindName> = keyof Properties[K] & string;
+
+const NO_MACHINES = notApplicable('the provider runs it without machines that can be chosen', 'latency', 'cost');
+const FIXED_SIZE = worsens(notModelled('this kind does not scale automatically; write its largest size', 'cost'));
+const FIXED_CHECK = notModelled('the check of DNS has only `interval` and `failures`', 'errors');
+const KEY_SKEW = worsens(needs('several `shards`', ...TRAFFIC));
+const KEY_RANGE = notModelled('the model knows no keys; write the load of the hottest shard as `key_skew`', ...TRAFFIC);
+const REPLACED_PRICE = worsens(notApplicable('`cost` replaces the whole bill', 'cost'));
+
+function authentication(view: { readonly authentication: string }) {
+  return { unauthenticated: view.authentication === 'none' && worsens(needs('`authentication`', 'errors', 'own')) };
+}
+
+function authorisation(view: { readonly authorization: string }) {
+  return { unauthorized: view.authorization === 'none' && worsens(needs('`authorization`', 'errors', 'own')) };
+}
+
+function rateLimit(view: { readonly rate_limit?: unknown }) {
+  const isMissing = view.rate_limit === undefined;
+  return {
+    burst: isMissing && worsens(needs('`rate_limit`', 'errors')),
+    burst_delay: isMissing && worsens(needs('`rate_limit`', 'latency')),
+  };
+}
+
+function recordLimit(view: { readonly component: Component; readonly engine: string }) {
+  const isFixed = engineOfComponent(view.component)?.limits?.recordSetting === undefined;
+  return { max_record_size: isFixed && otherEngine(view, 'it has no such setting', 'errors') };
+}
+
+const IDLE_CONNECTIONS = worsens({
+  cause: 'not_modelled',
+  text: ' on idle connections: the pools of its callers can keep all of them open, and more calls are then rejected',
+  changes: ['errors'],
+});
+
+function sharding(view: { readonly shards: number; readonly key_skew: number }) {
+  return { key_skew: view.shards <= 1 && KEY_SKEW, shard_key: view.key_skew <= 1 && KEY_RANGE };
+}
+
+const CONDITIONS: { readonly [K in KindName]?: Conditions<K> } = {
+  users: (view) => ({ think: view.count === undefined && needs('`count`', ...TRAFFIC) }),
+  dns: ({ routing, targets = [], health_check: check }) => ({
+    instance: NO_MACHINES,
+    weights: routing !== 'weighted' && worsens(needs('`routing: weighted`', ...TRAFFIC)),
+    locations: routing !== 'geolocation' && worsens(needs('`routing: geolocation`', ...TRAFFIC)),
+    primary: routing !== 'failover' && worsens(needs('`routing: failover`', ...TRAFFIC)),
+    secondary: routing !== 'failover' && needs('`routing: failover`', ...TRAFFIC),
+    // With one target, no routing has another answer.
+    health_check: routing === 'simple' && targets.length > 1 && needs('a `routing` other than `simple`', 'errors'),
+    'health_check.timeout': FIXED_CHECK,
+    'health_check.successes': FIXED_CHECK,
+    'health_check.protocol': check?.protocol === 'tcp' && worsens(FIXED_CHECK),
+  }),
+  cdn: (view) => ({ instance: NO_MACHINES, publish_bandwidth: view.mode !== 'push' && needs('`mode: push`', 'own') }),
+  waf: (view) => ({ instance: NO_MACHINES, ...rateLimit(view) }),
+  identity_provider: (view) => ({ instance: NO_MACHINES, ...rateLimit(view) }),
+  api_gateway: (view) => ({ instance: NO_MACHINES, ...authentication(view), ...authorisation(view), ...rateLimit(view) }),
+  web_server: (view) => ({ ...authentication(view), ...authorisation(view), ...rateLimit(view) }),
+  load_balancer: (view) => {
+    const { isManaged = false, layer } = balancerEngine(view);
+    const fixed: Ignoring = { ...otherEngine(view, 'the service has no such setting', 'errors', 'own'), hasRule: true };
+    return {
+      instance: NO_MACHINES,
+      scaling: isManaged ? NO_MACHINES : FIXED_SIZE,
+      replicas: !isManaged && view.redundancy === 'none' && needs('`redundancy`', 'latency', 'errors'),
+      weights: view.algorithm !== 'weighted_round_robin' && worsens(needs('`algorithm: weighted_round_robin`', ...TRAFFIC)),
+      layer: isManaged && view.layer !== layer && { ...fixed, changes: TRAFFIC },
+      redundancy: isManaged && view.redundancy !== 'active_active' && fixed,
+      takeover: isManaged && otherEngine(view, 'it has no standby', 'errors'),
+      retry: isManaged && fixed,
+      'retry.errors':
+        !isManaged &&
+        view.layer === 'l4' &&
+        view.retry?.errors?.some((failure) => failure !== 'connect') === true &&
+        notApplicable('a balancer on layer 4 repeats only a failed `connect`', 'errors'),
+      passive_check: isManaged && fixed,
+      ...authorisation(view),
+      ...rateLimit(view),
+    };
+  },
+  app_server: (view) => ({
+    ...authentication(view),
+    pool_idle_timeout: view.connection_pool === undefined && needs('`connection_pool`', 'errors'),
+  }),
+  function: () => ({
+    instance: notApplicable('`memory` sets its size', 'latency', 'cost'),
+    replicas: notApplicable('instances start with the requests; `provisioned` keeps some warm', ...TRAFFIC, 'cost'),
+    scaling: worsens(notApplicable('instances start with the requests; `concurrency_limit` limits them', 'errors', 'own')),
+    concurrency: notModelled('an instance serves one request at a time; `concurrency_limit` limits the instances', ...TRAFFIC, 'cost'),
+    mtbf: worsens(notModelled('instances do not fail at random; a scenario can fail a share of the calls', 'errors')),
+  }),
+  cache: (view) => {
+    const { replicates, persists, threads, eviction } = cacheEngine(view);
+    const noStandby = !replicates && otherEngine(view, 'it has no standbys', 'errors', 'own');
+    return {
+      scaling: FIXED_SIZE,
+      concurrency: threads === null && otherEngine(view, 'one thread runs all commands; more `shards` add capacity', 'latency'),
+      eviction: eviction(view.eviction) !== view.eviction && otherEngine(view, 'it evicts by LRU', 'own'),
+      flush_every: view.write !== 'back' && worsens(needs('`write: back`', 'own')),
+      key_size: view.entry_overhead !== undefined && notApplicable('`entry_overhead` includes the key', 'own'),
+      replicas: noStandby && { ...noStandby, hasRule: true },
+      takeover: noStandby || (view.replicas <= 1 && needs('a standby in `replicas`', 'errors')),
+      persistence: !persists && { ...otherEngine(view, 'it has no disk', 'own'), hasRule: true },
+    };
+  },
+  sql_database: (view) => ({
+    scaling: FIXED_SIZE,
+    lock_timeout: view.hot_rows === undefined && needs('`hot_rows`', 'latency', 'errors'),
+    promote: view.follows === undefined && needs('`follows`', 'errors'),
+    ...recordLimit(view),
+    ...sharding(view),
+  }),
+  document_database: (view) => ({
+    scaling: FIXED_SIZE,
+    write_concern:
+      documentEngine(view).sharedStorage !== undefined && otherEngine(view, 'every write waits for the shared storage', ...TRAFFIC),
+    ...sharding(view),
+  }),
+  graph_database: () => ({ scaling: FIXED_SIZE }),
+  key_value_store: (view) => {
+    if (keyValueEngine(view).partition) {
+      const members = otherEngine(view, 'the service does not show its members', ...TRAFFIC);
+      return { ...recordLimit(view), instance: NO_MACHINES, election_timeout: members, fsync: members, lag: members };
+    }
+    const units = worsens(otherEngine(view, 'only `dynamodb` has partitions and capacity units', ...TRAFFIC, 'cost'));
+    return { ...recordLimit(view), scaling: FIXED_SIZE, partitions: units, read_capacity: units, write_capacity: units, key_skew: units };
+  },
+  wide_column_database: (view) => {
+    if (!wideColumnEngine(view).units) return {};
+    const copies = otherEngine(view, 'each row has three replicas, and a write waits for two', ...TRAFFIC);
+    return {
+      instance: NO_MACHINES,
+      concurrency: NO_MACHINES,
+      scaling: NO_MACHINES,
+      replicas: NO_MACHINES,
+      N: copies,
+      W: copies,
+      ...recordLimit(view),
+    };
+  },
+  search_engine: (view) => ({ scaling: FIXED_SIZE, ...recordLimit(view) }),
+  message_queue: (view) => {
+    const { settings, hasCompetingConsumers, isRegionalApi = false } = queueEngine(view);
+    const foreign: Ignoring = { ...otherEngine(view, 'it is a setting of another engine', ...TRAFFIC), hasRule: true };
+    const lacks = (setting: string): boolean => !settings.includes(setting);
+    return {
+      instance: isRegionalApi && NO_MACHINES,
+      partitions: hasCompetingConsumers && otherEngine(view, 'any consumer can get any message', ...TRAFFIC),
+      key_skew: view.key !== 'skewed' && worsens(needs('`key: skewed`', ...TRAFFIC)),
+      high_throughput: lacks('high_throughput') && foreign,
+      enhanced_fan_out: lacks('enhanced_fan_out') && foreign,
+      disk_bandwidth: lacks('disk_bandwidth') && foreign,
+      network: lacks('network') && foreign,
+      prefetch: lacks('prefetch') && worsens(foreign),
+      visibility_timeout: lacks('visibility_timeout') && worsens(foreign),
+      consumer_timeout: lacks('consumer_timeout') && worsens(foreign),
+      max_poll_interval: lacks('max_poll_interval') && worsens(foreign),
+    };
+  },
+  external_service: (view) => ({
+    burst: view.rate_limit === undefined && worsens(needs('`rate_limit`', 'errors')),
+    unit_window: view.unit_limit === undefined && worsens(needs('`unit_limit`', 'errors')),
+    price: view.cost !== undefined && REPLACED_PRICE,
+    unit_prices: view.cost !== undefined && REPLACED_PRICE,
+    subscription: view.cost !== undefined && REPLACED_PRICE,
+  }),
+  storage: () => ({ instance: NO_MACHINES }),
+  analytics_cluster: () => ({ time: notApplicable('its jobs state their work', 'own') }),
+};
+
+function conditionsOf(component: Component): Readonly<Record<string, Ignoring | false>> {
+  const kind = component.lineage.find((name): name is KindName => Object.hasOwn(CONDITIONS, name));
+  if (kind === undefined) return {};
+  // The conditions of a kind get views of that kind.
+  return (CONDITIONS[kind] as (view: object) => Readonly<Record<string, Ignoring | false>>)(viewOf(component));
+}
+
+/** True when a component runs on machines whose type `instance` chooses. */
+export function hasMachineType(component: Component): boolean {
+  return isKind(component, 'placed') && !conditionsOf(component).instance;
+}
+
+/** The properties that a component cannot use, such as the settings of other engines. Editors do not offer them. */
+export function foreignPropertiesOf(component: Component): string[] {
+  return Object.entries(conditionsOf(component)).flatMap(([property, ignoring]) =>
+    ignoring && (ignoring.cause === 'other_engine' || ignoring.cause === 'not_applicable') ? property : [],
+  );
+}
+
+/** The values of a component that differ from the defaults of its standard kind and have no effect. */
+export function ignoredValuesOf(component: Component, architecture: Architecture): IgnoredValue[] {
+  const standard = component.lineage.find((name) => STANDARD.has(name)) ?? component.kind;
+  const defaultOf = (owner: string, property: string): string | null =>
+    kindNamed(architecture, owner)?.properties.find(({ name }) => name === property)?.default ?? null;
+  const connections = isKind(component, 'data_store') && ignoresIdleConnections(component, architecture) && IDLE_CONNECTIONS;
+  return Object.entries({ ...conditionsOf(component), connections }).flatMap(([property, ignoring]) => {
+    if (!ignoring) return [];
+    const [record, field] = property.split('.');
+    if (field !== undefined)
+      return component.written.findLast(({ name }) => name === record)?.fields?.includes(field)
+        ? [{ ...ignoring, component, property }]
+        : [];
+    const stated = component.written.findLast(({ name }) => name === property)?.text ?? defaultOf(component.kind, property);
+    return stated === defaultOf(standard, property) ? [] : [{ ...ignoring, component, property }];
+  });
+}
+
+const STANDARD: ReadonlySet<string> = new Set(KINDS.map(({ kind }) => kind));

@@ -1,0 +1,35 @@
+import { taskLines } from '../aws-resources/machine-bill.js';
+import { server } from '../contracts/primitives/server.js';
+import { defineKind, inherited, none } from './define-kind.js';
+
+// The base kinds of `component.arch`. Kinds that extend them inherit these parts.
+
+const NOT_A_SERVER = none('serves no requests');
+
+export const componentKind = defineKind('component', {
+  behaviour: NOT_A_SERVER,
+  rules: [],
+  descriptive: ['owner', 'tags'],
+  clouds: {},
+});
+
+export const placedKind = defineKind('placed', {
+  behaviour: server,
+  rules: [],
+  descriptive: ['in', 'encryption', 'public'],
+  clouds: { aws: { plan: none('has no counterpart on AWS'), bill: (view, usage) => taskLines(view, usage).bill() } },
+  partition: none('stores no data'),
+  container: inherited,
+});
+
+export const dataStoreKind = defineKind('data_store', {
+  behaviour: inherited,
+  rules: [],
+  clouds: inherited,
+  partition: inherited,
+  container: inherited,
+});
+
+export const sourceKind = defineKind('source', { behaviour: NOT_A_SERVER, rules: [], clouds: inherited });
+export const placeKind = defineKind('place', { behaviour: NOT_A_SERVER, rules: [], clouds: inherited });
+export const factKind = defineKind('fact', { behaviour: NOT_A_SERVER, rules: [], clouds: inherited });

@@ -1,0 +1,116 @@
+import { isKind } from '../../../../model/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { cloudKind, OPERATIONS_PROPERTIES, isWritten, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
+import { viewOf } from '../../../contracts/view.js';
+import { brokersFor } from './brokers.js';
+import { engineOf } from './engines/index.js';
+
+type Queue = View<'message_queue'>;
+
+export const messageQueueOnAws = cloudKind<'message_queue'>({
+  kind: 'message_queue',
+  exported: [
+    'engine',
+    'in',
+    'replicas',
+    'zones',
+    'zone',
+    'partitions',
+    'replication',
+    'min_in_sync',
+    'retention',
+    'compression',
+    'key',
+    'ordered',
+    'delivery',
+    'dead_letter',
+    'max_receives',
+    'max_message_size',
+    'high_throughput',
+    'visibility_timeout',
+    'storage',
+    'instance',
+    'encryption',
+    'public',
+    'owner',
+    'tags',
+  ],
+  modelOnly: ['cost', 'time', 'concurrency', 'queue', 'key_skew', 'message_size', 'consumers', 'network', ...OPERATIONS_PROPERTIES],
+  external: {
+    acks: 'is a setting of the publisher',
+    batch: 'is a setting of the publisher',
+    linger: 'is a setting of the publisher',
+    session_timeout: 'is a setting of the consumers',
+    enhanced_fan_out: 'is a setting of the consumers',
+    prefetch: 'is a setting of the consumers',
+    max_poll_interval: 'is a setting of the consumers',
+  },
+  unsupported: {
+    failover: 'is up to AWS',
+    disk_bandwidth: 'is not exported: a volume of MSK has 250 MiB/s',
+    consumer_timeout: 'is a setting of RabbitMQ, which is not exported',
+    scaling: 'is not exported: the number of brokers is fixed',
+  },
+  unsupportedValues: {
+    engine: (view) => engineOf(view).aws.unsupported ?? null,
+    visibility_timeout: (view) => {
+      const { name, settings } = engineOf(view);
+      return view.visibility_timeout === undefined || settings.includes('visibility_timeout')
+        ? null
+        : `\`visibility_timeout\` is not exported, because ${name} has none.`;
+    },
+    max_message_size: (view) => {
+      const { name, isRegionalApi } = engineOf(view);
+      return view.max_message_size !== undefined && isRegionalApi
+        ? `\`max_message_size\` is not exported: ${name} keeps its default.`
+        : null;
+    },
+    max_receives: (view) => {
+      const { name, aws } = engineOf(view);
+      return view.max_receives === undefined || aws.movesDeadLetters
+        ? null
+        : `\`max_receives\` is up to the consumers, because ${name} does not count deliveries.`;
+    },
+    dead_letter: (view) => {
+      const { name, aws } = engineOf(view);
+      return view.dead_letter === undefined || aws.movesDeadLetters
+        ? null
+        : `\`dead_letter\` is up to the consumers, because ${name} has no dead-letter queues.`;
+    },
+  },
+  plan: planQueue,
+  describe: describeQueue,
+});
+
+function planQueue(view: Queue, context: PlanContext): PlannedResource {
+  const { component } = view;
+  if (view.public && isWritten(component, 'public')) context.note(component, 'A queue is not reachable from the internet.');
+  const host = brokersFor(view, context.find);
+  const { plan, planTopic } = engineOf(view).aws;
+  if (host.id !== view.id) return planTopic?.(view, host, context) ?? null;
+  return plan ? { as: 'managed', plan: plan(view, context, topicsOn(view, context)) } : null;
+}
+
+/** The other queues that are topics of a cluster. */
+function topicsOn(cluster: Queue, context: PlanContext): Queue[] {
+  return context.components
+    .filter((each) => isKind(each, 'message_queue') && each.id !== cluster.id)
+    .map((each) => viewOf<'message_queue'>(each))
+    .filter((queue) => brokersFor(queue, context.find).id === cluster.id);
+}
+
+function describeQueue(built: PlannedResource): string | null {
+  if (built?.as === 'part') return built.plan.text;
+  if (built?.as !== 'managed') return null;
+  const { plan } = built;
+  switch (plan.is) {
+    case 'kafka':
+      return `MSK cluster: ${plan.brokers} × ${plan.instance} with ${plan.storage} GiB`;
+    case 'queue':
+      return `SQS ${plan.fifo ? 'FIFO queue' : 'queue'}: to ${plan.deadLetterQueue === null ? 'a' : 'the'} dead-letter queue after ${plan.maxReceives} ${plan.maxReceives === 1 ? 'attempt' : 'attempts'}`;
+    case 'stream':
+      return `Kinesis stream: ${plan.shards} ${plan.shards === 1 ? 'shard' : 'shards'}`;
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,80 @@
+import type { NetworkBuilder } from '../../../contracts/behaviour.js';
+import { MAIN } from '../../../contracts/primitives/server.js';
+import { serviceTime } from '../../../contracts/primitives/service-time.js';
+import { componentAt } from '../../../contracts/view.js';
+import { isKind, type Architecture } from '../../../../model/index.js';
+import { callGraph } from '../../../contracts/call-graph.js';
+import { mean, type Step } from '../../../../queueing/network/index.js';
+import { brokersFor, queuesOnBrokers } from './brokers.js';
+import type { Queue } from './engine.js';
+import { engineOf } from './engines/index.js';
+import { isShared } from './members.js';
+import { messageReplicas, storedSize } from './messages.js';
+
+/** The role of the station for the disks and the network of the brokers. Each broker is one server. */
+export const BANDWIDTH = 'bandwidth';
+
+/** Below this utilisation, and this time of a message in seconds, the bytes change no metric. Their step is then left out. */
+const NEGLIGIBLE_LOAD = 0.01;
+const NEGLIGIBLE_TIME = 0.001;
+
+/** The use of the scarcest resource of the brokers by one message. */
+export interface Transfer {
+  readonly property: 'disk_bandwidth' | 'network';
+  /** Bytes of all its copies. */
+  readonly bytes: number;
+  /** The brokers that share them, and their number for each partition. */
+  readonly brokers: number;
+  readonly perPartition: number;
+  /** Seconds that one of all brokers would need, at the same capacity. */
+  readonly seconds: number;
+}
+
+/**
+ * Each replica of a message is received and written. The leader sends it to the followers and to each consumer group (AWS, "Best practices for
+ * right-sizing your Apache Kafka clusters to optimize performance and cost"). The only topic of a cluster has just the brokers of its partitions.
+ */
+export function transferOf(topic: Queue, architecture: Architecture): Transfer {
+  const find = (id: string): ReturnType<typeof componentAt> => componentAt(architecture, id);
+  const host = brokersFor(topic, find);
+  const all = Math.max(1, Math.round(host.replicas));
+  const replicas = messageReplicas(topic, all);
+  const groups = callGraph(architecture)
+    .callees(topic.id)
+    .filter((id) => {
+      const callee = find(id);
+      return id !== topic.dead_letter && callee !== null && isKind(callee, 'placed');
+    }).length;
+  const isAlone = (queuesOnBrokers(architecture).get(host.id)?.length ?? 1) === 1;
+  const partitions = !isAlone ? Infinity : isShared(topic) ? 1 : Math.max(1, Math.round(topic.partitions));
+  const use = (property: Transfer['property'], copies: number, perPartition: number): Transfer => {
+    const [bytes, brokers] = [copies * storedSize(topic), Math.min(all, partitions * perPartition)];
+    return { property, bytes, brokers, perPartition, seconds: ((bytes / Math.max(1, host[property])) * all) / brokers };
+  };
+  return [use('disk_bandwidth', replicas, replicas), use('network', replicas, replicas), use('network', replicas - 1 + groups, 1)].reduce(
+    (scarcest, each) => (each.seconds > scarcest.seconds ? each : scarcest),
+  );
+}
+
+/** Adds the station for the bandwidth of a cluster, when the bytes of one of its topics can limit it before its servers do. */
+export function addBandwidth(host: Queue, net: NetworkBuilder): void {
+  if (engineOf(host).isRegionalApi) return;
+  const topics = queuesOnBrokers(net.architecture).get(host.id) ?? [host];
+  const limits = (topic: Queue): boolean =>
+    transferOf(topic, net.architecture).seconds > mean(serviceTime(topic, 'publish')) / Math.max(1, host.concurrency);
+  if (!topics.some(limits)) return;
+  // A failed broker takes its share of the replicas with it, so the others keep their load.
+  const machines = { replicas: Math.max(1, Math.round(host.replicas)), servers: 1, zones: [], detection: 0, takeover: 0 };
+  net.register(host.id, BANDWIDTH, net.station({ owner: host.id, role: BANDWIDTH, queueing: 'central', capacity: null, ...machines }));
+}
+
+/** The step in which the brokers move the bytes of a message. Null when it changes no metric. */
+export function transferStep(topic: Queue, net: NetworkBuilder): Step | null {
+  const { id } = brokersFor(topic, net.component);
+  const [station, main] = [net.lookup(id, BANDWIDTH), net.lookup(id, MAIN)];
+  if (station === null || main === null) return null;
+  const { seconds } = transferOf(topic, net.architecture);
+  const isVisible =
+    seconds >= NEGLIGIBLE_TIME || (net.demand(main)?.rate ?? 0) * seconds >= NEGLIGIBLE_LOAD * net.stationAt(station).replicas;
+  return isVisible ? { do: 'serve', station, time: { type: 'constant', value: seconds }, router: null } : null;
+}

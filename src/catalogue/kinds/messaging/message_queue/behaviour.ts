@@ -1,0 +1,380 @@
+import type { CallStep, FlowStep } from '../../../../model/index.js';
+import { isKind } from '../../../../model/index.js';
+import { backlogShare, consumersAt, timeWithAttempts } from '../../../../queueing/network/index.js';
+import type {
+  Delivery,
+  Disruption,
+  Effect,
+  Estimate,
+  GroupMeasure,
+  Log,
+  LogMeasure,
+  Partitioning,
+  Step,
+} from '../../../../queueing/network/index.js';
+import type { Behaviour, Measured, NetworkBuilder, View } from '../../../contracts/behaviour.js';
+import { derive, known, total, unknown } from '../../../contracts/metrics/estimate.js';
+import { callGraph, callsOf } from '../../../contracts/call-graph.js';
+import { groupRole, LOG, readerRole } from '../../../contracts/primitives/log-roles.js';
+import { majorityOf, needsReplicas } from '../../../contracts/primitives/random-quorum.js';
+import { addStation, disruption, MAIN, SCALER, serve, stationFault } from '../../../contracts/primitives/server.js';
+import { sequence } from '../../../contracts/primitives/steps.js';
+import { componentAt, viewAt, viewOf } from '../../../contracts/view.js';
+import { addBandwidth, BANDWIDTH, transferStep } from './bandwidth.js';
+import { fillTime, brokersFor, queuesOnBrokers } from './brokers.js';
+import { groupSize, isShared, partitioningOf, runsOnReplicas } from './members.js';
+import { engineOf } from './engines/index.js';
+import { maxMessageSize, messageReplicas, storedSize } from './messages.js';
+import { addPartitionLimits, partitionLimit, withReadLimit } from './partition-limit.js';
+import { discardsDeadLetters, pushingOf, redeliveryOf } from './redelivery.js';
+
+type Queue = View<'message_queue'>;
+
+/** Duration of a rebalance of a consumer group, in seconds: Kafka's default of `group.initial.rebalance.delay.ms`. */
+const REBALANCE = 3;
+
+/** Replicas that must have a message. */
+function minInSync(view: Queue, replication: number): number {
+  return Math.min(
+    replication,
+    Math.max(engineOf(view).acknowledgement === 'majority' ? majorityOf(replication) : 1, Math.round(view.min_in_sync)),
+  );
+}
+
+/** The step that fails while random failures leave a partition with too few replicas. */
+function needsBrokers(view: Queue, net: NetworkBuilder): Step | null {
+  const station = net.lookup(view.id, MAIN);
+  if (station === null) return null;
+  const replication = messageReplicas(view, net.stationAt(station).replicas);
+  return needsReplicas(station, replication, view.acks === 'all' ? minInSync(view, replication) : 1, net);
+}
+
+/** Number of distinct keys, which spread almost evenly over the partitions. Our estimate. */
+const KEYS = 10_000;
+
+/** Mean time until a follower has a message, in seconds: about a round trip within a region and a fetch. Our estimate. */
+const FOLLOWER_DELAY = 0.005;
+
+export const messageQueue: Behaviour<'message_queue'> = {
+  build: (view, net) => {
+    if (brokersFor(view, net.component).id === view.id) {
+      addStation(view, net);
+      addBandwidth(view, net);
+    }
+    addPartitionLimits(view, net);
+  },
+
+  connect: (view, net) => {
+    const host = brokersFor(view, net.component);
+    const station = net.lookup(host.id, MAIN);
+    if (host.id !== view.id && station !== null) net.register(view.id, MAIN, station);
+    if (view.dead_letter !== undefined) net.note(`${view.id}: dead letters are counted, but not published to ${view.dead_letter}`);
+    const groups = consumersOf(view, net);
+    const brokers = Math.max(1, Math.round(host.replicas));
+    const replication = messageReplicas(view, brokers);
+    const partitioning = partitioningOf(view, groups);
+    const log = net.log({
+      owner: view.id,
+      ...partitioning,
+      ...pushingOf(view),
+      keys: keysOf(view, partitioning.partitions),
+      groups: groups.map((consumer) => ({
+        name: consumer.id,
+        ...groupSize(view, consumer),
+        ...stationOf(consumer, net),
+        rebalance: isShared(view) ? 0 : REBALANCE,
+        commitEvery: 0,
+        ...redeliveryOf(view, consumer.component),
+      })),
+      brokers,
+      replication,
+      minInSync: minInSync(view, replication),
+      acks: view.acks === 'all' ? 'all' : view.acks >= 1 ? 'leader' : 'none',
+      // A follower fetches continuously.
+      copying: { type: 'exponential', mean: FOLLOWER_DELAY },
+      failover: Math.max(0, host.failover),
+      retention: view.retention > 0 ? view.retention : null,
+      batch: view.linger > 0 ? { size: Math.max(1, Math.floor(view.batch / Math.max(1, storedSize(view)))), linger: view.linger } : null,
+    });
+    net.register(view.id, LOG, log);
+    groups.forEach(({ id }, group) => {
+      net.register(view.id, groupRole(id), group);
+      net.register(id, readerRole(view.id), group);
+    });
+  },
+
+  visit: (view, visit, net) => {
+    const log = net.lookup(view.id, LOG);
+    if (log === null) return visit.answered(serve(view, visit, net));
+    const steps = new Map<number, FlowStep[]>();
+    for (const step of visit.call.then.flatMap((each) => (each.step === 'parallel' ? each.branches : [each]))) {
+      const [first] = callsOf([step]);
+      if (first === undefined) continue;
+      const group = net.lookup(view.id, groupRole(first.to));
+      if (group === null) {
+        net.note(`${view.id}: a flow calls ${first.to} after it. This call is ignored, because ${first.to} is not a consumer`);
+        continue;
+      }
+      steps.set(group, [...(steps.get(group) ?? []), synchronous(step)]);
+    }
+    const consumers = consumersOf(view, net);
+    const deliveries = [...steps].map(([group, handled]): Delivery => ({
+      group,
+      body: withReadLimit(view, consumers[group], steps.size, visit.then(handled)),
+    }));
+    const tooLarge: Step | null = storedSize(view) > maxMessageSize(view) ? { do: 'refuse', probability: 1 } : null;
+    return visit.answered(
+      sequence(tooLarge, needsBrokers(view, net), partitionLimit(view, net), serve(view, visit, net), transferStep(view, net), {
+        do: 'publish',
+        log,
+        deliveries,
+      }),
+    );
+  },
+
+  fault: (view, event, net) => {
+    const host = brokersFor(view, net.component);
+    if (host.id !== view.id) return event.fault === 'fail' ? `its brokers are those of ${host.id}` : null;
+    const log = net.lookup(view.id, LOG);
+    const stations = stationFault(view.id, event, net);
+    if (log === null || stations === null || event.fault !== 'fail') return stations;
+    const dead = brokersDown(
+      stations.flatMap(({ effects }) => effects),
+      view,
+    );
+    return [
+      ...stations,
+      disruption(
+        event,
+        dead.map((broker) => ({ effect: 'broker_down', log, broker })),
+      ),
+    ];
+  },
+
+  // A topic fails with the brokers of its cluster.
+  derivedDisruptions: (view, disruptions, net) => {
+    const host = brokersFor(view, net.component);
+    const [log, station] = [net.lookup(view.id, LOG), net.lookup(host.id, MAIN)];
+    if (host.id === view.id || log === null || station === null) return [];
+    return disruptions.flatMap((disruption): Disruption[] => {
+      const dead = brokersDown(disruption.effects, host, station);
+      return dead.length > 0 ? [{ ...disruption, effects: dead.map((broker) => ({ effect: 'broker_down', log, broker })) }] : [];
+    });
+  },
+
+  measure: (view, measured) => {
+    const index = measured.index(LOG);
+    const log = index === null ? undefined : measured.measurements.logs?.[index];
+    if (!log) return {};
+    const host = brokersFor(view, (id) => componentAt(measured.architecture, id));
+    const groups = log.groups;
+    const partitioning = partitioningOf(view, readers(measured));
+    const copies = messageReplicas(view, host.replicas);
+    return {
+      ...brokerMetrics(view, host, measured),
+      lag: slowest(groups, ({ lag }) => lag),
+      lag_time: slowest(groups, ({ wait }) => wait),
+      lag_slope: withMeasuredGrowth(view, slopeOf(view, measured, partitioning), log),
+      end_to_end: slowest(groups, ({ latency }) => latency.mean),
+      partition_throughput: derive(
+        'messages per second in the busiest partition',
+        [log.published, log.imbalance],
+        (rate, factor) => (rate * factor) / partitioning.partitions,
+      ),
+      under_replicated: log.underReplicated,
+      lost_messages: lostMessages(view, log),
+      duplicates: totalOf(groups, ({ duplicates }) => duplicates),
+      dead_letters: discardsDeadLetters(view) ? known(0, 'it has no dead-letter queue') : totalOf(groups, ({ deadLetters }) => deadLetters),
+      rebalances: totalOf(groups, ({ rebalances }) => rebalances),
+      disk_used: derive(
+        'rate × compressed size × retention × replicas',
+        [log.published],
+        (rate) => rate * storedSize(view) * view.retention * copies,
+      ),
+      days_to_full: timeToFull(view, host, log.published, measured),
+    };
+  },
+};
+
+/** The utilisation of the servers or of the bandwidth of the brokers, whichever is higher. A topic has those of its cluster. */
+function brokerMetrics(view: Queue, host: Queue, measured: Measured): Readonly<Record<string, Estimate>> {
+  const [servers, bandwidth] = [MAIN, BANDWIDTH].map((role) => measured.measurements.stations[measured.indexOf(host.id, role) ?? -1]);
+  if (!servers || (!bandwidth && host.id === view.id)) return {};
+  if (!bandwidth?.arrivalRate.value) return { utilisation: servers.utilisation, queue_length: servers.queueLength };
+  const isBusier = (bandwidth.utilisation.value ?? 0) > (servers.utilisation.value ?? 0);
+  return {
+    utilisation: isBusier ? bandwidth.utilisation : servers.utilisation,
+    queue_length: total('sum over its queues', [servers.queueLength, bandwidth.queueLength]),
+  };
+}
+
+/** The messages that brokers have lost, and those that the group with the most losses has never processed. */
+function lostMessages(view: Queue, { lost, groups }: LogMeasure): Estimate {
+  const missed = groups
+    .map(({ dropped, deadLetters }) => (discardsDeadLetters(view) ? total('dropped messages', [dropped, deadLetters]) : dropped))
+    .filter(({ value }) => value !== 0);
+  const endless = missed.find(({ value }) => value === Infinity);
+  if (endless || missed.length === 0) return endless ?? lost;
+  return derive('lost with brokers + expired or dropped', [lost, ...missed], (withBrokers, ...each) => withBrokers + Math.max(...each));
+}
+
+function consumersOf(view: Queue, net: NetworkBuilder): View<'placed'>[] {
+  return net
+    .callees(view.id)
+    .filter((component) => isKind(component, 'placed') && component.id !== view.dead_letter)
+    .map((component) => viewOf<'placed'>(component));
+}
+
+/** The station whose replicas run the consumers of a component. */
+function stationOf(consumer: View<'placed'>, net: NetworkBuilder): { readonly station?: number } {
+  const station = runsOnReplicas(consumer) ? net.lookup(consumer.id, MAIN) : null;
+  return station === null ? {} : { station };
+}
+
+function keysOf(view: Queue, partitions: number): Log['keys'] {
+  if (view.key === 'none' || partitions === 1) return { type: 'in_turn' };
+  if (view.key === 'hash') return { type: 'hashed', count: KEYS, popularity: { type: 'uniform' } };
+  return { type: 'hashed', count: KEYS, popularity: { type: 'zipf', exponent: exponentFor(view.key_skew, partitions) } };
+}
+
+/**
+ * The Zipf exponent with which the hottest key makes its partition `skew` times as busy as the mean. When one key has the share p and the others spread
+ * evenly, p + (1 - p) / n = skew / n. The exponent for p is found by bisection.
+ */
+function exponentFor(skew: number, partitions: number): number {
+  const share = Math.min(0.99, Math.max(1 / KEYS, (skew - 1) / (partitions - 1)));
+  let [low, high] = [0, 10];
+  for (let round = 0; round < 40; round++) {
+    const middle = (low + high) / 2;
+    let all = 0;
+    for (let key = 1; key <= KEYS; key++) all += key ** -middle;
+    if (1 / all < share) low = middle;
+    else high = middle;
+  }
+  return (low + high) / 2;
+}
+
+/** A consumer finishes all steps for a message before it takes the next one. So asynchronous calls of the flow count as synchronous. */
+function synchronous(step: FlowStep): FlowStep {
+  switch (step.step) {
+    case 'call':
+      return { ...step, mode: 'sync' } satisfies CallStep;
+    case 'chance':
+    case 'repeat':
+    case 'transaction':
+      return { ...step, steps: step.steps.map(synchronous) };
+    case 'parallel':
+      return step;
+  }
+}
+
+const NO_CONSUMERS = unknown('it has no consumers');
+
+function slowest(groups: readonly GroupMeasure[], of: (group: GroupMeasure) => Estimate): Estimate {
+  const [first, ...others] = groups.map(of);
+  if (!first) return NO_CONSUMERS;
+  return others.reduce((worst, each) => ((each.value ?? -1) > (worst.value ?? -1) ? each : worst), first);
+}
+
+function totalOf(groups: readonly GroupMeasure[], of: (group: GroupMeasure) => Estimate): Estimate {
+  const parts = groups.map(of);
+  const [only] = parts;
+  if (!only) return known(0, 'it has no consumers');
+  return parts.length === 1 ? only : derive('sum over the groups', parts, (...values) => values.reduce((sum, value) => sum + value, 0));
+}
+
+function readers(measured: Measured): View<'placed'>[] {
+  return measured.indices(groupRole('')).length === 0
+    ? []
+    : measured.architecture.components
+        .filter(({ id }) => measured.index(groupRole(id)) !== null)
+        .flatMap(({ id }) => viewAt(measured.architecture, id, 'placed') ?? []);
+}
+
+/** Number of consumers of a group. With autoscaling, it follows from the mean number of replicas. */
+function membersOf(view: Queue, consumer: View<'placed'>, measured: Measured): number {
+  const size = groupSize(view, consumer);
+  const replicas = measured.measurements.scalers?.[measured.indexOf(consumer.id, SCALER) ?? -1]?.instances.value;
+  return replicas == null ? size.consumers : consumersAt(size, Math.round(replicas));
+}
+
+/** Growth of the lag by the fluid model: the published rate minus the capacity of the slowest group. A message occupies its consumer until all its calls have returned. */
+function slopeOf(view: Queue, measured: Measured, partitioning: Partitioning): Estimate {
+  const index = measured.index(LOG) ?? -1;
+  const published = measured.measurements.logs?.[index]?.published;
+  const all = readers(measured);
+  if (!published || all.length === 0) return NO_CONSUMERS;
+  const offered = measured.published[index];
+  const slopes = all.map((consumer) => {
+    const work = offered?.work[measured.index(groupRole(consumer.id)) ?? -1] ?? 0;
+    const processingTime = Math.max(offered && offered.rate > 0 ? work / offered.rate : 0, simulatedTime(view, consumer, measured));
+    const { engine, logs } = measured.measurements;
+    // The result of the solver includes limits of the callees.
+    const consumed = engine === 'solver' ? logs?.[index]?.groups[measured.index(groupRole(consumer.id)) ?? -1]?.consumed.value : null;
+    const members = membersOf(view, consumer, measured);
+    return (rate: number): number => Math.max(rate * backlogShare(partitioning, members, rate * processingTime), rate - (consumed ?? rate));
+  });
+  return derive('published messages - capacity of the slowest group, with the wait for its callees', [published], (rate) =>
+    Math.max(...slopes.map((slope) => slope(rate))),
+  );
+}
+
+/** Share of the published messages above which a measured growth of the lag is no effect of the start or the end of a run. */
+const VISIBLE_GROWTH = 0.01;
+
+/** The fluid model knows neither repeated work nor messages that wait at one replica. Where these occur, a larger measured growth replaces it. */
+function withMeasuredGrowth(view: Queue, fluid: Estimate, { published, groups }: LogMeasure): Estimate {
+  let slope = fluid;
+  for (const { growth, duplicates } of groups) {
+    if (growth?.lacks && slope.value === 0) return growth;
+    if (!growth?.value || !(duplicates.value || engineOf(view).pushes)) continue;
+    const least = growth.ci?.[0] ?? growth.value;
+    if (least > (slope.value ?? 0) + VISIBLE_GROWTH * (published.value ?? 0)) slope = growth;
+  }
+  return slope;
+}
+
+/** Mean processing time of a consumer in a simulation, in seconds, with the queues of its callees and its further attempts. 0 without a simulation, and for components with other callers. */
+function simulatedTime(view: Queue, consumer: View<'placed'>, measured: Measured): number {
+  const { engine } = measured.measurements;
+  if (
+    engine !== 'simulator' ||
+    callGraph(measured.architecture)
+      .callers(consumer.id)
+      .some((id) => id !== view.id)
+  )
+    return 0;
+  const { latency, availability, inFlight, arrivalRate } = measured.callsOf(consumer.id) ?? {};
+  const failures = 1 - (availability?.value ?? 1);
+  // The latency covers answered attempts only. Little's law covers all.
+  const seconds = failures > 0 && arrivalRate?.value ? (inFlight?.value ?? 0) / arrivalRate.value : (latency?.mean.value ?? 0);
+  return timeWithAttempts({ ...partitioningOf(view, []), ...pushingOf(view) }, redeliveryOf(view, consumer.component), seconds, failures);
+}
+
+/** Time until the disks are full. The data of all topics on the same brokers counts. */
+function timeToFull(view: Queue, host: Queue, published: Estimate, measured: Measured): Estimate {
+  const queues = queuesOnBrokers(measured.architecture).get(host.id) ?? [view];
+  const rates = queues.map(({ id }) =>
+    id === view.id ? published : (measured.callsOf(id)?.arrivalRate ?? known(0, 'no flow publishes to it')),
+  );
+  const storage = host.storage * Math.max(1, host.replicas);
+  const after = (...each: readonly number[]): number =>
+    fillTime(
+      queues.map((queue, index) => ({
+        growth: (each[index] ?? 0) * storedSize(queue) * messageReplicas(queue, host.replicas),
+        retention: queue.retention,
+      })),
+      storage,
+    );
+  const filled = derive('storage / (rate × compressed size × replicas)', rates, after);
+  return filled.value === Infinity ? unknown('its data fits on the disks') : filled;
+}
+
+/** The indices of the brokers that effects take down. Other stations are ignored when `station` is given. */
+function brokersDown(effects: readonly Effect[], { replicas }: Queue, station?: number): number[] {
+  const all = Array.from({ length: Math.max(1, Math.round(replicas)) }, (_, index) => index);
+  const down = effects.flatMap((effect) =>
+    effect.effect === 'down' && (station === undefined || effect.station === station) ? (effect.replicas ?? all) : [],
+  );
+  return [...new Set(down)];
+}

@@ -1,0 +1,12 @@
+import type { Usage } from '../../../aws-resources/bill-builder.js';
+import type { Bill } from '../../../contracts/bill.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { componentAt } from '../../../contracts/view.js';
+import { sharedBrokers } from './brokers.js';
+import { engineOf } from './engines/index.js';
+
+export function queueBill(view: View<'message_queue'>, usage: Usage): Bill {
+  // The cluster of a topic pays for the machines and disks.
+  if (sharedBrokers(view.component, (id) => componentAt(usage.architecture, id))) return [];
+  return engineOf(view).aws.bill(view, usage);
+}

@@ -1,0 +1,140 @@
+import { formatQuantity, type Change } from '../../../../model/index.js';
+import { at, repair, rule, see, setProperty, type Rule, type RuleContext } from '../../../contracts/rule.js';
+import { clusterOf, brokersFor, queuesOnBrokers } from './brokers.js';
+import { messageReplicas, storedSize } from './messages.js';
+import { engineOf } from './engines/index.js';
+
+/** Documentation of the replication factor. */
+export const ADDING_TOPICS = {
+  text: 'Apache Kafka documentation, “Adding and removing topics”',
+  url: 'https://kafka.apache.org/documentation/#basic_ops_add_topic',
+};
+
+const ON = 'message_queue';
+const GIB = 2 ** 30;
+const DAY = 86_400;
+
+/** Properties of a cluster that a topic cannot set. */
+const CLUSTER_PROPERTIES = [
+  'replicas',
+  'storage',
+  'disk_bandwidth',
+  'network',
+  'instance',
+  'zones',
+  'zone',
+  'concurrency',
+  'queue',
+  'scaling',
+  'failover',
+  'mtbf',
+  'mttr',
+];
+
+/** Rules about the brokers of a queue. */
+export const brokerRules: readonly Rule[] = [
+  rule(
+    'queue/topic-with-brokers',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The topic sets properties of its cluster',
+      doc: 'A queue inside another queue is a topic on the brokers of that cluster. It has its own partitions, replication and retention. The number of brokers, their disks and their software are set once, on the cluster.',
+      sources: [
+        {
+          text: 'Apache Kafka documentation, “Introduction”: main concepts and terminology',
+          url: 'https://kafka.apache.org/documentation/#intro_concepts_and_terms',
+        },
+      ],
+      fixable: true,
+    },
+    (queue, found, context) => {
+      const cluster = clusterOf(queue, context.component);
+      if (!cluster) return;
+      if (cluster.engine !== queue.engine)
+        found(
+          at(queue, 'engine'),
+          `${queue.name} needs \`${queue.engine}\`, and the brokers of its cluster ${cluster.name} run \`${cluster.engine}\``,
+          setProperty(queue.component, 'engine', cluster.engine),
+          see(at(cluster, 'engine'), `${cluster.name} is its cluster`),
+        );
+      const [first, ...others] = queue.component.written.map(({ name }) => name).filter((name) => CLUSTER_PROPERTIES.includes(name));
+      if (first === undefined) return;
+      const names = [first, ...others].map((name) => `\`${name}\``).join(', ');
+      found(
+        at(queue, first),
+        `${queue.name} sets ${names}, which only its cluster ${cluster.name} can set`,
+        repair(`Remove ${names}`, ...[first, ...others].map((property): Change => ({ change: 'remove', component: queue.id, property }))),
+        see(cluster.component, `${cluster.name} is its cluster`),
+      );
+    },
+  ),
+  rule(
+    'queue/more-copies-than-brokers',
+    {
+      on: ON,
+      severity: 'error',
+      title: 'The replication factor exceeds the number of brokers',
+      doc: 'Each replica of a partition needs its own broker. Kafka refuses to create a topic with more replicas than brokers.',
+      sources: [ADDING_TOPICS],
+      fixable: true,
+      safe: false,
+    },
+    (queue, found, context) => {
+      const { component, replicas } = brokersFor(queue, context.component);
+      if (queue.replication <= replicas || replicas === 0) return;
+      found(
+        at(queue, 'replication'),
+        `${queue.name} needs a broker for each of ${queue.replication} replicas, and has ${replicas} ${replicas === 1 ? 'broker' : 'brokers'}`,
+        setProperty(component, 'replicas', String(queue.replication)),
+      );
+    },
+  ),
+  rule(
+    'queue/disk',
+    {
+      on: ON,
+      severity: 'warning',
+      solved: true,
+      title: 'The brokers run out of disk before messages expire',
+      doc: 'The brokers store rate × compressed message size × retention, once for each replica. A broker with a full disk stops.',
+      sources: [
+        {
+          text: 'Apache Kafka documentation, “Topic Configs”: `retention.bytes`',
+          url: 'https://kafka.apache.org/documentation/#topicconfigs_retention.bytes',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (queue, found, context) => {
+      // A topic has the brokers of its cluster, where the data of all topics is counted.
+      if (!engineOf(queue).retainsOnDisk || brokersFor(queue, context.component).id !== queue.id) return;
+      const topics = (queuesOnBrokers(context.architecture).get(queue.id) ?? []).map((topic) => {
+        const rate = context.callsOf(topic.id).reduce((sum, { flow }) => sum + flowRate(flow.name, context), 0);
+        return { rate, retention: topic.retention, growth: rate * storedSize(topic) * messageReplicas(topic, queue.replicas) };
+      });
+      const kept = topics.reduce((sum, { growth, retention }) => sum + growth * retention, 0);
+      const rate = topics.reduce((sum, topic) => sum + topic.rate, 0);
+      const room = queue.storage * queue.replicas;
+      if (kept <= room || room === 0) return;
+      const wanted = Math.ceil((kept * 1.2) / queue.replicas / (100 * GIB)) * 100;
+      const days = Math.floor((queue.retention * room) / kept / DAY);
+      const larger = setProperty(queue.component, 'storage', `${wanted}GiB`);
+      const shorter = days >= 1 && topics.length === 1 ? [setProperty(queue.component, 'retention', `${days}d`)] : [];
+      // A default retention can be shortened without asking.
+      const isMeant = queue.component.written.some(({ name }) => name === 'retention');
+      found(
+        at(queue, 'storage'),
+        `${queue.name} stores ${formatQuantity(kept, 'size')} after ${formatQuantity(Math.max(...topics.map(({ retention }) => retention)), 'duration')} of ${formatQuantity(rate, 'rate')}${topics.length > 1 ? ` in ${topics.length} topics` : ''}, and its ${queue.replicas} brokers have room for ${formatQuantity(room, 'size')}`,
+        ...(isMeant ? [larger, ...shorter] : [...shorter, larger]),
+      );
+    },
+  ),
+];
+
+/** Solved request rate of a flow, or 0. */
+function flowRate(flow: string, { results }: RuleContext): number {
+  const rate = results?.flows[flow]?.throughput?.value;
+  return typeof rate === 'number' ? rate : 0;
+}

@@ -1,0 +1,56 @@
+import { groupBy } from '../../../../base/index.js';
+import { isKind, type Component } from '../../../../model/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { selector } from '../../../contracts/selector.js';
+import { componentAt, viewOf, viewsOf } from '../../../contracts/view.js';
+import { engineOf } from './engines/index.js';
+
+type Queue = View<'message_queue'>;
+type Find = (id: string) => Component | null;
+
+/** The cluster of brokers that contains a queue; null for a queue outside of a cluster. */
+export function clusterOf({ component }: Queue, find: Find): Queue | null {
+  const container = component.container === null ? null : find(component.container);
+  if (!container || !isKind(container, 'message_queue')) return null;
+  const cluster = viewOf<'message_queue'>(container);
+  return engineOf(cluster).hasTopics ? cluster : null;
+}
+
+/** The queue whose brokers store the messages: the cluster of which the queue is a topic, or the queue itself. A cluster has topics of its own engine only. */
+export function brokersFor(queue: Queue, find: Find): Queue {
+  const cluster = clusterOf(queue, find);
+  return cluster?.engine === queue.engine ? brokersFor(cluster, find) : queue;
+}
+
+/** The cluster of a topic; null for components with machines of their own. */
+export function sharedBrokers(component: Component, find: Find): Component | null {
+  if (!isKind(component, 'message_queue')) return null;
+  const keeper = brokersFor(viewOf<'message_queue'>(component), find).component;
+  return keeper.id === component.id ? null : keeper;
+}
+
+/** All queues on the brokers of each queue, including the queue itself, in the order of the design. */
+export const queuesOnBrokers = selector((architecture) =>
+  groupBy(viewsOf(architecture, 'message_queue'), (queue) => brokersFor(queue, (id) => componentAt(architecture, id)).id),
+);
+
+/** The data of a topic. */
+interface TopicData {
+  /** New bytes per second. */
+  readonly growth: number;
+  /** Seconds until a message is deleted. */
+  readonly retention: number;
+}
+
+/** Seconds from the first message until the storage is full; infinite when the data of the full retention time fits. */
+export function fillTime(topics: readonly TopicData[], storage: number): number {
+  let [time, size] = [0, 0];
+  // The data of a topic grows until its first message is deleted.
+  for (const { retention } of [...topics].sort((a, b) => a.retention - b.retention)) {
+    const growth = topics.reduce((sum, each) => sum + (each.retention > time ? each.growth : 0), 0);
+    if (size + growth * (retention - time) > storage) return time + (storage - size) / growth;
+    size += growth * (retention - time);
+    time = retention;
+  }
+  return Infinity;
+}

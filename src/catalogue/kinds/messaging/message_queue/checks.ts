@@ -1,0 +1,290 @@
+import { formatQuantity, quantityLiteral, property, type Change } from '../../../../model/index.js';
+import { selector } from '../../../contracts/selector.js';
+import { faultsOn, unusedName } from '../../../contracts/design-index.js';
+import { at, repair, rule, see, setProperty, type Rule } from '../../../contracts/rule.js';
+import { viewsOf } from '../../../contracts/view.js';
+import { ADDING_TOPICS, brokerRules } from './broker-checks.js';
+import { brokersFor } from './brokers.js';
+import { groupLoads, groupsOf } from './consumers.js';
+import { deliveryRules } from './delivery-checks.js';
+import { lagFixes, lagText } from './lag.js';
+import { limitRules } from './limit-checks.js';
+import { isShared } from './members.js';
+import { engineOf } from './engines/index.js';
+
+const ON = 'message_queue';
+
+export const messageQueueRules: readonly Rule[] = [
+  ...limitRules,
+  ...brokerRules,
+  ...deliveryRules,
+  rule(
+    'queue/order-lost',
+    {
+      on: ON,
+      severity: 'error',
+      title: 'Ordered messages are spread over partitions',
+      doc: 'Order is guaranteed only within a partition. Without a key, related messages (the events of one order, the changes of one account) go to any partition and can overtake one another. A key sends related messages to the same partition.',
+      sources: [
+        {
+          text: 'Apache Kafka documentation, “Introduction”: main concepts and terminology',
+          url: 'https://kafka.apache.org/documentation/#intro_concepts_and_terms',
+        },
+      ],
+      fixable: true,
+    },
+    (queue, found) => {
+      if (!queue.ordered || queue.key !== 'none' || queue.partitions === 1) return;
+      found(
+        at(queue, 'ordered'),
+        `${queue.name} is \`ordered\`, and spreads messages over ${queue.partitions} partitions without a key`,
+        setProperty(queue.component, 'key', 'hash'),
+      );
+    },
+  ),
+  rule(
+    'queue/idle-consumers',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The consumer group has more consumers than partitions',
+      doc: 'Only one consumer of a group reads a partition at a time. Surplus consumers are idle until another one fails. Partitions can be added, but never removed.',
+      sources: [{ text: 'Apache Kafka documentation, “The Consumer”', url: 'https://kafka.apache.org/documentation/#theconsumer' }],
+      fixable: true,
+    },
+    (queue, found, context) => {
+      if (isShared(queue)) return;
+      const groups = groupsOf(queue, context).filter(({ members }) => members > queue.partitions);
+      const [largest] = groups.sort((a, b) => b.members - a.members);
+      if (!largest) return;
+      const idle = largest.members - queue.partitions;
+      found(
+        at(queue, 'partitions'),
+        `${idle} of the ${largest.members} consumers of ${largest.component.name} ${idle === 1 ? 'is' : 'are'} idle: ${queue.name} has ${queue.partitions} ${queue.partitions === 1 ? 'partition' : 'partitions'}`,
+        setProperty(queue.component, 'partitions', String(largest.members)),
+        see(largest.component, `${largest.component.name} has the consumers`),
+      );
+    },
+  ),
+  rule(
+    'queue/acks-all-of-one',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'An acknowledged message may be on only one broker',
+      doc: 'With `acks: all` a publisher waits for all in-sync replicas. When the followers have fallen behind, that is the leader alone, and its failure loses acknowledged messages. `min_in_sync: 2` rejects writes instead.',
+      sources: [
+        {
+          text: 'Apache Kafka documentation, “Topic Configs”: `min.insync.replicas`',
+          url: 'https://kafka.apache.org/documentation/#topicconfigs_min.insync.replicas',
+        },
+      ],
+      fixable: true,
+    },
+    (queue, found, { architecture }) => {
+      // A dead-letter queue has few messages, and people inspect them anyway.
+      if (deadLetterQueues(architecture).has(queue.id)) return;
+      if (queue.acks !== 'all' || queue.min_in_sync !== 1 || queue.replication < 2 || engineOf(queue).acknowledgement !== 'in-sync') return;
+      found(
+        at(queue, 'min_in_sync'),
+        `${queue.name} acknowledges a message that only one of its ${queue.replication} replicas has, when the others lag behind`,
+        setProperty(queue.component, 'min_in_sync', '2'),
+      );
+    },
+  ),
+  rule(
+    'queue/in-sync-unasked',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The minimum of in-sync replicas has no effect',
+      doc: '`min_in_sync` applies only when publishers wait for all in-sync replicas (`acks: all`). With `acks: 1` the leader acknowledges alone, and its failure loses acknowledged messages, whatever `min_in_sync` says.',
+      sources: [
+        {
+          text: 'Apache Kafka documentation, “Topic Configs”: `min.insync.replicas`',
+          url: 'https://kafka.apache.org/documentation/#topicconfigs_min.insync.replicas',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (queue, found) => {
+      if (engineOf(queue).acknowledgement !== 'in-sync' || queue.acks === 'all' || queue.min_in_sync < 2) return;
+      found(
+        at(queue, 'min_in_sync'),
+        `${queue.name} requires ${queue.min_in_sync} in-sync replicas, and acknowledges a message ${queue.acks === 0 ? 'before any replica has it' : 'when one replica has it'}`,
+        setProperty(queue.component, 'acks', 'all'),
+        see(at(queue, 'acks'), 'publishers wait for this number of replicas'),
+      );
+    },
+  ),
+  rule(
+    'queue/one-copy',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'Each message is stored on only one broker',
+      doc: 'When a broker is lost, its partitions are lost with their messages, and publishers cannot write to them. Kafka’s documentation advises two or three replicas, so that a broker can restart without interruption.',
+      sources: [ADDING_TOPICS],
+      fixable: true,
+      safe: false,
+    },
+    (queue, found, context) => {
+      if (queue.replication !== 1) return;
+      const changes: Change[] = [{ change: 'set', component: queue.id, property: 'replication', value: '3' }];
+      const keeper = brokersFor(queue, context.component);
+      if (keeper.replicas < 3) changes.push({ change: 'set', component: keeper.id, property: 'replicas', value: '3' });
+      found(
+        at(queue, 'replication'),
+        `${queue.name} stores each message on one broker: a broker that is lost takes its messages with it`,
+        repair('Store three replicas', ...changes),
+      );
+    },
+  ),
+  rule(
+    'queue/needs-every-copy',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The failure of one broker stops publishers',
+      doc: 'When `min_in_sync` equals the replication factor, all messages are rejected while one broker restarts. A value of one less survives the restart.',
+      sources: [
+        {
+          text: 'Apache Kafka documentation, “Topic Configs”: `min.insync.replicas`',
+          url: 'https://kafka.apache.org/documentation/#topicconfigs_min.insync.replicas',
+        },
+      ],
+      fixable: true,
+    },
+    (queue, found) => {
+      if (queue.replication < 2 || queue.min_in_sync < queue.replication || queue.acks !== 'all') return;
+      found(
+        at(queue, 'min_in_sync'),
+        `${queue.name} rejects all messages as soon as one of its ${queue.replication} replicas is unavailable`,
+        setProperty(queue.component, 'min_in_sync', String(queue.replication - 1)),
+      );
+    },
+  ),
+  rule(
+    'queue/lag-grows',
+    {
+      on: ON,
+      severity: 'error',
+      solved: true,
+      title: 'Consumers are slower than publishers',
+      doc: 'Messages that arrive faster than consumers process them pile up, until the retention deletes them unread. A consumer takes the next message when all its calls have been answered. The lag grows by the difference of the two rates. `scaling` adds consumers while their servers are busier than its target, so it adds none for consumers that mostly wait for their calls. The fix sets the number of consumers that keeps utilisation at or below 70%.',
+      sources: [
+        {
+          text: 'Amazon Builders’ Library, “Avoiding insurmountable queue backlogs”',
+          url: 'https://aws.amazon.com/builders-library/avoiding-insurmountable-queue-backlogs/',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (queue, found, context) => {
+      for (const group of groupLoads(queue, context)) {
+        if (group.load < 1) continue;
+        found(
+          group.component,
+          lagText(queue, group),
+          ...lagFixes(queue, group, context),
+          see(queue.component, `${queue.name} has the backlog`),
+        );
+      }
+    },
+  ),
+  rule(
+    'queue/short-retention',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'Messages expire while their consumer is down',
+      doc: 'Messages older than the retention are deleted, read or not. In a scenario of this file a consumer is down for longer than that, and misses the oldest messages.',
+      sources: [
+        {
+          text: 'Apache Kafka documentation, “Topic Configs”: `retention.ms`',
+          url: 'https://kafka.apache.org/documentation/#topicconfigs_retention.ms',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (queue, found, context) => {
+      const outages = groupsOf(queue, context)
+        .flatMap(({ component }) => faultsOn(context.architecture, component.id))
+        .filter(({ event }) => event.fault === 'fail' && (event.duration ?? 0) > queue.retention);
+      const [longest] = outages.sort((a, b) => (b.event.duration ?? 0) - (a.event.duration ?? 0));
+      if (!longest) return;
+      const { scenario, event } = longest;
+      found(
+        at(queue, 'retention'),
+        `in ${scenario.name}, ${event.target.component} is down for ${formatQuantity(event.duration ?? 0, 'duration')}, and ${queue.name} deletes messages after ${formatQuantity(queue.retention, 'duration')}`,
+        setProperty(queue.component, 'retention', quantityLiteral(2 * (event.duration ?? 0), 'duration')),
+        see(event.source, 'the outage'),
+      );
+    },
+  ),
+  rule(
+    'queue/no-dead-letter',
+    {
+      on: ON,
+      severity: 'info',
+      title: 'The queue has no dead-letter queue',
+      doc: 'A message that makes its consumer fail is delivered again and again. In a partition, it blocks the messages behind it. Move it to a dead-letter queue after some attempts, and inspect it there.',
+      sources: [
+        {
+          text: 'Amazon SQS Developer Guide, “Using dead-letter queues in Amazon SQS”',
+          url: 'https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-dead-letter-queues.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (queue, found, context) => {
+      if (queue.dead_letter !== undefined || groupsOf(queue, context).length === 0 || queue.id.includes('.')) return;
+      const name = unusedName(context.architecture, `${queue.name}_dead`);
+      found(
+        queue.component,
+        `${queue.name} has no dead-letter queue for messages that its consumers cannot process`,
+        repair(
+          `Add the dead-letter queue \`${name}\``,
+          { change: 'set', component: queue.id, property: 'dead_letter', value: name },
+          {
+            change: 'add',
+            after: null,
+            near: queue.id,
+            text: `message_queue ${name}${engineOf(queue).hasDeadLetterTopic ? ` { in: ${brokersFor(queue, context.component).id} }` : ''}`,
+          },
+        ),
+      );
+    },
+  ),
+  rule(
+    'queue/not-idempotent',
+    {
+      on: ON,
+      severity: 'info',
+      title: 'The consumer processes duplicate messages twice',
+      standard: 'AWS Well-Architected REL04-BP04 (Make mutating operations idempotent)',
+      doc: 'With at-least-once delivery a message is delivered again when its consumer fails before the acknowledgement, or sends it too late. Processing must be idempotent: record the IDs of processed messages, and set `idempotent: on`.',
+      fixable: true,
+      safe: false,
+    },
+    (queue, found, context) => {
+      if (queue.delivery !== 'at_least_once') return;
+      for (const { component } of groupsOf(queue, context)) {
+        if (property(component, 'idempotent') !== false) continue;
+        found(
+          component,
+          `${queue.name} may deliver a message twice, and ${component.name} is not declared idempotent`,
+          setProperty(component, 'idempotent', 'on'),
+          see(at(queue, 'delivery'), 'it delivers at least once'),
+        );
+      }
+    },
+  ),
+];
+
+/** The dead-letter queues of other queues. */
+const deadLetterQueues = selector((architecture) => new Set(viewsOf(architecture, 'message_queue').map(({ dead_letter: to }) => to)));

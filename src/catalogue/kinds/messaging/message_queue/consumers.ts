@@ -1,0 +1,80 @@
+import { isKind, type Component } from '../../../../model/index.js';
+import { groupRole, LOG } from '../../../contracts/primitives/log-roles.js';
+import { MAIN } from '../../../contracts/primitives/server.js';
+import {
+  consumersAt,
+  largestShare,
+  settledReplicas,
+  type Demand,
+  type Partitioning,
+  type Scaler,
+} from '../../../../queueing/network/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import type { RuleContext } from '../../../contracts/rule.js';
+import { viewOf } from '../../../contracts/view.js';
+import { groupSize, partitioningOf } from './members.js';
+
+interface Group {
+  readonly component: Component;
+  readonly members: number;
+}
+
+/** The consuming components of a queue, with their numbers of consumers before autoscaling. */
+export function groupsOf(queue: View<'message_queue'>, context: RuleContext): Group[] {
+  return context
+    .callees(queue.id)
+    .filter((component) => isKind(component, 'placed') && component.id !== queue.dead_letter)
+    .map((component) => ({ component, members: groupSize(queue, viewOf<'placed'>(component)).consumers }));
+}
+
+/** A group with the consumers that autoscaling reaches when they fall behind. */
+export interface GroupLoad extends Group {
+  readonly partitioning: Partitioning;
+  /** Consumers of each replica. Null when their number does not follow the replicas. */
+  readonly perReplica: number | null;
+  /** The autoscaler that adds consumers. */
+  readonly scaler: Scaler | null;
+  readonly demand: Omit<Demand, 'square'>;
+  /** The load of the busiest consumer. From 1 on, its lag grows. */
+  readonly load: number;
+}
+
+/** A factor on the load with which no number of replicas keeps up. */
+const SATURATING = 1e6;
+
+/** The loads of the consuming components of a queue. Functions are left out, because they scale automatically. */
+export function groupLoads(queue: View<'message_queue'>, context: RuleContext): GroupLoad[] {
+  const { builder, network } = context.compiled;
+  const consumers = groupsOf(queue, context).map(({ component }) => viewOf<'placed'>(component));
+  const partitioning = partitioningOf(queue, consumers);
+  return consumers.flatMap((consumer): GroupLoad[] => {
+    const { component } = consumer;
+    const size = groupSize(queue, consumer);
+    // A function has rules for its own limit, but not for that of the partitions.
+    if (size.consumers === 0 || (isKind(component, 'function') && size.consumers >= viewOf<'function'>(component).concurrency_limit))
+      return [];
+    const index = builder.lookup(component.id, MAIN);
+    const served = index === null ? undefined : context.offered().stations[index];
+    if (index === null || !served) return [];
+    const { perReplica = null } = size;
+    // With a `cpu_share`, several consumers share a server.
+    const sharing = Math.max(1, (perReplica ?? 0) / builder.stationAt(index).servers);
+    const demand = consumerLoad(queue.id, component.id, { ...served, work: served.work * sharing }, context);
+    if (!Number.isFinite(demand.work)) return [];
+    const scaler = perReplica === null ? null : (network.scalers?.find(({ station }) => station === index) ?? null);
+    const loadOf = (members: number): number => demand.work * largestShare(partitioning, members);
+    const membersAt = (factor: number): number =>
+      scaler ? consumersAt(size, settledReplicas(network, scaler, context.offered(), factor)) : size.consumers;
+    const settled = membersAt(1);
+    const members = loadOf(settled) < 1 ? Math.max(settled, membersAt(SATURATING)) : settled;
+    return [{ component, members, partitioning, perReplica, scaler, demand, load: loadOf(members) }];
+  });
+}
+
+/** The load of a queue on a consumer, which is busy until all its calls have returned. The load of all callers is used when it is higher. */
+function consumerLoad(queue: string, consumer: string, served: Demand, context: RuleContext): Omit<Demand, 'square'> {
+  const { builder } = context.compiled;
+  const published = context.offered().logs[builder.lookup(queue, LOG) ?? -1];
+  const work = published?.work[builder.lookup(queue, groupRole(consumer)) ?? -1] ?? 0;
+  return published && work > served.work * (1 + 1e-9) ? { rate: published.rate, work } : served;
+}

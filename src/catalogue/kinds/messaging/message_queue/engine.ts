@@ -1,0 +1,62 @@
+import type { PlanContext, PlannedResource } from '../../../aws-resources/cloud-kind.js';
+import type { ManagedPlan } from '../../../aws-resources/managed-services.js';
+import type { View } from '../../../contracts/behaviour.js';
+import type { Protocol } from '../../../contracts/replication-protocol.js';
+import { ledProtocol, MANAGED } from '../../../contracts/replication.js';
+import type { Engine, EngineOnAws } from '../../define-engine.js';
+import type { BillOf } from '../../define-kind.js';
+
+export type Queue = View<'message_queue'>;
+
+export interface QueueEngine extends Engine<'message_queue'> {
+  readonly name: string;
+  /** The properties that only some engines have. */
+  readonly settings: readonly string[];
+  /** True when any consumer can get any message. Otherwise each partition has one consumer, and groups rebalance. */
+  readonly hasCompetingConsumers: boolean;
+  /** True when the broker sends messages to its consumers, up to their `prefetch`. Otherwise they poll. */
+  readonly pushes: boolean;
+  /** Most messages that a consumer fetches at once. */
+  readonly maxBatch?: number;
+  /** The property that limits the time until an acknowledgement, and its default. */
+  readonly ackTimeout?: { readonly property: 'visibility_timeout' | 'consumer_timeout' | 'max_poll_interval'; readonly seconds: number };
+  /** The default of `session_timeout`, in seconds. Null when the broker does not detect a failed consumer. */
+  readonly sessionTimeout: number | null;
+  /** The default of `max_receives` for a queue with a dead-letter queue. */
+  readonly maxReceives: number;
+  /** True when a limit of deliveries always has a dead-letter queue, also when the design names none. */
+  readonly keepsDeadLetters: boolean;
+  /** True when other queues can be topics on its brokers. */
+  readonly hasTopics: boolean;
+  /** True when the disks of its brokers store each message for the whole retention time. */
+  readonly retainsOnDisk: boolean;
+  /** True when a new dead-letter queue is a topic on the same brokers. */
+  readonly hasDeadLetterTopic: boolean;
+  /** Messages of `size` bytes per second that one partition accepts, or a queue without partitions. Further ones are rejected. Null without a limit. */
+  readonly publishLimit?: (view: Queue, size: number, region: string | null) => number | null;
+  /** Bytes per second that all groups together can read from a partition, and the number of groups that can read all that it accepts. */
+  readonly readLimit?: { readonly bytes: number; readonly groups: number };
+  /** The default of `max_message_size` and its maximum, in bytes. */
+  readonly messageSize: { readonly usual: number; readonly most: number };
+  /** The supported retention times, in seconds. */
+  readonly retention?: { readonly least: number; readonly most: number };
+  /** The replicas that have a message when it is acknowledged. `managed` is up to the service. */
+  readonly acknowledgement: 'in-sync' | 'majority' | 'managed';
+  /** The protocol under a network partition, with `members` replicas of each message. */
+  readonly protocol: (view: Queue, members: number) => Protocol;
+  readonly aws: EngineOnAws & {
+    /** True when the service moves failed messages to a dead-letter queue. */
+    readonly movesDeadLetters: boolean;
+    /** Plans a queue that is not a topic. `topics` are the other queues on its brokers. */
+    readonly plan?: (view: Queue, context: PlanContext, topics: readonly Queue[]) => ManagedPlan;
+    /** Plans a topic on the brokers of `host`. */
+    readonly planTopic?: (view: Queue, host: Queue, context: PlanContext) => PlannedResource;
+    readonly bill: BillOf<'message_queue'>;
+  };
+}
+
+/** Deliveries before a message goes to the dead-letter queue. Our estimate, within the examples of Amazon's documentation of dead-letter queues. */
+export const USUAL_RECEIVES = 5;
+
+/** The protocol of a queue inside a managed service. */
+export const MANAGED_QUEUE: Protocol = ledProtocol(3, { ...MANAGED, reads: 'confirmed leader', election: 'majority', readsNewest: false });

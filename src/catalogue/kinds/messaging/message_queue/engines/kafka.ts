@@ -1,0 +1,245 @@
+import { BillBuilder, type Usage } from '../../../../aws-resources/bill-builder.js';
+import { isWritten, severalZones, type PlanContext, type PlannedResource } from '../../../../aws-resources/cloud-kind.js';
+import { DEAD_LETTER_TOPIC } from '../../../../aws-resources/dead-letter-topic.js';
+import { neverLess, noteKept } from '../../../../aws-resources/kept-settings.js';
+import { STREAM_RETRIES, type KafkaPlan, type TopicPlan } from '../../../../aws-resources/managed-services.js';
+import { kebab } from '../../../../aws-resources/names.js';
+import { brokerNode, DEFAULT_BROKER } from '../../../../aws-resources/offerings.js';
+import { prefixed } from '../../../../aws-resources/machine-bill.js';
+import type { Bill } from '../../../../contracts/bill.js';
+import { known } from '../../../../contracts/metrics/estimate.js';
+import { ledProtocol } from '../../../../contracts/replication.js';
+import { invokesFunctions } from '../aws-usage.js';
+import { USUAL_RECEIVES, type Queue, type QueueEngine } from '../engine.js';
+import { KAFKA_CONSUMER_CONFIGS, KAFKA_SIZING, KAFKA_TOPIC_CONFIGS } from '../sources.js';
+
+/** The folder in which Kafka stores messages. */
+const KAFKA_DATA = '/var/lib/kafka/data';
+
+export const kafka: QueueEngine = {
+  name: 'Kafka',
+  settings: ['max_poll_interval', 'disk_bandwidth', 'network'],
+  hasCompetingConsumers: false,
+  pushes: false,
+  ackTimeout: { property: 'max_poll_interval', seconds: 300 },
+  sessionTimeout: 45,
+  maxReceives: USUAL_RECEIVES,
+  keepsDeadLetters: false,
+  hasTopics: true,
+  retainsOnDisk: true,
+  hasDeadLetterTopic: true,
+  messageSize: { usual: 1_048_588, most: 2 ** 31 - 1 },
+  acknowledgement: 'in-sync',
+  // The controller has no replica of a partition. It promotes an in-sync replica when the leader is unreachable. The old leader does not learn
+  // this, and cannot shorten the list of replicas that `acks: all` waits for (KIP-497).
+  protocol: (view, members) =>
+    ledProtocol(members, {
+      acknowledgements: view.acks === 'all' ? members - 1 : 0,
+      election: 'outside',
+      failover: view.failover,
+      minReplicas: view.acks === 'all' ? Math.min(members, Math.round(view.min_in_sync)) : 1,
+      acknowledged: view.acks !== 0,
+      readsNewest: false,
+    }),
+  container: (view, key) => ({
+    image: 'apache/kafka:3.9.0',
+    environment: {
+      // With any variable set, the image ignores its own configuration, whose data folder is the one of the volume.
+      KAFKA_LOG_DIRS: KAFKA_DATA,
+      KAFKA_NODE_ID: '1',
+      KAFKA_PROCESS_ROLES: 'broker,controller',
+      KAFKA_LISTENERS: 'PLAINTEXT://:9092,CONTROLLER://:9093',
+      KAFKA_ADVERTISED_LISTENERS: `PLAINTEXT://${key.replaceAll('_', '-')}:9092`,
+      KAFKA_CONTROLLER_LISTENER_NAMES: 'CONTROLLER',
+      KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: 'CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT',
+      KAFKA_CONTROLLER_QUORUM_VOTERS: '1@localhost:9093',
+      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: '1',
+      KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: '1',
+      KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: '1',
+      KAFKA_NUM_PARTITIONS: String(Math.max(1, Math.round(view.partitions))),
+      KAFKA_LOG_RETENTION_MS: String(Math.round(view.retention * 1000)),
+      ...Object.fromEntries(sizeSetting('KAFKA_MESSAGE_MAX_BYTES', view)),
+    },
+    port: 9092,
+    metrics: {
+      image: 'danielqsj/kafka-exporter:v1.9.0',
+      port: 9308,
+      settings: (host) => ({ command: [`--kafka.server=${host}:9092`] }),
+    },
+    data: KAFKA_DATA,
+    notes: ['It has one broker here, so each partition has one replica.'],
+  }),
+  kubernetes: 'Strimzi',
+  managedPorts: [9096, 9098],
+  aws: { hasEventPoller: true, movesDeadLetters: false, plan: planCluster, planTopic, bill },
+  coverage: {
+    modelled: [
+      ['A group detects a failed consumer after 45 s, and rebalances.', KAFKA_CONSUMER_CONFIGS],
+      [
+        'A consumer whose `batch` takes longer than 5 min leaves its group, and the batch is delivered again. A consumer commits after each batch.',
+        KAFKA_CONSUMER_CONFIGS,
+      ],
+      ['A message above 1 MiB is refused. Messages expire after seven days, read or not.', KAFKA_TOPIC_CONFIGS],
+      ['With `acks: all`, a write needs `min_in_sync` replicas.', KAFKA_TOPIC_CONFIGS],
+      ['The disks write each replica. The network carries the replicas and a copy for each consumer group.', KAFKA_SIZING],
+      [
+        'A broker writes 250 MiB/s.',
+        {
+          text: 'Amazon MSK Developer Guide, “Manage storage throughput for Standard brokers”',
+          url: 'https://docs.aws.amazon.com/msk/latest/developerguide/msk-provision-throughput-management.html',
+        },
+      ],
+    ],
+    notModelled: [
+      'The default of 500 for `max.poll.records`: set `batch` of the worker.',
+      'Commits by interval, cooperative rebalancing and static membership. Each rebalance stops the group for 3 s.',
+      'The lower network and disk bandwidth of small instance types: set `network` and `disk_bandwidth`.',
+      'Disk reads of consumers that are far behind, and the traffic with which a broker catches up.',
+      'Client quotas, `retention.bytes`, compaction and tiered storage.',
+    ],
+  },
+};
+
+const GIB = 2 ** 30;
+/** Kafka version that AWS recommends for MSK (docs.aws.amazon.com/msk/latest/developerguide/supported-kafka-versions.html). */
+const KAFKA = '3.9.x';
+/** Largest volume of a broker, in GiB. */
+const MAX_STORAGE = 16_384;
+/** Maximum number of zones of a cluster (docs.aws.amazon.com/msk/latest/developerguide/msk-create-cluster.html). */
+const MAX_ZONES = 3;
+
+function planCluster(view: Queue, context: PlanContext, topics: readonly Queue[]): KafkaPlan {
+  const { component } = view;
+  const possible = severalZones(component, 'A cluster of MSK', context);
+  const previous = context.previous(component, 'kafka');
+  const designed = Math.min(MAX_ZONES, possible.length);
+  const zones = context.placeOf(component).network.slice(0, Math.max(2, previous.zones?.length ?? designed));
+  if (zones.length !== designed)
+    noteKept(
+      component,
+      `${zones.length} zones instead of ${designed}, because AWS would replace the cluster and delete its messages`,
+      context,
+    );
+  else if (possible.length > MAX_ZONES)
+    context.note(component, `An MSK cluster supports at most ${MAX_ZONES} zones: ${MAX_ZONES} instead of ${possible.length}.`);
+  const wanted = Math.max(1, Math.round(view.replicas));
+  const brokers = Math.ceil(wanted / zones.length) * zones.length;
+  if (brokers !== wanted) context.note(component, `MSK has the same number of brokers in each zone: ${brokers} instead of ${wanted}.`);
+  const size = Math.ceil(view.storage / GIB);
+  const storage = Math.min(MAX_STORAGE, Math.max(1, size));
+  if (storage !== size)
+    context.note(component, `MSK supports 1 to ${MAX_STORAGE} GiB of storage per broker: ${storage} instead of ${size} GiB.`);
+  const hasFunctions = [view, ...topics].some((topic) => invokesFunctions(topic, context));
+  if (hasFunctions)
+    context.note(
+      component,
+      `Lambda skips a message after ${STREAM_RETRIES} retries, and writes it to the topic \`${DEAD_LETTER_TOPIC}\`, which has an alarm.`,
+    );
+  const own = topicOf(view, zones, context);
+  const others = topics.map((topic) => topicOf(topic, zones, context));
+  return {
+    is: 'kafka',
+    origin: context.originOf(component),
+    port: 9098,
+    version: KAFKA,
+    brokers: neverLess(brokers, previous.brokers, 'brokers', component, context),
+    instance: brokerOf(view, context),
+    storage: neverLess(storage, previous.storage, 'GiB per broker', component, context),
+    zones,
+    settings: [
+      ['auto.create.topics.enable', 'false'],
+      ['compression.type', compressionOf(view)],
+      ['default.replication.factor', String(own.replication)],
+      ['log.retention.ms', retentionOf(view)],
+      ['min.insync.replicas', String(own.inSync)],
+      ['num.partitions', String(own.partitions)],
+      ['unclean.leader.election.enable', 'false'],
+    ],
+    // A queue that contains other queues, and that no flow calls, is a cluster and not a topic.
+    topics: others.length > 0 && !context.isCalled(view.id) ? others : [own, ...others],
+    deadLetters: hasFunctions || previous.deadLetters === true,
+  };
+}
+
+function topicOf(view: Queue, zones: readonly string[], context: PlanContext): TopicPlan {
+  const { component } = view;
+  for (const name of ['key', 'ordered', 'delivery']) {
+    if (isWritten(component, name)) context.note(component, `\`${name}\` is up to the publishers and consumers of Kafka.`);
+  }
+  const previous = context.previous(component, 'topic');
+  const supported = Math.min(zones.length, Math.max(2, Math.round(view.replication)));
+  const replication = Math.min(zones.length, Math.max(2, previous.replicas ?? supported));
+  if (replication !== supported)
+    noteKept(
+      component,
+      `${replication} replicas of each partition instead of ${supported}, because another number would replace the topic`,
+      context,
+    );
+  else if (replication !== view.replication)
+    context.note(
+      component,
+      `MSK has the replicas of a partition in different zones: ${replication} replicas instead of ${view.replication}.`,
+    );
+  const inSync = Math.min(replication - 1, Math.max(1, Math.round(view.min_in_sync)));
+  if (inSync !== view.min_in_sync)
+    context.note(
+      component,
+      `\`min_in_sync\` is ${inSync} instead of ${view.min_in_sync}, so that ${replication} replicas tolerate the loss of one broker.`,
+    );
+  const origin = context.originOf(component);
+  return {
+    origin,
+    name: kebab(origin.key),
+    partitions: neverLess(Math.max(1, Math.round(view.partitions)), previous.partitions, 'partitions', component, context),
+    replication,
+    inSync,
+    settings: [
+      ['compression.type', compressionOf(view)],
+      ...sizeSetting('max.message.bytes', view),
+      ['min.insync.replicas', String(inSync)],
+      ['retention.ms', retentionOf(view)],
+    ],
+  };
+}
+
+function compressionOf({ compression }: Queue): string {
+  return compression === 'none' ? 'producer' : compression;
+}
+
+/** The setting for a written `max_message_size`. */
+function sizeSetting(name: string, { max_message_size: size }: Queue): [string, string][] {
+  return size === undefined ? [] : [[name, String(Math.min(kafka.messageSize.most, Math.ceil(size)))]];
+}
+
+function retentionOf({ retention }: Queue): string {
+  return String(Math.round(retention * 1000));
+}
+
+/** A topic on the brokers of another queue. The plan of that queue contains the topic. */
+function planTopic(view: Queue, host: Queue, context: PlanContext): PlannedResource {
+  const partitions = Math.max(view.partitions, context.previous(view.component, 'topic').partitions ?? 0);
+  const origin = context.originOf(view.component);
+  return {
+    as: 'part',
+    plan: {
+      origin,
+      text: `Topic \`${kebab(origin.key)}\` of ${host.id}: ${partitions} ${partitions === 1 ? 'partition' : 'partitions'}`,
+    },
+  };
+}
+
+function brokerOf({ component, instance }: Queue, context: PlanContext): string {
+  if (instance === undefined) return DEFAULT_BROKER;
+  const named = brokerNode(instance);
+  if (named === null) context.note(component, `Its \`instance\` is not an instance class of MSK, so \`${DEFAULT_BROKER}\` is used.`);
+  return named ?? DEFAULT_BROKER;
+}
+
+function bill(view: Queue, usage: Usage): Bill {
+  const brokers = Math.max(1, view.replicas);
+  const instance = view.instance === undefined ? DEFAULT_BROKER : prefixed('kafka.', view.instance);
+  return new BillBuilder(usage)
+    .machines(known(brokers, 'brokers'), `msk.${instance}`, instance)
+    .storage('storage', 'msk.storage', known(brokers * view.storage, 'brokers × storage'))
+    .bill();
+}

@@ -1,0 +1,107 @@
+import { BillBuilder, metricOrZero, type Usage } from '../../../../aws-resources/bill-builder.js';
+import { isWritten, type PlanContext } from '../../../../aws-resources/cloud-kind.js';
+import { STREAM_RETRIES, type ManagedPlan } from '../../../../aws-resources/managed-services.js';
+import { streamShards } from '../../../../aws-resources/price-rules.js';
+import type { Bill } from '../../../../contracts/bill.js';
+import { derive } from '../../../../contracts/metrics/estimate.js';
+import { chunks, invokesFunctions } from '../aws-usage.js';
+import { MANAGED_QUEUE, USUAL_RECEIVES, type Queue, type QueueEngine } from '../engine.js';
+import { kafka } from './kafka.js';
+import { KINESIS_QUOTAS } from '../sources.js';
+
+const MIB = 2 ** 20;
+const HOUR = 3600;
+const DAY = 24 * HOUR;
+const WEEK = 7 * DAY;
+
+export const kinesis: QueueEngine = {
+  name: 'Kinesis',
+  isRegionalApi: true,
+  settings: ['enhanced_fan_out'],
+  hasCompetingConsumers: false,
+  pushes: false,
+  sessionTimeout: 10,
+  maxReceives: USUAL_RECEIVES,
+  keepsDeadLetters: false,
+  hasTopics: false,
+  retainsOnDisk: false,
+  hasDeadLetterTopic: false,
+  publishLimit: (_, size) => Math.min(1000, MIB / size),
+  readLimit: { bytes: 2 * MIB, groups: 2 },
+  messageSize: { usual: MIB, most: 10 * MIB },
+  retention: { least: DAY, most: 365 * DAY },
+  acknowledgement: 'managed',
+  protocol: () => MANAGED_QUEUE,
+  container: (view, key) => ({ ...kafka.container(view, key), notes: ['Kafka replaces Kinesis here.'] }),
+  aws: { isExclusive: true, endpoint: 'public', movesDeadLetters: false, plan, bill },
+  coverage: {
+    modelled: [
+      ['A shard accepts 1,000 records or 1 MiB per second, and rejects the rest.', KINESIS_QUOTAS],
+      ['Three or more consumer groups share the 2 MiB per second of a shard, unless they have `enhanced_fan_out`.', KINESIS_QUOTAS],
+      ['A record above 1 MiB is refused; `max_message_size` allows up to 10 MiB.', KINESIS_QUOTAS],
+      ['The retention is 1 to 365 days.', KINESIS_QUOTAS],
+      [
+        'Another consumer takes the shards of a failed one after 10 s.',
+        {
+          text: 'Kinesis Client Library, `failoverTimeMillis` of `LeaseManagementConfig`',
+          url: 'https://github.com/awslabs/amazon-kinesis-client',
+        },
+      ],
+    ],
+    notModelled: [
+      'The default retention of one day: set `retention`.',
+      'The five reads per second of a shard, which add 200 ms or more to `end_to_end`.',
+      'The read limit while one or two groups catch up.',
+      'On-demand mode, resharding, aggregated records, and the quota of shards of an account.',
+    ],
+  },
+};
+
+/** A Kinesis stream. Kinesis supports retention times of 1 to 365 days (docs.aws.amazon.com/streams/latest/dev/kinesis-extended-retention.html). */
+function plan(view: Queue, context: PlanContext): ManagedPlan {
+  const { component } = view;
+  const wanted = Math.ceil(view.retention / HOUR);
+  const hours = Math.min(8760, Math.max(24, wanted));
+  if (hours !== wanted) context.note(component, `Kinesis supports retention times of 24 h to a year: ${hours} h instead of ${wanted} h.`);
+  if (view.compression !== 'none')
+    context.note(component, '`compression` is a setting of the publisher, because Kinesis does not compress records.');
+  for (const name of ['replicas', 'zones', 'zone', 'replication', 'min_in_sync', 'storage', 'instance', 'delivery']) {
+    if (isWritten(component, name)) context.note(component, `\`${name}\` is up to Kinesis, which has three replicas in three zones.`);
+  }
+  for (const name of ['key', 'ordered']) {
+    if (isWritten(component, name)) context.note(component, `\`${name}\` is up to the publisher, which sets the key of each record.`);
+  }
+  if (invokesFunctions(view, context))
+    context.note(
+      component,
+      `Lambda skips a record after ${STREAM_RETRIES} retries, and sends its position to a dead-letter queue with an alarm.`,
+    );
+  return {
+    is: 'stream',
+    origin: context.originOf(component),
+    port: null,
+    shards: Math.min(500, Math.max(1, Math.round(view.partitions))),
+    retentionHours: hours,
+    deadLetters: invokesFunctions(view, context) || context.previous(component, 'stream').deadLetters === true,
+  };
+}
+
+/** Largest size of one record, in bytes (AWS, "Amazon Kinesis Data Streams pricing"). */
+const CHUNK = 25 * 1024;
+
+function bill(view: Queue, usage: Usage): Bill {
+  const messages = metricOrZero(usage, 'throughput');
+  return new BillBuilder(usage)
+    .fixed(streamShards(view.partitions, view.retention / 3600), true)
+    .storage(
+      'records older than a week, for `retention`',
+      'kinesis.storage',
+      derive(messages.method, [messages], (rate) => rate * view.message_size * Math.max(0, view.retention - WEEK)),
+    )
+    .events(
+      'records',
+      'kinesis.put',
+      derive(messages.method, [messages], (rate) => rate * chunks(view.message_size, CHUNK)),
+    )
+    .bill();
+}

@@ -1,0 +1,82 @@
+import { machinesBill } from '../../../../aws-resources/machine-bill.js';
+import { ledProtocol } from '../../../../contracts/replication.js';
+import type { QueueEngine } from '../engine.js';
+import { RABBITMQ_CONSUMERS, RABBITMQ_LIMITS, RABBITMQ_PREFETCH } from '../sources.js';
+
+const MIB = 2 ** 20;
+
+export const rabbitmq: QueueEngine = {
+  name: 'RabbitMQ',
+  settings: ['prefetch', 'consumer_timeout', 'disk_bandwidth', 'network'],
+  hasCompetingConsumers: true,
+  pushes: true,
+  ackTimeout: { property: 'consumer_timeout', seconds: 1800 },
+  sessionTimeout: 0,
+  maxReceives: 20,
+  keepsDeadLetters: false,
+  hasTopics: true,
+  retainsOnDisk: false,
+  hasDeadLetterTopic: false,
+  messageSize: { usual: 16 * MIB, most: 512 * MIB },
+  // Quorum queues use Raft for writes and for deliveries (RabbitMQ, "Quorum queues").
+  acknowledgement: 'majority',
+  protocol: (view, members) =>
+    ledProtocol(members, {
+      acknowledgements: Math.floor(members / 2),
+      reads: 'confirmed leader',
+      election: 'majority',
+      failover: view.failover,
+      stepsDown: view.failover,
+      readsNewest: false,
+    }),
+  container: ({ consumer_timeout, max_receives, max_message_size }) => ({
+    image: 'rabbitmq:4-management-alpine',
+    port: 5672,
+    metrics: 15692,
+    data: '/var/lib/rabbitmq',
+    ...((consumer_timeout ?? max_receives ?? max_message_size) === undefined
+      ? {}
+      : {
+          notes: ['`consumer_timeout`, `max_receives` and `max_message_size` are not exported: set them in the configuration of RabbitMQ.'],
+        }),
+  }),
+  kubernetes: 'RabbitMQ Cluster Operator',
+  managedPorts: [5671],
+  aws: {
+    unsupported:
+      'RabbitMQ is not exported, because Amazon MQ needs its password in plain text, which the state of the deployment would contain. Use `engine: sqs` or `engine: kafka`.',
+    movesDeadLetters: false,
+    bill: (view, usage) => machinesBill(Math.max(1, view.replicas), view.instance, view.storage, usage),
+  },
+  coverage: {
+    modelled: [
+      ['The broker sends messages to the replicas of a consumer in turn. Without `prefetch` it has no limit.', RABBITMQ_PREFETCH],
+      [
+        'The messages of a failed consumer are delivered again at once.',
+        { text: 'RabbitMQ, “Consumer Acknowledgements and Publisher Confirms”', url: 'https://www.rabbitmq.com/docs/confirms' },
+      ],
+      [
+        'A message without an acknowledgement for 30 min closes its channel. All messages of the channel are delivered again.',
+        RABBITMQ_CONSUMERS,
+      ],
+      [
+        'A write needs a majority of the replicas. With `dead_letter`, a message goes there after 20 deliveries.',
+        { text: 'RabbitMQ, “Quorum Queues”', url: 'https://www.rabbitmq.com/docs/quorum-queues' },
+      ],
+      ['A message above 16 MiB is refused.', RABBITMQ_LIMITS],
+      [
+        'The disks and the network carry each replica of a message.',
+        { text: 'Definition of `disk_bandwidth` and `network`', url: 'kinds/messaging.md#message_queue' },
+      ],
+    ],
+    notModelled: [
+      'The highest message rate of one queue: set `time` and `concurrency` from a measurement.',
+      'The loss after 20 deliveries in a quorum queue without a dead-letter exchange: set `max_receives`.',
+      'The heartbeat timeout of a consumer that dies without closing its connection: set `session_timeout: 60s`.',
+      'Messages that never expire, which is the default: set a long `retention`.',
+      'An immediate requeue after a failure. The consumer repeats the message after 1 s.',
+      'The prefetch of a single paused replica. The other replicas process it.',
+      'Memory and disk alarms, flow control, length limits, priorities and streams.',
+    ],
+  },
+};

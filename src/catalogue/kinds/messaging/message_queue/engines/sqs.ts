@@ -1,0 +1,194 @@
+import { BillBuilder, metricOrZero, type Usage } from '../../../../aws-resources/bill-builder.js';
+import { isWritten, type PlanContext } from '../../../../aws-resources/cloud-kind.js';
+import type { ManagedPlan } from '../../../../aws-resources/managed-services.js';
+import { isKind } from '../../../../../model/index.js';
+import type { Bill } from '../../../../contracts/bill.js';
+import { derive } from '../../../../contracts/metrics/estimate.js';
+import { viewOf } from '../../../../contracts/view.js';
+import { chunks } from '../aws-usage.js';
+import { MANAGED_QUEUE, USUAL_RECEIVES, type Queue, type QueueEngine } from '../engine.js';
+import { SQS_QUOTAS, SQS_VISIBILITY } from '../sources.js';
+
+const MIB = 2 ** 20;
+const HOUR = 3600;
+const DAY = 24 * HOUR;
+
+/** Most messages in one call. */
+const MAX_BATCH = 10;
+
+export const sqs: QueueEngine = {
+  name: 'SQS',
+  isRegionalApi: true,
+  settings: ['visibility_timeout', 'high_throughput'],
+  hasCompetingConsumers: true,
+  pushes: false,
+  maxBatch: MAX_BATCH,
+  ackTimeout: { property: 'visibility_timeout', seconds: 30 },
+  sessionTimeout: null,
+  maxReceives: USUAL_RECEIVES,
+  keepsDeadLetters: true,
+  hasTopics: false,
+  retainsOnDisk: false,
+  hasDeadLetterTopic: false,
+  publishLimit: fifoLimit,
+  messageSize: { usual: MIB, most: MIB },
+  retention: { least: 60, most: 14 * DAY },
+  acknowledgement: 'managed',
+  protocol: () => MANAGED_QUEUE,
+  container: () => ({
+    image: 'softwaremill/elasticmq-native:1.7.1',
+    command: ['-Dmessages-storage.enabled=true'],
+    port: 9324,
+    data: '/data',
+  }),
+  aws: { isExclusive: true, endpoint: 'public', movesDeadLetters: true, plan, bill },
+  coverage: {
+    modelled: [
+      ['A received message is delivered again after 30 s, unless its consumer has finished it. So is a failed one.', SQS_VISIBILITY],
+      [
+        'A message goes to the dead-letter queue after `max_receives` deliveries.',
+        {
+          text: 'Amazon SQS Developer Guide, “Using dead-letter queues in Amazon SQS”',
+          url: 'https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-dead-letter-queues.html',
+        },
+      ],
+      ['A FIFO queue accepts 300 calls per second, or 2,400 to 70,000 with `high_throughput` and a `key`.', SQS_QUOTAS],
+      ['A call has at most 10 messages. A message above 1 MiB is refused.', SQS_QUOTAS],
+      ['The retention is a minute to 14 days.', SQS_QUOTAS],
+    ],
+    notModelled: [
+      'The default retention of four days: set `retention`.',
+      'Consumers that extend the visibility timeout: set the longest time to which they extend it.',
+      'Deletions that fail because of an old receipt handle. The first consumer that finishes a message deletes it.',
+      'The limit of 120,000 messages in flight.',
+      'The order within a message group of a FIFO queue, which gives the group one consumer at a time. `key: skewed` approximates it.',
+      'The rare duplicates of a standard queue, delays, and short polling.',
+    ],
+  },
+};
+
+/** Calls per second of a FIFO queue: usually, and in high throughput mode by region (`SQS_QUOTAS`). */
+const FIFO_CALLS = 300;
+const HIGH_CALLS_ELSEWHERE = 2400;
+const HIGH_CALLS: readonly (readonly [calls: number, regions: readonly string[]])[] = [
+  [70_000, ['us-east-1', 'us-west-2', 'eu-west-1']],
+  [19_000, ['us-east-2', 'eu-central-1']],
+  [9000, ['ap-south-1', 'ap-southeast-1', 'ap-southeast-2', 'ap-northeast-1', 'eu-south-2']],
+  [4500, ['eu-west-2', 'sa-east-1']],
+];
+
+/** Messages per second that a FIFO queue accepts. Without a key, all are in one message group, which high throughput mode cannot spread. */
+function fifoLimit(view: Queue, size: number, region: string | null): number | null {
+  if (!isFifo(view)) return null;
+  const high = HIGH_CALLS.find(([, regions]) => regions.includes(region ?? ''))?.[0] ?? HIGH_CALLS_ELSEWHERE;
+  const calls = view.high_throughput && view.key !== 'none' ? high : FIFO_CALLS;
+  const largest = Math.max(1, Math.min(MAX_BATCH, Math.floor(view.batch / size)));
+  // A batch has its first message and those that arrive within `linger`.
+  return calls * Math.min(largest, 1 / Math.max(0, 1 - calls * view.linger));
+}
+
+/** An SQS queue. SQS supports retention times of a minute to 14 days (docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-message-quotas.html). */
+function plan(view: Queue, context: PlanContext): ManagedPlan {
+  const { component } = view;
+  const retention = Math.min(14 * DAY, Math.max(60, Math.round(view.retention)));
+  if (retention !== view.retention)
+    context.note(component, `SQS supports retention times of a minute to 14 days: ${retention} s instead of ${view.retention} s.`);
+  if (view.partitions > 1 && isWritten(component, 'partitions'))
+    context.note(component, '`partitions` is not exported, because SQS has no partitions.');
+  if (view.compression !== 'none')
+    context.note(component, '`compression` is a setting of the publisher, because SQS does not compress messages.');
+  for (const name of ['replicas', 'zones', 'zone', 'replication', 'min_in_sync', 'storage', 'instance']) {
+    if (isWritten(component, name)) context.note(component, `\`${name}\` is up to SQS, which has no instances.`);
+  }
+  if (isFifo(view))
+    context.note(
+      component,
+      'SQS drops a message with the same body and group as one in the last 5 minutes, unless the publisher sets `MessageDeduplicationId`.',
+    );
+  const deadLetterQueue = deadLetterQueueOf(view, context);
+  const hadOwn = context.previous(component, isFifo(view) ? 'fifo_queue' : 'queue').deadLetters === true;
+  if (hadOwn && deadLetterQueue !== null)
+    context.note(component, 'Its earlier dead-letter queue stays with its messages, and gets no new ones.');
+  return {
+    is: 'queue',
+    origin: context.originOf(component),
+    port: null,
+    fifo: isFifo(view),
+    retentionSeconds: retention,
+    visibilitySeconds: visibilityTimeout(view, context),
+    maxReceives: view.delivery === 'at_most_once' ? 1 : (view.max_receives ?? USUAL_RECEIVES),
+    deadLetterQueue,
+    deadLetters: hadOwn || deadLetterQueue === null,
+  };
+}
+
+function isFifo({ ordered, key, delivery }: Queue): boolean {
+  return ordered || key !== 'none' || delivery === 'exactly_once';
+}
+
+/** The key of the dead-letter queue; null when SQS does not support it (docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-dead-letter-queues.html). */
+function deadLetterQueueOf(view: Queue, context: PlanContext): string | null {
+  const named = context.find(view.dead_letter);
+  if (!named) return null;
+  const reason = whyNotDeadLetter(view, viewOf<'message_queue'>(named), context);
+  if (reason === null) return context.originOf(named).key;
+  context.note(view.component, `It has a dead-letter queue of its own instead of \`${named.id}\`: ${reason}.`);
+  return null;
+}
+
+function whyNotDeadLetter(view: Queue, deadLetters: Queue, context: PlanContext): string | null {
+  if (deadLetters.engine !== 'sqs') return 'SQS needs a dead-letter queue of SQS';
+  if (context.placeOf(deadLetters.component).key !== context.placeOf(view.component).key)
+    return 'SQS needs a dead-letter queue in the same region';
+  if (isFifo(deadLetters) !== isFifo(view)) return 'one of the two is a FIFO queue, and the other is not';
+  const seen = new Set<string>();
+  for (let next = deadLetters; !seen.has(next.id);) {
+    if (next.id === view.id) return 'its messages would come back from there';
+    seen.add(next.id);
+    const further = context.find(next.dead_letter);
+    if (further) next = viewOf<'message_queue'>(further);
+  }
+  return null;
+}
+
+/** Minimum visibility timeout of a design that sets none, in seconds: the time for which other consumers do not see a message that is being processed. Our estimate. */
+const MIN_VISIBILITY = 180;
+/** Maximum visibility timeout of SQS, in seconds. */
+const MAX_VISIBILITY = 12 * HOUR;
+
+/**
+ * Lambda rejects a queue whose visibility timeout is shorter than the timeout of the function. AWS recommends six times the timeout, for retries
+ * (docs.aws.amazon.com/lambda/latest/dg/services-sqs-configure.html).
+ */
+function visibilityTimeout({ id, component, visibility_timeout: written }: Queue, context: PlanContext): number {
+  const timeouts = context.callsTo(id).flatMap(({ from }) => {
+    const caller = context.find(from ?? undefined);
+    return caller && isKind(caller, 'function') ? [viewOf<'function'>(caller).timeout] : [];
+  });
+  if (written === undefined)
+    return Math.min(MAX_VISIBILITY, Math.max(MIN_VISIBILITY, ...timeouts.map((timeout) => 6 * Math.ceil(timeout))));
+  const seconds = Math.min(MAX_VISIBILITY, Math.ceil(Math.max(written, ...timeouts)));
+  if (seconds > Math.ceil(written))
+    context.note(
+      component,
+      `Lambda needs a visibility timeout of at least the timeout of its function: ${seconds} s instead of ${written} s.`,
+    );
+  return seconds;
+}
+
+/** Number of requests to SQS for each message: it is sent, received and deleted. */
+const REQUESTS = 3;
+
+/** Largest size of one request, in bytes (AWS, "Amazon SQS pricing"). */
+const CHUNK = 64 * 1024;
+
+function bill(view: Queue, usage: Usage): Bill {
+  const messages = metricOrZero(usage, 'throughput');
+  return new BillBuilder(usage)
+    .events(
+      'requests: sent, received, deleted',
+      isFifo(view) ? 'sqs.fifo.request' : 'sqs.request',
+      derive(messages.method, [messages], (rate) => rate * REQUESTS * chunks(view.message_size, CHUNK)),
+    )
+    .bill();
+}

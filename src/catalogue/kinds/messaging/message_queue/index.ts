@@ -1,0 +1,26 @@
+import { countRange } from '../../../contracts/sizing.js';
+import { messageQueueOnAws } from './aws.js';
+import { messageQueue } from './behaviour.js';
+import { queueBill } from './bill.js';
+import { messageQueueRules } from './checks.js';
+import { defineKind } from '../../define-kind.js';
+import { engineOf } from './engines/index.js';
+import { messageReplicas } from './messages.js';
+
+export const messageQueueKind = defineKind('message_queue', {
+  behaviour: messageQueue,
+  rules: messageQueueRules,
+  descriptive: ['ordered'],
+  clouds: { aws: { plan: messageQueueOnAws, bill: queueBill } },
+  sizing: ({ replicas, replication }) => [
+    countRange({
+      name: 'replicas',
+      written: replicas,
+      least: Math.max(3, replication),
+      floor: 'each replica of a partition keeps its own broker',
+      effect: () => 'partitions must be moved between the brokers',
+    }),
+  ],
+  partition: { protocol: (view) => engineOf(view).protocol(view, messageReplicas(view)) },
+  container: (view, key) => engineOf(view).container(view, key),
+});

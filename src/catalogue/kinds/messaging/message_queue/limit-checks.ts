@@ -1,0 +1,184 @@
+import { formatQuantity, isKind, quantityLiteral, type Change } from '../../../../model/index.js';
+import { LOG } from '../../../contracts/primitives/log-roles.js';
+import { at, repair, rule, setProperty, type Found, type Rule, type RuleContext } from '../../../contracts/rule.js';
+import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+import { viewOf } from '../../../contracts/view.js';
+import { BANDWIDTH, transferOf } from './bandwidth.js';
+import { queuesOnBrokers } from './brokers.js';
+import { groupsOf } from './consumers.js';
+import type { Queue } from './engine.js';
+import { engineOf } from './engines/index.js';
+import { KAFKA_SIZING, KAFKA_TOPIC_CONFIGS, KINESIS_QUOTAS, RABBITMQ_LIMITS, SQS_QUOTAS } from './sources.js';
+import { isShared } from './members.js';
+import { maxMessageSize, storedSize } from './messages.js';
+import { limitedGroups, partitionRate, sharedReadRate, skewOf } from './partition-limit.js';
+
+const ON = 'message_queue';
+const MIB = 2 ** 20;
+
+/** Maximum number of brokers and partitions in the standard library. */
+const MAX_COUNT = 100_000;
+
+/** Rules about the quotas and the bandwidth of a queue. */
+export const limitRules: readonly Rule[] = [
+  rule(
+    'queue/throttled',
+    {
+      on: ON,
+      severity: 'warning',
+      solved: true,
+      title: 'Publishers or consumers exceed the limit of a shard or a FIFO queue',
+      doc: 'A shard of Kinesis accepts 1,000 records or 1 MiB per second, and rejects further records. With `key: skewed`, the busiest shard is full first. Its consumer groups share 2 MiB per second, unless they have `enhanced_fan_out`. The fix adds the shards that keep the utilisation at or below 70%. A FIFO queue of SQS accepts 300 calls per second, and more with `high_throughput` and a `key`.',
+      sources: [KINESIS_QUOTAS, SQS_QUOTAS],
+      fixable: true,
+      safe: false,
+    },
+    (queue, found, context) => {
+      checkPublishers(queue, found, context);
+      checkReaders(queue, found, context);
+    },
+  ),
+  rule(
+    'queue/bandwidth',
+    {
+      on: ON,
+      severity: 'error',
+      solved: true,
+      title: 'The messages exceed the disk or network bandwidth of the brokers',
+      doc: 'Each replica of a message is written to a disk. Its leader sends it to the followers and to every consumer group. When these bytes exceed `disk_bandwidth` or `network`, publishers wait without end. A partition uses only the brokers of its replicas. The fix adds the brokers and partitions that keep the utilisation at or below 70%.',
+      sources: [KAFKA_SIZING],
+      fixable: true,
+      safe: false,
+    },
+    (queue, found, context) => {
+      const { architecture, compiled } = context;
+      const station = compiled.builder.lookup(queue.id, BANDWIDTH);
+      // In a closed system, users wait for responses and never cause an overload.
+      if (station === null || compiled.network.sources.every(({ load }) => load.type === 'closed')) return;
+      const load = (context.offered().stations[station]?.work ?? 0) / compiled.builder.stationAt(station).replicas;
+      const topics = (queuesOnBrokers(architecture).get(queue.id) ?? [])
+        .map((topic) => ({ rate: publishedTo(topic, context), ...transferOf(topic, architecture) }))
+        .sort((one, other) => other.rate * other.seconds - one.rate * one.seconds);
+      const [largest] = topics;
+      if (load < 1 || !largest) return;
+      const { property, brokers, perPartition } = largest;
+      const capacity = brokers * queue[property];
+      const needed = Math.ceil((brokers * load) / TARGET_UTILISATION);
+      const partitions = Math.ceil(needed / perPartition);
+      const set = (name: string, value: number): Change => ({ change: 'set', component: queue.id, property: name, value: String(value) });
+      const changes = [
+        ...(needed > queue.replicas ? [set('replicas', needed)] : []),
+        ...(topics.length === 1 && partitions > queue.partitions ? [set('partitions', Math.max(needed, partitions))] : []),
+      ];
+      const canSpread = needed <= MAX_COUNT && (topics.length > 1 || !isShared(queue));
+      found(
+        at(queue, property),
+        `${queue.name} needs ${formatQuantity(load * capacity, 'bandwidth')} of ${property === 'network' ? 'network' : 'disk'} bandwidth, and has ${formatQuantity(capacity, 'bandwidth')} on ${brokers === 1 ? 'one broker' : `${brokers} brokers`}`,
+        ...(canSpread ? [repair(`Spread the messages over ${needed} brokers`, ...changes)] : []),
+        setProperty(queue.component, property, `${Math.ceil((queue[property] * load) / TARGET_UTILISATION / MIB)}MiB/s`),
+      );
+    },
+  ),
+  rule(
+    'queue/message-too-large',
+    {
+      on: ON,
+      severity: 'error',
+      title: 'The queue refuses messages of this size',
+      doc: 'A broker refuses a message above its limit. Raise `max_message_size` where the engine allows it, or store the content in an `object_storage` and publish its key.',
+      sources: [KAFKA_TOPIC_CONFIGS, RABBITMQ_LIMITS, SQS_QUOTAS, KINESIS_QUOTAS],
+      fixable: true,
+      safe: false,
+    },
+    (queue, found) => {
+      const [size, limit] = [storedSize(queue), maxMessageSize(queue)];
+      if (size <= limit) return;
+      const wanted = Math.ceil(size / MIB);
+      found(
+        at(queue, 'message_size'),
+        `${queue.name} refuses all its messages: they have ${formatQuantity(size, 'size')}, and its limit is ${formatQuantity(limit, 'size')}`,
+        ...(wanted * MIB <= engineOf(queue).messageSize.most ? [setProperty(queue.component, 'max_message_size', `${wanted}MiB`)] : []),
+      );
+    },
+  ),
+  rule(
+    'queue/outside-quota',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The service does not allow this value',
+      doc: 'SQS stores messages for a minute to 14 days, and gives a consumer at most 10 at once. Kinesis stores records for 1 to 365 days. The metrics use the written retention, and an export uses the nearest allowed one.',
+      sources: [SQS_QUOTAS, KINESIS_QUOTAS],
+      fixable: true,
+      safe: false,
+    },
+    (queue, found, context) => {
+      const { name, retention, maxBatch = Infinity } = engineOf(queue);
+      if (retention && (queue.retention < retention.least || queue.retention > retention.most))
+        found(
+          at(queue, 'retention'),
+          `${queue.name} has a retention of ${formatQuantity(queue.retention, 'duration')}, and ${name} allows ${formatQuantity(retention.least, 'duration')} to ${formatQuantity(retention.most, 'duration')}`,
+          setProperty(
+            queue.component,
+            'retention',
+            quantityLiteral(queue.retention > retention.most ? retention.most : retention.least, 'duration'),
+          ),
+        );
+      for (const { component } of groupsOf(queue, context)) {
+        const batch = isKind(component, 'worker') ? viewOf<'worker'>(component).batch : 1;
+        if (batch <= maxBatch) continue;
+        found(
+          at({ component }, 'batch'),
+          `${component.name} fetches ${batch} messages at once, and ${name} returns at most ${maxBatch}`,
+          setProperty(component, 'batch', String(maxBatch)),
+        );
+      }
+    },
+  ),
+];
+
+/** Messages per second that flows publish to a queue. */
+function publishedTo({ id }: Queue, context: RuleContext): number {
+  return context.offered().logs[context.compiled.builder.lookup(id, LOG) ?? -1]?.rate ?? 0;
+}
+
+function checkPublishers(queue: Queue, found: Found, context: RuleContext): void {
+  const limit = partitionRate(queue, context.architecture);
+  const [busiest] = limitedGroups(queue);
+  if (limit === null || !busiest) return;
+  const asked = context.offered().limiters[context.compiled.builder.lookup(queue.id, busiest.role) ?? -1] ?? 0;
+  const each = asked / busiest.partitions;
+  if (each <= limit) return;
+  const effect = `gets ${formatQuantity(each, 'rate')} messages of ${formatQuantity(storedSize(queue), 'size')} and accepts ${formatQuantity(limit, 'rate')}: ${formatQuantity(1 - limit / each, 'percent')} of them are rejected`;
+  if (isShared(queue)) {
+    const set = (property: string, value: string): Change => ({ change: 'set', component: queue.id, property, value });
+    const changes = [
+      ...(queue.key === 'none' ? [set('key', 'hash')] : []),
+      ...(queue.high_throughput ? [] : [set('high_throughput', 'on')]),
+    ];
+    const fixes = changes.length > 0 ? [repair('Use high throughput mode with message groups', ...changes)] : [];
+    found(at(queue, 'high_throughput'), `the FIFO queue ${queue.name} ${effect}`, ...fixes);
+    return;
+  }
+  const needed = Math.ceil(((asked / busiest.share) * skewOf(queue)) / (limit * TARGET_UTILISATION));
+  found(
+    at(queue, 'partitions'),
+    `a shard of ${queue.name} ${effect}`,
+    setProperty(queue.component, 'partitions', String(Math.min(MAX_COUNT, needed))),
+  );
+}
+
+function checkReaders(queue: Queue, found: Found, context: RuleContext): void {
+  const limit = sharedReadRate(queue);
+  if (limit === null) return;
+  const groups = groupsOf(queue, context).length;
+  const accepted = Math.min(publishedTo(queue, context), queue.partitions * (partitionRate(queue, context.architecture) ?? Infinity));
+  const bytes = groups * accepted * storedSize(queue);
+  if (groups <= (engineOf(queue).readLimit?.groups ?? Infinity) || bytes <= limit * queue.partitions) return;
+  found(
+    at(queue, 'partitions'),
+    `${groups} consumer groups read ${formatQuantity(bytes, 'bandwidth')} from ${queue.name}, and its shards deliver ${formatQuantity(limit * queue.partitions, 'bandwidth')}`,
+    setProperty(queue.component, 'partitions', String(Math.min(MAX_COUNT, Math.ceil(bytes / limit / TARGET_UTILISATION)))),
+    setProperty(queue.component, 'enhanced_fan_out', 'on'),
+  );
+}

@@ -1,0 +1,52 @@
+import { isKind, property } from '../../../../model/index.js';
+import { consumersAt, type ConsumerGroup, type Partitioning } from '../../../../queueing/network/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { concurrencyOf, threadsOf } from '../../../contracts/primitives/machine-cores.js';
+import { replicaRange } from '../../../contracts/primitives/server.js';
+import { entries, viewOf } from '../../../contracts/view.js';
+import { engineOf } from './engines/index.js';
+import { prefetchOf } from './redelivery.js';
+
+type Queue = View<'message_queue'>;
+
+/** True when no partitions limit the consumers of a queue. */
+export function isShared(view: Queue): boolean {
+  return engineOf(view).hasCompetingConsumers;
+}
+
+/** True when each replica of a component runs consumers. Functions, stores and managed services have a number that no machine changes. */
+export function runsOnReplicas({ component }: View<'placed'>): boolean {
+  return !isKind(component, 'function') && !isKind(component, 'data_store') && property(component, 'managed') !== true;
+}
+
+/** Number of messages that a replica of a component can process at the same time. */
+export function slotsOf(consumer: View<'placed'>): number {
+  return Math.min(concurrencyOf(consumer, 1), threadsOf(consumer.component) ?? Infinity);
+}
+
+/** The size of a group: the value in `consumers`, or the number of messages that the component processes at the same time. */
+export function groupSize(view: Queue, consumer: View<'placed'>): Pick<ConsumerGroup, 'consumers' | 'perReplica'> {
+  const written = entries(view.consumers).find(([id]) => id === consumer.id)?.[1];
+  if (written !== undefined) return { consumers: Math.max(0, Math.round(written)) };
+  const { component } = consumer;
+  if (isKind(component, 'function')) {
+    // Lambda starts an instance for each waiting message, or for each partition (docs.aws.amazon.com/lambda/latest/dg/with-kafka.html).
+    const limit = Math.max(1, Math.round(viewOf<'function'>(component).concurrency_limit));
+    return { consumers: isShared(view) ? limit : Math.min(limit, Math.max(1, Math.round(view.partitions))) };
+  }
+  // The `replicas` of a database do not count its primary.
+  if (!runsOnReplicas(consumer)) return { consumers: Math.max(1, Math.round(consumer.replicas)) * slotsOf(consumer) };
+  const perReplica = Math.min(slotsOf(consumer), prefetchOf(view, component) ?? Infinity);
+  return { consumers: replicaRange(consumer).initial * perReplica, perReplica };
+}
+
+/**
+ * The partitions of a queue. SQS and RabbitMQ deliver any message to any consumer. With skewed keys, they keep the messages of a key
+ * with one consumer, which corresponds to a partition for each consumer.
+ */
+export function partitioningOf(view: Queue, consumers: readonly View<'placed'>[]): Partitioning {
+  const skew = view.key === 'skewed' ? { skew: view.key_skew } : {};
+  if (!isShared(view)) return { partitions: Math.max(1, Math.round(view.partitions)), ...skew };
+  const partitions = Math.max(1, ...consumers.map((consumer) => consumersAt(groupSize(view, consumer), replicaRange(consumer).most)));
+  return { partitions, competing: view.key !== 'skewed', ...skew };
+}

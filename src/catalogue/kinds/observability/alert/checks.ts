@@ -1,0 +1,113 @@
+import { formatQuantity, quantityLiteral, type Expectation } from '../../../../model/index.js';
+import { isTaken } from '../../../contracts/design-index.js';
+import { repair, rule, setProperty, wholeRule, type Rule } from '../../../contracts/rule.js';
+import { componentsOf, viewsOf } from '../../../contracts/view.js';
+
+export const alertRules: readonly Rule[] = [
+  wholeRule(
+    'alert/none-on-objective',
+    {
+      severity: 'info',
+      title: 'An objective has no alert',
+      standard: 'AWS Well-Architected REL06-BP03 (Send notifications)',
+      doc: 'The design has alerts or an Alertmanager, but no alert on this objective. For availability the fix adds two alerts on the burn rate of the error budget: 14.4 for a page and 6 for a ticket, which is 2% of a month’s budget in an hour and 5% in six.',
+      sources: [
+        {
+          text: 'Google, “The Site Reliability Workbook”, chapter 5, “Alerting on SLOs”',
+          url: 'https://sre.google/workbook/alerting-on-slos/',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (found, { architecture }) => {
+      const alerts = viewsOf(architecture, 'alert');
+      if (alerts.length === 0 && componentsOf(architecture, 'alertmanager').length === 0) return;
+      const near = alerts.at(-1)?.id ?? componentsOf(architecture, 'alertmanager').at(-1)?.id;
+      const watched = new Set(alerts.flatMap(({ when }) => (when ? [`${watchedBy(when.metric)} ${when.subject ?? ''}`] : [])));
+      for (const expectation of architecture.expectations) {
+        const { metric, subject, subjectKind, text } = expectation;
+        if (subjectKind !== 'flow' || subject === null || watched.has(`${watchedBy(metric)} ${subject}`)) continue;
+        const alert = alertOn(expectation);
+        if (alert === null) continue;
+        watched.add(`${watchedBy(metric)} ${subject}`);
+        const taken = [...alert.matchAll(/^alert (\S+)/gm)].some(([, name = '']) => isTaken(architecture, name));
+        found(
+          expectation.source,
+          `no alert covers \`${text}\``,
+          ...(taken
+            ? []
+            : [
+                repair(`Add an alert on the ${watchedBy(metric)} of \`${subject}\``, {
+                  change: 'add',
+                  after: null,
+                  ...(near && { near }),
+                  text: alert,
+                }),
+              ]),
+        );
+      }
+    },
+  ),
+  rule(
+    'alert/nobody-told',
+    {
+      on: 'alert',
+      severity: 'warning',
+      title: 'The alert has no receiver',
+      standard: 'AWS Well-Architected REL06-BP03 (Send notifications)',
+      doc: 'An alert needs a receiver, or an Alertmanager that has one. Otherwise it fires without a notification.',
+      fixable: true,
+      safe: false,
+    },
+    (alert, found, { architecture }) => {
+      if (alert.notify !== undefined || componentsOf(architecture, 'alertmanager').length > 0) return;
+      found(alert.component, `${alert.name} has no receiver`, setProperty(alert.component, 'notify', '"oncall"'));
+    },
+  ),
+  rule(
+    'alert/nothing-evaluates',
+    {
+      on: 'alert',
+      severity: 'error',
+      title: 'No Prometheus server evaluates the alert',
+      doc: 'An alert is a rule that a Prometheus server evaluates. Without a server it never fires.',
+      sources: [{ text: 'Prometheus documentation, “Alerting overview”', url: 'https://prometheus.io/docs/alerting/latest/overview/' }],
+      fixable: true,
+      safe: false,
+    },
+    (alert, found, { architecture }) => {
+      if (alert.evaluated_by !== undefined || componentsOf(architecture, 'prometheus').length > 0) return;
+      if (isTaken(architecture, 'metrics')) {
+        found(alert.component, `no Prometheus evaluates ${alert.name}`);
+        return;
+      }
+      found(alert.component, `no Prometheus evaluates ${alert.name}`, {
+        title: 'Add a Prometheus server',
+        changes: [{ change: 'add', after: null, near: alert.id, text: 'prometheus metrics { replicas: 2 }' }],
+      });
+    },
+  ),
+];
+
+/** The group of a metric: latency for percentiles and means, errors for error rates. */
+function watchedBy(metric: string): string {
+  if (/^(?:mean|p\d+)$/.test(metric)) return 'latency';
+  return ['availability', 'errors', 'unavailable', 'rejected', 'timed_out'].includes(metric) ? 'errors' : metric;
+}
+
+/** The condition of an alert for an expectation; null when an alert cannot observe it. */
+function alertOn({ metric, subject, comparison, limit }: Expectation): string | null {
+  const flow = subject ?? '';
+  if (watchedBy(metric) === 'latency' && comparison.startsWith('<')) {
+    return `alert ${flow}_slow { when: ${metric}(${flow}) > ${quantityLiteral(limit, 'duration')}  for: 5m  severity: page }`;
+  }
+  const budget =
+    metric === 'availability' && comparison.startsWith('>') ? 1 - limit : metric === 'errors' && comparison.startsWith('<') ? limit : 0;
+  if (budget <= 0) return null;
+  const burning = (factor: number): string => formatQuantity(Math.min(1, factor * budget), 'percent');
+  return [
+    `alert ${flow}_burns_fast { when: errors(${flow}) > ${burning(14.4)}  for: 5m  severity: page }`,
+    `alert ${flow}_burns_slowly { when: errors(${flow}) > ${burning(6)}  for: 30m  severity: ticket }`,
+  ].join('\n');
+}

@@ -1,0 +1,56 @@
+import type { View } from '../../../contracts/behaviour.js';
+import { cloudKind, isWritten, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
+
+export const grafanaOnAws = cloudKind<'grafana'>({
+  kind: 'grafana',
+  phase: 'dashboards',
+  exported: ['in', 'sources', 'public', 'encryption', 'owner', 'tags'],
+  // A workspace has no instances: its size is unlimited, and it uses several zones.
+  modelOnly: [
+    'cost',
+    'time',
+    'concurrency',
+    'queue',
+    'replicas',
+    'zones',
+    'zone',
+    'refresh',
+    'viewers',
+    'panels',
+    ...OPERATIONS_PROPERTIES,
+  ],
+  unsupported: {
+    dashboards: 'is not exported: import `grafana/dashboard.json` of the monitoring export',
+    instance: 'is not exported: a workspace has no instances',
+    scaling: 'is not exported: a workspace scales automatically',
+  },
+  plan: planDashboards,
+  describe: (built) =>
+    built?.as === 'managed' && built.plan.is === 'boards'
+      ? `Amazon Managed Grafana over CloudWatch${built.plan.reads.length > 0 ? ' and Prometheus' : ''}`
+      : null,
+});
+
+function planDashboards(view: View<'grafana'>, context: PlanContext): PlannedResource {
+  const { component } = view;
+  const here = context.placeOf(component).key;
+  const sources = view.sources?.flatMap((id) => context.find(id) ?? []) ?? context.components;
+  const metrics = sources.filter((each) => context.managed(each)?.is === 'metrics');
+  const reads = metrics.filter((each) => context.placeOf(each).key === here);
+  for (const each of metrics)
+    if (!reads.includes(each)) context.note(component, `\`${each.id}\` is in another region. Add it to the workspace manually.`);
+  context.note(
+    component,
+    'Users sign in with IAM Identity Center, which the account needs. Assign them to the workspace after the deployment.',
+  );
+  if (context.isPrivate(view.id))
+    context.note(
+      component,
+      'It is private, but its workspace has a public address, which admits only the assigned users. To limit it to your network, add network access control to the workspace.',
+      isWritten(component, 'public') ? 'action' : undefined,
+    );
+  return {
+    as: 'managed',
+    plan: { is: 'boards', origin: context.originOf(component), port: null, reads: reads.map((each) => context.originOf(each).key) },
+  };
+}

@@ -1,0 +1,17 @@
+import { cloudKind } from '../../../aws-resources/cloud-kind.js';
+import { LOAD_PROPERTIES, LOGS_REPLACED, PLACED_PROPERTIES } from '../replaced-on-aws.js';
+
+export const lokiOnAws = cloudKind<'loki'>({
+  kind: 'loki',
+  exported: [...PLACED_PROPERTIES],
+  modelOnly: [...LOAD_PROPERTIES, 'line_size', 'compressed_to', 'streams', 'ingestion_limit'],
+  unsupported: {
+    store: 'is not exported: CloudWatch has its own storage',
+    retention: 'is not exported: one variable sets the retention of all logs (`log_retention_days`, `logRetentionDays`)',
+  },
+  plan: (view, context) => {
+    context.note(view.component, LOGS_REPLACED);
+    return null;
+  },
+  describe: () => null,
+});

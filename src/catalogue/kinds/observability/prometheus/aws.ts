@@ -1,0 +1,48 @@
+import type { View } from '../../../contracts/behaviour.js';
+import { cloudKind, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
+import { describeWorkspace, planWorkspace } from '../../../aws-resources/prometheus-workspace.js';
+import { viewOf } from '../../../contracts/view.js';
+
+export const prometheusOnAws = cloudKind<'prometheus'>({
+  kind: 'prometheus',
+  exported: ['in', 'scrapes', 'retention', 'public', 'encryption', 'owner', 'tags'],
+  // A workspace has no instances: its size is unlimited, and it uses three zones.
+  modelOnly: [
+    'cost',
+    'time',
+    'concurrency',
+    'queue',
+    'replicas',
+    'zones',
+    'zone',
+    'scrape_interval',
+    'sample_size',
+    'series_memory',
+    'memory',
+    'storage',
+    ...OPERATIONS_PROPERTIES,
+  ],
+  unsupported: {
+    evaluation_interval: 'is not exported: alerts are exported as CloudWatch alarms',
+    alerts_to: 'is not exported: alerts are exported as CloudWatch alarms, which go to SNS topics',
+    remote_write: 'is not exported: the workspace stores samples for up to three years',
+    instance: 'is not exported: a workspace has no instances',
+    scaling: 'is not exported: a workspace scales automatically',
+  },
+  plan: planMetrics,
+  describe: describeWorkspace,
+});
+
+function planMetrics(view: View<'prometheus'>, context: PlanContext): PlannedResource {
+  const { component } = view;
+  const stores = context.components.filter(
+    (each) => each.lineage.includes('thanos') && (viewOf<'thanos'>(each).sources ?? []).includes(component.id),
+  );
+  const retention = Math.max(view.retention, ...stores.map((each) => viewOf<'thanos'>(each).retention));
+  const workspace = planWorkspace(component, retention, context);
+  context.note(
+    component,
+    'A workspace does not scrape. The components send their metrics to `…_REMOTE_WRITE_URL`, with a collector or a library.',
+  );
+  return workspace;
+}

@@ -1,0 +1,209 @@
+import { isKind, type Architecture, type Component } from '../../../model/index.js';
+import type { Estimate, Measurements } from '../../../queueing/network/index.js';
+import type { Measured, View } from '../../contracts/behaviour.js';
+import { selector } from '../../contracts/selector.js';
+import { compute, recordComputation, type Computed } from '../../contracts/incremental/computation.js';
+import { regionOf } from '../../contracts/primitives/network-distance.js';
+import { derive, known, total } from '../../contracts/metrics/estimate.js';
+import { headShares, ownShare } from './sampling.js';
+import { componentsOf, entries, viewOf, viewsOf } from '../../contracts/view.js';
+
+export type Signal = 'metrics' | 'logs' | 'traces';
+
+/** Telemetry that one component sends. */
+interface Telemetry {
+  readonly component: Component;
+  /** Number of time series. */
+  readonly series: number;
+  /** Lines per second. */
+  readonly lines: Estimate;
+  /** Spans per second after head sampling. */
+  readonly spans: Estimate;
+  /** Spans per second of failed requests, which tail sampling keeps. Without tail sampling: all spans. */
+  readonly failedSpans: Estimate;
+  /** Share of the traces that head sampling keeps. */
+  readonly headShare: number;
+  /** True with tail sampling: a collector decides after the end of a request whether to keep its trace. */
+  readonly decidedLate: boolean;
+}
+
+/** The telemetry of each run. All collectors and stores need it. */
+const telemetry = new WeakMap<Measurements, { readonly architecture: Architecture; readonly all: Computed<readonly Telemetry[]> }>();
+
+/** The telemetry of all instrumented components. */
+export function telemetryOf(measured: Measured): readonly Telemetry[] {
+  const { architecture, measurements } = measured;
+  let known = telemetry.get(measurements);
+  if (known?.architecture !== architecture)
+    telemetry.set(measurements, (known = { architecture, all: compute(() => measureTelemetry(measured)) }));
+  recordComputation(known.all.dependencies);
+  return known.all.value;
+}
+
+function measureTelemetry(measured: Measured): readonly Telemetry[] {
+  const shares = headShares(measured);
+  return measured.architecture.components.flatMap((component) => {
+    if (!isKind(component, 'placed')) return [];
+    const view = viewOf<'placed'>(component);
+    const { instrument } = view;
+    if (instrument === undefined || instrument.length === 0) return [];
+    const calls = measured.callsOf(component.id);
+    const requests = calls?.arrivalRate ?? known(0, 'no flow calls it');
+    const replicas = Math.max(0, view.replicas);
+    const has = (signal: Signal): boolean => instrument.includes(signal);
+    const none = known(0, 'it does not send them');
+    const spans = has('traces') ? itemRate(view.span_rate, replicas, requests) : none;
+    const { trace_sampling: sampling } = view;
+    const headShare = shares.get(component.id) ?? ownShare(component) ?? 1;
+    const sampled =
+      headShare < 1
+        ? derive('spans × share that the first component or its own sampler keeps', [spans], (rate) => rate * headShare)
+        : spans;
+    const failed = calls ? total('errors', Object.values(calls.errors)) : known(0, 'no flow calls it');
+    return [
+      {
+        component,
+        series: seriesOf(view),
+        lines: has('logs') ? itemRate(view.log_rate, replicas, requests) : none,
+        spans: sampled,
+        failedSpans: sampling.call === 'tail' ? derive('spans × errors', [spans, failed], (rate, share) => rate * share) : sampled,
+        headShare,
+        decidedLate: sampling.call === 'tail' && has('traces'),
+      },
+    ];
+  });
+}
+
+/** Items per second, from a rate per replica or per request. */
+function itemRate(rate: number | { readonly amount: number; readonly per: 'request' }, replicas: number, requests: Estimate): Estimate {
+  if (typeof rate === 'number') return known(rate * replicas, 'rate × replicas');
+  return derive('requests × items per request', [requests], (each) => each * rate.amount);
+}
+
+const FORWARDERS = ['otel_collector', 'log_shipper'] as const;
+
+/** Kinds that store a signal. */
+const STORES: Readonly<Record<'logs' | 'traces', readonly string[]>> = { logs: ['loki'], traces: ['trace_store'] };
+
+/** True when a component receives the signal. */
+function isReceiver(component: Component, signal: 'logs' | 'traces'): boolean {
+  if (STORES[signal].some((kind) => isKind(component, kind))) return true;
+  if (isKind(component, 'log_shipper')) return signal === 'logs';
+  if (!isKind(component, 'otel_collector')) return false;
+  const { receives } = viewOf<'otel_collector'>(component);
+  return receives === undefined || receives.length === 0 || receives.includes(signal);
+}
+
+export function exportsOf(component: Component): readonly string[] {
+  return FORWARDERS.some((kind) => isKind(component, kind)) ? (viewOf<'otel_collector'>(component).exports_to ?? []) : [];
+}
+
+/** Collectors and log shippers, which forward telemetry. */
+function forwardersIn(architecture: Architecture): readonly Component[] {
+  return FORWARDERS.flatMap((kind) => componentsOf(architecture, kind));
+}
+
+/** Collectors and log shippers that export to a component. */
+export function exportersTo(id: string, architecture: Architecture): readonly Component[] {
+  return exporters(architecture).get(id) ?? [];
+}
+
+const exporters = selector((architecture) => {
+  const found = new Map<string, Component[]>();
+  for (const forwarder of forwardersIn(architecture)) {
+    for (const id of new Set(exportsOf(forwarder))) {
+      const known = found.get(id);
+      if (known) known.push(forwarder);
+      else found.set(id, [forwarder]);
+    }
+  }
+  return found;
+});
+
+/** Receivers of a signal in a design. */
+interface Receivers {
+  /** Receivers that a sender has a connection to, by the id of the sender. */
+  readonly connected: ReadonlyMap<string, readonly Component[]>;
+  /** Receivers of all other senders: the first collectors of the pipelines, or the stores when there is no collector. */
+  readonly common: readonly Component[];
+}
+
+const receivers = {
+  logs: selector((architecture) => findReceivers(architecture, 'logs')),
+  traces: selector((architecture) => findReceivers(architecture, 'traces')),
+};
+
+function findReceivers(architecture: Architecture, signal: 'logs' | 'traces'): Receivers {
+  const all = architecture.components.filter((component) => isReceiver(component, signal));
+  const byId = new Map(all.map((component) => [component.id, component]));
+  const connected = new Map<string, Component[]>();
+  for (const { from, to } of architecture.connections) {
+    const receiver = byId.get(to);
+    if (!receiver || from === to) continue;
+    const own = connected.get(from);
+    if (!own) connected.set(from, [receiver]);
+    else if (!own.includes(receiver)) own.push(receiver);
+  }
+  const forwarders = new Set(forwardersIn(architecture));
+  const downstream = new Set([...forwarders].flatMap(exportsOf));
+  const first = all.filter((component) => forwarders.has(component) && !downstream.has(component.id));
+  return { connected, common: first.length > 0 ? first : all.filter((component) => !forwarders.has(component)) };
+}
+
+/**
+ * The receivers of a component's telemetry: those that it has a connection to, or else the first collectors of the pipelines, or else the stores. Receivers
+ * in its own region are preferred. Several receivers share the telemetry evenly.
+ */
+export function receiversOf(sender: Component, signal: 'logs' | 'traces', architecture: Architecture): readonly Component[] {
+  const { connected, common } = receivers[signal](architecture);
+  const own = connected.get(sender.id);
+  if (own) return own;
+  const possible = common.filter(({ id }) => id !== sender.id);
+  const here = regionOf(architecture, sender)?.id;
+  const sameRegion = possible.filter((component) => here !== undefined && regionOf(architecture, component)?.id === here);
+  return sameRegion.length > 0 ? sameRegion : possible;
+}
+
+/** Number of time series that a component exposes. */
+export function seriesOf(view: View<'placed'>): number {
+  const { instrument, series } = view;
+  return instrument?.includes('metrics') ? series * Math.max(0, view.replicas) : 0;
+}
+
+/** The components that a Prometheus scrapes: those in `scrapes`, or all. */
+export function scrapedBy({ scrapes, component }: View<'prometheus'>, architecture: Architecture): readonly View<'placed'>[] {
+  const targets = instrumented(architecture);
+  const known = scraped.get(component);
+  if (known?.architecture === architecture) return known.all;
+  const named = scrapes && new Set(scrapes);
+  const all = named ? targets.filter(({ id }) => named.has(id)) : targets;
+  scraped.set(component, { architecture, all });
+  return all;
+}
+
+/** Components with metrics. All servers and alerts need them. */
+const instrumented = selector((architecture) => viewsOf(architecture, 'placed').filter((each) => seriesOf(each) > 0));
+const scraped = new WeakMap<Component, { readonly architecture: Architecture; readonly all: readonly View<'placed'>[] }>();
+
+/** Queries per second that dashboards send to a component. */
+export function queriesTo(id: string, architecture: Architecture): number {
+  return queries(architecture).get(id) ?? 0;
+}
+
+const queries = selector((architecture) => {
+  const sums = new Map<string, number>();
+  for (const grafana of viewsOf(architecture, 'grafana')) {
+    const sources = new Set(grafana.sources ?? []);
+    for (const id of sources) sums.set(id, (sums.get(id) ?? 0) + queriesOf(grafana) / (grafana.sources?.length ?? 1));
+  }
+  return sums;
+});
+
+export function queriesOf(view: { readonly viewers: number; readonly panels: number; readonly refresh: number }): number {
+  return (view.viewers * view.panels) / Math.max(1, view.refresh);
+}
+
+/** Pairs of alerts of all managers: while the first one fires, the second one sends no messages. */
+export function inhibitedAlerts(architecture: Architecture): readonly (readonly [by: string, alert: string])[] {
+  return viewsOf(architecture, 'alertmanager').flatMap(({ inhibit }) => entries(inhibit));
+}

@@ -1,0 +1,51 @@
+import { formatQuantity } from '../../../../model/index.js';
+import { MAIN } from '../../../contracts/primitives/server.js';
+import { at, rule, setProperty, type Rule } from '../../../contracts/rule.js';
+import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+
+/** Bytes per second of 1 Mbps. */
+const MBPS = 1e6 / 8;
+
+const DEFINITION = { text: 'Definition of `network_link`', url: 'kinds/place.md#network_link' };
+
+export const networkLinkRules: readonly Rule[] = [
+  rule(
+    'link/overload',
+    {
+      on: 'network_link',
+      severity: 'error',
+      solved: true,
+      title: 'The traffic exceeds the bandwidth of the link',
+      doc: 'When calls send more bytes than the link carries, transfers pile up and each takes longer than the one before. Send less, or keep the calls within one place. The fix sets the bandwidth that keeps utilisation at or below 70%.',
+      sources: [DEFINITION],
+      fixable: true,
+      safe: false,
+    },
+    (link, found, context) => {
+      const station = context.compiled.builder.lookup(link.id, MAIN);
+      // Users who wait for their answers never cause an overload.
+      if (station === null || context.compiled.network.sources.every(({ load }) => load.type === 'closed')) return;
+      const traffic = (context.offered().stations[station]?.work ?? 0) * (link.bandwidth || 1);
+      if (traffic === 0 || traffic < link.bandwidth) return;
+      found(
+        at(link, 'bandwidth'),
+        `${link.name} gets ${formatQuantity(traffic, 'bandwidth')} and can carry ${formatQuantity(link.bandwidth, 'bandwidth')}`,
+        setProperty(link.component, 'bandwidth', `${Math.ceil(traffic / TARGET_UTILISATION / MBPS - 1e-9)}Mbps`),
+      );
+    },
+  ),
+  rule(
+    'link/no-ends',
+    {
+      on: 'network_link',
+      severity: 'warning',
+      title: 'The link has fewer than two ends',
+      doc: 'A link carries the calls from one of its ends to another. With fewer than two ends it limits nothing. Name them in `between`.',
+      sources: [DEFINITION],
+    },
+    (link, found) => {
+      if (new Set(link.between).size < 2)
+        found(at(link, 'between'), `${link.name} carries no traffic, because \`between\` names fewer than two ends`);
+    },
+  ),
+];

@@ -1,0 +1,51 @@
+import { providerOf, SECONDS_PER_MONTH, isKind, type Architecture, type Component } from '../../../../model/index.js';
+import type { Estimate } from '../../../../queueing/network/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { incompleteCost } from '../../../contracts/bill.js';
+import { GIB, type PriceOf } from '../../../aws-resources/prices.js';
+import { known } from '../../../contracts/metrics/estimate.js';
+import { componentAt } from '../../../contracts/view.js';
+import { coveredBytes, backupSize } from '../backup-times.js';
+import type { PricedMetricsOf } from '../../define-kind.js';
+import { engineOfComponent } from '../../engine-registry.js';
+
+/** The cost is unknown for the same reason as the size of the backups. */
+export const backupPricedMetrics: PricedMetricsOf<'backup'> = (view, { architecture, metrics, priceOf }) => {
+  const kept = metrics('storage_used');
+  const foreign = [...(view.of ?? []), view.copy_to ?? '']
+    .flatMap((id) => componentAt(architecture, id) ?? [])
+    .find((each) => providerOf(each) !== 'aws');
+  if (foreign) return { cost: incompleteCost(0, `${foreign.id} is not on AWS, so its backups have no price; write \`cost\``) };
+  return kept ? { cost: kept.value === null ? kept : costOf(view, architecture, priceOf, kept.value) } : {};
+};
+
+/** The price list entry for backups of a store. Managed services have prices of their own, and disks are stored as snapshots. */
+function skuOf(store: Component): string {
+  if (isKind(store, 'sql_database')) return 'rds.backup';
+  return engineOfComponent(store)?.aws.backupPrice ?? 'ebs.snapshot';
+}
+
+/** The monthly cost of the stored backups, with the price of each store, and of the transfer to the other region. */
+function costOf(view: View<'backup'>, architecture: Architecture, priceOf: PriceOf, kept: number): Estimate {
+  const transfer = priceOf('xfer.region');
+  const all = coveredBytes(view, architecture);
+  const shares = new Map<string, number>();
+  for (const id of view.of ?? []) {
+    const store = componentAt(architecture, id);
+    const bytes = coveredBytes({ ...view, of: [id] }, architecture);
+    if (store && bytes > 0) shares.set(skuOf(store), (shares.get(skuOf(store)) ?? 0) + bytes / all);
+  }
+  const stored = [...shares].map(([sku, share]) => ({ sku, price: priceOf(sku), bytes: share * kept }));
+  const missing = stored.find(({ price }) => price === undefined);
+  if (missing || !transfer) return incompleteCost(0, `the price list has no ${missing?.sku ?? 'xfer.region'}; write \`cost\``);
+  const sent = view.copy_to === undefined ? 0 : (backupSize(view, architecture) * SECONDS_PER_MONTH) / Math.max(1, view.every);
+  const lines = [
+    ...stored.map(({ price, bytes }) => ({ price, bytes, what: 'kept' })),
+    { price: transfer, bytes: sent, what: 'sent to the other region' },
+  ];
+  const amount = lines.reduce((sum, { price, bytes }) => sum + (bytes / GIB) * (price?.usd ?? 0), 0);
+  const method = lines.flatMap(({ price, bytes, what }) =>
+    price && bytes > 0 ? [`${Number((bytes / GIB).toPrecision(6))} GB ${what} at $${price.usd} per ${price.per} (${price.date})`] : [],
+  );
+  return { ...known(amount, method.join(', ')), accuracy: 'fair' };
+}

@@ -1,0 +1,206 @@
+import { formatQuantity, quantityLiteral, property, type Component } from '../../../../model/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { regionOf } from '../../../contracts/primitives/network-distance.js';
+import { expectationsOf } from '../../../contracts/design-index.js';
+import { at, rule, see, setProperty, type Rule, type RuleContext, type Where } from '../../../contracts/rule.js';
+import { componentsOf, viewsOf } from '../../../contracts/view.js';
+import { backupSize } from '../backup-times.js';
+import { hasTrait } from '../../../contracts/traits.js';
+
+const DAY = 86_400;
+/** Shortest interval of a backup, in seconds: RDS saves the transaction log every five minutes (Amazon RDS User Guide, “Restoring a DB instance to a specified time”). */
+const MIN_INTERVAL = 300;
+
+export const backupRules: readonly Rule[] = [
+  rule(
+    'backup/of-nothing',
+    {
+      on: 'backup',
+      severity: 'warning',
+      title: 'The backup has no source',
+      doc: '`of` names the components to back up. Without it there is nothing to restore.',
+      sources: [{ text: 'Definition of `of` of `backup`', url: 'kinds/recovery.md#backup' }],
+    },
+    (backup, found) => {
+      if ((backup.of ?? []).length === 0) found(backup.component, `${backup.name} names no component to back up`);
+    },
+  ),
+  rule(
+    'backup/rarer-than-promised',
+    {
+      on: 'backup',
+      severity: 'error',
+      title: 'The backup interval exceeds the recovery point objective',
+      doc: 'Changes since the last backup are lost with the original: a daily backup cannot meet a recovery point objective of one hour. The metric `rpo` adds the duration of the backup. The objective of a disaster recovery plan is compared with its backups when the strategy is `backup_restore`; with a second region that is kept up to date, only the replication lag is lost.',
+      standard: 'AWS Well-Architected REL13-BP02 (Use defined recovery strategies to meet the recovery objectives)',
+      fixable: true,
+      safe: false,
+    },
+    (backup, found, context) => {
+      const promise = strictestRpo(backup, context);
+      if (!promise || backup.every <= promise.limit) return;
+      // An RPO below the shortest interval needs a replica instead of a backup.
+      const possible = promise.limit >= MIN_INTERVAL;
+      found(
+        at(backup, 'every'),
+        `${backup.name} runs every ${formatQuantity(backup.every, 'duration')}, and ${promise.limit > 0 ? `at most ${formatQuantity(promise.limit, 'duration')} of changes` : 'no change'} may be lost`,
+        ...(possible ? [setProperty(backup.component, 'every', quantityLiteral(promise.limit, 'duration'))] : []),
+        see(promise.where, 'the recovery point objective'),
+      );
+    },
+  ),
+  rule(
+    'backup/same-region',
+    {
+      on: 'backup',
+      severity: 'warning',
+      title: 'The backup is in the region of its source',
+      doc: 'The loss of the region takes both the source and its backup. `copy_to` names another region.',
+      standard: 'AWS Well-Architected REL13-BP02 (Use defined recovery strategies to meet the recovery objectives)',
+      fixable: true,
+      safe: false,
+    },
+    (backup, found, { architecture, component }) => {
+      const regions = (backup.of ?? []).flatMap((id) => {
+        const of = component(id);
+        return (of && regionOf(architecture, of)) ?? [];
+      });
+      const [home] = regions;
+      const other = componentsOf(architecture, 'region').find((each) => !regions.includes(each));
+      // Without `copy_to` and other regions, the design has a single region on purpose. A `copy_to` is meant to be another region.
+      if (!home || (backup.copy_to === undefined ? !other : backup.copy_to !== home.id)) return;
+      found(
+        at(backup, 'copy_to'),
+        `${backup.name} stays in ${home.name}, the region of its source`,
+        ...(other ? [setProperty(backup.component, 'copy_to', other.id)] : []),
+      );
+    },
+  ),
+  rule(
+    'backup/never-tested',
+    {
+      on: 'backup',
+      severity: 'warning',
+      title: 'The backup is never tested',
+      doc: 'Without restore tests, an unreadable backup is discovered on the day it is needed.',
+      standard: 'AWS Well-Architected REL09-BP04 (Perform periodic recovery of the data to verify backup integrity and processes)',
+      fixable: true,
+      safe: false,
+    },
+    (backup, found) => {
+      if (backup.restore_test !== undefined) return;
+      found(backup.component, `${backup.name} has no restore test`, setProperty(backup.component, 'restore_test', '30d'));
+    },
+  ),
+  rule(
+    'backup/unencrypted',
+    {
+      on: 'backup',
+      severity: 'error',
+      title: 'The backup is not encrypted',
+      doc: 'A backup has all the data of its source, and is less protected. Encryption at rest costs next to nothing.',
+      standard: 'AWS Well-Architected REL09-BP02 (Secure and encrypt backups); OWASP Top 10:2025 A04 (Cryptographic Failures)',
+      fixable: true,
+    },
+    (backup, found) => {
+      if (backup.encryption === 'at_rest' || backup.encryption === 'both') return;
+      found(
+        at(backup, 'encryption'),
+        `${backup.name} is not encrypted`,
+        setProperty(backup.component, 'encryption', backup.encryption === 'in_transit' ? 'both' : 'at_rest'),
+      );
+    },
+  ),
+  rule(
+    'backup/at-the-peak',
+    {
+      on: 'backup',
+      severity: 'info',
+      title: 'The backup window overlaps peak traffic',
+      doc: 'A backup reads everything and competes with user requests for disks and network. Schedule it twelve hours from the peak.',
+      sources: [
+        {
+          text: 'Amazon RDS User Guide, “Managing automated backups”: the backup window',
+          url: 'https://docs.aws.amazon.com/AmazonRDS/latest/UserGuide/USER_ManagingAutomatedBackups.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (backup, found, { architecture }) => {
+      if (!backup.window) return;
+      const { start, length } = backup.window;
+      for (const users of viewsOf(architecture, 'users')) {
+        if (typeof users.shape !== 'object' || users.shape.call !== 'diurnal') continue;
+        const after = (((users.shape.peak - start) % DAY) + DAY) % DAY;
+        if (after > length) continue;
+        const begin = (users.shape.peak + DAY / 2 - length / 2 + DAY) % DAY;
+        found(
+          at(backup, 'window'),
+          `${backup.name} runs from ${clock(start)} to ${clock(start + length)}, and the load of ${users.name} peaks at ${clock(users.shape.peak)}`,
+          setProperty(backup.component, 'window', `{ start: ${clock(begin)}, length: ${quantityLiteral(length, 'duration')} }`),
+          see(at(users, 'shape'), 'the peak'),
+        );
+        return;
+      }
+    },
+  ),
+  rule(
+    'backup/longer-than-window',
+    {
+      on: 'backup',
+      severity: 'warning',
+      title: 'The backup takes longer than its window or interval',
+      doc: 'The duration of a backup is its size divided by the bandwidth. A backup that exceeds the window is aborted or slows down user requests. One that exceeds the interval never catches up. Use incremental backups, or more bandwidth.',
+      sources: [{ text: 'Definition of `window` and `every` of `backup`', url: 'kinds/recovery.md#backup' }],
+      fixable: true,
+      safe: false,
+    },
+    (backup, found, { architecture }) => {
+      const isFull = backup.kind === 'full';
+      const size = backupSize(backup, architecture);
+      const takes = size / backup.bandwidth;
+      const window = isFull && backup.window && backup.window.length < backup.every ? backup.window : undefined;
+      if (takes <= (window?.length ?? backup.every)) return;
+      found(
+        at(backup, window ? 'window' : 'every'),
+        `${isFull ? 'a full backup of' : 'a backup of'} ${formatQuantity(size, 'size')} takes ${backup.name} ${formatQuantity(takes, 'duration')}, and ${window ? `its window is ${formatQuantity(window.length, 'duration')}` : `the next one starts after ${formatQuantity(backup.every, 'duration')}`}`,
+        ...(isFull ? [setProperty(backup.component, 'kind', 'incremental')] : []),
+      );
+    },
+  ),
+];
+
+/** A time of day such as `14:30`, from seconds after midnight. */
+function clock(seconds: number): string {
+  const minutes = Math.round(seconds / 60) % (24 * 60);
+  return `${String(Math.floor(minutes / 60)).padStart(2, '0')}:${String(minutes % 60).padStart(2, '0')}`;
+}
+
+/** True when a store has a replica. Databases with a leader do not count it in `replicas`. */
+function hasReplica(component: Component | null): boolean {
+  if (!component) return false;
+  return Number(property(component, 'replicas') ?? 0) > (hasTrait(component, 'counts_followers') ? 0 : 1);
+}
+
+/** The strictest RPO that a backup has to meet. Recovery strategies with a replica meet theirs without the backup. */
+function strictestRpo(backup: View<'backup'>, context: RuleContext): { readonly limit: number; readonly where: Where } | null {
+  const { architecture } = context;
+  const of = new Set(backup.of ?? []);
+  const promises: { limit: number; where: Where }[] = [];
+  // The RPO of a store with replicas depends on their lag and not on the backup.
+  const alone = [...of].filter((id) => !hasReplica(context.component(id)));
+  for (const { metric, limit, source } of [...alone, backup.id].flatMap((id) => expectationsOf(architecture, id))) {
+    if (metric === 'rpo') promises.push({ limit, where: source });
+  }
+  for (const plan of viewsOf(architecture, 'disaster_recovery')) {
+    const copied = [...of].some((id) => {
+      const component = context.component(id);
+      return component !== null && regionOf(architecture, component)?.id === plan.primary;
+    });
+    if (plan.promise && copied && plan.strategy === 'backup_restore') {
+      promises.push({ limit: plan.promise.rpo, where: at(plan, 'promise') });
+    }
+  }
+  return promises.reduce<(typeof promises)[number] | null>((least, each) => (!least || each.limit < least.limit ? each : least), null);
+}

@@ -1,0 +1,89 @@
+import type { Architecture, Component } from '../../../model/index.js';
+import { mean, type Distribution, type Snapshots } from '../../../queueing/network/index.js';
+import type { View } from '../../contracts/behaviour.js';
+import { datasetOf, has, isStateful } from '../../contracts/declarations.js';
+import { backupsOf, componentsIn } from '../../contracts/design-index.js';
+import { followersOf, primaryOf, replicationDelay } from '../../contracts/followers.js';
+import { regionOf } from '../../contracts/primitives/network-distance.js';
+import { viewAt } from '../../contracts/view.js';
+import { backupRpo, backupSize } from './backup-times.js';
+
+type Plan = View<'disaster_recovery'>;
+export type Strategy = Plan['strategy'];
+
+/**
+ * The data of a store that survives the loss of the primary region: a replica that follows it, the last backup there, or nothing. `unstated`
+ * is a store with the same data, of a kind whose replication between regions the language cannot describe.
+ */
+export type DataCopy =
+  | { readonly is: 'replica'; readonly in: string; readonly lag: Distribution }
+  | { readonly is: 'snapshots'; readonly snapshots: Snapshots }
+  | { readonly is: 'unstated'; readonly in: string }
+  | { readonly is: 'nothing' };
+
+/** The stores of a region with data that needs recovery. Followers of another database only have its data. */
+export function storesIn(region: string | undefined, architecture: Architecture): readonly Component[] {
+  return componentsIn(architecture, region).filter((each) => {
+    const database = viewAt(architecture, each.id, 'sql_database');
+    return isStateful(architecture, each) && !(database && primaryOf(database, architecture));
+  });
+}
+
+/** The data that a strategy recovers in the secondary region. `backup_restore` uses backups if there are any, the others a replica. */
+export function copyOf(store: Component, plan: Plan, architecture: Architecture, strategy: Strategy): DataCopy {
+  const snapshots = snapshotsOf(store, plan, architecture);
+  const replica = strategy === 'backup_restore' && snapshots ? null : replicaOf(store, plan, architecture);
+  if (replica) return replica;
+  if (snapshots) return { is: 'snapshots', snapshots };
+  const twin = twinOf(store, plan, architecture);
+  return twin && !has(architecture, store, 'follows') ? { is: 'unstated', in: twin.id } : { is: 'nothing' };
+}
+
+/** Maximum age of a copy in seconds. Infinity when nothing is copied, and null when that is unknown. */
+export function ageOf(copy: DataCopy): number | null {
+  switch (copy.is) {
+    case 'replica':
+      return mean(copy.lag);
+    case 'snapshots':
+      return copy.snapshots.interval + copy.snapshots.duration;
+    case 'unstated':
+      return null;
+    case 'nothing':
+      return Infinity;
+  }
+}
+
+const IMMEDIATELY: Distribution = { type: 'constant', value: 0 };
+
+/** The database in the secondary region that follows a store with the smallest lag. */
+export function replicaOf(store: Component, plan: Plan, architecture: Architecture): Extract<DataCopy, { is: 'replica' }> | null {
+  const leader = viewAt(architecture, store.id, 'sql_database');
+  if (!leader) return null;
+  const replicas = (followersOf(architecture).get(store.id) ?? [])
+    .filter(({ component }) => regionOf(architecture, component)?.id === plan.secondary)
+    .map((follower) => ({
+      is: 'replica' as const,
+      in: follower.id,
+      // A commit waits for a synchronous follower, so that no acknowledged write is lost.
+      lag: follower.replication === 'async' ? replicationDelay(follower, leader, architecture) : IMMEDIATELY,
+    }));
+  return replicas.sort((a, b) => mean(a.lag) - mean(b.lag))[0] ?? null;
+}
+
+/** The backups of a store in the secondary region, with the smallest RPO; null when there are none. */
+export function snapshotsOf(store: Component, plan: Plan, architecture: Architecture): Snapshots | null {
+  const [best] = backupsOf(architecture, store.id)
+    .filter(({ copy_to: to }) => to !== undefined && to === plan.secondary)
+    .sort((a, b) => backupRpo(a, architecture) - backupRpo(b, architecture));
+  if (!best) return null;
+  const takes = backupSize(best, architecture) / Math.max(1, best.bandwidth);
+  return { interval: Math.max(1, backupRpo(best, architecture) - takes), duration: takes };
+}
+
+/** A store of the secondary region with the same dataset, or of the same kind when the store has no dataset. */
+export function twinOf(store: Component, plan: Plan, architecture: Architecture): Component | null {
+  const dataset = datasetOf(architecture, store)?.id;
+  const isTwin = (other: Component): boolean =>
+    dataset === undefined ? other.kind === store.kind : datasetOf(architecture, other)?.id === dataset;
+  return componentsIn(architecture, plan.secondary).find((other) => isStateful(architecture, other) && isTwin(other)) ?? null;
+}

@@ -1,0 +1,273 @@
+import {
+  formatQuantity,
+  quantityLiteral,
+  isKind,
+  property,
+  type Architecture,
+  type Change,
+  type Component,
+  type Fix,
+} from '../../../../model/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { regionOf } from '../../../contracts/primitives/network-distance.js';
+import { failoverTime } from '../../../contracts/dns-failover.js';
+import { selector } from '../../../contracts/selector.js';
+import { componentsIn, expectationsOf, unusedName } from '../../../contracts/design-index.js';
+import { at, repair, rule, see, setProperty, type Rule, type RuleContext } from '../../../contracts/rule.js';
+import { componentAt, componentsOf, viewsOf } from '../../../contracts/view.js';
+import { ageOf, copyOf, storesIn, twinOf } from '../data-copies.js';
+import { copiesOf, recoverySteps, RESTORING } from '../planned-recovery.js';
+
+const DAY = 86_400;
+
+export const disasterRecoveryRules: readonly Rule[] = [
+  rule(
+    'recovery/same-region',
+    {
+      on: 'disaster_recovery',
+      severity: 'error',
+      title: 'The recovery region is the region that fails',
+      standard: 'AWS Well-Architected REL13-BP02 (Use defined recovery strategies to meet the recovery objectives)',
+      doc: 'A plan for the loss of a region needs a second region, which does not fail at the same time.',
+    },
+    (plan, found) => {
+      if (plan.primary === undefined || plan.primary !== plan.secondary) return;
+      found(at(plan, 'secondary'), `${plan.name} recovers in ${plan.primary}, the region whose loss it covers`);
+    },
+  ),
+  rule(
+    'recovery/never-drilled',
+    {
+      on: 'disaster_recovery',
+      severity: 'warning',
+      title: 'The recovery plan is never tested',
+      doc: 'Gaps in an untested plan are discovered when the plan is needed. Schedule a regular drill.',
+      standard: 'AWS Well-Architected REL13-BP03 (Test disaster recovery implementation to validate the implementation)',
+      fixable: true,
+      safe: false,
+    },
+    (plan, found) => {
+      if (plan.drill !== undefined) return;
+      found(plan.component, `${plan.name} has no drill`, setProperty(plan.component, 'drill', '180d'));
+    },
+  ),
+  rule(
+    'recovery/impossible-time',
+    {
+      on: 'disaster_recovery',
+      severity: 'error',
+      title: 'The recovery takes longer than its objective',
+      doc: 'The steps follow one another: the decision to fail over, the start of stopped machines, the restore of data (size over bandwidth), and the DNS failover (health check and TTL). Their sum is the shortest time that the strategy takes.',
+      standard: 'AWS Well-Architected REL13-BP01 (Define recovery objectives for downtime and data loss)',
+    },
+    (plan, found, context) => {
+      if (!plan.promise) return;
+      // The rule `recovery/restored-standby` reports a standby that needs a backup.
+      const parts = recoverySteps(plan, context.architecture).filter(([what]) => plan.strategy === 'backup_restore' || what !== RESTORING);
+      const sum = parts.reduce((total, [, seconds]) => total + seconds, 0);
+      if (sum <= plan.promise.rto) return;
+      const text = parts.map(([what, seconds]) => `${what} ${formatQuantity(seconds, 'duration')}`).join(' + ');
+      found(
+        at(plan, 'promise'),
+        `${plan.name} promises a recovery within ${formatQuantity(plan.promise.rto, 'duration')} and takes ${formatQuantity(sum, 'duration')}: ${text}`,
+      );
+    },
+  ),
+  rule(
+    'recovery/slow-name',
+    {
+      on: 'disaster_recovery',
+      severity: 'warning',
+      title: 'The DNS failover takes longer than the recovery objective',
+      doc: 'Resolvers cache an answer for its TTL, after the health check has failed or an operator has changed the name. Until then clients call the failed region.',
+      sources: [
+        {
+          text: 'Amazon Route 53 Developer Guide, “How Amazon Route 53 determines whether a health check is healthy”',
+          url: 'https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/dns-failover-determining-health-of-endpoints.html',
+        },
+        { text: 'RFC 1035, section 3.2.1: how long an answer may be kept', url: 'https://www.rfc-editor.org/rfc/rfc1035#section-3.2.1' },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (plan, found, { architecture }) => {
+      if (!plan.promise) return;
+      for (const dns of viewsOf(architecture, 'dns')) {
+        const time = dns.health_check ? failoverTime(dns.health_check, dns.ttl) : dns.ttl;
+        if (time <= plan.promise.rto || dns.ttl <= 60) continue;
+        found(
+          at(dns, 'ttl'),
+          `${dns.name} moves the last clients after ${formatQuantity(time, 'duration')}${dns.health_check ? '' : ' or later'}, and ${plan.name} promises ${formatQuantity(plan.promise.rto, 'duration')}`,
+          setProperty(dns.component, 'ttl', '60s'),
+          see(at(plan, 'promise'), 'the recovery objective'),
+        );
+      }
+    },
+  ),
+  rule(
+    'recovery/no-name',
+    {
+      on: 'disaster_recovery',
+      severity: 'warning',
+      title: 'No DNS name leads to the recovery region',
+      doc: 'Clients resolve a DNS name. Unless it fails over, or already leads to both regions, they keep calling the failed region.',
+      standard: 'AWS Well-Architected REL13-BP02 (Use defined recovery strategies to meet the recovery objectives)',
+      fixable: true,
+      safe: false,
+    },
+    (plan, found, { architecture }) => {
+      const { secondary } = plan;
+      const [first] = componentsOf(architecture, 'dns');
+      if (secondary === undefined || !first || dnsRegions(architecture).has(secondary)) return;
+      found(
+        plan.component,
+        `${first.name} does not lead to ${secondary}, the recovery region of ${plan.name}`,
+        see(first, `${first.name} is the DNS name`),
+        ...failOver(first, secondary, architecture),
+      );
+    },
+  ),
+  rule(
+    'recovery/no-copy',
+    {
+      on: 'disaster_recovery',
+      severity: 'error',
+      title: 'The recovery region has no copy of the data',
+      doc: 'Data that is only in the failed region is lost with it. Copy backups to the second region, or run a database there that follows the first one. A database of its own has none of the data, even when it holds the same dataset.',
+      standard: 'AWS Well-Architected REL13-BP02 (Use defined recovery strategies to meet the recovery objectives)',
+      fixable: true,
+      safe: false,
+    },
+    (plan, found, context) => {
+      const { architecture } = context;
+      const { primary, secondary } = plan;
+      if (primary === undefined || secondary === undefined || primary === secondary) return;
+      const lonely = storesIn(primary, architecture).filter((store) => copyOf(store, plan, architecture, plan.strategy).is === 'nothing');
+      const [first] = lonely;
+      if (!first) return;
+      const twin = twinOf(first, plan, architecture);
+      const name = unusedName(architecture, `${plan.name}_copies`);
+      const every = quantityLiteral(Math.min(DAY, plan.promise?.rpo ?? DAY), 'duration');
+      const add: Change = {
+        change: 'add',
+        after: null,
+        near: plan.id,
+        text: `backup ${name} { of: [${lonely.map(({ id }) => id).join(', ')}]  every: ${every}  copy_to: ${secondary}  restore_test: 30d }`,
+      };
+      found(
+        plan.component,
+        `${lonely.map((store) => store.name).join(', ')} ${lonely.length === 1 ? 'has' : 'have'} no copy in ${secondary}`,
+        ...(lonely.some(({ id }) => id.includes('.')) ? [] : [repair(`Add a backup that is copied to \`${secondary}\``, add)]),
+        ...followerFix(first, twin, context),
+        see(first, `${first.name} is only in ${primary}`),
+        ...(twin ? [see(twin, `${twin.name} does not follow ${first.name}`)] : []),
+      );
+    },
+  ),
+  rule(
+    'recovery/restored-standby',
+    {
+      on: 'disaster_recovery',
+      severity: 'warning',
+      title: 'The standby region has to restore a backup first',
+      doc: 'Strategies with a standby system assume that its data follows the primary region. A store without a replica there loses the changes since its last backup, and the region serves only after this backup is restored. Run a database there that `follows` the first one, or promise what backups can keep.',
+      standard: 'AWS Well-Architected REL13-BP02 (Use defined recovery strategies to meet the recovery objectives)',
+      fixable: true,
+      safe: false,
+    },
+    (plan, found, context) => {
+      const { architecture } = context;
+      if (plan.strategy === 'backup_restore' || plan.secondary === undefined) return;
+      const restored = copiesOf(plan, architecture, plan.strategy).filter(({ copy }) => copy.is === 'snapshots');
+      const [oldest] = restored.sort((a, b) => (ageOf(b.copy) ?? 0) - (ageOf(a.copy) ?? 0));
+      if (!oldest) return;
+      const age = ageOf(oldest.copy) ?? 0;
+      const steps = recoverySteps(plan, architecture);
+      const time = steps.reduce((sum, [, seconds]) => sum + seconds, 0);
+      // Like the objective of a backup, that of a plan counts the interval, and not the duration of one backup.
+      const interval = oldest.copy.is === 'snapshots' ? oldest.copy.snapshots.interval : 0;
+      if (interval <= objective(plan, 'rpo', context) && time <= objective(plan, 'rto', context)) return;
+      const { store } = oldest;
+      found(
+        at(plan, plan.promise ? 'promise' : 'strategy'),
+        `${store.name} has no replica in ${plan.secondary}: its last backup there is up to ${formatQuantity(age, 'duration', 3)} old, and the recovery takes ${formatQuantity(time, 'duration', 3)}`,
+        ...followerFix(store, twinOf(store, plan, architecture), context),
+        see(store, `${store.name} is in ${plan.primary ?? ''}`),
+      );
+    },
+  ),
+  rule(
+    'recovery/too-small',
+    {
+      on: 'disaster_recovery',
+      severity: 'error',
+      solved: true,
+      title: 'The recovery region cannot carry the load',
+      doc: 'The second region runs a part of the machines and gets all of the load. It is overloaded until more machines have started, and may have none left when many customers fail over at the same time.',
+      sources: [
+        {
+          text: 'AWS, “Disaster Recovery of Workloads on AWS”: pilot light and warm standby',
+          url: 'https://docs.aws.amazon.com/whitepapers/latest/disaster-recovery-workloads-on-aws/disaster-recovery-options-in-the-cloud.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (plan, found, context) => {
+      if (plan.strategy !== 'warm_standby' && plan.strategy !== 'active_active') return;
+      const { stations } = context.offered();
+      let worst: { component: Component; load: number } | null = null;
+      for (const component of componentsIn(context.architecture, plan.primary)) {
+        if (!isKind(component, 'placed') || property(component, 'managed') === true) continue;
+        for (const index of context.compiled.builder.stations(component.id)) {
+          const { replicas, servers } = context.compiled.builder.stationAt(index);
+          const load = replicas === 0 ? 0 : (stations[index]?.work ?? 0) / (replicas * servers);
+          if (!worst || load > worst.load) worst = { component, load };
+        }
+      }
+      if (!worst || worst.load >= 1 || worst.load <= plan.scale) return;
+      found(
+        at(plan, 'scale'),
+        `${plan.name} runs ${formatQuantity(plan.scale, 'percent')} of the machines, and ${worst.component.name} needs ${formatQuantity(worst.load, 'percent')} of them to carry the load`,
+        setProperty(plan.component, 'scale', `${Math.min(100, Math.ceil((worst.load / 0.7) * 100))}%`),
+        see(worst.component, `${worst.component.name} has the highest utilisation`),
+      );
+    },
+  ),
+];
+
+/** The strictest recovery objective of a plan: its promise, or an expectation. Infinity without one. */
+function objective(plan: View<'disaster_recovery'>, name: 'rpo' | 'rto', { architecture }: RuleContext): number {
+  const limits = expectationsOf(architecture, plan.id).flatMap(({ metric, limit }) => (metric === name ? [limit] : []));
+  return Math.min(plan.promise?.[name] ?? Infinity, ...limits);
+}
+
+/** Lets a database in the secondary region follow a store. Empty when the database takes writes of its own, which a follower rejects. */
+function followerFix(store: Component, twin: Component | null, context: RuleContext): Fix[] {
+  if (!twin || !isKind(twin, 'sql_database') || !isKind(store, 'sql_database')) return [];
+  const isWritten = context.callsOf(twin.id).some(({ call }) => call.operation === 'write');
+  return isWritten ? [] : [setProperty(twin, 'follows', store.id)];
+}
+
+/** Sets up DNS failover to a load balancer of the secondary region. Empty when the region has none, or when the primary target is unknown. */
+function failOver(name: Component, secondary: string, architecture: Architecture): Fix[] {
+  const standby = componentsIn(architecture, secondary).find((each) => isKind(each, 'load_balancer'));
+  const [primary] = (property(name, 'targets') ?? []) as readonly unknown[];
+  if (!standby || typeof primary !== 'string') return [];
+  const values = { targets: `[${primary}, ${standby.id}]`, routing: 'failover', primary, secondary: standby.id };
+  const watched = property(name, 'health_check') === undefined ? { health_check: '{ interval: 10s, failures: 3 }' } : {};
+  const changes = Object.entries({ ...values, ...watched }).map(([each, value]): Change => ({
+    change: 'set',
+    component: name.id,
+    property: each,
+    value,
+  }));
+  return [{ title: `Fail over from \`${primary}\` to \`${standby.id}\` in \`${name.id}\``, changes }];
+}
+
+/** The regions of all DNS targets, including failover targets. */
+const dnsRegions = selector((architecture) => {
+  const targets = viewsOf(architecture, 'dns').flatMap((dns) => [dns.secondary, ...(dns.targets ?? [])]);
+  const components = targets.flatMap((id) => (id === undefined ? [] : (componentAt(architecture, id) ?? [])));
+  return new Set(components.map((target) => regionOf(architecture, target)?.id));
+});

@@ -1,0 +1,140 @@
+import type { Architecture, FaultEvent } from '../../../model/index.js';
+import type { Estimate, ReplicaSetMeasure } from '../../../queueing/network/index.js';
+import type { Measured, View } from '../../contracts/behaviour.js';
+import { followersOf } from '../../contracts/followers.js';
+import { linkBacklog } from '../../contracts/primitives/network-links.js';
+import { derive, known, total, unknown } from '../../contracts/metrics/estimate.js';
+import { errorTest, sum, type Course } from '../../contracts/scenarios/error-test.js';
+import { FOLLOWS, SNAPSHOT } from './copies.js';
+import { storesIn, type Strategy } from './data-copies.js';
+import { copiesOf, lossWithoutCopy, manualSteps, plannedRpo, recoveryTime } from './planned-recovery.js';
+
+/** Error rate above which a flow counts as unavailable. Our estimate. */
+const MAX_ERRORS = 0.05;
+
+/** The event of a scenario in which the primary region fails; null when there is none. */
+export function lossOf(view: View<'disaster_recovery'>, { scenario }: Measured): FaultEvent | null {
+  const isLoss = ({ fault, target }: FaultEvent): boolean => fault === 'fail' && target.component === view.primary && target.part === null;
+  return scenario?.events.find(isLoss) ?? null;
+}
+
+/** Time from the loss of the primary region until all flows are available again, plus the manual steps, which the simulation does not include. Null without such a loss. */
+export function measuredRto(view: View<'disaster_recovery'>, measured: Measured, strategy: Strategy): Estimate | null {
+  const loss = lossOf(view, measured);
+  if (!loss) return null;
+  let recovered = loss.at;
+  for (const [flow, { name }] of measured.architecture.flows.entries()) {
+    const errors = measured.timeSeries(`flows.${name}.errors`);
+    if (!errors) return null;
+    const lossEnd = loss.duration === null ? Infinity : loss.at + loss.duration;
+    const latest = endAmongUsualErrors(measured.course(flow), loss.at, lossEnd);
+    errors.values.forEach((value, index) => {
+      const end = (index + 1) * errors.step;
+      if ((value ?? 0) > MAX_ERRORS && end > loss.at && end <= latest && index * errors.step < lossEnd)
+        recovered = Math.max(recovered, end);
+    });
+    if (recovered >= errors.values.length * errors.step) return rtoAfter(view, measured.architecture, strategy, null, name);
+  }
+  return rtoAfter(view, measured.architecture, strategy, recovered - loss.at);
+}
+
+/** The expected number of usual errors in a run below which every failure counts for the fault. */
+const NO_USUAL_ERRORS = 0.01;
+
+/** The time from which the usual errors of a flow explain its failures. Infinity for a flow without such errors. */
+function endAmongUsualErrors(course: Course | null, from: number, until: number): number {
+  if (!course) return Infinity;
+  const { step, answers, replications, solvedErrors } = course;
+  if (solvedErrors * sum(answers, 0, answers.length) * step * replications < NO_USUAL_ERRORS) return Infinity;
+  const first = Math.max(0, Math.ceil(from / step) - 1);
+  return errorTest(course, first, MAX_ERRORS)(first, Math.min(answers.length, Math.ceil(until / step))) * step;
+}
+
+/** The recovery time after a run in which the flows were unavailable for `outage` seconds. Null stands for an outage until the end. */
+export function rtoAfter(
+  view: View<'disaster_recovery'>,
+  architecture: Architecture,
+  strategy: Strategy,
+  outage: number | null,
+  flow = 'a flow',
+): Estimate {
+  const manual = manualSteps(view, architecture, strategy).reduce((all, [, seconds]) => all + seconds, 0);
+  const method =
+    outage === null
+      ? `${flow} was still unavailable at the end`
+      : `time until all flows were available again in the run${manual > 0 ? ' + manual steps' : ''}`;
+  return recoveryTime(view, architecture, strategy, {
+    value: outage === null ? null : manual + outage,
+    ci: null,
+    accuracy: 'simulated',
+    method,
+  });
+}
+
+/** Data that was lost with the primary region. */
+export interface DataLoss {
+  /** Age of the newest data in the secondary region, in seconds. */
+  readonly point: Estimate;
+  readonly writes: Estimate;
+  /** The parts of `writes`. */
+  readonly stores: readonly { readonly store: string; readonly writes: Estimate }[];
+}
+
+/** The data that was not in the secondary region when the primary one failed; null without such a failure. */
+export function measuredRpo(view: View<'disaster_recovery'>, measured: Measured, strategy: Strategy): DataLoss | null {
+  const loss = lossOf(view, measured);
+  if (!loss) return null;
+  const { architecture, measurements } = measured;
+  const sets = copiesOf(view, architecture, strategy).flatMap(({ store, copy }) => {
+    const set = measurements.replicaSets[measured.index(`${copy.is === 'replica' ? FOLLOWS : SNAPSHOT}${store.id}`) ?? -1];
+    return set ? [{ store, set, isReplica: copy.is === 'replica' }] : [];
+  });
+  const counted = sets.map(({ store, set }) => ({ store: store.id, writes: writesLost(set, loss.at) }));
+  const without = lossWithoutCopy(view, architecture, strategy);
+  if (without) {
+    const uncopied = copiesOf(view, architecture, strategy).flatMap(({ store, copy }) =>
+      copy.is === (without.value === null ? 'unstated' : 'nothing') ? [{ store: store.id, writes: without }] : [],
+    );
+    return { point: without, writes: without, stores: [...counted, ...uncopied] };
+  }
+  const none = known(0, 'the region has no stores');
+  if (storesIn(view.primary, architecture).length === 0) return { point: none, writes: none, stores: [] };
+  if (sets.length === 0) return null;
+  const point = derive(
+    sets.every(({ isReplica }) => isReplica) ? 'replication lag in the run' : 'age of the last complete backup in the run',
+    sets.map(({ set }) => set.copyAge),
+    (...ages) => Math.max(...ages),
+  );
+  if ((longestBacklog(view, measured, strategy)?.value ?? 0) > (point.value ?? 0)) {
+    const uncounted = unknown('the run does not count the changes that wait at a network link when the region is lost');
+    return { point: uncounted, writes: uncounted, stores: counted.map(({ store }) => ({ store, writes: uncounted })) };
+  }
+  const writes = total(
+    'acknowledged writes without a copy in the other region',
+    counted.map((each) => each.writes),
+  );
+  return { point, writes, stores: counted };
+}
+
+/** The recovery point of the plan, with the wait of changes at network links. */
+export function expectedRpo(view: View<'disaster_recovery'>, measured: Measured, strategy: Strategy): Estimate {
+  const planned = plannedRpo(view, measured.architecture, strategy);
+  const backlog = longestBacklog(view, measured, strategy);
+  return backlog ? derive(`${planned.method}, and the wait at network links`, [planned, backlog], (own, wait) => own + wait) : planned;
+}
+
+/** The longest wait of the changes of the stores at the links to their followers. Null when they pass no link. */
+function longestBacklog(view: View<'disaster_recovery'>, measured: Measured, strategy: Strategy): Estimate | null {
+  const { architecture } = measured;
+  const replicated = copiesOf(view, architecture, strategy).filter(({ copy }) => copy.is === 'replica');
+  const followers = replicated.flatMap(({ store }) => followersOf(architecture).get(store.id) ?? []);
+  const waits = followers.flatMap((follower) => linkBacklog(follower, measured) ?? []);
+  return waits.reduce<Estimate | null>((most, wait) => ((wait.value ?? 0) > (most?.value ?? 0) ? wait : most), null);
+}
+
+/** Lost writes of the run. When the copy is older than the run, they are extrapolated to its age. */
+function writesLost({ lostWrites, copyAge }: ReplicaSetMeasure, at: number): Estimate {
+  return derive('acknowledged writes without a copy in the other region', [lostWrites, copyAge], (lost, age) =>
+    age > at && at > 0 ? (lost * age) / at : lost,
+  );
+}

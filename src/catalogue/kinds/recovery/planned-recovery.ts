@@ -1,0 +1,103 @@
+import type { Architecture, Component } from '../../../model/index.js';
+import type { Estimate } from '../../../queueing/network/index.js';
+import type { View } from '../../contracts/behaviour.js';
+import { failoverTime } from '../../contracts/dns-failover.js';
+import { sizeOf } from '../../contracts/declarations.js';
+import { known, unknown } from '../../contracts/metrics/estimate.js';
+import { viewsOf } from '../../contracts/view.js';
+import { ageOf, copyOf, storesIn, type DataCopy, type Strategy } from './data-copies.js';
+
+type Plan = View<'disaster_recovery'>;
+
+/** The step that restores backups. */
+export const RESTORING = 'restoring data';
+
+/** The steps of a recovery, in order, with their durations in seconds. */
+export function recoverySteps(plan: Plan, architecture: Architecture, strategy = plan.strategy): [string, number][] {
+  return [...manualSteps(plan, architecture, strategy), ...dnsSteps(architecture)];
+}
+
+/** The steps that a simulation does not include: decisions, start of machines, and restoring data. */
+export function manualSteps(plan: Plan, architecture: Architecture, strategy: Strategy): [string, number][] {
+  const parts: [string, number][] = strategy === 'active_active' ? [] : [['deciding', plan.decide]];
+  if (strategy === 'backup_restore' || strategy === 'pilot_light') parts.push(['starting', plan.start]);
+  const restored = new Map(
+    storesIn(plan.primary, architecture)
+      .filter((store) => copyOf(store, plan, architecture, strategy).is === 'snapshots')
+      .map((store) => [store.id, sizeOf(architecture, store)]),
+  );
+  const times = viewsOf(architecture, 'backup').map(
+    ({ of, bandwidth }) => (of ?? []).reduce((sum, id) => sum + (restored.get(id) ?? 0), 0) / Math.max(1, bandwidth),
+  );
+  const longest = Math.max(0, ...times);
+  if (longest > 0) parts.push([RESTORING, longest]);
+  return parts;
+}
+
+export function dnsSteps(architecture: Architecture): [string, number][] {
+  const times = viewsOf(architecture, 'dns').flatMap(({ routing, health_check: check, ttl }) =>
+    routing !== 'simple' && check ? [failoverTime(check, ttl)] : [],
+  );
+  return times.length > 0 ? [['DNS failover', Math.max(...times)]] : [];
+}
+
+/** The data of each store of the primary region that survives its loss. */
+export function copiesOf(plan: Plan, architecture: Architecture, strategy: Strategy): readonly { store: Component; copy: DataCopy }[] {
+  return storesIn(plan.primary, architecture).map((store) => ({ store, copy: copyOf(store, plan, architecture, strategy) }));
+}
+
+/**
+ * The reason why data is lost for ever, or why its age is unknown. Without it, the age follows from the replicas and backups. All data of a
+ * store without a copy is lost.
+ */
+export function lossWithoutCopy(plan: Plan, architecture: Architecture, strategy: Strategy): Estimate | null {
+  const copies = copiesOf(plan, architecture, strategy);
+  const lost = copies.filter(({ copy }) => copy.is === 'nothing').map(({ store }) => store.id);
+  if (lost.length > 0)
+    return known(Infinity, `${lost.join(', ')}: all data is lost, because nothing copies it to ${plan.secondary ?? 'another region'}`);
+  const omitted = withoutBackup(plan, architecture, strategy);
+  if (omitted) return unknown(`${omitted.id} is in no backup that is copied to ${plan.secondary ?? ''}`);
+  for (const { store, copy } of copies)
+    if (copy.is === 'unstated')
+      return unknown(
+        `${store.id}: the design has no backup of it in ${plan.secondary ?? ''} and does not say how ${copy.in} gets its data`,
+      );
+  return null;
+}
+
+/** The first store that `backup_restore` cannot restore. The design itself keeps its replicas with this strategy, and an alternative has none. */
+export function withoutBackup(plan: Plan, architecture: Architecture, strategy: Strategy): Component | undefined {
+  if (strategy !== 'backup_restore' || plan.strategy === strategy) return undefined;
+  return copiesOf(plan, architecture, strategy).find(({ copy }) => copy.is === 'replica')?.store;
+}
+
+/** The reason why the time to restore data is unknown. Null when it is known, or when nothing is restored. */
+export function restoreGap(plan: Plan, architecture: Architecture, strategy: Strategy): string | null {
+  const without = lossWithoutCopy(plan, architecture, strategy);
+  if (without) return without.method;
+  const unsized = copiesOf(plan, architecture, strategy).flatMap(({ store, copy }) =>
+    copy.is === 'snapshots' && sizeOf(architecture, store) === 0 ? store.id : [],
+  );
+  return unsized.length > 0 ? `give the size of the data of ${unsized.join(', ')}, with a dataset in \`holds\`` : null;
+}
+
+/** The time of a recovery whose known steps take `seconds`. It is only a lower bound when the time to restore data is unknown. */
+export function recoveryTime(plan: Plan, architecture: Architecture, strategy: Strategy, seconds: Estimate): Estimate {
+  const lost = lossWithoutCopy(plan, architecture, strategy);
+  if (lost?.value === Infinity) return lost;
+  const gap = restoreGap(plan, architecture, strategy);
+  return gap === null || seconds.value === null ? seconds : { ...unknown(gap), accuracy: seconds.accuracy, atLeast: seconds.value };
+}
+
+/** The recovery point that a plan reaches in the worst case: the age of the oldest data that survives. */
+export function plannedRpo(plan: Plan, architecture: Architecture, strategy: Strategy): Estimate {
+  const without = lossWithoutCopy(plan, architecture, strategy);
+  if (without) return without;
+  const copies = copiesOf(plan, architecture, strategy).map(({ copy }) => ({ copy, age: ageOf(copy) ?? 0 }));
+  const [oldest] = copies.sort((a, b) => b.age - a.age);
+  if (!oldest) return known(0, 'the region has no stores');
+  return known(
+    oldest.age,
+    oldest.copy.is === 'snapshots' ? 'interval + duration of a backup' : 'replication lag + network delay to the other region',
+  );
+}

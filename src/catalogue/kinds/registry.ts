@@ -1,0 +1,98 @@
+import type { Bill } from '../contracts/bill.js';
+import type { Usage } from '../aws-resources/bill-builder.js';
+import type { CloudKind } from '../aws-resources/cloud-kind.js';
+import type { Architecture, Component } from '../../model/index.js';
+import type { Behaviour } from '../contracts/behaviour.js';
+import { OWN_PROGRAM, type SoftwareOf } from '../contracts/container.js';
+import type { Replication } from '../contracts/replication.js';
+import type { SizeRange } from '../contracts/sizing.js';
+import { viewOf } from '../contracts/view.js';
+import { inherited, type Absent, type CloudParts, type KindDefinition, type Part, type PricedMetricsOf } from './define-kind.js';
+import { KINDS } from './generated/definitions.js';
+
+// Finds the parts of a component's kind. Kinds do not import this file: it imports all of them.
+
+export { KINDS } from './generated/definitions.js';
+
+const BY_NAME: ReadonlyMap<string, KindDefinition> = new Map(KINDS.map((definition) => [definition.kind, definition]));
+
+type Lineage = Pick<Component, 'lineage'>;
+
+/** The part of the component's kind, or of the nearest kind that it extends and that has one of its own. */
+function partOf<T>({ lineage }: Lineage, choose: (definition: KindDefinition) => Part<T>): T | Absent | null {
+  for (const name of lineage) {
+    const definition = BY_NAME.get(name);
+    const part = definition === undefined ? inherited : choose(definition);
+    if (part !== inherited) return part;
+  }
+  return null;
+}
+
+function present<T extends object | string>(part: T | Absent | null): T | null {
+  return part === null || (typeof part === 'object' && 'absent' in part) ? null : part;
+}
+
+/** A part of a component's kind on a cloud. A kind that leaves out the cloud inherits nothing for it. */
+function cloudPartOf<T extends object>(component: Lineage, choose: (clouds: CloudParts) => Part<T> | undefined): T | null {
+  return present(partOf<T | null>(component, ({ clouds }) => (clouds === inherited ? inherited : (choose(clouds) ?? null))));
+}
+
+/** The behaviour of a component; null for components that serve no requests, such as regions and datasets. */
+export function behaviourOf(component: Component): Behaviour | null {
+  return present(partOf(component, ({ behaviour }) => behaviour));
+}
+
+/** The AWS resources of a component's kind; null when AWS has no counterpart. */
+export function cloudKindOf(component: Lineage): CloudKind | null {
+  return cloudPartOf(component, ({ aws }) => aws?.plan);
+}
+
+/** True when a property changes the exported resources on a cloud. */
+export function isExported(component: Lineage, property: string): boolean {
+  const exported: readonly string[] = cloudKindOf(component)?.exported ?? [];
+  return exported.includes(property);
+}
+
+/** The bill of a component on AWS, or the reason why it is unknown. */
+export function billOfKind(component: Component, usage: Usage): Bill {
+  const bill = cloudPartOf(component, ({ aws }) => aws?.bill);
+  return bill ? bill(viewOf(component), usage) : [`the price list has nothing for a ${component.kind}; write \`cost\``];
+}
+
+/** The function for the metrics of a component that need the prices of AWS. A kind without one inherits it. */
+export function pricedMetricsOf(component: Lineage): PricedMetricsOf | null {
+  return cloudPartOf(component, ({ aws }) => aws && (aws.pricedMetrics ?? inherited));
+}
+
+/** The sizes of a component that have another value than the written one. */
+export function sizeRangesOf(component: Component, architecture: Architecture): readonly SizeRange[] {
+  const ranges = present(partOf(component, ({ sizing }) => sizing))?.(viewOf(component), architecture) ?? [];
+  return ranges.filter((range): range is SizeRange => range !== null && range.sizes.length > 1);
+}
+
+/** The replication of a component's data; null when it has none. */
+export function replicationOf(component: Component): Replication | null {
+  return present(partOf(component, ({ partition }) => partition));
+}
+
+/** The software that runs a component outside of a cloud; null when there is none, or when it is the design's own program. */
+export function softwareMakerOf(component: Component): SoftwareOf | null {
+  const container = present(partOf(component, (definition) => definition.container));
+  return container === OWN_PROGRAM ? null : container;
+}
+
+/** True when a component runs the design's own program, for which only its authors have an image. */
+export function isOwnProgram(component: Component): boolean {
+  return partOf(component, ({ container }) => container) === OWN_PROGRAM;
+}
+
+/** The reason why a component has no container, as the end of a sentence that starts with "It"; null when no reason is given. */
+export function noContainerReason(component: Component): string | null {
+  const container = partOf(component, (definition) => definition.container);
+  return typeof container === 'object' && container !== null ? container.absent : null;
+}
+
+/** True when a property has no effect on metrics on purpose. */
+export function isDescriptive({ lineage }: Lineage, property: string): boolean {
+  return lineage.some((kind) => BY_NAME.get(kind)?.descriptive.includes(property));
+}

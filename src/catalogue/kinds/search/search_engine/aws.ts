@@ -1,0 +1,117 @@
+import type { View } from '../../../contracts/behaviour.js';
+import { cloudKind, OPERATIONS_PROPERTIES, isWritten, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
+import type { SearchPlan } from '../../../aws-resources/managed-services.js';
+import { dedicatedMasters, mastersCause } from './aws-masters.js';
+import { engineOf } from './engines/index.js';
+
+export const searchEngineOnAws = cloudKind<'search_engine'>({
+  kind: 'search_engine',
+  opensNoConnections: 'A managed search engine',
+  exported: [
+    'engine',
+    'in',
+    'zones',
+    'zone',
+    'nodes',
+    'replicas',
+    'holds',
+    'master_eligible',
+    'storage',
+    'heap',
+    'instance',
+    'encryption',
+    'public',
+    'owner',
+    'tags',
+  ],
+  modelOnly: ['cost', 'time', 'concurrency', 'queue', 'documents', 'system_of_record', ...OPERATIONS_PROPERTIES],
+  external: {
+    shards: 'is set by the application when it creates an index',
+    refresh_interval: 'is set by the application when it creates an index',
+    query_fan_out: 'is set by the application for each query',
+    analyzer: 'is set by the application when it creates an index',
+  },
+  unsupported: {
+    max_record_size: 'is not exported: OpenSearch Service sets it by the instance type',
+    backup: 'is not exported: OpenSearch has hourly snapshots with a retention of 14 days',
+    scaling: 'is not exported: the number and size of the nodes are fixed',
+  },
+  unsupportedValues: {
+    engine: (view) => engineOf(view).aws.unsupported ?? null,
+  },
+  plan: planSearch,
+  describe: (built) => {
+    if (built?.as !== 'managed' || built.plan.is !== 'search') return null;
+    const { nodes, instance, masters, storage } = built.plan;
+    return `OpenSearch domain: ${nodes} × ${instance} with ${storage} GiB${masters > 0 ? `, ${masters} dedicated master nodes` : ''}`;
+  },
+});
+
+const GIB = 2 ** 30;
+/** Node types by their heap in GiB, which is half of the memory. `r7g.large` has 16 GiB, and each larger size has twice as much (docs.aws.amazon.com/opensearch-service/latest/developerguide/supported-instance-types.html). */
+const NODES: readonly (readonly [heap: number, instance: string])[] = [
+  [8, 'r7g.large.search'],
+  [16, 'r7g.xlarge.search'],
+  [32, 'r7g.2xlarge.search'],
+];
+/** Sizes of gp3 volumes on the smallest of these nodes, in GiB. */
+const STORAGE = { least: 10, most: 1536 };
+const MAX_NODES = 80;
+
+function planSearch(view: View<'search_engine'>, context: PlanContext): PlannedResource {
+  const { component } = view;
+  const { unsupported, substitute } = engineOf(view).aws;
+  if (unsupported) return null;
+  if (substitute) context.note(component, substitute);
+  if (view.public && isWritten(component, 'public'))
+    context.note(component, 'A search engine is not reachable from the internet. It is in the isolated subnets.');
+  context.note(component, 'Callers need a role in OpenSearch in addition to their IAM permissions. Map their IAM roles there.');
+  if (isWritten(component, 'replicas'))
+    context.note(component, '`replicas` is set by the application when it creates an index. The number of nodes is `nodes`.');
+  const place = context.placeOf(component);
+  // Up to three zones, with the same number of nodes in each.
+  const zones = place.zones.slice(0, view.nodes >= 3 ? 3 : view.nodes >= 2 ? 2 : 1);
+  const wanted = Math.max(1, Math.round(view.nodes));
+  const nodes = Math.min(MAX_NODES, Math.ceil(wanted / zones.length) * zones.length);
+  if (nodes !== wanted)
+    context.note(
+      component,
+      `OpenSearch has the same number of nodes in each zone, and at most ${MAX_NODES}: ${nodes} instead of ${wanted}.`,
+    );
+  const size = Math.ceil(view.storage / GIB);
+  const storage = Math.min(STORAGE.most, Math.max(STORAGE.least, size));
+  if (storage !== size)
+    context.note(
+      component,
+      `OpenSearch supports ${STORAGE.least} to ${STORAGE.most} GiB per node here: ${storage} instead of ${size} GiB.`,
+    );
+  const cause = mastersCause(view);
+  const dedicated = dedicatedMasters(nodes, view);
+  const masters = dedicated > 0 && (cause !== null || context.keeps(component, 'masters')) ? dedicated : 0;
+  if (cause === 'master_eligible' && masters !== view.master_eligible)
+    context.note(
+      component,
+      `The export has 3 or 5 dedicated master nodes from 3 nodes on, and none below: ${masters} instead of ${view.master_eligible}.`,
+    );
+  const plan: SearchPlan = {
+    is: 'search',
+    origin: context.originOf(component),
+    port: 443,
+    version: 'OpenSearch_2.19',
+    instance: instanceOf(view, context),
+    nodes,
+    masters,
+    storage,
+    zones,
+  };
+  return { as: 'managed', plan };
+}
+
+function instanceOf(view: View<'search_engine'>, context: PlanContext): string {
+  const defaultInstance = NODES.find(([heap]) => view.heap <= heap * GIB)?.[1] ?? 'r7g.2xlarge.search';
+  if (view.instance === undefined) return defaultInstance;
+  const named = /^([cmr]\d[a-z]{0,2}\.(?:large|\d{0,2}xlarge))(?:\.search)?$/.exec(view.instance)?.[1];
+  if (named !== undefined) return `${named}.search`;
+  context.note(view.component, `Its \`instance\` is not a node type of OpenSearch, so \`${defaultInstance}\` is used.`);
+  return defaultInstance;
+}

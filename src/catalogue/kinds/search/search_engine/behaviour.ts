@@ -1,0 +1,141 @@
+import type { Estimate, Step } from '../../../../queueing/network/index.js';
+import type { Behaviour, Measured, NetworkBuilder, View, Visit } from '../../../contracts/behaviour.js';
+import { derive, known, notModelled, unknown } from '../../../contracts/metrics/estimate.js';
+import { datasetSize, storageUse } from '../../../contracts/metrics/storage-use.js';
+import { concurrencyOf } from '../../../contracts/primitives/machine-cores.js';
+import { addStation, MAIN, stationFault } from '../../../contracts/primitives/server.js';
+import { measuredAs, sequence } from '../../../contracts/primitives/steps.js';
+import { serviceTime } from '../../../contracts/primitives/service-time.js';
+import { viewAt } from '../../../contracts/view.js';
+import { healthTimes } from './health.js';
+import { callsByCallee } from '../../../contracts/call-graph.js';
+import { engineOf } from './engines/index.js';
+
+const GIB = 2 ** 30;
+
+type Engine = View<'search_engine'>;
+
+/** The calls that write documents, which are measured separately. */
+const INDEX = 'index';
+
+const WRITES: ReadonlySet<string> = new Set(['index', 'write', 'delete']);
+
+/** Maximum number of shards per query in the model. Further shards hardly increase the response time, and each one costs calculation time. */
+const MAX_FAN_OUT = 200;
+
+/** A query uses one replica of each shard and waits for the slowest one. A document is written to all replicas of its shard. */
+export const searchEngine: Behaviour<'search_engine'> = {
+  build: (view, net) => {
+    const nodes = nodesOf(view);
+    addStation(view, net, {
+      servers: concurrencyOf(view, 8),
+      capacity: view.queue ?? queueOf(view, net),
+      replicas: nodes,
+      zones: net.zones(view.component, nodes),
+      queueing: 'per_replica',
+    });
+    if (fanOut(view) > MAX_FAN_OUT) net.note(`${view.id}: a query uses ${fanOut(view)} shards, of which the model includes ${MAX_FAN_OUT}`);
+  },
+
+  visit: (view, visit, net) => {
+    const operation = visit.call.operation ?? 'query';
+    if (WRITES.has(operation)) {
+      const writes = onShards(copiesOf(view), operation, view, net);
+      return visit.answered(sequence(measuredAs(net.owner(view.id, INDEX), writes), visit.then()));
+    }
+    return visit.answered(sequence(asked(view, visit, net, operation), visit.then()));
+  },
+
+  fault: (view, event, net) => {
+    const { part, index } = event.target;
+    if (part !== 'shard' && part !== 'node') return stationFault(view.id, event, net);
+    // Shards are assigned to the nodes in turn.
+    const node = part === 'node' ? index : (((index ?? 1) - 1) % nodesOf(view)) + 1;
+    return stationFault(view.id, { ...event, target: { ...event.target, part: 'replica', index: node } }, net);
+  },
+
+  measure: (view, measured) => {
+    const { architecture } = measured;
+    const size = datasetSize(architecture, view.holds);
+    const copies = copiesOf(view);
+    const shards = Math.max(1, Math.round(view.shards));
+    const documents = viewAt(architecture, view.holds, 'dataset')?.objects ?? view.documents;
+    const indexing = measured.calls(INDEX);
+    return {
+      indexing_rate: indexing?.throughput ?? known(0, 'no flow writes to it'),
+      refresh_lag: indexing
+        ? derive('time to write + half of the refresh interval', [indexing.latency.mean], (time) => time + view.refresh_interval / 2)
+        : known(view.refresh_interval / 2, 'half of the refresh interval'),
+      fan_out: known(fanOut(view), 'shards of a query'),
+      documents_held: documents === undefined ? unknown('the number of documents is unknown') : known(documents, 'number of documents'),
+      shard_size: size === null ? unknown('its size is unknown without a dataset') : known(size / shards, 'size / shards'),
+      shards_per_node: known((shards * copies) / nodesOf(view), 'shards × replicas / nodes'),
+      heap_used: known((shards * copies) / nodesOf(view) / shardsFor(view.heap), 'shards of a node / 20 for each GiB of heap'),
+      tolerated_losses: known(tolerated(view), 'minimum of the additional replicas and the minority of the master-eligible nodes'),
+      ...health(view, measured, size ?? 0),
+      ...storageUse(architecture, view.holds, view.storage, Math.min(1, copies / nodesOf(view))),
+    };
+  },
+};
+
+/** A node has one queue in the model. It is that for writes when no flow searches. */
+function queueOf(view: Engine, { architecture }: NetworkBuilder): number | null {
+  const searches = callsByCallee(architecture)
+    .get(view.id)
+    ?.some(({ call }) => !WRITES.has(call.operation ?? 'query'));
+  return engineOf(view).queues?.[searches ? 'search' : 'write'] ?? null;
+}
+
+/** Time in each health status of Elasticsearch, from the nodes that a scenario makes fail. */
+function health(view: Engine, measured: Measured, size: number): Readonly<Record<'yellow_time' | 'red_time', Estimate>> {
+  if (measured.isDisrupted(view.id, ['away', 'pause'])) {
+    const missing = notModelled('the health status while a node restarts or is paused');
+    return { yellow_time: missing, red_time: missing };
+  }
+  const station = measured.index(MAIN);
+  const outages = station === null ? [] : measured.outages(station);
+  if (outages.length === 0) return { yellow_time: known(0, 'no node is lost'), red_time: known(0, 'no node is lost') };
+  const [nodes, copies, shards] = [nodesOf(view), copiesOf(view), Math.max(1, Math.round(view.shards))];
+  const end = measured.measurements.run?.simulatedSeconds ?? 0;
+  const { yellow, red } = healthTimes({ nodes, copies, shards, load: (size * copies) / nodes }, outages, end);
+  const method = 'time until nodes are back, or until their shards are rebuilt: a minute + data / 40 MiB/s';
+  return { yellow_time: known(yellow, method), red_time: known(red, 'time until one node of each shard is back') };
+}
+
+export function nodesOf(view: Engine): number {
+  return Math.max(1, Math.round(view.nodes));
+}
+
+/** Recommended maximum number of shards for the heap of a node: 20 per GiB, and at most 1,000 (Elastic, "Size your shards"). */
+export function shardsFor(heap: number): number {
+  return Math.max(1, Math.min(1000, (20 * heap) / GIB));
+}
+
+/** Number of replicas of each shard, including the primary. There are at most as many as nodes. */
+export function copiesOf(view: Engine): number {
+  return Math.min(nodesOf(view), 1 + Math.max(0, Math.round(view.replicas)));
+}
+
+function fanOut(view: Engine): number {
+  const shards = Math.max(1, Math.round(view.shards));
+  return Math.min(shards, Math.max(1, Math.round(view.query_fan_out ?? shards)));
+}
+
+/** Number of nodes that can fail: a majority of the master-eligible nodes and one replica of each shard must remain. */
+function tolerated(view: Engine): number {
+  const masters = Math.max(1, Math.round(view.master_eligible));
+  return Math.max(0, Math.min(copiesOf(view) - 1, Math.ceil(masters / 2) - 1));
+}
+
+function asked(view: Engine, visit: Visit, net: NetworkBuilder, operation: string): Step {
+  // A document that is read by its id is in one shard.
+  const shards = operation === 'read' ? 1 : Math.min(MAX_FAN_OUT, fanOut(view));
+  return onShards(shards, visit.call.operation ?? 'query', view, net);
+}
+
+function onShards(count: number, operation: string, view: Engine, net: NetworkBuilder): Step {
+  const station = net.lookup(view.id, MAIN);
+  if (station === null) return sequence();
+  const shard: Step = { do: 'serve', station, time: serviceTime(view, operation), router: null };
+  return count === 1 ? shard : { do: 'fork', branches: Array.from({ length: count }, () => shard), need: count };
+}

@@ -1,0 +1,198 @@
+import { formatQuantity } from '../../../../model/index.js';
+import { sizeOf } from '../../../contracts/declarations.js';
+import { at, repair, rule, setProperty, type Rule } from '../../../contracts/rule.js';
+import { holdersOf } from '../../../contracts/view.js';
+import { shardsFor } from './behaviour.js';
+import { viewAt } from '../../../contracts/view.js';
+
+const GIB = 2 ** 30;
+
+const ON = 'search_engine';
+/** `IndexWriter.MAX_DOCS` of Lucene. */
+const MAX_DOCUMENTS = 2 ** 31 - 129;
+
+export const searchEngineRules: readonly Rule[] = [
+  rule(
+    'search/no-copies',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'Each shard is stored on only one node',
+      doc: 'Without a replica, the failure of a node turns the index red: searches miss a part of the documents. One replica is Elasticsearch’s default.',
+      sources: [
+        {
+          text: 'Elasticsearch documentation, `index.number_of_replicas`',
+          url: 'https://www.elastic.co/guide/en/elasticsearch/reference/current/index-modules.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (search, found) => {
+      if (search.replicas > 0) return;
+      found(
+        at(search, 'replicas'),
+        `${search.name} has no replicas: searches miss the documents of a node that fails`,
+        setProperty(search.component, 'replicas', '1'),
+      );
+    },
+  ),
+  rule(
+    'search/more-copies-than-nodes',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The search engine has too few nodes for its replicas',
+      doc: 'A replica is never on the node of its primary shard. With too few nodes the index stays yellow, and the unassigned replicas do not exist.',
+      sources: [
+        {
+          text: 'Elasticsearch documentation, “Red or yellow cluster health status”',
+          url: 'https://www.elastic.co/guide/en/elasticsearch/reference/current/red-yellow-cluster-status.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (search, found) => {
+      if (search.replicas < search.nodes) return;
+      found(
+        at(search, 'nodes'),
+        `${search.name} needs ${search.replicas + 1} nodes to store each shard ${search.replicas + 1} times, and has ${search.nodes} ${search.nodes === 1 ? 'node' : 'nodes'}`,
+        setProperty(search.component, 'nodes', String(search.replicas + 1)),
+      );
+    },
+  ),
+  rule(
+    'search/large-shards',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The shards are too large',
+      doc: 'When a node fails, its shards move as a whole, and a query waits for the slowest shard. Elastic advises 10 to 50 GiB per shard. The number of shards is fixed when an index is created.',
+      sources: [
+        {
+          text: 'Elasticsearch documentation, “Size your shards”',
+          url: 'https://www.elastic.co/guide/en/elasticsearch/reference/current/size-your-shards.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (search, found, { architecture }) => {
+      const size = sizeOf(architecture, search.component);
+      if (size / search.shards <= 50 * GIB) return;
+      found(
+        at(search, 'shards'),
+        `the ${search.shards === 1 ? 'only shard' : `${search.shards} shards`} of ${search.name} would be ${formatQuantity(size / search.shards, 'size')}${search.shards === 1 ? '' : ' each'}; 50GiB is the advised maximum`,
+        setProperty(search.component, 'shards', String(Math.ceil(size / (30 * GIB)))),
+      );
+    },
+  ),
+  rule(
+    'search/too-many-documents',
+    {
+      on: ON,
+      severity: 'error',
+      title: 'A shard exceeds the document limit of Lucene',
+      doc: 'Each shard is one Lucene index, which holds 2,147,483,519 documents at most. Further writes fail. Deleted and nested documents count too, so the fix leaves half of each shard free.',
+      sources: [
+        {
+          text: 'Elastic, “Size your shards”',
+          url: 'https://www.elastic.co/guide/en/elasticsearch/reference/current/size-your-shards.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (search, found, { architecture }) => {
+      const documents = viewAt(architecture, search.holds, 'dataset')?.objects ?? search.documents ?? 0;
+      if (documents <= search.shards * MAX_DOCUMENTS) return;
+      found(
+        at(search, 'shards'),
+        `each shard of ${search.name} has ${formatQuantity(documents / search.shards, 'number')} documents, and Lucene accepts ${formatQuantity(MAX_DOCUMENTS, 'number')}`,
+        setProperty(search.component, 'shards', String(Math.min(10_000, Math.ceil((2 * documents) / MAX_DOCUMENTS)))),
+      );
+    },
+  ),
+  rule(
+    'search/many-shards',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The nodes have too many shards',
+      doc: 'Every shard costs memory and a thread for every query, however small it is. Elastic advises at most 20 shards per GiB of heap, and allows 1,000 per node.',
+      sources: [
+        {
+          text: 'Elasticsearch documentation 7.17, “Size your shards”',
+          url: 'https://www.elastic.co/guide/en/elasticsearch/reference/7.17/size-your-shards.html',
+        },
+      ],
+    },
+    (search, found) => {
+      const each = (search.shards * (search.replicas + 1)) / search.nodes;
+      const most = shardsFor(search.heap);
+      if (each <= most) return;
+      found(
+        at(search, 'shards'),
+        `each of the ${search.nodes} nodes of ${search.name} has ${formatQuantity(each, 'number')} shards, and its heap is enough for ${formatQuantity(most, 'number')}`,
+      );
+    },
+  ),
+  rule(
+    'search/system-of-record',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The search engine is the system of record',
+      doc: 'A search engine acknowledges writes before they are visible, has no transactions, and needs a new index when the text analysis changes. Store the data in a database and feed the index from it.',
+      sources: [
+        { text: 'Kleppmann, “Designing Data-Intensive Applications”, O’Reilly 2017, part III: systems of record and derived data' },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (search, found, { architecture }) => {
+      const alone = search.holds !== undefined && holdersOf(architecture, search.holds).every((other) => other.id === search.id);
+      if (!search.system_of_record) return;
+      found(
+        at(search, 'system_of_record'),
+        `${search.name} is the system of record${alone ? ` for ${search.holds ?? ''}, which no other store has` : ''}, and a search engine has no transactions`,
+        // Changing the property does not move the data to another store.
+        ...(alone ? [] : [setProperty(search.component, 'system_of_record', 'off')]),
+      );
+    },
+  ),
+  rule(
+    'search/even-masters',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The number of master-eligible nodes is even',
+      doc: 'More than half of these nodes elect a master. Four survive the loss of one, as three do, and two survive the loss of none. Elastic advises three.',
+      sources: [
+        {
+          text: 'Elasticsearch documentation, “Designing for resilience”',
+          url: 'https://www.elastic.co/guide/en/elasticsearch/reference/current/high-availability-cluster-design.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (search, found) => {
+      const { master_eligible: masters, nodes } = search;
+      if (masters % 2 === 1) return;
+      const tolerated = Math.floor((masters - 1) / 2);
+      // With two master-eligible nodes, one fewer would leave a single one.
+      const wanted = masters > 2 ? masters - 1 : 3;
+      found(
+        at(search, 'master_eligible'),
+        `the ${masters} master-eligible nodes of ${search.name} survive the loss of ${tolerated === 0 ? 'none' : tolerated} of them; ${wanted} survive ${Math.floor((wanted - 1) / 2)}`,
+        repair(
+          wanted > nodes ? 'Run three master-eligible nodes' : `Set \`master_eligible: ${wanted}\``,
+          { change: 'set', component: search.id, property: 'master_eligible', value: String(wanted) },
+          ...(wanted > nodes ? [{ change: 'set', component: search.id, property: 'nodes', value: String(wanted) } as const] : []),
+        ),
+      );
+    },
+  ),
+];

@@ -1,0 +1,59 @@
+import { BillBuilder, type Usage } from '../../../../aws-resources/bill-builder.js';
+import { searchMasters } from '../../../../aws-resources/price-rules.js';
+import type { View } from '../../../../contracts/behaviour.js';
+import type { Bill } from '../../../../contracts/bill.js';
+import { password } from '../../../../contracts/container.js';
+import { known } from '../../../../contracts/metrics/estimate.js';
+import { dedicatedMasters, mastersCause } from '../aws-masters.js';
+import type { SearchEngine } from '../engine.js';
+
+export const opensearch: SearchEngine = {
+  queues: { search: 1000, write: 10_000 },
+  limits: { record: 100 * 2 ** 20, recordSetting: 'http.max_content_length' },
+  container: (_, key) => ({
+    image: 'opensearchproject/opensearch:2.19.0',
+    environment: { 'discovery.type': 'single-node', OPENSEARCH_INITIAL_ADMIN_PASSWORD: password(key) },
+    account: { user: 'admin' },
+    port: 9200,
+    data: '/usr/share/opensearch/data',
+  }),
+  aws: { bill },
+  coverage: {
+    modelled: [
+      [
+        'A node queues 1,000 shard requests and rejects further ones (`queue`). When no flow searches, it queues 10,000 writes.',
+        {
+          text: 'OpenSearch documentation, “Thread pool settings”',
+          url: 'https://docs.opensearch.org/latest/install-and-configure/configuring-opensearch/thread-pool-settings',
+        },
+      ],
+      ['A document has 100 MiB at most (`max_record_size`).', { text: 'OpenSearch documentation, `http.max_content_length`' }],
+      [
+        'A shard holds 2,147,483,519 documents at most, the limit of Lucene.',
+        {
+          text: 'Elastic, “Size your shards”',
+          url: 'https://www.elastic.co/guide/en/elasticsearch/reference/current/size-your-shards.html',
+        },
+      ],
+    ],
+    notModelled: [
+      'Separate thread pools for searches and writes: here, both share one queue.',
+      'Partial results: here, a query fails when one of its shards fails.',
+      'Adaptive replica selection, segment merges, caches, circuit breakers and disk watermarks.',
+      'The lower limits of small instance types in Amazon OpenSearch Service.',
+    ],
+  },
+};
+
+/** Nodes of Amazon OpenSearch Service. */
+function bill(view: View<'search_engine'>, usage: Usage, machine: string): Bill {
+  const instance = `${machine.replace(/\.search$/, '')}.search`;
+  const cause = mastersCause(view);
+  const masters = searchMasters(dedicatedMasters(view.nodes, view));
+  // OpenSearch Service takes a snapshot every hour and keeps it for 14 days, free of charge.
+  return new BillBuilder(usage)
+    .machines(known(Math.max(1, view.nodes), 'nodes'), `opensearch.${instance}`, instance)
+    .fixed(cause === null ? [] : [{ ...masters, what: `${masters.what}, for \`${cause}\`` }], true)
+    .storage('disks', 'opensearch.storage', known(view.nodes * view.storage, 'nodes × storage'))
+    .bill();
+}

@@ -1,0 +1,26 @@
+import { dataRange } from '../../../contracts/sizing.js';
+import { searchEngineOnAws } from './aws.js';
+import { searchEngine } from './behaviour.js';
+import { searchBill } from './bill.js';
+import { searchEngineRules } from './checks.js';
+import { searchReplication } from './replication.js';
+import { defineKind } from '../../define-kind.js';
+import { engineOf } from './engines/index.js';
+
+export const searchEngineKind = defineKind('search_engine', {
+  behaviour: searchEngine,
+  rules: searchEngineRules,
+  descriptive: ['analyzer', 'system_of_record'],
+  clouds: { aws: { plan: searchEngineOnAws, bill: searchBill } },
+  sizing: (view, architecture) => [
+    dataRange(view, architecture, {
+      name: 'nodes',
+      written: view.nodes,
+      least: Math.max(3, view.replicas + 1),
+      storage: view.storage,
+      copies: view.replicas + 1,
+    }),
+  ],
+  partition: searchReplication,
+  container: (view, key) => engineOf(view).container(view, key),
+});

@@ -1,0 +1,174 @@
+import { isKind, property } from '../../../model/index.js';
+import type { Distribution, Estimate, Step } from '../../../queueing/network/index.js';
+import type { Behaviour, Measured, View } from '../../contracts/behaviour.js';
+import { derive, known, unknown } from '../../contracts/metrics/estimate.js';
+import { datasetSize } from '../../contracts/metrics/storage-use.js';
+import { CROSS_ZONE_RTT, SAME_ZONE_RTT } from '../../../queueing/network/geography.js';
+import { addLimiter } from '../../contracts/primitives/rate-limit.js';
+import { addStation, serve, stationFault } from '../../contracts/primitives/server.js';
+import { delay, measuredAs, sequence } from '../../contracts/primitives/steps.js';
+import { annualLoss } from './durability.js';
+import { codeOf, copiesOf, operationSize, compressedShare } from './sizes.js';
+import { viewAt } from '../../contracts/view.js';
+
+type Storage = View<'storage'>;
+
+/** The role of the station that limits operations and bandwidth. */
+export const PACE = 'pace';
+
+/** The calls that write, which are measured separately. */
+const WRITING = 'writing';
+
+const WRITES: ReadonlySet<string> = new Set(['write', 'put', 'delete', 'append']);
+
+/** Maximum writes and reads per second for one prefix of object names (AWS, "Best practices design patterns: optimizing Amazon S3 performance"). */
+const PREFIX = { write: 3500, read: 5500 };
+
+/** Retrieval time from the archive tier: 3 to 5 hours (AWS, "Archive retrieval options", standard). */
+const RETRIEVAL: Distribution = { type: 'uniform', min: 3 * 3600, max: 5 * 3600 };
+
+/** Bytes per second of a restore when the storage has no bandwidth limit. Our estimate, as for backups. */
+const STREAM = 200e6;
+
+/** Retention of old versions with `versioning`, in seconds: a month. */
+const VERSIONS = 30 * 86400;
+
+export const storage: Behaviour<'storage'> = {
+  build: (view, net) => {
+    addStation(view, net);
+    const seconds = secondsPerOperation(view, operationSize(view.component, net.architecture));
+    if (seconds > 0) {
+      const replicas = Math.max(1, Math.round(view.replicas));
+      const one = { servers: 1, queueing: 'central', capacity: null, detection: 0, takeover: 0 } as const;
+      net.register(
+        view.id,
+        PACE,
+        net.station({ owner: view.id, role: PACE, replicas, zones: net.zones(view.component, replicas), ...one }),
+      );
+    }
+    const prefixes = prefixesOf(view);
+    if (prefixes === null) return;
+    for (const operation of ['write', 'read'] as const) {
+      const rate = prefixes * PREFIX[operation];
+      addLimiter(view.id, rate, undefined, net, operation);
+    }
+  },
+
+  visit: (view, visit, net) => {
+    const writes = WRITES.has(visit.call.operation ?? '');
+    const limiter = net.lookup(view.id, writes ? 'write' : 'read');
+    const pace = net.lookup(view.id, PACE);
+    const value = secondsPerOperation(view, visit.bytes);
+    return visit.answered(
+      sequence(
+        limiter === null ? null : { do: 'limit', limiter },
+        pace === null || value <= 0 ? null : { do: 'serve', station: pace, time: { type: 'constant', value }, router: null },
+        writes
+          ? measuredAs(net.owner(view.id, WRITING), sequence(serve(view, visit, net), replicated(view)))
+          : sequence(serve(view, visit, net), retrieved(view)),
+        visit.then(),
+      ),
+    );
+  },
+
+  fault: (view, event, net) => stationFault(view.id, event, net),
+
+  measure: (view, measured) => {
+    const { architecture } = measured;
+    const logical = datasetSize(architecture, view.holds);
+    const size = logical === null ? unknown('its size is unknown without a dataset') : known(logical, 'size of the dataset');
+    const { calls, bytes, writes, written } = trafficMetrics(measured);
+    const oldBytes = oldVersions(view, written, viewAt(architecture, view.holds, 'dataset')?.growth ?? 0);
+    const stored = derive(
+      '(size + old versions) × compression × replicas',
+      [size],
+      (all) => (all + oldBytes) * compressedShare(view) * copiesOf(view),
+    );
+    const loss = lossOf(view);
+    return {
+      writes,
+      bytes_written: written,
+      iops_used: calls,
+      bandwidth_used: bytes,
+      logical_size: size,
+      physical_size: stored,
+      annual_loss: loss,
+      durability: derive(loss.method, [loss], (chance) => -Math.log10(chance)),
+      restore_time: derive('size / bandwidth + retrieval from the archive', [size], (all) => restoreTime(view, all)),
+      snapshot_age: view.snapshots ? known(view.snapshots.every, 'interval of the snapshots') : unknown('it has no snapshots'),
+      ...limitUtilisation(measured),
+    };
+  },
+};
+
+function prefixesOf(view: Storage): number | null {
+  const prefixes = property(view.component, 'prefixes');
+  return isKind(view.component, 'object_storage') && typeof prefixes === 'number' ? Math.max(1, Math.round(prefixes)) : null;
+}
+
+/** The time that one operation occupies at the limits of the storage: 1 / IOPS or size / bandwidth, whichever is longer. */
+function secondsPerOperation(view: Storage, size: number): number {
+  const perOperation = view.iops !== undefined && view.iops > 0 ? 1 / view.iops : 0;
+  const perBytes = view.bandwidth !== undefined && view.bandwidth > 0 ? size / view.bandwidth : 0;
+  return Math.max(perOperation, perBytes);
+}
+
+/** The time for which a write waits for its other replicas. */
+function replicated(view: Storage): Step | null {
+  if (view.replication === 'async' || copiesOf(view) <= 1) return null;
+  // Replicas of a volume are in one zone. Replicas of objects and files are in several zones.
+  const trip = isKind(view.component, 'block_storage') ? SAME_ZONE_RTT : CROSS_ZONE_RTT;
+  const code = codeOf(view);
+  const others = code ? code.data + code.parity - 1 : Math.round(view.replication_factor) - 1;
+  return delay(view.replication === 'chain' ? others * trip : trip, 'replication');
+}
+
+function retrieved(view: Storage): Step | null {
+  return view.tier === 'archive' ? { do: 'delay', time: RETRIEVAL, purpose: 'service' } : null;
+}
+
+/** Size of the old versions, in bytes: writes of a month that did not make the dataset grow. */
+function oldVersions(view: Storage, written: Estimate, growth: number): number {
+  return view.versioning ? Math.max(0, (written.value ?? 0) - growth) * VERSIONS : 0;
+}
+
+function lossOf(view: Storage): Estimate {
+  if (isKind(view.component, 'block_storage')) return known(view.annual_failure_rate, 'annual failure rate of a replicated volume');
+  const code = codeOf(view);
+  const count = code ? code.data + code.parity : Math.max(1, Math.round(view.replication_factor));
+  const tolerated = code ? code.parity : count - 1;
+  const { disk_size: size, rebuild_bandwidth: rate } = view as View<'object_storage'>;
+  const loss = annualLoss(count, tolerated, view.annual_failure_rate, rate > 0 ? size / rate : Infinity);
+  return {
+    value: loss,
+    ci: null,
+    accuracy: 'rough',
+    method: `${tolerated} of ${count} disks may fail at the same time (Patterson, Gibson and Katz)`,
+  };
+}
+
+function trafficMetrics(measured: Measured): Readonly<Record<'calls' | 'bytes' | 'writes' | 'written', Estimate>> {
+  const uncalled = unknown('no flow calls it');
+  if (!measured.calls()) return { calls: uncalled, bytes: uncalled, writes: uncalled, written: uncalled };
+  const sum = (of: 'calls' | 'bytes'): number => measured.received.reduce((all, each) => all + each[of], 0);
+  const writes = measured.calls(WRITING)?.arrivalRate ?? known(0, 'no flow writes to it');
+  const each = sum('calls') > 0 ? sum('bytes') / sum('calls') : 0;
+  return {
+    calls: known(sum('calls'), 'calls of the flows'),
+    bytes: known(sum('bytes'), 'calls of the flows × size'),
+    writes,
+    written: derive('writes × mean size of a call', [writes], (rate) => rate * each),
+  };
+}
+
+function restoreTime(view: Storage, bytes: number): number {
+  const retrieval = view.tier === 'archive' ? 4 * 3600 : 0;
+  return retrieval + bytes / (view.bandwidth ?? STREAM);
+}
+
+/** With a limit on operations or bandwidth, the utilisation is that of the limit and not that of the servers. */
+function limitUtilisation(measured: Measured): Readonly<Record<string, Estimate>> {
+  const index = measured.index(PACE);
+  const station = index === null ? undefined : measured.measurements.stations[index];
+  return station ? { utilisation: station.utilisation } : {};
+}

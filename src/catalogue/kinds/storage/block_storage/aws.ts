@@ -1,0 +1,128 @@
+import type { View } from '../../../contracts/behaviour.js';
+import { cloudKind, OPERATIONS_PROPERTIES, isWritten, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
+import { AWS_DECIDES, APPLICATION_DECIDES, noteStorage } from '../../../aws-resources/storage-notes.js';
+import type { SnapshotHours, VolumePlan } from '../../../aws-resources/managed-services.js';
+import { neverLess, noteKept } from '../../../aws-resources/kept-settings.js';
+
+export const blockStorageOnAws = cloudKind<'block_storage'>({
+  kind: 'block_storage',
+  opensNoConnections: 'Storage',
+  exported: [
+    'in',
+    'zones',
+    'zone',
+    'holds',
+    'tier',
+    'snapshots',
+    'iops',
+    'bandwidth',
+    'disk_size',
+    'attached_to',
+    'encryption',
+    'key_rotation',
+    'public',
+    'owner',
+    'tags',
+  ],
+  modelOnly: [
+    'cost',
+    'time',
+    'concurrency',
+    'queue',
+    'annual_failure_rate',
+    'rebuild_bandwidth',
+    'client_side_encryption',
+    ...OPERATIONS_PROPERTIES,
+  ],
+  external: APPLICATION_DECIDES,
+  unsupported: {
+    ...AWS_DECIDES,
+    lifecycle: 'is not exported: an EBS volume has one type',
+    versioning: 'is not exported: an EBS volume has only snapshots',
+    immutable: 'is not exported: an EBS volume is always writable',
+  },
+  plan: planVolume,
+  describe: (built) => {
+    if (built?.as !== 'managed' || built.plan.is !== 'volume') return null;
+    const { type, size, iops, zone } = built.plan;
+    return `EBS volume ${type} of ${size} GiB${iops === null ? '' : ` with ${iops} IOPS`} in ${zone}`;
+  },
+});
+
+const HOUR = 3600;
+const GIB = 2 ** 30;
+const MIB = 2 ** 20;
+/** Minimum and maximum of gp3, and the maximum IOPS of io2 (docs.aws.amazon.com/ebs/latest/userguide/ebs-volume-types.html). */
+const GP3 = { iops: [3000, 80_000], throughput: [125, 2000] } as const;
+const MAX_IOPS = 256_000;
+/** Maximum IOPS per GiB of size, and minimum IOPS per MiB/s of throughput (same page). */
+const PER_GIB = { gp3: 500, io2: 1000 } as const;
+const PER_MIB = 4;
+const SIZE = { least: 1, most: 65_536, mostDisk: 16_384, leastDisk: 125 } as const;
+const HOURS: readonly SnapshotHours[] = [1, 2, 3, 4, 6, 8, 12, 24];
+
+export function volumeType({ tier, iops }: View<'block_storage'>): VolumePlan['type'] {
+  if (tier !== 'hot') return tier === 'cold' ? 'st1' : 'sc1';
+  return iops > GP3.iops[1] ? 'io2' : 'gp3';
+}
+
+function planVolume(view: View<'block_storage'>, context: PlanContext): PlannedResource {
+  const { component } = view;
+  noteStorage(view, context);
+  const type = volumeType(view);
+  const disk = type === 'st1' || type === 'sc1';
+  const throughput = type === 'gp3' ? Math.min(GP3.throughput[1], Math.max(GP3.throughput[0], Math.round(view.bandwidth / MIB))) : null;
+  if (throughput !== null && throughput < Math.round(view.bandwidth / MIB))
+    context.note(component, `An EBS volume (gp3) supports at most ${throughput} MiB/s.`);
+  const wantedIops = Math.round(view.iops);
+  const iops = disk ? null : Math.min(MAX_IOPS, Math.max(GP3.iops[0], wantedIops, (throughput ?? 0) * PER_MIB));
+  if (iops !== null && iops < wantedIops) context.note(component, `An EBS volume supports at most ${iops} IOPS instead of ${view.iops}.`);
+  const wanted = sizeOf(view, context);
+  const minSize = iops === null || disk || iops === GP3.iops[0] ? SIZE.least : Math.ceil(iops / PER_GIB[type]);
+  const size = Math.min(disk ? SIZE.mostDisk : SIZE.most, Math.max(disk ? SIZE.leastDisk : minSize, wanted));
+  if (size !== wanted) context.note(component, `The EBS volume (${type}) has ${size} GiB instead of ${wanted} GiB.`);
+  context.note(
+    component,
+    'The volume is exported with encryption and snapshots, but not attached, because containers on Fargate cannot attach an existing volume.',
+  );
+  const { zones } = context.placeOf(component);
+  const previous = context.previous(component, 'volume');
+  const zone = previous.zones?.[0] ?? zones[0] ?? '';
+  if (zone !== zones[0]) noteKept(component, `its zone \`${zone}\`, because a volume cannot move`, context);
+  if (zones.length > 1 && isWritten(component, 'zones')) context.note(component, `An EBS volume is in one zone: \`${zone}\`.`);
+  const plan: VolumePlan = {
+    is: 'volume',
+    origin: context.originOf(component),
+    port: null,
+    type,
+    size: neverLess(size, previous.storage, 'GiB', component, context),
+    iops,
+    throughput,
+    zone,
+    snapshots: view.snapshots ? snapshotsOf(view.snapshots, view, context) : { hours: 24, keep: 14 },
+  };
+  return { as: 'managed', plan };
+}
+
+/** Size of the volume in GiB: `disk_size`, but at least the size of the dataset. Without `disk_size`, the size of the dataset. */
+function sizeOf(view: View<'block_storage'>, context: PlanContext): number {
+  const datasetSize = context.find(view.holds)?.properties.size;
+  if (typeof datasetSize !== 'number') return Math.ceil(view.disk_size / GIB);
+  if (!isWritten(view.component, 'disk_size')) return Math.ceil(datasetSize / GIB);
+  const [disk, data] = [Math.ceil(view.disk_size / GIB), Math.ceil(datasetSize / GIB)];
+  if (data > disk) context.note(view.component, `The volume has ${data} GiB instead of ${disk} GiB, because its dataset has that size.`);
+  return Math.max(disk, data);
+}
+
+/** Interval and number of the snapshots. AWS supports 1 to 1,000 snapshots (docs.aws.amazon.com/ebs/latest/userguide/snapshot-lifecycle.html). */
+function snapshotsOf(
+  { every, keep }: { readonly every: number; readonly keep: number },
+  view: View<'block_storage'>,
+  context: PlanContext,
+): VolumePlan['snapshots'] {
+  const wanted = every / HOUR;
+  const hours = HOURS.find((each) => each >= wanted) ?? 24;
+  if (hours !== wanted)
+    context.note(view.component, `The snapshot interval is ${hours} h instead of ${wanted} h, the closest that EBS supports.`);
+  return { hours, keep: Math.min(1000, Math.max(1, Math.ceil(keep / (hours * HOUR)))) };
+}

@@ -1,0 +1,300 @@
+import { providerOf, formatQuantity, isKind, property, SECONDS_PER_MONTH, type Fix } from '../../../model/index.js';
+import { GIB, pricesFor } from '../../aws-resources/prices.js';
+import { isStateful } from '../../contracts/declarations.js';
+import { datasetSize } from '../../contracts/metrics/storage-use.js';
+import { callsIn, callsOf } from '../../contracts/call-graph.js';
+import { backupsOf } from '../../contracts/design-index.js';
+import { at, removeProperty, repair, rule, see, setProperty, type Rule, type RuleContext } from '../../contracts/rule.js';
+import { viewAt, viewOf } from '../../contracts/view.js';
+import type { View } from '../../contracts/behaviour.js';
+import { PACE } from './behaviour.js';
+import { compressedShare } from './sizes.js';
+import { skuOf } from './savings.js';
+import { tierShares } from './tiers.js';
+import { TARGET_UTILISATION } from '../../contracts/target-utilisation.js';
+
+const ON = 'storage';
+
+export const storageRules: readonly Rule[] = [
+  rule(
+    'storage/one-copy',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The data is stored only once',
+      doc: 'About one disk in sixty fails in a year, and its data is lost unless it is stored elsewhere. Three replicas, or an erasure code, survive one failure and leave time to repair it.',
+      sources: [{ text: 'Backblaze, “Drive Stats for 2024”', url: 'https://www.backblaze.com/blog/backblaze-drive-stats-for-2024/' }],
+      fixable: true,
+      safe: false,
+    },
+    (storage, found) => {
+      if (storage.replication_factor !== 1) return;
+      const code = property(storage.component, 'erasure_code');
+      if (code !== undefined) return;
+      found(
+        at(storage, 'replication_factor'),
+        `${storage.name} stores its data once, and ${formatQuantity(storage.annual_failure_rate, 'percent')} of its disks fail in a year`,
+        setProperty(storage.component, 'replication_factor', '3'),
+      );
+    },
+  ),
+  rule(
+    'storage/no-snapshots',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The storage has neither versioning nor snapshots',
+      doc: 'Replicas protect against disk failures, not against mistakes: a deletion reaches all of them. Snapshots (of disks and files), old versions (of objects) or a backup restore an earlier state. The rule ignores data that background work derives from other data (thumbnails, reports), because it can be created again.',
+      standard: 'AWS Well-Architected REL09-BP01 (Identify and back up all data that needs to be backed up)',
+      fixable: true,
+      safe: false,
+    },
+    (storage, found, context) => {
+      const { architecture } = context;
+      if (storage.snapshots || storage.versioning || storage.immutable || backupsOf(architecture, storage.id).length > 0) return;
+      // Without writes by flows, a store contains metrics or logs. Derived data can be created again.
+      if (!isStateful(architecture, storage.component) || isDerived(storage.id, context)) return;
+      const isObjects = isKind(storage.component, 'object_storage');
+      found(
+        storage.component,
+        `${storage.name} has no ${isObjects ? 'versioning' : 'snapshots'}: data that is deleted by mistake is lost`,
+        isObjects
+          ? setProperty(storage.component, 'versioning', 'on')
+          : setProperty(storage.component, 'snapshots', '{ every: 24h, keep: 7d }'),
+      );
+    },
+  ),
+  rule(
+    'storage/archive-on-path',
+    {
+      on: ON,
+      severity: 'error',
+      title: 'A request reads from archive storage',
+      doc: 'Archived data takes minutes to half a day to restore (Amazon S3 Glacier: 3 to 5 hours for standard retrievals). A request cannot wait that long.',
+      sources: [
+        {
+          text: 'Amazon S3 User Guide, “Understanding archive retrieval options”',
+          url: 'https://docs.aws.amazon.com/AmazonS3/latest/userguide/restoring-objects-retrieval-options.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (storage, found, context) => {
+      if (storage.tier !== 'archive') return;
+      const waiting = context.callsOf(storage.id).find(({ call }) => call.mode === 'sync' && call.operation !== 'write');
+      if (!waiting) return;
+      found(
+        at(storage, 'tier'),
+        `${waiting.flow.name} waits for ${storage.name}, which is archive storage`,
+        setProperty(storage.component, 'tier', 'hot'),
+        see(waiting.call.source, `${waiting.flow.name} reads here`),
+      );
+    },
+  ),
+  rule(
+    'block/many-writers',
+    {
+      on: 'block_storage',
+      severity: 'error',
+      title: 'Several machines write to the same disk',
+      doc: 'A disk does not coordinate its writers: two machines that write at once destroy the file system, unless it is a cluster file system. Store shared files in file storage.',
+      sources: [
+        {
+          text: 'Amazon EBS User Guide, “Attach an EBS volume to multiple EC2 instances using Multi-Attach”',
+          url: 'https://docs.aws.amazon.com/ebs/latest/userguide/ebs-volumes-multi.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (disk, found, context) => {
+      const users = new Set([...(disk.attached_to ?? []), ...context.callers(disk.id).map(({ id }) => id)]);
+      const machines = [...users].flatMap((id) => {
+        const component = context.component(id);
+        return component && isKind(component, 'placed') ? [viewOf<'placed'>(component)] : [];
+      });
+      const count = machines.reduce((sum, { replicas }) => sum + replicas, 0);
+      if (count < 2) return;
+      const { start } = disk.component.source;
+      const end = { line: start.line, character: start.character + disk.component.kind.length };
+      const attached = disk.component.written.some(({ name }) => name === 'attached_to');
+      found(
+        disk.component,
+        `${count} machines of ${machines.map(({ name }) => name).join(', ')} write to ${disk.name}, and only one machine may write to a disk`,
+        ...(disk.component.kind === 'block_storage'
+          ? [
+              repair(
+                'Change it to `file_storage`',
+                { change: 'replace', source: { ...disk.component.source, end }, text: 'file_storage' },
+                ...(attached ? [{ change: 'remove', component: disk.id, property: 'attached_to' } as const] : []),
+              ),
+            ]
+          : []),
+      );
+    },
+  ),
+  rule(
+    'storage/too-slow',
+    {
+      on: ON,
+      severity: 'error',
+      solved: true,
+      title: 'The load exceeds the limits of the disk',
+      doc: 'Operations and bytes beyond the provisioned limits of a volume wait in a queue that grows without end. Every gp3 volume has 3,000 operations per second and 125 MiB/s; this rule proposes at most 16,000 and 1,000 MiB/s. The fix sets the limit that keeps utilisation at or below 70%.',
+      sources: [
+        {
+          text: 'Amazon EBS User Guide, “Amazon EBS volume types”',
+          url: 'https://docs.aws.amazon.com/ebs/latest/userguide/ebs-volume-types.html',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (storage, found, context) => {
+      const pace = context.compiled.builder.lookup(storage.id, PACE);
+      const demand = pace === null ? undefined : context.offered().stations[pace];
+      if (pace === null || !demand) return;
+      const { replicas } = context.compiled.builder.stationAt(pace);
+      const load = demand.work / replicas;
+      if (load < 1) return;
+      const places = storage.iops === undefined ? 0 : demand.rate / (storage.iops * replicas);
+      // Each operation uses the limit of operations or that of bandwidth, whichever takes longer.
+      const isPlaces = places >= load * (1 - 1e-9);
+      const [what, most, dimension] = isPlaces
+        ? (['iops', storage.iops ?? 0, 'rate'] as const)
+        : (['bandwidth', storage.bandwidth ?? 0, 'bandwidth'] as const);
+      found(
+        at(storage, what),
+        `${storage.name} gets ${formatQuantity(load * most * replicas, dimension)} and is limited to ${formatQuantity(most * replicas, dimension)}`,
+        ...provision(storage, what, (load * most) / TARGET_UTILISATION),
+      );
+    },
+  ),
+  rule(
+    'storage/encrypted-before-packing',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'Client-side encryption prevents deduplication and compression',
+      doc: 'Encrypted data looks random: no two blocks are equal, and no pattern is left to compress. Let the storage compress first and encrypt afterwards (`encryption: at_rest`), or compress on the client before encryption.',
+      sources: [
+        {
+          text: 'RFC 3173, section 1: encrypted data is random in nature, and compression comes before encryption',
+          url: 'https://www.rfc-editor.org/rfc/rfc3173#section-1',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (storage, found) => {
+      if (!storage.client_side_encryption) return;
+      const promised = (['deduplication', 'compression'] as const).filter((each) => storage[each] > 0);
+      const [first] = promised;
+      if (first === undefined) return;
+      const share = 1 - promised.reduce((left, each) => left * (1 - storage[each]), 1);
+      const removed = promised.map((each) => ({ change: 'remove', component: storage.id, property: each }) as const);
+      found(
+        at(storage, first),
+        `${storage.name} expects to save ${formatQuantity(share, 'percent')} by ${promised.join(' and ')}, which does not work on data that its clients encrypt`,
+        repair(`Remove ${promised.map((each) => `\`${each}\``).join(' and ')}`, ...removed),
+        repair(
+          'Encrypt in the storage instead',
+          { change: 'remove', component: storage.id, property: 'client_side_encryption' },
+          { change: 'set', component: storage.id, property: 'encryption', value: 'at_rest' },
+        ),
+        see(at(storage, 'client_side_encryption'), 'the encryption'),
+      );
+    },
+  ),
+  rule(
+    'storage/tiering-costs-more',
+    {
+      on: 'object_storage',
+      severity: 'warning',
+      solved: true,
+      title: 'The cold tier costs more than it saves',
+      doc: 'A cold tier charges less for storage and more for reads, and bills each object as at least 128 KiB (S3 Standard-Infrequent Access). Small objects, and objects that are read about once a month, are cheaper in the hot tier. The message compares both prices.',
+      sources: [{ text: 'AWS, “Amazon S3 pricing”', url: 'https://aws.amazon.com/s3/pricing/' }],
+      fixable: true,
+      safe: false,
+    },
+    (storage, found, context) => {
+      const cold = providerOf(storage.component) === 'aws' ? coldCost(storage, context) : null;
+      if (!cold || cold.kept + cold.read < cold.hot) return;
+      const price = (dollars: number): string => formatQuantity(dollars, 'price');
+      const why = cold.object === null ? '' : `, where each ${formatQuantity(cold.object, 'size')} object counts as 128KiB`;
+      const read = cold.read > 0 ? ` to store and ${price(cold.read)} to read` : '';
+      found(
+        at(storage, storage.tier === 'cold' ? 'tier' : 'lifecycle'),
+        `the cold data of ${storage.name} costs ${price(cold.kept)}${read}${why}, and would cost ${price(cold.hot)} in the hot tier`,
+        ...keepHot(storage),
+      );
+    },
+  ),
+];
+
+/** True when all writes to a store come from background work that reads other stores. */
+function isDerived(store: string, context: RuleContext): boolean {
+  const writes = context.callsOf(store).filter(({ call }) => call.operation === 'write');
+  return (
+    writes.length > 0 &&
+    writes.every(({ flow, call }) => {
+      const origin = context.component(flow.origin);
+      const isScheduled = origin !== null && isKind(origin, 'schedule');
+      if (!isScheduled && [...callsOf(flow.steps, 'awaited')].includes(call)) return false;
+      return callsIn(flow).some(({ from, to, operation }) => {
+        const other = from === call.from && to !== store && operation !== 'write' ? context.component(to) : null;
+        return other !== null && isStateful(context.architecture, other);
+      });
+    })
+  );
+}
+
+/** Highest limits that the fix proposes, for gp3. */
+const MAX_LIMITS = { iops: 16_000, bandwidth: 1000 * 2 ** 20 };
+/** Minimum billed size of an object in the cold tier, in bytes (AWS, “Amazon S3 pricing”). */
+const MIN_BILLED_SIZE = 128 * 1024;
+
+/** Raises a limit of a volume, up to the maximum. */
+function provision(storage: View<'storage'>, what: 'iops' | 'bandwidth', wanted: number): Fix[] {
+  if (isKind(storage.component, 'block_storage') && wanted > MAX_LIMITS[what]) return [];
+  const text = what === 'iops' ? `${Math.ceil(wanted / 100) * 100}/s` : `${Math.ceil(wanted / 2 ** 20)}MiB/s`;
+  return [setProperty(storage.component, what, text)];
+}
+
+interface ColdCost {
+  /** Monthly costs in US dollars: storage in the cold tier, reads from it, and storage in the hot tier. */
+  readonly kept: number;
+  readonly read: number;
+  readonly hot: number;
+  /** Object size in bytes when it is below the minimum billed size; otherwise null. */
+  readonly object: number | null;
+}
+
+/** The cost of the cold tier; null when it has no data or when the size is unknown. With a lifecycle, reads are assumed to use new data in the hot tier. */
+function coldCost(storage: View<'object_storage'>, { architecture, results }: RuleContext): ColdCost | null {
+  const size = datasetSize(architecture, storage.holds);
+  const share = size === null ? 0 : tierShares(storage, architecture, size).cold;
+  const priceOf = pricesFor(architecture, storage.component);
+  const [cold, hot, read] = [skuOf(storage, 'cold'), skuOf(storage, 'hot'), 's3.cold.read'].map((sku) => priceOf(sku)?.usd);
+  if (size === null || share === 0 || cold === undefined || hot === undefined || read === undefined) return null;
+  const dataset = viewAt(architecture, storage.holds, 'dataset');
+  const object = dataset?.object_size ?? dataset?.record_size ?? MIN_BILLED_SIZE;
+  const gibibytes = (size / GIB) * share * compressedShare(storage);
+  const metrics = results?.components[storage.id]?.metrics;
+  const readRate = (metrics?.bandwidth_used?.value ?? 0) - (metrics?.bytes_written?.value ?? 0);
+  return {
+    kept: gibibytes * cold * Math.max(1, MIN_BILLED_SIZE / object),
+    read: storage.tier === 'cold' ? (Math.max(0, readRate) * SECONDS_PER_MONTH * read) / GIB : 0,
+    hot: gibibytes * hot,
+    object: object < MIN_BILLED_SIZE ? object : null,
+  };
+}
+
+function keepHot(storage: View<'object_storage'>): Fix[] {
+  if (storage.tier === 'cold') return [setProperty(storage.component, 'tier', 'hot')];
+  // A person has to decide about a lifecycle that ends in the archive.
+  const { lifecycle } = storage;
+  return lifecycle !== undefined && 'call' in lifecycle ? [removeProperty(storage.component, 'lifecycle')] : [];
+}

@@ -1,0 +1,107 @@
+import type { View } from '../../../contracts/behaviour.js';
+import { cloudKind, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
+import { AWS_DECIDES, APPLICATION_DECIDES, transitionsOf, noteStorage } from '../../../aws-resources/storage-notes.js';
+import type { FileSystemPlan } from '../../../aws-resources/managed-services.js';
+
+export const fileStorageOnAws = cloudKind<'file_storage'>({
+  kind: 'file_storage',
+  opensNoConnections: 'Storage',
+  exported: [
+    'in',
+    'zones',
+    'zone',
+    'holds',
+    'protocol',
+    'tier',
+    'lifecycle',
+    'snapshots',
+    'bandwidth',
+    'encryption',
+    'key_rotation',
+    'public',
+    'owner',
+    'tags',
+  ],
+  modelOnly: [
+    'cost',
+    'time',
+    'concurrency',
+    'queue',
+    'iops',
+    'annual_failure_rate',
+    'rebuild_bandwidth',
+    'disk_size',
+    'client_side_encryption',
+    ...OPERATIONS_PROPERTIES,
+  ],
+  external: APPLICATION_DECIDES,
+  unsupported: {
+    ...AWS_DECIDES,
+    versioning: 'is not exported: EFS has only backups',
+    immutable: 'is not exported: EFS files are always writable',
+  },
+  plan: planFiles,
+  describe: (built) => {
+    if (built?.as !== 'managed' || built.plan.is !== 'files') return null;
+    const { throughput, zones } = built.plan;
+    return `EFS file system in ${zones.length} zones, ${throughput === null ? 'elastic' : `${throughput} MiB/s`}`;
+  },
+});
+
+const MIB = 2 ** 20;
+/** Maximum provisioned throughput of EFS, in MiB/s (docs.aws.amazon.com/efs/latest/ug). */
+const MAX_THROUGHPUT = 3414;
+/** Ages at which EFS can move files to another storage class, in days (same source). */
+const AGES = [7, 14, 30, 60, 90, 180, 270, 365] as const;
+
+function planFiles(view: View<'file_storage'>, context: PlanContext): PlannedResource {
+  const { component } = view;
+  noteStorage(view, context);
+  if (view.protocol === 'smb')
+    context.note(
+      component,
+      '`protocol: smb` is exported as NFS, because EFS supports only NFS. Amazon FSx, which supports SMB, is not exported.',
+    );
+  const moves = [...(view.tier === 'hot' ? [] : [{ days: 7, to: view.tier }]), ...transitionsOf(view.lifecycle)];
+  const [first] = moves;
+  const archive = moves.find(({ to }) => to === 'archive');
+  // Files become cold before they are archived.
+  const days = first ? (AGES.find((age) => age >= first.days && (!archive || age < 365)) ?? (archive ? 270 : 365)) : null;
+  const archived = archive && days !== null ? (AGES.find((age) => age >= archive.days && age > days) ?? 365) : null;
+  const noted = [first && { ...first, at: days }, archive !== first && archive && { ...archive, at: archived }];
+  for (const move of noted)
+    if (move && move.at !== move.days)
+      context.note(
+        component,
+        `EFS can move files after 7, 14, 30, 60, 90, 180, 270 or 365 days: ${move.at ?? ''} instead of ${move.days}.`,
+      );
+  if (view.tier !== 'hot')
+    context.note(component, `EFS stores new files in the hot tier, and moves files after ${days ?? 7} days without a read.`);
+  const wanted = view.bandwidth === undefined ? null : Math.max(1, Math.ceil(view.bandwidth / MIB));
+  if (wanted !== null && wanted > MAX_THROUGHPUT)
+    context.note(component, `EFS supports at most ${MAX_THROUGHPUT} MiB/s of provisioned throughput instead of ${wanted}.`);
+  // docs.aws.amazon.com/efs/latest/ug/storage-classes.html
+  const elastic = archived !== null && wanted !== null;
+  if (elastic) context.note(component, '`bandwidth` is not exported, because EFS archives files only with elastic throughput.');
+  if (view.snapshots) context.note(component, '`snapshots` is exported as daily backups with a retention of 35 days.');
+  const plan: FileSystemPlan = {
+    is: 'files',
+    origin: context.originOf(component),
+    port: 2049,
+    throughput: wanted === null || elastic ? null : Math.min(MAX_THROUGHPUT, wanted),
+    cold: days === null ? null : { days, archive: archived },
+    backup: true,
+    zones: zonesOf(view, context),
+  };
+  return { as: 'managed', plan };
+}
+
+/** The zones with mount targets. Existing ones stay, in their order, because deleting a mount target breaks the mounts in its zone. */
+function zonesOf({ component }: View<'file_storage'>, context: PlanContext): readonly string[] {
+  const { zones, network } = context.placeOf(component);
+  const previous = context.previous(component, 'files').zones ?? [];
+  const all = [...new Set([...previous.filter((zone) => network.includes(zone)), ...zones])];
+  if (all.length > zones.length)
+    context.note(component, `It keeps its mount targets in ${all.length} zones, because clients can still use them.`);
+  return all;
+}

@@ -1,0 +1,103 @@
+import type { View } from '../../../contracts/behaviour.js';
+import { cloudKind, OPERATIONS_PROPERTIES, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
+import { DAY, AWS_DECIDES, APPLICATION_DECIDES, transitionsOf, noteStorage } from '../../../aws-resources/storage-notes.js';
+import type { BucketPlan } from '../../../aws-resources/managed-services.js';
+
+export const objectStorageOnAws = cloudKind<'object_storage'>({
+  kind: 'object_storage',
+  opensNoConnections: 'Storage',
+  exported: [
+    'in',
+    'holds',
+    'tier',
+    'lifecycle',
+    'snapshots',
+    'versioning',
+    'immutable',
+    'encryption',
+    'key_rotation',
+    'public',
+    'owner',
+    'tags',
+  ],
+  modelOnly: [
+    'cost',
+    'time',
+    'concurrency',
+    'queue',
+    'zones',
+    'zone',
+    'prefixes',
+    'iops',
+    'bandwidth',
+    'annual_failure_rate',
+    'rebuild_bandwidth',
+    'disk_size',
+    'client_side_encryption',
+    ...OPERATIONS_PROPERTIES,
+  ],
+  external: APPLICATION_DECIDES,
+  unsupported: { ...AWS_DECIDES, erasure_code: 'is up to S3, which spreads objects over three zones' },
+  plan: planBucket,
+  describe: (built) => {
+    if (built?.as !== 'managed' || built.plan.is !== 'bucket') return null;
+    const { transitions, lockDays } = built.plan;
+    const moves = transitions.map(({ days, to }) => `, to ${to} after ${days} days`).join('');
+    return `S3 bucket${moves}${lockDays === null ? '' : `, locked for ${lockDays} days`}`;
+  },
+});
+
+/** Minimum age for a transition, in days (docs.aws.amazon.com/AmazonS3/latest/userguide/lifecycle-transition-general-considerations.html). */
+const EARLIEST = { cold: 30, archive: 1 } as const;
+const CLASSES = { cold: 'STANDARD_IA', archive: 'GLACIER' } as const;
+
+/** Default retention of old versions, in days. */
+const OLD_DAYS = 30;
+/** Duration of the object lock, in days. The design has no property for it. */
+const LOCK_DAYS = 30;
+
+function planBucket(view: View<'object_storage'>, context: PlanContext): PlannedResource {
+  const { component } = view;
+  noteStorage(view, context);
+  const tierMove = view.tier === 'hot' ? [] : [{ days: 0, to: view.tier }];
+  const transitions: BucketPlan['transitions'][number][] = [];
+  for (const { days, to } of [...tierMove, ...transitionsOf(view.lifecycle)]) {
+    if (transitions.some((each) => each.to === CLASSES[to])) continue;
+    if (transitions.some((each) => each.to === CLASSES.archive)) {
+      context.note(component, 'The move from archive to cold is not exported, because S3 cannot move objects out of the archive.');
+      continue;
+    }
+    // Transitions need at least 30 days between them.
+    const after = Math.max(days, EARLIEST[to], ...transitions.map((each) => each.days + 30));
+    if (after !== days)
+      context.note(
+        component,
+        `S3 moves objects to ${CLASSES[to]} after at least ${after} ${after === 1 ? 'day' : 'days'}, not ${days > 0 ? `after ${days}` : 'immediately'}.`,
+      );
+    transitions.push({ days: after, to: CLASSES[to] });
+  }
+  if (view.immutable)
+    context.note(component, `Objects are locked for ${LOCK_DAYS} days, because the design has no duration for \`immutable\`.`);
+  if (!view.versioning)
+    context.note(
+      component,
+      'The bucket retains old versions for a limited time although `versioning` is `off`, because nothing else can restore lost data.',
+    );
+  const retention = view.snapshots ? Math.ceil(view.snapshots.keep / DAY) : OLD_DAYS;
+  if (view.snapshots)
+    context.note(component, `S3 has no snapshots. Old object versions are kept for ${Math.max(1, retention)} days instead.`);
+  return {
+    as: 'managed',
+    plan: {
+      is: 'bucket',
+      origin: context.originOf(component),
+      port: null,
+      transitions,
+      noncurrentDays: Math.max(1, retention),
+      lockDays: view.immutable ? LOCK_DAYS : null,
+      objectLock: view.immutable || context.previous(component, 'bucket').objectLock === true,
+      follows: null,
+      replicatesTo: [],
+    },
+  };
+}

@@ -1,0 +1,73 @@
+// The names of regions, places and machine types, for completion and hovers.
+import { listed } from '../../base/index.js';
+import { formatQuantity, isKind, property, type Component } from '../../model/index.js';
+import { siteOf } from '../contracts/primitives/network-distance.js';
+import type { Region } from '../../queueing/network/geography.js';
+import { declaredMachine, infrastructureOf, INFRASTRUCTURES, machineFor, type Infrastructure } from '../providers/infrastructure.js';
+import type { Machine } from '../providers/tables.js';
+
+interface KnownName {
+  readonly text: string;
+  readonly detail: string;
+}
+
+const CLOUDS = Object.values(INFRASTRUCTURES).filter(({ usualRegion }) => usualRegion !== null);
+
+/** The texts for a property, or for the title when it is null. Without a component, or with a region that has no `provider` yet, those of all clouds. */
+export function knownNames(lineage: readonly string[], name: string | null, component: Component | null): readonly KnownName[] {
+  if (lineage.includes('region')) {
+    if (name === 'location') return regionsOf(INFRASTRUCTURES.on_premises);
+    const isChosen = component && (component.hosting !== undefined || component.written.some((each) => each.name === 'provider'));
+    return name === null ? (isChosen ? [infrastructureOf(component)] : CLOUDS).flatMap(regionsOf) : [];
+  }
+  if (name !== 'instance' || !lineage.includes('placed')) return [];
+  const own = Object.keys(component?.hosting?.machines ?? {}).map((text) => ({
+    text,
+    detail: sizeText(component && declaredMachine(component, text)),
+  }));
+  return [
+    ...own,
+    ...(component ? [infrastructureOf(component)] : CLOUDS).flatMap((provider) =>
+      provider.machineTypes().map((text) => ({ text, detail: `${provider.title}, ${sizeText(provider.machine(text))}` })),
+    ),
+  ];
+}
+
+function regionsOf(provider: Infrastructure): KnownName[] {
+  return provider.regions.map((text) => {
+    const region = provider.region(text);
+    return { text, detail: provider.usualRegion === null ? degreesText(region) : `${provider.title}, ${region.area ?? ''}` };
+  });
+}
+
+/** The meaning of the title or the `location` of a region, or of an `instance`. */
+export function describeName(component: Component, name: string | null): string | null {
+  if (isKind(component, 'region')) return name === null || name === 'location' ? describeRegion(component) : null;
+  const type = name === 'instance' ? property(component, name) : undefined;
+  const machine = typeof type === 'string' ? machineFor(component, type) : null;
+  if (typeof type !== 'string' || !machine) return null;
+  return `Machine type of ${declaredMachine(component, type) ? 'the region' : infrastructureOf(component).title}: ${sizeText(machine)}.`;
+}
+
+function describeRegion(component: Component): string | null {
+  const site = siteOf(component);
+  if (!site.place) return null;
+  const { title, usualRegion } = infrastructureOf(component);
+  const place = site.area === undefined ? degreesText(site) : `${site.area} (${degreesText(site)})`;
+  return [
+    `${usualRegion === null ? 'Data centre' : `Region of ${title}`}: ${place}.`,
+    site.jurisdiction === null ? 'Its jurisdiction is not stated.' : `Jurisdiction: \`${site.jurisdiction}\`.`,
+    ...(site.hasNoZones ? ['It has no availability zones.'] : []),
+  ].join(' ');
+}
+
+function degreesText({ place }: Region): string {
+  const { latitude = 0, longitude = 0 } = place ?? {};
+  return `${Math.abs(latitude)}° ${latitude < 0 ? 'S' : 'N'}, ${Math.abs(longitude)}° ${longitude < 0 ? 'W' : 'E'}`;
+}
+
+function sizeText(machine: Machine | null): string {
+  if (!machine) return '';
+  const memory = machine.memory === null ? [] : [formatQuantity(machine.memory, 'size')];
+  return listed([`${machine.cores} ${machine.cores === 1 ? 'vCPU' : 'vCPUs'}`, ...memory]);
+}

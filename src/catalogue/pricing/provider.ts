@@ -1,0 +1,34 @@
+import { providerOf, type Component } from '../../model/index.js';
+import type { Bill, BilledUsage, ComponentUsage } from '../contracts/bill.js';
+import type { Rule } from '../contracts/rule.js';
+import type { Estimate } from '../../queueing/network/index.js';
+import { awsBill, awsPricedMetrics } from '../aws-plan/bill.js';
+import { awsRules } from '../aws-plan/rules.js';
+import { awsTrafficCharges } from '../aws-plan/traffic-charges.js';
+import { otherProviderRules } from './rules.js';
+import { statedBill, unpricedMetrics } from './stated-prices.js';
+
+/** The prices of a provider. */
+export interface Pricing {
+  /** False when all prices come from the design. */
+  readonly hasPriceList: boolean;
+  /** The monthly bill of a component and of the calls from and to it. An item without a price says so. */
+  bill(usage: BilledUsage): Bill;
+  /** The metrics of a component that need prices. Null for a kind without such metrics. */
+  pricedMetrics(usage: Omit<ComponentUsage, 'received'>): Readonly<Record<string, Estimate>> | null;
+}
+
+const AWS: Pricing = {
+  hasPriceList: true,
+  bill: (usage) => [...awsBill(usage), ...awsTrafficCharges(usage, usage.calls)],
+  pricedMetrics: awsPricedMetrics,
+};
+
+const STATED: Pricing = { hasPriceList: false, bill: statedBill, pricedMetrics: unpricedMetrics };
+
+export function pricingOf(component: Component): Pricing {
+  return providerOf(component) === 'aws' ? AWS : STATED;
+}
+
+/** Design rules about the providers themselves. Each applies only to the components of its providers. */
+export const CLOUD_RULES: readonly Rule[] = [...awsRules, ...otherProviderRules];

@@ -1,0 +1,148 @@
+import { memoiseByObject } from '../../base/index.js';
+import { providerOf, type Component, type Fields, type ProviderName } from '../../model/index.js';
+import { at, type Region } from '../../queueing/network/geography.js';
+import { FUNCTION_QUOTA, UNRESERVED } from './aws/function-quota.js';
+import { awsMachineTypes } from './aws/instance-sizes.js';
+import { coresOfInstance, familyOfInstance, memoryOfInstance } from './aws/instance-types.js';
+import { awsRegion, awsRoundTrip, DEFAULT_REGION, isRegionCode, REGIONS } from './aws/regions.js';
+import { azureFamily, azureMachine, azureMachineTypes } from './azure/machine-types.js';
+import { AZURE_OVERHEAD, AZURE_REGIONS, azureRegion, azureRoundTrip } from './azure/regions.js';
+import { googleFamily, googleMachine, googleMachineTypes } from './google/machine-types.js';
+import { GOOGLE_REGIONS, googleRegion } from './google/regions.js';
+import { AREAS, machineWith, UNKNOWN_REGION, type Machine } from './tables.js';
+
+/** The regions and machine types of a provider. They need no kinds, so kinds can use them. */
+export interface Infrastructure {
+  readonly name: ProviderName;
+  /** The name in a sentence, after "on". */
+  readonly title: string;
+  /** The names of its known regions. */
+  readonly regions: readonly string[];
+  /** A region for examples. Null on premises, where the regions are cities. */
+  readonly usualRegion: string | null;
+  region(name: string): Region;
+  /** True when a text is the name of a region, or has the form of one where the provider has such a form. */
+  isRegionName(text: string): boolean;
+  /** The round trip between two regions that is measured on this provider, in seconds. Null without a measurement. */
+  measuredRoundTrip(from: string, to: string): number | null;
+  /** Seconds that its network adds to a round trip that is estimated from a distance. */
+  readonly overhead: number;
+  /** Null for an unknown type. */
+  machine(type: string): Machine | null;
+  /** The names of its common machine types. */
+  machineTypes(): readonly string[];
+  /** The sizes that may replace a machine type, from the smallest. Null when the metrics cannot compare them. */
+  family(type: string): readonly string[] | null;
+  /** Null when the quotas of an account apply only where a region states them. */
+  readonly quotas: {
+    /** The default quota of concurrent function instances in a region. */
+    readonly functions: number;
+    /** The instances of the quota that no function can reserve. */
+    readonly unreservedFunctions: number;
+  } | null;
+}
+
+const NO_TABLES: Omit<Infrastructure, 'name' | 'title' | 'regions' | 'region' | 'isRegionName'> = {
+  usualRegion: null,
+  measuredRoundTrip: () => null,
+  overhead: 0,
+  machine: () => null,
+  machineTypes: () => [],
+  family: () => null,
+  quotas: null,
+};
+
+export const INFRASTRUCTURES: Readonly<Record<ProviderName, Infrastructure>> = {
+  aws: {
+    name: 'aws',
+    title: 'AWS',
+    regions: [...REGIONS.keys()],
+    usualRegion: DEFAULT_REGION,
+    region: awsRegion,
+    isRegionName: isRegionCode,
+    measuredRoundTrip: awsRoundTrip,
+    overhead: 0,
+    machine: (type) => {
+      const cores = coresOfInstance(type);
+      return cores === null ? null : machineWith(cores, memoryOfInstance(type));
+    },
+    machineTypes: awsMachineTypes,
+    family: familyOfInstance,
+    quotas: { functions: FUNCTION_QUOTA, unreservedFunctions: UNRESERVED },
+  },
+  azure: {
+    ...NO_TABLES,
+    name: 'azure',
+    title: 'Azure',
+    regions: [...AZURE_REGIONS.keys()],
+    usualRegion: 'westeurope',
+    region: azureRegion,
+    isRegionName: (text) => azureRegion(text).place !== null,
+    measuredRoundTrip: azureRoundTrip,
+    overhead: AZURE_OVERHEAD,
+    machine: azureMachine,
+    machineTypes: azureMachineTypes,
+    family: azureFamily,
+  },
+  google: {
+    ...NO_TABLES,
+    name: 'google',
+    title: 'Google Cloud',
+    regions: [...GOOGLE_REGIONS.keys()],
+    usualRegion: 'us-central1',
+    region: googleRegion,
+    isRegionName: (text) => googleRegion(text).place !== null,
+    machine: googleMachine,
+    machineTypes: googleMachineTypes,
+    family: googleFamily,
+  },
+  // The title of a data centre may be its location.
+  on_premises: {
+    ...NO_TABLES,
+    name: 'on_premises',
+    title: 'premises',
+    regions: [...AREAS.keys()],
+    region: locationNamed,
+    isRegionName: (text) => locationNamed(text).place !== null,
+  },
+};
+
+type Hosted = Pick<Component, 'hosting'>;
+
+export function infrastructureOf(component: Hosted): Infrastructure {
+  return INFRASTRUCTURES[providerOf(component)];
+}
+
+/** A machine type that the region of a component declares in `machines`. */
+export function declaredMachine({ hosting }: Hosted, type: string): Machine | null {
+  const machines = hosting?.machines;
+  const { cores, memory } = (machines && Object.hasOwn(machines, type) ? machines[type] : {}) as Fields;
+  return typeof cores === 'number' ? { cores, memory: typeof memory === 'number' ? memory : null } : null;
+}
+
+/** A machine type where a component runs: one of its region, or else one of its provider. Null for an unknown type. */
+export function machineFor(component: Hosted, type: string): Machine | null {
+  return declaredMachine(component, type) ?? infrastructureOf(component).machine(type);
+}
+
+/** The sizes that may replace a machine type where a component runs. Types that a region declares have no family. */
+export function familyFor(component: Hosted, type: string): readonly string[] | null {
+  return declaredMachine(component, type) ? null : infrastructureOf(component).family(type);
+}
+
+function simplified(name: string): string {
+  return name
+    .normalize('NFD')
+    .replaceAll(/[^a-z]/gi, '')
+    .toLowerCase();
+}
+
+const simplifiedAreas = memoiseByObject((areas: typeof AREAS) => new Map([...areas].map(([name, area]) => [simplified(name), area])));
+
+/** The place that the `location` of a region names: a city in any spelling of its accents, or a latitude and a longitude. */
+export function locationNamed(text: string): Region {
+  const [, north, east] = /^\s*(-?\d+(?:\.\d+)?)\s*,\s*(-?\d+(?:\.\d+)?)\s*$/.exec(text) ?? [];
+  if (north === undefined) return AREAS.get(text) ?? simplifiedAreas(AREAS).get(simplified(text)) ?? UNKNOWN_REGION;
+  const place = at(Number(north), Number(east));
+  return Math.abs(place.latitude) <= 90 && Math.abs(place.longitude) <= 180 ? { place, jurisdiction: null } : UNKNOWN_REGION;
+}

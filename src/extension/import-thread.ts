@@ -1,4 +1,0 @@
-import { parentPort, workerData } from 'node:worker_threads';
-import { proposeImport, type ImportRequest } from '../files/import-design.js';
-
-parentPort?.postMessage(proposeImport(workerData as ImportRequest));

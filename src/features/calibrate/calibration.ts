@@ -1,0 +1,123 @@
+// The result of a calibration, as in the JSON of the command line. Times are in seconds, and rates are per second.
+import type { Variant } from '../../model/index.js';
+import type { Fit } from './fit/result.js';
+import type { ObservedMetric } from './levels.js';
+import type { SourceNote } from './measurements.js';
+
+export type Verdict = 'agrees' | 'drifted' | 'unknown';
+
+export interface Calibration extends Variant {
+  readonly architecture: string;
+  readonly verdict: Verdict;
+  /** The share by which a value may differ beyond its noise. */
+  readonly tolerance: number;
+  readonly sources: readonly SourceSummary[];
+  readonly matches: readonly Match[];
+  readonly unmatched: readonly Unmatched[];
+  /** The flows without measurements, when others have some. */
+  readonly unmeasured: readonly string[];
+  readonly comparisons: readonly Comparison[];
+  /** Input and objectives that were not compared. With any, the verdict is not `agrees`. */
+  readonly gaps: readonly string[];
+  readonly curves: readonly Curve[];
+  /** Null when no fit was tried. */
+  readonly fit: FitSummary | null;
+  readonly edits: readonly ValueEdit[];
+  readonly notes: readonly string[];
+}
+
+export interface SourceSummary {
+  readonly source: string;
+  readonly format: string;
+  /** Rates, shares and replicas come only from production. */
+  readonly load: 'test' | 'production';
+  /** The last day of the measurement in UTC. Null when the source has no times. */
+  readonly date: string | null;
+  readonly periods: number;
+  readonly requests: number | null;
+  readonly notes: readonly SourceNote[];
+}
+
+export interface Match {
+  readonly source: string;
+  readonly measured: string;
+  readonly type: 'flow' | 'component';
+  readonly name: string;
+  readonly by: 'route' | 'name' | 'software' | 'only flow';
+}
+
+export interface Unmatched {
+  readonly source: string;
+  readonly type: 'route' | 'component';
+  readonly name: string;
+  /** The share of a route in the requests of its source. */
+  readonly share: number | null;
+  /** The edit that would match it. */
+  readonly advice: string;
+}
+
+export interface Load {
+  readonly value: number;
+  readonly unit: 'rate' | 'users';
+  /** The values of constants in this row of a table. */
+  readonly settings?: Readonly<Record<string, string>>;
+}
+
+export interface Comparison {
+  readonly source: string;
+  /** A flow, a component, `all flows`, or a call as `a -> b`. */
+  readonly subject: string;
+  readonly metric: ObservedMetric | 'rate' | 'peak_rate' | 'share' | 'replicas' | 'call' | 'service_time';
+  /** The load of a period. Null for a value of the whole source. */
+  readonly load: Load | null;
+  readonly unit: 's' | '1/s' | 'ratio' | '1';
+  readonly measured: number;
+  /** Half the width of the 95 % confidence interval. */
+  readonly noise: number | null;
+  readonly designed: number | null;
+  /** Set when the designed value grows without end. */
+  readonly unbounded?: true;
+  /** The value after the fit. Absent without one. */
+  readonly fitted?: number | null;
+  /** The largest difference that is no drift. */
+  readonly allowed: number | null;
+  /** `noisy` is within a noise so large that it could hide twice the designed value. */
+  readonly verdict: Verdict | 'noisy';
+  readonly reason: string | null;
+}
+
+/** The latency of a subject over the load. */
+export interface Curve {
+  readonly source: string;
+  readonly subject: string;
+  readonly metric: ObservedMetric;
+  readonly unit: Load['unit'];
+  readonly measured: readonly (CurvePoint & { readonly noise: number | null })[];
+  readonly designed: readonly CurvePoint[];
+  readonly fitted: readonly CurvePoint[];
+}
+
+export interface CurvePoint {
+  readonly load: number;
+  readonly value: number;
+}
+
+export interface FitSummary {
+  readonly outcome: Fit['outcome'];
+  readonly values: Fit['values'];
+  readonly notes: readonly string[];
+}
+
+export interface ValueEdit {
+  readonly subject: string;
+  readonly property: string;
+  /** Null when the design does not write the property. */
+  readonly before: string | null;
+  readonly after: string;
+  readonly evidence: string;
+  /** The reason why the value cannot be written. Null when it can. */
+  readonly obstacle: string | null;
+}
+
+/** The subject of the mixture of all flows. */
+export const ALL_FLOWS = 'all flows';

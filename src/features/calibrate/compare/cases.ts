@@ -1,0 +1,43 @@
+// The design as it ran during each measured period.
+import type { Architecture } from '../../../model/index.js';
+import { withProperty } from '../../../catalogue/contracts/fitted-values.js';
+import { hasTrait } from '../../../catalogue/contracts/traits.js';
+import type { DesignText } from '../../edits/design-text.js';
+import { casesOf } from '../fit/index.js';
+import type { MeasuredLevel } from '../match/loads.js';
+import type { LevelCase } from './metrics.js';
+import { hasCountableReplicas } from './structure.js';
+
+export async function levelCases(design: DesignText, levels: readonly MeasuredLevel[]): Promise<LevelCase[] | { readonly error: string }> {
+  const cases = await casesOf(
+    design,
+    levels.map(({ level }) => level),
+  );
+  if ('error' in cases) return cases;
+  const known = new Map<string, Architecture>();
+  return levels.map((level, index) => {
+    const key = JSON.stringify([level.level.settings, [...level.replicas]]);
+    const architecture = known.get(key) ?? asMeasured(cases[index]?.architecture ?? design.architecture, level);
+    known.set(key, architecture);
+    return { ...level, architecture };
+  });
+}
+
+/** The design with the measured replicas, and with its users beside it: neither a server nor a load generator sees their distance. */
+export function asMeasured(architecture: Architecture, { replicas }: MeasuredLevel): Architecture {
+  const components = architecture.components.map((component) => {
+    if (isDistant(component)) return withProperty(component, 'from', undefined);
+    const count = replicas.get(component.id);
+    if (count === undefined || !hasCountableReplicas(component)) return component;
+    return withProperty(
+      withProperty(component, 'scaling', undefined),
+      'replicas',
+      count - (hasTrait(component, 'counts_followers') ? 1 : 0),
+    );
+  });
+  return { ...architecture, components };
+}
+
+export function isDistant({ lineage, properties }: Architecture['components'][number]): boolean {
+  return lineage.includes('users') && properties.from !== undefined;
+}

@@ -1,0 +1,49 @@
+// The daily curve of a load: 1 + amplitude × cos(2π (time − peak) / day).
+import type { Call, Component } from '../../../model/index.js';
+import { DAY } from '../../../queueing/network/index.js';
+import type { Period } from '../measurements.js';
+
+export interface DailyCurve {
+  /** Seconds after 0:00 in UTC. */
+  readonly peak: number;
+  /** From 0 to below 1. */
+  readonly amplitude: number;
+}
+
+/** The amplitude of a ratio of 39 between peak and trough. */
+export const MAX_AMPLITUDE = 0.95;
+
+/** Null for a shape that does not repeat every day. */
+export function designedCurve({ properties: { shape = 'flat' } }: Component): DailyCurve | null {
+  if (shape === 'flat') return { peak: 0, amplitude: 0 };
+  const { call, peak, ratio } = shape as Call;
+  if (call !== 'diurnal' || typeof peak !== 'number' || typeof ratio !== 'number') return null;
+  return { peak, amplitude: Math.max(0, (ratio - 1) / (ratio + 1)) };
+}
+
+/** The curve that peaks with the first harmonic of the hours. It reaches the busiest hour, because expectations are judged there. */
+export function measuredCurve(hourlyRates: readonly number[]): DailyCurve {
+  const sum = (wave: (angle: number) => number): number =>
+    hourlyRates.reduce((all, rate, hour) => all + rate * wave((2 * Math.PI * (hour + 0.5)) / hourlyRates.length), 0);
+  const turn = Math.atan2(sum(Math.sin), sum(Math.cos)) / (2 * Math.PI);
+  const mean = sum(() => 1) / hourlyRates.length;
+  return { peak: ((turn + 1) % 1) * DAY, amplitude: Math.min(MAX_AMPLITUDE, Math.max(...hourlyRates) / mean - 1) };
+}
+
+export function curveLiteral({ peak, amplitude }: DailyCurve): string {
+  const minutes = (Math.round(peak / 900) * 15) % 1440;
+  const time = [Math.floor(minutes / 60), minutes % 60].map((part) => String(part).padStart(2, '0')).join(':');
+  return `diurnal(peak: ${time}, ratio: ${Number(((1 + amplitude) / (1 - amplitude)).toPrecision(3))})`;
+}
+
+/** The mean of a curve over some periods. 1 when their times are unknown. */
+export function meanFactor({ peak, amplitude }: DailyCurve, periods: readonly Period[]): number {
+  const integral = (time: number): number => time + ((amplitude * DAY) / (2 * Math.PI)) * Math.sin((2 * Math.PI * (time - peak)) / DAY);
+  let [area, length] = [0, 0];
+  for (const { start, duration = 0 } of periods) {
+    if (start === undefined) return 1;
+    area += integral((start % DAY) + duration) - integral(start % DAY);
+    length += duration;
+  }
+  return length > 0 ? area / length : 1;
+}

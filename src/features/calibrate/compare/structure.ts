@@ -1,0 +1,55 @@
+// Compares the replicas and the calls of a running system with a design.
+import type { Architecture, Component, Fields } from '../../../model/index.js';
+import { hasTrait } from '../../../catalogue/contracts/traits.js';
+import { componentAt } from '../../../catalogue/contracts/view.js';
+import { calleesIn, passesOn } from '../match/calls.js';
+import type { MatchedSource } from '../match/index.js';
+import type { Direct } from './production-load.js';
+
+export function replicaCounts({ components }: MatchedSource, architecture: Architecture): Direct[] {
+  return [...components].flatMap(([id, { periods }]) => {
+    const component = componentAt(architecture, id);
+    const measured = periods.findLast(({ replicas = 0 }) => replicas > 0)?.replicas;
+    return component && measured !== undefined ? replicaCount(component, Math.round(measured)) : [];
+  });
+}
+
+/** A source does not see the machines of a managed service, and cannot tell shards from their replicas. */
+export function hasCountableReplicas({ properties: { replicas, shards = 1, managed } }: Component): boolean {
+  return typeof replicas === 'number' && shards === 1 && managed !== true;
+}
+
+function replicaCount(component: Component, measured: number): Direct[] {
+  const { id, properties } = component;
+  if (!hasCountableReplicas(component)) return [];
+  const replicas = Number(properties.replicas);
+  const leaders = hasTrait(component, 'counts_followers') ? 1 : 0;
+  const scaling = properties.scaling as Fields | undefined;
+  const designed = scaling ? Math.min(Number(scaling.max ?? Infinity), Math.max(Number(scaling.min ?? 1), measured)) : replicas + leaders;
+  const reason = designed === measured ? null : scaling ? 'outside the range of `scaling`' : leaders > 0 ? 'with the primary' : null;
+  const decided = { verdict: designed === measured ? 'agrees' : 'drifted', reason } as const;
+  const value = {
+    of: { type: 'component', name: id },
+    property: 'replicas',
+    text: String(measured - leaders),
+    evidence: 'counted',
+  } as const;
+  return [{ pair: { subject: id, metric: 'replicas', unit: '1', measured, noise: 0, designed, decided }, values: scaling ? [] : [value] }];
+}
+
+export function observedCalls({ calls, matches }: MatchedSource, architecture: Architecture): Direct[] {
+  const calleesOf = calleesIn(architecture);
+  const seen = new Set(matches.map(({ name }) => name));
+  return calls.map(({ from, to, callee }): Direct => {
+    const callees = calleesOf(from);
+    const subject = `${from} -> ${to ?? callee}`;
+    const pair = { subject, metric: 'call', unit: '1', measured: 1, noise: 0 } as const;
+    if (to !== null && callees.has(to)) return { pair: { ...pair, designed: 1, decided: { verdict: 'agrees', reason: null } }, values: [] };
+    const unseen = to === null ? [...callees].find((id) => !seen.has(id) && !passesOn(componentAt(architecture, id))) : undefined;
+    const decided =
+      unseen === undefined
+        ? ({ verdict: 'drifted', reason: to === null ? `the design has no ${callee}` : `add \`${subject}\` to a flow` } as const)
+        : ({ verdict: 'unknown', reason: `${callee} can be another name of ${unseen}` } as const);
+    return { pair: { ...pair, designed: 0, decided }, values: [] };
+  });
+}

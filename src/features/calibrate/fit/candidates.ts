@@ -1,0 +1,142 @@
+// The values of a design that a fit may change.
+import { isDeepEqual } from '../../../base/index.js';
+import { isKind, type Architecture, type Component, type FittedName, type ValueName } from '../../../model/index.js';
+import { callsByCallee } from '../../../catalogue/contracts/call-graph.js';
+import { familyOf, numberOf, timeOf, timesByOperation, type Family } from '../../../catalogue/contracts/fitted-values.js';
+import { componentAt } from '../../../catalogue/contracts/view.js';
+
+/**
+ * The reason for a number in the design. A `guess` is marked `assumed`, or is the default of a program, which depends on its code. `fitted`
+ * is a value with the uncertainty of an earlier fit.
+ */
+export type Origin = 'guess' | 'default' | 'fitted' | 'written';
+
+export interface Candidate extends ValueName {
+  /** Equal for the two families of one `scv`, of which a fit uses one. */
+  readonly slot: string;
+  readonly family?: Family;
+  readonly origin: Origin;
+  /** The number in the design. */
+  readonly designed: number;
+  /** The allowed number that is nearest to it. */
+  readonly start: number;
+  readonly min: number;
+  readonly max: number;
+  readonly isInteger: boolean;
+  /** True for an `scv` that gives the time another type of distribution. */
+  readonly reshapes: boolean;
+  /** The component whose metrics show the value: a cache for the popularity of its dataset. */
+  readonly shownBy: string;
+}
+
+const PROGRAMS = ['app_server', 'web_server', 'function'];
+const SERVERS = ['app_server', 'web_server', 'data_store'];
+/** A default concurrency from this number stands for a service without a limit. */
+const UNLIMITED = 1000;
+const COUNTS = ['concurrency', 'workers', 'threads'] as const;
+
+const RANGES: Readonly<Record<FittedName | Family, readonly [min: number, max: number]>> = {
+  time: [1e-6, 3600],
+  scv: [0.001, 400],
+  // A lognormal distribution has most of a larger variance beyond any measured percentile.
+  lognormal: [0.001, 30],
+  hyperexponential: [1, 400],
+  concurrency: [1, 10_000],
+  workers: [1, 10_000],
+  threads: [1, 10_000],
+  popularity: [0.01, 3],
+  keys: [1, 1e12],
+  objects: [1, 1e12],
+};
+
+export function propertyOf(name: FittedName): string {
+  return name === 'scv' ? 'time' : name;
+}
+
+/** The values of the called components. A value that differs between the `variants` is a setting of the measurement. */
+export function candidatesOf(
+  architecture: Architecture,
+  variants: readonly Architecture[],
+  canEdit: (component: Component, property: string) => boolean,
+): Candidate[] {
+  const all = architecture.components.flatMap((component) => {
+    const calls = callsByCallee(architecture).get(component.id) ?? [];
+    if (calls.length === 0) return [];
+    const operations = calls.map(({ call }) => call.operation);
+    return [...timesOf(component, operations), ...countsOf(component), ...contentOf(component, architecture)];
+  });
+  const unique = new Map(all.map((each) => [`${each.slot} ${each.family ?? ''}`, each]));
+  return [...unique.values()].filter(({ component: id, name }) => {
+    const [component, property] = [componentAt(architecture, id), propertyOf(name)];
+    if (!component || !canEdit(component, property)) return false;
+    return variants.every((variant) => isDeepEqual(componentAt(variant, id)?.properties[property], component.properties[property]));
+  });
+}
+
+function originOf(component: Component, name: FittedName): Origin {
+  const written = component.written.findLast((each) => each.name === propertyOf(name));
+  if (written?.assumed) return 'guess';
+  if (written) return component.fitted?.values.some((each) => each.name === name) ? 'fitted' : 'written';
+  return (component.assumesDefaults ?? PROGRAMS.some((kind) => isKind(component, kind))) ? 'guess' : 'default';
+}
+
+function candidate(component: Component, name: FittedName, more: Partial<Candidate> = {}): Candidate[] {
+  const designed = numberOf(component, { name, ...more });
+  if (designed === undefined || !Number.isFinite(designed)) return [];
+  const [min, max] = RANGES[more.family ?? name];
+  return [
+    {
+      component: component.id,
+      name,
+      slot: `${component.id} ${name} ${more.operation ?? ''}`,
+      origin: originOf(component, name),
+      designed,
+      start: Math.min(max, Math.max(min, designed)),
+      min,
+      max,
+      isInteger: COUNTS.some((each) => each === name),
+      reshapes: false,
+      shownBy: component.id,
+      ...more,
+    },
+  ];
+}
+
+function timesOf(component: Component, called: readonly (string | null)[]): Candidate[] {
+  const times = timesByOperation(component);
+  // The same choice as that of `serviceTime`.
+  const used =
+    times && called.map((each) => [each, 'read', ...Object.keys(times)].find((name) => name !== null && times[name] !== undefined));
+  return [...new Set(used ?? [undefined])].flatMap((operation) => {
+    const [time, of] = [timeOf(component, operation ?? undefined), operation == null ? {} : { operation }];
+    const mean = candidate(component, 'time', of).filter(({ designed }) => designed > 0);
+    if (time === undefined || mean.length === 0) return [];
+    const isParametric = typeof time === 'number' || ['exponential', 'hyperexponential', 'lognormal'].includes(time.call);
+    const spreads = (['lognormal', 'hyperexponential'] as const).flatMap((family) =>
+      candidate(component, 'scv', { ...of, family, reshapes: !isParametric || familyOf(time) !== family }),
+    );
+    return [...mean, ...spreads];
+  });
+}
+
+/** A stated machine type or number of workers decides the concurrency. */
+function countsOf(component: Component): Candidate[] {
+  const { instance, workers, concurrency } = component.properties;
+  const isWritten = component.written.some(({ name }) => name === 'concurrency');
+  const isFree = (instance ?? workers) === undefined && SERVERS.some((kind) => isKind(component, kind));
+  const held = isKind(component, 'app_server') ? [...candidate(component, 'workers'), ...candidate(component, 'threads')] : [];
+  return [...((isWritten || isFree) && Number(concurrency) < UNLIMITED ? candidate(component, 'concurrency') : []), ...held];
+}
+
+/** The values behind a hit ratio. A skew only raises the hit ratio of uniform keys, so their number is a candidate too. */
+function contentOf(cache: Component, architecture: Architecture): Candidate[] {
+  if (!isKind(cache, 'cache') && !isKind(cache, 'cdn')) return [];
+  const { content } = cache.properties;
+  const owner = (typeof content === 'string' ? componentAt(architecture, content) : null) ?? cache;
+  const more = { shownBy: cache.id };
+  const count = candidate(owner, isKind(owner, 'cache') ? 'keys' : 'objects', more);
+  return [
+    ...candidate(owner, 'popularity', more),
+    ...count.filter(({ origin }) => origin === 'guess' || owner.properties.popularity === 'uniform'),
+  ];
+}

@@ -1,0 +1,215 @@
+// Compares a design with measurements, and proposes the values that explain them.
+import { groupBy, shortList } from '../../base/index.js';
+import { variantOf, type Change } from '../../model/index.js';
+import type { DesignText } from '../edits/design-text.js';
+import type { Calibration } from './calibration.js';
+import { asMeasured, isDistant, levelCases } from './compare/cases.js';
+import { curvesOf, type FittedDesign } from './compare/curves.js';
+import { directValues } from './compare/direct.js';
+import { judge, overallVerdict, type DriftSettings } from './compare/drift.js';
+import { metricPairs, type MetricPair } from './compare/metrics.js';
+import { errorBudget, objectiveGaps, objectivesOf, type Objective } from './compare/objectives.js';
+import type { Direct } from './compare/production-load.js';
+import { sourceGaps } from './compare/source-gaps.js';
+import { idOf, withValues, type NewValue } from './edits/apply.js';
+import { isKept } from './edits/kept.js';
+import { fittedValues, neededValues, withoutKept } from './edits/values.js';
+import { fit, fitSentences, type Fit } from './fit/index.js';
+import { incidentPairs, silenceGaps } from './incidents/index.js';
+import { withMeasuredShares } from './match/designed-load.js';
+import { matchSource, type MatchedSource } from './match/index.js';
+import { anchorOf, levelsOf, type MeasuredLevel } from './match/loads.js';
+import type { Measurements } from './measurements.js';
+import { originText, summaryOf } from './sources.js';
+
+export interface CalibrationSettings extends Partial<DriftSettings> {
+  /** False only compares. */
+  readonly fits?: boolean;
+  /** True when all sources are from a load test, also the logs of servers. */
+  readonly isLoadTest?: boolean | undefined;
+  /** Routes, measured names and objectives to leave out. */
+  readonly ignore?: readonly string[] | undefined;
+  /** Components, flows and properties that stay as written: `api`, `api.time` or `*.rate`. */
+  readonly keep?: readonly string[] | undefined;
+  /** Dates the values of a source without times. */
+  readonly today?: Date | undefined;
+}
+
+/** Called before each long step. It can end the calibration by throwing. */
+export type OnStep = (step: 'comparing' | 'fitting', ratio: number) => Promise<void>;
+
+export interface Calibrated {
+  readonly calibration: Calibration;
+  /** The text of the design with the edits. */
+  readonly text: string;
+}
+
+const DEFAULT_TOLERANCE = 0.05;
+
+/** The most periods of all sources together. */
+const MAX_LEVELS = 500;
+
+export async function calibrate(
+  design: DesignText,
+  measurements: readonly Measurements[],
+  settings: CalibrationSettings = {},
+  onStep: OnStep = () => Promise.resolve(),
+): Promise<Calibrated | { readonly error: string }> {
+  const { architecture } = design;
+  const { tolerance = DEFAULT_TOLERANCE, noise, fits = true, isLoadTest = false, ignore = [], keep = [], today } = settings;
+  const all = measurements.map((each) => ({
+    matched: matchSource(each, architecture, ignore),
+    summary: summaryOf(each, measurements, isLoadTest),
+  }));
+  const sources = all.map(({ matched, summary }) => {
+    const others = all.filter((each) => each.summary.load === summary.load).map((each) => each.matched);
+    const mixed = matched.flows.size > 0 ? architecture : withMeasuredShares(architecture, others);
+    const anchor = anchorOf(matched, mixed);
+    return {
+      matched,
+      summary,
+      levels: levelsOf(matched, summary, mixed, anchor),
+      direct: directValues(matched, summary, architecture, anchor),
+      silences: silenceGaps(matched, summary, architecture, anchor),
+    };
+  });
+  const levels = sources.flatMap((each) => each.levels);
+  if (levels.length > MAX_LEVELS) return { error: `The sources have ${levels.length} load levels, and the limit is ${MAX_LEVELS}` };
+  const cases = await levelCases(design, levels);
+  if ('error' in cases) return cases;
+  const objectives = objectivesOf(architecture, ignore);
+  const metrics = await metricPairs(cases, objectives, (ratio) => onStep('comparing', ratio));
+  const direct = sources.flatMap(({ summary, direct: own }) => own.flatMap(({ pair, values }) => (pair ? { pair, values, summary } : [])));
+  const incidents = sources.flatMap(({ matched, summary, levels: own }) => {
+    const compared = metrics.filter(({ of }) => own.some(({ level }) => level === of.level));
+    return incidentPairs(matched, summary, compared, tolerance);
+  });
+  const judged = judge(
+    [
+      ...direct.map(({ pair, summary }) => ({ source: summary.source, ...pair, load: null })),
+      ...metrics.map(({ pair }) => pair),
+      ...incidents,
+    ],
+    { tolerance, noise },
+  );
+
+  const measured = fits ? withoutKept(neededValues(direct, judged, architecture, today), keep) : [];
+  const steady = levels.filter(({ flaw, level }) => flaw === null && level.observations.some(({ metric }) => metric !== 'errors'));
+  if (fits) await onStep('fitting', 0);
+  const found = fits && steady.length > 0 ? await fitFrom(design, measured, steady, keep) : null;
+  const fitted = found?.outcome === 'fitted' ? fittedDesign(found) : null;
+  const summaries = sources.map(({ summary }) => summary);
+  const used = summaries.filter(({ source }) => steady.some((each) => each.source === source));
+  const values = [...measured, ...fittedValues(found, originText(used, today))];
+  const edited = await withValues(design, [...new Map(values.map((value) => [idOf(value), value])).values()]);
+
+  const comparisons = judged.map((comparison, index) => {
+    const observation = metrics[index - direct.length]?.observation;
+    const value = observation && fitted?.values.get(observation);
+    return value === undefined ? comparison : { ...comparison, fitted: value };
+  });
+  const isWritten = edited.edits.some(({ property, obstacle }) => property === 'fitted' && obstacle === null);
+  const unwritten = edited.edits.flatMap(({ subject, property, obstacle }) =>
+    isWritten && property === 'fitted' && obstacle !== null ? `Predictions will lack the uncertainty of ${subject}: ${obstacle}.` : [],
+  );
+  const hasFlows = sources.some(({ matched }) => matched.flows.size > 0);
+  const gaps = [
+    ...sources.flatMap(({ summary, silences }) => [...sourceGaps(summary, comparisons, errorBudget(objectives)), ...silences]),
+    ...objectiveGaps(objectives, comparisons),
+  ];
+  const calibration: Calibration = {
+    architecture: architecture.name,
+    ...variantOf(architecture),
+    verdict: overallVerdict(comparisons, gaps),
+    tolerance,
+    sources: summaries,
+    matches: sources.flatMap(({ matched }) => matched.matches),
+    unmatched: sources.flatMap(({ matched }) => matched.unmatched),
+    unmeasured: architecture.flows
+      .map(({ name }) => name)
+      .filter((name) => hasFlows && sources.every(({ matched }) => !matched.flows.has(name))),
+    comparisons,
+    gaps,
+    curves: curvesOf(metrics, fitted),
+    fit: found && { outcome: found.outcome, values: found.values, notes: fitSentences(found) },
+    edits: edited.edits.filter(({ property }) => property !== 'fitted'),
+    notes: [
+      ...new Set([
+        ...sources.flatMap((each) => sourceNotes(each, design, fits)),
+        ...designNotes(design, metrics, objectives, fits),
+        ...unwritten,
+      ]),
+    ],
+  };
+  return { calibration, text: edited.text };
+}
+
+/** Fits the design that has the measured times, so that the fit changes them only when the latencies need it. */
+async function fitFrom(
+  design: DesignText,
+  measured: readonly NewValue[],
+  levels: readonly MeasuredLevel[],
+  keep: readonly string[],
+): Promise<Fit | null> {
+  const times = measured
+    .filter(({ property }) => property === 'time')
+    .map(({ of, property, text }): Change => ({ change: 'set', component: of.name, property, value: text }))
+    .filter((change) => design.canEdit([change]) && !design.losesExpression([change]));
+  const architecture = times.length > 0 ? (await design.load(times)).architecture : design.architecture;
+  const cases = architecture && (await levelCases({ ...design, architecture, load: (_, set) => design.load(times, set) }, levels));
+  if (!architecture || !Array.isArray(cases)) return null;
+  // A value in another file is fitted too, and then named. Otherwise other values would take its part of the difference.
+  return fit(architecture, cases, { canEdit: ({ id }, property) => !isKept(keep, id, property) });
+}
+
+function fittedDesign({ architecture, differences }: Fit): FittedDesign {
+  return {
+    architectureAt: (level) => (level.level.settings ? null : asMeasured(architecture, level)),
+    values: new Map(differences.map(({ observation, value }) => [observation, value === Infinity ? null : value])),
+  };
+}
+
+function sourceNotes(
+  {
+    matched,
+    levels,
+    direct,
+  }: { readonly matched: MatchedSource; readonly levels: readonly MeasuredLevel[]; readonly direct: readonly Direct[] },
+  { architecture }: DesignText,
+  fits: boolean,
+): string[] {
+  const { source, series } = matched.measurements;
+  const columns = Object.keys(series[0]?.periods[0]?.settings ?? {}).filter(
+    (name) => !architecture.constants?.some((each) => each.name === name),
+  );
+  return [
+    ...(fits ? direct.flatMap(({ note }) => note ?? []) : []),
+    ...(columns.length > 0 ? [`Columns of ${source} that name no constant of the design are not used: ${shortList(columns)}.`] : []),
+    ...(levels.some(({ load }) => load === null) ? [`${source} does not show the load of the users, so the designed load is used.`] : []),
+  ];
+}
+
+function designNotes(
+  { architecture }: DesignText,
+  metrics: readonly MetricPair[],
+  objectives: readonly Objective[],
+  fits: boolean,
+): string[] {
+  const cases = [...new Set(metrics.map(({ of }) => of))];
+  const isSimulated = metrics.some((each) => each.isSimulated);
+  const distant = cases.length > 0 ? architecture.components.filter(isDistant).map(({ id }) => id) : [];
+  const flawed = groupBy(cases, ({ flaw }) => flaw);
+  const unchecked = architecture.expectations
+    .filter((each) => objectives.every(({ expectation }) => expectation !== each))
+    .map(({ text }) => `\`${text}\``);
+  return [
+    ...(unchecked.length > 0 ? [`The verdict does not cover ${shortList(unchecked)}.`] : []),
+    ...(distant.length > 0
+      ? [`The designed times are without the network distance of ${shortList(distant)}, which the sources do not contain.`]
+      : []),
+    ...(isSimulated ? ['Designed values that the solver cannot give reliably are from a simulation.'] : []),
+    ...[...flawed].flatMap(([flaw, own]) =>
+      flaw === null || !fits ? [] : `The fit leaves out ${own.length} of ${cases.length} load levels: ${flaw}.`,
+    ),
+  ];
+}

@@ -1,0 +1,187 @@
+// Traces in the JSON of OpenTelemetry, Tempo or Jaeger.
+import { JSONParser } from '@streamparser/json';
+import { at, ensure, text } from '../../../import/data.js';
+import { joinLinked } from '../../../import/telemetry/links.js';
+import { attributesOf, compactBatch, compactSpan, spansOf, type Span } from '../../../import/telemetry/spans.js';
+import { routeTitle } from '../../../import/telemetry/traces.js';
+import { latencyOf, visitsOf, type Visit } from '../../../import/telemetry/visits.js';
+import { counted } from '../../../../base/index.js';
+import type { SourceNote } from '../../measurements.js';
+import { percent } from '../figures.js';
+import { ReadError, type Content, type Format, type Reader, type Sink } from '../format.js';
+import { cleanLabel } from '../names.js';
+import { isFailure } from '../notes.js';
+import { Timeline } from '../periods/timeline.js';
+
+/** Spans wait for the rest of their trace until there are more than these. */
+const MAX_OPEN_SPANS = 200_000;
+const MAX_DEPTH = 200;
+
+interface MarkedSpan extends Span {
+  readonly failed?: boolean;
+}
+
+/** The probability with which a span was kept, if it says so. */
+function samplingOf(span: unknown, attributes: ReadonlyMap<string, string>): number | undefined {
+  const threshold = /\bth:([\da-f]{1,14})/.exec(text(span, 'traceState') || (attributes.get('w3c.tracestate') ?? ''))?.[1];
+  if (threshold !== undefined) return 1 - parseInt(threshold, 16) / 16 ** threshold.length;
+  const type = attributes.get('sampler.type');
+  if (type === undefined) return undefined;
+  return type === 'const' ? 1 : type === 'probabilistic' ? Number(attributes.get('sampler.param')) : NaN;
+}
+
+class Traces implements Reader {
+  private readonly timeline = new Timeline({ resolution: 0, inner: 'ownTime' });
+  private readonly waiting = new Map<string, MarkedSpan[]>();
+  private readonly probabilities = new Set<number>();
+  private readonly titles = new Map<string, string>();
+  private waitingSpans = 0;
+  private orphans = 0;
+
+  open(): Sink {
+    const parser = new JSONParser({ separator: '' });
+    parser.onValue = ({ value, key, parent, stack }) => {
+      if (stack.length === 0) this.add(spansOf(value));
+      else if (stack.length > MAX_DEPTH) throw new ReadError(`is nested more than ${MAX_DEPTH} levels deep`);
+      else if (typeof key === 'number') {
+        const name = stack.at(-1)?.key;
+        if (name === 'spans') (parent as unknown[])[key] = this.marked(value);
+        else if (name === 'resourceSpans' || name === 'batches' || stack.length === 1 || (name === 'data' && stack.length === 2)) {
+          this.add(name === 'resourceSpans' || name === 'batches' ? compactBatch(value) : spansOf(value));
+          (parent as unknown[])[key] = null;
+        }
+      }
+    };
+    const guarded = (act: () => void): void => {
+      try {
+        act();
+      } catch (error) {
+        throw error instanceof ReadError ? error : new ReadError('is not valid JSON, or ends too early; export it again');
+      }
+    };
+    return {
+      write: (piece) => {
+        guarded(() => {
+          parser.write(piece);
+        });
+      },
+      end: () => {
+        guarded(() => {
+          if (!parser.isEnded) parser.end();
+        });
+      },
+    };
+  }
+
+  finish(): Content {
+    this.flush(0);
+    const [probability = NaN, ...others] = this.probabilities;
+    const isKnown = probability > 0 && probability <= 1 && others.length === 0;
+    const { series, notes } = this.timeline.finish({ weight: isKnown ? 1 / probability : 1 });
+    const own: SourceNote[] = [];
+    if (!isKnown)
+      own.push({
+        code: 'sampled-traces',
+        message:
+          'Traces are usually sampled, and these do not state one probability. Their rates are lower bounds; take the rates from a log or from Prometheus. A sampler that prefers slow traces also biases the times.',
+      });
+    else if (probability < 1)
+      own.push({
+        code: 'sampled-traces',
+        message: `The traces are a sample of ${percent(probability)}, and the rates are scaled up to all requests.`,
+      });
+    if (this.orphans > 0)
+      own.push({
+        code: 'missing-spans',
+        message: `The parents of ${counted(this.orphans, 'span')} are missing. Each of them counts as a request.`,
+      });
+    return { series, notes: [...notes, ...own], ...(!isKnown && { sampled: true }) };
+  }
+
+  private marked(written: unknown): MarkedSpan {
+    const attributes = attributesOf(at(written, 'attributes') ?? at(written, 'tags'));
+    const probability = samplingOf(written, attributes);
+    if (probability !== undefined && this.probabilities.size < 2) this.probabilities.add(probability);
+    const status = attributes.get('http.response.status_code') ?? attributes.get('http.status_code');
+    const failed =
+      /^2$|ERROR/.test(text(written, 'status', 'code')) ||
+      attributes.get('error') === 'true' ||
+      (status !== undefined && isFailure(Number(status)));
+    const span = compactSpan(at(written, 'compact') === undefined ? written : null);
+    // A number holds nanoseconds since 1970 only to a fraction of a microsecond.
+    return { ...span, start: Math.round(span.start), end: Math.round(span.end), failed };
+  }
+
+  private add(spans: Iterable<MarkedSpan>): void {
+    for (const span of spans) {
+      if (!(span.start > 0 && span.start < 1e16)) continue;
+      ensure(this.waiting, span.trace, () => []).push(span);
+      if (++this.waitingSpans > MAX_OPEN_SPANS) this.flush(MAX_OPEN_SPANS / 2);
+    }
+  }
+
+  /** Records the oldest traces, until this many spans wait. */
+  private flush(rest: number): void {
+    const done = new Map<string, MarkedSpan[]>();
+    for (const [id, spans] of this.waiting) {
+      if (this.waitingSpans <= rest) break;
+      done.set(id, spans);
+      this.waiting.delete(id);
+      this.waitingSpans -= spans.length;
+    }
+    for (const spans of joinLinked(done)) this.record(spans);
+  }
+
+  private record(spans: readonly MarkedSpan[]): void {
+    const { timeline } = this;
+    const instances = new Map(spans.map(({ service, instance }) => [service, instance]));
+    const sources = new Set(spans.filter(({ isSource }) => isSource).map(({ service }) => service));
+    // A visit has the times of one of its spans.
+    const failures = new Set(spans.filter(({ failed }) => failed).map(({ start, end }) => `${start} ${end}`));
+    const recordVisit = (visit: Visit, from: string | undefined): void => {
+      const { target, ownTime, start, end } = visit;
+      const name = typeof target === 'string' ? target : target.name;
+      const outcome = {
+        latency: (end - start) / 1e6,
+        failed: failures.size > 0 && failures.has(`${start} ${end}`),
+        inner: ownTime,
+        server: instances.get(name),
+      };
+      const software = typeof target === 'string' || target.system === '' ? {} : { software: cleanLabel(target.system) };
+      const operation = typeof target === 'string' ? undefined : target.operation;
+      if (!sources.has(name))
+        timeline.record(
+          timeline.component(`\n${name}`, () => ({ type: 'component', name: cleanLabel(name), ...software })),
+          outcome,
+        );
+      if (operation !== undefined)
+        timeline.record(
+          timeline.component(`\n${name}\n${operation}`, () => ({ type: 'component', name: cleanLabel(name), ...software, operation })),
+          outcome,
+        );
+      if (from !== undefined)
+        timeline.record(
+          timeline.component(`${from}\n${name}`, () => ({ type: 'call', from: cleanLabel(from), to: cleanLabel(name) })),
+          { latency: outcome.latency, failed: outcome.failed },
+        );
+      for (const call of visit.calls) recordVisit(call, name);
+    };
+    for (const { root, visit } of visitsOf(spans, () => undefined)) {
+      if (!/^0*$/.test(root.parent)) this.orphans++;
+      if (this.titles.size > 2000) this.titles.clear();
+      const title = ensure(this.titles, root.route, () => routeTitle(root.route).replaceAll('{id}', ':id'));
+      const outcome = { latency: latencyOf(visit) / 1e6, failed: failures.has(`${root.start} ${root.end}`) };
+      timeline.arrive({ time: root.start / 1e6, tick: 0.001, hasZone: true }, 0);
+      timeline.record(timeline.total, outcome);
+      timeline.record(timeline.routes.ofLabel(title), outcome);
+      recordVisit(visit, undefined);
+    }
+  }
+}
+
+export const TRACES: Format = {
+  name: 'traces',
+  load: 'production',
+  detects: ({ text: start }) => /^\s*[{[]/.test(start) && /"(?:resourceSpans|scopeSpans|spans)"\s*:/.test(start),
+  reader: () => new Traces(),
+};

@@ -1,0 +1,167 @@
+// Findings that rest on an assumption, and the list of the values to fill in.
+import { groupBy } from '../../base/index.js';
+import type { Architecture, Component, Finding, Span } from '../../model/index.js';
+import { assumptionsBehind, assumptionsOf, assumptionsText, limitOf, type Assumption } from '../../catalogue/contracts/assumptions.js';
+import { callsIn } from '../../catalogue/contracts/call-graph.js';
+import { see, wholeRule, type Rule, type Where } from '../../catalogue/contracts/rule.js';
+import { selector } from '../../catalogue/contracts/selector.js';
+import { componentAt } from '../../catalogue/contracts/view.js';
+
+/** The list has this many values of each property. */
+const MOST_OF_EACH = 3;
+const MOST_LISTED = 10;
+
+export const openAssumptions: Rule = wholeRule(
+  'assumption/open',
+  {
+    severity: 'info',
+    title: 'The design rests on assumptions',
+    doc: 'The finding lists the assumed values that matter most: the load, the objectives, the service times and the calls. Write the real value in place of each, or delete the word `assumed` to confirm it. Then delete `defaults: assumed`, which accepts the remaining defaults.',
+    sources: [{ text: 'The Arch language: assumptions', url: 'language.md#assumptions' }],
+  },
+  (found, { architecture }) => {
+    const all = assumptionsOf(architecture);
+    const first = all.findLast(({ type, source }) => type === 'defaults' && source.file === architecture.file) ?? all[0];
+    if (!first) return;
+    const named = all.filter(({ type }) => type !== 'defaults');
+    const listed = [...groupBy(named, ({ type, property }) => property ?? type).values()].flatMap((own) => own.slice(0, MOST_OF_EACH));
+    found(
+      first.source,
+      named.length > 0
+        ? `Fill in or confirm ${assumptionsText(named)}`
+        : 'Only defaults are still assumed: delete `defaults: assumed` to accept them',
+      ...listed.slice(0, MOST_LISTED).map((each) => see(each.source, assumptionsText([each]))),
+    );
+  },
+);
+
+export function isListOfAssumptions({ code }: Pick<Finding, 'code'>): boolean {
+  return code === openAssumptions.code;
+}
+
+/**
+ * The basis of the rules that differ from the usual one. Usually a rule that needs the solver rests on the `load`, and any other on the
+ * `text` that it points at or repairs. `calls` is for a call that is missing, `options` for an option that a call lacks, and `callers` for
+ * a finding that also needs one known call of its component.
+ */
+const BASES: ReadonlyMap<string, 'text' | 'load' | 'calls' | 'callers' | 'options' | 'none'> = new Map([
+  ['assumption/open', 'none'],
+  ['load/not-solved', 'none'],
+  ['reliability/spof', 'callers'],
+  ['load/no-replicas', 'text'],
+  ['scenario/no-effect', 'text'],
+  ['trust/late-authentication', 'text'],
+  ['data/too-many-connections', 'load'],
+  ['engine/too-many-connections', 'load'],
+  ['function/too-many-connections', 'load'],
+  ['load/too-many-sockets', 'load'],
+  ['queue/idle-consumers', 'load'],
+  ['sql/storage', 'load'],
+  ['component/unused', 'calls'],
+  ['queue/no-consumer', 'calls'],
+  ['flows/reaches-nothing', 'calls'],
+  ['cache/no-source', 'calls'],
+  ['external/no-timeout', 'options'],
+]);
+
+/** The circumstances of a finding. `read` has the properties of its subject that the rule has read. */
+export interface Circumstances {
+  readonly rule: Rule;
+  readonly where: Where;
+  readonly subject: Component | undefined;
+  readonly read: ReadonlySet<string>;
+}
+
+/** A finding that rests on an assumption is only a note, and names what to fill in. */
+export function unlessAssumed(finding: Finding, circumstances: Circumstances, architecture: Architecture): Finding {
+  const request = requestOf(finding, circumstances, architecture);
+  if (request === null) return finding;
+  const severity = finding.severity === 'hint' ? 'hint' : 'info';
+  // A fix would state a value that only a person knows.
+  const fixes = finding.fixes.map(({ title, changes }) => ({ title, changes, interactive: true as const }));
+  return { ...finding, severity, fixes, assumed: finding.severity, message: `Assumed: ${finding.message}. ${request}` };
+}
+
+function requestOf(finding: Finding, { rule, where, subject, read }: Circumstances, architecture: Architecture): string | null {
+  const basis = BASES.get(rule.code) ?? (rule.solved ? 'load' : 'text');
+  if (basis === 'none') return null;
+  const component = finding.component === undefined ? null : componentAt(architecture, finding.component);
+  const isOpen = component?.assumesDefaults ?? architecture.assumedDefaults?.some(({ file }) => file === finding.source.file);
+  if (isOpen && basis === 'calls') return 'Add the calls that the design lacks';
+  if (isOpen && basis === 'options') return 'State the options of the call';
+  const statement = statementsByLine(architecture)
+    .get(lineOf(finding.source))
+    ?.find(
+      ({ source }) => source.start.character <= finding.source.start.character && finding.source.start.character < source.end.character,
+    );
+  const assumptions = [
+    ...(statement?.assumptions ?? []),
+    ...(basis === 'load' ? assumptionsBehind(architecture, component?.id ?? statement?.subject ?? null) : []),
+    ...(basis === 'load' ? [] : decisive(finding, where, architecture)),
+    ...(basis === 'callers' ? (onlyAssumedCalls(architecture).get(component?.id ?? '') ?? []) : []),
+    ...(subject?.written.filter(({ name, assumed }) => assumed && read.has(name)).map(({ name }) => valueOf(subject, name)) ?? []),
+  ];
+  const unique = new Map(assumptions.map((each) => [`${each.subject} ${each.property ?? ''}`, each]));
+  return unique.size === 0 ? null : `Confirm ${assumptionsText([...unique.values()])}`;
+}
+
+/** The property that a finding points at, or else those that its first fix sets, when they are assumed. */
+function decisive({ fixes: [fix] }: Finding, where: Where, architecture: Architecture): Assumption[] {
+  const places =
+    'property' in where
+      ? [{ component: where.component.id, property: where.property }]
+      : (fix?.changes.filter((each) => each.change === 'set') ?? []);
+  return places.flatMap(({ component: id, property }) => {
+    const component = componentAt(architecture, id);
+    const written = component?.written.findLast(({ name }) => name === property);
+    return component && (written ? written.assumed : component.assumesDefaults) ? [valueOf(component, property)] : [];
+  });
+}
+
+function valueOf({ id, nameSource }: Component, property: string): Assumption {
+  return { type: 'value', subject: id, property, source: nameSource };
+}
+
+function lineOf({ file, start }: Span): string {
+  return `${file} ${start.line}`;
+}
+
+/** The calls of each component that has only assumed ones. */
+const onlyAssumedCalls = selector(({ flows }) => {
+  const calls = groupBy(
+    flows.flatMap((flow) => callsIn(flow)),
+    ({ to }) => to,
+  );
+  return new Map(
+    [...calls]
+      .filter(([, own]) => own.every(({ assumed }) => assumed))
+      .map(([id, own]) => [id, own.map(({ from, to, source }): Assumption => ({ type: 'call', subject: `${from} -> ${to}`, source }))]),
+  );
+});
+
+/** The calls and the expectations with their own assumptions, by their first line. */
+const statementsByLine = selector(({ flows, expectations, scenarios }) => {
+  const calls = flows.flatMap((flow) =>
+    callsIn(flow).map(({ from, to, assumed, written = [], source }) => {
+      const subject = `${from} -> ${to}`;
+      const options = written
+        .filter((each) => each.assumed)
+        .map(({ name }): Assumption => ({ type: 'value', subject, property: name, source }));
+      return { subject: flow.name, source, assumptions: assumed ? [{ type: 'call' as const, subject, source }, ...options] : options };
+    }),
+  );
+  const limits = [...expectations, ...scenarios.flatMap((each) => each.expectations)].map((each) => ({
+    subject: each.subject,
+    source: each.source,
+    assumptions: limitOf(each),
+  }));
+  const toLineEnd = ({ file, start, end }: Span): Span => ({
+    file,
+    start,
+    end: end.line > start.line ? { ...start, character: Infinity } : end,
+  });
+  return groupBy(
+    [...calls, ...limits].map((each) => ({ ...each, source: toLineEnd(each.source) })),
+    ({ source }) => lineOf(source),
+  );
+});

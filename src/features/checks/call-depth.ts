@@ -1,0 +1,56 @@
+import { isKind, type CallStep, type Component, type FlowStep } from '../../model/index.js';
+import { wholeRule, type Rule, type RuleContext } from '../../catalogue/contracts/rule.js';
+
+/** Fewest services that count as a long chain. An entry, an API and two layers of services are common. */
+const LONG_CHAIN = 5;
+
+/** The rule about the depth of synchronous calls. */
+export const callDepthRules: readonly Rule[] = [
+  wholeRule(
+    'flows/long-chain',
+    {
+      severity: 'info',
+      title: 'A request waits for a long chain of services',
+      doc: `Each service of a synchronous chain holds the request while the next one works. The request fails when any of them fails, and a slow service fills all before it. A queue or a fallback (\`on failure\`) ends a chain. The rule reports ${LONG_CHAIN} or more services; load balancers, gateways and stores do not count.`,
+      sources: [
+        {
+          text: 'Microsoft, “.NET Microservices”: strategies to handle partial failure',
+          url: 'https://learn.microsoft.com/en-us/dotnet/architecture/microservices/implement-resilient-applications/partial-failure-strategies',
+        },
+      ],
+    },
+    (found, context) => {
+      const reported = new Set<string>();
+      for (const flow of context.architecture.flows) {
+        // A service that is called back counts once.
+        const chain = [...new Set(longestChain(flow.steps, context))];
+        if (chain.length < LONG_CHAIN) continue;
+        const names = chain.map(({ name }) => name).join(' → ');
+        if (reported.has(names)) continue;
+        reported.add(names);
+        const shown = chain.length > 8 ? `${chain[0]?.name ?? ''} → … → ${chain.at(-1)?.name ?? ''}` : names;
+        found(flow.nameSource, `${flow.name} waits for a chain of ${chain.length} services, and fails when one of them fails: ${shown}`);
+      }
+    },
+  ),
+];
+
+/** The longest list of services of which each waits for the next, without a fallback. */
+function longestChain(steps: readonly FlowStep[], context: RuleContext): readonly Component[] {
+  let longest: readonly Component[] = [];
+  for (const step of steps) {
+    const chain =
+      step.step === 'call' ? chainOf(step, context) : longestChain(step.step === 'parallel' ? step.branches : step.steps, context);
+    if (chain.length > longest.length) longest = chain;
+  }
+  return longest;
+}
+
+function chainOf(call: CallStep, context: RuleContext): readonly Component[] {
+  const callee = context.component(call.to);
+  if (!callee || call.mode === 'async' || call.onFailure !== null || isKind(callee, 'message_queue')) return [];
+  const rest = longestChain(call.then, context);
+  const own = isKind(callee, 'app_server') || isKind(callee, 'web_server') || isKind(callee, 'function') ? [callee, ...rest] : rest;
+  const afterMiss = longestChain(call.onMiss ?? [], context);
+  return afterMiss.length > own.length ? afterMiss : own;
+}

@@ -1,0 +1,55 @@
+import { threadsOf } from '../../catalogue/contracts/primitives/machine-cores.js';
+import { see, wholeRule, type Rule } from '../../catalogue/contracts/rule.js';
+import { property, type CallStep, type FlowStep } from '../../model/index.js';
+
+/** Rules about requests that wait for each other in a cycle. */
+export const cycleRules: readonly Rule[] = [
+  wholeRule(
+    'flows/waits-for-itself',
+    {
+      severity: 'warning',
+      title: 'A component waits for itself',
+      standard: 'AWS Well-Architected REL04-BP02 (Implement loosely coupled dependencies)',
+      doc: 'A request that returns to a component which still waits for its answer takes two of that component’s `threads`. Under load, requests that wait for a second thread hold all threads, and none of them is ever answered: a deadlock by circular wait. More replicas only move the load at which it happens. Without `threads`, a waiting request holds nothing. Break the circle with an asynchronous call (`~>`), or move the shared work into its own component.',
+      sources: [
+        {
+          text: 'Coffman, Elphick & Shoshani, “System Deadlocks”, ACM Computing Surveys 3(2), 1971',
+          url: 'https://doi.org/10.1145/356586.356588',
+        },
+      ],
+    },
+    (found, { architecture, component }) => {
+      for (const flow of architecture.flows) {
+        const reported = new Set<string>();
+        const walk = (steps: readonly FlowStep[], waiting: readonly CallStep[]): void => {
+          for (const step of steps) {
+            if (step.step !== 'call') {
+              walk(step.step === 'parallel' ? step.branches : step.steps, waiting);
+              continue;
+            }
+            const chain = step.mode === 'async' ? [] : [...waiting, step];
+            const first = chain.findIndex(({ from }) => from === step.to);
+            const callee = component(step.to);
+            const threads = callee && threadsOf(callee);
+            if (first >= 0 && callee && typeof threads === 'number' && !reported.has(step.to)) {
+              reported.add(step.to);
+              const name = (id: string): string => component(id)?.name ?? id;
+              const path = [step.to, ...chain.slice(first).map(({ to }) => to)].map(name).join(' -> ');
+              const replicas = property(callee, 'replicas');
+              const all = threads * (typeof replicas === 'number' ? replicas : 1);
+              found(
+                step.source,
+                `${flow.name}: ${callee.name} waits for itself through ${path}: when ${all === 1 ? 'its only thread waits' : `all its ${all} threads wait`} like this, no request is ever answered`,
+                ...chain.slice(first, -1).map((call) => see(call.source, `${name(call.from)} waits for ${name(call.to)} here`)),
+              );
+            }
+            walk(step.then, chain);
+            walk(step.onMiss ?? [], chain.slice(0, -1));
+            walk(step.onFailure ?? [], chain.slice(0, -1));
+          }
+        };
+        walk(flow.steps, []);
+      }
+    },
+  ),
+];

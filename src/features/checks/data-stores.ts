@@ -1,0 +1,348 @@
+import { formatQuantity, isKind, property, type Component, type FlowStep } from '../../model/index.js';
+import { selector } from '../../catalogue/contracts/selector.js';
+import { datasetOf, familyOf, has, isStateful, sizeOf } from '../../catalogue/contracts/declarations.js';
+import { regionOf, regionRoundTrip } from '../../catalogue/contracts/primitives/network-distance.js';
+import { zonesOf } from '../../catalogue/contracts/topology.js';
+import { backupsOf, hasAvailabilityObjective, hasOtherReplicas } from '../../catalogue/contracts/design-index.js';
+import { at, removeProperty, repair, rule, see, setProperty, type Rule, type RuleContext } from '../../catalogue/contracts/rule.js';
+import { componentAt, entries, holdersOf } from '../../catalogue/contracts/view.js';
+import { kindWithTrait } from '../../catalogue/contracts/traits.js';
+import { engineOfComponent } from '../../catalogue/kinds/engine-registry.js';
+
+const DAY = 86_400;
+/** Time until a disk is full, below which the rule reports it. Our estimate. */
+const SOON = 90 * DAY;
+
+/** Kinds that agree by majority, and the property that counts their members. */
+function members(component: Component): number | null {
+  if (engineOfComponent(component)?.sharedStorage) return null;
+  if (isKind(component, 'document_database')) return Number(property(component, 'replicas')) + 1;
+  if (isKind(component, 'key_value_store') && !engineOfComponent(component)?.isRegionalApi) return Number(property(component, 'replicas'));
+  return null;
+}
+
+/** Rules about data stores of several kinds. */
+export const dataStoreRules: readonly Rule[] = [
+  rule(
+    'quorum/even-members',
+    {
+      on: 'placed',
+      severity: 'warning',
+      title: 'The quorum has an even number of members',
+      doc: 'A majority quorum of n members survives the loss of ⌊(n − 1) / 2⌋. Four members survive the loss of one, as three do, but every write waits for one member more.',
+      sources: [
+        { text: 'etcd documentation, “FAQ”: why an odd number of cluster members?', url: 'https://etcd.io/docs/v3.5/faq/' },
+        {
+          text: 'MongoDB manual, “Replica Set Deployment Architectures”',
+          url: 'https://www.mongodb.com/docs/manual/core/replica-set-architectures/',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (store, found) => {
+      const count = members(store.component);
+      if (count === null || count < 2 || count % 2 === 1) return;
+      const tolerated = Math.floor((count - 1) / 2);
+      found(
+        at(store, 'replicas'),
+        `the ${count} members of ${store.name} survive the loss of ${tolerated === 0 ? 'none' : tolerated} of them; ${count + 1} survive ${tolerated + 1}`,
+        setProperty(store.component, 'replicas', String(store.replicas + 1)),
+      );
+    },
+  ),
+  rule(
+    'quorum/two-zones',
+    {
+      on: 'placed',
+      severity: 'warning',
+      title: 'The quorum spans only two zones',
+      doc: 'With two zones, one of them has at least half of the members. When that zone fails, the rest have no majority and accept no writes. Three zones survive the loss of any one.',
+      sources: [
+        {
+          text: 'MongoDB manual, “Replica Sets Distributed Across Two or More Data Centers”',
+          url: 'https://www.mongodb.com/docs/manual/core/replica-set-architecture-geographically-distributed/',
+        },
+      ],
+      fixable: true,
+    },
+    (store, found, context) => {
+      const count = isKind(store.component, 'wide_column_database') ? store.replicas : members(store.component);
+      if (count === null || count < 3 || zonesOf(store.component, context) !== 2) return;
+      const isOwn = property(store.component, 'zones') !== undefined;
+      found(
+        at(store, 'zones'),
+        `${Math.ceil(count / 2)} of the ${count} members of ${store.name} are in one of two zones: when that zone fails, the rest have no majority`,
+        ...(isOwn && wider(store.component, context) ? [setProperty(store.component, 'zones', '3')] : []),
+      );
+    },
+  ),
+  rule(
+    'data/public',
+    {
+      on: 'placed',
+      severity: 'error',
+      title: 'The data store is reachable from the internet',
+      doc: 'A guessed or stolen password is enough to log in, and attackers scan the internet for such stores. Let applications reach the store inside the network. Objects for everyone (a dataset classified `public`) are the exception.',
+      standard:
+        'OWASP Top 10:2025 A02 (Security Misconfiguration); CIS AWS Foundations Benchmark 3.0 2.1.4 (S3: block public access); AWS Well-Architected SEC05-BP01 (Create network layers)',
+      fixable: true,
+    },
+    (store, found, { architecture }) => {
+      if (!store.public || isKind(store.component, 'sql_database')) return;
+      if (!['data', 'storage', 'search', 'messaging'].includes(familyOf(architecture, store.component))) return;
+      const holds = property(store.component, 'holds');
+      const dataset = typeof holds === 'string' ? componentAt(architecture, holds) : null;
+      if (dataset && property(dataset, 'classification') === 'public') return;
+      found(at(store, 'public'), `${store.name} is reachable from the internet`, setProperty(store.component, 'public', 'off'));
+    },
+  ),
+  rule(
+    'data/payments-without-transactions',
+    {
+      on: 'placed',
+      severity: 'warning',
+      title: 'Payments are stored without multi-record transactions',
+      doc: 'Without atomic transactions, a payment can be taken from one account and never reach the other. A wide-column database, a cache and a search engine change one record at a time. Store payments in a relational database, and copy them to the others.',
+      sources: [
+        { text: 'PostgreSQL documentation, “Transactions”', url: 'https://www.postgresql.org/docs/current/tutorial-transactions.html' },
+        {
+          text: 'Härder & Reuter, “Principles of Transaction-Oriented Database Recovery”, ACM Computing Surveys 15(4), 1983',
+          url: 'https://doi.org/10.1145/289.291',
+        },
+      ],
+    },
+    (store, found, { architecture }) => {
+      const kind = kindWithTrait(store.component, 'no_transactions');
+      const holds = property(store.component, 'holds');
+      const dataset = typeof holds === 'string' ? componentAt(architecture, holds) : null;
+      if (kind === undefined || !dataset || property(dataset, 'classification') !== 'payment') return;
+      if (holdersOf(architecture, dataset.id).some((other) => isKind(other, 'sql_database'))) return;
+      found(
+        at(store, 'holds'),
+        `${store.name} stores payments (${dataset.name}), and a ${kind.replaceAll('_', ' ')} has no transactions over several records`,
+        see(dataset, `${dataset.name} is classified here`),
+      );
+    },
+  ),
+  rule(
+    'data/no-index',
+    {
+      on: 'placed',
+      severity: 'warning',
+      title: 'A query runs without an index',
+      doc: 'Without an index a query reads every record: it takes as long as a `scan`, and longer as the data grows. An index adds a small cost to every write.',
+      sources: [
+        { text: 'PostgreSQL documentation, “Indexes: Introduction”', url: 'https://www.postgresql.org/docs/current/indexes-intro.html' },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (store, found, context) => {
+      if (!has(context.architecture, store.component, 'indexes')) return;
+      const written = entries(property(store.component, 'indexes') as Readonly<Record<string, boolean>> | undefined);
+      const missing = written.filter(([operation, indexed]) => !indexed && operation !== 'scan').map(([operation]) => operation);
+      for (const { flow, call } of context.callsOf(store.id)) {
+        if (call.operation === null || !missing.includes(call.operation)) continue;
+        const rest = written.filter(([operation]) => operation !== call.operation);
+        const indexes = rest.map(([operation, indexed]) => `${operation}: ${indexed ? 'on' : 'off'}`).join(', ');
+        found(
+          at(store, 'indexes'),
+          `${flow.name} calls \`${call.operation}\` on ${store.name} without an index, which reads every record`,
+          rest.length > 0 ? setProperty(store.component, 'indexes', `{ ${indexes} }`) : removeProperty(store.component, 'indexes'),
+          see(call.source, `${flow.name} calls it here`),
+        );
+        return;
+      }
+    },
+  ),
+  rule(
+    'data/asked-in-a-loop',
+    {
+      on: 'placed',
+      severity: 'warning',
+      title: 'A request queries the database in a loop',
+      doc: 'One query for a list and one more for each of its entries is a join in the application, with a round trip for each entry. Fetch all entries in one query. In a document database, store together the data that is read together.',
+      sources: [
+        {
+          text: 'Azure Architecture Center, “Chatty I/O antipattern”',
+          url: 'https://learn.microsoft.com/en-us/azure/architecture/antipatterns/chatty-io/',
+        },
+      ],
+    },
+    (store, found, context) => {
+      if (familyOf(context.architecture, store.component) !== 'data' || isKind(store.component, 'cache')) return;
+      for (const { flow, call } of context.callsOf(store.id)) {
+        const times = repetitions(context.architecture).get(call) ?? 1;
+        if (times < 5 || call.operation === 'write') continue;
+        found(
+          call.source,
+          `one request of ${flow.name} queries ${store.name} ${formatQuantity(times, 'number')} times, one after the other`,
+        );
+        return;
+      }
+    },
+  ),
+  rule(
+    'data/strong-on-followers',
+    {
+      on: 'placed',
+      severity: 'error',
+      title: 'Strong consistency is promised on followers that lag',
+      doc: 'A follower shows a write after the replication lag. Reads that must see the last write go to the leader, or (MongoDB) use the read concern `linearizable`, with which the leader confirms that it still leads.',
+      sources: [{ text: 'MongoDB manual, “Read Preference”', url: 'https://www.mongodb.com/docs/manual/core/read-preference/' }],
+      fixable: true,
+    },
+    (store, found) => {
+      if (property(store.component, 'consistency') !== 'strong' || store.replicas === 0) return;
+      const graph = isKind(store.component, 'graph_database') && property(store.component, 'read_from') !== 'primary';
+      const preference = property(store.component, 'read_preference');
+      const document =
+        isKind(store.component, 'document_database') &&
+        preference !== 'primary' &&
+        property(store.component, 'read_concern') !== 'linearizable';
+      if (!graph && !document) return;
+      found(
+        at(store, 'consistency'),
+        `${store.name} promises strong consistency and reads from ${graph ? 'followers' : 'secondaries'}, which show a write later`,
+        setProperty(store.component, graph ? 'read_from' : 'read_preference', 'primary'),
+      );
+    },
+  ),
+  rule(
+    'data/no-followers',
+    {
+      on: 'placed',
+      severity: 'warning',
+      title: 'The database has no follower to fail over to',
+      standard: 'AWS Well-Architected REL11-BP02 (Fail over to healthy resources)',
+      doc: 'When the only machine of a database fails, reads and writes stop until a backup is restored, and changes since that backup are lost. Followers take over within seconds.',
+      fixable: true,
+      safe: false,
+    },
+    (store, found, context) => {
+      const isDocument = isKind(store.component, 'document_database');
+      if ((!isDocument && !isKind(store.component, 'graph_database')) || store.replicas > 0) return;
+      if (!hasAvailabilityObjective(context.architecture) && !hasOtherReplicas(context.architecture, store.component)) return;
+      found(
+        store.component,
+        `${store.name} runs on one machine and has no follower to take over`,
+        setProperty(store.component, 'replicas', '2'),
+      );
+    },
+  ),
+  rule(
+    'data/storage',
+    {
+      on: 'placed',
+      severity: 'warning',
+      solved: true,
+      title: 'The data store runs out of storage',
+      doc: 'A store with a full disk rejects writes, and some stop altogether. The rule compares the data on each machine, with its shards and replicas, with the `storage` of the machine and with the growth of the dataset. Relational databases have their own rule, `sql/storage`.',
+      sources: [
+        {
+          text: 'Elasticsearch documentation, “Fix watermark errors”',
+          url: 'https://www.elastic.co/guide/en/elasticsearch/reference/current/fix-watermark-errors.html',
+        },
+        { text: 'etcd documentation, “Maintenance”: space quota', url: 'https://etcd.io/docs/v3.5/op-guide/maintenance/' },
+      ],
+    },
+    (store, found, { architecture, results }) => {
+      const { component } = store;
+      const dataset = datasetOf(architecture, component);
+      const left = results?.components[store.id]?.metrics.days_to_full?.value;
+      if (!dataset || isKind(component, 'sql_database') || typeof left !== 'number' || left >= SOON) return;
+      if (engineOfComponent(component)?.hasElasticStorage) return;
+      const room = formatQuantity(Number(property(component, 'storage')), 'size');
+      const growth = formatQuantity((dataset.growth ?? 0) * DAY, 'size');
+      found(
+        at(store, 'storage'),
+        left > 0
+          ? `${store.name} is full in ${formatQuantity(left, 'duration')}: ${dataset.name} grows by ${growth} a day, and a machine has room for ${room}`
+          : `${dataset.name} is ${formatQuantity(sizeOf(architecture, component), 'size')}, and its part on each machine of ${store.name} does not fit into ${room}`,
+        see(dataset.component, `${dataset.name} is described here`),
+      );
+    },
+  ),
+  rule(
+    'data/far-copy',
+    {
+      on: 'data_store',
+      severity: 'warning',
+      title: 'Writes wait for a store in another region',
+      doc: 'A store that forwards each write to another region and waits for it loses no data with its own region. Every write then takes another round trip, and fails while the other region is unreachable. Replicate asynchronously (`~>`), or synchronously between zones of one region.',
+      sources: [
+        {
+          text: 'Abadi, “Consistency Tradeoffs in Modern Distributed Database System Design”, IEEE Computer 45(2), 2012',
+          url: 'https://doi.org/10.1109/MC.2012.33',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (copy, found, context) => {
+      const there = regionOf(context.architecture, copy.component);
+      for (const { call } of context.callsOf(copy.id)) {
+        const original = call.operation === 'write' && call.mode !== 'async' ? context.component(call.from) : null;
+        const here = original && isKind(original, 'data_store') ? regionOf(context.architecture, original) : null;
+        const time = here && there ? regionRoundTrip(here, there) : null;
+        if (!original || !here || !there || here.id === there.id || time === null) continue;
+        const { start } = call.source;
+        const arrow = { ...call.source, end: { line: start.line, character: start.character + '->'.length } };
+        found(
+          call.source,
+          `every write of ${original.name} waits for ${copy.name} in ${there.name}, a round trip of ${formatQuantity(time, 'duration')}`,
+          repair(`Replicate to \`${copy.id}\` asynchronously`, { change: 'replace', source: arrow, text: '~>' }),
+        );
+        return;
+      }
+    },
+  ),
+  rule(
+    'backup/missing',
+    {
+      on: 'placed',
+      severity: 'warning',
+      title: 'The data store has no backup',
+      doc: 'Replicas repeat a mistaken deletion within milliseconds. Only a backup (`backup: on`, a `backup` of the store, snapshots or object versions) restores an earlier state. Relational databases have their own rule, `sql/no-backup`.',
+      standard: 'AWS Well-Architected REL09-BP01 (Identify and back up all data that needs to be backed up)',
+      fixable: true,
+      safe: false,
+    },
+    (store, found, { architecture }) => {
+      const { component } = store;
+      if (isKind(component, 'sql_database') || isKind(component, 'storage') || isKind(component, 'analytics_cluster')) return;
+      if (!isStateful(architecture, component) || isKind(component, 'dataset') || property(component, 'backup') === true) return;
+      if (isKind(component, 'search_engine') && property(component, 'system_of_record') !== true) return;
+      if (backupsOf(architecture, component.id).length > 0) return;
+      found(
+        component,
+        `${store.name} has no backup: data that is deleted by mistake is lost`,
+        ...(has(architecture, component, 'backup') ? [setProperty(component, 'backup', 'on')] : []),
+      );
+    },
+  ),
+];
+
+/** True when the region has a third zone. */
+function wider(component: Component, context: RuleContext): boolean {
+  const region = component.container === null ? null : context.component(component.container);
+  return Number((region && property(region, 'zones')) ?? 3) >= 3;
+}
+
+/** The number of times that one request makes a call one after the other, for calls inside a `repeat`. In a `parallel` block they are concurrent. */
+const repetitions = selector(({ flows }) => {
+  const found = new Map<FlowStep, number>();
+  const walk = (steps: readonly FlowStep[], times: number): void => {
+    for (const step of steps) {
+      if (step.step === 'call') {
+        if (times !== 1) found.set(step, times);
+        for (const inner of [step.then, step.onMiss ?? [], step.onFailure ?? []]) walk(inner, times);
+      } else if (step.step === 'repeat') walk(step.steps, times * step.times);
+      else if (step.step === 'parallel') for (const each of step.branches) walk(each.step === 'repeat' ? each.steps : [each], times);
+      else walk(step.steps, times);
+    }
+  };
+  for (const { steps } of flows) walk(steps, 1);
+  return found;
+});

@@ -1,0 +1,101 @@
+import { engineOfComponent } from '../../catalogue/kinds/engine-registry.js';
+import { defaultConnectionLimit, oversizedRecord } from '../../catalogue/kinds/engine-limits.js';
+import { formatQuantity, isKind, property, quantityLiteral, type Component } from '../../model/index.js';
+import { connectionsTo, sumOf } from '../../catalogue/contracts/connection-pools.js';
+import { replicaRange } from '../../catalogue/contracts/primitives/server.js';
+import { at, rule, setProperty, type Rule, type RuleContext } from '../../catalogue/contracts/rule.js';
+import { viewOf } from '../../catalogue/contracts/view.js';
+
+export const engineLimitRules: readonly Rule[] = [
+  rule(
+    'engine/record-too-large',
+    {
+      on: 'placed',
+      severity: 'error',
+      title: 'A record exceeds the size limit of the engine',
+      doc: 'The engine refuses each write of such a record, and a cache never stores it. Split the record, or store its large part in object storage. When the server is configured with a higher limit, write it as `max_record_size`.',
+      sources: [
+        { text: 'Definition of `max_record_size` of `cache`, and the limits of each engine on that page', url: 'kinds/data.md#cache' },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    ({ component }, found, { architecture }) => {
+      const excess = oversizedRecord(component, architecture);
+      if (!excess) return;
+      const setting = engineOfComponent(component)?.limits?.recordSetting;
+      found(
+        at({ component }, ['holds', 'content'].find((name) => property(component, name) !== undefined) ?? 'entry_size'),
+        `the records of ${component.name} have ${formatQuantity(excess.size, 'size')}, and ${engineName(component)} accepts ${formatQuantity(excess.limit, 'size')}${setting === undefined ? ' at most' : ` unless \`${setting}\` is raised`}`,
+        ...(setting === undefined
+          ? []
+          : [setProperty(component, 'max_record_size', quantityLiteral(2 ** Math.ceil(Math.log2(excess.size + 1)), 'size'))]),
+      );
+    },
+  ),
+  rule(
+    'engine/too-many-replicas',
+    {
+      on: 'data_store',
+      severity: 'error',
+      title: 'The replicas exceed the limit of the engine',
+      doc: 'The engine does not accept more replicas of one primary. Use larger machines, shards or a cache for more reads.',
+      sources: [
+        {
+          text: 'Definition of `engine` of `document_database`, and the limits of each engine on that page',
+          url: 'kinds/data.md#document_database',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    ({ component, replicas }, found) => {
+      const limit = engineOfComponent(component)?.limits?.followers;
+      if (limit === undefined || replicas <= limit) return;
+      found(
+        at({ component }, 'replicas'),
+        `${component.name} has ${replicas} replicas, and ${engineName(component)} accepts ${limit} at most`,
+        setProperty(component, 'replicas', String(limit)),
+      );
+    },
+  ),
+  rule(
+    'engine/too-many-connections',
+    {
+      on: 'placed',
+      severity: 'error',
+      title: 'The callers need more connections than the engine accepts',
+      doc: 'A database gets the connection pool of each replica of its callers. Each node of a cache gets at least one connection from each of their processes: `replicas` × `workers`. Autoscaling counts with its maximum. Raise the limit of the server and write it as `connections`, or put a proxy in front of it.',
+      sources: [{ text: 'Definition of `connections` of `cache`, and the limits of each engine on that page', url: 'kinds/data.md#cache' }],
+      fixable: true,
+      safe: false,
+    },
+    ({ component }, found, context) => {
+      const written = property(component, 'connections');
+      const isCache = isKind(component, 'cache');
+      // `data/too-many-connections` reports the written limit of a database.
+      const limit = isCache && typeof written === 'number' ? written : defaultConnectionLimit(component);
+      if (limit === undefined) return;
+      const wanted = isCache ? processesOfCallers(component, context) : sumOf(connectionsTo(component.id, context.architecture));
+      if (wanted <= limit) return;
+      found(
+        at({ component }, 'connections'),
+        `the callers of ${component.name} need ${wanted} connections, and it accepts ${limit}${written === undefined ? `, the default of ${engineName(component)}` : ''}`,
+        setProperty(component, 'connections', String(wanted)),
+      );
+    },
+  ),
+];
+
+function engineName(component: Component): string {
+  const engine = property(component, 'engine');
+  return typeof engine === 'string' ? engine : 'its engine';
+}
+
+function processesOfCallers({ id }: Component, context: RuleContext): number {
+  return context
+    .callers(id)
+    .filter((caller) => isKind(caller, 'app_server'))
+    .map((caller) => viewOf<'app_server'>(caller))
+    .reduce((sum, caller) => sum + replicaRange(caller).most * (caller.workers ?? 1), 0);
+}

@@ -1,0 +1,38 @@
+import type { Architecture, Finding } from '../../model/index.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { wholeRule, type Rule } from '../../catalogue/contracts/rule.js';
+import { expectationSentence, whyText } from '../../catalogue/contracts/scenarios/expectation-text.js';
+
+/** Reports the expectations outside of scenarios that fail in the solver. */
+export const failedExpectation: Rule = wholeRule(
+  'expectation/fails',
+  {
+    severity: 'warning',
+    solved: true,
+    title: 'An expectation fails',
+    doc: 'The metric is outside the limit of an `expect` line. Change the design, or the limit. `spandrel check` does not report an expectation that the solver cannot decide, or one of a scenario. The editor reports the verdicts of its simulations, also those of scenarios. `solve`, `simulate`, `diff` and `optimize` judge expectations themselves, so the severity of this rule and an `arch-ignore` comment do not change their results.',
+    sources: [{ text: 'Definition of `expect`', url: 'language.md#scenarios-and-expectations' }],
+  },
+  (found, { architecture, results }) => {
+    for (const [index, { source }] of architecture.expectations.entries()) {
+      const result = results?.expectations[index];
+      if (result?.passed === false) found(source, expectationSentence(result) + whyText(result));
+    }
+  },
+);
+
+/** The findings that a simulation may still report: one for each expectation of a scenario, and for each that formulas do not settle. */
+export function possibleFailures({ expectations, scenarios }: Architecture, results: Results | null): Finding[] {
+  const { code, severity } = failedExpectation;
+  const open = expectations.filter((_, index) => {
+    const result = results?.expectations[index];
+    return result?.needsSimulation === true || result?.provisional === true;
+  });
+  const simulated = [...open, ...scenarios.flatMap((scenario) => scenario.expectations)];
+  return simulated.map(({ text, source }) => ({ code, severity, message: text, source, fixes: [] }));
+}
+
+/** True for the finding of a failing expectation. A report that has the verdicts of the expectations leaves it out. */
+export function isFailedExpectation({ code }: Pick<Finding, 'code'>): boolean {
+  return code === failedExpectation.code;
+}

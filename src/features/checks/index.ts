@@ -1,0 +1,240 @@
+import { CLOUD_RULES } from '../../catalogue/pricing/provider.js';
+import { selector } from '../../catalogue/contracts/selector.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import type { RelatedPlace, Rule, RuleContext, Where } from '../../catalogue/contracts/rule.js';
+import { viewsOf } from '../../catalogue/contracts/view.js';
+import type { Architecture, Finding, Fix, Severity, Span } from '../../model/index.js';
+import { assumptionsOf } from '../../catalogue/contracts/assumptions.js';
+import { openAssumptions, unlessAssumed } from './assumptions.js';
+import { joinEqual } from './equal-findings.js';
+import { boundaryRules } from './boundaries.js';
+import { callDepthRules } from './call-depth.js';
+import { chainRules } from './chains.js';
+import { nearestConfiguration, type Configuration, type ReadConfiguration } from './configuration.js';
+import { connectionRules } from './connections.js';
+import { contextOf } from './context.js';
+import { cycleRules } from './cycles.js';
+import { failedExpectation, possibleFailures } from './expectations.js';
+import { engineLimitRules } from './engine-limits.js';
+import { flowRules } from './flows.js';
+import { kindRules } from './kind-rules.js';
+import { loadRules } from './load.js';
+import { longLivedConnectionRules } from './long-lived-connections.js';
+import { measuredTimeRules } from './measured-times.js';
+import { noEffectRules } from './no-effect.js';
+import { objectiveRules } from './objectives.js';
+import { proxyTimeoutRules } from './proxy-timeouts.js';
+import { rateLimitRules } from './rate-limits.js';
+import { scenarioRules } from './scenarios.js';
+import { securityRules } from './security.js';
+import { shareRules } from './shares.js';
+import { structureRules } from './structure.js';
+import { unsolvedDesign } from './unsolved.js';
+import { wasteRules } from './waste.js';
+import { applySeverities as withSeverities, type Severities } from './severities.js';
+import { suppress, unusedSuppression, type SuppressedFinding } from './suppressions.js';
+
+/** Every design rule: those of the kinds, and then those about whole designs. */
+export const RULES: readonly Rule[] = [
+  ...kindRules(),
+  ...loadRules,
+  unsolvedDesign,
+  ...rateLimitRules,
+  ...longLivedConnectionRules,
+  ...wasteRules,
+  ...connectionRules,
+  ...engineLimitRules,
+  ...structureRules,
+  ...shareRules,
+  ...noEffectRules,
+  ...measuredTimeRules,
+  ...securityRules,
+  ...boundaryRules,
+  ...flowRules,
+  ...chainRules,
+  ...proxyTimeoutRules,
+  ...callDepthRules,
+  ...cycleRules,
+  failedExpectation,
+  ...objectiveRules,
+  ...scenarioRules,
+  ...CLOUD_RULES,
+  openAssumptions,
+  unusedSuppression,
+];
+
+export { CONFIGURATION_FILE, type Configuration, type ReadConfiguration } from './configuration.js';
+export { isFailedExpectation } from './expectations.js';
+export { withSimulatedFindings } from './simulated-findings.js';
+export type { SuppressedFinding } from './suppressions.js';
+export { severitySetting, SEVERITY_SETTINGS, type Severities } from './severities.js';
+
+/** Applies the severities of a configuration to findings, and keeps their order. */
+export function applySeverities(findings: readonly Finding[], severities: Severities): Finding[] {
+  const rules = new Set(RULES.map(({ code }) => code));
+  return withSeverities(findings, severities, (code) => rules.has(code));
+}
+
+/** Joins the equal findings of a design with `defaults: assumed`. */
+export function withEqualJoined(findings: readonly Finding[], architecture: Architecture): readonly Finding[] {
+  return joinEqual(findings, architecture, RULES);
+}
+
+/** The configuration that applies to a file. */
+export function configurationOf(file: string, read: ReadConfiguration): Promise<Configuration> {
+  return nearestConfiguration(file, read, CODES);
+}
+
+/** The result of all rules for a design. */
+export interface Checked {
+  /** Worst first. */
+  readonly findings: readonly Finding[];
+  /** Findings that an `arch-ignore` comment suppresses, with the reason. */
+  readonly suppressed: readonly SuppressedFinding[];
+}
+
+/** Runs all rules on a design. Returns the findings, worst first, without suppressed ones. `results` are the solver's. */
+export function checkArchitecture(architecture: Architecture, results: Results | null): readonly Finding[] {
+  return checkWithSuppressed(architecture, results).findings;
+}
+
+/**
+ * Runs all rules like `checkArchitecture`, and returns the suppressed findings as well. `isCancelled` is called between two rules; when it
+ * returns true, the remaining rules are skipped.
+ */
+export function checkWithSuppressed(
+  architecture: Architecture,
+  results: Results | null,
+  isCancelled: () => boolean = () => false,
+): Checked {
+  const context = contextOf(architecture, results);
+  const known = unsolvedFindings(architecture);
+  const { reported, suppressed } = suppress(
+    RULES.flatMap((rule) => (isCancelled() ? [] : (known.get(rule) ?? findingsOf(rule, context)))),
+    architecture,
+    CODES,
+    possibleFailures(architecture, results),
+  );
+  // Without metrics, a suppression may belong to a rule that could not run.
+  const certain = results?.error === undefined ? reported : reported.filter(({ code }) => code !== unusedSuppression.code);
+  return { findings: bySeverity(withoutDuplicates(certain)), suppressed };
+}
+
+/**
+ * Runs the rules that need no solver results. Unused suppressions are not reported yet, because they may belong to a rule that needs
+ * results.
+ */
+export function checkUnsolved(architecture: Architecture): readonly Finding[] {
+  const { reported } = suppress([...unsolvedFindings(architecture).values()].flat(), architecture, CODES);
+  return bySeverity(withoutDuplicates(reported.filter(({ code }) => code !== unusedSuppression.code)));
+}
+
+/** Removes duplicates: a fault in a part of a kind is found in each component of that kind. */
+function withoutDuplicates(findings: readonly Finding[]): readonly Finding[] {
+  const seen = new Set<string>();
+  return findings.filter(({ code, message, source: { file, start } }) => {
+    const key = `${code} ${start.line}:${start.character} ${file} ${message}`;
+    return !seen.has(key) && seen.add(key);
+  });
+}
+
+const CODES = RULES.map(({ code }) => code);
+
+/** The findings of the rules that need no solver results. They are used when a design has been read, and again when it has been solved. */
+const unsolvedFindings = selector((architecture): ReadonlyMap<Rule, readonly Finding[]> => {
+  const context = contextOf(architecture, null);
+  return new Map(RULES.filter(({ solved }) => !solved).map((rule) => [rule, findingsOf(rule, context)]));
+});
+
+/** The codes of the rules that need a solved design. */
+export const SOLVED_RULES: ReadonlySet<string> = new Set([
+  ...RULES.filter(({ solved }) => solved).map(({ code }) => code),
+  unusedSuppression.code,
+]);
+
+type Subject = Parameters<Rule['check']>[0];
+
+function findingsOf(rule: Rule, context: RuleContext): Finding[] {
+  const findings: Finding[] = [];
+  const isAssuming = assumes(context.architecture);
+  const read = new Set<string>();
+  let subject: Subject = null;
+  const found = (where: Where, message: string, ...more: readonly (Fix | RelatedPlace)[]): void => {
+    const fixes = more
+      .filter((each): each is Fix => 'changes' in each)
+      .map((fix, index) => (rule.safe && index === 0 ? { ...fix, safe: true as const } : fix));
+    const related = more
+      .filter((each): each is RelatedPlace => 'related' in each)
+      .map((each) => ({ message: sentence(each.message, context), source: spanOf(each.related) }));
+    const component = componentOf(where) ?? subject?.component.id;
+    const finding: Finding = {
+      code: rule.code,
+      severity: rule.severity,
+      message: sentence(message, context),
+      source: spanOf(where),
+      ...(component !== undefined && { component }),
+      fixes,
+      ...(related.length > 0 && { related }),
+    };
+    findings.push(isAssuming ? unlessAssumed(finding, { rule, where, subject: subject?.component, read }, context.architecture) : finding);
+  };
+  const { on } = rule;
+  const subjects: readonly Subject[] = on === null ? [null] : viewsOf(context.architecture, on);
+  for (subject of subjects) rule.check(isAssuming && subject ? recording(subject, read) : subject, context, found);
+  return findings;
+}
+
+const assumes = selector((architecture) => assumptionsOf(architecture).length > 0);
+
+/** The view of a component with assumed values records the properties that a rule reads. */
+function recording(view: NonNullable<Subject>, read: Set<string>): Subject {
+  if (!view.component.written.some(({ assumed }) => assumed)) return view;
+  read.clear();
+  return new Proxy(view, {
+    get: (target, name) => {
+      if (typeof name === 'string') read.add(name);
+      return Reflect.get(target, name) as unknown;
+    },
+  });
+}
+
+/** Capitalises the first word of a message, unless it is the name of a component, a flow or a scenario. */
+function sentence(message: string, context: RuleContext): string {
+  const [word] =
+    /^(?:a|alerts|an|another|at|during|each|every|in|it|no|one|publishers|reads|the|this|users|when|writes)\b/.exec(message) ?? [];
+  if (word === undefined || context.component(word) || names(context.architecture).has(word)) return message;
+  return message.charAt(0).toUpperCase() + message.slice(1);
+}
+
+const names = selector(({ flows, scenarios }) => new Set([...flows, ...scenarios].map(({ name }) => name)));
+
+function componentOf(where: Where): string | undefined {
+  if ('nameSource' in where) return where.id;
+  return 'component' in where ? where.component.id : undefined;
+}
+
+function spanOf(where: Where): Span {
+  if ('nameSource' in where) return where.nameSource;
+  if ('component' in where) {
+    const written = where.component.written.findLast(({ name }) => name === where.property);
+    return written?.source ?? where.component.nameSource;
+  }
+  return where;
+}
+
+/** The position of each severity, the worst first. */
+export const SEVERITY_ORDER: Readonly<Record<Severity, number>> = { error: 0, warning: 1, info: 2, hint: 3 };
+
+/** Sorts findings by severity, the worst first, then by their place in the text. */
+export function bySeverity(findings: readonly Finding[]): Finding[] {
+  return [...findings].sort(
+    (a, b) =>
+      SEVERITY_ORDER[a.severity] - SEVERITY_ORDER[b.severity] ||
+      // The other findings are incomplete then.
+      Number(b.code === unsolvedDesign.code) - Number(a.code === unsolvedDesign.code) ||
+      // `localeCompare` is slow, and nearly all findings are in one file.
+      (a.source.file === b.source.file ? 0 : a.source.file.localeCompare(b.source.file)) ||
+      a.source.start.line - b.source.start.line ||
+      a.source.start.character - b.source.start.character,
+  );
+}

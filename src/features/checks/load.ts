@@ -1,0 +1,263 @@
+import { at, rule, setProperty, type RuleContext, wholeRule, type Rule } from '../../catalogue/contracts/rule.js';
+import { formatQuantity, isKind, property, type Architecture, type Component, type Fix } from '../../model/index.js';
+import { has } from '../../catalogue/contracts/declarations.js';
+import { machinesOf } from '../../analysis/machines.js';
+import { settledReplicas, targetReplicas, type Station } from '../../queueing/network/index.js';
+import { viewOf } from '../../catalogue/contracts/view.js';
+import { PACE } from '../../catalogue/kinds/storage/behaviour.js';
+import { BANDWIDTH } from '../../catalogue/kinds/messaging/message_queue/bandwidth.js';
+import { withField } from '../../catalogue/contracts/record-text.js';
+import { TARGET_UTILISATION } from '../../catalogue/contracts/target-utilisation.js';
+import { withDoubt } from './capacity-doubts.js';
+import { saturatedPools } from './saturated-pools.js';
+import { redundancyOf } from '../../catalogue/kinds/edge/load_balancer/settings.js';
+import { saturatedReplicas } from './saturated-replicas.js';
+
+/** A station with its request rate and its load. */
+export interface Loaded {
+  readonly component: Component;
+  readonly station: Station;
+  readonly rate: number;
+  /** Offered load divided by the number of servers. At 1 or more there is no steady state. */
+  readonly load: number;
+  /** True when an autoscaler sets the number of replicas. `station` then has its maximum. */
+  readonly scales?: boolean;
+}
+
+const HIGH = 0.85;
+
+export const loadRules: readonly Rule[] = [
+  wholeRule(
+    'load/overload',
+    {
+      severity: 'error',
+      solved: true,
+      title: 'The load exceeds the capacity of the component',
+      doc: 'When requests arrive faster than all servers together can serve them, the queue grows without end and there is no steady state. The same holds for `workers`, `threads`, the connections of a `connection_pool` and the locks of `hot_rows`: a request holds one until it is answered, calls included. It also holds for one replica that gets more than its share, by `sticky`, `ip_hash`, `weights` or long-lived connections; its fix changes the balancer. Otherwise the fix sets the number that keeps utilisation at or below 70%. There is no fix when `component/time-under-load` doubts the service time.',
+      sources: [
+        {
+          text: 'Kleinrock, “Queueing Systems, Volume 1: Theory”, Wiley 1975, chapter 3: a queue has a steady state only while less is offered than its servers can do',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (found, context) => {
+      // In a closed system, users wait for responses and never cause an overload.
+      if (context.compiled.network.sources.every((source) => source.load.type === 'closed')) return;
+      for (const loaded of worstStations(context)) {
+        if (loaded.load < 1) continue;
+        if (isQueueConsumer(loaded.component, context)) continue;
+        const { component, rate, load } = loaded;
+        const capacity = rate / load;
+        const [offered, served] = [formatQuantity(rate, 'rate'), formatQuantity(capacity, 'rate')];
+        found(
+          component,
+          ...withDoubt(
+            { component, load },
+            offered === served
+              ? `${stationName(loaded)} is fully busy at ${offered} with ${capacityText(loaded)}, so its queue never shrinks`
+              : `${stationName(loaded)} gets ${offered} and can serve ${served} with ${capacityText(loaded)}: ${loadText(load)} its capacity`,
+            capacityFixes(loaded, context.architecture),
+            context,
+          ),
+        );
+      }
+      for (const { component, place, message, fixes } of [...saturatedPools(context), ...saturatedReplicas(context)])
+        if (!isQueueConsumer(component, context)) found(place, ...withDoubt({ component }, message, fixes, context));
+    },
+  ),
+  wholeRule(
+    'load/high-utilisation',
+    {
+      severity: 'info',
+      solved: true,
+      title: 'The component has little room for a burst',
+      doc: 'Waiting time grows with 1 / (1 − utilisation): from 70% to 90% it triples, and a burst or the loss of a replica overloads the component. The fix sets the number that keeps utilisation at or below 70%.',
+      sources: [
+        {
+          text: 'Kleinrock, “Queueing Systems, Volume 1: Theory”, Wiley 1975, chapter 3: the mean response time of M/M/1 is the service time over 1 − utilisation',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (found, context) => {
+      for (const loaded of worstStations(context)) {
+        if (loaded.load <= HIGH || loaded.load >= 1) continue;
+        found(
+          loaded.component,
+          ...withDoubt(
+            { component: loaded.component, load: loaded.load },
+            `${stationName(loaded)} is ${formatQuantity(loaded.load, 'percent')} busy`,
+            capacityFixes(loaded, context.architecture),
+            context,
+          ),
+        );
+      }
+    },
+  ),
+  rule(
+    'load/starts-too-small',
+    {
+      on: 'placed',
+      severity: 'warning',
+      solved: true,
+      title: 'The component is overloaded until autoscaling adds replicas',
+      doc: 'A new deployment and a scenario start with `replicas`. When these cannot serve the usual load, requests queue until new replicas are ready. The solver shows only the state after scaling. The fix starts with the replicas at which autoscaling settles.',
+      sources: [{ text: 'Definition of `scaling` of `placed`', url: 'kinds/common.md#placed' }],
+      fixable: true,
+      safe: false,
+    },
+    (placed, found, context) => {
+      if (!placed.scaling || isQueueConsumer(placed.component, context)) return;
+      const { scalers, stations, sources } = context.compiled.network;
+      const scaler = scalers?.find(({ owner }) => owner === placed.id);
+      if (!scaler || sources.every(({ load }) => load.type === 'closed')) return;
+      const servers = stations[scaler.station]?.servers ?? 1;
+      const work = context.offered().stations[scaler.station]?.work ?? 0;
+      const first = Math.max(placed.replicas, scaler.min);
+      if (work < first * servers || work >= scaler.max * servers) return;
+      found(
+        at(placed, 'replicas'),
+        `${placed.name} starts with ${first === 1 ? 'one replica' : `${first} replicas`} and gets ${loadText(work / (first * servers))} its capacity, until autoscaling adds more`,
+        setProperty(
+          placed.component,
+          'replicas',
+          String(Math.max(targetReplicas(scaler, servers, work), settledReplicas(context.compiled.network, scaler, context.offered()))),
+        ),
+      );
+    },
+  ),
+  rule(
+    'load/no-replicas',
+    {
+      on: 'placed',
+      severity: 'error',
+      solved: true,
+      title: 'The component has no replicas',
+      doc: 'With `replicas: 0` no machine serves requests. Only databases count their replicas without the primary.',
+      sources: [{ text: 'Definition of `replicas` of `placed`', url: 'kinds/common.md#placed' }],
+      fixable: true,
+      safe: false,
+    },
+    (placed, found, context) => {
+      if (placed.replicas > 0 || placed.managed || machinesOf(context.architecture, placed.component) !== 0) return;
+      found(
+        { component: placed.component, property: 'replicas' },
+        `${placed.name} has no replicas: no machine serves its requests`,
+        setProperty(placed.component, 'replicas', '1'),
+      );
+    },
+  ),
+  rule(
+    'load/no-mean',
+    {
+      on: 'placed',
+      severity: 'error',
+      title: 'The service time has no finite mean',
+      doc: 'A Pareto distribution with a shape of 1 or less has an infinite mean: no number of servers can keep up.',
+      sources: [
+        {
+          text: 'Harchol-Balter, “Performance Modeling and Design of Computer Systems”, Cambridge 2013, chapter 20: the Pareto distribution',
+        },
+      ],
+      fixable: false,
+    },
+    (placed, found) => {
+      const { time } = placed;
+      if (typeof time !== 'object') return;
+      const times: readonly unknown[] = 'call' in time ? [time] : Object.values(time);
+      for (const each of times) {
+        if (isParetoWithoutMean(each))
+          found(
+            { component: placed.component, property: 'time' },
+            `the service time of ${placed.name} is a Pareto distribution with shape ${each.shape}, which has no mean`,
+          );
+      }
+    },
+  ),
+];
+
+function isParetoWithoutMean(time: unknown): time is { readonly shape: number } {
+  if (typeof time !== 'object' || time === null) return false;
+  const { call, shape } = time as { readonly call?: unknown; readonly shape?: unknown };
+  return call === 'pareto' && typeof shape === 'number' && shape <= 1;
+}
+
+/** True if a component only consumes queues. It lags instead of being overloaded, and `queue/lag-grows` reports that. */
+function isQueueConsumer({ id }: Component, context: RuleContext): boolean {
+  const callers = context.callers(id);
+  return callers.length > 0 && callers.every((caller) => isKind(caller, 'message_queue'));
+}
+
+/** The station with the highest load of each component. With autoscaling, the load is that of its maximum number of replicas. */
+export function worstStations(context: RuleContext): Loaded[] {
+  const { stations } = context.offered();
+  const worst = new Map<string, Loaded>();
+  const { network } = context.compiled;
+  const maxima = new Map(network.scalers?.map(({ station, max }) => [station, max]));
+  network.stations.forEach((station, index) => {
+    const component = context.component(station.owner);
+    const demand = stations[index];
+    const replicas = maxima.get(index) ?? station.replicas;
+    const servers = replicas * station.servers;
+    if (!component || !isKind(component, 'placed') || !demand || servers === 0) return;
+    // A managed service scales by itself, up to limits that have their own rules.
+    if (property(component, 'managed') === true) return;
+    // The limits of a disk have their own rule, and more disks do not fix it.
+    if (station.role === PACE && isKind(component, 'storage')) return;
+    // So does the bandwidth of brokers, which also needs partitions.
+    if (station.role === BANDWIDTH && isKind(component, 'message_queue') && demand.work >= servers) return;
+    const loaded: Loaded = {
+      component,
+      station: { ...station, replicas },
+      rate: demand.rate,
+      load: demand.work / servers,
+      scales: maxima.has(index),
+    };
+    if (loaded.load > (worst.get(component.id)?.load ?? 0)) worst.set(component.id, loaded);
+  });
+  return [...worst.values()];
+}
+
+export function stationName({ component, station }: Loaded): string {
+  if (station.role === 'primary') return `${Number(property(component, 'shards') ?? 1) > 1 ? 'a' : 'the'} primary of ${component.name}`;
+  return station.role === '' ? component.name : `the ${station.role} of ${component.name}`;
+}
+
+export function capacityText({ component, station: { replicas, servers } }: Loaded): string {
+  if (!isKind(component, 'placed')) return 'its bandwidth';
+  const each = servers === 1 ? '1 request at a time' : `${servers} requests at a time`;
+  return replicas === 1 ? each : `${replicas} ${isKind(component, 'search_engine') ? 'nodes' : 'replicas'} of ${each}`;
+}
+
+/** The load in words: `143% of`, or `3986 times` from a factor of 10 on. */
+export function loadText(load: number): string {
+  return load < 10 ? `${formatQuantity(load, 'percent')} of` : `${formatQuantity(load, 'number')} times`;
+}
+
+/** Fixes that add capacity: more replicas, shards, nodes or concurrency. */
+export function capacityFixes({ component, station, load, scales }: Loaded, architecture: Architecture): Fix[] {
+  // The tolerance keeps a rounding error from adding one more.
+  const scaled = (count: number): string => String(Math.max(1, Math.ceil((count * load) / TARGET_UTILISATION - 1e-9)));
+  if (!Number.isFinite(load) || !isKind(component, 'placed')) return [];
+  // The leader takes all writes. More followers do not relieve it; only shards divide its load.
+  if (station.role === 'primary') {
+    const skew = property(component, 'key_skew');
+    if (!has(architecture, component, 'shards')) return [];
+    const shards = Number(property(component, 'shards'));
+    return (typeof skew === 'number' && skew > 1) || Number(scaled(shards)) > 64 ? [] : [setProperty(component, 'shards', scaled(shards))];
+  }
+  // The fix must stay within the limits of the language.
+  if (isKind(component, 'cache'))
+    return Number(scaled(station.replicas)) > 500 ? [] : [setProperty(component, 'shards', scaled(station.replicas))];
+  if (isKind(component, 'load_balancer') && redundancyOf(viewOf<'load_balancer'>(component)) !== 'active_active') {
+    return [setProperty(component, 'concurrency', scaled(station.servers))];
+  }
+  if (Number(scaled(station.replicas)) > 100_000) return [];
+  const scaling = component.written.findLast(({ name }) => name === 'scaling')?.text;
+  if (scaling?.startsWith('{') && scales) return [setProperty(component, 'scaling', withField(scaling, 'max', scaled(station.replicas)))];
+  // The `replicas` of a search engine are copies of its shards. Its machines are `nodes`.
+  return [setProperty(component, isKind(component, 'search_engine') ? 'nodes' : 'replicas', scaled(station.replicas))];
+}

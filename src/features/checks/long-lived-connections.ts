@@ -1,0 +1,77 @@
+import { socketLimitOf, socketsOf } from '../../analysis/callers/open-sockets.js';
+import { listed } from '../../base/index.js';
+import { formatQuantity } from '../../model/index.js';
+import { roundUp } from '../../catalogue/contracts/primitives/rate-limit.js';
+import { at, setProperty, wholeRule, type Rule } from '../../catalogue/contracts/rule.js';
+import { TARGET_UTILISATION } from '../../catalogue/contracts/target-utilisation.js';
+import { busiestShare, causeText, spreadFixes, unevenSpreads } from './saturated-replicas.js';
+
+/** Load of the busiest replica, as a multiple of the mean, from which the rule reports it. At 70 % on average that replica is full. */
+const UNEVEN = 1 / TARGET_UTILISATION;
+
+/** Maximum number of replicas that the language accepts. */
+const MOST_REPLICAS = 100_000;
+
+export const longLivedConnectionRules: readonly Rule[] = [
+  wholeRule(
+    'load/pinned-connections',
+    {
+      severity: 'warning',
+      solved: true,
+      title: 'A few long-lived connections load the replicas unevenly',
+      doc: 'gRPC and HTTP/2 send all calls of a process over one connection. A layer-4 balancer, such as a Kubernetes Service, chooses a replica once for each connection, so more replicas stay idle. Balance the requests on layer 7, or open more `connections`. A client that balances by itself, over a headless Service, is a `load_balancer` with `layer: l7` and `time: 0ms`.',
+      sources: [
+        {
+          text: 'RFC 9113, section 9.1: a client should open one HTTP/2 connection to a host',
+          url: 'https://www.rfc-editor.org/rfc/rfc9113#section-9.1',
+        },
+      ],
+      fixable: true,
+      safe: false,
+    },
+    (found, context) => {
+      for (const spread of unevenSpreads(context)) {
+        const { balancer, callee, replicas, pinned } = spread;
+        const most = busiestShare(spread);
+        const isWeighted = balancer.algorithm === 'weighted_round_robin' && !spread.shares.includes(0);
+        if (most * replicas < UNEVEN || isWeighted || !pinned.some(({ connections }) => connections)) continue;
+        found(
+          at(balancer, 'layer'),
+          `one of the ${replicas} replicas of ${callee.name} gets ${formatQuantity(most, 'percent')} of the requests: ${causeText(spread, context)}`,
+          ...spreadFixes(spread),
+        );
+      }
+    },
+  ),
+  wholeRule(
+    'load/too-many-sockets',
+    {
+      severity: 'error',
+      title: 'The long-lived connections exceed the limit of the component',
+      doc: 'A WebSocket or a gRPC channel stays open while it is idle, so the number of users decides, not their requests. A full balancer or server rejects further connections, and with them all requests of these users. The fix leaves 30% of the connections free.',
+      sources: [{ text: 'Definition of `protocol` of `call`', url: 'kinds/common.md#call' }],
+      fixable: true,
+      safe: false,
+    },
+    (found, context) => {
+      const { architecture } = context;
+      for (const [id, { holders, wanted, rejected }] of socketsOf(architecture)) {
+        const component = context.component(id);
+        const limit = component && socketLimitOf(component, architecture);
+        if (!component || !limit || rejected === 0) continue;
+        const { each, replicas } = limit;
+        const names = listed(holders.map((holder) => context.component(holder)?.name ?? holder));
+        const accepts = `${formatQuantity(each * (replicas ?? 1), 'number')}${replicas === null || replicas === 1 ? '' : ` with ${replicas} replicas`}`;
+        const needed = wanted / TARGET_UTILISATION;
+        const more = Math.ceil(needed / each - 1e-9);
+        found(
+          at({ component }, limit.property),
+          `${component.name} gets ${formatQuantity(wanted, 'number')} long-lived connections from ${names} and accepts ${accepts}: it rejects ${formatQuantity(rejected, 'percent')} of them`,
+          replicas === null || more > MOST_REPLICAS || component.properties.scaling !== undefined
+            ? setProperty(component, limit.property, String(roundUp(needed / (replicas ?? 1))))
+            : setProperty(component, 'replicas', String(more)),
+        );
+      }
+    },
+  ),
+];

@@ -1,0 +1,51 @@
+import { ignoredValuesAt } from '../../analysis/ignored-options.js';
+import type { Architecture, Component } from '../../model/index.js';
+import { ignoredText } from '../../catalogue/contracts/ignored-value.js';
+import { at, removeProperty, rule, type Found, type Rule } from '../../catalogue/contracts/rule.js';
+
+const SOURCES = [{ text: 'Verdicts, “Values without an effect”', url: 'verdicts.md#values-without-an-effect' }];
+
+export const noEffectRules: readonly Rule[] = [
+  rule(
+    'component/ignored-value',
+    {
+      on: 'component',
+      severity: 'warning',
+      title: 'The metrics ignore a value that would make them worse',
+      doc: 'The property holds only for another engine or together with another property, or the model omits it. The metrics are too optimistic, so an expectation on them is not known. Add the missing property, or remove this one.',
+      sources: SOURCES,
+      fixable: true,
+      safe: false,
+    },
+    ({ component }, found, { architecture }) => {
+      report(component, true, found, architecture);
+    },
+  ),
+  rule(
+    'component/no-effect',
+    {
+      on: 'component',
+      severity: 'info',
+      title: 'A property has no effect on the metrics',
+      doc: 'The property holds only for another engine or together with another property, or the model omits it. The verdict of an expectation that it would change names it. Add the missing property, remove this one, or keep it as a description.',
+      sources: SOURCES,
+      fixable: true,
+      safe: false,
+    },
+    ({ component }, found, { architecture }) => {
+      report(component, false, found, architecture);
+    },
+  ),
+];
+
+function report(component: Component, worsens: boolean, found: Found, architecture: Architecture): void {
+  for (const value of ignoredValuesAt(component, architecture)) {
+    if (value.hasRule || (value.worsens ?? false) !== worsens) continue;
+    const { property, call } = value;
+    const isWritten = !call && component.written.some(({ name }) => name === property);
+    const place = call
+      ? (call.written?.findLast(({ name }) => name === property)?.source ?? call.source)
+      : at({ component }, property.split('.')[0] ?? property);
+    found(place, ignoredText(value), ...(isWritten ? [removeProperty(component, property)] : []));
+  }
+}

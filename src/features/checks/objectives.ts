@@ -1,0 +1,301 @@
+import { selector } from '../../catalogue/contracts/selector.js';
+import { locationsOf, regionOf, regionRoundTrip, userRoundTrip } from '../../catalogue/contracts/primitives/network-distance.js';
+import { durationOf } from '../../catalogue/contracts/scenarios/duration.js';
+import { faultText } from '../../analysis/scenarios/experiment.js';
+import { CROSS_ZONE_RTT, SAME_ZONE_RTT } from '../../queueing/network/geography.js';
+import { requiredComponents, ignoredShare, routesToOne, zonesOf } from '../../catalogue/contracts/topology.js';
+import { availabilityOf } from '../../analysis/metrics/availability.js';
+import { nines, requiredAvailability } from '../../catalogue/contracts/metrics/required-availability.js';
+import { see, wholeRule, type Rule, type RuleContext } from '../../catalogue/contracts/rule.js';
+import {
+  formatQuantity,
+  isKind,
+  type CallStep,
+  type Component,
+  type Expectation,
+  type FaultEvent,
+  type Flow,
+  type FlowStep,
+  type Scenario,
+} from '../../model/index.js';
+
+/** The rule reports round trips above this share of the latency limit. */
+const NETWORK_SHARE = 0.5;
+/** A component is named when it causes at least this share of the unavailability. */
+const NAMED_SHARE = 0.01;
+
+/** Rules that compare objectives with the limits of the structure, without a simulation. */
+export const objectiveRules: readonly Rule[] = [
+  wholeRule(
+    'reliability/objective-unreachable',
+    {
+      severity: 'warning',
+      solved: true,
+      title: 'The availability objective is out of reach',
+      standard: 'AWS Well-Architected REL11-BP07 (Architect your product to meet availability targets and uptime service level agreements)',
+      doc: 'A request needs all components on its path at once, so their availabilities multiply; redundant machines of one component must all fail to stop it. `mtbf` and `mttr` of the machines and the `availability` of external services give this product without a simulation, and no tuning exceeds it. Add replicas, or repair faster.',
+    },
+    (found, context) => {
+      for (const expectation of context.architecture.expectations) {
+        const minimum = requiredAvailability(expectation);
+        const flow = minimum !== null && flowOf(expectation, context);
+        if (minimum === null || !flow) continue;
+        const parts = [...requiredComponents(flow.steps, context.architecture)].flatMap((id) => {
+          const component = context.component(id);
+          const availability = component && availabilityOf(component, context);
+          return component && availability !== null ? [{ component, availability }] : [];
+        });
+        const maximum = parts.reduce((product, { availability }) => product * availability, 1);
+        if (parts.length === 0 || maximum >= minimum) continue;
+        // `external/objective-above-provider` reports a provider that misses the objective by itself.
+        if (parts.some(({ component, availability }) => isKind(component, 'external_service') && availability < minimum)) continue;
+        const worst = parts
+          .sort((a, b) => a.availability - b.availability)
+          .filter(({ availability }) => 1 - availability > NAMED_SHARE * (1 - maximum))
+          .slice(0, 3);
+        found(
+          expectation.source,
+          `${flow.name} is available ${nines(maximum)} of the time at most (${worst.map((each) => `${each.component.name} ${nines(each.availability)}`).join(', ')}), and ${nines(minimum)} are expected`,
+          ...worst.slice(0, 1).map(({ component }) => see(component, `${component.name} is the least available`)),
+        );
+      }
+    },
+  ),
+  wholeRule(
+    'latency/round-trips',
+    {
+      severity: 'warning',
+      title: 'Network round trips use up most of a latency objective',
+      doc: 'A round trip between regions takes 10 to 300 ms, one between zones about 1 ms, and sequential calls add up. The distance from the users to the entry point counts as well, when more users are that far away than the percentile ignores. Move the data closer to its readers (a replica, a cache, a second region), make calls in parallel, or place components that call each other often side by side.',
+      sources: [
+        {
+          text: 'Singla, Chandrasekaran, Godfrey & Maggs, “The Internet at the Speed of Light”, HotNets 2014',
+          url: 'https://doi.org/10.1145/2670518.2673876',
+        },
+      ],
+    },
+    (found, context) => {
+      for (const expectation of context.architecture.expectations) {
+        const { metric, comparison, limit } = expectation;
+        const flow = /^(?:mean|p\d+)$/.test(metric) && comparison.startsWith('<') ? flowOf(expectation, context) : null;
+        if (!flow) continue;
+        const path = longestPath(flow.steps, ignoredShare(metric), context);
+        if (path.seconds <= NETWORK_SHARE * limit || path.hops.length === 0) continue;
+        const farthest = [...path.hops].sort((a, b) => b.seconds - a.seconds).slice(0, 3);
+        found(
+          expectation.source,
+          `${
+            path.seconds < limit
+              ? `${formatQuantity(path.seconds, 'duration')} of the ${formatQuantity(limit, 'duration')} of ${flow.name} are network round trips`
+              : `${flow.name} may take ${formatQuantity(limit, 'duration')}, and its network round trips alone take ${formatQuantity(path.seconds, 'duration')}`
+          }: ${farthest.map(hopText).join(', ')}`,
+          ...farthest.map(({ call, from, to }) => see(call.source, `${from} → ${to} is here`)),
+        );
+      }
+    },
+  ),
+  wholeRule(
+    'cap/promise-in-a-partition',
+    {
+      severity: 'warning',
+      title: 'The availability objective cannot hold during a partition',
+      doc: 'During a partition, a request that needs the other side either waits or is answered without it: consistency and availability cannot both be had. A flow that needs the other side for every request is unavailable meanwhile. Add a fallback on failure, keep a replica on each side, or lower the objective.',
+      sources: [
+        {
+          text: 'Gilbert & Lynch, “Brewer’s Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services”, ACM SIGACT News 33(2), 2002',
+          url: 'https://doi.org/10.1145/564585.564601',
+        },
+      ],
+    },
+    (found, context) => {
+      for (const scenario of context.architecture.scenarios) {
+        for (const event of scenario.events) {
+          if (event.fault !== 'partition' || !event.other) continue;
+          for (const expectation of scenario.expectations) {
+            const unreachable = unreachableInPartition(expectation, event, scenario, context);
+            if (!unreachable) continue;
+            const { flow, call, maximum, minimum } = unreachable;
+            found(
+              expectation.source,
+              `during ${faultText(event)} no request of ${flow.name} gets an answer from ${context.component(call.to)?.name ?? call.to}, which all of them need: the flow can be available ${nines(maximum)} of the time at most, and ${nines(minimum)} are expected`,
+              see(call.source, 'this call crosses the partition'),
+              see(event.source, 'the partition'),
+            );
+          }
+        }
+      }
+    },
+  ),
+];
+
+function flowOf({ subject, subjectKind }: Expectation, { architecture }: RuleContext): Flow | null {
+  return subjectKind === 'flow' && subject !== null ? (flowsByName(architecture).get(subject) ?? null) : null;
+}
+
+const flowsByName = selector(({ flows }) => new Map(flows.map((flow) => [flow.name, flow])));
+
+interface Hop {
+  readonly call: CallStep;
+  /** Names as shown in messages. */
+  readonly from: string;
+  readonly to: string;
+  readonly seconds: number;
+  readonly times: number;
+}
+
+interface NetworkPath {
+  readonly seconds: number;
+  /** The calls between regions and between zones. */
+  readonly hops: readonly Hop[];
+}
+
+const NO_DISTANCE: NetworkPath = { seconds: 0, hops: [] };
+
+/**
+ * The longest path of a request in network round trips. Steps that fewer requests take than the percentile ignores do not count. Parallel
+ * branches overlap.
+ */
+function longestPath(steps: readonly FlowStep[], ignored: number, context: RuleContext): NetworkPath {
+  let total = NO_DISTANCE;
+  const add = (path: NetworkPath, times = 1): void => {
+    total = {
+      seconds: total.seconds + times * path.seconds,
+      hops: [...total.hops, ...path.hops.map((hop) => ({ ...hop, times: hop.times * times }))],
+    };
+  };
+  for (const step of steps) {
+    switch (step.step) {
+      case 'call': {
+        if (step.mode === 'async') break;
+        const hop = hopOf(step, ignored, context);
+        if (hop) add({ seconds: hop.seconds, hops: [hop] });
+        add(routesToOne(step, context.architecture) ? longestOf(step.then, ignored, context) : longestPath(step.then, ignored, context));
+        break;
+      }
+      case 'parallel':
+        add(longestOf(step.branches, ignored, context));
+        break;
+      case 'transaction':
+        add(longestPath(step.steps, ignored, context));
+        break;
+      case 'repeat':
+        add(longestPath(step.steps, ignored, context), step.times);
+        break;
+      case 'chance':
+        if (step.probability > ignored) add(longestPath(step.steps, ignored, context));
+        break;
+    }
+  }
+  return total;
+}
+
+/** The longest of several alternative paths. */
+function longestOf(branches: readonly FlowStep[], ignored: number, context: RuleContext): NetworkPath {
+  // The runs of a `repeat` in a `parallel` block overlap, too.
+  const paths = branches.map((branch) => longestPath(branch.step === 'repeat' ? branch.steps : [branch], ignored, context));
+  return paths.reduce((longest, path) => (path.seconds > longest.seconds ? path : longest), NO_DISTANCE);
+}
+
+/**
+ * The network hop of a call. Null without a distance. Between zones it has the mean round trip, because the zones of the two machines are
+ * random.
+ */
+function hopOf(call: CallStep, ignored: number, context: RuleContext): Hop | null {
+  const [from, to] = [context.component(call.from), context.component(call.to)];
+  const here = from && regionOf(context.architecture, from);
+  const there = to && regionOf(context.architecture, to);
+  const users = from && usersBehind(from, context);
+  if (users && to && there) return hopFromUsers(call, users, to, there, ignored);
+  if (!from || !to || !here || !there) return null;
+  if (here.id !== there.id) {
+    const seconds = regionRoundTrip(here, there);
+    return seconds === null ? null : { call, from: from.name, to: to.name, seconds, times: 1 };
+  }
+  const zones = Math.max(zonesOf(from, context) ?? 1, zonesOf(to, context) ?? 1);
+  return { call, from: from.name, to: to.name, seconds: SAME_ZONE_RTT / zones + CROSS_ZONE_RTT * (1 - 1 / zones), times: 1 };
+}
+
+/** The users that make a call, directly or through DNS with a single target. */
+function usersBehind(from: Component, { callers, callees }: RuleContext): Component | null {
+  if (isKind(from, 'users')) return from;
+  const isOneWay = isKind(from, 'dns') && callees(from.id).length === 1;
+  return isOneWay ? (callers(from.id).find((caller) => isKind(caller, 'users')) ?? null) : null;
+}
+
+/** The hop from the farthest users to an entry point. Locations with fewer users than the percentile ignores do not count. */
+function hopFromUsers(call: CallStep, users: Component, to: Component, region: Component, ignored: number): Hop | null {
+  let farthest: Hop | null = null;
+  for (const { location, weight } of locationsOf(users)) {
+    const seconds = weight > ignored ? userRoundTrip(location, region) : null;
+    if (seconds !== null && seconds > (farthest?.seconds ?? 0)) {
+      farthest = { call, from: `${users.name} in ${location.replaceAll('_', ' ')}`, to: to.name, seconds, times: 1 };
+    }
+  }
+  return farthest;
+}
+
+function hopText({ from, to, seconds, times }: Hop): string {
+  return `${from} → ${to} ${times === 1 ? '' : `${times} × `}${formatQuantity(seconds, 'duration')}`;
+}
+
+interface UnreachableObjective {
+  readonly flow: Flow;
+  readonly call: CallStep;
+  readonly maximum: number;
+  readonly minimum: number;
+}
+
+/** An availability objective that a flow cannot meet because a partition separates two places. */
+function unreachableInPartition(
+  expectation: Expectation,
+  event: FaultEvent,
+  scenario: Scenario,
+  context: RuleContext,
+): UnreachableObjective | null {
+  const minimum = requiredAvailability(expectation);
+  const flow = minimum !== null && flowOf(expectation, context);
+  const duration = durationOf(scenario);
+  if (minimum === null || !flow || duration === null || !event.other) return null;
+  const partitioned = Math.min(event.duration ?? Infinity, duration - event.at);
+  const maximum = 1 - Math.max(0, partitioned) / duration;
+  if (maximum >= minimum) return null;
+  const [a, b] = [event.target.component, event.other.component];
+  const crosses = (from: string, to: string): boolean =>
+    (isIn(from, a, context) && isIn(to, b, context)) || (isIn(from, b, context) && isIn(to, a, context));
+  const call = crossing(flow.steps, crosses, context);
+  return call && { flow, call, maximum, minimum };
+}
+
+/** The first call across the partition that every request needs: it is awaited and has no fallback on failure. */
+function crossing(steps: readonly FlowStep[], crosses: (from: string, to: string) => boolean, context: RuleContext): CallStep | null {
+  for (const step of steps) {
+    if (step.step === 'call') {
+      if (step.mode === 'async' || step.onFailure !== null) continue;
+      const found = crosses(step.from, step.to) ? step : crossingBehind(step, crosses, context);
+      if (found) return found;
+    } else if (
+      step.step === 'parallel' ||
+      step.step === 'transaction' ||
+      (step.step === 'repeat' && step.times > 0) ||
+      (step.step === 'chance' && step.probability >= 1)
+    ) {
+      const found = crossing(step.step === 'parallel' ? step.branches : step.steps, crosses, context);
+      if (found) return found;
+    }
+  }
+  return null;
+}
+
+/** The first call across the partition behind a call. When requests take one of several paths, all paths must cross it. */
+function crossingBehind(call: CallStep, crosses: (from: string, to: string) => boolean, context: RuleContext): CallStep | null {
+  if (!routesToOne(call, context.architecture)) return crossing(call.then, crosses, context);
+  const paths = call.then.map((path) => crossing([path], crosses, context));
+  return paths.includes(null) ? null : (paths[0] ?? null);
+}
+
+/** True when a component is the place itself, a part of it, or in that region. */
+function isIn(id: string, place: string, { architecture, component }: RuleContext): boolean {
+  const own = component(id);
+  if (!own) return false;
+  return id === place || id.startsWith(`${place}.`) || regionOf(architecture, own)?.id === place;
+}

@@ -1,0 +1,112 @@
+// The overloads of resources that a request holds while it waits: workers, threads, connections and row locks.
+import { formatQuantity, type Component, type Fix } from '../../model/index.js';
+import { connectionsRole } from '../../catalogue/contracts/connection-pools.js';
+import { POOL, rowRole, sessionsRole } from '../../catalogue/contracts/primitives/guard-roles.js';
+import { at, setProperty, type RuleContext } from '../../catalogue/contracts/rule.js';
+import { TARGET_UTILISATION } from '../../catalogue/contracts/target-utilisation.js';
+import { viewsOf } from '../../catalogue/contracts/view.js';
+import { poolSizeAt, steadyReplicas } from '../../queueing/network/index.js';
+
+/** A resource whose demand is at or above its size, with the property that sets the size. */
+export interface Saturated {
+  readonly component: Component;
+  readonly place: ReturnType<typeof at>;
+  readonly message: string;
+  readonly fixes: readonly Fix[];
+}
+
+/** Maximum numbers that the language accepts. */
+const MOST = { threads: 1_000_000, workers: 10_000, connection_pool: 100_000, connections: Infinity };
+
+export function saturatedPools(context: RuleContext): Saturated[] {
+  return [...threads(context), ...connections(context), ...sessions(context), ...hotRows(context)];
+}
+
+interface Demand {
+  readonly size: number;
+  /** Mean number of places that would be held without any wait. */
+  readonly held: number;
+  /** The offered rate, the rate that the pool can carry, and the time for which a place is held. */
+  readonly texts: readonly [offered: string, carried: string, time: string];
+  /** True when autoscaling settles below its maximum. */
+  readonly isBelowMaximum: boolean;
+}
+
+/** The demand of a pool. Null when it has none, or less than its size. */
+function excessOf(owner: string, role: string, context: RuleContext): Demand | null {
+  const { network, builder } = context.compiled;
+  const index = builder.lookup(owner, role) ?? -1;
+  const pool = network.pools?.[index];
+  const demand = pool && context.offered().pools[index];
+  if (!pool || !demand || !Number.isFinite(demand.work)) return null;
+  const size = poolSizeAt(pool, (station) => steadyReplicas(network, station, context.offered()));
+  const { rate, work: held } = demand;
+  if (held < size) return null;
+  const texts = [
+    formatQuantity(rate, 'rate'),
+    formatQuantity((rate * size) / held, 'rate'),
+    formatQuantity(held / rate, 'duration'),
+  ] as const;
+  return { size, held, texts, isBelowMaximum: size < pool.size };
+}
+
+function larger(component: Component, name: keyof typeof MOST, written: number, { held, size }: Demand): Fix[] {
+  const wanted = Math.ceil((written * held) / size / TARGET_UTILISATION - 1e-9);
+  return wanted <= MOST[name] ? [setProperty(component, name, String(wanted))] : [];
+}
+
+function threads(context: RuleContext): Saturated[] {
+  return viewsOf(context.architecture, 'app_server').flatMap((view) => {
+    const { component } = view;
+    const name = view.threads === undefined ? 'workers' : 'threads';
+    const written = view[name];
+    const demand = written === undefined ? null : excessOf(view.id, POOL, context);
+    if (written === undefined || !demand) return [];
+    const [offered, carried, time] = demand.texts;
+    const all = demand.size === 1 ? `one ${name.slice(0, -1)} carries` : `${demand.size} ${name} carry`;
+    const scaling =
+      demand.isBelowMaximum && view.scaling?.requests === undefined
+        ? '. Waiting threads keep no server busy, so autoscaling adds too few replicas'
+        : '';
+    const message = `${view.name} gets ${offered}, and its ${all} ${carried}: each is held for ${time}, calls included${scaling}`;
+    return { component, place: at(view, name), message, fixes: larger(component, name, written, demand) };
+  });
+}
+
+function connections(context: RuleContext): Saturated[] {
+  return viewsOf(context.architecture, 'app_server').flatMap((view) => {
+    const { component, connection_pool: written } = view;
+    if (written === undefined) return [];
+    return context.callees(view.id).flatMap((store) => {
+      const demand = excessOf(view.id, connectionsRole(store.id), context);
+      if (!demand) return [];
+      const [offered, carried, time] = demand.texts;
+      const all = demand.size === 1 ? 'one connection' : `${demand.size} connections`;
+      const message = `${view.name} calls ${store.name} ${offered}, and its \`connection_pool\` carries ${carried} with ${all}: each is held for ${time}`;
+      return { component, place: at(view, 'connection_pool'), message, fixes: larger(component, 'connection_pool', written, demand) };
+    });
+  });
+}
+
+/** The first shard has the most load. */
+function sessions(context: RuleContext): Saturated[] {
+  return viewsOf(context.architecture, 'sql_database').flatMap((view) => {
+    const { component, connections: written } = view;
+    const demand = written === undefined ? null : excessOf(view.id, sessionsRole(0), context);
+    if (written === undefined || !demand) return [];
+    const [offered, carried, time] = demand.texts;
+    const message = `${view.name} gets ${offered} requests for a connection, and its \`connections\` carry ${carried}: each is held for ${time}`;
+    return { component, place: at(view, 'connections'), message, fixes: larger(component, 'connections', written, demand) };
+  });
+}
+
+/** The writes are spread evenly over the hot rows, so the first one stands for all. */
+function hotRows(context: RuleContext): Saturated[] {
+  return viewsOf(context.architecture, 'sql_database').flatMap((view) => {
+    const demand = view.hot_rows === undefined ? null : excessOf(view.id, rowRole(0), context);
+    if (!demand) return [];
+    const [offered, carried, time] = demand.texts;
+    const message = `each of the \`hot_rows\` of ${view.name} gets ${offered} writes and can take ${carried}: a write holds its lock for ${time}`;
+    return { component: view.component, place: at(view, 'hot_rows'), message, fixes: [] };
+  });
+}

@@ -1,0 +1,158 @@
+import { callsIn } from '../../catalogue/contracts/call-graph.js';
+import { familyOf, PERSONAL } from '../../catalogue/contracts/declarations.js';
+import { isEntry } from '../../catalogue/contracts/topology.js';
+import { at, rule, setProperty, wholeRule, type Rule, type RuleContext } from '../../catalogue/contracts/rule.js';
+import { viewAt } from '../../catalogue/contracts/view.js';
+import { isKind, property, type CallStep, type Component, type Flow, type FlowStep } from '../../model/index.js';
+import { engineOfComponent } from '../../catalogue/kinds/engine-registry.js';
+
+export const securityRules: readonly Rule[] = [
+  rule(
+    'public/no-tls',
+    {
+      on: 'placed',
+      severity: 'warning',
+      title: 'The public entry point does not use TLS',
+      standard: 'OWASP Top 10:2025 A04 (Cryptographic Failures); AWS Well-Architected SEC09-BP02 (Enforce encryption in transit)',
+      doc: 'Anyone on the network path can read and change the traffic of users. Let the entry point terminate TLS. If it passes TLS through, a component behind it must terminate it.',
+      fixable: true,
+    },
+    (entry, found, context) => {
+      if (!entry.public || isKind(entry.component, 'dns') || !isEntry(entry.id, context)) return;
+      const unencrypted = plaintextAt(entry.component, context);
+      if (!unencrypted) return;
+      const through = unencrypted.id === entry.id ? '' : ` (passed through by ${entry.name})`;
+      found(entry.component, `users reach ${unencrypted.name}${through} without TLS`, encrypt(unencrypted));
+    },
+  ),
+  wholeRule(
+    'public/no-authentication',
+    {
+      severity: 'warning',
+      title: 'Users can write without authentication',
+      standard: 'OWASP API Security Top 10:2023 API2 (Broken Authentication)',
+      doc: 'A request from the internet changes data, and no component on its path authenticates the sender. Authenticate at the load balancer, the gateway, the web server or in the application, and declare it with `authentication`.',
+      fixable: true,
+      safe: false,
+    },
+    (found, context) => {
+      const reported = new Set<string>();
+      for (const flow of context.architecture.flows) {
+        const origin = context.component(flow.origin);
+        if (!origin || !isKind(origin, 'users')) continue;
+        const path = unguardedWrite(flow, context);
+        const guard =
+          path?.passed.find((component) => isKind(component, 'web_server') || isKind(component, 'api_gateway')) ??
+          path?.passed.find((component) => isKind(component, 'load_balancer'));
+        // A layer 4 load balancer does not read requests and cannot authenticate them.
+        const canAuthenticate = guard && (engineOfComponent(guard)?.layer ?? property(guard, 'layer')) !== 'l4';
+        if (!path || !guard || reported.has(guard.id)) continue;
+        reported.add(guard.id);
+        found(
+          guard,
+          `${flow.name} writes to ${path.store.name}, and no component on its path authenticates the request`,
+          ...(canAuthenticate ? [setProperty(guard, 'authentication', 'oidc')] : []),
+        );
+      }
+    },
+  ),
+  rule(
+    'data/unencrypted-personal',
+    {
+      on: 'placed',
+      severity: 'error',
+      title: 'Personal data is stored unencrypted',
+      standard: 'OWASP Top 10:2025 A04 (Cryptographic Failures); AWS Well-Architected SEC08-BP02 (Enforce encryption at rest)',
+      doc: 'Anyone who finds a lost disk or snapshot can read it. Encryption at rest costs next to nothing on any cloud. Regulations expect it for personal, payment and health data.',
+      fixable: true,
+    },
+    (store, found, { architecture }) => {
+      // Another rule reports personal data in a CDN.
+      if (isKind(store.component, 'cdn')) return;
+      const dataset = viewAt(architecture, datasetOf(store.component), 'dataset');
+      const what = dataset && PERSONAL.get(dataset.classification);
+      if (!dataset || what === undefined || store.encryption === 'at_rest' || store.encryption === 'both') return;
+      if (property(store.component, 'client_side_encryption') === true) return;
+      found(
+        at(store, 'encryption'),
+        `${store.name} stores ${dataset.name} (${what}) unencrypted`,
+        setProperty(store.component, 'encryption', store.encryption === 'in_transit' ? 'both' : 'at_rest'),
+      );
+    },
+  ),
+];
+
+function datasetOf(component: Component): string | undefined {
+  const id = property(component, 'holds') ?? property(component, 'content');
+  return typeof id === 'string' ? id : undefined;
+}
+
+/** The component at which a connection from users arrives in plain text; null when TLS ends properly. */
+function plaintextAt(component: Component, context: RuleContext, seen = new Set<string>()): Component | null {
+  if (seen.has(component.id)) return null;
+  seen.add(component.id);
+  const tls = property(component, 'tls');
+  const encryption = property(component, 'encryption');
+  if (tls === 'terminate' || tls === 'reencrypt' || encryption === 'in_transit' || encryption === 'both') return null;
+  // A managed endpoint without settings for encryption, such as a WAF before a load balancer, forwards the traffic as it is.
+  if (tls !== 'passthrough' && !(tls === undefined && property(component, 'managed') === true)) return component;
+  const behind = context.callees(component.id).filter((callee) => isKind(callee, 'placed'));
+  for (const callee of behind) {
+    const unencrypted = plaintextAt(callee, context, seen);
+    if (unencrypted) return unencrypted;
+  }
+  return null;
+}
+
+function encrypt(component: Component): ReturnType<typeof setProperty> {
+  if (isKind(component, 'load_balancer') || isKind(component, 'web_server')) return setProperty(component, 'tls', 'terminate');
+  return setProperty(component, 'encryption', property(component, 'encryption') === 'at_rest' ? 'both' : 'in_transit');
+}
+
+interface WritePath {
+  readonly store: Component;
+  /** The components on the path of the request. */
+  readonly passed: readonly Component[];
+}
+
+/** The first write to a store that a request from the internet reaches without authentication. */
+function unguardedWrite(flow: Flow, context: RuleContext): WritePath | null {
+  // A flow without a public component cannot be reached from the internet.
+  if (!callsIn(flow).some((call) => property(context.component(call.to) ?? none, 'public') === true)) return null;
+  const path = walk(flow.steps, [], context);
+  return path === 'guarded' ? null : path;
+}
+
+const none = { properties: {} } as Component;
+
+/** The path to the first write. `guarded` when an identity provider authenticates the request first; null without a write. */
+function walk(steps: readonly FlowStep[], passed: readonly Component[], context: RuleContext): WritePath | 'guarded' | null {
+  for (const step of steps) {
+    const inner =
+      step.step === 'call' ? walkCall(step, passed, context) : walk(step.step === 'parallel' ? step.branches : step.steps, passed, context);
+    if (inner) return inner;
+  }
+  return null;
+}
+
+function walkCall(call: CallStep, passed: readonly Component[], context: RuleContext): WritePath | 'guarded' | null {
+  const callee = context.component(call.to);
+  if (!callee || authenticates(callee)) return null;
+  // A call to an identity provider authenticates the request.
+  if (isKind(callee, 'identity_provider')) return call.mode === 'sync' ? 'guarded' : null;
+  const path = [...passed, callee];
+  // Requests that only read fill a cache too.
+  const isFill = isKind(callee, 'cache') && property(callee, 'write') === 'around' && property(callee, 'persistence') !== true;
+  if (call.operation === 'write' && !isFill && STORE_FAMILIES.includes(familyOf(context.architecture, callee)))
+    return { store: callee, passed: path };
+  return walk(call.then, path, context) ?? walk(call.onMiss ?? [], passed, context) ?? walk(call.onFailure ?? [], passed, context);
+}
+
+/** True when a component authenticates requests. */
+export function authenticates(component: Component): boolean {
+  const authentication = property(component, 'authentication');
+  return authentication !== undefined && authentication !== 'none';
+}
+
+/** Families of kinds that store the data of a write. */
+const STORE_FAMILIES: readonly string[] = ['data', 'storage', 'search'];

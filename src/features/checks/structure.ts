@@ -1,0 +1,191 @@
+import { regionRules } from './regions.js';
+import { regionOf } from '../../catalogue/contracts/primitives/network-distance.js';
+import { datasetOf, familyOf, storesData } from '../../catalogue/contracts/declarations.js';
+import { selector } from '../../catalogue/contracts/selector.js';
+import { machinesOf } from '../../analysis/machines.js';
+import { requiredComponents } from '../../catalogue/contracts/topology.js';
+import { unusedName, hasOtherReplicas, hasAvailabilityObjective } from '../../catalogue/contracts/design-index.js';
+import { repair, rule, setProperty, wholeRule, type Rule, type RuleContext } from '../../catalogue/contracts/rule.js';
+import { componentAt, viewsOf } from '../../catalogue/contracts/view.js';
+import { isKind, property, type Architecture, type Component, type Fields, type Flow, type Value } from '../../model/index.js';
+import { hasTrait } from '../../catalogue/contracts/traits.js';
+
+export const structureRules: readonly Rule[] = [
+  rule(
+    'reliability/spof',
+    {
+      on: 'placed',
+      severity: 'warning',
+      solved: true,
+      title: 'The component is a single point of failure',
+      standard: 'AWS Well-Architected REL11-BP02 (Fail over to healthy resources)',
+      doc: 'Every request of a flow needs this component, which runs on one machine: when the machine fails, the flow fails. The same holds for a consumer of a queue, whose messages are then not processed. Two replicas, in two zones, survive the loss of either. Databases and load balancers have their own rules. Flows of a schedule are ignored, because they can be started again.',
+      fixable: true,
+      safe: false,
+    },
+    (placed, found, context) => {
+      if (hasOwnRule(placed.component) || placed.managed || machinesOf(context.architecture, placed.component) !== 1) return;
+      const { architecture } = context;
+      if (!hasAvailabilityObjective(architecture) && !hasOtherReplicas(architecture, placed.component)) return;
+      const flows = flowsThatNeed(placed.id, architecture);
+      const fix = setProperty(placed.component, 'replicas', '2');
+      if (flows.length === 0) {
+        const queue = context.callers(placed.id).find((each) => isKind(each, 'message_queue') && context.callers(each.id).length > 0);
+        if (queue) found(placed.component, `the messages of ${queue.name} need ${placed.name}, which runs on a single machine`, fix);
+        return;
+      }
+      const requests = flows.length === architecture.flows.length ? 'every request' : `every request of ${namesOf(flows)}`;
+      // With assumed defaults, the share of the requests that make a call is not known.
+      const need = placed.component.assumesDefaults ? flowsUse(flows) : `${requests} needs`;
+      found(placed.component, `${need} ${placed.name}, which runs on a single machine`, fix);
+    },
+  ),
+  rule(
+    'component/unused',
+    {
+      on: 'placed',
+      severity: 'info',
+      title: 'The component has no callers',
+      doc: 'No flow and no connection leads to the component, so it is neither solved nor simulated. It may be left over from an earlier design.',
+      sources: [{ text: 'The Arch language: flows', url: 'language.md#flows' }],
+    },
+    (placed, found, context) => {
+      if (!hasTraffic(context) || context.callers(placed.id).length > 0 || flowStarts(context.architecture).has(placed.id)) return;
+      // Monitoring and components that properties name need no call.
+      if (familyOf(context.architecture, placed.component) === 'observability' || referenced(context.architecture).has(placed.id)) return;
+      if (readDatasets(context.architecture).has(datasetOf(context.architecture, placed.component)?.id ?? '')) return;
+      found(placed.component, `no component calls ${placed.name}`);
+    },
+  ),
+  rule(
+    'queue/no-consumer',
+    {
+      on: 'message_queue',
+      severity: 'info',
+      title: 'No component consumes the messages of the queue',
+      doc: 'The messages stay in the queue until they expire. Add the consumer with `queue ~> consumer`, so that its load and its lag are computed. Suppress the finding when another system consumes them.',
+      sources: [{ text: 'The Arch language: flows', url: 'language.md#flows' }],
+    },
+    (queue, found, context) => {
+      const [publisher] = context.callers(queue.id);
+      // A dead-letter queue, and a queue that a job reads, are named by a property.
+      if (!publisher || context.callees(queue.id).length > 0 || referenced(context.architecture).has(queue.id)) return;
+      found(queue.component, `${publisher.name} publishes to ${queue.name}, and no component of the design consumes the messages`);
+    },
+  ),
+  wholeRule(
+    'flows/no-users',
+    {
+      severity: 'info',
+      title: 'The design has no users',
+      doc: 'Components that call each other are idle until users call the first of them. Add `users` and connect them, so that the design is solved and simulated.',
+      sources: [{ text: 'The Arch language: flows', url: 'language.md#flows' }],
+      fixable: true,
+      safe: false,
+    },
+    (found, { architecture, callers }) => {
+      const { components, connections } = architecture;
+      if (connections.length === 0 || components.some((component) => isKind(component, 'source'))) return;
+      const first = components.find((component) => isKind(component, 'placed') && connections.some(({ from }) => from === component.id));
+      if (!first || callers(first.id).length > 0) return;
+      const name = unusedName(architecture, 'visitors');
+      found(
+        first,
+        `no users call ${first.name}, so the design is neither solved nor simulated`,
+        repair(`Add users who call \`${first.id}\``, {
+          change: 'add',
+          after: null,
+          near: first.id,
+          text: `users ${name} { rate: 100/s }\n${name} -> ${first.id}`,
+        }),
+      );
+    },
+  ),
+  rule(
+    'region/forgotten',
+    {
+      on: 'placed',
+      severity: 'info',
+      title: 'The data store has no region',
+      doc: 'The model assumes no distance to a component without a region: calls take as long as on the same machine, no zone failure affects it, and a recovery plan ignores it. Set its region with `in`.',
+      sources: [{ text: 'The Arch language: components', url: 'language.md#components' }],
+      fixable: true,
+      safe: false,
+    },
+    (placed, found, { architecture, callers }) => {
+      if (!storesData(architecture, placed.component) || regionOf(architecture, placed.component)) return;
+      const callerRegions = callers(placed.id).map((caller) => regionOf(architecture, caller));
+      const [callerRegion] = callerRegions;
+      // With callers in several regions, the region of the store is ambiguous.
+      if (!callerRegion || callerRegions.some((each) => each?.id !== callerRegion.id)) return;
+      found(
+        placed.component,
+        `${placed.name} has no region, and all its callers are in ${callerRegion.name}`,
+        ...(placed.component.container === null ? [setProperty(placed.component, 'in', callerRegion.id)] : []),
+      );
+    },
+  ),
+  ...regionRules,
+];
+
+/** The flows whose every request needs a component, without those that a schedule starts. */
+function flowsThatNeed(id: string, architecture: Architecture): readonly Flow[] {
+  return flowsByRequirement(architecture).get(id) ?? [];
+}
+
+const flowsByRequirement = selector((architecture) => {
+  const found = new Map<string, Flow[]>();
+  for (const flow of architecture.flows) {
+    const origin = componentAt(architecture, flow.origin);
+    if (origin && isKind(origin, 'schedule')) continue;
+    for (const component of requiredComponents(flow.steps, architecture)) {
+      const known = found.get(component);
+      if (known) known.push(flow);
+      else found.set(component, [flow]);
+    }
+  }
+  return found;
+});
+
+function flowsUse(flows: readonly Flow[]): string {
+  return flows.length === 1 ? `the flow ${namesOf(flows)} uses` : `the flows ${namesOf(flows)} use`;
+}
+
+function namesOf(flows: readonly Flow[]): string {
+  const names = flows.slice(0, 3).map(({ name }) => name);
+  return flows.length > names.length ? `${names.join(', ')} and ${flows.length - names.length} more` : names.join(', ');
+}
+
+/** True for kinds with their own rule about redundancy, and for components whose loss a request survives. */
+function hasOwnRule(component: Component): boolean {
+  if (isKind(component, 'cache') && property(component, 'write') === 'back' && property(component, 'persistence') !== true) return true;
+  return hasTrait(component, 'own_redundancy_rule');
+}
+
+function hasTraffic({ architecture }: RuleContext): boolean {
+  return architecture.flows.length > 0 || architecture.connections.length > 0;
+}
+
+/** The components that properties of other components name. */
+const referenced = selector(({ components }) => {
+  const found = new Set<string>();
+  for (const component of components) {
+    for (const { name } of component.written) collect(component.properties[name], component.id, found);
+  }
+  return found;
+});
+
+/** The datasets that jobs read. */
+const readDatasets = selector((architecture) => new Set(viewsOf(architecture, 'job').flatMap(({ reads }) => reads ?? [])));
+
+function collect(value: Value | undefined, owner: string, into: Set<string>): void {
+  if (typeof value === 'string') {
+    if (value !== owner) into.add(value);
+  } else if (Array.isArray(value)) for (const each of value as readonly Value[]) collect(each, owner, into);
+  else if (typeof value === 'object') for (const each of Object.values(value as Fields)) collect(each, owner, into);
+}
+
+/** The components at which a flow or a connection starts. */
+const flowStarts = selector(
+  ({ flows, connections }) => new Set([...flows.map(({ origin }) => origin), ...connections.map(({ from }) => from)]),
+);

@@ -1,0 +1,98 @@
+import { threadsOf } from '../../catalogue/contracts/primitives/machine-cores.js';
+import { formatQuantity, isKind, property, type Component } from '../../model/index.js';
+import { at, rule, setProperty, type Rule, type RuleContext } from '../../catalogue/contracts/rule.js';
+import { machineFor } from '../../catalogue/providers/infrastructure.js';
+import { MAIN } from '../../catalogue/contracts/primitives/server.js';
+import { withField } from '../../catalogue/contracts/record-text.js';
+import { viewsOf } from '../../catalogue/contracts/view.js';
+
+/** Utilisation that a fix leaves: half of the usual target, so that latency stays as it is. */
+const CALM = 0.35;
+/** Replicas that a fix always leaves: one in each of three zones. */
+const LEAST = 3;
+/** The rule reports a component with this many times the replicas that it needs. Our estimate. */
+const FACTOR = 4;
+
+const SOURCE = {
+  text: 'AWS Well-Architected COST06-BP03 (Select resource type, size, and number automatically based on metrics)',
+  url: 'https://docs.aws.amazon.com/wellarchitected/latest/cost-optimization-pillar/cost_type_size_number_resources_metrics.html',
+};
+
+/** Rules about machines that are paid and not used. */
+export const wasteRules: readonly Rule[] = [
+  rule(
+    'load/idle-replicas',
+    {
+      on: 'placed',
+      severity: 'info',
+      solved: true,
+      title: 'Most replicas are idle',
+      doc: 'The component has at least four times the replicas that would be 35% busy at the highest load of the design, its scenarios included. With `scaling`, its minimum counts. Three replicas, one for each zone, are never reported.',
+      sources: [SOURCE],
+      fixable: true,
+      safe: false,
+    },
+    (placed, found, context) => {
+      const { component, scaling } = placed;
+      const replicas = scaling ? scaling.min : placed.replicas;
+      if (!isService(component) || replicas < FACTOR * LEAST) return;
+      // A consumer or a thread is also occupied while it waits for other components.
+      if (threadsOf(component) !== undefined || context.callers(component.id).some((caller) => isKind(caller, 'message_queue'))) return;
+      const station = context.compiled.builder.lookup(component.id, MAIN);
+      const work = station === null ? 0 : (context.offered().stations[station]?.work ?? 0);
+      if (station === null || work === 0) return;
+      const { servers } = context.compiled.builder.stationAt(station);
+      const needed = Math.max(LEAST, Math.ceil((work * highestLoad(context)) / servers / CALM));
+      if (replicas < FACTOR * needed) return;
+      const written = component.written.findLast(({ name }) => name === 'scaling')?.text ?? '';
+      const lower = written.startsWith('{') ? [setProperty(component, 'scaling', withField(written, 'min', String(needed)))] : [];
+      found(
+        at({ component }, scaling ? 'scaling' : 'replicas'),
+        `the ${replicas} replicas of ${component.name} are ${formatQuantity(work / replicas / servers, 'percent')} busy, and ${needed} would be enough`,
+        ...(scaling ? lower : [setProperty(component, 'replicas', String(needed))]),
+      );
+    },
+  ),
+  rule(
+    'load/idle-cores',
+    {
+      on: 'placed',
+      severity: 'info',
+      title: 'Most processors of the instance are idle',
+      doc: 'A machine serves at most `concurrency` requests at once, and each uses one processor. Remove `concurrency` to use all processors of the `instance`, or choose a smaller type.',
+      sources: [SOURCE],
+      fixable: true,
+      safe: false,
+    },
+    ({ component, instance, concurrency }, found) => {
+      const cores = instance === undefined ? null : (machineFor(component, instance)?.cores ?? null);
+      if (!isService(component) || cores === null || !component.written.some(({ name }) => name === 'concurrency')) return;
+      // More requests at once can lower the throughput of a component with coherency costs.
+      if (cores < FACTOR * concurrency || Number(property(component, 'coherency') ?? 0) > 0) return;
+      found(
+        at({ component }, 'instance'),
+        `${component.name} serves ${concurrency === 1 ? 'one request' : `${concurrency} requests`} at once, and each ${instance} has ${cores} processors`,
+        setProperty(component, 'concurrency', String(cores)),
+      );
+    },
+  ),
+];
+
+/** Kinds whose replicas exist to share the load. Replicas of stores also hold data. */
+function isService(component: Component): boolean {
+  return isKind(component, 'app_server') || isKind(component, 'web_server');
+}
+
+/** The highest load of the design relative to its mean: peaks of load shapes, and load and surges of scenarios. */
+function highestLoad({ architecture }: RuleContext): number {
+  const shapes = viewsOf(architecture, 'users').map(({ shape }) => {
+    if (shape === 'flat') return 1;
+    if (shape.call === 'diurnal') return 2;
+    return shape.call === 'steps' ? Math.max(1, ...shape.factors) : Math.max(1, shape.to);
+  });
+  const scenarios = architecture.scenarios.map(({ load, events }) => {
+    const surges = events.flatMap(({ fault, amount }) => (fault === 'surge' || fault === 'slow' ? [amount ?? 1] : []));
+    return Math.max(1, ...load.map(({ factor }) => factor)) * surges.reduce((all, each) => all * Math.max(1, each), 1);
+  });
+  return Math.max(1, ...shapes) * Math.max(1, ...scenarios);
+}

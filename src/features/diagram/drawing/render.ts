@@ -1,0 +1,185 @@
+import { isDeepEqual } from '../../../base/deep-equal.js';
+import { drawCard } from './draw-card.js';
+import { drawBusiest, withCardMarks } from './draw-marks.js';
+import { drawGround, drawPlace } from './draw-place.js';
+import { drawChangeBands, drawChanges } from './draw-change.js';
+import { drawClosed } from './draw-closed.js';
+import { drawBareCard } from './draw-zoomed-out.js';
+import { beforeStack, drawEdge, drawEdgeLabel, repeatedRates } from './draw-edge.js';
+import { drawSteps, fadedIfIdle } from '../flow/draw-steps.js';
+import type { Box, LaidOut } from '../layout/geometry.js';
+import { isStack, type DiagramGraph, type DiagramNode } from '../graph/graph.js';
+import { drawCovers, drawMapNames, type CoveredPlaces } from './draw-map.js';
+import { drawLegend } from './legend.js';
+import { FONT } from '../layout/sizes.js';
+import { element, layer, SVG_NAMESPACE, textElement, type SvgElement } from './svg.js';
+import { drawable, fitted, widthOf } from './text.js';
+import type { Theme } from './theme.js';
+
+/** Margin around the diagram, in pixels. */
+export const MARGIN = 20;
+const HEADING = 36;
+const WIDEST_HEADING = 900;
+
+/** Offset of the geometry in the picture: inside the margin and below the heading. */
+export function originOf({ graph }: LaidOut): { readonly x: number; readonly y: number } {
+  return { x: MARGIN, y: MARGIN + (drawable(graph.title) === '' ? 0 : HEADING) };
+}
+
+/** Draws the complete diagram, for a file. */
+export function render(laidOut: LaidOut, theme: Theme): SvgElement {
+  const { graph } = laidOut;
+  const pieces = elementDrawers(laidOut, theme);
+  const edges = graph.edges.map((_, index) => pieces.edge(index));
+  const nodes = graph.nodes.map((_, index) => pieces.node(index));
+  const labels = graph.edges.map((_, index) => pieces.label(index));
+  const busiest = drawBusiest(laidOut, theme, null);
+  return document(laidOut, theme, [
+    busiest.rings,
+    layer('edges', edges),
+    layer('nodes', nodes),
+    layer('labels', labels),
+    drawSteps(laidOut, theme, null),
+    busiest.tags,
+  ]);
+}
+
+/**
+ * Draws the frame of a diagram for a panel: backgrounds, map, heading and legend. The layers of edges, nodes and labels are empty; the
+ * panel fills them element by element with `elementDrawers`.
+ *
+ * @param headingSize - Smallest font size of the heading.
+ */
+export function renderGround(laidOut: LaidOut, map: MapLayers, theme: Theme, headingSize: number): SvgElement {
+  const { edges, nodes, labels } = EMPTY_LAYERS;
+  const busiest = drawBusiest(laidOut, theme, headingSize);
+  const steps = drawSteps(laidOut, theme, headingSize);
+  const layers = [busiest.rings, edges, map.covers, nodes, labels, steps, busiest.tags, map.names];
+  return document(laidOut, theme, layers, Math.max(FONT.heading, headingSize));
+}
+
+/** Map layers of a zoomed-out panel, below and above the components. */
+export interface MapLayers {
+  readonly covers: SvgElement;
+  readonly names: SvgElement;
+}
+
+/** @param nameSize - Smallest readable font size. */
+export function renderMap(laidOut: LaidOut, covered: CoveredPlaces, theme: Theme, nameSize: number): MapLayers {
+  return {
+    covers: layer('map covers', drawCovers(laidOut, covered, theme, nameSize)),
+    names: layer('map names', drawMapNames(laidOut, covered, theme, nameSize)),
+  };
+}
+
+/** These layers keep their identity, so that a panel that compares two drawings skips them. */
+const EMPTY_LAYERS = { edges: layer('edges', []), nodes: layer('nodes', []), labels: layer('labels', []) };
+
+/** Draws single elements by their index in the graph. */
+export interface ElementDrawers {
+  readonly edge: (index: number) => SvgElement | null;
+  readonly node: (index: number) => SvgElement | null;
+  readonly label: (index: number) => SvgElement | null;
+  /** Simplified card. A place is drawn in full. */
+  readonly bare: (index: number) => SvgElement | null;
+}
+
+/** @param afarSize - Adds the zoomed-out variant of each card in this font size, and omits tooltips. */
+export function elementDrawers({ graph, geometry }: LaidOut, theme: Theme, afarSize: number | null = null): ElementDrawers {
+  const titles = new Map(graph.nodes.map((node) => [node.id, node.title ?? node.name]));
+  const edgeTheme = geometry.sharesLanes ? { ...theme, edge: theme.border } : theme;
+  const stacks = new Set(graph.nodes.filter(isStack).map(({ id }) => id));
+  let repeated: ReadonlySet<number> | undefined;
+  const nodeAt = (index: number, bare: boolean): SvgElement | null => {
+    const [node, box] = [graph.nodes[index], geometry.nodes[index]];
+    if (!node || !box) return null;
+    if (node.container) return drawPlace(node, index, box, geometry.edges, theme, afarSize);
+    if (bare) return drawBareCard(node, index, box, theme);
+    return withCardMarks((node.summary ? drawClosed : drawCard)(node, index, box, theme, afarSize), node, box, theme, afarSize);
+  };
+  return {
+    edge: (index) => {
+      const [edge, route] = [graph.edges[index], geometry.edges[index]];
+      return edge && route
+        ? drawEdge(edge, index, stacks.has(edge.to) ? beforeStack(route) : route, afarSize === null ? titles : null, edgeTheme)
+        : null;
+    },
+    node: (index) => fadedIfIdle(nodeAt(index, false), graph.nodes[index]),
+    bare: (index) => fadedIfIdle(nodeAt(index, true), graph.nodes[index]),
+    label: (index) => {
+      const [edge, route] = [graph.edges[index], geometry.edges[index]];
+      repeated ??= repeatedRates({ graph, geometry });
+      return edge && route && !repeated.has(index) ? drawEdgeLabel(edge, index, route, theme) : null;
+    },
+  };
+}
+
+/** Tells which edges and labels of one geometry look the same in two graphs. Both also depend on their neighbours. */
+export function sameConnections(before: DiagramGraph, after: DiagramGraph): Record<'edge' | 'label', (index: number) => boolean> {
+  const restacked = new Set(after.nodes.flatMap((node, index) => (isStack(node) === isStack(before.nodes[index] ?? node) ? [] : node.id)));
+  const withNewRate = new Set(after.edges.flatMap(({ rate, to }, index) => (rate === before.edges[index]?.rate ? [] : to)));
+  const isSame = (index: number): boolean => isDeepEqual(before.edges[index], after.edges[index]);
+  return {
+    edge: (index) => isSame(index) && !restacked.has(after.edges[index]?.to ?? ''),
+    label: (index) => isSame(index) && !withNewRate.has(after.edges[index]?.from ?? ''),
+  };
+}
+
+function document(laidOut: LaidOut, theme: Theme, layers: readonly (SvgElement | null)[], headingSize: number = FONT.heading): SvgElement {
+  const { graph, geometry, notice } = laidOut;
+  const origin = originOf(laidOut);
+  const heading = fitted(graph.title, WIDEST_HEADING, FONT.heading, 'bold');
+  const declined = notice?.kind === 'declined';
+  const lines = declined ? [notice.text] : graph.nodes.length === 0 ? ['Nothing to draw yet.'] : [];
+
+  const below = Math.max(geometry.height + (geometry.height > 0 ? 12 : 0), lines.length * 24);
+  const legendWidth = Math.max(geometry.width, 280);
+  const legend = declined ? null : drawLegend(graph, 0, below, legendWidth, theme);
+  const width = Math.max(
+    geometry.width,
+    widthOf(heading, FONT.heading, 'bold'),
+    legend?.size.width ?? 0,
+    ...lines.map((line) => widthOf(line, FONT.title)),
+  );
+  const height = below + (legend?.size.height ?? 0);
+  const size = { width: Math.ceil(width + 2 * MARGIN), height: Math.ceil(height + origin.y + MARGIN) };
+
+  const grounds = boxesOf(laidOut).flatMap(({ node, box }, index) => (node.container ? [drawGround(node, index, box, theme)] : []));
+  const drawing = declined ? [] : [layer('grounds', grounds), drawChangeBands(laidOut, theme), ...layers, drawChanges(laidOut, theme)];
+  const texts = lines.map((line, index) =>
+    textElement('text', { x: 0, y: 14 + index * 24, 'font-size': FONT.title, fill: theme.muted }, line),
+  );
+  return element(
+    'svg',
+    {
+      xmlns: SVG_NAMESPACE,
+      class: 'diagram',
+      width: size.width,
+      height: size.height,
+      viewBox: `0 0 ${size.width} ${size.height}`,
+      'font-family': theme.font,
+      role: 'img',
+      'aria-label': drawable(graph.title) || 'Architecture',
+    },
+    [
+      element('rect', { class: 'canvas', width: '100%', height: '100%', fill: theme.canvas }),
+      heading === ''
+        ? null
+        : textElement(
+            'text',
+            { class: 'heading', x: MARGIN, y: MARGIN + 16, 'font-size': headingSize, 'font-weight': 600, fill: theme.text },
+            heading,
+          ),
+      layer('drawing', [...drawing, ...texts, legend?.drawn ?? null], { transform: `translate(${origin.x} ${origin.y})` }),
+    ],
+  );
+}
+
+interface PlacedNode {
+  readonly node: DiagramNode;
+  readonly box: Box;
+}
+
+function boxesOf({ graph, geometry }: LaidOut): PlacedNode[] {
+  return graph.nodes.map((node, index) => ({ node, box: geometry.nodes[index] ?? { x: 0, y: 0, width: 0, height: 0 } }));
+}

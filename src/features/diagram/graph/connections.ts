@@ -1,0 +1,158 @@
+import type { Architecture, Component, Fields, FlowStep, KindDeclaration, Value } from '../../../model/index.js';
+import type { DiagramEdge, FlowCall } from './graph.js';
+
+interface Collected {
+  readonly from: string;
+  readonly to: string;
+  readonly mode: DiagramEdge['mode'];
+  /** Label or else operation → `miss` or `failure` when every use happens on that event, otherwise null. */
+  readonly operations: Map<string, string | null>;
+  readonly flows: Set<string>;
+  readonly steps: FlowCall[];
+}
+
+/** Collects the calls of all flows and the plain connections. There is one edge per source, target and mode, in source order. */
+export function connectionsOf(architecture: Architecture): DiagramEdge[] {
+  const collected = new Map<string, Collected>();
+  const edgeFor = (from: string, to: string, mode: DiagramEdge['mode']): Collected => {
+    const key = JSON.stringify([from, to, mode]);
+    const existing = collected.get(key) ?? {
+      from,
+      to,
+      mode,
+      operations: new Map<string, string | null>(),
+      flows: new Set<string>(),
+      steps: [],
+    };
+    collected.set(key, existing);
+    return existing;
+  };
+
+  for (const flow of architecture.flows) {
+    // A long chain of calls is nested as deep as it is long, so this walk uses an explicit stack instead of recursion.
+    const stack: { readonly step: FlowStep; readonly event: string | null }[] = [];
+    const push = (steps: readonly FlowStep[], event: string | null): void => {
+      for (let i = steps.length - 1; i >= 0; i--) {
+        const step = steps[i];
+        if (step) stack.push({ step, event });
+      }
+    };
+    push(flow.steps, null);
+    let calls = 0;
+    for (let next = stack.pop(); next; next = stack.pop()) {
+      const { step, event } = next;
+      switch (step.step) {
+        case 'call': {
+          const edge = edgeFor(step.from, step.to, step.mode);
+          edge.flows.add(flow.name);
+          const operation = step.operation ?? '';
+          const shown = step.label ?? operation;
+          const previous = edge.operations.get(shown);
+          edge.operations.set(shown, previous === undefined || previous === event ? event : null);
+          edge.steps.push({ flow: flow.name, at: ++calls, label: stepLabel(step.label, labelOf(operation, event)) });
+          push(step.onFailure ?? [], 'failure');
+          push(step.onMiss ?? [], 'miss');
+          push(step.then, null);
+          break;
+        }
+        case 'parallel':
+          push(step.branches, event);
+          break;
+        default:
+          push(step.steps, event);
+      }
+    }
+  }
+  for (const { from, to, mode, label } of architecture.connections) {
+    const { operations } = edgeFor(from, to, mode);
+    if (label !== undefined && !operations.has(label)) operations.set(label, null);
+  }
+  return [...collected.values()].map(edgeOf);
+}
+
+function labelOf(operation: string, event: string | null): string | null {
+  const words = [operation, event === null ? '' : `on ${event}`].filter((each) => each !== '');
+  return words.length > 0 ? words.join(' ') : null;
+}
+
+function stepLabel(label: string | undefined, operation: string | null): string | null {
+  if (label === undefined) return operation;
+  return operation === null ? label : `${label} (${operation})`;
+}
+
+function edgeOf({ from, to, mode, operations, flows, steps }: Collected): DiagramEdge {
+  const words = [...operations]
+    .map(([operation, event]) => (operation === '' && operations.size > 1 ? null : labelOf(operation, event)))
+    .filter((each) => each !== null);
+  const arrow = mode === 'async' ? '~>' : mode === 'sync' ? '->' : '··';
+  const label = words.length > 0 ? words.join(', ') : null;
+  return {
+    id: `${from} ${arrow} ${to}`,
+    from,
+    to,
+    mode,
+    label,
+    flows: [...flows],
+    ...(steps.length > 0 ? { steps } : {}),
+    rate: null,
+    errors: null,
+  };
+}
+
+/** Connects components without calls (a dataset, for example) to the components that they refer to or that refer to them in a property. */
+export function referencesOf(architecture: Architecture, connections: readonly DiagramEdge[]): DiagramEdge[] {
+  const touched = new Set(connections.flatMap((edge) => [edge.from, edge.to]));
+  // A composite counts as connected when one of its parts is connected.
+  const parents = new Map(architecture.components.map(({ id, parent }) => [id, parent]));
+  for (const id of [...touched])
+    for (let at = parents.get(id) ?? null; at !== null && !touched.has(at); at = parents.get(at) ?? null) touched.add(at);
+  const ids = new Set(architecture.components.map((component) => component.id));
+  const containers = new Map(architecture.components.map(({ id, container }) => [id, container]));
+  const usedAsContainer = new Set(containers.values());
+  const referringProperties = new Map(architecture.catalogue.kinds.map((kind) => [kind.name, componentProperties(architecture, kind)]));
+  const found = new Map<string, DiagramEdge>();
+  for (const component of architecture.components) {
+    for (const name of referringProperties.get(component.kind) ?? []) {
+      const value = component.properties[name];
+      if (value === undefined) continue;
+      for (const id of stringsIn(value)) {
+        if (
+          !ids.has(id) ||
+          id === component.id ||
+          usedAsContainer.has(id) ||
+          containers.get(id) === component.id ||
+          (touched.has(id) && touched.has(component.id) && modeOf(component, name) === 'reference')
+        )
+          continue;
+        const mode = modeOf(component, name);
+        // Changes flow from a database to its followers.
+        const [from, to, label] = name === 'follows' ? [id, component.id, 'changes'] : [component.id, id, name];
+        const edge = edgeOf({ from, to, mode, operations: new Map([[label, null]]), flows: new Set(), steps: [] });
+        if (!found.has(edge.id)) found.set(edge.id, edge);
+      }
+    }
+  }
+  return [...found.values()];
+}
+
+/** `backup` for the subject of a backup, `replication` for a follower or the secondary of a recovery plan, otherwise `reference`. */
+function modeOf({ lineage }: Component, property: string): DiagramEdge['mode'] {
+  if (lineage.includes('backup') && property === 'of') return 'backup';
+  const isReplication = (lineage.includes('disaster_recovery') && property === 'secondary') || property === 'follows';
+  return isReplication ? 'replication' : 'reference';
+}
+
+/** Properties of a kind that can refer to a component: their type mentions a kind. */
+function componentProperties({ catalogue }: Architecture, kind: KindDeclaration): string[] {
+  const kinds = new Set(catalogue.kinds.map((each) => each.name));
+  return kind.properties.flatMap(({ name, type }) =>
+    name !== 'in' && (type.match(/\w+/g) ?? []).some((word) => kinds.has(word)) ? [name] : [],
+  );
+}
+
+function stringsIn(value: Value): string[] {
+  if (typeof value === 'string') return [value];
+  if (Array.isArray(value)) return (value as readonly Value[]).flatMap(stringsIn);
+  if (typeof value !== 'object') return [];
+  return Object.entries(value as Fields).flatMap(([key, inner]) => [key, ...(inner === undefined ? [] : stringsIn(inner))]);
+}

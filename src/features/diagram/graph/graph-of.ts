@@ -1,0 +1,223 @@
+import { aboutOf } from './providers.js';
+import { ICONS } from '../../../catalogue/contracts/generated/icons.js';
+import type { Results } from '../../../catalogue/contracts/metrics/results.js';
+import {
+  isKind,
+  withVariant,
+  type Architecture,
+  type Component,
+  type Fields,
+  type Finding,
+  type Span,
+  type View,
+} from '../../../model/index.js';
+import { badgesOf, heatOf, describeUtilisation } from '../drawing/badges.js';
+import { describeMachines } from '../drawing/machines-text.js';
+import { flowSummaries } from '../flow/summaries.js';
+import { connectionsOf, referencesOf } from './connections.js';
+import { kindWords, type DiagramEdge, type DiagramGraph, type DiagramNode, type Problem } from './graph.js';
+import { measuredOf } from './heat.js';
+import { objectivesOf, type Objective } from './objectives.js';
+import { placementOf } from './placement.js';
+import { emptySystems, placesOf, selectedBy } from '../selection.js';
+import { machinesFor } from './replicas.js';
+import { withRegionRoles } from './region-roles.js';
+import { withSupports } from './supporting.js';
+import { pinSetsOf } from '../pins/pin-sets.js';
+import { technologyOf } from './technology.js';
+import { withSystems } from './systems.js';
+import { arrowKey, trafficOf } from './traffic.js';
+import { assumptionsBehind } from '../../../catalogue/contracts/assumptions.js';
+
+export interface GraphOptions {
+  /** Source of the metrics on the cards; null draws none. */
+  readonly results: Results | null;
+  readonly findings: readonly Finding[];
+  /** Name of the view to draw. Null and unknown names draw the whole architecture. */
+  readonly view: string | null;
+}
+
+/** Builds the diagram of a view: its components with their metrics and problems, and the edges between them. */
+export function graphOf(architecture: Architecture, { results, findings, view: name }: GraphOptions): DiagramGraph {
+  const view = architecture.views.find((each) => each.name === name) ?? null;
+  const { components } = architecture;
+  const connections = connectionsOf(architecture);
+  const references = referencesOf(architecture, connections);
+  const edges = [...connections, ...references];
+  const places = placesOf(components);
+
+  // A component without a place that is only referred to (a dataset) is drawn in the place of the component that refers to it.
+  const connected = new Set(connections.flatMap((edge) => [edge.from, edge.to]));
+  for (const { from, to } of references) {
+    if (places.get(to) === null && !connected.has(to) && connected.has(from)) places.set(to, places.get(from) ?? null);
+  }
+
+  const shown = selectedBy(architecture, view, places, edges);
+  const byId = new Map(components.map((component) => [component.id, component]));
+  const traffic = trafficOf(architecture, results);
+  const visibleEdges = edges
+    .filter(({ from, to }) => shown.has(from) && shown.has(to))
+    .map((edge): DiagramEdge => ({ ...edge, ...traffic.get(arrowKey(edge.from, edge.to, edge.mode)) }));
+  const containers = new Set([...shown].map((id) => places.get(id) ?? null));
+  const worstFinding = worstFindings(components, findings);
+  const failing = objectivesOf(architecture, results).filter(({ verdict }) => verdict === 'fails');
+  const families = new Map(architecture.catalogue.kinds.map((kind) => [kind.name, kind.family]));
+  const titleOf = (id: string): string => byId.get(id)?.title ?? byId.get(id)?.name ?? id;
+  const callees = new Map<string, Set<string>>();
+  for (const { from, to, mode } of visibleEdges) {
+    if (mode === 'sync' || mode === 'async') callees.set(from, (callees.get(from) ?? new Set()).add(titleOf(to)));
+  }
+
+  const parentOf = (component: Component): string | null => {
+    const place = places.get(component.id) ?? null;
+    return place !== null && shown.has(place) ? place : null;
+  };
+  const nodes = components
+    .filter((component) => shown.has(component.id))
+    .map((component): DiagramNode => {
+      const metrics = results?.components[component.id]?.metrics;
+      const problem = problemOf(
+        worstFinding.get(component.id),
+        failing.filter((each) => each.component === component.id),
+      );
+      const place = parentOf(component);
+      const isAssumed = metrics !== undefined && assumptionsBehind(architecture, component.id).length > 0;
+      const replicas = results?.components[component.id]?.scaledReplicas;
+      const node = {
+        id: component.id,
+        kind: component.kind,
+        family: families.get(component.kind) ?? '',
+        icon: component.lineage.find((kind) => ICONS.has(kind)) ?? 'component',
+        name: component.name,
+        title: component.title,
+        ...aboutOf(component, architecture),
+        ...technologyOf(component, architecture),
+        parent: place,
+        container: containers.has(component.id) || isKind(component, 'region'),
+        ...machinesFor(component, architecture, replicas !== undefined),
+        badges: badgesOf(metrics, isAssumed),
+        ...(isAssumed && { assumed: true as const }),
+        heat: heatOf(metrics),
+        measured: { ...measuredOf(metrics, results?.components[component.id]?.ownTime), ...(replicas !== undefined && { replicas }) },
+        ...tagsOf(component),
+        problem: problem?.kind ?? null,
+      };
+      return {
+        ...node,
+        ...placementOf(architecture, component, replicas === undefined ? node.machines : Math.round(replicas)),
+        description: describe(node, place === null ? null : titleOf(place), problem, callsOf([...(callees.get(component.id) ?? [])])),
+      };
+    });
+  const flowTitles = architecture.flows.flatMap(({ name: flow, title }) => (title === null ? [] : [[flow, title] as const]));
+  const flowAbout = architecture.flows.flatMap(({ name: flow, about }) => (about ? [[flow, about] as const] : []));
+  const graph = {
+    title: titleFor(architecture, view),
+    direction: directionOf(view),
+    nodes: withSystems(placesFirst(nodes), { architecture, results, failing, empty: emptySystems(architecture, view) }),
+    edges: visibleEdges,
+    ...pinSetsOf(architecture, view),
+    ...(flowTitles.length > 0 && { flowTitles }),
+    ...(flowAbout.length > 0 && { flowAbout }),
+    ...(architecture.flows.length > 0 && { flows: flowSummaries(architecture, results) }),
+  };
+  return withSupports(withRegionRoles(graph, architecture), architecture, view);
+}
+
+function titleFor(architecture: Architecture, view: View | null): string {
+  return withVariant(view ? (view.title ?? view.name) : architecture.title, architecture);
+}
+
+function directionOf(view: View | null): DiagramGraph['direction'] {
+  const direction = view?.properties.direction;
+  return direction === 'right' || direction === 'down' || direction === 'left' || direction === 'up' ? direction : 'auto';
+}
+
+/** Sorts in source order, but puts each place before its contents. */
+function placesFirst(nodes: readonly DiagramNode[]): DiagramNode[] {
+  const byId = new Map(nodes.map((node) => [node.id, node]));
+  const ordered = new Set<DiagramNode>();
+  for (const node of nodes) {
+    const chain: DiagramNode[] = [];
+    for (let at: DiagramNode | undefined = node; at && !ordered.has(at); at = at.parent === null ? undefined : byId.get(at.parent))
+      chain.push(at);
+    for (const each of chain.reverse()) ordered.add(each);
+  }
+  return [...ordered];
+}
+
+function tagsOf({ properties: { tags } }: Component): Pick<DiagramNode, 'tags'> {
+  if (typeof tags !== 'object' || Array.isArray(tags)) return {};
+  const texts = Object.entries(tags as Fields).flatMap(([name, value]) => (typeof value === 'string' ? [`${name}: ${value}`] : []));
+  return texts.length > 0 ? { tags: texts } : {};
+}
+
+interface DescribedProblem {
+  readonly kind: Problem;
+  readonly message: string;
+}
+
+function problemOf(finding: Finding | undefined, failing: readonly Objective[]): DescribedProblem | null {
+  if (finding?.severity === 'error') return { kind: 'error', message: finding.message };
+  if (failing.length > 0) return { kind: 'objective', message: failing.map(({ text }) => `${text} fails`).join(', ') };
+  return finding ? { kind: 'warning', message: finding.message } : null;
+}
+
+/** A mark on many cards for the same reason would hide the other marks. */
+function markedBy(finding: Finding): Finding[] {
+  const { grouped, related = [] } = finding;
+  if (!grouped) return [finding];
+  return related.length > 3 ? [] : related.map((each) => ({ ...finding, ...each }));
+}
+
+/** Finds the worst finding of each component. A finding in a nested component belongs to the nested one. */
+function worstFindings(components: readonly Component[], findings: readonly Finding[]): Map<string, Finding> {
+  const worst = new Map<string, Finding>();
+  for (const finding of findings.flatMap(markedBy)) {
+    if (finding.severity !== 'error' && finding.severity !== 'warning') continue;
+    let inner: Component | null = null;
+    for (const component of components) {
+      if (contains(component.source, finding.source) && (!inner || contains(inner.source, component.source))) inner = component;
+    }
+    if (!inner) continue;
+    const previous = worst.get(inner.id);
+    if (!previous || (previous.severity === 'warning' && finding.severity === 'error')) worst.set(inner.id, finding);
+  }
+  return worst;
+}
+
+function contains(outer: Span, inner: Span): boolean {
+  if (outer.file !== inner.file) return false;
+  const starts =
+    outer.start.line < inner.start.line || (outer.start.line === inner.start.line && outer.start.character <= inner.start.character);
+  const ends = outer.end.line > inner.end.line || (outer.end.line === inner.end.line && outer.end.character >= inner.end.character);
+  return starts && ends;
+}
+
+function callsOf(callees: readonly string[]): string | null {
+  if (callees.length === 0) return null;
+  const listed = callees.slice(0, 5).join(', ');
+  return `calls ${callees.length > 5 ? `${listed} and ${(callees.length - 5).toString()} more` : listed}`;
+}
+
+/** Text alternative of a node: "Shop API, app server, 20 machines, in virginia, utilisation 61%, p99 28ms, calls Orders." */
+function describe(
+  node: Omit<DiagramNode, 'description'>,
+  place: string | null,
+  problem: DescribedProblem | null,
+  calls: string | null,
+): string {
+  return [
+    node.title ?? node.name,
+    kindWords(node.kind),
+    ...[node.about?.technology, node.engine].filter(
+      (text, index, all): text is string => text !== undefined && all.indexOf(text) === index,
+    ),
+    ...describeMachines(node),
+    ...(place === null ? [] : [`in ${place}`]),
+    ...(node.heat === null ? [] : [describeUtilisation(node.heat)]),
+    ...node.badges.map((badge) => `${badge.title} ${badge.text}`),
+    ...(node.assumed ? ['the numbers rest on assumptions'] : []),
+    ...(problem ? [`${problem.kind}: ${problem.message}`] : []),
+    ...(calls === null ? [] : [calls]),
+  ].join(', ');
+}

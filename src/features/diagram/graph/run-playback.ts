@@ -1,0 +1,229 @@
+import type { Fault, Results } from '../../../catalogue/contracts/metrics/results.js';
+import { formatQuantity } from '../../../model/index.js';
+import { describeUtilisation, machinesUp, metricText } from '../drawing/badges.js';
+import { FAILING_ERRORS, hasMetrics, kindWords, type Badge, type DiagramEdge, type DiagramGraph, type DiagramNode } from './graph.js';
+
+/** Timeline of a simulation run, for replay in a diagram. */
+export interface RunPlayback {
+  /** Scenario name, such as `primary_lost`, or the architecture's name for a run without a scenario. */
+  readonly title: string;
+  /** Title of the scenario; absent without one. */
+  readonly caption?: string;
+  /** Seconds between two points. `points` is their number. */
+  readonly step: number;
+  readonly points: number;
+  readonly faults: readonly Fault[];
+  readonly components: readonly ComponentTimeline[];
+  readonly flows: readonly FlowTimeline[];
+  /** Absent in runs that were stored without them. */
+  readonly calls?: readonly CallTimeline[];
+}
+
+interface CallTimeline {
+  /** The id of the edge, such as `web -> db`. */
+  readonly id: string;
+  /** Tries per second, and the ratio of failed ones. `errors` is absent when none fails. */
+  readonly rate: readonly (number | null)[];
+  readonly errors?: readonly (number | null)[];
+}
+
+interface FlowTimeline {
+  readonly name: string;
+  /** Ratio of failed requests at each point. */
+  readonly errors: readonly (number | null)[];
+  /** 99th percentile of the latency in seconds, and successful requests per second. */
+  readonly p99?: readonly (number | null)[];
+  readonly throughput?: readonly (number | null)[];
+}
+
+interface ComponentTimeline {
+  readonly id: string;
+  /** Utilisation at each point, 0 to 1. */
+  readonly utilisation: readonly (number | null)[];
+  /** Number of waiting requests at each point. */
+  readonly queue: readonly (number | null)[];
+  /** Number of stopped machines at each point; absent when none ever is. */
+  readonly down?: readonly (number | null)[];
+  /** Mean latency in seconds at each point, with the calls that timed out. `usual` is its mean before the first fault. */
+  readonly latency?: readonly (number | null)[];
+  readonly usual?: number;
+}
+
+/** The editor adds the titles of a design to its results. */
+interface Titled {
+  readonly titles?: { readonly scenarios: readonly (readonly [name: string, title: string | null])[] };
+}
+
+/** Extracts the timeline of a run; null when the results have none. */
+export function playbackOf({ architecture, scenario, timeline, faults, components, flows, titles }: Results & Titled): RunPlayback | null {
+  if (!timeline) return null;
+  const calm = Math.floor(Math.min(...faults.map(({ at }) => at)) / timeline.step);
+  const timelines = Object.keys(components).flatMap((id) => {
+    const utilisation = timeline.series[`components.${id}.utilisation`];
+    const down = timeline.series[`components.${id}.machines_down`];
+    const queue = timeline.series[`components.${id}.queue_length`] ?? [];
+    const latency = timeline.series[`components.${id}.mean`];
+    const before = latency?.slice(0, calm).filter((each) => each !== null) ?? [];
+    const usual = before.length > 0 && { usual: before.reduce((sum, each) => sum + each, 0) / before.length };
+    if (!utilisation && !latency) return [];
+    return [{ id, utilisation: utilisation ?? [], queue, ...(down && { down }), ...(latency && { latency }), ...usual }];
+  });
+  const calls = Object.entries(timeline.series).flatMap(([name, rate]) => {
+    const id = /^calls\.(.+)\.rate$/.exec(name)?.[1];
+    const errors = timeline.series[`calls.${id ?? ''}.errors`];
+    return id === undefined ? [] : [{ id, rate, ...(errors && { errors }) }];
+  });
+  const flowTimelines = Object.keys(flows).map((name) => {
+    const [errors = [], p99 = [], throughput = []] = ['errors', 'p99', 'throughput'].map(
+      (metric) => timeline.series[`flows.${name}.${metric}`],
+    );
+    return { name, errors, p99, throughput };
+  });
+  const points = Math.max(0, ...Object.values(timeline.series).map((values) => values.length));
+  const caption = titles?.scenarios.find(([name]) => name === scenario)?.[1];
+  return points === 0
+    ? null
+    : {
+        title: scenario ?? architecture,
+        ...(caption && { caption }),
+        step: timeline.step,
+        points,
+        faults,
+        components: timelines,
+        flows: flowTimelines,
+        ...(calls.length > 0 && { calls }),
+      };
+}
+
+/** Shorter queues than this are shown as empty. */
+const WAITING = 0.5;
+/** A latency of this multiple of the usual one is marked. */
+const SLOWED = 2;
+
+/**
+ * Shows the state at one point of a run: utilisation, latency, queue length, stopped machines and active faults of each component, the
+ * traffic of each edge, and the errors and the p99 of the flows. The layout stays the same.
+ */
+export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: number): DiagramGraph {
+  const timelines = new Map(playback.components.map((each) => [each.id, each]));
+  const active = activeFaults(playback, point);
+  const errors = new Map(playback.flows.map((flow) => [flow.name, flow.errors[point]]));
+  const worstOf = (flows: readonly string[]): number => Math.max(0, ...flows.map((flow) => errors.get(flow) ?? 0));
+  const p99 = new Map(playback.flows.map((flow) => [flow.name, flow.p99?.[point] ?? 0]));
+  const sources = flowsBySource(graph);
+  const nodeAt = (node: DiagramNode): DiagramNode => {
+    const timeline = timelines.get(node.id);
+    const faults = active.filter(({ component }) => component === (node.system?.id ?? node.id)).map(({ text }) => text);
+    const problem = faults.length > 0 ? 'error' : null;
+    const name = [node.title ?? node.name, kindWords(node.kind)];
+    // The latency of a source would mix its flows.
+    if (!timeline || (timeline.utilisation.length === 0 && sources.has(node.id))) {
+      const blank: DiagramNode = { ...withoutMetrics(node), problem, description: [...name, ...faults].join(', ') };
+      const flows = sources.get(node.id)?.filter((flow) => errors.get(flow) != null) ?? [];
+      const slowest = Math.max(0, ...flows.map((flow) => p99.get(flow) ?? 0));
+      return flows.length > 0 ? withOutcome(blank, worstOf(flows), slowest > 0 ? slowest : null, flows.length) : blank;
+    }
+    const utilisation = timeline.utilisation[point] ?? null;
+    const waiting = timeline.queue[point] ?? 0;
+    const queue = formatQuantity(waiting < WAITING ? 0 : Math.round(waiting), 'number');
+    // A card without a bar stays without one: a new bar would change the layout.
+    const heat = node.heat === null ? null : Math.min(1, Math.max(0, utilisation ?? 0));
+    const down = timeline.down?.[point] ?? 0;
+    const stopped = down > 0 ? machinesUp(node.machines ?? 1, down) : null;
+    const latency = latencyBadge(timeline, point);
+    const showsLatency = latency !== null && (latency.level !== 'plain' || waiting < WAITING);
+    const badge: Badge = stopped ?? (showsLatency ? latency : { title: 'queue', text: queue, level: waiting < WAITING ? 'plain' : 'busy' });
+    const isDown = down >= (node.machines ?? 1) && stopped !== null;
+    const load = isDown ? [] : [...(heat === null ? [] : [describeUtilisation(heat)]), `queue ${queue}`];
+    const state = [
+      ...(stopped ? [stopped.text] : []),
+      ...load,
+      ...(latency && latency.text !== '–' ? [`mean latency ${latency.text}`] : []),
+    ];
+    return {
+      ...node,
+      heat,
+      measured: { ...NOT_MEASURED, utilisation: heat },
+      ...(stopped && { machinesDown: down }),
+      ...(isDown && heat !== null && { heat: 0, heatText: '–' }),
+      // The other badges hold metrics of the whole run, so they are left out.
+      badges: hasMetrics(node) ? [badge] : [],
+      problem,
+      description: [...name, ...state, ...faults].join(', '),
+    };
+  };
+  const calls = new Map(playback.calls?.map((each) => [each.id, each]));
+  const ids = new Set(graph.edges.map(({ id }) => id));
+  const edges = graph.edges.map((edge): DiagramEdge => {
+    // A queue waits for its consumer, so a delivery is a synchronous call whatever its arrow is.
+    const delivery = `${edge.from} -> ${edge.to}`;
+    const own = calls.get(edge.id) ?? (edge.mode === 'async' && !ids.has(delivery) ? calls.get(delivery) : undefined);
+    // The mean rates of the run do not apply to one moment.
+    if (!own) return { ...edge, rate: null, errors: null, flowErrors: worstOf(edge.flows) };
+    return { ...edge, rate: own.rate[point] ?? null, errors: own.errors?.[point] ?? 0 };
+  });
+  return { ...graph, nodes: graph.nodes.map(nodeAt), ...(graph.hidden && { hidden: graph.hidden.map(nodeAt) }), edges };
+}
+
+/** Null for a run without latencies. */
+function latencyBadge({ latency, usual = Infinity }: ComponentTimeline, point: number): Badge | null {
+  if (!latency) return null;
+  const value = latency[point] ?? null;
+  return { title: 'mean', text: metricText({ value, unit: 's' }), level: value !== null && value > SLOWED * usual ? 'busy' : 'plain' };
+}
+
+export const NOT_MEASURED: DiagramNode['measured'] = { utilisation: null, latency: null, errors: null, cost: null };
+
+/** The flows that start at each node. */
+export function flowsBySource({ edges }: DiagramGraph): ReadonlyMap<string, readonly string[]> {
+  const sources = new Map<string, readonly string[]>();
+  for (const { from, steps = [] } of edges)
+    for (const { flow, at } of steps) if (at === 1) sources.set(from, [...(sources.get(from) ?? []), flow]);
+  return sources;
+}
+
+/** Hides the metrics of the steady state, and keeps their space. */
+function withoutMetrics(node: DiagramNode): DiagramNode {
+  const badges = node.badges.slice(0, 1).map(({ title }) => ({ title, text: '–', level: 'plain' as const }));
+  return { ...node, badges, measured: NOT_MEASURED, ...(node.heat === null ? {} : { heat: 0, heatText: '–' }) };
+}
+
+/** Shows the worst error ratio of the flows that start at a node while one fails, and otherwise their highest p99. */
+function withOutcome(node: DiagramNode, errors: number, p99: number | null, flows: number): DiagramNode {
+  const isFailing = errors >= FAILING_ERRORS;
+  const ratio = metricText({ value: errors, unit: 'ratio' });
+  const [title, text] = errors === 0 ? ['', 'no errors'] : [flows > 1 ? 'errors up to' : 'errors', ratio];
+  const latency = p99 === null ? null : { title: flows > 1 ? 'p99 up to' : 'p99', text: metricText({ value: p99, unit: 's' }) };
+  const badge: Badge = { ...(isFailing || !latency ? { title, text } : latency), level: isFailing ? 'bad' : 'plain' };
+  return {
+    ...node,
+    badges: node.badges.map(() => badge),
+    measured: { ...NOT_MEASURED, errors, latency: p99 },
+    problem: isFailing ? 'error' : node.problem,
+    description: `${node.description}, ${`${title} ${text}`.trim()}${latency ? `, ${latency.title} ${latency.text}` : ''}`,
+  };
+}
+
+/** The point with the most errors, then the most stopped machines, then the highest utilisation. Of equal points, the middle one. */
+export function worstPoint({ points, flows, components }: RunPlayback): number {
+  const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+  const criteria: readonly ((point: number) => number)[] = [
+    // Steps of errors keep noise from deciding.
+    (point) => sum(flows.map(({ errors }) => Math.floor((errors[point] ?? 0) / FAILING_ERRORS))),
+    (point) => sum(components.map(({ down }) => down?.[point] ?? 0)),
+    (point) => Math.max(0, ...components.map(({ utilisation }) => utilisation[point] ?? 0)),
+  ];
+  let worst = Array.from({ length: points }, (_, point) => point);
+  for (const criterion of criteria) {
+    const values = worst.map(criterion);
+    const highest = values.reduce((most, value) => Math.max(most, value), 0);
+    worst = worst.filter((_, index) => values[index] === highest);
+  }
+  return worst[Math.floor(worst.length / 2)] ?? 0;
+}
+
+/** Faults that are active at a point. */
+export function activeFaults({ faults, step }: RunPlayback, point: number): readonly Fault[] {
+  const from = point * step;
+  return faults.filter(({ at, duration }) => at < from + step && from < at + Math.max(step, duration ?? Infinity));
+}

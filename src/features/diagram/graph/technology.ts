@@ -1,0 +1,74 @@
+import type { KindWithEngine } from '../../../catalogue/kinds/define-engine.js';
+import { engineOfComponent } from '../../../catalogue/kinds/engine-registry.js';
+import { isKind, property, type Architecture, type Component } from '../../../model/index.js';
+import type { Properties } from '../../../catalogue/contracts/generated/kinds.js';
+import { LOGOS } from '../../../catalogue/contracts/generated/logos.js';
+import type { DiagramNode } from './graph.js';
+
+/** The product of each engine; null for an engine that is none. */
+const PRODUCTS: ReadonlyMap<string, string | null> = new Map(
+  Object.entries({
+    generic: null,
+    alb: 'ALB',
+    cassandra: 'Cassandra',
+    consul: 'Consul',
+    documentdb: 'DocumentDB',
+    dynamodb: 'DynamoDB',
+    elasticsearch: 'Elasticsearch',
+    envoy: 'Envoy',
+    etcd: 'etcd',
+    haproxy: 'HAProxy',
+    influxdb: 'InfluxDB',
+    kafka: 'Kafka',
+    keyspaces: 'Keyspaces',
+    kinesis: 'Kinesis',
+    memcached: 'Memcached',
+    mongodb: 'MongoDB',
+    mysql: 'MySQL',
+    neo4j: 'Neo4j',
+    neptune: 'Neptune',
+    nginx: 'nginx',
+    nlb: 'NLB',
+    opensearch: 'OpenSearch',
+    postgres: 'PostgreSQL',
+    rabbitmq: 'RabbitMQ',
+    redis: 'Redis',
+    scylladb: 'ScyllaDB',
+    solr: 'Solr',
+    sqlserver: 'SQL Server',
+    sqs: 'SQS',
+    timescaledb: 'TimescaleDB',
+    victoriametrics: 'VictoriaMetrics',
+    zookeeper: 'ZooKeeper',
+  } satisfies Record<Properties[KindWithEngine]['engine'], string | null>),
+);
+
+/** In a name, these words are more often something else than a product: `go`, `net`. */
+const SHORT_WORDS = /(?<![a-z\d])[a-z\d]{1,3}(?![a-z\d])/gi;
+
+let logosByWord: ReadonlyMap<string, string> | undefined;
+
+/**
+ * The engine and the picture of a card. The file of `icon` comes first, then the logo for `technology`, then that of the engine. An external
+ * service without a technology is often named after its provider. An engine that is not known has no logo.
+ */
+export function technologyOf(component: Component, { icons }: Architecture): Pick<DiagramNode, 'engine' | 'picture'> {
+  const stated = component.written.find(({ name }) => name === 'engine');
+  const written = (stated !== undefined || !component.assumesDefaults) && engineOfComponent(component) && property(component, 'engine');
+  const engine = typeof written === 'string' ? (PRODUCTS.has(written) ? PRODUCTS.get(written) : written) : null;
+  const names = isKind(component, 'external_service') ? `${component.title ?? ''} ${component.name}`.replace(SHORT_WORDS, '') : '';
+  const product = component.about?.technology ?? (stated?.assumed ? null : engine) ?? names;
+  const picture = icons?.find(({ file }) => file === component.icon)?.data ?? logoIn(product);
+  return { ...(engine != null && { engine: stated?.assumed ? `${engine}?` : engine }), ...(picture !== undefined && { picture }) };
+}
+
+/** The logo for the first product in a text: "Node.js 22", "Java with Spring Boot". */
+function logoIn(text: string): string | undefined {
+  const logos = (logosByWord ??= new Map(LOGOS.flatMap(([words, path]) => words.map((word) => [word, path] as const))));
+  const words =
+    text
+      .toLowerCase()
+      .replaceAll('.js', 'js')
+      .match(/[a-z\d+#]+/g) ?? [];
+  return words.map((word) => logos.get(word) ?? logos.get(word.replace(/\d+$/, ''))).find((logo) => logo !== undefined);
+}

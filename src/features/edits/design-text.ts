@@ -1,0 +1,120 @@
+import {
+  applyEdits,
+  createArchServices,
+  loadArchitecture,
+  withArchitecture,
+  type ArchServices,
+  type Disk,
+  type LoadResult,
+  type Source,
+} from '../../../language/index.js';
+import {
+  fieldText,
+  normalSettings,
+  setField,
+  type Architecture,
+  type Change,
+  type Component,
+  type Finding,
+  type Range,
+  type Variant,
+} from '../../model/index.js';
+import { LIBRARY } from '../../catalogue/contracts/generated/library.js';
+
+/** A replacement in the text of a design. */
+export interface Replacement {
+  readonly range: Range;
+  readonly newText: string;
+}
+
+/** A design with its text, from which other designs are made. Only this file is edited, never one that it imports. */
+export interface DesignText {
+  readonly architecture: Architecture;
+  /** True when all changes have a place in this file. */
+  canEdit(changes: readonly Change[]): boolean;
+  /** True when changes would take a calculation or a constant out of the text. */
+  losesExpression(changes: readonly Change[]): boolean;
+  replacements(changes: readonly Change[]): readonly Replacement[];
+  /** The text after changes. Comments and layout stay. */
+  edited(changes: readonly Change[]): string;
+  /** Reads the text after changes, in the variant of the design. `set` has further values of constants. */
+  load(changes: readonly Change[], set?: Variant['set']): Promise<LoadResult>;
+  /** The text after changes as an environment reads it. Null when it has errors there. */
+  loadIn(environment: string, changes: readonly Change[]): Promise<Architecture | null>;
+  /** The replacements that make changes in one environment only. Empty when the text has no place for them. */
+  replacementsIn(environment: string, changes: readonly Change[]): Promise<readonly Replacement[]>;
+}
+
+/** The services that load changed texts, for all designs. */
+let forChanges: ArchServices | undefined;
+
+/** Reads a design and calls `use` while it can be edited. A text with errors goes to `onErrors`. */
+export function withDesignText<T>(
+  source: Source,
+  disk: Disk,
+  use: (design: DesignText) => Promise<T>,
+  onErrors: (errors: readonly Finding[]) => T,
+): Promise<T> {
+  // Services of its own hold the design as written for the whole time.
+  const others = (forChanges ??= createArchServices({ library: LIBRARY }));
+  return withArchitecture(createArchServices({ library: LIBRARY }), source, disk, ({ architecture, findings }, editsOf) => {
+    if (!architecture) return onErrors(findings.filter(({ severity }) => severity === 'error'));
+    const replacements = (changes: readonly Change[]): readonly Replacement[] => {
+      const edits = editsOf(changes, { mayLoseExpressions: true });
+      if (!edits || [...edits.keys()].some((file) => file !== architecture.file)) throw new Error('A change is outside of the file');
+      return edits.get(architecture.file) ?? [];
+    };
+    const edited = (changes: readonly Change[]): string => applyEdits(source.text, replacements(changes));
+    return use({
+      architecture,
+      canEdit: (changes) => {
+        const edits = editsOf(changes, { mayLoseExpressions: true });
+        return edits !== null && [...edits.keys()].every((file) => file === architecture.file);
+      },
+      losesExpression: (changes) => editsOf(changes) === null,
+      replacements,
+      edited,
+      load: (changes, set = []) => {
+        const variant = { ...source.variant, set: normalSettings([...(source.variant?.set ?? []), ...set]) };
+        return loadArchitecture(others, { ...source, text: edited(changes), variant }, disk);
+      },
+      loadIn: async (environment, changes) =>
+        (await loadArchitecture(others, { ...source, text: edited(changes), variant: { environment } }, disk)).architecture,
+      replacementsIn: (environment, changes) =>
+        withArchitecture(others, { ...source, variant: { environment } }, disk, (_, own) => own(changes)?.get(architecture.file) ?? []),
+    });
+  });
+}
+
+/** A new value of a property, or of one field of it. */
+export interface Assignment {
+  readonly component: Component;
+  readonly property: string;
+  readonly field?: string | undefined;
+  readonly text: string;
+}
+
+/** The changes for assignments. Those to fields of one record become one change, which keeps the other fields. */
+export function changesOf(assignments: readonly Assignment[]): Change[] {
+  const changes = new Map<string, Change & { readonly change: 'set' }>();
+  for (const { component, property, field, text } of assignments) {
+    const key = `${component.id} ${property}`;
+    const record = changes.get(key)?.value ?? writtenText(component, property) ?? '{}';
+    changes.set(key, {
+      change: 'set',
+      component: component.id,
+      property,
+      value: field === undefined ? text : withField(record, field, text),
+    });
+  }
+  return [...changes.values()];
+}
+
+export function writtenText({ written }: Component, property: string): string | undefined {
+  return written.findLast(({ name }) => name === property)?.text;
+}
+
+function withField(record: string, field: string, value: string): string {
+  if (fieldText(record, field) !== undefined) return setField(record, field, value);
+  return /^\{\s*\}$/.test(record) ? `{ ${field}: ${value} }` : `{ ${field}: ${value},${record.slice(1)}`;
+}

@@ -1,0 +1,165 @@
+import { sizeRangesOf } from '../../catalogue/kinds/registry.js';
+import { groupBy } from '../../base/index.js';
+import { copyTable, fieldText, property, type Architecture, type Change, type Component, type Fields } from '../../model/index.js';
+import { has } from '../../catalogue/contracts/declarations.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
+import type { Setting, Size, SizeRange } from '../../catalogue/contracts/sizing.js';
+import { componentAt } from '../../catalogue/contracts/view.js';
+import { changesOf, writtenText, type Assignment } from './design-text.js';
+
+/** A value in the text that the search may change. */
+export interface Variable extends SizeRange {
+  /** The component and the size: `api.replicas`. */
+  readonly id: string;
+  /** The ids of the components that it sizes: several for a part of a composite kind. */
+  readonly components: readonly string[];
+  /** Index of the size as written. */
+  readonly written: number;
+  /** The component whose statement has the value. */
+  readonly statement: Component;
+  /** The property of the composite that gives the value to its parts. */
+  readonly parameter: string | null;
+}
+
+/** A design among those that the variables allow: the index of a size for each variable. */
+export type Choice = readonly number[];
+
+/**
+ * The variables of a design. Components without load, without a price or with a written `cost` have none. Those of another file have some
+ * only in an environment, which can override them. Without `solved`, load, price and file do not matter.
+ */
+export function variablesOf(architecture: Architecture, solved: Results | null): Variable[] {
+  const all = architecture.components.flatMap((component) =>
+    sizeRangesOf(component, architecture).flatMap((range) => variableOf(component, range, architecture) ?? []),
+  );
+  const canChange = (id: string): boolean => {
+    if (!solved) return true;
+    const [component, metrics] = [componentAt(architecture, id), solved.components[id]?.metrics];
+    if (!component || property(component, 'cost') !== undefined || typeof metrics?.cost?.value !== 'number') return false;
+    return (metrics.throughput?.value ?? 0) > 0 || (metrics.utilisation?.value ?? 0) > 0;
+  };
+  return [...groupBy(all, (variable) => placeOf(variable, architecture)).values()].flatMap((same) => {
+    const [first] = same;
+    if (!first) return [];
+    const components = same.flatMap((each) => each.components);
+    const sizes = first.sizes.filter(({ text }) => same.every((each) => each.sizes.some((size) => size.text === text)));
+    const written = sizes.findIndex(({ settings }) => settings.length === 0);
+    const isShared = sharersOf(first, architecture).every(({ id }) => components.includes(id));
+    if (solved && first.statement.source.file !== architecture.file && architecture.environment === undefined) return [];
+    return sizes.length > 1 && written >= 0 && isShared && components.every(canChange) ? [{ ...first, components, sizes, written }] : [];
+  });
+}
+
+function placeOf({ statement, parameter, name }: Variable, architecture: Architecture): string {
+  return `${statementOf(statement, architecture)} ${parameter ?? name}`;
+}
+
+/** The statement that an edit of a component changes. In an environment, each component has an override of its own. */
+function statementOf({ id, source: { file, start } }: Component, { environment }: Architecture): string {
+  return environment !== undefined ? id : `${file} ${start.line}:${start.character}`;
+}
+
+/** The components that an edit of the variable changes. */
+function sharersOf({ statement, parameter }: Variable, architecture: Architecture): readonly Component[] {
+  const { components } = architecture;
+  if (parameter === null) return components.filter((each) => statementOf(each, architecture) === statementOf(statement, architecture));
+  return components.filter(({ parent, written }) => parent === statement.id && written.some(({ text }) => mentions(text, parameter)));
+}
+
+function mentions(text: string, name: string): boolean {
+  return text.split(/\W+/).includes(name);
+}
+
+function variableOf(component: Component, range: SizeRange, architecture: Architecture): Variable | null {
+  const settings = range.sizes.flatMap((size) => size.settings);
+  const parent = component.parent === null ? null : componentAt(architecture, component.parent);
+  const texts = [...new Set(settings.map((each) => each.property))].map((name) => writtenText(component, name) ?? '');
+  // A field is replaced in the text of its record, so the component must write the record.
+  if (settings.some(({ property: name, field }) => field !== undefined && writtenText(component, name)?.startsWith('{') !== true))
+    return null;
+  const values = settings.map(({ property: name, field }) => {
+    const text = writtenText(component, name) ?? '';
+    return field === undefined ? text : (fieldText(text, field) ?? '');
+  });
+  const parameter = values.find((text) => parent !== null && has(architecture, parent, text)) ?? null;
+  if (parameter !== null && (parent?.parent !== null || texts.some((text) => text !== parameter))) return null;
+  const statement = parent && parameter !== null ? parent : component;
+  const declared = declarationOf(architecture, statement)?.properties ?? [];
+  const name = parameter ?? range.name;
+  // The default of another property would change as well.
+  if (declared.some((each) => each.default !== null && each.default === name)) return null;
+  const [, least = '0', most = ''] = /^integer (\d+)\.\.(\d*)$/.exec(declared.find((each) => each.name === name)?.type ?? '') ?? [];
+  const lowest = Math.max(Number(least), highestFault(component, range.name, architecture));
+  const sizes = range.sizes.filter(({ settings: [first] }) => {
+    const value = first?.value;
+    return typeof value !== 'number' || (value >= lowest && (most === '' || value <= Number(most)));
+  });
+  const isRaised = sizes[0] !== range.sizes[0];
+  const floor = isRaised ? `the text needs at least ${lowest}` : range.floor;
+  return { ...range, sizes, floor, id: `${statement.id}.${name}`, components: [component.id], written: 0, statement, parameter };
+}
+
+/** The highest number of a replica, shard or node that a scenario names. */
+function highestFault({ id }: Component, name: string, { scenarios }: Architecture): number {
+  const targets = scenarios.flatMap(({ events }) => events.map(({ target }) => target));
+  return Math.max(0, ...targets.map(({ component, part, index }) => (component === id && `${part ?? ''}s` === name ? (index ?? 0) : 0)));
+}
+
+export function sizeOf(variable: Variable, index: number | undefined): Size {
+  const size = variable.sizes[index ?? variable.written];
+  if (!size) throw new Error(`${variable.id} has no size ${index ?? ''}`);
+  return size;
+}
+
+/** The changes of the text for a choice. */
+export function changesFor(variables: readonly Variable[], choice: Choice): Change[] {
+  return changesOf(
+    variables.flatMap((variable, index) =>
+      sizeOf(variable, choice[index]).settings.map(({ property: name, field, text }): Assignment => ({
+        component: variable.statement,
+        property: variable.parameter ?? name,
+        field,
+        text,
+      })),
+    ),
+  );
+}
+
+/** Makes the design of a choice without reading text. Equal components are the same objects, so that the solver reuses its results. */
+export function designMaker(architecture: Architecture, variables: readonly Variable[]): (choice: Choice) => Architecture {
+  const byComponent = groupBy(
+    variables.flatMap((variable, index) => variable.components.map((id) => ({ id, variable, index }))),
+    ({ id }) => id,
+  );
+  const made = new Map<string, Component>();
+  return (choice) => ({
+    ...architecture,
+    components: architecture.components.map((component) => {
+      const own = byComponent.get(component.id) ?? [];
+      const settings = own.flatMap(({ variable, index }) => sizeOf(variable, choice[index]).settings);
+      if (settings.length === 0) return component;
+      const key = `${component.id} ${own.map(({ index }) => choice[index]).join()}`;
+      const resized = made.get(key) ?? withSettings(component, settings);
+      made.set(key, resized);
+      return resized;
+    }),
+  });
+}
+
+function withSettings(component: Component, settings: readonly Setting[]): Component {
+  const properties = copyTable(component.properties);
+  const written = [...component.written];
+  for (const { property: name, field, value, text } of settings) {
+    properties[name] = field === undefined ? value : copyTable({ ...(properties[name] as Fields), [field]: value });
+    if (writtenText(component, name) === undefined)
+      written.push({ name, text, source: component.nameSource, valueSource: component.nameSource });
+  }
+  return { ...component, properties, written };
+}
+
+/** True when a pattern of `--keep` names the variable: `orders`, `orders.shards`, `*.shards` or `api.scaling`. */
+export function isNamedBy({ id, name, components }: Variable, pattern: string): boolean {
+  const names = [id, ...components.map((component) => `${component}.${name}`), `*.${name}`];
+  return names.some((each) => each === pattern || each.startsWith(`${pattern}.`));
+}

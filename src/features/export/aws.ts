@@ -1,0 +1,83 @@
+import { runsElsewhere } from '../../catalogue/aws-plan/aws-part.js';
+import { infrastructureOf } from '../../catalogue/providers/infrastructure.js';
+import { listed } from '../../base/index.js';
+import { isKind, type Architecture } from '../../model/index.js';
+import type { Plan, PlanNote } from '../../catalogue/aws-resources/plan.js';
+import type { PreviousExport } from '../../catalogue/aws-resources/previous-export.js';
+import { divide, divisionNotes, withDivision } from './cdk/division.js';
+import { cdkFiles, cdkNotes } from './cdk/index.js';
+import { sourceOrder } from './cdk/source-order.js';
+import { costSection } from './cost.js';
+import { documentationSection } from './documentation.js';
+import { assess, type Decisions } from './edits/assessment.js';
+import type { DataLoss } from './edits/losses.js';
+import type { Tool } from './edits/stores.js';
+import { ExportRefused } from './export-lock.js';
+import type { ExportFile } from './files.js';
+import { keptIn, pathsIn } from './manifest.js';
+import { quotaNotes } from './resource-quotas.js';
+import { terraformModule } from './terraform/index.js';
+
+interface AwsExport {
+  readonly files: readonly ExportFile[];
+  readonly notes: readonly string[];
+  readonly warnings: readonly PlanNote[];
+  readonly losses: readonly DataLoss[];
+  readonly kept: PreviousExport | null;
+}
+
+/** Exports a design to AWS. `manifest` is that of the last export into the same folder. */
+export function awsExport(architecture: Architecture, tool: Tool, manifest: string | null, decisions: Decisions): AwsExport {
+  refuseOtherProviders(architecture);
+  const { plan: resources, earlier, losses, ...edit } = assess(architecture, tool, keptIn(manifest), decisions);
+  // A network without components would cost money and serve nothing.
+  if (isEmpty(resources)) {
+    const note = { component: resources.name, message: 'No component has a counterpart on AWS, so nothing is exported.' };
+    // The files of the last export stay in the folder, so its names stay too.
+    return { files: [], ...notesOf([...resources.notes, note]), losses: [], kept: earlier.project === null ? null : earlier };
+  }
+  const division = tool === 'cdk' ? divide(resources, earlier) : null;
+  const toolNotes = division ? [...divisionNotes(resources, division), ...cdkNotes(resources)] : [];
+  const sources = division ? sourceOrder(resources, earlier.sources ?? []) : [];
+  const planned = {
+    ...resources,
+    kept: { ...resources.kept, sources },
+    notes: [...resources.notes, ...quotaNotes(resources, tool), ...toolNotes],
+  };
+  const notes = notesOf([...planned.notes, ...edit.notes]);
+  const sections = [costSection(planned, architecture), ...documentationSection(architecture)].join('\n\n');
+  if (division)
+    return {
+      files: cdkFiles(planned, sections, division),
+      ...notes,
+      losses,
+      kept: { ...withDivision(planned.kept, division), ...edit.kept, retained: [], places: [], providers: [] },
+    };
+  const { files, ...lists } = terraformModule(planned, sections, {
+    retained: earlier.retained ?? [],
+    places: earlier.places ?? [],
+    providers: earlier.providers ?? [],
+    paths: pathsIn(manifest),
+  });
+  return { files, ...notes, losses, kept: { ...planned.kept, ...edit.kept, ...lists } };
+}
+
+/** A design of which nothing runs on AWS has no such export. */
+function refuseOtherProviders({ components }: Architecture): void {
+  const elsewhere = components.filter(runsElsewhere);
+  if (elsewhere.length === 0 || components.some((each) => isKind(each, 'placed') && !runsElsewhere(each))) return;
+  const providers = listed([...new Set(elsewhere.map((each) => `on ${infrastructureOf(each).title}`))]);
+  throw new ExportRefused(
+    `the exports to Terraform and the AWS CDK create AWS resources, and do not apply to a design that runs ${providers}; export to kubernetes or compose`,
+  );
+}
+
+function notesOf(all: readonly PlanNote[]): Pick<AwsExport, 'notes' | 'warnings'> {
+  return { notes: all.map(({ component, message }) => `${component}: ${message}`), warnings: all.filter(({ warning }) => warning) };
+}
+
+/** True if a plan has only networks, without any component in them. */
+function isEmpty({ regions, domains }: Plan): boolean {
+  const built = regions.flatMap((region) => [region.balancers, region.services, region.caches, region.databases, region.managed].flat());
+  return built.length === 0 && domains.length === 0;
+}

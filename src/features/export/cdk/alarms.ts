@@ -1,0 +1,171 @@
+import { DEAD_LETTER_TOPIC } from '../../../catalogue/aws-resources/dead-letter-topic.js';
+import {
+  BUDGET_SEVERITY,
+  DEAD_LETTERS,
+  homeOf,
+  READ_REPLICAS,
+  readReplicas,
+  severitiesOf,
+  type AlarmPlan,
+  type RegionPlan,
+} from '../../../catalogue/aws-resources/plan.js';
+import { smallThreshold } from '../small-environment.js';
+import { balancerName } from './balancer.js';
+import { call, comment, constant, GAP, inline, create, object, path, perform, sum, type Given, type Statement } from './code.js';
+import { managedName } from './managed.js';
+import { camel, sourceComment, pascal, tagged, type Scope } from './scope.js';
+import { bySize } from './environment-size.js';
+
+const OPERATORS = {
+  GreaterThanThreshold: 'GREATER_THAN_THRESHOLD',
+  GreaterThanOrEqualToThreshold: 'GREATER_THAN_OR_EQUAL_TO_THRESHOLD',
+  LessThanThreshold: 'LESS_THAN_THRESHOLD',
+  LessThanOrEqualToThreshold: 'LESS_THAN_OR_EQUAL_TO_THRESHOLD',
+} as const;
+
+/** Statements for the alarms of a region and their SNS topics. */
+export function alarmStatements(scope: Scope, region: RegionPlan): Statement[] {
+  const { alarms } = region;
+  if (alarms.length === 0) return [];
+  const budget = region === homeOf(scope.plan) ? scope.plan.budget : null;
+  const severities = severitiesOf(region, budget);
+  for (const severity of severities) scope.recordConstruct(region.origin, `${pascal(severity)}Alerts`);
+  if (budget) scope.recordConstruct(region.origin, 'Budget');
+  return [
+    GAP,
+    comment('Topics for alarms. Subscribe the people on call.'),
+    perform(call('allowAlarms', path('network.dataKey'))),
+    ...severities.flatMap((severity) => [
+      constant(
+        `${severity}Alerts`,
+        create(
+          'AlertTopic',
+          path('this'),
+          `${pascal(severity)}Alerts`,
+          inline([
+            ['key', path('network.dataKey')],
+            ['email', severity === 'info' ? undefined : path('config.alertEmail')],
+          ]),
+        ),
+      ),
+      perform(create('CfnOutput', path('this'), `${pascal(severity)}AlertsTopic`, inline([['value', path(`${severity}Alerts.topicArn`)]]))),
+    ]),
+    ...(budget
+      ? [
+          GAP,
+          comment(`${budget.text}; 0 in cdk.json sets no budget.`),
+          perform(
+            create(
+              'Budget',
+              path('this'),
+              'Budget',
+              object([
+                ['dollars', path('config.monthlyBudget')],
+                ['project', scope.plan.projectTag],
+                ['topic', path(`${BUDGET_SEVERITY}Alerts`)],
+                ['key', path('network.dataKey')],
+              ]),
+            ),
+          ),
+        ]
+      : []),
+    ...alarms.flatMap((alarm) => [GAP, sourceComment(alarm.origin), ...statementsOf(scope, region, alarm)]),
+  ];
+}
+
+function statementsOf(scope: Scope, region: RegionPlan, alarm: AlarmPlan): Statement[] {
+  const { reading, origin } = alarm;
+  const name = `${camel(alarm.key)}Alarm`;
+  scope.recordConstruct(origin, `${pascal(alarm.key)}Alarm`);
+  const { parts } = alarm;
+  const props = object([
+    ['topic', path(`${alarm.severity}Alerts`)],
+    ['description', alarm.description],
+    ['namespace', reading.namespace],
+    [
+      'dimensions',
+      parts === null
+        ? inline(dimensions(region, alarm, alarm.part))
+        : object(parts.map((part) => [part, inline(dimensions(region, alarm, part))] as const)),
+    ],
+    [
+      'metric',
+      reading.is === 'metric'
+        ? inline([
+            ['name', reading.name],
+            ['statistic', reading.statistic],
+          ])
+        : undefined,
+    ],
+    [
+      'share',
+      reading.is === 'share'
+        ? inline([
+            ['part', reading.part],
+            ['of', reading.of],
+          ])
+        : undefined,
+    ],
+    ['comparison', path(`cloudwatch.ComparisonOperator.${OPERATORS[alarm.comparison]}`)],
+    ['threshold', bySize('config', smallThreshold(region, alarm), alarm.threshold)],
+    ['period', call('Duration.seconds', alarm.periodSeconds)],
+    ['periods', alarm.periods],
+  ]);
+  return [
+    ...scope.createNestedStack(alarm.watches),
+    constant(name, create(parts === null ? 'Alarm' : 'Alarms', scope.scopeOf(alarm.watches), `${pascal(alarm.key)}Alarm`, props)),
+    tagged(name, origin),
+  ];
+}
+
+/** The CloudWatch dimensions of a component, or of one of its parts. */
+function dimensions(region: RegionPlan, alarm: AlarmPlan, part: string | null): (readonly [string, Given])[] {
+  const { watches: key } = alarm;
+  const balancer = region.balancers.find(({ origin }) => origin.key === key);
+  if (balancer) {
+    const target = balancer.targets.find(({ service }) => service === part);
+    return [
+      ['LoadBalancer', path(`${balancerName(balancer)}.loadBalancerFullName`)],
+      ...(target ? ([['TargetGroup', path(`${camel(target.key)}Targets.targetGroupFullName`)]] as const) : []),
+    ];
+  }
+  if (region.services.some(({ origin }) => origin.key === key)) {
+    return [
+      ['ClusterName', path('cluster.clusterName')],
+      ['ServiceName', path(`${camel(key)}Service.service.serviceName`)],
+    ];
+  }
+  const database = region.databases.find(({ origin }) => origin.key === key);
+  if (database) {
+    const [list, names] = alarm.part === READ_REPLICAS ? ['readerIdentifiers', readReplicas(database)] : ['identifiers', database.shards];
+    const index = part === null ? 0 : names.indexOf(part);
+    return [
+      [
+        'DBInstanceIdentifier',
+        path(`props.data.databases.${camel(key)}.${list}[${index}]${part !== null && alarm.part === READ_REPLICAS ? '' : '!'}`),
+      ],
+    ];
+  }
+  if (region.caches.some(({ origin }) => origin.key === key))
+    return [['CacheClusterId', sum(path(`props.data.caches.${camel(key)}.groupId`), `-${part ?? ''}`)]];
+  const managed = region.managed.find(({ origin }) => origin.key === key);
+  const at = `props.data.managed.${camel(key)}`;
+  switch (managed?.is) {
+    case 'queue':
+      return [['QueueName', path(`${at}.${part === DEAD_LETTERS ? 'deadLetters' : 'queue'}.queueName`)]];
+    case 'stream':
+      if (part === DEAD_LETTERS) return [['QueueName', { is: 'member', of: path(`${at}.deadLetters!`), name: 'queueName' }]];
+      return [['StreamName', path(`${at}.streamName`)]];
+    case 'kafka':
+      return [
+        ['Cluster Name', path(`${at}.clusterName`)],
+        ['Broker ID', part ?? ''],
+        ...(alarm.part === DEAD_LETTERS ? ([['Topic', DEAD_LETTER_TOPIC]] as const) : []),
+      ];
+    case 'documents':
+    case 'graph':
+      return [['DBClusterIdentifier', path(`${at}.clusterId`)]];
+    default:
+      return managed ? [['FunctionName', path(`${managedName(managed)}.functionName`)]] : [];
+  }
+}

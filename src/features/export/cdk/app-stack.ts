@@ -1,0 +1,289 @@
+import { kebab } from '../../../catalogue/aws-resources/names.js';
+import type { MachinePlan, RegionPlan, ServicePlan } from '../../../catalogue/aws-resources/plan.js';
+import { scalingPolicies } from '../../../catalogue/aws-resources/scaling-policies.js';
+import type { ExportFile } from '../files.js';
+import { alarmStatements } from './alarms.js';
+import { createBalancer, forwardStatements } from './balancer.js';
+import { cdnStatements, remoteBuckets } from './cdns.js';
+import { recordStatements } from './domains.js';
+import {
+  call,
+  choice,
+  comment,
+  constant,
+  GAP,
+  inline,
+  create,
+  object,
+  path,
+  perform,
+  unpack,
+  type Code,
+  type Given,
+  type Statement,
+} from './code.js';
+import { environmentOf, grantsOf, loginsOf, managedPath, needsData, secretsOf } from './callers.js';
+import { externalStatements } from './external-services.js';
+import { functionStatements, scheduleStatements } from './functions.js';
+import { createGateway, gatewayTargets, routeStatements } from './gateways.js';
+import { usesEdge } from './edge-stack.js';
+import { cdnsOf, functionsOf, gatewaysOf, isRunning, schedulesOf } from './managed.js';
+import { groupsOf, needsHealthCommand } from '../security-group-members.js';
+import { mountPath, mountsOf } from '../file-system-mounts.js';
+import { hasData } from './data-stack.js';
+import { lastDataStack, lastNetworkStack } from './stack-parts.js';
+import { remoteDatabaseName } from './peerings.js';
+import { camel, sourceComment, pascal, printStack, tagged, sourceLocation, unpackNetwork, type Scope } from './scope.js';
+import { takesOver, tasks } from './environment-size.js';
+import { scalingStatements } from './scaling.js';
+import { signInStatements } from './sign-in.js';
+
+/** True if a region has anything for the stack `app`: services, load balancers, functions or alarms. */
+export function hasApp(region: RegionPlan): boolean {
+  return region.services.length > 0 || region.balancers.length > 0 || region.managed.some(isRunning) || region.alarms.length > 0;
+}
+
+/** The stack with the services and their load balancers. It changes most often. */
+export function appStack(scope: Scope, region: RegionPlan): ExportFile {
+  const domains = scope.domainsOf(region);
+  const usesData = needsData(region);
+  const hasEdge = usesEdge(region);
+  const buckets = [...remoteBuckets(region).keys()];
+  const network = lastNetworkStack(scope, region);
+  const data = lastDataStack(scope, region);
+  if (region.balancers.some(({ logs }) => logs)) scope.recordConstruct(region.origin, 'AccessLogs');
+  const statements: Statement[] = [
+    GAP,
+    ...clusterStatements(scope, region),
+    ...(region.balancers.some(({ logs }) => logs)
+      ? [
+          GAP,
+          comment('Access logs of the load balancers.'),
+          constant('accessLogs', create('LogBucket', path('this'), 'AccessLogs', path('config.logRetention'))),
+        ]
+      : []),
+    ...region.distant.flatMap(({ database }) => [
+      GAP,
+      sourceComment(database.origin),
+      constant(
+        remoteDatabaseName(database),
+        create('DistantDatabase', path('this'), pascal(database.origin.key), path(`props.distant.${camel(database.origin.key)}`)),
+      ),
+    ]),
+    ...externalStatements(region),
+    // Containers need the addresses of load balancers, gateways and CDNs, and these forward to services. So they come first, and their targets later.
+    ...region.balancers.flatMap((balancer) => [GAP, sourceComment(balancer.origin), ...createBalancer(scope, region, balancer)]),
+    ...gatewaysOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...createGateway(scope, each)]),
+    ...cdnsOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...cdnStatements(scope, each)]),
+    ...functionsOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...functionStatements(scope, region, each)]),
+    ...region.services.flatMap((service) => [GAP, sourceComment(service.origin), ...serviceStatements(scope, region, service)]),
+    ...schedulesOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...scheduleStatements(scope, region, each)]),
+    ...region.services.flatMap(({ origin, after }) =>
+      after.map((first) => perform(call(`${camel(origin.key)}Service.service.node.addDependency`, path(`${camel(first)}Service.service`)))),
+    ),
+    ...region.balancers.flatMap((balancer) => [
+      GAP,
+      sourceComment(balancer.origin),
+      ...signInStatements(scope.plan, balancer),
+      ...forwardStatements(balancer, gatewayTargets(region)),
+    ]),
+    ...region.services.flatMap((service) => scalingStatements(region, service)),
+    ...gatewaysOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...routeStatements(scope, region, each)]),
+    ...domains.flatMap((domain) => recordStatements(scope, region, domain)),
+    ...alarmStatements(scope, region),
+  ];
+  const body = [unpack(['config'], 'props'), ...unpackNetwork(statements), ...statements];
+  return printStack({
+    path: `${scope.folder(region)}/app-stack.ts`,
+    name: 'AppStack',
+    description: `Services and load balancers in ${region.origin ? sourceLocation(region.origin) : region.code}.`,
+    props: [
+      ['config', 'Config'],
+      ['network', network.className],
+      ...(usesData && hasData(region) ? ([['data', data.className]] as const) : []),
+      ...(region.distant.length > 0
+        ? ([
+            ['distant', `{ ${region.distant.map(({ database }) => `readonly ${camel(database.origin.key)}: Database`).join('; ')} }`],
+          ] as const)
+        : []),
+      ...(domains.length > 0 ? ([['names', 'NamesStack']] as const) : []),
+      ...(buckets.length > 0 ? ([['buckets', `{ ${buckets.map((key) => `readonly ${camel(key)}: Bucket`).join('; ')} }`]] as const) : []),
+      ...(hasEdge ? ([['edge', 'EdgeStack']] as const) : []),
+    ],
+    fields: [],
+    types: [
+      'Config',
+      network.className,
+      ...(usesData ? [data.className] : []),
+      ...(region.distant.length > 0 ? ['Database'] : []),
+      ...(domains.length > 0 ? ['NamesStack'] : []),
+      ...(buckets.length > 0 ? ['Bucket'] : []),
+      ...(hasEdge ? ['EdgeStack'] : []),
+    ],
+    modules: new Map([
+      ['Config', `${scope.pathToLib(region)}config`],
+      [data.className, data.module],
+      ['Database', `${scope.pathToLib(region)}constructs/database`],
+      ['DistantDatabase', `${scope.pathToLib(region)}constructs/distant-database`],
+      ['Bucket', `${scope.pathToLib(region)}constructs/bucket`],
+      ['Budget', `${scope.pathToLib(region)}constructs/budget`],
+      ['Cdn', `${scope.pathToLib(region)}constructs/cdn`],
+      ['EdgeStack', `${scope.pathToLib(region)}edge-stack`],
+      ['Firewall', `${scope.pathToLib(region)}constructs/firewall`],
+      ['LogBucket', `${scope.pathToLib(region)}constructs/log-bucket`],
+      ['NamesStack', `${scope.pathToLib(region)}names-stack`],
+      [network.className, network.module],
+      ...['Alarm', 'Alarms', 'AlertTopic', 'allowAlarms'].map((name) => [name, `${scope.pathToLib(region)}constructs/alarms`] as const),
+      ...['CognitoSignIn', 'OidcSignIn'].map((name) => [name, `${scope.pathToLib(region)}constructs/sign-in`] as const),
+      ['Gateway', `${scope.pathToLib(region)}constructs/gateway`],
+      ['Schedule', `${scope.pathToLib(region)}constructs/schedule`],
+      ['ImageFunction', `${scope.pathToLib(region)}constructs/function`],
+      ['Machines', `${scope.pathToLib(region)}constructs/machines`],
+      ['Service', `${scope.pathToLib(region)}constructs/service`],
+      ['BacklogScaling', `${scope.pathToLib(region)}constructs/backlog-scaling`],
+      ['TAGS', `${scope.pathToLib(region)}tags`],
+      ['tag', `${scope.pathToLib(region)}tags`],
+    ]),
+    body,
+  });
+}
+
+function clusterStatements(scope: Scope, region: RegionPlan): Statement[] {
+  if (region.services.length === 0) return [];
+  scope.recordConstruct(region.origin, 'Cluster');
+  const cluster = create(
+    'ecs.Cluster',
+    path('this'),
+    'Cluster',
+    object([
+      ['vpc', path('network.vpc')],
+      ['containerInsightsV2', path('ecs.ContainerInsights.ENABLED')],
+    ]),
+  );
+  const hasDiscovery = region.services.some(({ discoverable }) => discoverable);
+  return [
+    constant('cluster', cluster),
+    ...(region.origin ? [tagged('cluster', region.origin)] : []),
+    perform(
+      create(
+        'CfnOutput',
+        path('this'),
+        'ClusterName',
+        inline([
+          ['value', path('cluster.clusterName')],
+          ['description', 'The ECS cluster that the services run in.'],
+        ]),
+      ),
+    ),
+    ...(hasDiscovery
+      ? [
+          comment('Namespace for service discovery.'),
+          perform(
+            call(
+              'cluster.addDefaultCloudMapNamespace',
+              object([
+                ['name', path('this.stackName')],
+                ['type', path('servicediscovery.NamespaceType.HTTP')],
+                ['useForServiceConnect', true],
+              ]),
+            ),
+          ),
+        ]
+      : []),
+    constant(
+      'common',
+      object([
+        ['cluster', path('cluster')],
+        ['availabilityZones', region.network.zones],
+        ['cpuArchitecture', path('config.cpuArchitecture')],
+        ['dataKey', path('network.dataKey')],
+        ['logsKey', path('network.logsKey')],
+        ['logRetention', path('config.logRetention')],
+      ]),
+    ),
+  ];
+}
+
+/** The number of tasks that a deployment sets. Undefined with scaling, because each deployment would reset the number. */
+function tasksOf(region: RegionPlan, { scaling, count, takeOver: grown }: ServicePlan): Given | undefined {
+  if (!scaling) return tasks(region, count, grown?.count ?? null);
+  // Without a number, ECS starts a new service with one task.
+  if (scaling.max > 0) return undefined;
+  return grown ? choice(takesOver(region), path('undefined'), 0) : 0;
+}
+
+function seconds(value: number): Code {
+  return call('Duration.seconds', value);
+}
+
+/** Statements for the EC2 instances of a service. */
+function machineStatements(scope: Scope, region: RegionPlan, { origin, zones }: ServicePlan, machine: MachinePlan): Statement[] {
+  const name = `${camel(origin.key)}Machines`;
+  scope.recordConstruct(origin, `${pascal(origin.key)}Machines`);
+  const props = object([
+    ['cluster', path('cluster')],
+    ['instanceType', machine.type],
+    ['cpus', machine.cpus],
+    ['memory', machine.memory],
+    ['vpc', path('network.vpc')],
+    ['availabilityZones', zones.length < region.network.zones.length ? zones : region.network.zones],
+    ['securityGroup', path(`groups.${camel(origin.key)}`)],
+  ]);
+  return [constant(name, create('Machines', scope.scopeOf(origin.key), `${pascal(origin.key)}Machines`, props)), tagged(name, origin)];
+}
+
+function serviceStatements(scope: Scope, region: RegionPlan, service: ServicePlan): Statement[] {
+  const { origin, scaling, machine, takeOver: grown } = service;
+  const name = `${camel(origin.key)}Service`;
+  scope.recordConstruct(origin, pascal(origin.key));
+  const grants = grantsOf(region, service);
+  const hasBalancer = region.balancers.some(({ targets }) => targets.some((target) => target.service === origin.key));
+  const mounts = mountsOf(region, service).map((files) =>
+    inline([
+      ['name', kebab(files.origin.key)],
+      ['files', managedPath(files)],
+      ['path', mountPath(files)],
+    ]),
+  );
+  const props = object([
+    { spread: path('common') },
+    ['name', kebab(origin.key)],
+    ['image', path(`config.images.${camel(origin.key)}`)],
+    ['port', service.port],
+    ['healthCommand', needsHealthCommand(region, service) ? path(`config.healthCommands.${camel(origin.key)}`) : undefined],
+    ['cpu', service.cpu],
+    ['memory', service.memory],
+    ['capacityProvider', machine ? path(`${camel(origin.key)}Machines.capacityProvider`) : undefined],
+    ['cpuArchitecture', machine ? path(`ecs.CpuArchitecture.${machine.arm ? 'ARM64' : 'X86_64'}`) : undefined],
+    ['desiredCount', tasksOf(region, service)],
+    [
+      'scaling',
+      scaling
+        ? inline([
+            ['min', tasks(region, scaling.min, grown?.scaling?.min ?? null)],
+            ['max', tasks(region, scaling.max, grown?.scaling?.max ?? null)],
+            ['target', scalingPolicies(region, service).cpu ?? undefined],
+            ['cooldown', seconds(scaling.cooldown)],
+          ])
+        : undefined,
+    ],
+    ['availabilityZones', service.zones.length < region.network.zones.length ? service.zones : undefined],
+    ['securityGroups', groupsOf(region, origin.key).map((key) => path(`groups.${camel(key)}`))],
+    ['stopTimeout', seconds(service.stopTimeout)],
+    // ECS rejects it for a service without a load balancer.
+    ['grace', service.grace === null || !hasBalancer ? undefined : seconds(service.grace)],
+    ['discoverable', service.discoverable],
+    ['discovers', service.calls.some(({ on }) => on === 'service')],
+    ['environment', object(environmentOf(region, service))],
+    ['secrets', object(secretsOf(region, service))],
+    ['grants', grants.length > 0 ? grants : undefined],
+    ['logins', loginsOf(region, service)],
+    ['mounts', mounts.length > 0 ? mounts : undefined],
+  ]);
+  return [
+    ...scope.createNestedStack(origin.key),
+    ...(machine ? machineStatements(scope, region, service, machine) : []),
+    constant(name, create('Service', scope.scopeOf(origin.key), pascal(origin.key), props)),
+    tagged(name, origin),
+  ];
+}

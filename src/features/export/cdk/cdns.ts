@@ -1,0 +1,52 @@
+import type { CdnOriginPlan, CdnPlan } from '../../../catalogue/aws-resources/managed-services.js';
+import type { RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import { constant, inline, create, object, path, sum, type Code, type Statement } from './code.js';
+import { cdnsOf, managedName } from './managed.js';
+import { replicaName } from './recovery.js';
+import { camel, pascal, tagged, type Scope } from './scope.js';
+import { cdnsWithEdgeLogs } from './edge-stack.js';
+
+/** The domain name of a replica bucket. Its name is fixed, so it is known before the bucket exists. */
+function replicaDomain(scope: Scope, { spare }: CdnOriginPlan): Code | undefined {
+  const region = scope.plan.regions.find(({ key }) => key === spare?.region);
+  return spare && region ? sum(replicaName(scope, spare.key), `.s3.${region.code}.amazonaws.com`) : undefined;
+}
+
+/** The buckets in other regions that the distributions of a region read: the key of the region by that of the bucket. */
+export function remoteBuckets(region: RegionPlan): ReadonlyMap<string, string> {
+  const origins = cdnsOf(region).flatMap((cdn) => cdn.origins);
+  return new Map(origins.flatMap(({ to, region: key }) => (key === undefined ? [] : [[to, key] as const])));
+}
+
+export function cdnStatements(scope: Scope, plan: CdnPlan): Statement[] {
+  const { origin } = plan;
+  const name = camel(origin.key);
+  scope.recordConstruct(origin, pascal(origin.key));
+  const props = object([
+    [
+      'origins',
+      plan.origins.map((each) =>
+        inline([
+          [
+            'bucket',
+            each.on === 'bucket' ? path(`props.${each.region === undefined ? 'data.managed' : 'buckets'}.${camel(each.to)}`) : undefined,
+          ],
+          [
+            'domainName',
+            each.name ? path(`config.domains.${camel(each.name.from === 'domain' ? each.name.domain : each.key)}`) : undefined,
+          ],
+          ['replicaDomain', replicaDomain(scope, each)],
+          ['path', each.path ?? undefined],
+        ]),
+      ),
+    ],
+    ['ttl', plan.ttl],
+    ['compress', plan.compress],
+    ['firewallArn', plan.firewall ? path(`props.edge.firewalls.${name}.arn`) : undefined],
+    ['domainNames', plan.domains.length > 0 ? plan.domains.map((domain) => path(`config.domains.${camel(domain)}`)) : undefined],
+    ['logRetention', path('config.logRetention')],
+    ['logBucketName', cdnsWithEdgeLogs(scope.plan).includes(plan) ? path(`props.edge.logBuckets.${name}.bucketName`) : undefined],
+    ['certificate', plan.domains.length > 0 ? path(`props.edge.certificates.${name}`) : undefined],
+  ]);
+  return [constant(managedName(plan), create('Cdn', path('this'), pascal(origin.key), props)), tagged(managedName(plan), origin)];
+}

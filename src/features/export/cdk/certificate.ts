@@ -1,0 +1,40 @@
+import type { Origin } from '../../../catalogue/aws-resources/plan.js';
+import { call, constant, create, object, path, type Statement } from './code.js';
+import { camel, pascal, tagged } from './scope.js';
+
+/** Statements for a certificate of domains, with DNS validation in their hosted zones. */
+export function domainCertificate(origin: Origin, keys: readonly string[]): Statement[] {
+  const name = `${camel(origin.key)}Certificate`;
+  const domains = keys.map((key) => ({
+    name: path(`config.domains.${camel(key)}`),
+    zone: path(`props.names.zones.${camel(key)}`),
+  }));
+  const [first, ...others] = domains;
+  if (!first) return [];
+  const validation =
+    others.length === 0
+      ? call('acm.CertificateValidation.fromDns', first.zone)
+      : call(
+          'acm.CertificateValidation.fromDnsMultiZone',
+          call(
+            'Object.fromEntries',
+            domains.map((each) => [each.name, each.zone]),
+          ),
+        );
+  return [
+    constant(
+      name,
+      create(
+        'acm.Certificate',
+        path('this'),
+        `${pascal(origin.key)}Certificate`,
+        object([
+          ['domainName', first.name],
+          ['subjectAlternativeNames', others.length > 0 ? others.map((each) => each.name) : undefined],
+          ['validation', validation],
+        ]),
+      ),
+    ),
+    tagged(name, origin),
+  ];
+}

@@ -1,0 +1,344 @@
+import { BASELINE } from '../../../catalogue/aws-plan/security-defaults.js';
+import type { CachePlan, DatabasePlan, Followed, Origin, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import type { ManagedPlan } from '../../../catalogue/aws-resources/managed-services.js';
+import { versionLine } from '../engine-version.js';
+import type { ExportFile } from '../files.js';
+import { smallClass, smallNode } from '../small-environment.js';
+import { assign, call, comment, constant, GAP, inline, create, object, path, type Code, type Given, type Statement } from './code.js';
+import { constructOf, managedName, storeCode, storeIn, storePath, storesOf } from './managed.js';
+import { dataIn, dataParts, partName, lastNetworkStack } from './stack-parts.js';
+import { callingRegions } from './peerings.js';
+import { followerOf, needsSource, replicaBuckets, secretCopy, sourceClasses, sourceType } from './recovery.js';
+import { acknowledge, camel, sourceComment, pascal, printStack, tagged, sourceLocation, unpackNetwork, type Scope } from './scope.js';
+import { bySize } from './environment-size.js';
+
+/** True if a region has anything for the stack `data`. */
+export function hasData(region: RegionPlan): boolean {
+  return region.caches.length > 0 || region.databases.length > 0 || storesOf(region).length > 0;
+}
+
+/** True if the standby region needs replicas of secrets. */
+function replicatesSecrets({ databases, managed }: RegionPlan): boolean {
+  return [...databases, ...managed.filter(({ is }) => is === 'documents')].some(
+    (each) => 'replicatesTo' in each && each.replicatesTo.length > 0,
+  );
+}
+
+/** The construct classes of data stores, and their files. */
+function constructFiles(stores: readonly ManagedPlan[]): (readonly [string, string])[] {
+  return [...new Map(stores.map(constructOf).map(([name, file]) => [name, file] as const))];
+}
+
+/** The stacks with caches, databases and other data stores. They have termination protection. */
+export function dataStacks(scope: Scope, region: RegionPlan): ExportFile[] {
+  const parts = dataParts(scope, region);
+  return parts.map((part, index) => dataStack(scope, region, part, parts[index + 1] ?? null));
+}
+
+/** `more` is the number of the previous stack. It passes on the data stores of all stacks before it. */
+function dataStack(scope: Scope, region: RegionPlan, part: number, more: number | null): ExportFile {
+  const contents = dataIn(scope, region, (each) => each === part);
+  const available = dataIn(scope, region, (each) => each >= part);
+  const { caches, databases } = contents;
+  const stores = storesOf(contents);
+  // An earlier stack creates the buckets that receive objects from another region.
+  const before = new Set<ManagedPlan>(replicaBuckets(contents));
+  const made = stores.filter((store) => !before.has(store));
+  const follower = followerOf(scope, contents);
+  const callers = callingRegions(scope.plan, contents);
+  const network = lastNetworkStack(scope, region);
+  const isolated: Code = inline([['subnetGroupName', 'isolated']]);
+  const body: Statement[] = [
+    ...(follower && replicatesSecrets(contents)
+      ? [
+          comment('Imported by its ARN: the key construct would change the key policy, which is in another stack.'),
+          constant('recoveryKey', call('kms.Key.fromKeyArn', path('this'), 'RecoveryKey', path('props.recoveryKey.keyArn'))),
+        ]
+      : []),
+    ...callers.map(({ region: caller, key }) =>
+      constant(key, call('kms.Key.fromKeyArn', path('this'), pascal(key), path(`props.callerKeys.${camel(caller.key)}.keyArn`))),
+    ),
+    GAP,
+    ...(caches.length > 0
+      ? [
+          constant(
+            'cacheSubnets',
+            create(
+              'elasticache.CfnSubnetGroup',
+              path('this'),
+              'CacheSubnets',
+              object([
+                ['description', 'Caches'],
+                ['subnetIds', path('network.isolatedSubnetIds')],
+              ]),
+            ),
+          ),
+        ]
+      : []),
+    ...caches.flatMap((cache) => [
+      GAP,
+      sourceComment(cache.origin),
+      constant(`${camel(cache.origin.key)}Cache`, cacheCode(cache)),
+      tagged(`${camel(cache.origin.key)}Cache`, cache.origin),
+    ]),
+    GAP,
+    ...(databases.length > 0 ? databaseBasics(isolated) : []),
+    ...databases.flatMap((database) => [
+      GAP,
+      sourceComment(database.origin),
+      constant(
+        `${camel(database.origin.key)}Database`,
+        database.follows
+          ? replicaCode(database, database.follows)
+          : databaseCode(database, [
+              ...(follower && database.replicatesTo.length > 0 ? [secretCopy(follower, 'recoveryKey')] : []),
+              ...callingRegions(scope.plan, { databases: [database] }).map(({ region: caller, key }) => secretCopy(caller, key)),
+            ]),
+      ),
+      tagged(`${camel(database.origin.key)}Database`, database.origin),
+    ]),
+    ...(made.some(({ is }) => is === 'bucket')
+      ? [
+          GAP,
+          comment('Access logs of the buckets.'),
+          constant('accessLogs', create('LogBucket', path('this'), 'AccessLogs', path('props.config.logRetention'))),
+        ]
+      : []),
+    ...made.flatMap((store) => [
+      GAP,
+      sourceComment(store.origin),
+      constant(managedName(store), storeCode(scope, region, store)),
+      tagged(managedName(store), store.origin),
+    ]),
+    GAP,
+    ...assignment(available.caches, 'caches', ({ origin }) => path(storeIn(scope, part, 'caches', origin, `${camel(origin.key)}Cache`))),
+    ...assignment(available.databases, 'databases', ({ origin }) =>
+      path(storeIn(scope, part, 'databases', origin, `${camel(origin.key)}Database`)),
+    ),
+    ...assignment(available.managed, 'managed', (store) => storePath(scope, region, store, part)),
+  ];
+  if (caches.length > 0) scope.recordConstruct(region.origin, 'CacheSubnets');
+  if (databases.length > 0) for (const name of ['DatabaseSubnets', 'DatabaseMonitoring']) scope.recordConstruct(region.origin, name);
+  for (const { origin } of [...caches, ...databases, ...made]) scope.recordConstruct(origin, pascal(origin.key));
+  const gives: (readonly [string, string])[] = [];
+  if (available.caches.length > 0)
+    gives.push([
+      'caches',
+      `{ ${available.caches.map((cache) => `readonly ${camel(cache.origin.key)}: ${cacheClass(cache)}`).join('; ')} }`,
+    ]);
+  if (available.databases.length > 0)
+    gives.push([
+      'databases',
+      `{ ${available.databases.map((each) => `readonly ${camel(each.origin.key)}: ${databaseClass(each)}`).join('; ')} }`,
+    ]);
+  if (available.managed.length > 0)
+    gives.push([
+      'managed',
+      `{ ${available.managed.map((store) => `readonly ${camel(store.origin.key)}: ${constructOf(store)[0]}`).join('; ')} }`,
+    ]);
+  const { className, stack } = partName('data', part);
+  const others = more === null ? null : partName('data', more);
+  return printStack({
+    path: `${scope.folder(region)}/${stack}-stack.ts`,
+    name: className,
+    description: `${stores.length > 0 ? 'Data stores' : 'Caches and databases'} in ${region.origin ? sourceLocation(region.origin) : region.code}. ${stores.length > 0 ? 'Stores in the VPC' : 'They'} are in subnets without a route to the internet.`,
+    props: [
+      ['config', 'Config'],
+      ['network', network.className],
+      ...(others ? ([['more', others.className]] as const) : []),
+      ...(follower ? ([['recoveryKey', 'kms.IKey']] as const) : []),
+      ...(callers.length > 0
+        ? ([['callerKeys', `{ ${callers.map(({ region: { key } }) => `readonly ${camel(key)}: kms.IKey`).join('; ')} }`]] as const)
+        : []),
+      ...(needsSource(contents) ? ([['source', sourceType(contents)]] as const) : []),
+      ...(before.size > 0 ? ([['replicas', 'ReplicasStack']] as const) : []),
+    ],
+    fields: gives,
+    types: [
+      'Config',
+      network.className,
+      ...(others ? [others.className] : []),
+      ...available.caches.map(cacheClass),
+      ...available.databases.map(databaseClass),
+      ...available.managed.map((store) => constructOf(store)[0]),
+      ...(follower || callers.length > 0 ? ['kms'] : []),
+      ...(before.size > 0 ? ['ReplicasStack'] : []),
+      ...sourceClasses(contents),
+    ],
+    modules: new Map([
+      ['Config', `${scope.pathToLib(region)}config`],
+      ['Cache', `${scope.pathToLib(region)}constructs/cache`],
+      ['Memcached', `${scope.pathToLib(region)}constructs/memcached`],
+      ['Database', `${scope.pathToLib(region)}constructs/database`],
+      ['DatabaseFollower', `${scope.pathToLib(region)}constructs/database-follower`],
+      ['GlobalTable', `${scope.pathToLib(region)}constructs/global-table`],
+      ['ReplicasStack', './replicas-stack'],
+      [network.className, network.module],
+      ...(others ? [[others.className, others.module] as const] : []),
+      ['LogBucket', `${scope.pathToLib(region)}constructs/log-bucket`],
+      ...constructFiles(available.managed).map(([name, file]) => [name, `${scope.pathToLib(region)}constructs/${file}`] as const),
+      ['TAGS', `${scope.pathToLib(region)}tags`],
+      ['tag', `${scope.pathToLib(region)}tags`],
+    ]),
+    body: [...unpackNetwork(body), ...body],
+  });
+}
+
+/** Assigns the resources of one type to a field of the stack, for other stacks. */
+function assignment<T extends { readonly origin: Origin }>(all: readonly T[], name: string, at: (each: T) => Code): Statement[] {
+  return all.length === 0 ? [] : [assign(`this.${name}`, inline(all.map((each) => [camel(each.origin.key), at(each)] as const)))];
+}
+
+function databaseClass({ follows }: DatabasePlan): 'Database' | 'DatabaseFollower' {
+  return follows ? 'DatabaseFollower' : 'Database';
+}
+
+function cacheClass(cache: CachePlan): 'Cache' | 'Memcached' {
+  return cache.engine === 'memcached' ? 'Memcached' : 'Cache';
+}
+
+function parameters(of: CachePlan | DatabasePlan): Code {
+  return inline(of.parameters.map(({ name, value }) => [name, value] as const));
+}
+
+function cacheCode(cache: CachePlan): Code {
+  const { key } = cache.origin;
+  const common = [
+    ['subnetGroup', path('cacheSubnets')],
+    ['securityGroup', path(`groups.${camel(key)}`)],
+    ['version', cache.version],
+    ['family', cache.family],
+    ['nodeType', bySize('props.config', smallNode(cache), cache.nodeType)],
+    ['port', cache.port],
+  ] as const;
+  const props =
+    cache.engine === 'memcached'
+      ? object([...common, ['nodes', cache.shards], ['multiAz', cache.multiAz], ['parameters', parameters(cache)]])
+      : object([
+          ['description', cache.origin.title ?? cache.origin.component],
+          ['key', path('network.dataKey')],
+          ...common,
+          ['shards', cache.shards],
+          ['clustered', cache.clustered],
+          ['replicas', cache.replicas],
+          ['small', cache.replicas > 0 || cache.multiAz ? path('props.config.small') : undefined],
+          ['multiAz', cache.multiAz],
+          ['parameters', parameters(cache)],
+          ['snapshotDays', cache.snapshots],
+        ]);
+  return create(cacheClass(cache), path('this'), pascal(key), props);
+}
+
+function databaseBasics(isolated: Code): Statement[] {
+  const policy = 'service-role/AmazonRDSEnhancedMonitoringRole';
+  return [
+    constant(
+      'databaseSubnets',
+      create(
+        'rds.SubnetGroup',
+        path('this'),
+        'DatabaseSubnets',
+        object([
+          ['description', 'Databases'],
+          ['vpc', path('network.vpc')],
+          ['vpcSubnets', isolated],
+        ]),
+      ),
+    ),
+    constant(
+      'monitoringRole',
+      create(
+        'iam.Role',
+        path('this'),
+        'DatabaseMonitoring',
+        object([
+          ['assumedBy', create('iam.ServicePrincipal', 'monitoring.rds.amazonaws.com')],
+          ['managedPolicies', [call('iam.ManagedPolicy.fromAwsManagedPolicyName', policy)]],
+        ]),
+      ),
+    ),
+    acknowledge(
+      'monitoringRole',
+      `AwsSolutions-IAM4[Policy::arn:<AWS::Partition>:iam::aws:policy/${policy}]`,
+      'AWS maintains this managed policy for this purpose.',
+    ),
+  ];
+}
+
+function engineCode(database: DatabasePlan): Code {
+  const line = versionLine(database);
+  // CloudFormation accepts a major version only for PostgreSQL. RDS withdraws full versions over time, and then new stacks fail.
+  const version = database.engine === 'postgres' ? line : database.version;
+  const of = (engine: string, versions: string): Code =>
+    call(`rds.DatabaseInstanceEngine.${engine}`, inline([['version', call(`rds.${versions}.of`, version, line)]]));
+  switch (database.engine) {
+    case 'postgres':
+      return of('postgres', 'PostgresEngineVersion');
+    case 'mysql':
+      return of('mysql', 'MysqlEngineVersion');
+    case 'sqlserver-se':
+      return of('sqlServerSe', 'SqlServerEngineVersion');
+    case 'sqlserver-ee':
+      return of('sqlServerEe', 'SqlServerEngineVersion');
+  }
+}
+
+/** An instance class without its prefix `db.`, as the CDK expects it. */
+function instanceTypeOf(instanceClass: string): string {
+  return instanceClass.replace(/^db\./, '');
+}
+
+/** Common properties of primary databases and cross-region replicas. */
+function instanceProps(database: DatabasePlan): readonly (readonly [string, Given | undefined])[] {
+  return [
+    ['vpc', path('network.vpc')],
+    ['subnetGroup', path('databaseSubnets')],
+    ['securityGroup', path(`groups.${camel(database.origin.key)}`)],
+    ['key', path('network.dataKey')],
+    ['monitoringRole', path('monitoringRole')],
+    ['engine', engineCode(database)],
+    [
+      'instanceType',
+      create('ec2.InstanceType', bySize('props.config', instanceTypeOf(smallClass(database)), instanceTypeOf(database.instanceClass))),
+    ],
+    ['port', database.port],
+    ['multiAz', database.multiAz],
+    ['small', database.multiAz || database.replicas > 0 ? path('props.config.small') : undefined],
+    ['maxAllocatedStorage', database.maxStorage ?? undefined],
+    ['backupDays', database.backupDays],
+    ['parameters', parameters(database)],
+    ['logs', database.logs],
+    ['logsKey', path('network.logsKey')],
+    ['logRetention', path('props.config.logRetention')],
+    ['iamAuthentication', database.iamAuthentication],
+    ['insightsDays', database.insights ? BASELINE.insightsDays : undefined],
+    ['deletionProtection', path('props.config.deletionProtection')],
+  ];
+}
+
+function replicaCode(database: DatabasePlan, source: Followed): Code {
+  const { key } = database.origin;
+  const followed = ['source', path(`props.source.databases.${camel(source.key)}`)] as const;
+  return create('DatabaseFollower', path('this'), pascal(key), object([followed, ...instanceProps(database)]));
+}
+
+/** `secretReplicas` are the other regions that read its secrets. */
+function databaseCode(database: DatabasePlan, secretReplicas: readonly Code[]): Code {
+  const { key } = database.origin;
+  return create(
+    'Database',
+    path('this'),
+    pascal(key),
+    object([
+      ...instanceProps(database),
+      ['licenseModel', database.engine.startsWith('sqlserver') ? path('rds.LicenseModel.LICENSE_INCLUDED') : undefined],
+      ['databaseName', database.databaseName ?? undefined],
+      ['username', database.username],
+      ['secretReplicas', secretReplicas.length > 0 ? secretReplicas : undefined],
+      ['shards', database.shards.length],
+      ['firstShard', database.layout === 'sharded' ? 'Shard1' : 'Primary'],
+      ['replicas', database.replicas],
+      ['allocatedStorage', database.storage],
+    ]),
+  );
+}

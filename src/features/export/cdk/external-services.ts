@@ -1,0 +1,33 @@
+import type { ExternalCall } from '../../../catalogue/aws-resources/plan-parts.js';
+import type { Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import { EXAMPLE_URL, exampleSecret, externalCallsOf, externalSecretsOf, externalServicesOf } from '../external-services.js';
+import { call, constant, GAP, path, type Statement } from './code.js';
+import { camel, pascal, sourceComment } from './scope.js';
+
+/** The paths of the settings for an external service. */
+export function externalSettings({ origin, secret }: ExternalCall): readonly [url: string, secret: string] {
+  return [`externalUrls.${camel(origin.key)}`, `externalSecrets.${camel(secret)}`];
+}
+
+export function externalSecretName({ origin }: ExternalCall): string {
+  return `${camel(origin.key)}ApiKey`;
+}
+
+/** Imports the secrets of the external services that a region calls. */
+export function externalStatements(region: RegionPlan): Statement[] {
+  return externalCallsOf(region).flatMap((service) => {
+    const arn = path(`config.${externalSettings(service)[1]}`);
+    const secret = call('secretsmanager.Secret.fromSecretCompleteArn', path('this'), `${pascal(service.origin.key)}.ApiKey`, arn);
+    return [GAP, sourceComment(service.origin), constant(externalSecretName(service), secret)];
+  });
+}
+
+type Entries = (readonly [name: string, value: string])[];
+
+/** The context for the external services. Values that the design does not have are empty, or examples. Null without external services. */
+export function externalContext(plan: Plan, missing: 'empty' | 'examples'): { externalUrls: Entries; externalSecrets: Entries } | null {
+  const or = (example: string): string => (missing === 'empty' ? '' : example);
+  const externalUrls = externalServicesOf(plan).map(({ origin, url }) => [camel(origin.key), url ?? or(EXAMPLE_URL)] as const);
+  const externalSecrets = externalSecretsOf(plan).map(({ secret, code }) => [camel(secret), or(exampleSecret(code))] as const);
+  return externalUrls.length > 0 ? { externalUrls, externalSecrets } : null;
+}

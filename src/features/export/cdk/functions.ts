@@ -1,0 +1,111 @@
+import { DEAD_LETTER_TOPIC } from '../../../catalogue/aws-resources/dead-letter-topic.js';
+import {
+  STREAM_RETRIES,
+  type FunctionPlan,
+  type ManagedPlan,
+  type SchedulePlan,
+} from '../../../catalogue/aws-resources/managed-services.js';
+import type { RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import { mountPath, mountsOf } from '../file-system-mounts.js';
+import { groupsOf } from '../security-group-members.js';
+import { environmentOf, grantsOf, loginsOf, managedPath, secretsOf } from './callers.js';
+import { call, constant, inline, create, object, path, type Code, type Given, type Statement } from './code.js';
+import { managedName } from './managed.js';
+import { sourceNumber } from './source-order.js';
+import { camel, pascal, tagged, type Scope } from './scope.js';
+
+export function functionStatements(scope: Scope, region: RegionPlan, plan: FunctionPlan): Statement[] {
+  const { origin } = plan;
+  scope.recordConstruct(origin, pascal(origin.key));
+  const sources = plan.sources.flatMap((source) =>
+    region.managed
+      .filter((each) => each.origin.key === source.key)
+      .map((from) => ({
+        id: `Source${sourceNumber(scope.plan.kept.sources ?? [], plan, source)}`,
+        from,
+        topic: from.is === 'kafka' ? from.topics.find(({ origin }) => origin.key === source.topic) : undefined,
+      })),
+  );
+  const [files] = mountsOf(region, plan);
+  const props = object([
+    ['image', path(`config.images.${camel(origin.key)}`)],
+    ['cpuArchitecture', path('config.cpuArchitecture')],
+    ['memory', plan.memory],
+    ['timeout', call('Duration.seconds', plan.timeoutSeconds)],
+    ['reserved', plan.reserved ?? undefined],
+    ['provisioned', plan.provisioned],
+    ['vpc', path('network.vpc')],
+    ['availabilityZones', plan.zones.length < region.network.zones.length ? plan.zones : undefined],
+    ['securityGroups', groupsOf(region, origin.key).map((key) => path(`groups.${camel(key)}`))],
+    ['environment', object(environmentOf(region, plan))],
+    ['secrets', object(secretsOf(region, plan))],
+    ['grants', grantsOf(region, plan)],
+    ['logins', loginsOf(region, plan)],
+    [
+      'sources',
+      sources.map(({ id, from, topic }) =>
+        inline([
+          ['id', id],
+          ['arn', { is: 'member', of: managedPath(from), name: 'sourceArn' }],
+          ['stream', from.is !== 'queue'],
+          ...failureHandling(from),
+          [
+            'topic',
+            topic &&
+              inline([
+                ['name', topic.name],
+                ['partitions', topic.partitions],
+              ]),
+          ],
+        ]),
+      ),
+    ],
+    [
+      'mount',
+      files === undefined
+        ? undefined
+        : inline([
+            ['files', managedPath(files)],
+            ['path', mountPath(files)],
+          ]),
+    ],
+    ['dataKey', path('network.dataKey')],
+    ['logsKey', path('network.logsKey')],
+    ['logRetention', path('config.logRetention')],
+  ]);
+  const name = managedName(plan);
+  return [
+    ...scope.createNestedStack(origin.key),
+    constant(name, create('ImageFunction', scope.scopeOf(origin.key), pascal(origin.key), props)),
+    tagged(name, origin),
+  ];
+}
+
+/** The properties of an event source that isolate a record that always fails. */
+function failureHandling(from: ManagedPlan): (readonly [string, Given])[] {
+  if ((from.is !== 'stream' && from.is !== 'kafka') || !from.deadLetters) return [];
+  const member = (name: string): Code => ({ is: 'member', of: managedPath(from), name });
+  return [
+    ['deadLetters', from.is === 'stream' ? member('deadLetters') : call(member('destination'), DEAD_LETTER_TOPIC)],
+    ['retries', STREAM_RETRIES],
+  ];
+}
+
+export function scheduleStatements(scope: Scope, region: RegionPlan, plan: SchedulePlan): Statement[] {
+  const { origin } = plan;
+  const target = region.managed.find((each) => each.origin.key === plan.target);
+  if (!target) return [];
+  scope.recordConstruct(origin, pascal(origin.key));
+  const queue = target.is === 'queue';
+  const name = managedName(plan);
+  const props = object([
+    ['expression', plan.expression],
+    ['flexibleMinutes', plan.flexibleMinutes ?? undefined],
+    ['target', managedPath(target)],
+    ['targetArn', { is: 'member', of: managedPath(target), name: queue ? 'sourceArn' : 'calledArn' }],
+    ['action', queue ? 'sqs:SendMessage' : 'lambda:InvokeFunction'],
+    ['messageGroup', target.is === 'queue' && target.fifo ? origin.key : undefined],
+    ['key', path('network.dataKey')],
+  ]);
+  return [constant(name, create('Schedule', path('this'), pascal(origin.key), props)), tagged(name, origin)];
+}

@@ -1,0 +1,74 @@
+import type { GatewayPlan } from '../../../catalogue/aws-resources/managed-services.js';
+import { domainsTo, type Origin, type RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import { domainCertificate } from './certificate.js';
+import { constant, fields, inline, create, method, object, path, perform, type Statement } from './code.js';
+import { gatewaysOf, managedName } from './managed.js';
+import { camel, pascal, tagged, type Scope } from './scope.js';
+
+/** Keys of the load balancers that API gateways call. */
+export function gatewayTargets(region: RegionPlan): ReadonlySet<string> {
+  return new Set(gatewaysOf(region).flatMap(({ routes }) => routes.filter(({ on }) => on === 'balancer').map(({ to }) => to)));
+}
+
+export function createGateway(scope: Scope, plan: GatewayPlan): Statement[] {
+  const { origin, authorization, throttle } = plan;
+  scope.recordConstruct(origin, pascal(origin.key));
+  const name = managedName(plan);
+  const needsVpcLink = plan.routes.some(({ on }) => on === 'balancer');
+  const props = object([
+    ['vpc', path('network.vpc')],
+    ['securityGroup', needsVpcLink ? path(`groups.${camel(origin.key)}`) : undefined],
+    ['timeoutMs', plan.timeoutMs],
+    ['throttle', fields(throttle)],
+    ['users', authorization?.by === 'tokens' ? path(`props.data.managed.${camel(authorization.users)}`) : undefined],
+    ['signed', authorization?.by === 'iam' ? true : undefined],
+    ['logsKey', path('network.logsKey')],
+    ['logRetention', path('config.logRetention')],
+  ]);
+  return [constant(name, create('Gateway', path('this'), pascal(origin.key), props)), tagged(name, origin)];
+}
+
+/** Statements for the routes and the domain names of a gateway. */
+export function routeStatements(scope: Scope, region: RegionPlan, plan: GatewayPlan): Statement[] {
+  const routes = plan.routes.map((route) => {
+    const target = region.managed.find((each) => each.origin.key === route.to);
+    return inline([
+      ['name', pascal(route.key)],
+      ['path', route.path ?? undefined],
+      ['listenerArn', route.on === 'balancer' ? path(`${camel(route.to)}Listener.listenerArn`) : undefined],
+      ['functionArn', route.on === 'function' && target ? path(`${managedName(target)}.calledArn`) : undefined],
+    ]);
+  });
+  return [perform(method(path(managedName(plan)), 'addRoutes', routes)), ...domainStatements(scope, plan)];
+}
+
+/** Name of the constant with the custom domain name of a gateway. Its DNS record refers to it. */
+export function gatewayDomainName(gateway: Origin, domain: Origin): string {
+  return `${camel(gateway.key)}On${pascal(domain.key)}`;
+}
+
+/** Statements for the custom domain names of a gateway. */
+function domainStatements(scope: Scope, plan: GatewayPlan): Statement[] {
+  const { origin } = plan;
+  const domains = domainsTo(scope.plan, origin.key).map((domain) => domain.origin);
+  if (domains.length === 0) return [];
+  scope.recordConstruct(origin, `${pascal(origin.key)}Certificate`);
+  return [
+    ...domainCertificate(
+      origin,
+      domains.map(({ key }) => key),
+    ),
+    ...domains.map((domain) =>
+      constant(
+        gatewayDomainName(origin, domain),
+        method(
+          path(managedName(plan)),
+          'addDomain',
+          `On${pascal(domain.key)}`,
+          path(`config.domains.${camel(domain.key)}`),
+          path(`${camel(origin.key)}Certificate`),
+        ),
+      ),
+    ),
+  ];
+}

@@ -1,0 +1,154 @@
+import type { Plan, PlanNote, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import { accountNeeds } from '../service-quotas.js';
+import type { ExportFile } from '../files.js';
+import { originsOf, promotable } from '../security-group-members.js';
+import { readme, SECURITY, takeOver } from '../readme.js';
+import { appStack, hasApp } from './app-stack.js';
+import { constructFiles } from './constructs.js';
+import { dataStacks } from './data-stack.js';
+import { edgeStack, usesEdge } from './edge-stack.js';
+import { STACKS } from './generated/library.js';
+import { storeCode } from './managed.js';
+import { namesStack } from './names-stack.js';
+import { networkStacks } from './network-stack.js';
+import { lastNetworkStack } from './stack-parts.js';
+import { configFile, contextFile, GITIGNORE, packageFile, tagsFile, tsconfigFile } from './project.js';
+import { canBeSmall } from '../small-environment.js';
+import { replicaBuckets, replicasStack } from './recovery.js';
+import { camel, Scope, type Division } from './scope.js';
+import { appFile, backupRegions, stacksFile } from './stacks.js';
+import { externalSection } from '../external-services.js';
+import { externalSettings } from './external-services.js';
+import { testFile } from './test-file.js';
+import { oidcSteps } from './sign-in.js';
+
+/** Prints a plan as an AWS CDK project in TypeScript. `sections` are those on cost and on the design for its README, and `division` assigns components to stacks. */
+export function cdkFiles(plan: Plan, sections: string, division: Division): ExportFile[] {
+  const scope = new Scope(plan, division);
+  const stacks = [
+    ...(plan.domains.length > 0 ? [namesStack(scope)] : []),
+    ...plan.regions.flatMap((region) => [
+      ...networkStacks(scope, region),
+      ...(replicaBuckets(region).length > 0
+        ? [replicasStack(scope, region, lastNetworkStack(scope, region), (bucket) => storeCode(scope, region, bucket))]
+        : []),
+      ...dataStacks(scope, region),
+      ...(hasApp(region) ? [appStack(scope, region)] : []),
+    ]),
+    ...(plan.regions.some(usesEdge) ? [edgeStack(scope)] : []),
+  ];
+  return [
+    packageFile(plan),
+    contextFile(plan),
+    tsconfigFile(),
+    appFile(plan),
+    stacksFile(scope),
+    ...(backupRegions(plan).size > 0 ? [{ path: 'lib/copies-stack.ts', text: STACKS['copies-stack'] }] : []),
+    ...(plan.peerings.length > 0 ? [{ path: 'lib/peering-stack.ts', text: STACKS['peering-stack'] }] : []),
+    configFile(plan),
+    tagsFile(originsOf(plan)),
+    ...stacks,
+    ...constructFiles(stacks),
+    testFile(plan),
+    GITIGNORE,
+    {
+      path: 'README.md',
+      text: readme(plan, {
+        tool: 'the AWS CDK',
+        resources: 'Constructs',
+        resourcesOf: (origin) => scope.constructsOf(origin),
+        sections: [
+          [
+            DEPLOY,
+            ...oidcSteps(plan),
+            ...(canBeSmall(plan) ? [FOR_TESTS] : []),
+            ...(division.nested.size + division.parts.size > 0 ? [DIVIDED] : []),
+          ].join('\n'),
+          ...externalSection(plan, externalSettings),
+          accountNeeds(plan),
+          sections,
+          ...takeOver(plan, activationOf),
+          SECURITY,
+          CHECKS,
+        ],
+      }),
+    },
+  ];
+}
+
+/** Notes on limits of CloudFormation (github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/1275). */
+export function cdkNotes({ regions }: Plan): PlanNote[] {
+  const message =
+    'CloudFormation can create a sharded cache without replicas, but rejects every later update of it. Set `replicas: 2` before the first deployment.';
+  return regions.flatMap(({ caches }) =>
+    caches
+      .filter(({ clustered, replicas }) => clustered && replicas === 0)
+      .map(({ origin }) => ({ component: origin.component, message, warning: 'action' as const })),
+  );
+}
+
+/** The AWS CLI command that promotes a replica of each database type, and its options. */
+const PROMOTIONS = [
+  ['instance', ['rds promote-read-replica', 'db-instance-identifier']],
+  ['documents', ['docdb remove-from-global-cluster', 'global-cluster-identifier', 'db-cluster-identifier']],
+  ['graph', ['neptune remove-from-global-cluster', 'global-cluster-identifier', 'db-cluster-identifier']],
+] as const;
+
+/** The failover step for a region. CloudFormation does not promote replicas, so the step has commands for it. */
+function activationOf(region: RegionPlan): string {
+  const forwards = region.databases.some((database) => database.forwards);
+  const actions = [
+    ...(region.services.some((service) => service.takeOver !== null) ? ['scale up'] : []),
+    ...(forwards ? ['write to its own databases'] : []),
+  ];
+  const scaling =
+    actions.length > 0
+      ? `Set \`takesOver.${camel(region.key)}\` to \`true\` in \`cdk.json\` and deploy the stacks of ${region.code} with \`--exclusively\`: its services ${actions.join(' and ')}.`
+      : 'Its services already run at full capacity.';
+  const following = new Set(promotable(region).map((each) => ('is' in each ? each.is : 'instance')));
+  const commands = PROMOTIONS.flatMap(([what, [command, ...options]]) =>
+    following.has(what) ? [`\`aws ${command} --region ${region.code}${options.map((option) => ` --${option} …`).join('')}\``] : [],
+  );
+  return commands.length === 0
+    ? scaling
+    : `${scaling} Promote its databases with ${commands.join(', ')}. CloudFormation does not promote them.`;
+}
+
+const DEPLOY = `## Deployment
+
+\`\`\`sh
+npm install
+npx cdk bootstrap            # once per account and region
+npx cdk diff --all
+npx cdk deploy --all
+\`\`\`
+
+- Set the \`images\` in \`cdk.json\`, and the empty values of \`domains\` and \`certificates\`.
+- The stacks go to the AWS account of your credentials.
+- Commit the \`package-lock.json\` that \`npm install\` writes.
+- Commit \`.spandrel.json\`. With it, the next export keeps names and settings that AWS cannot change, and reports edits that lose data.
+- CloudFormation cannot delete a resource that another stack uses. To remove components or replicas, deploy the last stacks first:
+  1. \`npx cdk deploy --exclusively '*-app'\`
+  2. \`npx cdk deploy --exclusively '*-data*'\`
+  3. \`npx cdk deploy --all\`
+- For a new domain, create the hosted zone first, because certificates need it:
+  1. \`npx cdk deploy '*-names'\`
+  2. Enter the name servers from the outputs at the registrar.
+  3. Deploy the rest when the domain resolves.
+- For a domain with a hosted zone in Route 53, set its ID in \`hostedZones\`. A second zone of the same name would not be used.`;
+
+const FOR_TESTS = '- For a small test environment: `npx cdk deploy --all -c environment=test -c small=true -c deletionProtection=false`.';
+
+const DIVIDED =
+  '- The design is above the CloudFormation limits for one stack. Networks and data are divided into numbered stacks. Components of the application have nested stacks, which `cdk diff` and `cdk deploy` include. Keep `.spandrel.json` with the project: it assigns components to stacks, so that the next export moves none.';
+
+const CHECKS = `## Verification
+
+\`\`\`sh
+npm run build     # types
+npm test          # templates against the design
+npx cdk synth     # rules of CloudFormation and cdk-nag (AwsSolutions)
+\`\`\`
+
+The code acknowledges the remaining findings of cdk-nag, each with a reason. The tests of Spandrel run these commands on its examples, and compare the result with the Terraform export. They
+cannot check quotas, permissions and the services of a region.`;

@@ -1,0 +1,43 @@
+/**
+ * Values that the library shares with the Terraform export. `npm run generate` replaces each name in the library with its value, so the exported
+ * project does not contain this file.
+ */
+import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
+import * as grafana from '../../grafana-permissions.js';
+
+export { MAX_ZONES } from '../../../../catalogue/aws-resources/plan.js';
+
+export const KEY_DELETION_DAYS = BASELINE.recoveryDays;
+export const PASSWORD_LENGTH = BASELINE.passwordLength;
+
+export const MONITORING_INTERVAL_SECONDS = BASELINE.monitoringInterval;
+export const SEARCH_LOGS = BASELINE.searchLogs;
+export const SEARCH_TLS_POLICY = BASELINE.searchTlsPolicy;
+export const SPARK_IDLE_MINUTES = BASELINE.idleMinutes;
+/** The CDK takes user ids as text. */
+export const FILE_OWNER = String(BASELINE.fileOwner);
+
+export const HEALTH_INTERVAL_SECONDS = BASELINE.taskHealth.interval;
+export const HEALTH_TIMEOUT_SECONDS = BASELINE.taskHealth.timeout;
+export const HEALTH_RETRIES = BASELINE.taskHealth.retries;
+export const HEALTH_START_SECONDS = BASELINE.taskHealth.startPeriod;
+export const PROXY_IDLE_SECONDS = BASELINE.proxyIdle;
+export const WRITABLE_PATH = BASELINE.writablePath;
+
+export const ACCESS_LOG_FORMAT = BASELINE.requestLog;
+export const DEFAULT_ROOT_OBJECT = BASELINE.rootObject;
+export const FAILOVER_STATUS_CODES = [...BASELINE.failoverCodes];
+export const MAX_TTL_SECONDS = BASELINE.longestTtl;
+
+export const WAF_LOGGED_ACTIONS = BASELINE.loggedActions;
+export const WAF_MANAGED_RULES = BASELINE.managedRules;
+export const WAF_REDACTED_FIELDS = BASELINE.unloggedHeaders.map((name) => ({ singleHeader: { Name: name } }));
+export const WAF_SIZE_RULE_GROUP = BASELINE.sizeRule.group;
+export const WAF_SIZE_RULE = BASELINE.sizeRule.name;
+
+export const METRIC_READS = [...grafana.METRIC_READS];
+export const BOARD_READS = [...grafana.BOARD_READS];
+
+const [actualCost, forecastCost] = BASELINE.budget;
+export const BUDGET_ACTUAL_PERCENT = actualCost.percent;
+export const BUDGET_FORECAST_PERCENT = forecastCost.percent;

@@ -1,0 +1,148 @@
+import { ENVIRONMENT_LENGTH, kebab, shorten } from '../../../catalogue/aws-resources/names.js';
+import {
+  isCluster,
+  type BucketPlan,
+  type DocumentsPlan,
+  type GraphPlan,
+  type TablePlan,
+} from '../../../catalogue/aws-resources/managed-services.js';
+import type { DatabasePlan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import type { ExportFile } from '../files.js';
+import { assign, comment, constant, GAP, inline, create, path, sum, unpack, type Code, type Given } from './code.js';
+import { camel, sourceComment, pascal, printStack, tagged, sourceLocation, type PartName, type Scope } from './scope.js';
+
+/** The standby region with replicas of a region's data; null without one. */
+export function followerOf(scope: Scope, region: RegionPlan): RegionPlan | null {
+  const keys = new Set<string>([
+    ...region.databases.flatMap(({ replicatesTo }) => replicatesTo),
+    ...region.managed.flatMap((each) => (each.is === 'table' || isCluster(each) ? each.replicatesTo : [])),
+    ...replicatedBuckets(region).flatMap(({ replicatesTo }) => replicatesTo.map((to) => to.region)),
+  ]);
+  return scope.plan.regions.find(({ key }) => keys.has(key)) ?? null;
+}
+
+/** The region whose data a standby region replicates. */
+export function sourceOf(scope: Scope, region: RegionPlan): RegionPlan | null {
+  const [first] = [...region.databases, ...region.managed].flatMap((each) => ('follows' in each && each.follows ? [each.follows] : []));
+  return scope.plan.regions.find(({ key }) => key === first?.region) ?? null;
+}
+
+/** Buckets with replication to another region. */
+function replicatedBuckets({ managed }: RegionPlan): BucketPlan[] {
+  return managed.filter((each) => each.is === 'bucket').filter(({ replicatesTo }) => replicatesTo.length > 0);
+}
+
+/** Buckets that receive objects from another region. They have a stack of their own, because they must exist before the source buckets. */
+export function replicaBuckets({ managed }: RegionPlan): BucketPlan[] {
+  return managed.filter((each) => each.is === 'bucket').filter(({ follows }) => follows !== null);
+}
+
+/** Type of the source data that a data stack needs: only the used fields, so that any data stack with these fields fits. */
+export function sourceType(region: RegionPlan): string {
+  const databases = followersIn(region).map(({ follows }) => `readonly ${camel(follows?.key ?? '')}: Database`);
+  const stores = storesWithSource(region).map(({ is, follows }) => `readonly ${camel(follows?.key ?? '')}: ${SOURCE_CLASSES[is]}`);
+  return `{ ${[
+    ...(databases.length > 0 ? [`readonly databases: { ${databases.join('; ')} }`] : []),
+    ...(stores.length > 0 ? [`readonly managed: { ${stores.join('; ')} }`] : []),
+  ].join('; ')} }`;
+}
+
+export function followersIn({ databases }: RegionPlan): DatabasePlan[] {
+  return databases.filter(({ follows }) => follows !== null);
+}
+
+/** Construct classes of the sources in another region. */
+const SOURCE_CLASSES = { table: 'GlobalTable', documents: 'Documents', graph: 'Graph' } as const;
+
+/** Replicas whose constructs need their source. */
+function storesWithSource({ managed }: RegionPlan): (TablePlan | DocumentsPlan | GraphPlan)[] {
+  return managed.filter((each) => each.is === 'table' || isCluster(each)).filter(({ follows }) => follows !== null);
+}
+
+/** Construct classes in the type of the source data. */
+export function sourceClasses(region: RegionPlan): string[] {
+  return [
+    ...(followersIn(region).length > 0 ? ['Database'] : []),
+    ...new Set(storesWithSource(region).map(({ is }) => SOURCE_CLASSES[is])),
+  ];
+}
+
+/** True if the data stack of a region needs the source data. */
+export function needsSource(region: RegionPlan): boolean {
+  return sourceClasses(region).length > 0;
+}
+
+/** A region with a replica of a secret, and the constant with its KMS key. */
+export function secretCopy({ code }: RegionPlan, key: string): Code {
+  return inline([
+    ['region', code],
+    ['encryptionKey', path(key)],
+  ]);
+}
+
+/** Length limit of the component in the name of a bucket. The name has 63 characters, which it shares with the account, the project and the environment. */
+const BUCKET_COMPONENT_LENGTH = 63 - 12 - ENVIRONMENT_LENGTH - 12 - 3;
+
+/** Name of a replica bucket. It is fixed, because both regions refer to it before it exists. The account ID makes it globally unique. */
+export function replicaName(scope: Scope, key: string): Code {
+  return sum(
+    `${scope.plan.short}-`,
+    path('props.config.environment'),
+    `-${shorten(kebab(key), BUCKET_COMPONENT_LENGTH)}-`,
+    path('Aws.ACCOUNT_ID'),
+  );
+}
+
+/** Replication properties of a source bucket. */
+export function replicationProps(scope: Scope, bucket: BucketPlan): readonly (readonly [string, Given | undefined])[] {
+  const [to] = bucket.replicatesTo;
+  if (!to) return [];
+  return [
+    [
+      'replicateTo',
+      inline([
+        ['bucket', replicaName(scope, to.key)],
+        ['keyArn', path('props.recoveryKey.keyArn')],
+      ]),
+    ],
+  ];
+}
+
+/** The stack with the buckets that receive objects from another region. */
+export function replicasStack(scope: Scope, region: RegionPlan, network: PartName, bucketCode: (bucket: BucketPlan) => Code): ExportFile {
+  const buckets = replicaBuckets(region);
+  const name = (bucket: BucketPlan): string => `${camel(bucket.origin.key)}Bucket`;
+  for (const { origin } of buckets) scope.recordConstruct(origin, pascal(origin.key));
+  return printStack({
+    path: `${scope.folder(region)}/replicas-stack.ts`,
+    name: 'ReplicasStack',
+    description: `Buckets in ${region.origin ? sourceLocation(region.origin) : region.code} that the objects of another region are copied to.`,
+    props: [
+      ['config', 'Config'],
+      ['network', network.className],
+    ],
+    fields: [['buckets', `{ ${buckets.map(({ origin }) => `readonly ${camel(origin.key)}: Bucket`).join('; ')} }`]],
+    types: ['Config', network.className],
+    modules: new Map([
+      ['Config', `${scope.pathToLib(region)}config`],
+      [network.className, network.module],
+      ['Bucket', `${scope.pathToLib(region)}constructs/bucket`],
+      ['LogBucket', `${scope.pathToLib(region)}constructs/log-bucket`],
+      ['TAGS', `${scope.pathToLib(region)}tags`],
+      ['tag', `${scope.pathToLib(region)}tags`],
+    ]),
+    body: [
+      unpack(['network'], 'props.network'),
+      comment('Access logs of the buckets.'),
+      constant('accessLogs', create('LogBucket', path('this'), 'AccessLogs', path('props.config.logRetention'))),
+      ...buckets.flatMap((bucket) => [
+        GAP,
+        sourceComment(bucket.origin),
+        constant(name(bucket), bucketCode(bucket)),
+        tagged(name(bucket), bucket.origin),
+      ]),
+      GAP,
+      assign('this.buckets', inline(buckets.map((bucket) => [camel(bucket.origin.key), path(name(bucket))] as const))),
+    ],
+  });
+}

@@ -1,0 +1,222 @@
+import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { EDGE_REGION } from '../../../catalogue/aws-resources/managed-services.js';
+import { homeOf, type Plan, type RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import type { ExportFile } from '../files.js';
+import { hasApp } from './app-stack.js';
+import { needsData } from './callers.js';
+import { remoteBuckets } from './cdns.js';
+import { edgeNeedsNames, usesEdge } from './edge-stack.js';
+import { dataIn, dataParts, networkParts, partName } from './stack-parts.js';
+import { callingRegions, peeringLines } from './peerings.js';
+import { quote } from './print.js';
+import { followerOf, needsSource, replicaBuckets, sourceOf } from './recovery.js';
+import { camel, pascal, type Scope } from './scope.js';
+
+type Kind = 'network' | 'replicas' | 'data' | 'app';
+
+/** A stack of a region, with its names in `lib/stacks.ts`. */
+interface StackInstance {
+  readonly kind: Kind;
+  readonly region: RegionPlan;
+  /** The part of the region that the stack contains: some of the data stores if there are several data stacks. */
+  readonly contents: RegionPlan;
+  /** Name of the class in its own file. Classes of other regions can have the same name. */
+  readonly ownClassName: string;
+  readonly name: string;
+  readonly className: string;
+  readonly stack: string;
+  readonly module: string;
+}
+
+function stacksOf(scope: Scope, region: RegionPlan): StackInstance[] {
+  const kinds: (readonly [Kind, number])[] = [
+    ...networkParts(scope, region).map((part) => ['network', part] as const),
+    ...(replicaBuckets(region).length > 0 ? ([['replicas', 1]] as const) : []),
+    // Data stacks are deployed from the highest number to the lowest.
+    ...dataParts(scope, region)
+      .reverse()
+      .map((part) => ['data', part] as const),
+    ...(hasApp(region) ? ([['app', 1]] as const) : []),
+  ];
+  const folder = region.key.replaceAll('_', '-');
+  return kinds.map(([kind, part]) => {
+    const { name, stack, className, module } = partName(kind, part);
+    const common = {
+      kind,
+      region,
+      contents: kind === 'data' ? dataIn(scope, region, (each) => each === part) : region,
+      ownClassName: className,
+    };
+    if (scope.isHome(region)) return { ...common, name, className, stack, module };
+    return {
+      ...common,
+      name: `${camel(region.key)}${pascal(name)}`,
+      className: `${pascal(region.key)}${className}`,
+      stack: `${folder}-${stack}`,
+      module: `./${folder}/${stack}-stack`,
+    };
+  });
+}
+
+/** All stacks in deployment order: by region, or by type if regions depend on each other. */
+function inOrder(scope: Scope): StackInstance[] {
+  const { regions } = scope.plan;
+  const all = regions.flatMap((region) => stacksOf(scope, region));
+  if (scope.plan.peerings.length === 0 && !regions.some((region) => followerOf(scope, region) !== null || remoteBuckets(region).size > 0))
+    return all;
+  const rank = ({ kind, region }: StackInstance): number =>
+    kind === 'data' && needsSource(region) ? 3 : { network: 0, replicas: 1, data: 2, app: 4 }[kind];
+  return all.sort((a, b) => rank(a) - rank(b));
+}
+
+/** Regions that receive copies of backups, each with the keys of the backups. */
+export function backupRegions(plan: Plan): ReadonlyMap<string, readonly string[]> {
+  const copies = new Map<string, string[]>();
+  for (const each of plan.regions.flatMap(({ managed }) => managed)) {
+    if (each.is === 'backup' && each.copyTo !== null) copies.set(each.copyTo, [...(copies.get(each.copyTo) ?? []), each.origin.key]);
+  }
+  return copies;
+}
+
+/** The file that creates all stacks and connects them. */
+export function stacksFile(scope: Scope): ExportFile {
+  const { plan } = scope;
+  const edge = plan.regions.some(usesEdge);
+  const across =
+    plan.peerings.length > 0 ||
+    plan.regions.some((region) => followerOf(scope, region) !== null) ||
+    (plan.regions.length > 1 && plan.domains.length > 0) ||
+    (edge && plan.regions.some(({ code }) => code !== EDGE_REGION));
+  const imports: string[] = [];
+  const lines: string[] = [];
+  const options = (region: string): string => `env: { region: ${quote(region)} }, config${across ? ', crossRegionReferences: true' : ''}`;
+  if (plan.domains.length > 0) {
+    imports.push("import { NamesStack } from './names-stack';");
+    lines.push(
+      `  const names = new NamesStack(scope, prefix + '-names', {`,
+      `    ${options(homeOf(plan)?.code ?? '').replaceAll(', ', ',\n    ')},`,
+      '    terminationProtection: config.deletionProtection,',
+      '  });',
+    );
+  }
+  if (plan.peerings.length > 0) imports.push("import { PeeringStack, PeerRoutesStack } from './peering-stack';");
+  if (edge) {
+    imports.push("import { EdgeStack } from './edge-stack';");
+    lines.push(
+      `  const edge = new EdgeStack(scope, prefix + '-edge', {`,
+      ...`${options(EDGE_REGION)}${edgeNeedsNames(plan) ? ', names' : ''}`.split(', ').map((entry) => `    ${entry},`),
+      '  });',
+    );
+  }
+  const stacks = inOrder(scope);
+  // The last of several stacks of a type gives access to all of them.
+  const nameOf = (region: RegionPlan | null, kind: Kind): string =>
+    stacks.findLast((each) => each.kind === kind && each.region === region)?.name ?? '';
+  const property = (as: string, value: string): string => (as === value ? as : `${as}: ${value}`);
+  let connected = plan.peerings.length === 0;
+  for (const [index, { kind, region, contents, ownClassName, name, className, stack, module }] of stacks.entries()) {
+    if (!connected && kind !== 'network') {
+      connected = true;
+      lines.push(...plan.peerings.flatMap((peering) => peeringLines(plan, peering, (each) => nameOf(each, 'network'))));
+    }
+    imports.push(`import { ${className === ownClassName ? ownClassName : `${ownClassName} as ${className}`} } from '${module}';`);
+    const follower = kind === 'data' ? followerOf(scope, contents) : null;
+    const replicas = replicaBuckets(contents).length > 0 ? nameOf(region, 'replicas') : '';
+    const before = stacks.slice(0, index).findLast((each) => each.kind === kind && each.region === region)?.name;
+    const buckets = [...remoteBuckets(region)].map(([key, place]) => {
+      const there = plan.regions.find((each) => each.key === place) ?? null;
+      return `${camel(key)}: ${nameOf(there, 'data')}.managed.${camel(key)}`;
+    });
+    const extra = [
+      ...(kind === 'network' ? [] : [property('network', nameOf(region, 'network'))]),
+      ...(before === undefined ? [] : [property(kind === 'network' ? 'network' : 'more', before)]),
+      ...(kind === 'app' && needsData(region) ? [property('data', nameOf(region, 'data'))] : []),
+      ...(kind === 'app' && scope.domainsOf(region).length > 0 ? ['names'] : []),
+      ...(kind === 'app' && usesEdge(region) ? ['edge'] : []),
+      ...(kind === 'data' && callingRegions(plan, contents).length > 0
+        ? [
+            `callerKeys: { ${callingRegions(plan, contents)
+              .map(({ region: caller }) => `${camel(caller.key)}: ${nameOf(caller, 'network')}.network.dataKey`)
+              .join(', ')} }`,
+          ]
+        : []),
+      ...(kind === 'app' && region.distant.length > 0
+        ? [
+            `distant: { ${region.distant
+              .map(({ region: key, database: { origin } }) => {
+                const there = plan.regions.find((each) => each.key === key) ?? null;
+                return `${camel(origin.key)}: ${nameOf(there, 'data')}.databases.${camel(origin.key)}`;
+              })
+              .join(', ')} }`,
+          ]
+        : []),
+      ...(kind === 'app' && buckets.length > 0 ? [`buckets: { ${buckets.join(', ')} }`] : []),
+      ...(follower ? [`recoveryKey: ${nameOf(follower, 'network')}.network.dataKey`] : []),
+      ...(kind === 'data' && needsSource(contents) ? [`source: ${nameOf(sourceOf(scope, region), 'data')}`] : []),
+      ...(kind === 'data' && replicas !== '' ? [property('replicas', replicas)] : []),
+      ...(kind === 'data' || kind === 'replicas' ? ['terminationProtection: config.deletionProtection'] : []),
+    ];
+    const head = kind === 'app' ? 'new' : `const ${name} = new`;
+    lines.push(
+      `  ${head} ${className}(scope, prefix + '-${stack}', {`,
+      ...[`env: { region: ${quote(region.code)} }`, 'config', ...(across ? ['crossRegionReferences: true'] : []), ...extra].map(
+        (entry) => `    ${entry},`,
+      ),
+      '  });',
+    );
+    // S3 replicates only to an existing bucket.
+    const replicaStack = nameOf(follower, 'replicas');
+    if (replicaStack !== '') lines.push(`  ${name}.addStackDependency(${replicaStack});`);
+  }
+  const copies = backupRegions(plan);
+  if (copies.size > 0) imports.push("import { CopiesStack } from './copies-stack';");
+  for (const [code, keys] of copies) {
+    lines.push(
+      `  new CopiesStack(scope, prefix + '-copies-${code}', {`,
+      `    env: { region: ${quote(code)} },`,
+      `    vaults: [${keys.map((key) => `prefix + '-${kebab(key)}-copies'`).join(', ')}],`,
+      '    terminationProtection: config.deletionProtection,',
+      '  });',
+    );
+  }
+  return {
+    path: 'lib/stacks.ts',
+    text: `import type { Construct } from 'constructs';
+import type { Config } from './config';
+${imports.sort(byModule).join('\n')}
+
+/** Creates all stacks of ${plan.project}. */
+export function addStacks(scope: Construct, config: Config): void {
+  const prefix = ${quote(`${plan.project}-`)} + config.environment;
+${lines.join('\n')}
+}
+`,
+  };
+}
+
+function byModule(a: string, b: string): number {
+  const from = (line: string): string => line.slice(line.indexOf(' from '));
+  return from(a).localeCompare(from(b));
+}
+
+export function appFile(plan: Plan): ExportFile {
+  return {
+    path: 'bin/app.ts',
+    text: `import { App, Tags, Validations } from 'aws-cdk-lib';
+import { AwsSolutionsChecks } from 'cdk-nag';
+import { readConfig } from '../lib/config';
+import { addStacks } from '../lib/stacks';
+
+const app = new App();
+const config = readConfig(app);
+addStacks(app, config);
+
+for (const [name, value] of Object.entries(config.tags)) Tags.of(app).add(name, value);
+Tags.of(app).add('Project', ${quote(plan.projectTag)});
+Tags.of(app).add('Environment', config.environment);
+Tags.of(app).add('ManagedBy', 'cdk');
+Validations.of(app).addPlugins(new AwsSolutionsChecks(app));
+app.synth();
+`,
+  };
+}

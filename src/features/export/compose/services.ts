@@ -1,0 +1,139 @@
+import { isKind, type Component } from '../../../model/index.js';
+import { cpuLimitOf } from '../../../catalogue/contracts/primitives/machine-cores.js';
+import { viewOf } from '../../../catalogue/contracts/view.js';
+import {
+  accountOf,
+  APPLICATION_PORT,
+  emitsMetrics,
+  isApplication,
+  METRICS_PORT,
+  MIB,
+  secretsOf,
+  softwareOf,
+  type Setting,
+  type Software,
+} from '../software.js';
+
+/** The part of a Compose service that the export writes. */
+export interface ComposeService {
+  readonly image: string;
+  readonly hostname?: string;
+  readonly user?: string;
+  readonly restart?: 'on-failure';
+  readonly command?: readonly string[];
+  readonly environment?: Readonly<Record<string, string>>;
+  readonly ports?: readonly string[];
+  readonly volumes?: readonly string[];
+  /** Services that must start first, with the condition to wait for. */
+  readonly depends_on?: Readonly<Record<string, { readonly condition: 'service_started' | 'service_healthy' }>>;
+  readonly deploy?: { readonly replicas: number; readonly resources?: { readonly limits: { readonly cpus: string } } };
+  readonly healthcheck?: {
+    readonly test: readonly string[];
+    readonly interval: string;
+    readonly timeout: string;
+    readonly retries: number;
+  };
+}
+
+/** The container of a component on one machine. */
+export interface ComponentContainer {
+  readonly service: ComposeService;
+  /** The Prometheus exporter of software that emits metrics only through one. */
+  readonly exporter?: ComposeService;
+  /** Its port inside the network. */
+  readonly port: number;
+  /** The path of its data in the container, stored in a volume; null without data. */
+  readonly data: string | null;
+  /** Secrets to set in `.env`. */
+  readonly secrets: readonly string[];
+  /** Environment variables for its callers, besides its address: user, password and database. */
+  readonly account: Readonly<Record<string, string>>;
+  /** True if it runs a program of the user, not standard software. */
+  readonly own: boolean;
+  /** Differences from the design. */
+  readonly notes: readonly string[];
+}
+
+/** Maximum number of replicas on one machine. */
+const MAX_REPLICAS = 3;
+
+/** CPUs that every machine for development has. */
+const FEW_CPUS = 2;
+
+/** A placeholder image that returns the request, until the user sets the real image. */
+const PLACEHOLDER_IMAGE = 'traefik/whoami:v1.11.0';
+
+/** Maximum memory of a cache on one machine. */
+const MAX_CACHE_MEMORY = 512 * MIB;
+
+function application(component: Component, key: string): ComponentContainer {
+  const replicas = component.properties.replicas;
+  const wanted = typeof replicas === 'number' ? Math.max(1, Math.round(replicas)) : 1;
+  const cpus = cpuLimitOf(component);
+  return {
+    service: {
+      image: `\${${key.toUpperCase()}_IMAGE:-${PLACEHOLDER_IMAGE}}`,
+      environment: {
+        PORT: String(APPLICATION_PORT),
+        ...(emitsMetrics(component) && { METRICS_PORT: String(METRICS_PORT) }),
+        WHOAMI_PORT_NUMBER: String(APPLICATION_PORT),
+      },
+      deploy: { replicas: Math.min(MAX_REPLICAS, wanted), ...(cpus !== undefined && { resources: { limits: { cpus: String(cpus) } } }) },
+    },
+    port: APPLICATION_PORT,
+    data: null,
+    secrets: [],
+    account: {},
+    own: true,
+    notes: [
+      ...(wanted > MAX_REPLICAS ? [`It has ${MAX_REPLICAS} replicas here instead of ${wanted}.`] : []),
+      ...((cpus ?? 0) > FEW_CPUS ? [`Docker refuses its limit of ${cpus ?? 0} CPUs on a machine with fewer.`] : []),
+    ],
+  };
+}
+
+/** The container of a component; null when Compose has none for its kind. */
+export function containerOf(component: Component, key: string): ComponentContainer | null {
+  if (isApplication(component)) return application(component, key);
+  const software = softwareOf(withLimitedMemory(component), key);
+  if (!software) return null;
+  const { image, ready, configuredAt, needsRoot, metrics, port, data, notes } = software;
+  const host = key.replaceAll('_', '-');
+  return {
+    service: {
+      image,
+      // RabbitMQ stores its data by host name, which otherwise changes with each new container.
+      ...(data === null ? {} : { hostname: host }),
+      ...(needsRoot && { user: 'root' }),
+      ...invocation(software),
+      ...(configuredAt === undefined ? {} : { volumes: [`./monitoring:${configuredAt}:ro`] }),
+      ...(ready ? { healthcheck: { test: ['CMD', ...ready], interval: '5s', timeout: '3s', retries: 10 } } : {}),
+    },
+    // Some exporters exit when their software is not ready yet.
+    ...(typeof metrics === 'object' &&
+      emitsMetrics(component) && { exporter: { image: metrics.image, ...invocation(metrics.settings(host)), restart: 'on-failure' } }),
+    port,
+    data,
+    secrets: secretsOf(software),
+    account: Object.fromEntries(Object.entries(accountOf(software, key)).map(([name, value]) => [name, settingText(value)])),
+    own: false,
+    notes: withLimitedMemory(component) === component ? notes : ['It has 512 MiB of memory here instead of its `capacity`.', ...notes],
+  };
+}
+
+function invocation({ command, environment }: Pick<Software, 'command' | 'environment'>): Pick<ComposeService, 'command' | 'environment'> {
+  return {
+    ...(command && { command }),
+    ...(environment && { environment: Object.fromEntries(Object.entries(environment).map(([name, value]) => [name, settingText(value)])) }),
+  };
+}
+
+export function settingText(value: Setting): string {
+  return typeof value === 'string' ? value : `${value.after ?? ''}\${${value.secret}:?set it in .env}`;
+}
+
+/** Limits the memory of a cache. Other components stay as they are. */
+function withLimitedMemory(component: Component): Component {
+  if (!isKind(component, 'cache') || viewOf<'cache'>(component).capacity <= MAX_CACHE_MEMORY) return component;
+  return { ...component, properties: { ...component.properties, capacity: MAX_CACHE_MEMORY } };
+}

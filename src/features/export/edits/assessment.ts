@@ -1,0 +1,95 @@
+import type { Architecture } from '../../../model/index.js';
+import type { ExportedStore } from '../../../catalogue/aws-resources/exported-stores.js';
+import type { Plan, PlanNote } from '../../../catalogue/aws-resources/plan.js';
+import type { PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
+import { plan } from '../../../catalogue/aws-plan/plan.js';
+import { ExportRefused } from '../export-lock.js';
+import { fixedSettings } from './fixed-settings.js';
+import { deployableStores, historyAfter, keysOf, withoutLastChange } from './history.js';
+import { lossesBetween, type DataLoss } from './losses.js';
+import { manualSteps } from './manual-steps.js';
+import { withShardOrder } from './released-shard-order.js';
+import { storesIn, withRemoved, type Tool } from './stores.js';
+
+/** Statements of the user about the deployment, as names of components. */
+export interface Decisions {
+  /** Components whose last exports were never deployed. Those exports then cause no kept setting, manual step or loss of data. */
+  readonly notDeployed?: readonly string[] | undefined;
+  /** These components may lose their data. */
+  readonly acceptLoss?: readonly string[] | undefined;
+}
+
+/** The plan of a design, compared with the earlier exports. */
+export interface Assessment {
+  readonly plan: Plan;
+  /** The last export, without the changes that were not deployed. */
+  readonly earlier: PreviousExport;
+  /** Notes on the edit. */
+  readonly notes: readonly PlanNote[];
+  /** The losses that the user has not accepted, also those of earlier exports. */
+  readonly losses: readonly DataLoss[];
+  /** For the next manifest. */
+  readonly kept: Pick<PreviousExport, 'stores' | 'history' | 'fixed'>;
+}
+
+interface Attempt {
+  readonly earlier: PreviousExport;
+  readonly plan: Plan;
+  readonly stores: readonly ExportedStore[];
+}
+
+export function assess(architecture: Architecture, tool: Tool, last: PreviousExport, decisions: Decisions): Assessment {
+  const attempt = (earlier: PreviousExport): Attempt => {
+    const planned = plan(architecture, earlier);
+    return { earlier, plan: planned, stores: storesIn(planned, tool) };
+  };
+  let current = attempt(withShardOrder(last, architecture, tool));
+  const known = [last, { ...current.plan.kept, stores: current.stores }];
+  const keysFor = (component: string): Set<string> => {
+    const keys = keysOf(component, known);
+    if (keys.size === 0) throw new ExportRefused(`neither the design nor its last export has a component ${component}`);
+    return keys;
+  };
+  for (const component of new Set(decisions.notDeployed)) {
+    const keys = keysFor(component);
+    const obstacles = obstaclesOf(current, component, keys, tool);
+    // Each further change that is undone could be a deployed one, so this ends with the first that makes a difference.
+    while (obstacles !== '' && obstaclesOf(current, component, keys, tool) === obstacles) {
+      const earlier = withoutLastChange(current.earlier, keys);
+      if (!earlier) break;
+      current = attempt(earlier);
+    }
+  }
+  const { earlier, stores: after } = current;
+  const accepted = new Set(decisions.acceptLoss?.flatMap((component) => [...keysFor(component)]));
+  const lossesOf = (stores: readonly ExportedStore[], isAccepted: boolean): DataLoss[] => {
+    const losses = lossesBetween(
+      stores.filter(({ key }) => accepted.has(key) === isAccepted),
+      after,
+      tool,
+    );
+    return [...new Map(losses.map((loss) => [`${loss.component} ${loss.message}`, loss])).values()];
+  };
+  const stores = withRemoved(after, earlier.stores ?? []);
+  const history = historyAfter(earlier, { ...current.plan.kept, stores }, (before) => lossesOf(before, false).length > 0);
+  const { fixed, notes } = fixedSettings(current.plan, tool, earlier);
+  const deployable = deployableStores(earlier);
+  return {
+    plan: current.plan,
+    earlier,
+    notes: [
+      ...manualSteps(earlier.stores ?? [], after),
+      ...notes,
+      ...lossesOf(deployable, true).map(({ component, message }) => ({ component, message: `${message} This loss is accepted.` })),
+    ],
+    losses: lossesOf(deployable, false),
+    kept: { stores, ...(history.length > 0 && { history }), fixed },
+  };
+}
+
+/** The effects of the last export on a component, as one text. Empty if there are none. */
+function obstaclesOf({ earlier, plan: { notes }, stores }: Attempt, component: string, keys: ReadonlySet<string>, tool: Tool): string {
+  const before = (earlier.stores ?? []).filter(({ key }) => keys.has(key));
+  const kept = notes.filter((note) => note.component === component && note.warning === 'kept');
+  return [...kept, ...manualSteps(before, stores), ...lossesBetween(before, stores, tool)].map(({ message }) => message).join('\n');
+}

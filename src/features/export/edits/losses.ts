@@ -1,0 +1,110 @@
+import { isSameStore, STORE_NAMES, type ExportedStore, type StoreType } from '../../../catalogue/aws-resources/exported-stores.js';
+import type { Tool } from './stores.js';
+
+/** Data that the deployment of an export would destroy, or leave behind. */
+export interface DataLoss {
+  readonly component: string;
+  /** The lost data, and the reason. */
+  readonly message: string;
+  /** The protection against the deletion. */
+  readonly protection: string;
+  /** The steps that keep the data. */
+  readonly migration: string;
+}
+
+/** AWS has deletion protection for a store, deletes it only when it is empty, or offers nothing. */
+type Guard = 'protection' | 'empty' | 'none';
+
+const DRAIN = 'send new messages there until the consumers have processed the old ones';
+const DMS = 'copy the data with AWS DMS';
+const MIRROR = 'copy the messages with MirrorMaker';
+const RECOVERY_POINTS = 'copy the recovery points with `aws backup start-copy-job`';
+
+const STORES: Readonly<Record<StoreType, readonly [guard: Guard, copy: string]>> = {
+  postgres: ['protection', DMS],
+  mysql: ['protection', DMS],
+  sqlserver: ['protection', DMS],
+  valkey: ['none', 'copy the keys'],
+  table: ['protection', 'copy the items from an export to S3'],
+  bucket: ['empty', 'copy the objects with `aws s3 sync`'],
+  files: ['none', 'copy the files with AWS DataSync'],
+  volume: ['none', 'copy the data from a snapshot'],
+  queue: ['none', DRAIN],
+  fifo_queue: ['none', DRAIN],
+  stream: ['none', DRAIN],
+  kafka: ['none', MIRROR],
+  topic: ['none', MIRROR],
+  documents: ['protection', DMS],
+  graph: ['protection', 'copy the graph with neptune-export and the bulk loader'],
+  keyspace: ['none', 'copy the tables with DSBulk'],
+  search: ['none', 'restore a manual snapshot there'],
+  backup: ['empty', RECOVERY_POINTS],
+  copies: ['empty', RECOVERY_POINTS],
+  users: ['protection', 'move the users with a migration trigger'],
+  metrics: ['none', 'write to both for one retention period'],
+  boards: ['none', 'export and import the dashboards'],
+};
+
+const TERRAFORM: Readonly<Record<Guard, string>> = {
+  protection: 'AWS refuses the deletion while `deletion_protection` is true.',
+  empty: 'AWS refuses the deletion until it is empty.',
+  none: 'Terraform does not delete it: `prevent_destroy` stops a replacement, and removed.tf leaves a removed resource in the account.',
+};
+const CDK = 'CloudFormation retains it or takes a final snapshot, but the application no longer reaches the data.';
+
+/** The data that is lost between two exports. A cache without persistence has none. */
+export function lossesBetween(previous: readonly ExportedStore[], current: readonly ExportedStore[], tool: Tool): DataLoss[] {
+  return previous.flatMap((before): DataLoss[] => {
+    if (before.removed || before.settings.persistent === false) return [];
+    const after = current.find((each) => isSameStore(each, before));
+    const change = after ? changeOf(before, after, tool) : { effect: departureOf(before, current) };
+    if (!change) return [];
+    const [guard, copy] = STORES[before.type];
+    return [
+      {
+        component: before.component,
+        message: `Its ${STORE_NAMES[before.type]} in ${before.region} ${change.effect}.`,
+        protection: change.protection ?? (tool === 'cdk' ? CDK : TERRAFORM[guard]),
+        migration: change.migration ?? `To keep the data, undo the edit. Then add a second component, ${copy}, and remove the first.`,
+      },
+    ];
+  });
+}
+
+interface Change extends Partial<Pick<DataLoss, 'protection' | 'migration'>> {
+  readonly effect: string;
+}
+
+function departureOf({ key, type }: ExportedStore, current: readonly ExportedStore[]): string {
+  const candidates = current.filter((each) => each.key === key);
+  const successor = candidates.find((each) => each.type === type) ?? (type === 'copies' || type === 'topic' ? undefined : candidates[0]);
+  return successor
+    ? `would be replaced by an empty ${STORE_NAMES[successor.type]} in ${successor.region}`
+    : 'would be removed with its data';
+}
+
+/** The loss in a store that keeps its type and its region. */
+function changeOf({ type, settings: before }: ExportedStore, { settings: after }: ExportedStore, tool: Tool): Change | null {
+  const differs = (name: keyof typeof before): boolean => before[name] !== undefined && String(before[name]) !== String(after[name]);
+  if (type === 'kafka' && differs('zones')) return { effect: 'would be replaced by an empty one, because its zones change' };
+  if (type === 'topic')
+    return differs('source') || differs('replicas') ? { effect: 'would be replaced by an empty one, because its cluster changes' } : null;
+  if (type === 'table' && tool === 'cdk' && differs('replicated'))
+    return {
+      effect: 'changes between a table and a global table, which are different resource types',
+      protection: 'CloudFormation rejects the update.',
+      migration:
+        'To keep the data, deploy without the table, which retains it. Then adopt it as the new type with `cdk import`, without replicas, and deploy again.',
+    };
+  if (after.layout === undefined) return null;
+  if (after.source !== undefined && after.source !== before.source)
+    return { effect: 'would have to be replaced, because RDS cannot give a replica another source' };
+  if (tool === 'cdk' && differs('source'))
+    return { effect: 'would be replaced by an empty one, because CloudFormation does not promote a replica' };
+  const [had, has] = [before.shards ?? 1, after.shards ?? 1];
+  if (has >= had) return null;
+  return {
+    effect: `would lose ${had - has === 1 ? `shard ${had}` : `shards ${has + 1} to ${had}`}`,
+    migration: 'To keep the data, move the rows to the remaining shards before you deploy.',
+  };
+}

@@ -1,0 +1,96 @@
+import { isSameStore, type ExportedStore, type StoreSettings, type StoreType } from '../../../catalogue/aws-resources/exported-stores.js';
+import type { ManagedPlan } from '../../../catalogue/aws-resources/managed-services.js';
+import type { CachePlan, DatabasePlan, Origin, Plan } from '../../../catalogue/aws-resources/plan.js';
+import { TWO_DIGITS } from '../../../catalogue/aws-resources/shard-order.js';
+
+export type Tool = 'terraform' | 'cdk';
+
+/** The resources with data in a plan, with the settings that limit their later changes. */
+export function storesIn({ regions }: Plan, tool: Tool): ExportedStore[] {
+  return regions.flatMap(({ code, databases, caches, managed }) => [
+    ...databases.map((each) => databaseStore(each, code)),
+    ...caches.filter(({ engine }) => engine === 'valkey').map((each) => cacheStore(each, code, tool)),
+    ...managed.flatMap((each) => managedStores(each, code)),
+  ]);
+}
+
+/** The stores for the next manifest: the current ones, then those that have left the design. */
+export function withRemoved(current: readonly ExportedStore[], previous: readonly ExportedStore[]): ExportedStore[] {
+  const removed = previous.filter((store) => !current.some((each) => isSameStore(each, store)));
+  return [...current, ...removed.map((each) => ({ ...each, removed: true }))];
+}
+
+function store({ key, component }: Origin, type: StoreType, region: string, settings: StoreSettings = {}): ExportedStore {
+  return { key, component, type, region, settings };
+}
+
+function databaseStore(plan: DatabasePlan, region: string): ExportedStore {
+  const { origin, engine, version, storage, layout, resharded, databaseName, follows, sortedAsText } = plan;
+  const type = engine === 'postgres' || engine === 'mysql' ? engine : 'sqlserver';
+  return store(origin, type, region, {
+    version,
+    storage,
+    shards: plan.shards.length,
+    layout,
+    resharded,
+    ...(databaseName !== null && { databaseName }),
+    ...(type === 'sqlserver' && { enterprise: engine === 'sqlserver-ee' }),
+    ...(follows && { source: follows.key }),
+    ...(Math.max(plan.shards.length, sortedAsText) >= TWO_DIGITS && { sortedAsText }),
+  });
+}
+
+function cacheStore(
+  { origin, clustered, migratedFrom, nodeType, snapshots, replicas }: CachePlan,
+  region: string,
+  tool: Tool,
+): ExportedStore {
+  // CloudFormation replaces a group whose `ReplicasPerNodeGroup` changes. Terraform changes it in place.
+  const fixed = clustered && tool === 'cdk' ? { replicas } : {};
+  // A migration needs a replica. CloudFormation would replace the group for the `ReplicasPerNodeGroup` that cluster mode needs.
+  const migration =
+    migratedFrom === undefined ? { ...(!clustered && replicas > 0 && tool === 'terraform' && { migratable: true }) } : { migratedFrom };
+  return store(origin, 'valkey', region, { clustered, instance: nodeType, persistent: snapshots > 0, ...fixed, ...migration });
+}
+
+function managedStores(plan: ManagedPlan, region: string): ExportedStore[] {
+  const { origin } = plan;
+  switch (plan.is) {
+    case 'table':
+      return [store(origin, plan.is, region, { replicated: plan.replicatesTo.length > 0 })];
+    case 'bucket':
+      return [store(origin, plan.is, region, { objectLock: plan.objectLock, replicated: plan.replicatesTo.length > 0 })];
+    case 'files':
+      return [store(origin, plan.is, region, { zones: plan.zones })];
+    case 'volume':
+      return [store(origin, plan.is, region, { storage: plan.size, zones: [plan.zone] })];
+    case 'queue':
+      return [store(origin, plan.fifo ? 'fifo_queue' : 'queue', region, { deadLetters: plan.deadLetters })];
+    case 'stream':
+      return [store(origin, plan.is, region, { shards: plan.shards, deadLetters: plan.deadLetters })];
+    case 'kafka':
+      return [
+        store(origin, plan.is, region, { zones: plan.zones, brokers: plan.brokers, storage: plan.storage, deadLetters: plan.deadLetters }),
+        ...plan.topics.map((topic) =>
+          store(topic.origin, 'topic', region, { source: origin.key, partitions: topic.partitions, replicas: topic.replication }),
+        ),
+      ];
+    case 'backup':
+      return [store(origin, plan.is, region), ...(plan.copyTo === null ? [] : [store(origin, 'copies', plan.copyTo)])];
+    case 'keyspace':
+      return [store(origin, plan.is, region, { endpoint: plan.endpoint })];
+    case 'documents':
+    case 'graph':
+    case 'search':
+    case 'users':
+    case 'metrics':
+    case 'boards':
+      return [store(origin, plan.is, region)];
+    case 'spark':
+    case 'function':
+    case 'schedule':
+    case 'gateway':
+    case 'cdn':
+      return [];
+  }
+}

@@ -1,0 +1,82 @@
+/** Exports of a design to other tools: files made from the AWS plan, or from the design itself. */
+import { variantOf, type Architecture, type Variant } from '../../model/index.js';
+import type { PreviousExport } from '../../catalogue/aws-resources/previous-export.js';
+import { composeFiles } from './compose/index.js';
+import type { ExportFile } from './files.js';
+import { k6Files } from './k6/index.js';
+import { kubernetesFiles } from './kubernetes/index.js';
+import { monitoringFiles } from './monitoring/index.js';
+import { collisions, isSafePath } from './paths.js';
+import { pathsIn } from './manifest.js';
+import { awsExport } from './aws.js';
+import type { PlanNote } from '../../catalogue/aws-resources/plan.js';
+import type { Decisions } from './edits/assessment.js';
+import type { DataLoss } from './edits/losses.js';
+
+export type { ExportFile, ExportFolder } from './files.js';
+export { isSafePath } from './paths.js';
+export { exportInto, type Comparison } from './folder.js';
+export type { DesignFile } from './folder-owner.js';
+export { MANIFEST } from './manifest.js';
+export { isMergeable, pathsToRead, reconcile, type Conflict } from './reconcile.js';
+export type { Decisions } from './edits/assessment.js';
+export { ExportRefused, type Holder } from './export-lock.js';
+export type { PreviousExport as Kept } from '../../catalogue/aws-resources/previous-export.js';
+
+export const EXPORT_TARGETS = ['terraform', 'cdk', 'compose', 'kubernetes', 'monitoring', 'k6'] as const;
+export type ExportTarget = (typeof EXPORT_TARGETS)[number];
+
+export function isExportTarget(text: string): text is ExportTarget {
+  return (EXPORT_TARGETS as readonly string[]).includes(text);
+}
+
+export interface Exported extends Variant {
+  /** In reading order. The paths are safe on every system, and no two differ only in case. */
+  readonly files: readonly ExportFile[];
+  /** Parts of the design that the target does not support: one sentence each, starting with the component. */
+  readonly notes: readonly string[];
+  /** The notes that the user must see before the files are written. */
+  readonly warnings: readonly PlanNote[];
+  /** Data that a deployment would destroy, compared with the earlier exports. Accepted losses are left out. */
+  readonly losses: readonly DataLoss[];
+  /** Names of resources, for the manifest. The next export uses them again. */
+  readonly kept: PreviousExport | null;
+}
+
+/**
+ * Exports a design. Unsupported parts are listed in the notes; only a design without any part on AWS is refused, by the targets for AWS. The same design gives the same bytes. `previous` is the
+ * manifest of an earlier export into the same folder: resources with data keep their names when components are renamed or regions are added.
+ */
+export function exportArchitecture(
+  architecture: Architecture,
+  target: ExportTarget,
+  previous: string | null = null,
+  decisions: Decisions = {},
+): Exported {
+  const { files, notes, warnings = [], losses = [], kept = null } = filesFor(architecture, target, previous, decisions);
+  const paths = files.map(({ path }) => path);
+  const unsafe = [...paths.filter((path) => !isSafePath(path)), ...collisions(paths)];
+  if (unsafe.length > 0) throw new Error(`the export would write to ${unsafe.map((path) => JSON.stringify(path)).join(', ')}`);
+  return { ...variantOf(architecture), files, notes, warnings, losses, kept };
+}
+
+function filesFor(
+  architecture: Architecture,
+  target: ExportTarget,
+  previous: string | null,
+  decisions: Decisions,
+): Pick<Exported, 'files' | 'notes'> & Partial<Exported> {
+  switch (target) {
+    case 'compose':
+      return composeFiles(architecture);
+    case 'kubernetes':
+      return kubernetesFiles(architecture, pathsIn(previous));
+    case 'monitoring':
+      return monitoringFiles(architecture);
+    case 'k6':
+      return k6Files(architecture);
+    case 'terraform':
+    case 'cdk':
+      return awsExport(architecture, target, previous, decisions);
+  }
+}

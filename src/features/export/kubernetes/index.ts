@@ -1,0 +1,334 @@
+import { isKind, type Architecture, type Component } from '../../../model/index.js';
+import { Keys, kebab, slug } from '../../../catalogue/aws-resources/names.js';
+import { fileName } from '../../../catalogue/aws-resources/origin.js';
+import type { PlanNote } from '../../../catalogue/aws-resources/plan.js';
+import { trafficOf, type Traffic } from '../../../catalogue/aws-plan/traffic.js';
+import { isDomain } from '../../../catalogue/kinds/edge/dns/domain-name.js';
+import { familyOf } from '../../../catalogue/contracts/declarations.js';
+import { regionOf } from '../../../catalogue/contracts/primitives/network-distance.js';
+import { sharedBrokers } from '../../../catalogue/kinds/messaging/message_queue/brokers.js';
+import { viewOf } from '../../../catalogue/contracts/view.js';
+import { deploymentName } from '../environment.js';
+import type { ExportFile } from '../files.js';
+import { emitsMetrics, isApplication, softwareOf } from '../software.js';
+import type { Entry } from './entry.js';
+import { selector, type KubernetesObject, type Named } from './objects.js';
+import { ACCESS } from './policies.js';
+import { readme } from './readme.js';
+import { cronJob } from './schedule.js';
+import { MONITORS, siteFiles, type Site } from './site.js';
+import { externalService, externalStore, type ExternalStore } from './stores/external.js';
+import { kafka, type Topic } from './stores/kafka.js';
+import { postgres } from './stores/postgres.js';
+import { rabbitmq } from './stores/rabbitmq.js';
+import type { OperatedStore } from './stores/store.js';
+import type { Workload } from './workload.js';
+import { application, cache, type WorkloadContext } from './workloads.js';
+import { layerOf } from '../../../catalogue/kinds/edge/load_balancer/settings.js';
+import { engineOfComponent } from '../../../catalogue/kinds/engine-registry.js';
+
+/** Kinds without a Kubernetes object, with the reason. */
+const OMITTED_KINDS: readonly (readonly [kind: string, why: string])[] = [
+  ['dns', 'is not exported: the HTTPRoute has its name. Create the DNS record yourself, or with external-dns.'],
+  ['cdn', 'runs outside the cluster, so it is not exported.'],
+  ['waf', 'is not exported: use the WAF of your Gateway implementation, or one in front of the cluster.'],
+  ['observability', 'is not exported: install it with its Helm chart. `spandrel export monitoring` writes its rules and dashboards.'],
+  ['analytics_cluster', 'is not exported: it needs its own operator.'],
+  ['backup', 'is not exported: use volume snapshots or Velero.'],
+  ['disaster_recovery', 'is not exported: clusters have no failover between them.'],
+];
+/** Kinds of components that run nothing. */
+const NOT_RUNNING = ['place', 'source', 'fact'];
+
+/** Names of files and policies of the export itself. */
+const OWN_NAMES = ['namespace', 'kustomization', 'network_policies', 'pod_monitors', 'default_deny', 'names'];
+
+/** Exports a design as Kubernetes manifests with a kustomization. Each region is a cluster with its own folder. `previous` has the paths of the last export. */
+export function kubernetesFiles(
+  architecture: Architecture,
+  previous: readonly string[],
+): { files: ExportFile[]; notes: string[]; warnings?: PlanNote[] } {
+  const notes: string[] = [];
+  const cluster = new Cluster(architecture, (component, message) => {
+    const note = `${component}: ${message}`;
+    if (!notes.includes(note)) notes.push(note);
+  });
+  const sites = cluster.sites();
+  if (sites.length === 0) {
+    return { files: [], notes: [...notes, `${architecture.name}: No component runs in a cluster, so nothing is exported.`] };
+  }
+  const warnings = cluster.closedEntries(previous);
+  const namespace = deploymentName(architecture);
+  return {
+    files: [...sites.flatMap((site) => siteFiles(site, namespace)), { path: 'README.md', text: readme(architecture, sites, notes) }],
+    notes: [
+      ...sites.flatMap((site) => migrationNotes(site, previous)),
+      ...warnings.map(({ component, message }) => `${component}: ${message}`),
+      ...notes,
+    ],
+    warnings,
+  };
+}
+
+/** Warnings for a folder of version 0.1, which ran each store as a single pod and had no PodMonitors. */
+function migrationNotes({ folder, stores, external }: Site, previous: readonly string[]): string[] {
+  if (previous.includes(`${folder}${MONITORS}.yaml`)) return [];
+  return [...stores, ...external]
+    .filter(({ name }) => previous.includes(`${folder}${name}.yaml`))
+    .map(
+      ({ id, name }) =>
+        `${id}: The last export ran it as a single pod, and its callers now get a new, empty store. Dump its data and delete the old workload and Service \`${name}\` before you apply, then restore the data.`,
+    );
+}
+
+class Cluster {
+  private readonly byId: ReadonlyMap<string, Component>;
+  private readonly names: ReadonlyMap<string, string>;
+  private readonly traffic: Traffic;
+  private readonly workloads = new Map<string, Workload>();
+  private readonly stores = new Map<string, OperatedStore>();
+  private readonly external = new Map<string, ExternalStore>();
+  private readonly entries = new Map<string, Entry>();
+  /** The workloads behind the private entry points that users call. */
+  private readonly withPrivateUsers = new Set<string>();
+  private readonly jobs: { readonly named: Named; readonly starts: readonly Workload[]; readonly object: KubernetesObject }[] = [];
+
+  constructor(
+    private readonly architecture: Architecture,
+    private readonly note: (component: string, message: string) => void,
+  ) {
+    const keys = new Keys();
+    for (const name of OWN_NAMES) keys.reserve(name);
+    this.byId = new Map(architecture.components.map((component) => [component.id, component]));
+    this.names = new Map(architecture.components.map(({ id }) => [id, kebab(keys.take(id))]));
+    this.traffic = trafficOf(architecture);
+    for (const component of architecture.components) this.build(component);
+    for (const component of architecture.components) if (isEntry(component)) this.addEntry(component);
+    for (const component of architecture.components) if (isKind(component, 'schedule')) this.addCronJob(component);
+  }
+
+  /** A site for each region in which pods run. */
+  sites(): Site[] {
+    const regions = new Set([...this.workloads.keys(), ...this.stores.keys()].map((id) => this.regionOf(id)));
+    return [...regions].map((region) => this.siteOf(region, regions.size > 1));
+  }
+
+  /** Warnings for the private entry points that an earlier export has opened. `previous` has the paths of its files. */
+  closedEntries(previous: readonly string[]): PlanNote[] {
+    return this.architecture.components
+      .filter((component) => isEntry(component) && this.traffic.private.has(component.id))
+      .flatMap(({ id }) =>
+        previous
+          .filter((path) => path.split('/').at(-1) === `${this.names.get(id) ?? ''}.yaml`)
+          .map((path): PlanNote => ({
+            component: id,
+            message: `It is private, but an earlier export has opened it to the internet, and \`kubectl apply\` deletes nothing. Run \`kubectl delete -n ${deploymentName(this.architecture)} -f ${path}\`, then delete that file.`,
+            warning: 'action',
+          })),
+      );
+  }
+
+  private siteOf(place: Component | null, hasFolder: boolean): Site {
+    const region = place ? (this.names.get(place.id) ?? '') : 'nowhere';
+    const isHere = ({ id }: { readonly id: string }): boolean => this.regionOf(id) === place;
+    const stores = [...this.stores.values()].filter(isHere);
+    const workloads = [...this.workloads.values()].filter(isHere).map((workload) => {
+      const callees = workload.own ? this.callees(workload.id) : [];
+      const accounts = Object.fromEntries(callees.flatMap(({ account }) => Object.entries(account)));
+      return { ...workload, environment: { ...workload.environment, ...accounts }, calls: callees.map(({ name }) => name) };
+    });
+    const jobs = this.jobs.filter(({ starts }) => starts.some(isHere));
+    const entries = [...this.entries.values()].map((entry) => ({
+      ...entry,
+      behind: entry.behind.filter(({ name }) => workloads.some((each) => each.name === name)),
+    }));
+    const instrumented = new Set(this.architecture.components.filter(emitsMetrics).map(({ id }) => id));
+    return {
+      region,
+      folder: hasFolder ? `${region}/` : '',
+      workloads,
+      stores,
+      external: [...this.external.values()].filter(({ name }) => workloads.some(({ calls }) => calls.includes(name))),
+      entries: entries.filter(({ behind }) => behind.length > 0),
+      jobs: jobs.map(({ object }) => object),
+      parties: [
+        ...workloads.map((workload) => ({ ...workload, hasPrivateUsers: this.withPrivateUsers.has(workload.id) })),
+        ...stores.map((store) => ({ ...store, calls: [] })),
+        ...jobs.map(({ named, starts }) => ({
+          name: named.name,
+          pods: selector(named),
+          port: 0,
+          metricsPorts: [],
+          calls: starts.map(({ name }) => name),
+        })),
+      ],
+      watched: [...workloads.filter(({ id, own }) => !own || instrumented.has(id)), ...stores].map(({ id }) => id),
+    };
+  }
+
+  private build(component: Component): void {
+    if (isEntry(component)) return;
+    const brokers = this.brokersOf(component);
+    if (brokers) this.note(component.id, `It is a topic of \`${brokers.id}\`.`);
+    else if (isKind(component, 'placed') && familyOf(this.architecture, component) === 'observability')
+      this.noteOmitted(component, 'observability');
+    else if (isKind(component, 'external_service')) this.external.set(component.id, externalService(component, this.contextOf(component)));
+    else if (isApplication(component)) this.workloads.set(component.id, application(component, this.contextOf(component)));
+    else this.addStore(component);
+  }
+
+  /** Adds a store through its operator, or as an external one. Only a cache may be a single pod. */
+  private addStore(component: Component): void {
+    const { id } = component;
+    const runner = engineOfComponent(component)?.kubernetes;
+    const context = this.contextOf(component);
+    const software = softwareOf(component, slug(context.named.name));
+    if (!software) this.noteOmitted(component, null);
+    else if (component.properties.managed === true) this.external.set(id, externalStore(component, software, context));
+    else if (runner === 'CloudNativePG') this.stores.set(id, postgres(viewOf<'sql_database'>(component), context));
+    else if (runner === 'Strimzi') this.stores.set(id, kafka(viewOf<'message_queue'>(component), context, this.topicsOf(component)));
+    else if (runner === 'RabbitMQ Cluster Operator') this.stores.set(id, rabbitmq(viewOf<'message_queue'>(component), context));
+    else if (runner === 'pod') this.workloads.set(id, cache(component, software, context));
+    else this.external.set(id, externalStore(component, software, context));
+  }
+
+  private brokersOf(component: Component): Component | null {
+    return sharedBrokers(component, (id) => this.byId.get(id) ?? null);
+  }
+
+  /** A queue that contains other queues, and that no flow calls, is a cluster and not a topic. */
+  private topicsOf(cluster: Component): Topic[] {
+    const others = this.architecture.components.filter((each) => this.brokersOf(each)?.id === cluster.id);
+    const topics = others.length > 0 && !this.traffic.called.has(cluster.id) ? others : [cluster, ...others];
+    return topics.map((topic) => ({ view: viewOf<'message_queue'>(topic), context: this.contextOf(topic) }));
+  }
+
+  private contextOf({ id, kind, nameSource }: Component): WorkloadContext {
+    const region = this.regionOf(id);
+    return {
+      named: { id, kind, name: this.names.get(id) ?? '', source: `${fileName(nameSource.file)}:${nameSource.start.line + 1}` },
+      balancers: this.balancersOf(id),
+      zones: region ? viewOf<'region'>(region).zones : null,
+      note: (message) => {
+        this.note(id, message);
+      },
+    };
+  }
+
+  private noteOmitted(component: Component, group: string | null): void {
+    const reason = OMITTED_KINDS.find(([kind]) => kind === group || isKind(component, kind))?.[1];
+    const hasParts = this.architecture.components.some(({ parent }) => parent === component.id);
+    if (reason !== undefined) this.note(component.id, `It ${reason}`);
+    else if (!hasParts && !NOT_RUNNING.some((kind) => isKind(component, kind)))
+      this.note(component.id, `The kind \`${component.kind}\` has no counterpart in Kubernetes, so it is not exported.`);
+  }
+
+  /** Adds an entry point for a public load balancer that users reach. Other load balancers are Services. */
+  private addEntry(component: Component): void {
+    const { id } = component;
+    const hasUsers = this.traffic.edges.some(({ from, to }) => to === id && from === null);
+    const behind = this.behind(id).flatMap((to) => this.workloads.get(to) ?? []);
+    if (behind.length === 0) {
+      this.note(id, 'It is not exported, because no program behind it runs in a cluster.');
+      return;
+    }
+    if (!hasUsers) {
+      this.note(id, 'It is internal, so its callers use the Services behind it, which choose a pod at random.');
+      return;
+    }
+    if (this.traffic.private.has(id)) {
+      for (const workload of behind) this.withPrivateUsers.add(workload.id);
+      this.note(
+        id,
+        `It is private, so it has no address outside the cluster. Its users call the Services behind it from a namespace with the label \`${ACCESS.users}=true\`, such as that of your VPN or internal proxy.`,
+      );
+      return;
+    }
+    const balancer = isKind(component, 'load_balancer') ? viewOf<'load_balancer'>(component) : null;
+    const layer = balancer ? layerOf(balancer) : 'l7';
+    const hosts = [...this.traffic.names].flatMap(([dns, targets]) => {
+      const title = this.byId.get(dns)?.title ?? '';
+      return targets.includes(id) && isDomain(title) ? [title.toLowerCase()] : [];
+    });
+    if (balancer)
+      for (const name of ['algorithm', 'sticky', 'rate_limit', 'connection_limit', 'circuit_breaker', 'shed', 'retry', 'passive_check'])
+        if (component.written.some((each) => each.name === name))
+          this.note(id, `\`${name}\` is not exported: set it in your Gateway implementation or cloud load balancer.`);
+    if (!balancer) this.note(id, 'A Gateway replaces it, without authentication, validation and rate limit.');
+    for (const { name } of behind.slice(1))
+      this.note(
+        id,
+        layer === 'l7'
+          ? `The flows do not define which requests go to \`${name}\`, so those under \`/${name}\` do.`
+          : `A layer 4 load balancer forwards to one Service only, so \`${name}\` gets no requests from it.`,
+      );
+    for (const to of this.behind(id))
+      if (!this.workloads.has(to)) this.note(id, `It has no route to \`${to}\`, which is not a program in the cluster.`);
+    const entry: Entry = {
+      ...this.contextOf(component).named,
+      layer,
+      secure: balancer?.tls !== 'none',
+      hosts,
+      behind: behind.map((each) => ({ name: each.name, port: each.port, path: `/${each.name}` })),
+    };
+    this.entries.set(id, entry);
+  }
+
+  /** Adds a CronJob for a schedule, in the cluster of its first target. */
+  private addCronJob(component: Component): void {
+    const { id } = component;
+    const called = this.behind(id).flatMap((to) => (this.calleeAt(to) ? [to] : []));
+    const programs = called.filter((to) => this.workloads.get(to)?.own);
+    const [first] = programs;
+    if (first === undefined) {
+      this.note(id, 'It is not exported, because it starts no program that runs in a cluster.');
+      return;
+    }
+    const targets = programs.filter((to) => this.regionOf(to) === this.regionOf(first));
+    for (const to of called)
+      if (!targets.includes(to)) this.note(id, `It does not start \`${to}\`: a CronJob can call only programs in its own cluster.`);
+    const starts = targets.flatMap((to) => this.workloads.get(to) ?? []);
+    const { named, note } = this.contextOf(component);
+    const object = cronJob(named, viewOf<'schedule'>(component), starts, note);
+    this.jobs.push({ named, starts, object });
+  }
+
+  private calleeAt(id: string): Workload | OperatedStore | ExternalStore | undefined {
+    return this.workloads.get(id) ?? this.stores.get(id) ?? this.external.get(id);
+  }
+
+  /** The components that a workload connects to: those behind load balancers, instead of the load balancers. */
+  private callees(id: string): Pick<Workload, 'name' | 'account'>[] {
+    return this.behind(id).flatMap((to) => {
+      const callee = this.calleeAt(to);
+      if (!callee || this.external.has(to) || this.regionOf(to) === this.regionOf(id)) return callee ?? [];
+      this.note(id, `It calls \`${to}\` in another region, which is another cluster. No connection between them is exported.`);
+      return [];
+    });
+  }
+
+  private behind(id: string, seen: ReadonlySet<string> = new Set()): readonly string[] {
+    const found = this.traffic.edges.flatMap(({ from, to }) => {
+      const callee = this.byId.get(to);
+      if (from !== id || !callee || seen.has(to)) return [];
+      return isEntry(callee) ? this.behind(to, new Set([...seen, to])) : [to];
+    });
+    return [...new Set(found)];
+  }
+
+  private balancersOf(id: string): readonly Component[] {
+    return this.traffic.edges.flatMap(({ from, to }) => {
+      const caller = from === null ? undefined : this.byId.get(from);
+      return to === id && caller && isEntry(caller) ? [caller] : [];
+    });
+  }
+
+  private regionOf(id: string): Component | null {
+    const component = this.byId.get(id);
+    return component ? regionOf(this.architecture, component) : null;
+  }
+}
+
+function isEntry(component: Component): boolean {
+  return isKind(component, 'load_balancer') || isKind(component, 'api_gateway');
+}

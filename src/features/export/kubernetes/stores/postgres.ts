@@ -1,0 +1,87 @@
+import type { View } from '../../../../catalogue/contracts/behaviour.js';
+import { metadata, protectedFromPruning, resources, variablesOf, type KubernetesObject } from '../objects.js';
+import { noteEncryption, spreadOut, storeSize, volumeSize, wantsTls, type Context, type OperatedStore, type Operator } from './store.js';
+
+const OPERATOR: Operator = { name: 'CloudNativePG', version: '1.30', ports: [5432, 8000], restricted: true };
+const API = 'postgresql.cnpg.io/v1';
+const DEFAULT_VERSION = '17';
+
+type Database = View<'sql_database'>;
+
+/** PostgreSQL with its replicas and automatic failover. */
+export function postgres(view: Database, context: Context): OperatedStore {
+  const { named } = context;
+  const { name } = named;
+  const pods = { 'cnpg.io/cluster': name };
+  const size = storeSize(view.component);
+  const replicas = 1 + view.replicas;
+  noteDifferences(view, context);
+  const cluster: KubernetesObject = {
+    apiVersion: API,
+    kind: 'Cluster',
+    metadata: protectedFromPruning(metadata(named)),
+    spec: {
+      instances: replicas,
+      imageName: `ghcr.io/cloudnative-pg/postgresql:${majorVersion(view, context)}-standard-trixie`,
+      storage: { size: volumeSize(view.storage) },
+      resources: resources(size),
+      topologySpreadConstraints: spreadOut(pods),
+      // The disruption budget of a single instance would block the drain of its node.
+      enablePDB: replicas > 1,
+      postgresql: settings(view),
+      ...(view.backup && { backup: { volumeSnapshot: { online: true } } }),
+    },
+  };
+  const backup: KubernetesObject = {
+    apiVersion: API,
+    kind: 'ScheduledBackup',
+    metadata: metadata(named),
+    // The first field is the second.
+    spec: { cluster: { name }, method: 'volumeSnapshot', schedule: '0 0 3 * * *', backupOwnerReference: 'none' },
+  };
+  return {
+    ...named,
+    ...size,
+    operator: OPERATOR,
+    pods,
+    replicas,
+    port: 5432,
+    metricsPorts: [9187],
+    account: variablesOf(named, {
+      ADDRESS: `${name}-rw:5432`,
+      ...(view.replicas > 0 && view.read_from !== 'primary' && { READ_ADDRESS: `${name}-${view.read_from === 'any' ? 'r' : 'ro'}:5432` }),
+      USER: 'app',
+      PASSWORD: { secret: 'password', of: `${name}-app` },
+      DATABASE: 'app',
+      ...(wantsTls(view.component) && { CA_CERTIFICATE: { secret: 'ca.crt', of: `${name}-ca` } }),
+    }),
+    objects: () => (view.backup ? [cluster, backup] : [cluster]),
+  };
+}
+
+function settings({ component, connections, replicas, replication }: Database): object {
+  return {
+    ...(connections !== undefined && { parameters: { max_connections: String(connections) } }),
+    ...(replicas > 0 && replication !== 'async' && { synchronous: { method: 'any', number: replication === 'sync' ? replicas : 1 } }),
+    ...(wantsTls(component) && { pg_hba: ['hostnossl all all all reject'] }),
+  };
+}
+
+function majorVersion({ version = DEFAULT_VERSION }: Database, { note }: Context): string {
+  const major = /^(1[4-9]|[2-9]\d)(?:\.\d+)*$/.exec(version)?.[1];
+  if (major === undefined) note(`Its \`version\` is not one that CloudNativePG supports, so ${DEFAULT_VERSION} is used.`);
+  return major ?? DEFAULT_VERSION;
+}
+
+function noteDifferences(view: Database, context: Context): void {
+  const { note } = context;
+  noteEncryption(view.component, context, true);
+  if (view.shards > 1) note(`It has one shard here instead of ${view.shards}.`);
+  if (view.follows !== undefined) note(`It is an independent database here, and does not replicate \`${view.follows}\`.`);
+  if (view.write_to !== 'primary') note('It has one primary here.');
+  if (view.pooler) note('`pooler` is not exported: add a Pooler of CloudNativePG.');
+  if (view.backup)
+    note(
+      'Its backups are daily volume snapshots, which need a default VolumeSnapshotClass and never expire. Point-in-time recovery needs a WAL archive as well.',
+    );
+}

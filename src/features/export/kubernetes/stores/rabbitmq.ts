@@ -1,0 +1,39 @@
+import type { View } from '../../../../catalogue/contracts/behaviour.js';
+import { metadata, protectedFromPruning, resources, variablesOf, selector, type KubernetesObject } from '../objects.js';
+import { disruptionBudget } from '../workload.js';
+import { noteEncryption, spreadOut, storeSize, volumeSize, type Context, type OperatedStore, type Operator } from './store.js';
+
+const OPERATOR: Operator = { name: 'RabbitMQ Cluster Operator', version: '2.22', ports: [15672], restricted: true };
+
+/** A RabbitMQ cluster whose queues are replicated by default. */
+export function rabbitmq(view: View<'message_queue'>, context: Context): OperatedStore {
+  const { named } = context;
+  const pods = selector(named);
+  const size = storeSize(view.component);
+  const replicas = Math.max(1, view.replicas);
+  const of = `${named.name}-default-user`;
+  noteEncryption(view.component, context, false);
+  const cluster: KubernetesObject = {
+    apiVersion: 'rabbitmq.com/v1beta1',
+    kind: 'RabbitmqCluster',
+    metadata: protectedFromPruning(metadata(named)),
+    spec: {
+      replicas,
+      persistence: { storage: volumeSize(view.storage) },
+      resources: resources(size),
+      rabbitmq: { additionalConfig: 'default_queue_type = quorum' },
+      override: { statefulSet: { spec: { template: { spec: { containers: [], topologySpreadConstraints: spreadOut(pods) } } } } },
+    },
+  };
+  return {
+    ...named,
+    ...size,
+    operator: OPERATOR,
+    pods,
+    replicas,
+    port: 5672,
+    metricsPorts: [15692],
+    account: variablesOf(named, { ADDRESS: `${named.name}:5672`, USER: { secret: 'username', of }, PASSWORD: { secret: 'password', of } }),
+    objects: () => (replicas > 1 ? [cluster, disruptionBudget(named)] : [cluster]),
+  };
+}

@@ -1,0 +1,80 @@
+import { declaredMachine, machineFor } from '../../../../catalogue/providers/infrastructure.js';
+import { providerOf, type Component } from '../../../../model/index.js';
+import { DEFAULT_TASK, taskSizeOfType, type TaskSize } from '../../../../catalogue/aws-resources/offerings.js';
+import { viewOf } from '../../../../catalogue/contracts/view.js';
+import type { KubernetesObject, Labels, Named, PodSize, Running } from '../objects.js';
+
+/** The parts of the design that the objects of a component depend on. */
+export interface Context {
+  readonly named: Named & { readonly id: string };
+  /** Number of zones in its region; null without a region. */
+  readonly zones: number | null;
+  readonly note: (message: string) => void;
+}
+
+export interface Operator {
+  readonly name: string;
+  /** The version whose schemas the objects follow. */
+  readonly version: string;
+  /** Ports of the pods that it connects to. */
+  readonly ports: readonly number[];
+  /** True if its pods meet the Pod Security Standard `restricted` by default. */
+  readonly restricted: boolean;
+}
+
+/** A store that an operator runs. The operator creates its pods, volumes and passwords. */
+export interface OperatedStore extends Running {
+  readonly operator: Operator;
+  readonly objects: (callers: readonly Labels[]) => KubernetesObject[];
+}
+
+export const ZONE = 'topology.kubernetes.io/zone';
+
+export function podSize({ cpu, memory }: TaskSize): PodSize {
+  return { cpu: Math.round((cpu / 1024) * 1000), memory };
+}
+
+/** The size of an `instance` that is not a type of AWS. Null without one, and for an unknown type. */
+export function ownMachineSize(component: Component): TaskSize | null {
+  const { instance = '' } = viewOf<'placed'>(component);
+  const machine = providerOf(component) === 'aws' ? declaredMachine(component, instance) : machineFor(component, instance);
+  return (
+    machine && {
+      cpu: machine.cores * 1024,
+      memory: Math.round((machine.memory ?? machine.cores * DEFAULT_TASK.memory * 2 ** 20) / 2 ** 20),
+    }
+  );
+}
+
+/** The size of a store's pods, from its `instance`. */
+export function storeSize(component: Component): PodSize {
+  const { instance = '' } = viewOf<'placed'>(component);
+  return podSize(ownMachineSize(component) ?? taskSizeOfType(instance.replace(/^(?:db|cache|kafka)\./, '')) ?? DEFAULT_TASK);
+}
+
+export function volumeSize(bytes: number): string {
+  return `${Math.max(1, Math.ceil(bytes / 2 ** 30))}Gi`;
+}
+
+/** Spreads pods over zones and nodes, as far as the cluster has them. */
+export function spreadOut(matchLabels: Labels): object[] {
+  return [ZONE, 'kubernetes.io/hostname'].map((topologyKey) => ({
+    maxSkew: 1,
+    topologyKey,
+    whenUnsatisfiable: 'ScheduleAnyway',
+    labelSelector: { matchLabels },
+  }));
+}
+
+export function wantsTls({ properties: { encryption } }: Component): boolean {
+  return encryption === 'in_transit' || encryption === 'both';
+}
+
+/** Notes on the encryption that the export does not provide. */
+export function noteEncryption(component: Component, { note }: Context, hasTls: boolean): void {
+  const { encryption } = component.properties;
+  if (encryption === 'at_rest' || encryption === 'both')
+    note('The storage class of its volume decides on encryption at rest: choose one that encrypts.');
+  if (wantsTls(component) && !hasTls)
+    note('Connections to it are not encrypted inside the cluster. Use a service mesh or its own certificates for that.');
+}

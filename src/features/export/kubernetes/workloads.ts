@@ -1,0 +1,143 @@
+import { isKind, type Component } from '../../../model/index.js';
+import { DEFAULT_TASK } from '../../../catalogue/aws-resources/offerings.js';
+import { healthPath } from '../../../catalogue/aws-resources/health-path.js';
+import { requestedTaskSize } from '../../../catalogue/aws-resources/container-service.js';
+import { cpuLimitOf } from '../../../catalogue/contracts/primitives/machine-cores.js';
+import { viewOf } from '../../../catalogue/contracts/view.js';
+import { APPLICATION_PORT, METRICS_PORT, MIB, type Software } from '../software.js';
+import { selector, variableName, variablesOf } from './objects.js';
+import { scalingMetrics } from './scaling-metrics.js';
+import { noteEncryption, ownMachineSize, podSize, storeSize, volumeSize, type Context } from './stores/store.js';
+import { OWN_USER, type Probe, type Workload } from './workload.js';
+import { healthCheckOf } from '../../../catalogue/kinds/edge/load_balancer/settings.js';
+
+/** The parts of the design that a workload depends on. */
+export interface WorkloadContext extends Context {
+  /** The load balancers in front of it. */
+  readonly balancers: readonly Component[];
+}
+
+/** Volume size of a cache with persistence. It does not follow `capacity`, because Kubernetes refuses to change it in a StatefulSet. */
+const CACHE_VOLUME = 20 * 2 ** 30;
+/** The user of the Valkey image. */
+const VALKEY_USER = 999;
+/**
+ * Memory of a cache, relative to its data. Our estimate: Redis needs room for replication and fragmentation
+ * (redis.io/docs/latest/operate/oss_and_stack/management/admin).
+ */
+const HEADROOM = 1.25;
+
+function common(component: Component, context: WorkloadContext): Pick<Workload, 'id' | 'name' | 'kind' | 'source' | 'pods' | 'zones'> {
+  const { zones, zone } = component.properties;
+  const count = typeof zones === 'number' ? zones : context.zones;
+  if (typeof zone === 'number')
+    context.note('It runs in one zone. The export does not know the zones of the cluster: give its pods a `nodeSelector`.');
+  return {
+    ...context.named,
+    pods: selector(context.named),
+    zones: typeof zone === 'number' || count === null ? null : { count, must: typeof zones === 'number' },
+  };
+}
+
+/** A program of the user, without the variables of its callees. */
+export function application(component: Component, context: WorkloadContext): Workload {
+  const view = viewOf<'placed'>(component);
+  const { scaling } = view;
+  const drains = context.balancers.flatMap((each) => (isKind(each, 'load_balancer') ? [viewOf<'load_balancer'>(each).drain] : []));
+  const size = ownMachineSize(component) ?? requestedTaskSize(component);
+  const limit = cpuLimitOf(component);
+  if (view.instance !== undefined)
+    context.note(
+      size
+        ? `Pods have no instance type. Instead of \`${view.instance}\`, each pod requests ${limit ?? size.cpu / 1024} CPU and ${size.memory / 1024} GiB.`
+        : `Its \`instance\` is not a known instance type, so each pod requests ${limit ?? DEFAULT_TASK.cpu / 1024} CPU and ${DEFAULT_TASK.memory / 1024} GiB.`,
+    );
+  if (isKind(component, 'function')) context.note('Kubernetes has no functions, so it runs permanently as a Deployment.');
+  const max = scaling ? Math.round(scaling.max ?? Math.max(scaling.min, view.replicas)) : 0;
+  return {
+    ...common(component, context),
+    image: context.named.name,
+    args: [],
+    port: APPLICATION_PORT,
+    replicas: Math.round(view.replicas),
+    scaling: scaling
+      ? {
+          min: Math.round(scaling.min),
+          max: Math.max(Math.round(scaling.min), max),
+          metrics: scalingMetrics(view, context.named.name, context.note),
+          cooldown: Math.round(scaling.cooldown),
+        }
+      : null,
+    ...podSize(size ?? DEFAULT_TASK),
+    ...(limit === undefined ? {} : { cpu: Math.round(limit * 1000), limitsCpu: true }),
+    environment: { PORT: String(APPLICATION_PORT), METRICS_PORT: String(METRICS_PORT) },
+    metricsPorts: [METRICS_PORT],
+    exporter: null,
+    data: null,
+    probe: probeOf(context),
+    // The default of Kubernetes (30 s), or the `drain` of a load balancer.
+    grace: Math.ceil(Math.max(30, ...drains)),
+    own: true,
+    runsAs: OWN_USER,
+    account: variablesOf(context.named, { ADDRESS: `${context.named.name}:${APPLICATION_PORT}` }),
+  };
+}
+
+/** The health check of the first load balancer in front; otherwise a TCP check. */
+function probeOf(context: WorkloadContext): Probe {
+  const [check] = context.balancers.flatMap((each) =>
+    isKind(each, 'load_balancer') ? [healthCheckOf(viewOf<'load_balancer'>(each))] : [],
+  );
+  if (!check) return { by: 'port', interval: 10, timeout: 1, failures: 3 };
+  return {
+    by:
+      check.protocol === 'tcp'
+        ? 'port'
+        : {
+            path: healthPath(check.path, (message) => {
+              context.note(message);
+            }),
+          },
+    interval: Math.round(check.interval),
+    timeout: Math.round(check.timeout),
+    failures: Math.round(check.failures),
+  };
+}
+
+/** Valkey with a password, and with an exporter beside it. */
+export function cache(component: Component, software: Software, context: WorkloadContext): Workload {
+  const { capacity, replicas, shards } = viewOf<'cache'>(component);
+  const { named, note } = context;
+  const password = { secret: variableName(named.name, 'PASSWORD') };
+  const exporter = typeof software.metrics === 'object' ? software.metrics : null;
+  noteEncryption(component, context, false);
+  if (replicas > 1 || shards > 1) note('It is one pod here, without replicas and shards.');
+  if (software.data !== null && 2 * capacity > CACHE_VOLUME)
+    note(
+      `Its volume has ${volumeSize(CACHE_VOLUME)}. Enlarge its PersistentVolumeClaim to ${volumeSize(2 * capacity)}, so that it can rewrite its log.`,
+    );
+  return {
+    ...common(component, context),
+    image: software.image,
+    // The shell refuses an empty password, with which Valkey would accept everybody. The probe reads the same variable.
+    args: ['sh', '-c', 'exec "$@" --requirepass "${REDISCLI_AUTH:?set the password in secrets.env}"', 'sh', ...(software.command ?? [])],
+    port: software.port,
+    replicas: 1,
+    scaling: null,
+    cpu: storeSize(component).cpu,
+    memory: Math.max(64, Math.ceil((capacity * HEADROOM) / MIB)),
+    environment: { REDISCLI_AUTH: password },
+    metricsPorts: exporter ? [exporter.port] : [],
+    exporter: exporter && {
+      image: exporter.image,
+      args: exporter.settings('localhost').command ?? [],
+      environment: { REDIS_PASSWORD: password },
+    },
+    data: software.data === null ? null : { path: software.data, size: volumeSize(CACHE_VOLUME) },
+    probe: { by: software.ready ? { command: software.ready } : 'port', interval: 10, timeout: 3, failures: 3 },
+    grace: 60,
+    own: false,
+    runsAs: VALKEY_USER,
+    account: variablesOf(named, { ADDRESS: `${named.name}:${software.port}`, PASSWORD: password }),
+  };
+}

@@ -1,0 +1,172 @@
+import { readPreviousExport, type PreviousExport } from '../../catalogue/aws-resources/previous-export.js';
+import { newerFormat } from '../../model/index.js';
+import { isSafePath } from './paths.js';
+import { sha256 } from './sha256.js';
+
+/**
+ * The manifest in an export folder. It lists the generated files with their texts, which tells them from files that a user wrote, and is the base
+ * of a merge with files that a user edited.
+ */
+export const MANIFEST = '.spandrel.json';
+
+/** The version of the manifest's format. */
+const VERSION = 1;
+
+/** An exported file in a manifest. */
+export interface WrittenFile {
+  readonly sha256: string;
+  /** The exported text. Version 0.1 did not store it. */
+  readonly text: string | null;
+  /** The digest of the file with the edits of a user. It is stored only while the export is being written. */
+  readonly merged?: string;
+}
+
+/** One export in a manifest. */
+export interface Written {
+  /** The name of the architecture's file. */
+  readonly source: string;
+  /** The path of that file from the folder. Version 0.2 did not store it. */
+  readonly design: string | undefined;
+  /** The environment of the design. Undefined for the base design. */
+  readonly environment: string | undefined;
+  /** Names that the next export uses again. */
+  readonly kept: PreviousExport | null;
+  readonly files: ReadonlyMap<string, WrittenFile>;
+}
+
+/** The text of a manifest. `next` is the export that is about to be written: until it is complete, the digests of both exports count. */
+export function manifestText(written: Written, next: Written | null = null): string {
+  return `${JSON.stringify({ version: VERSION, ...valueOf(written, false), ...(next && { next: valueOf(next, true) }) }, null, 2)}\n`;
+}
+
+/** Texts are stored as lines, so that version control shows and merges their changes. */
+function valueOf({ source, design, environment, kept, files }: Written, isNext: boolean): object {
+  const entries = [...files].sort(([a], [b]) => (a < b ? -1 : 1));
+  return {
+    source,
+    design,
+    environment,
+    ...(kept ? { kept } : {}),
+    files: entries.map(([path, { sha256: hash, text, merged }]) => ({
+      path,
+      sha256: hash,
+      merged: isNext ? merged : undefined,
+      lines: text?.split('\n'),
+    })),
+  };
+}
+
+/** The digest of a text. Line ends do not count, because a checkout can change them. */
+export function digest(text: string): string {
+  return sha256(text.replaceAll('\r\n', '\n'));
+}
+
+/** The message for a manifest that a newer version wrote; null for one that can be read. */
+export function newerManifest(manifest: string | null): string | null {
+  return newerFormat(MANIFEST, field(parsed(manifest), 'version'), VERSION);
+}
+
+/** The message for the folder of another environment, whose deployment the export would change; null for any other folder. */
+export function otherEnvironment(manifest: string | null, environment: string | undefined): string | null {
+  const value = parsed(manifest);
+  const owner = [value, field(value, 'next')].find((each) => filesIn(each).size > 0 && environmentIn(each) !== environment);
+  if (owner === undefined) return null;
+  const named = (name: string | undefined): string => (name === undefined ? 'the base design' : `the environment ${name}`);
+  return `the folder has the export of ${named(environmentIn(owner))}; choose another folder for ${named(environment)}`;
+}
+
+/** The file of the design that was exported last, also by an interrupted export. */
+export function designIn(manifest: string | null): Pick<Written, 'source' | 'design'> {
+  const value = parsed(manifest);
+  return sourceIn(field(value, 'next') ?? value);
+}
+
+/** True if a manifest exists but cannot be read, as after an interrupted write of version 0.1. */
+export function isDamaged(manifest: string | null): boolean {
+  return manifest !== null && parsed(manifest) === null;
+}
+
+/** The names that an export used, from its manifest. */
+export function keptIn(manifest: string | null): PreviousExport {
+  return readPreviousExport(field(parsed(manifest), 'kept'));
+}
+
+/**
+ * The last complete export, plus the files that an interrupted one has written since. `current` has the texts in the folder. If a file has two
+ * digests, the one of its current text is used.
+ */
+export function writtenBy(manifest: string | null, current: ReadonlyMap<string, string>): Written {
+  const value = parsed(manifest);
+  const files = filesIn(value);
+  for (const [path, next] of filesIn(field(value, 'next')))
+    if (!files.has(path) || isWritten(next, current.get(path))) files.set(path, next);
+  // A text that was changed in the manifest would be a wrong base for a merge.
+  for (const [path, file] of files) if (file.text !== null && digest(file.text) !== file.sha256) files.set(path, { ...file, text: null });
+  return { ...sourceIn(value), environment: environmentIn(value), kept: keptOf(value), files };
+}
+
+function isWritten({ sha256: hash, merged }: WrittenFile, present: string | undefined): boolean {
+  return present !== undefined && digest(present) === (merged ?? hash);
+}
+
+/** The paths of all files in a manifest. */
+export function pathsIn(manifest: string | null): string[] {
+  const value = parsed(manifest);
+  return [...new Set([...filesIn(value).keys(), ...filesIn(field(value, 'next')).keys()])];
+}
+
+/**
+ * Completes the manifest of an interrupted export that had written all its files, because a user can have applied them. Any other manifest is
+ * returned unchanged.
+ */
+export function completed(manifest: string | null, current: ReadonlyMap<string, string>): string | null {
+  const value = parsed(manifest);
+  const next = field(value, 'next');
+  if (next === undefined) return manifest;
+  const [before, after] = [filesIn(value), filesIn(next)];
+  const isComplete = [...after].every(([path, file]) => file.sha256 === before.get(path)?.sha256 || isWritten(file, current.get(path)));
+  return isComplete ? manifestText({ ...sourceIn(next), environment: environmentIn(next), kept: keptOf(next), files: after }) : manifest;
+}
+
+function keptOf(value: unknown): PreviousExport | null {
+  const kept = field(value, 'kept');
+  return kept === undefined ? null : readPreviousExport(kept);
+}
+
+function sourceIn(value: unknown): Pick<Written, 'source' | 'design'> {
+  const source = field(value, 'source');
+  const design = field(value, 'design');
+  return { source: typeof source === 'string' ? source : '', design: typeof design === 'string' ? design : undefined };
+}
+
+function environmentIn(value: unknown): string | undefined {
+  const environment = field(value, 'environment');
+  return typeof environment === 'string' ? environment : undefined;
+}
+
+function parsed(text: string | null): unknown {
+  try {
+    return JSON.parse(text ?? 'null');
+  } catch {
+    // The file is incomplete, or belongs to another program. All files in the folder then count as files of the user.
+    return null;
+  }
+}
+
+function field(value: unknown, name: string): unknown {
+  return typeof value === 'object' && value !== null && Object.hasOwn(value, name) ? (value as Record<string, unknown>)[name] : undefined;
+}
+
+/** The files by path. The manifest is untrusted: paths outside the folder are dropped. */
+function filesIn(value: unknown): Map<string, WrittenFile> {
+  const found = new Map<string, WrittenFile>();
+  const files = field(value, 'files');
+  if (!Array.isArray(files)) return found;
+  for (const entry of files as unknown[]) {
+    const [path, hash, merged, lines] = ['path', 'sha256', 'merged', 'lines'].map((name) => field(entry, name));
+    if (typeof path !== 'string' || typeof hash !== 'string' || !isSafePath(path) || path === MANIFEST) continue;
+    const text = Array.isArray(lines) && lines.every((line) => typeof line === 'string') ? lines.join('\n') : null;
+    found.set(path, { sha256: hash, text, ...(typeof merged === 'string' && { merged }) });
+  }
+  return found;
+}

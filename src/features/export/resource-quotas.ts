@@ -1,0 +1,134 @@
+/**
+ * Quotas of single resources. The sources are the pages on quotas of each service:
+ * - docs.aws.amazon.com/vpc/latest/userguide/amazon-vpc-limits.html
+ * - docs.aws.amazon.com/AmazonElastiCache/latest/dg/quota-limits.html
+ * - docs.aws.amazon.com/msk/latest/developerguide/limits.html
+ * - docs.aws.amazon.com/elasticloadbalancing/latest/application/load-balancer-limits.html
+ * - docs.aws.amazon.com/IAM/latest/UserGuide/reference_iam-quotas.html
+ * - docs.aws.amazon.com/lambda/latest/dg/configuration-envvars.html
+ * - Service Quotas, for ECS and API Gateway
+ */
+import { groupBy } from '../../base/index.js';
+import type { UsePlan } from '../../catalogue/aws-resources/managed-services.js';
+import { RULES_PER_GROUP, type Plan, type PlanNote, type RegionPlan } from '../../catalogue/aws-resources/plan.js';
+import type { Tool } from './edits/stores.js';
+import { securityGroupMembers } from './security-group-members.js';
+
+interface Quota {
+  readonly name: string;
+  readonly limit: number;
+  /** The remedy for a quota that AWS does not raise. */
+  readonly remedy?: string;
+  /** True if the need is an estimate, because it includes values that AWS generates. */
+  readonly isEstimate?: boolean;
+  /** The only tool whose export has this need. */
+  readonly tool?: Tool;
+  needs(region: RegionPlan): (readonly [component: string, needed: number])[];
+}
+
+/** Estimated length of an ARN, a URL or a host name, and of the text around it in a policy or an environment. */
+const LINK_LENGTH = 110;
+
+const DIVIDE = 'Divide it into components with fewer dependencies.';
+
+const QUOTAS: readonly Quota[] = [
+  { name: 'VPC: Inbound or outbound rules per security group', limit: RULES_PER_GROUP, needs: rulesOf },
+  {
+    name: 'ElastiCache: Nodes per cluster (cluster mode enabled)',
+    limit: 90,
+    needs: ({ caches }) => caches.map(({ origin, shards, replicas }) => [origin.component, shards * (1 + replicas)]),
+  },
+  {
+    // The quota for clusters with ZooKeeper, which the exported version has.
+    name: 'MSK: Brokers per cluster',
+    limit: 30,
+    needs: ({ managed }) => managed.filter((each) => each.is === 'kafka').map(({ origin, brokers }) => [origin.component, brokers]),
+  },
+  {
+    name: 'API Gateway: Routes per HTTP API',
+    limit: 300,
+    needs: ({ managed }) => managed.filter((each) => each.is === 'gateway').map(({ origin, routes }) => [origin.component, routes.length]),
+  },
+  {
+    name: 'ELB: Target Groups per Application Load Balancer',
+    limit: 100,
+    remedy: 'Divide its services between several load balancers.',
+    needs: ({ balancers }) => balancers.map(({ origin, targets }) => [origin.component, targets.length]),
+  },
+  {
+    name: 'ECS: Target groups per service',
+    limit: 5,
+    remedy: 'Put it behind fewer load balancers.',
+    needs: ({ services, balancers }) => {
+      const targets = groupBy(
+        balancers.flatMap((each) => each.targets),
+        ({ service }) => service,
+      );
+      return services.map(({ origin }) => [origin.component, targets.get(origin.key)?.length ?? 0]);
+    },
+  },
+  {
+    name: 'ECS: Capacity providers per cluster',
+    limit: 20,
+    remedy: 'Each service with an `instance` in its region has one. Run some of them on Fargate.',
+    needs: ({ services }) => services.filter(({ machine }) => machine).map(({ origin }, index) => [origin.component, index + 1]),
+  },
+  {
+    name: 'Lambda: Bytes of environment variables',
+    limit: 4096,
+    remedy: DIVIDE,
+    isEstimate: true,
+    needs: ({ managed }) =>
+      managed
+        .filter((each) => each.is === 'function')
+        .map(({ origin, calls, uses }) => [origin.component, (calls.length + uses.length) * LINK_LENGTH]),
+  },
+  {
+    // The CDK moves the excess to managed policies.
+    name: 'IAM: Characters of the inline policies of a role',
+    limit: 10_240,
+    remedy: DIVIDE,
+    isEstimate: true,
+    tool: 'terraform',
+    needs: ({ services, managed }) =>
+      [...services, ...managed.filter((each) => each.is === 'function')].map(({ origin, uses }) => [origin.component, policyLength(uses)]),
+  },
+];
+
+function rulesOf(region: RegionPlan): (readonly [string, number])[] {
+  const sides = (['from', 'to'] as const).map((side) =>
+    groupBy(region.access, ({ [side]: party }) => (party.party === 'component' ? party.key : '')),
+  );
+  return securityGroupMembers(region).map(({ component, key }) => [
+    component,
+    Math.max(...sides.map((rules) => rules.get(key)?.length ?? 0)),
+  ]);
+}
+
+function policyLength(uses: readonly UsePlan[]): number {
+  return uses.reduce((total, { actions }) => total + (actions.length > 0 ? JSON.stringify(actions).length + LINK_LENGTH : 0), 0);
+}
+
+function exceededIn(region: RegionPlan): { readonly quota: Quota; readonly component: string; readonly needed: number }[] {
+  return QUOTAS.flatMap((quota) =>
+    quota.needs(region).flatMap(([component, needed]) => (needed > quota.limit ? [{ quota, component, needed }] : [])),
+  );
+}
+
+/** The adjustable quotas that a region exceeds, each with its highest need. */
+export function quotasToRaise(region: RegionPlan): (readonly [quota: string, needed: number])[] {
+  const adjustable = exceededIn(region).filter(({ quota }) => quota.remedy === undefined);
+  return [...groupBy(adjustable, ({ quota }) => quota.name)].map(([name, all]) => [name, Math.max(...all.map(({ needed }) => needed))]);
+}
+
+/** Warnings on components that cannot be deployed with the default quotas of an account. */
+export function quotaNotes({ regions }: Plan, tool: Tool): PlanNote[] {
+  return regions
+    .flatMap(exceededIn)
+    .filter(({ quota }) => (quota.tool ?? tool) === tool)
+    .map(({ quota: { name, limit, remedy, isEstimate }, component, needed }) => {
+      const advice =
+        remedy === undefined ? `whose default is ${limit}. Raise the quota before you deploy.` : `which is fixed at ${limit}. ${remedy}`;
+      return { component, message: `It needs ${isEstimate ? 'about ' : ''}${needed} of the quota “${name}”, ${advice}`, warning: 'action' };
+    });
+}

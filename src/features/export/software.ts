@@ -1,0 +1,50 @@
+import { isOwnProgram, softwareMakerOf } from '../../catalogue/kinds/registry.js';
+import type { Component } from '../../model/index.js';
+import type { Setting, Software } from '../../catalogue/contracts/container.js';
+import { viewOf } from '../../catalogue/contracts/view.js';
+
+export type { Setting, Software } from '../../catalogue/contracts/container.js';
+
+export const MIB = 2 ** 20;
+
+/** The secrets that software has to be told. */
+export function secretsOf({ environment = {} }: Pick<Software, 'environment'>): string[] {
+  return [...new Set(Object.values(environment).flatMap((value) => (typeof value === 'string' ? [] : [value.secret])))];
+}
+
+/** Variables that callers of software need beside its address, with its name before each: the user, the password and the database. */
+export function accountOf(software: Software, key: string): Record<string, Setting> {
+  if (!software.account) return {};
+  const { user, database } = software.account;
+  const name = key.toUpperCase();
+  return {
+    [`${name}_USER`]: user,
+    ...Object.fromEntries(secretsOf(software).map((secret) => [secret, { secret }])),
+    ...(database === undefined ? {} : { [`${name}_DATABASE`]: database }),
+  };
+}
+
+/** The software that runs a component; null when there is none. `key` is the name of the component: `[a-z][a-z0-9_]*`. */
+export function softwareOf(component: Component, key: string): Software | null {
+  const make = softwareMakerOf(component);
+  return make ? { data: null, notes: [], ...make(viewOf(component), key) } : null;
+}
+
+/** True when a component runs the design's own program, for which only its authors have an image. */
+export const isApplication = isOwnProgram;
+
+/** Port that the design's own programs listen on. */
+export const APPLICATION_PORT = 8080;
+
+/** Port on which the design's own programs serve `/metrics`. */
+export const METRICS_PORT = 9090;
+
+/** True when the design says that a component emits metrics. */
+export function emitsMetrics({ properties: { instrument } }: Component): boolean {
+  return Array.isArray(instrument) && (instrument as unknown[]).includes('metrics');
+}
+
+/** The host name of the exporter of a host. No component has two hyphens in a row in its name. */
+export function exporterHost(host: string): string {
+  return `${host}--exporter`;
+}

@@ -1,0 +1,380 @@
+import { BASELINE } from '../../../catalogue/aws-plan/security-defaults.js';
+import { kebab } from '../../../catalogue/aws-resources/names.js';
+import type { RegionPlan, ServicePlan } from '../../../catalogue/aws-resources/plan.js';
+import { call, comment, forEach, list, nested, object, ref, template, type Body, type Expression, type Item } from './hcl.js';
+import { needsHealthCommand } from '../security-group-members.js';
+import { mountPath, mountsOf } from '../file-system-mounts.js';
+import { grantsOf, secretsOf, serviceEnvironmentOf } from './links.js';
+import { healthCheck } from './health.js';
+import { loginsOf } from './logins.js';
+import { printLogGroup } from './log-group.js';
+import { subnetIds } from './network.js';
+import { assumedBy, policy, statement } from './policy.js';
+import { printMachines } from './machines.js';
+import { printScaling } from './scaling.js';
+import { groupIds, keyArn } from './security.js';
+import type { Scope } from './scope.js';
+import { tasks } from './small.js';
+
+const FILE = 'compute.tf';
+
+export function printCompute(scope: Scope, region: RegionPlan): void {
+  if (region.services.length === 0) return;
+  const main = scope.label(region);
+  scope.about(region.origin);
+  scope.resource(
+    FILE,
+    'aws_ecs_cluster',
+    main,
+    [
+      ['name', scope.namedMain(region)],
+      null,
+      ['tags', scope.regionTags(region, scope.named(main))],
+      nested('setting', [
+        ['name', 'containerInsights'],
+        ['value', 'enabled'],
+      ]),
+    ],
+    region,
+  );
+  if (usesNames(region)) {
+    scope.remark(FILE, 'Service Connect namespace: services call each other by name.');
+    scope.resource(
+      FILE,
+      'aws_service_discovery_http_namespace',
+      main,
+      [
+        ['name', scope.namedMain(region)],
+        ['description', template('Services of ', ref('local.name'))],
+        null,
+        ['tags', scope.regionTags(region, scope.named(main))],
+      ],
+      region,
+    );
+  }
+  printTrust(scope);
+  for (const service of region.services) printService(scope, region, service);
+  scope.output(
+    scope.label(region, 'cluster') === 'cluster' ? 'cluster_name' : `${region.key}_cluster_name`,
+    'ECS cluster of the services.',
+    ref(`aws_ecs_cluster.${main}.name`),
+  );
+}
+
+/** The image URI of ECR, with groups for account, region and repository. */
+const ECR_IMAGE = '^(\\d{12})\\.dkr\\.ecr\\.([a-z0-9-]+)\\.amazonaws\\.com/([^:@]+)';
+
+/** Locals that the roles of all regions share: IAM is global. */
+function printTrust(scope: Scope): void {
+  if (scope.isPrinted('task_trust')) return;
+  const images = scope.plan.regions.flatMap(({ services }) =>
+    services.map(({ origin: { key } }) => [key, ref(`var.${key}_image`)] as const),
+  );
+  const found = (index: number): Expression => ref(`found[${index}]`);
+  const repository = template('arn:aws:ecr:', found(1), ':', found(0), ':repository/', found(2));
+  scope.locals(FILE, [
+    comment('Only ECS can assume the task roles.'),
+    ['task_trust', assumedBy('ecs-tasks.amazonaws.com')],
+    null,
+    comment('ECR repositories of the images, by service. Empty for images from other registries.'),
+    ['images', object(images)],
+    ['ecr_image', ECR_IMAGE],
+    [
+      'repositories',
+      forEach(
+        ['service', 'image'],
+        ref('local.images'),
+        forEach(['found'], call('regexall', ref('local.ecr_image'), ref('image')), repository),
+        ref('service'),
+      ),
+    ],
+  ]);
+}
+
+function usesNames(region: RegionPlan): boolean {
+  return region.services.some(({ discoverable }) => discoverable);
+}
+
+function printService(scope: Scope, region: RegionPlan, service: ServicePlan): void {
+  const { origin } = service;
+  const { key } = origin;
+  scope.heading(FILE, origin, 'Service');
+  printLogGroup(scope, region, FILE, origin, `${key}_tasks`);
+  printRoles(scope, region, service);
+  if (service.machine) printMachines(scope, region, service, service.machine);
+  printTask(scope, region, service);
+  printRunning(scope, region, service);
+  if (service.scaling) printScaling(scope, region, service);
+  scope.output(
+    `${key}_task_role`,
+    `IAM role of ${origin.component}. Attach further permissions to it.`,
+    ref(`aws_iam_role.${key}_task.name`),
+  );
+}
+
+/** Two roles for each service: the execution role pulls the image and writes logs, the task role has the permissions that the design’s flows need. */
+function printRoles(scope: Scope, region: RegionPlan, service: ServicePlan): void {
+  const { origin } = service;
+  const { key } = origin;
+  const secrets = secretsOf(scope, region, service);
+  const account = ref('data.aws_caller_identity.current.account_id');
+  for (const use of ['execution', 'task'] as const) {
+    scope.resource(FILE, 'aws_iam_role', `${key}_${use}`, [
+      ['name', scope.named(`${key}_${use}`, 64)],
+      ['assume_role_policy', ref('local.task_trust')],
+      null,
+      ['tags', scope.tags(origin)],
+    ]);
+  }
+  scope.resource(FILE, 'aws_iam_role_policy', `${key}_execution`, [
+    ['name', 'start-tasks'],
+    ['role', ref(`aws_iam_role.${key}_execution.id`)],
+    [
+      'policy',
+      policy([
+        statement(['logs:CreateLogStream', 'logs:PutLogEvents'], [template(ref(`aws_cloudwatch_log_group.${key}_tasks.arn`), ':*')]),
+        statement(['ecr:GetAuthorizationToken'], ['*']),
+        statement(
+          ['ecr:BatchCheckLayerAvailability', 'ecr:BatchGetImage', 'ecr:GetDownloadUrlForLayer'],
+          call('coalescelist', ref(`local.repositories.${key}`), [
+            template(`arn:aws:ecr:${region.code}:`, account, `:repository/${kebab(key)}`),
+          ]),
+        ),
+        ...(secrets.length > 0
+          ? [
+              statement(
+                ['secretsmanager:GetSecretValue'],
+                secrets.map(({ arn }) => arn),
+              ),
+              statement(['kms:Decrypt'], [keyArn(scope, region, 'data')]),
+            ]
+          : []),
+      ]),
+    ],
+  ]);
+  const granted = [...grantsOf(scope, region, service), ...loginsOf(region, service)];
+  if (granted.length === 0) return;
+  scope.resource(FILE, 'aws_iam_role_policy', `${key}_task`, [
+    ['name', 'calls-of-the-design'],
+    ['role', ref(`aws_iam_role.${key}_task.id`)],
+    ['policy', policy(granted)],
+  ]);
+}
+
+function printTask(scope: Scope, region: RegionPlan, service: ServicePlan): void {
+  const { origin } = service;
+  const { key } = origin;
+  const environment = serviceEnvironmentOf(region, service);
+  const mounts = mountsOf(region, service);
+  const secrets = secretsOf(scope, region, service);
+  const container = object([
+    ['name', kebab(key)],
+    ['image', ref(`var.${key}_image`)],
+    ['essential', true],
+    ['readonlyRootFilesystem', true],
+    ['stopTimeout', service.stopTimeout],
+    ...(needsHealthCommand(region, service) ? [['healthCheck', healthCheck(key)] as const] : []),
+    [
+      'portMappings',
+      list([
+        object([
+          ['name', 'http'],
+          ['containerPort', service.port],
+          ['protocol', 'tcp'],
+          ['appProtocol', 'http'],
+        ]),
+      ]),
+    ],
+    [
+      'environment',
+      list(
+        environment.map(({ name, value }) =>
+          object([
+            ['name', name],
+            ['value', value],
+          ]),
+        ),
+        true,
+      ),
+    ],
+    ...(secrets.length > 0
+      ? ([
+          [
+            'secrets',
+            list(
+              secrets.map(({ name, arn }) =>
+                object([
+                  ['name', name],
+                  ['valueFrom', arn],
+                ]),
+              ),
+              true,
+            ),
+          ],
+        ] as const)
+      : []),
+    [
+      'mountPoints',
+      list([
+        object([
+          ['sourceVolume', 'tmp'],
+          ['containerPath', BASELINE.writablePath],
+        ]),
+        ...mounts.map((files) =>
+          object([
+            ['sourceVolume', kebab(files.origin.key)],
+            ['containerPath', mountPath(files)],
+          ]),
+        ),
+      ]),
+    ],
+    [
+      'logConfiguration',
+      object([
+        ['logDriver', 'awslogs'],
+        [
+          'options',
+          object([
+            ['awslogs-group', ref(`aws_cloudwatch_log_group.${key}_tasks.name`)],
+            ['awslogs-region', region.code],
+            ['awslogs-stream-prefix', kebab(key)],
+          ]),
+        ],
+      ]),
+    ],
+  ]);
+  scope.resource(
+    FILE,
+    'aws_ecs_task_definition',
+    key,
+    [
+      ['family', scope.named(key)],
+      ['requires_compatibilities', list([service.machine ? 'MANAGED_INSTANCES' : 'FARGATE'])],
+      ['network_mode', 'awsvpc'],
+      ['cpu', service.cpu],
+      ['memory', service.memory],
+      ['execution_role_arn', ref(`aws_iam_role.${key}_execution.arn`)],
+      ['task_role_arn', ref(`aws_iam_role.${key}_task.arn`)],
+      ['container_definitions', call('jsonencode', list([container]))],
+      null,
+      ['tags', scope.tags(origin)],
+      nested('runtime_platform', [
+        ['cpu_architecture', service.machine ? (service.machine.arm ? 'ARM64' : 'X86_64') : ref('var.cpu_architecture')],
+        ['operating_system_family', 'LINUX'],
+      ]),
+      nested('volume', [['name', 'tmp']]),
+      ...mounts.map(({ origin: { key: files } }) =>
+        nested('volume', [
+          ['name', kebab(files)],
+          nested('efs_volume_configuration', [
+            ['file_system_id', ref(`aws_efs_file_system.${files}.id`)],
+            ['transit_encryption', 'ENABLED'],
+            nested('authorization_config', [
+              ['access_point_id', ref(`aws_efs_access_point.${files}.id`)],
+              ['iam', 'ENABLED'],
+            ]),
+          ]),
+        ]),
+      ),
+    ],
+    region,
+  );
+}
+
+function printRunning(scope: Scope, region: RegionPlan, service: ServicePlan): void {
+  const { origin } = service;
+  const { key } = origin;
+  const fronts = region.balancers.flatMap((balancer) =>
+    balancer.targets.filter((target) => target.service === key).map((target) => ({ balancer, target })),
+  );
+  // ECS accepts a target group only after a listener or rule forwards to it, and a service name only after its service exists. A task that starts
+  // before it can pull its image, read its secrets or mount its files fails the first deployment, and nothing starts another.
+  const privateLabel = scope.label(region, 'private');
+  const dependencies = [
+    ref(`aws_route.${privateLabel}`),
+    ref(`aws_route_table_association.${privateLabel}`),
+    ref(`aws_vpc_security_group_egress_rule.${key}_to_internet_443`),
+    ...[`${key}_execution`, `${key}_task`]
+      .filter((label) => scope.has('aws_iam_role_policy', label))
+      .map((label) => ref(`aws_iam_role_policy.${label}`)),
+    ...mountsOf(region, service).map(({ origin }) => ref(`aws_efs_mount_target.${origin.key}`)),
+    ...fronts.map(({ balancer, target }) =>
+      ref(target.path === null ? `aws_lb_listener.${balancer.origin.key}_main` : `aws_lb_listener_rule.${target.key}`),
+    ),
+    ...service.after.map((first) => ref(`aws_ecs_service.${first}`)),
+  ];
+  const body: Body = [
+    ['name', kebab(key)],
+    ['cluster', ref(`aws_ecs_cluster.${scope.label(region)}.id`)],
+    ['task_definition', ref(`aws_ecs_task_definition.${key}.arn`)],
+    ['desired_count', tasks(region, service.count, service.takeOver?.count ?? null)],
+    ['launch_type', service.machine ? undefined : 'FARGATE'],
+    ['enable_execute_command', false],
+    ['availability_zone_rebalancing', service.zones.length > 1 && !service.machine ? 'ENABLED' : 'DISABLED'],
+    ['health_check_grace_period_seconds', fronts.length > 0 ? (service.grace ?? undefined) : undefined],
+    ['propagate_tags', 'SERVICE'],
+    ['enable_ecs_managed_tags', true],
+    comment('The apply fails when the new tasks do not become healthy.'),
+    ['wait_for_steady_state', true],
+    ...(secretsOf(scope, region, { ...service, external: [] }).length > 0
+      ? ([
+          comment('Tasks read passwords when they start, so new passwords restart them.'),
+          ['force_new_deployment', true],
+          ['triggers', object([['secrets_version', ref('var.secrets_version')]])],
+        ] as const)
+      : []),
+    null,
+    ['tags', scope.tags(origin)],
+    service.machine !== null &&
+      nested('capacity_provider_strategy', [
+        ['capacity_provider', ref(`aws_ecs_capacity_provider.${key}.name`)],
+        ['weight', 1],
+      ]),
+    nested('deployment_circuit_breaker', [
+      ['enable', true],
+      ['rollback', true],
+    ]),
+    nested('network_configuration', [
+      ['subnets', subnetIds(scope, region, 'private', service.zones)],
+      ['security_groups', groupIds(region, key)],
+      ['assign_public_ip', false],
+    ]),
+    ...fronts.map(({ target }): Item =>
+      nested('load_balancer', [
+        ['target_group_arn', ref(`aws_lb_target_group.${target.key}.arn`)],
+        ['container_name', kebab(key)],
+        ['container_port', target.port],
+      ]),
+    ),
+    ...connect(scope, region, service),
+    ['depends_on', list(dependencies, true)],
+    ...(service.scaling ? [nested('lifecycle', [['ignore_changes', list([ref('desired_count')])]])] : []),
+  ];
+  scope.resource(FILE, 'aws_ecs_service', key, body, region);
+}
+
+/** Service Connect: the name and port of a service. Requests are balanced over its healthy tasks. */
+function connect(scope: Scope, region: RegionPlan, service: ServicePlan): Item[] {
+  if (!service.discoverable && !service.calls.some(({ on }) => on === 'service')) return [];
+  const name = kebab(service.origin.key);
+  return [
+    nested('service_connect_configuration', [
+      ['enabled', true],
+      ['namespace', ref(`aws_service_discovery_http_namespace.${scope.label(region)}.arn`)],
+      service.discoverable &&
+        nested('service', [
+          ['port_name', 'http'],
+          ['discovery_name', name],
+          // Callers have their own timeouts. Without this setting the proxy ends a request after 15 s.
+          nested('timeout', [
+            ['idle_timeout_seconds', BASELINE.proxyIdle],
+            ['per_request_timeout_seconds', 0],
+          ]),
+          nested('client_alias', [
+            ['dns_name', name],
+            ['port', service.port],
+          ]),
+        ]),
+    ]),
+  ];
+}

@@ -1,0 +1,111 @@
+import type { DomainPlan, RecordPlan } from '../../../catalogue/aws-resources/plan.js';
+import { access, binary, call, choice, expression, nested, ref, template, type Expression, type Item } from './hcl.js';
+import type { Scope } from './scope.js';
+
+const FILE = 'edge.tf';
+
+/** The variable with the name of a domain. Its default is the name in the design. */
+export function domainName(domain: DomainPlan): Expression {
+  return ref(`var.${domain.origin.key}_domain`);
+}
+
+/** The ID of the hosted zone of a domain: the existing one, or the one created here. */
+export function zoneId({ origin }: DomainPlan): Expression {
+  return ref(`local.${origin.key}_zone_id`);
+}
+
+/** The name of the variable for the ID of an existing hosted zone. */
+export function zoneVariable({ origin }: DomainPlan): string {
+  return `${origin.key}_zone_id`;
+}
+
+/** The hosted zone of a domain and its records. */
+export function printDomain(scope: Scope, domain: DomainPlan): void {
+  const { origin } = domain;
+  const zones = `aws_route53_zone.${origin.key}[*]`;
+  const existing = ref(`var.${zoneVariable(domain)}`);
+  scope.heading(FILE, origin, 'DNS');
+  scope.resource(FILE, 'aws_route53_zone', origin.key, [
+    ['count', choice(binary(existing, '==', null), 1, 0)],
+    null,
+    ['name', domainName(domain)],
+    ['comment', template('Managed by Terraform for ', ref('local.name'))],
+    null,
+    ['tags', scope.tags(origin)],
+  ]);
+  scope.locals(FILE, [[`${origin.key}_zone_id`, choice(binary(existing, '==', null), call('one', ref(`${zones}.zone_id`)), existing)]]);
+  for (const record of domain.records) {
+    const target = targetOf(domain, record);
+    if (record.health) {
+      scope.resource(FILE, 'aws_route53_health_check', record.key, [
+        ['type', record.health.protocol],
+        ['fqdn', target.host],
+        ['port', record.health.port],
+        ['resource_path', record.health.path ?? undefined],
+        ['request_interval', record.health.interval],
+        ['failure_threshold', record.health.failures],
+        null,
+        ['tags', scope.tags(origin, scope.named(record.key))],
+        nested('lifecycle', [['create_before_destroy', true]]),
+      ]);
+    }
+    scope.resource(FILE, 'aws_route53_record', record.key, [
+      ['zone_id', zoneId(domain)],
+      ['name', domainName(domain)],
+      ['type', 'A'],
+      ['set_identifier', record.identifier ?? undefined],
+      ['health_check_id', record.health ? ref(`aws_route53_health_check.${record.key}.id`) : undefined],
+      nested('alias', [
+        ['name', target.name],
+        ['zone_id', target.zone],
+        // Route 53 evaluates the health of load balancers only.
+        ['evaluate_target_health', record.on === 'balancer'],
+      ]),
+      ...routing(record.routing),
+    ]);
+  }
+  scope.output(
+    `${origin.key}_name_servers`,
+    `Name servers for the domain of ${origin.component}. Enter them at the registrar. Null for an existing zone.`,
+    call('one', ref(`${zones}.name_servers`)),
+  );
+}
+
+interface Target {
+  /** Its DNS name on AWS, without a custom domain. */
+  readonly host: Expression;
+  readonly name: Expression;
+  readonly zone: Expression;
+}
+
+function targetOf(domain: DomainPlan, { on, to }: RecordPlan): Target {
+  if (on === 'gateway') {
+    const customDomain = access(ref(`aws_apigatewayv2_domain_name.${to}`), domainName(domain));
+    const configuration = access(access(customDomain, 'domain_name_configuration'), expression(0));
+    return {
+      host: call('trimprefix', ref(`aws_apigatewayv2_api.${to}.api_endpoint`), 'https://'),
+      name: access(configuration, 'target_domain_name'),
+      zone: access(configuration, 'hosted_zone_id'),
+    };
+  }
+  const [name, zone] =
+    on === 'cdn'
+      ? [`aws_cloudfront_distribution.${to}.domain_name`, `aws_cloudfront_distribution.${to}.hosted_zone_id`]
+      : [`aws_lb.${to}.dns_name`, `aws_lb.${to}.zone_id`];
+  return { host: ref(name), name: ref(name), zone: ref(zone) };
+}
+
+function routing(of: DomainPlan['records'][number]['routing']): Item[] {
+  switch (of.policy) {
+    case 'simple':
+      return [];
+    case 'weighted':
+      return [nested('weighted_routing_policy', [['weight', of.weight]])];
+    case 'latency':
+      return [nested('latency_routing_policy', [['region', of.region]])];
+    case 'geolocation':
+      return [nested('geolocation_routing_policy', [of.continent === null ? ['country', '*'] : ['continent', of.continent]])];
+    case 'failover':
+      return [nested('failover_routing_policy', [['type', of.role]])];
+  }
+}

@@ -1,0 +1,190 @@
+import type { Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import { accountNeeds } from '../service-quotas.js';
+import { externalSection } from '../external-services.js';
+import type { ExportFile } from '../files.js';
+import { readme, SECURITY, takeOver } from '../readme.js';
+import { printCompute } from './compute.js';
+import { printData } from './data.js';
+import { printDomain } from './domain.js';
+import { printEdge } from './edge.js';
+import { externalInputNames } from './external-services.js';
+import type { Item } from './hcl.js';
+import { printManaged } from './managed.js';
+import { movesOf, readdressed } from './moves.js';
+import { printNetwork } from './network.js';
+import { printPeering } from './peering.js';
+import { printAlarms } from './observability.js';
+import { printFile } from './print.js';
+import { needsProvider, testFile } from './test-file.js';
+import { backendFile, exampleFile, localsFile, terraformFile, variablesFile } from './root.js';
+import { canBeSmall } from '../small-environment.js';
+import { Scope, type FileName } from './scope.js';
+import { printSecurity } from './security.js';
+import { standsBy, takeOverVariable } from './take-over.js';
+import { ALLOW_DESTROY, protectionOf, type PreviousModule } from './protection.js';
+import { relocationsOf } from './relocation.js';
+import { providersOf } from './providers.js';
+
+const ORDER: readonly FileName[] = [
+  'network.tf',
+  'security.tf',
+  'edge.tf',
+  'compute.tf',
+  'data.tf',
+  'storage.tf',
+  'messaging.tf',
+  'search.tf',
+  'analytics.tf',
+  'observability.tf',
+  'recovery.tf',
+];
+
+/** Prints a plan as a Terraform root module. `sections` are those on cost and on the design for its README. */
+export function terraformModule(
+  plan: Plan,
+  sections: string,
+  previous: PreviousModule,
+): { readonly files: ExportFile[] } & Omit<PreviousModule, 'paths'> {
+  const { relocated, places } = relocationsOf(plan, previous.places);
+  const scope = new Scope(plan, relocated);
+  for (const region of plan.regions) {
+    printNetwork(scope, region);
+    printSecurity(scope, region);
+    printEdge(scope, region);
+    printCompute(scope, region);
+    printData(scope, region);
+    printManaged(scope, region);
+    printAlarms(scope, region);
+  }
+  for (const peering of plan.peerings) printPeering(scope, peering);
+  for (const domain of plan.domains) printDomain(scope, domain);
+  const { files, outputs } = scope.finished();
+  const tests = testFile(scope);
+  const moves = movesOf(scope.declared, plan.kept);
+  const print = (items: readonly Item[]): string => printFile(readdressed(items, moves.present));
+  const resourcesOf = addresses(scope, moves.present);
+  const protection = protectionOf(scope.declared, moves, previous);
+  const { items: providerBlocks, providers } = providersOf(plan, previous.providers);
+  const all = [
+    { path: 'terraform.tf', text: printFile(terraformFile()) },
+    { path: 'providers.tf', text: printFile(providerBlocks) },
+    { path: 'locals.tf', text: printFile(localsFile(scope)) },
+    { path: 'variables.tf', text: printFile(variablesFile(scope)) },
+    ...ORDER.flatMap((path) => {
+      const items = files.get(path);
+      return items ? [{ path, text: print(items) }] : [];
+    }),
+    ...(moves.items.length > 0 ? [{ path: 'moved.tf', text: printFile(moves.items) }] : []),
+    ...protection.files,
+    { path: 'outputs.tf', text: print(outputs) },
+    { path: 'terraform.tfvars.example', text: printFile(exampleFile(scope)) },
+    ...(tests.length > 0 ? [{ path: 'tests/design.tftest.hcl', text: print(tests) }] : []),
+    { path: 'backend.tf.example', text: printFile(backendFile(plan)) },
+    { path: '.gitignore', text: GITIGNORE },
+    {
+      path: 'README.md',
+      text: readme(plan, {
+        tool: 'Terraform',
+        resources: 'Resources',
+        resourcesOf: ({ key }) => resourcesOf.get(key) ?? [],
+        sections: [
+          apply(plan, moves.present),
+          ...externalSection(plan, externalInputNames),
+          accountNeeds(plan),
+          sections,
+          ...takeOver(plan, activationOf),
+          SECURITY,
+          checks(plan, tests.length > 0),
+        ],
+      }),
+    },
+  ];
+  return { files: all, retained: protection.retained, places, providers };
+}
+
+/** The Terraform addresses of the resources of each component, by its key. */
+function addresses({ declared }: Scope, present: ReadonlyMap<string, string>): ReadonlyMap<string, readonly string[]> {
+  const byComponent = new Map<string, string[]>();
+  for (const { blockType, type, label, component } of declared) {
+    if (component === null || blockType !== 'resource') continue;
+    const address = `${type}.${label}`;
+    byComponent.set(component, [...(byComponent.get(component) ?? []), present.get(address) ?? address]);
+  }
+  return byComponent;
+}
+
+const GITIGNORE = `.terraform/
+*.tfstate
+*.tfstate.*
+*.tfplan
+*.tfvars
+crash.log
+crash.*.log
+${ALLOW_DESTROY}
+`;
+
+/**
+ * The section on deployment. Terraform stops waiting for a certificate after 75 minutes (registry.terraform.io/providers/hashicorp/aws,
+ * aws_acm_certificate_validation).
+ */
+function apply(plan: Plan, present: ReadonlyMap<string, string>): string {
+  const zones = plan.domains.map(({ origin: { key } }) => present.get(`aws_route53_zone.${key}`) ?? `aws_route53_zone.${key}`);
+  const names =
+    zones.length === 0
+      ? ''
+      : `
+- For a new domain, create the hosted zone first, because certificates need it and \`apply\` waits for them for at most 75 minutes:
+  1. \`terraform apply ${zones.map((zone) => `-target=${zone}`).join(' ')}\`
+  2. Enter the name servers from the output \`…_name_servers\` at the registrar.
+  3. Apply the rest when the domain resolves.
+- For a domain with a hosted zone in Route 53, set the variable \`…_zone_id\` to its ID. A second zone of the same name would not be used.`;
+  const small = canBeSmall(plan)
+    ? '\n- For a small test environment, set `small` to true, and use a separate `environment` and state.'
+    : '';
+  return `${APPLY}${small}${names}`;
+}
+
+const APPLY = `## Deployment
+
+\`\`\`sh
+cp terraform.tfvars.example terraform.tfvars   # then fill in the values
+terraform init
+terraform plan -out=out.tfplan
+terraform apply out.tfplan
+\`\`\`
+
+- Use Terraform 1.11 or later. Passwords are write-only arguments, so they are in neither the state nor a plan file.
+- Store the state in your own bucket: see \`backend.tf.example\`.
+- Databases have only a major version, such as \`17\`, because RDS upgrades the minor version automatically.
+- Commit the \`.terraform.lock.hcl\` that \`terraform init\` writes.
+- Commit \`.spandrel.json\`. With it, the next export keeps names and settings that AWS cannot change, and reports edits that lose data.
+- To destroy an environment, apply \`deletion_protection = false\` first. For stores with \`prevent_destroy\`, also copy \`${ALLOW_DESTROY}.example\` to \`${ALLOW_DESTROY}\`.
+- Push the images first. \`apply\` waits until the services run, and fails if they do not.`;
+
+function activationOf(region: RegionPlan): string {
+  if (!standsBy(region)) return 'No `apply` is needed: the region already runs at full size.';
+  return `Run \`terraform apply -refresh=false -var ${takeOverVariable(region)}=true\`. It scales the services up, promotes the databases and makes the services write to them. With \`-refresh=false\`, Terraform does not query the failed region. Keep the variable set afterwards, and store the state outside the primary region.`;
+}
+
+/** The section on verification. The tests of the module need an account or not, and some designs have none. */
+function checks(plan: Plan, tested: boolean): string {
+  const real = needsProvider(plan);
+  const test = tested ? '\nterraform test        # compares the plan with the design, and creates nothing' : '';
+  const needs = !tested
+    ? 'This module has no tests, because the design has no values to check.'
+    : real
+      ? '`terraform test` needs credentials for an AWS account: Terraform cannot mock generated passwords or the validation of certificates.'
+      : '`terraform test` uses a mock provider and needs no AWS account.';
+  return `## Verification
+
+\`\`\`sh
+terraform fmt -check -recursive
+terraform validate${test}
+terraform plan
+\`\`\`
+
+${needs}
+
+The tests of Spandrel run these commands on its examples, with the schema of the AWS provider 6.66. They check encryption, public access and security group rules against the design, and
+compare the result with the CDK export. They cannot check quotas, permissions and the services of a region.`;
+}

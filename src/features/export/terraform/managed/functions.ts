@@ -1,0 +1,216 @@
+import { STREAM_RETRIES, type FunctionPlan, type SourcePlan } from '../../../../catalogue/aws-resources/managed-services.js';
+import type { RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
+import { mountPath, mountsOf } from '../../file-system-mounts.js';
+import { call, comment, list, nested, object, ref, template, type Body, type Expression } from '../hcl.js';
+import { loginsOf } from '../logins.js';
+import { environmentOf, grantsOf, secretsOf } from '../links.js';
+import { calledFunction } from '../managed-links.js';
+import { printLogGroup } from '../log-group.js';
+import { subnetIds } from '../network.js';
+import { assumedBy, policy, statement } from '../policy.js';
+import { groupIds, keyArn } from '../security.js';
+import type { Scope } from '../scope.js';
+
+const FILE = 'compute.tf';
+
+export function printFunction(scope: Scope, region: RegionPlan, plan: FunctionPlan): void {
+  const { origin } = plan;
+  const { key } = origin;
+  scope.heading(FILE, origin, 'Function');
+  printLogGroup(scope, region, FILE, origin, `${key}_function`);
+  printRole(scope, region, plan);
+  // Lambda mounts at most one file system (docs.aws.amazon.com/lambda/latest/dg/configuration-filesystem.html).
+  const [files] = mountsOf(region, plan);
+  scope.resource(
+    FILE,
+    'aws_lambda_function',
+    key,
+    [
+      ['function_name', scope.named(key, 64)],
+      ['role', ref(`aws_iam_role.${key}_function.arn`)],
+      ['package_type', 'Image'],
+      ['image_uri', ref(`var.${key}_image`)],
+      ['architectures', list([call('lower', ref('var.cpu_architecture'))])],
+      ['memory_size', plan.memory],
+      ['timeout', plan.timeoutSeconds],
+      ['reserved_concurrent_executions', plan.reserved ?? undefined],
+      ['kms_key_arn', keyArn(scope, region, 'data')],
+      ['publish', plan.provisioned > 0],
+      null,
+      ['tags', scope.tags(origin)],
+      nested('environment', [
+        [
+          'variables',
+          object([
+            ...environmentOf(region, plan).map(({ name, value }) => [name, value] as const),
+            ...secretsOf(scope, region, plan).map(({ name, arn }) => [`${name}_ARN`, arn] as const),
+          ]),
+        ],
+      ]),
+      nested('vpc_config', [
+        ['subnet_ids', subnetIds(scope, region, 'private', plan.zones)],
+        ['security_group_ids', groupIds(region, key)],
+      ]),
+      files !== undefined &&
+        nested('file_system_config', [
+          ['arn', ref(`aws_efs_access_point.${files.origin.key}.arn`)],
+          ['local_mount_path', mountPath(files)],
+        ]),
+      nested('tracing_config', [['mode', 'Active']]),
+      nested('logging_config', [
+        ['log_format', 'JSON'],
+        ['log_group', ref(`aws_cloudwatch_log_group.${key}_function.name`)],
+      ]),
+      [
+        'depends_on',
+        list([ref(`aws_iam_role_policy.${key}_function`), ...(files ? [ref(`aws_efs_mount_target.${files.origin.key}`)] : [])]),
+      ],
+    ],
+    region,
+  );
+  if (plan.provisioned > 0) {
+    scope.resource(
+      FILE,
+      'aws_lambda_alias',
+      key,
+      [
+        ['name', 'live'],
+        ['function_name', ref(`aws_lambda_function.${key}.function_name`)],
+        ['function_version', ref(`aws_lambda_function.${key}.version`)],
+      ],
+      region,
+    );
+    scope.resource(
+      FILE,
+      'aws_lambda_provisioned_concurrency_config',
+      key,
+      [
+        ['function_name', ref(`aws_lambda_function.${key}.function_name`)],
+        ['qualifier', ref(`aws_lambda_alias.${key}.name`)],
+        ['provisioned_concurrent_executions', plan.provisioned],
+      ],
+      region,
+    );
+  }
+  for (const source of plan.sources) printSource(scope, region, plan, source);
+  scope.output(`${key}_function`, `Name of the Lambda function of ${origin.component}.`, ref(`aws_lambda_function.${key}.function_name`));
+}
+
+const SOURCES = { queue: 'aws_sqs_queue', stream: 'aws_kinesis_stream', kafka: 'aws_msk_cluster' } as const;
+
+/** An event source of a function. Lambda polls it and passes the messages to the function. */
+function printSource(scope: Scope, region: RegionPlan, plan: FunctionPlan, { key, topic: named }: SourcePlan): void {
+  const from = region.managed.find(({ origin }) => origin.key === key);
+  if (from?.is !== 'queue' && from?.is !== 'stream' && from?.is !== 'kafka') return;
+  const topic = from.is === 'kafka' ? from.topics.find(({ origin }) => origin.key === named) : undefined;
+  scope.resource(
+    FILE,
+    'aws_lambda_event_source_mapping',
+    `${plan.origin.key}_from_${topic?.origin.key ?? key}`,
+    [
+      ['event_source_arn', ref(`${SOURCES[from.is]}.${key}.arn`)],
+      ['function_name', ref(`${calledFunction(plan)}.arn`)],
+      ['topics', topic && list([ref(`aws_msk_topic.${topic.origin.key}.name`)])],
+      ['batch_size', from.is === 'queue' ? 10 : 100],
+      ['starting_position', from.is === 'queue' ? undefined : 'LATEST'],
+      ...deadLettersOf(scope, region, key).flatMap(failureHandling),
+      null,
+      ['tags', scope.tags(plan.origin)],
+      ...(topic
+        ? [
+            comment('A provisioned poller can reach Lambda from subnets without a route to the internet.'),
+            nested('provisioned_poller_config', [
+              ['minimum_pollers', 1],
+              ['maximum_pollers', topic.partitions],
+            ]),
+          ]
+        : []),
+    ],
+    region,
+  );
+}
+
+/** The place for the failing records of a source, and the permission to write there. */
+interface DeadLetters {
+  readonly destination: Expression;
+  readonly permission: Expression;
+}
+
+/** The dead-letter queue of a stream, or the dead-letter topic of a Kafka cluster; empty for other sources. */
+function deadLettersOf(scope: Scope, { managed }: RegionPlan, key: string): DeadLetters[] {
+  const source = managed.find(({ origin }) => origin.key === key);
+  if ((source?.is !== 'stream' && source?.is !== 'kafka') || !source.deadLetters) return [];
+  const [queue, topic] = [ref(`aws_sqs_queue.${scope.partLabel(key, 'dead_letters')}.arn`), `aws_msk_topic.${key}__dead_letters`];
+  return [
+    source.is === 'stream'
+      ? { destination: queue, permission: statement(['sqs:SendMessage'], [queue]) }
+      : {
+          destination: template('kafka://', ref(`${topic}.name`)),
+          permission: statement(['kafka-cluster:WriteData'], [ref(`${topic}.arn`)]),
+        },
+  ];
+}
+
+/**
+ * Isolates a record that always fails. By default it blocks its shard or partition until it expires. Kafka needs provisioned pollers for this
+ * (docs.aws.amazon.com/lambda/latest/dg/kafka-retry-configurations.html).
+ */
+function failureHandling({ destination }: DeadLetters): Body {
+  return [
+    ['bisect_batch_on_function_error', true],
+    ['maximum_retry_attempts', STREAM_RETRIES],
+    nested('destination_config', [nested('on_failure', [['destination_arn', destination]])]),
+  ];
+}
+
+/** The role of a function, with permissions for logs, traces, network interfaces and the flows of the design. */
+function printRole(scope: Scope, region: RegionPlan, plan: FunctionPlan): void {
+  const { key } = plan.origin;
+  scope.resource(FILE, 'aws_iam_role', `${key}_function`, [
+    ['name', scope.named(`${key}_function`, 64)],
+    ['assume_role_policy', assumedBy('lambda.amazonaws.com')],
+    null,
+    ['tags', scope.tags(plan.origin)],
+  ]);
+  const secrets = secretsOf(scope, region, plan);
+  scope.resource(FILE, 'aws_iam_role_policy', `${key}_function`, [
+    ['name', 'run'],
+    ['role', ref(`aws_iam_role.${key}_function.id`)],
+    [
+      'policy',
+      policy([
+        statement(['logs:CreateLogStream', 'logs:PutLogEvents'], [template(ref(`aws_cloudwatch_log_group.${key}_function.arn`), ':*')]),
+        // Traces and network interfaces have no ARN before they exist.
+        statement(
+          [
+            'ec2:AssignPrivateIpAddresses',
+            'ec2:CreateNetworkInterface',
+            'ec2:DeleteNetworkInterface',
+            'ec2:DescribeNetworkInterfaces',
+            ...(plan.sources.some(({ topic }) => topic !== null) ? ['ec2:DescribeSecurityGroups'] : []),
+            'ec2:DescribeSubnets',
+            ...(plan.sources.some(({ topic }) => topic !== null) ? ['ec2:DescribeVpcs'] : []),
+            'ec2:UnassignPrivateIpAddresses',
+            'xray:PutTelemetryRecords',
+            'xray:PutTraceSegments',
+          ],
+          ['*'],
+        ),
+        statement(['kms:Decrypt'], [keyArn(scope, region, 'data')]),
+        ...(secrets.length > 0
+          ? [
+              statement(
+                ['secretsmanager:GetSecretValue'],
+                secrets.map(({ arn }) => arn),
+              ),
+            ]
+          : []),
+        ...grantsOf(scope, region, plan),
+        ...loginsOf(region, plan),
+        ...[...new Set(plan.sources.map((source) => source.key))]
+          .flatMap((source) => deadLettersOf(scope, region, source))
+          .map(({ permission }) => permission),
+      ]),
+    ],
+  ]);
+}

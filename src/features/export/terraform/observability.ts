@@ -1,0 +1,238 @@
+import { kebab } from '../../../catalogue/aws-resources/names.js';
+import {
+  BUDGET_SEVERITY,
+  DEAD_LETTERS,
+  READ_REPLICAS,
+  homeOf,
+  severitiesOf,
+  type AlarmPlan,
+  type RegionPlan,
+  type Severity,
+} from '../../../catalogue/aws-resources/plan.js';
+import { smallThreshold } from '../small-environment.js';
+import { budgetsMay, printBudget } from './budget.js';
+import { binary, call, choice, list, nested, object, ref, template, type Body, type Expression, type Item } from './hcl.js';
+import { encryptedOnly, policy } from './policy.js';
+import { keyArn } from './security.js';
+import type { Scope } from './scope.js';
+import { sized } from './small.js';
+
+const FILE = 'observability.tf';
+
+/** Descriptions of the topics, by severity. */
+const TOPIC_DESCRIPTIONS: Readonly<Record<Severity, string>> = {
+  page: 'Alarms that page the on-call engineer.',
+  ticket: 'Alarms to handle during working hours.',
+  info: 'Alarms for information only.',
+};
+
+export function printAlarms(scope: Scope, region: RegionPlan): void {
+  scope.about(region.origin);
+  const budget = region === homeOf(scope.plan) ? scope.plan.budget : null;
+  for (const severity of severitiesOf(region, budget)) printTopic(scope, region, severity, budget !== null && severity === BUDGET_SEVERITY);
+  if (budget) printBudget(scope, region, budget, topicLabel(scope, region, BUDGET_SEVERITY));
+  for (const alarm of region.alarms) printAlarm(scope, region, alarm);
+}
+
+/** True if alarms of a severity are sent by email. Alarms for information are not. */
+export function isMailed(severity: Severity): boolean {
+  return severity !== 'info';
+}
+
+function topicArn(scope: Scope, region: RegionPlan, severity: Severity): Expression {
+  return ref(`aws_sns_topic.${topicLabel(scope, region, severity)}.arn`);
+}
+
+function topicLabel(scope: Scope, region: RegionPlan, severity: Severity): string {
+  return scope.label(region, `alerts_${severity}`);
+}
+
+function printTopic(scope: Scope, region: RegionPlan, severity: Severity, budget: boolean): void {
+  const label = topicLabel(scope, region, severity);
+  scope.remark(FILE, TOPIC_DESCRIPTIONS[severity]);
+  scope.resource(
+    FILE,
+    'aws_sns_topic',
+    label,
+    [
+      ['name', scope.named(label)],
+      ['kms_master_key_id', keyArn(scope, region, 'data')],
+      null,
+      ['tags', scope.regionTags(region, scope.named(label))],
+    ],
+    region,
+  );
+  const topic = ref(`aws_sns_topic.${label}.arn`);
+  scope.resource(
+    FILE,
+    'aws_sns_topic_policy',
+    label,
+    [
+      ['arn', topic],
+      [
+        'policy',
+        policy([
+          object([
+            ['Sid', 'Alarms'],
+            ['Effect', 'Allow'],
+            ['Principal', object([['Service', 'cloudwatch.amazonaws.com']])],
+            ['Action', 'sns:Publish'],
+            ['Resource', topic],
+            ['Condition', object([['StringEquals', object([['aws:SourceAccount', ref('data.aws_caller_identity.current.account_id')]])]])],
+          ]),
+          ...(budget ? [budgetsMay('Budgets', 'sns:Publish', topic)] : []),
+          encryptedOnly('sns:Publish', topic),
+        ]),
+      ],
+    ],
+    region,
+  );
+  if (isMailed(severity)) {
+    scope.resource(
+      FILE,
+      'aws_sns_topic_subscription',
+      label,
+      [
+        ['count', choice(binary(ref('var.alert_email'), '==', null), 0, 1)],
+        null,
+        ['topic_arn', topic],
+        ['protocol', 'email'],
+        ['endpoint', ref('var.alert_email')],
+      ],
+      region,
+    );
+  }
+  scope.output(`${label}_topic`, `${TOPIC_DESCRIPTIONS[severity]} Subscribe their recipients to this topic.`, topic);
+}
+
+function printAlarm(scope: Scope, region: RegionPlan, alarm: AlarmPlan): void {
+  const { origin, key, reading } = alarm;
+  const topic = topicArn(scope, region, alarm.severity);
+  const each = eachPart(region, alarm);
+  const metricArguments: Body =
+    reading.is === 'metric'
+      ? [
+          ['namespace', reading.namespace],
+          ['metric_name', reading.name],
+          ...(/^p\d/.test(reading.statistic)
+            ? ([['extended_statistic', reading.statistic]] as const)
+            : ([['statistic', reading.statistic]] as const)),
+          ['period', alarm.periodSeconds],
+          ['dimensions', object(dimensions(scope, region, alarm))],
+        ]
+      : [];
+  const queries: Item[] =
+    reading.is === 'metric'
+      ? []
+      : [
+          nested('metric_query', [
+            ['id', 'share'],
+            ['expression', `(${total('part', reading.part)}) / (${total('whole', reading.of)})`],
+            ['label', 'Share of failures'],
+            ['return_data', true],
+          ]),
+          ...[...numbered('part', reading.part), ...numbered('whole', reading.of)].map(([id, name]) =>
+            nested('metric_query', [
+              ['id', id],
+              nested('metric', [
+                ['namespace', reading.namespace],
+                ['metric_name', name],
+                ['stat', 'Sum'],
+                ['period', alarm.periodSeconds],
+                ['dimensions', object(dimensions(scope, region, alarm))],
+              ]),
+            ]),
+          ),
+        ];
+  scope.heading(FILE, origin, 'Alarm');
+  scope.resource(
+    FILE,
+    'aws_cloudwatch_metric_alarm',
+    key,
+    [
+      ...(each === null ? [] : [['for_each', each] as const, null]),
+      ['alarm_name', each === null ? scope.named(key) : template(scope.named(key), '-', ref('each.key'))],
+      ['alarm_description', alarm.description],
+      ['comparison_operator', alarm.comparison],
+      ['threshold', sized(smallThreshold(region, alarm), alarm.threshold)],
+      ['evaluation_periods', alarm.periods],
+      ...metricArguments,
+      ['treat_missing_data', 'notBreaching'],
+      ['alarm_actions', list([topic])],
+      ['ok_actions', list([topic])],
+      null,
+      ['tags', scope.tags(origin)],
+      ...queries,
+    ],
+    region,
+  );
+}
+
+/** Metrics with their names in a metric expression: `part1`, `part2`. */
+function numbered(id: string, metrics: readonly string[]): (readonly [string, string])[] {
+  return metrics.map((name, index) => [`${id}${index + 1}`, name]);
+}
+
+/**
+ * The sum of metrics. AWS has no data points for periods without events, so they are filled with 0. Without any event the share is 0 / 0, which has
+ * no value and raises no alarm.
+ */
+function total(id: string, metrics: readonly string[]): string {
+  return numbered(id, metrics)
+    .map(([name]) => `FILL(${name}, 0)`)
+    .join(' + ');
+}
+
+/** The `for_each` of an alarm with several parts; null for a single alarm. */
+function eachPart(region: RegionPlan, { watches, parts, part }: AlarmPlan): Expression | null {
+  if (parts === null) return null;
+  if (region.databases.some(({ origin }) => origin.key === watches))
+    return ref(`aws_db_instance.${watches}_${part === READ_REPLICAS ? 'replica' : 'primary'}`);
+  return call('toset', list(parts));
+}
+
+/** The CloudWatch dimensions that select the metrics of a component. */
+function dimensions(
+  scope: Scope,
+  region: RegionPlan,
+  { watches: key, parts, part }: AlarmPlan,
+): (readonly [string, Expression | string])[] {
+  const balancer = region.balancers.find(({ origin }) => origin.key === key);
+  if (balancer) {
+    const target = balancer.targets.find(({ service }) => service === part);
+    return [
+      ['LoadBalancer', ref(`aws_lb.${key}.arn_suffix`)],
+      ...(target ? ([['TargetGroup', ref(`aws_lb_target_group.${target.key}.arn_suffix`)]] as const) : []),
+    ];
+  }
+  if (region.services.some(({ origin }) => origin.key === key)) {
+    return [
+      ['ClusterName', ref(`aws_ecs_cluster.${scope.label(region)}.name`)],
+      ['ServiceName', kebab(key)],
+    ];
+  }
+  if (region.databases.some(({ origin }) => origin.key === key))
+    return [['DBInstanceIdentifier', ref(parts === null ? `aws_db_instance.${key}_primary.identifier` : 'each.value.identifier')]];
+  if (region.caches.some(({ origin }) => origin.key === key))
+    return [['CacheClusterId', template(ref(`aws_elasticache_replication_group.${key}.id`), '-', ref('each.key'))]];
+  const type = region.managed.find(({ origin }) => origin.key === key)?.is;
+  if (part === DEAD_LETTERS && type !== 'kafka') return [['QueueName', ref(`aws_sqs_queue.${scope.partLabel(key, 'dead_letters')}.name`)]];
+  switch (type) {
+    case 'queue':
+      return [['QueueName', ref(`aws_sqs_queue.${key}.name`)]];
+    case 'stream':
+      return [['StreamName', ref(`aws_kinesis_stream.${key}.name`)]];
+    case 'kafka':
+      return [
+        ['Cluster Name', ref(`aws_msk_cluster.${key}.cluster_name`)],
+        ['Broker ID', ref('each.key')],
+        ...(part === DEAD_LETTERS ? ([['Topic', ref(`aws_msk_topic.${key}__dead_letters.name`)]] as const) : []),
+      ];
+    case 'documents':
+      return [['DBClusterIdentifier', ref(`aws_docdb_cluster.${key}.cluster_identifier`)]];
+    case 'graph':
+      return [['DBClusterIdentifier', ref(`aws_neptune_cluster.${key}.cluster_identifier`)]];
+    default:
+      return [['FunctionName', ref(`aws_lambda_function.${key}.function_name`)]];
+  }
+}

@@ -1,0 +1,186 @@
+import { groupBy, shortList } from '../../../base/index.js';
+import { activeSettings, addressesIn, outsideHost } from '../addresses.js';
+import { ExternalStores } from '../containers/external-stores.js';
+import { ensure, only, texts, unique } from '../data.js';
+import { isProgram, isQueue, isRouter, isStore } from '../kinds.js';
+import { assumed, set, type Call, type Component, type Notes, type System } from '../system.js';
+import { componentsOf } from './components.js';
+import { linksOf } from './links.js';
+import { admissionsOf, grantsOf } from './permissions.js';
+import { settingsOf } from './programs.js';
+import { hasAlternatives, withoutMarks } from './references.js';
+import { Resources, textOf, valuesOf, type Resource } from './resources.js';
+
+interface Deployment {
+  readonly resources: Resources;
+  readonly components: ReadonlyMap<Resource, Component>;
+  /** The first components that a request to these resources reaches. */
+  readonly reached: (start: readonly Resource[]) => Component[];
+  readonly external: ExternalStores;
+}
+
+/** The components of AWS resources, and the calls that references, addresses and permissions show. */
+export function awsSystem(all: readonly Resource[], notes: Notes): System {
+  const resources = new Resources(all, notes);
+  const components = componentsOf(resources);
+  const links = linksOf(resources);
+  const reached = (start: readonly Resource[]): Component[] => {
+    const seen = new Set(start);
+    for (const resource of seen) if (!components.has(resource)) for (const next of links.get(resource) ?? []) seen.add(next);
+    return unique([...seen].flatMap((resource) => components.get(resource) ?? []));
+  };
+  const deployment = { resources, components, reached, external: new ExternalStores() };
+  const linked = [...components].flatMap(([resource, from]) =>
+    reached(links.get(resource) ?? []).map((to): Call => ({ from, to, async: isStore(from) })),
+  );
+  // A name that leads to a protected resource leads to its firewall first.
+  const guards = groupBy(
+    [...groupBy(linked, ({ from }) => from)].flatMap(([from, own]) => (from.kind === 'waf' && own.length === 1 ? own : [])),
+    ({ to }) => to,
+  );
+  const guarded = (to: Component): Component => guards.get(to)?.[0]?.from ?? to;
+  const calls = linked.map((call) => (call.from.kind === 'dns' || call.from.kind === 'cdn' ? { ...call, to: guarded(call.to) } : call));
+  calls.push(...programCalls(deployment));
+  calls.push(...admittedCalls(deployment, calls));
+  for (const [component, records] of groupBy(resources.ofType('route53_record'), (record) => components.get(record))) {
+    if (component)
+      setRouting(
+        component,
+        records.flatMap((record) => reached(links.get(record) ?? []).map((to) => ({ record, to: guarded(to) }))),
+      );
+  }
+  const callers = new Set(calls.map(({ from }) => from));
+  const isUsed = (component: Component): boolean => !/^(?:dns|schedule)$/.test(component.kind) || callers.has(component);
+  return {
+    components: [...unique(components.values()).filter(isUsed), ...deployment.external.components],
+    calls: calls.filter(({ to }) => isUsed(to)),
+  };
+}
+
+function setRouting(dns: Component, records: readonly { record: Resource; to: Component }[]): void {
+  const [primary, secondary] = ['PRIMARY', 'SECONDARY'].map(
+    (role) => records.find(({ record }) => JSON.stringify(valuesOf(record, 'failover failoverroutingpolicy')).includes(role))?.to,
+  );
+  const has = (keys: string): boolean => records.some(({ record }) => valuesOf(record, keys).length > 0);
+  const targets = unique(records.map(({ to }) => to));
+  if (primary && secondary) {
+    set(dns, 'routing', 'failover');
+    set(dns, 'primary', primary);
+    set(dns, 'secondary', secondary);
+  } else {
+    if (has('latencyroutingpolicy region')) set(dns, 'routing', 'latency');
+    else if (targets.length > 1) set(dns, 'routing', 'multivalue', assumed('weights and locations are not read'));
+    set(dns, 'targets', targets);
+  }
+  if (secondary ?? has('healthcheckid')) set(dns, 'health_check', '{ interval: 30s, failures: 3 }', assumed('the defaults of Route 53'));
+}
+
+/** Calls by addresses in the settings of programs, and by IAM policies that only one program has. */
+function programCalls({ resources, components, reached, external }: Deployment): Call[] {
+  const programs = [...components]
+    .filter(([{ type }, component]) => isProgram(component) || type === 'ecs_service')
+    .map(([resource, from]) => ({ resource, from, grants: grantsOf(resource, resources) }));
+  const holders = groupBy(
+    programs.flatMap(({ from, grants }) => grants.map(({ policy }) => ({ from, policy }))),
+    ({ policy }) => policy,
+  );
+  const hosts = groupBy(serviceHosts(resources), ({ name }) => name);
+  return programs.flatMap(({ resource, from, grants }) => {
+    const evidence = new Map<Component, { note: string; isAssumed?: true; indirect: boolean }>();
+    const add = (targets: readonly Resource[], proof: { note: string; isAssumed?: true }): void => {
+      for (const target of targets) {
+        const indirect = /^sns_topic$|event_bus$/.test(target.type);
+        for (const to of reached([target])) if (!evidence.has(to)) evidence.set(to, { ...proof, indirect });
+      }
+    };
+    for (const setting of activeSettings(settingsOf(resource, resources))) {
+      const addresses = addressesIn({ ...setting, value: withoutMarks(setting.value) });
+      // The name of a service is no address.
+      const isLabel = ({ type }: Resource): boolean => type === 'ecs_service' && /(?:NAMES?|ARN)$/i.test(setting.key);
+      const named = [
+        ...resources
+          .named(setting.value, /bucket|table|keyspace|queue|stream|function|pool|volume/i.test(setting.key))
+          .filter((each) => !isLabel(each)),
+        ...addresses.flatMap(({ host }) => {
+          const found = [host.replace(/\.$/, ''), ...[...host.matchAll(/\./g)].map(({ index }) => host.slice(0, index + 1))]
+            .flatMap((name) => hosts.get(name) ?? [])
+            .map(({ target }) => target);
+          return found.length > 1 ? found.filter(({ region }) => region === resource.region) : found;
+        }),
+      ];
+      const isChoice = hasAlternatives(setting.value) && reached(named).length > 1;
+      if (isChoice) {
+        resources.notes.questions.add(
+          `Which address is in ${setting.key} of ${from.name}? Its condition cannot be evaluated, so each one is a call.`,
+        );
+        resources.askFor(setting.value);
+      }
+      add(named, isChoice ? assumed(`one of the values of ${setting.key}`) : { note: setting.key });
+      const provider = external.services.ofCredential(setting);
+      if (provider) ensure(evidence, provider, () => ({ note: setting.key, indirect: false }));
+      if (named.length > 0) continue;
+      if (/HOST|UR[IL]|ADDR|ENDPOINT/i.test(setting.key)) resources.askFor(setting.value);
+      for (const address of addresses) {
+        const [outside, host] = [external.at(setting, address) ?? external.services.at(setting, address), outsideHost(setting, address)];
+        if (outside) ensure(evidence, outside, () => ({ note: setting.key, indirect: false }));
+        else if (host !== undefined) resources.notes.leftOut.add(`${from.name}: ${setting.key} names ${host}, which is not in the sources`);
+      }
+    }
+    const deadLetters = resources.targets(resource, 'deadletterconfig');
+    for (const { policy, target, receives } of grants) {
+      // Reading the stream of a table is a delivery, which the event source shows.
+      if (deadLetters.includes(target) || (receives && target.type === 'dynamodb_table')) continue;
+      if (holders.get(policy)?.every((holder) => holder.from === from)) add([target], { note: 'permitted by IAM' });
+    }
+    return [...evidence].flatMap(([to, { indirect, ...proof }]): Call[] => {
+      // A read replica has the login of its primary.
+      if (
+        /PASSWORD|USER|SECRET|CREDENTIAL|LOGIN/i.test(proof.note) &&
+        [...evidence.keys()].some(({ properties }) => properties.get('follows')?.value === to)
+      )
+        return [];
+      const own = grants.filter(({ target }) => reached([target]).includes(to));
+      const onlyReads = isStore(to) && own.length > 0 && own.every((grant) => grant.onlyReads);
+      if (!isQueue(to) || indirect) return [{ from, to, ...proof, async: indirect && !isQueue(to), onlyReads }];
+      const directed = [
+        ...(own.some(({ sends }) => sends) ? [{ from, to, ...proof }] : []),
+        ...(own.some(({ receives }) => receives) ? [{ from: to, to: from, ...proof }] : []),
+      ];
+      return directed.length > 0 ? directed : [{ from, to, ...proof, undirected: true }];
+    });
+  });
+}
+
+/** The names of services in Service Connect and Cloud Map. A name that ends with a dot has an unknown namespace. */
+function serviceHosts(resources: Resources): { name: string; target: Resource }[] {
+  return [
+    ...resources
+      .ofType('ecs_service')
+      .flatMap((target) => texts(valuesOf(target, 'dnsname discoveryname')).map((name) => ({ name, target }))),
+    ...resources.ofType('service_discovery_service').flatMap((target) => {
+      const [namespace] = resources.targets(target, 'namespaceid');
+      const name = textOf(target, 'name');
+      return [name, `${name}.${namespace ? textOf(namespace, 'name') : ''}`].map((each) => ({ name: each, target }));
+    }),
+  ];
+}
+
+/** An ingress rule shows a call when each of its groups has one member. Listeners say more about a load balancer than its groups do. */
+function admittedCalls({ resources, components }: Deployment, known: readonly Call[]): Call[] {
+  const hasListeners = resources.ofType('lb_listener').length > 0;
+  const outgoing = groupBy(known, ({ from }) => from);
+  const reaches = (a: Component, b: Component): boolean => outgoing.get(a)?.some(({ to }) => to === b) === true;
+  const isKnown = (a: Component, b: Component): boolean => a === b || reaches(a, b) || reaches(b, a);
+  const unproven: string[] = [];
+  const calls = admissionsOf(components, resources).flatMap((ends): Call[] => {
+    const callers = ends.from.filter((each) => isProgram(each) || (isRouter(each) && !hasListeners));
+    const [from, to] = [only(callers), only(ends.to)];
+    if (from && to && !isRouter(to) && !/bastion|jump|vpn/i.test(from.name))
+      return isKnown(from, to) ? [] : [{ from, to, note: 'permitted by a security group', undirected: isQueue(to) }];
+    for (const caller of callers)
+      unproven.push(...ends.to.filter((each) => !isKnown(caller, each)).map(({ name }) => `${caller.name} -> ${name}`));
+    return [];
+  });
+  if (unproven.length > 0) resources.notes.questions.add(`Are these calls? Security groups only permit them: ${shortList(unproven, 12)}.`);
+  return calls;
+}

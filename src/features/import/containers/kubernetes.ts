@@ -1,0 +1,277 @@
+import { groupBy, shortList } from '../../../base/index.js';
+import { at, deep, ensure, entries, list, number, only, text, texts, unique } from '../data.js';
+import { withReleases } from '../helm/flux.js';
+import { withChart } from '../helm/manifests.js';
+import { folderOf, lineAt, optionalText, type Disk, type Document } from '../input/disk.js';
+import { isExternal, isProgram, isQueue, isRouter, isStore, isTelemetry, setScaling } from '../kinds.js';
+import { withoutCredentials } from '../secrets/credentials.js';
+import {
+  ABSENT,
+  assumed,
+  leaveOut,
+  newComponent,
+  notRead,
+  numberOf,
+  set,
+  type Call,
+  type Component,
+  type Notes,
+  type System,
+} from '../system.js';
+import { addressedCalls } from './addressed-calls.js';
+import { joinClusters } from './clusters.js';
+import { ByNamespace, Cluster, selects, type Manifest } from './cluster.js';
+import { podsOf, type Pods } from './pods.js';
+import { ExternalStores } from './external-stores.js';
+import { scalingSignals } from './scaling-signals.js';
+import { settleStores } from './stores.js';
+
+const ROUTES = ['HTTPRoute', 'GRPCRoute', 'TCPRoute', 'TLSRoute', 'VirtualService'];
+const ENTRIES = ['Ingress', 'Gateway', 'IngressRoute', 'Route'];
+/** API groups whose resources run no component. */
+const PASSIVE_GROUP = /\.k8s\.io$|(?:^|\.)(?:cert-manager|external-secrets|security\.istio|kyverno)\.io$/;
+
+type Resolve = (host: string, namespace: string) => readonly Pods[];
+
+export function readKubernetes(documents: readonly Document[], disk: Disk, notes: Notes): System {
+  const cluster = withReleases(new Cluster(documents), notes);
+  const pods = cluster.objects.flatMap((manifest) => podsOf(manifest, cluster, notes) ?? []).map(withChart);
+  const index = new ByNamespace(pods, ({ manifest, labels, hosts }) => [
+    manifest.namespace,
+    ['any', `name ${manifest.name}`, ...hosts.map((host) => `host ${host}`), ...labelKeys(labels)],
+  ]);
+  const resolve = resolver(cluster, index);
+  joinVersions(cluster, pods, resolve);
+  const componentsAt = (host: string, from: Pods): Component[] =>
+    unique(resolve(host, from.manifest.namespace).map(({ component }) => component));
+  joinClusters(pods, componentsAt);
+  markUnreachable(cluster, pods, resolve);
+  const components = unique(pods.map(({ component }) => component));
+  const external = new ExternalStores();
+  const calls = addressedCalls(pods, componentsAt, external, notes, (host, from) => externalName(host, from.manifest.namespace, cluster));
+  components.push(...external.components);
+  const system = { components, calls };
+  addEntries(system, cluster, resolve);
+  calls.push(...permittedCalls(cluster, index, notes));
+  for (const { spec, namespace } of cluster.all('HorizontalPodAutoscaler', 'ScaledObject')) {
+    const named = index.get(`name ${text(spec, 'scaleTargetRef', 'name')}`, namespace);
+    const scaled = named.find(({ manifest }) => manifest.kind === text(spec, 'scaleTargetRef', 'kind')) ?? named[0];
+    if (scaled)
+      setScaling(
+        scaled.component,
+        number(spec, 'minReplicas') ?? number(spec, 'minReplicaCount'),
+        number(spec, 'maxReplicas') ?? number(spec, 'maxReplicaCount'),
+        scalingSignals(spec),
+      );
+  }
+  noteUnread(cluster, pods, disk, notes);
+  for (const component of components) if (!isExternal(component)) component.system = component.scope;
+  return settleStores(system, notes);
+}
+
+/** The outside host for which a Service of the type ExternalName stands. */
+function externalName(host: string, own: string, cluster: Cluster): string | undefined {
+  const [name = '', namespace = own, ...rest] = host.replace(/\.svc(?:\..*)?$/, '').split('.');
+  const service = rest.length === 0 ? cluster.find('Service', name, namespace) : undefined;
+  return text(service?.spec, 'externalName').replace(/\.$/, '') || undefined;
+}
+
+function labelKeys(labels: unknown): string[] {
+  return entries(labels).map(([key, value]) => `${key}=${text(value)}`);
+}
+
+function selectedPods(selector: unknown, namespace: string, index: ByNamespace<Pods>): Pods[] {
+  const alternatives = list(selector, 'matchExpressions')
+    .filter((each) => text(each, 'operator') === 'In')
+    .map((each) => unique(texts(each, 'values')).flatMap((value) => index.get(`${text(each, 'key')}=${value}`, namespace)));
+  const candidates = [...labelKeys(at(selector, 'matchLabels')).map((key) => index.get(key, namespace)), ...alternatives];
+  const [fewest = index.get('any', namespace)] = candidates.sort((a, b) => a.length - b.length);
+  return fewest.filter(({ labels }) => selects(selector, labels));
+}
+
+/** Finds the pods behind a DNS name: `service`, `service.namespace.svc.cluster.local`, or the name of one pod before either. */
+function resolver(cluster: Cluster, index: ByNamespace<Pods>): Resolve {
+  const known = new Map<string, readonly Pods[]>();
+  const behind = (name: string, namespace: string): readonly Pods[] =>
+    ensure(known, `${name} ${namespace}`, () => {
+      const service = cluster.find('Service', name, namespace);
+      const matchLabels = at(service?.spec, 'selector');
+      const where = service?.namespace ?? namespace;
+      const selected =
+        entries(matchLabels).length > 0 && text(service?.spec, 'type') !== 'ExternalName'
+          ? selectedPods({ matchLabels }, where, index).filter(({ manifest }) => manifest.kind !== 'CronJob')
+          : [];
+      return selected.length > 0 ? selected : index.get(`host ${name}`, where);
+    });
+  const namespaces = new Set(['default', ...cluster.objects.map(({ kind, name, namespace }) => (kind === 'Namespace' ? name : namespace))]);
+  return (host, own) => {
+    const labels = host.replace(/\.svc(?:\..*)?$/, '').split('.');
+    const lookUp = ([name = '', namespace, ...rest]: readonly string[]): readonly Pods[] =>
+      rest.length === 0 && (namespace === undefined || namespaces.has(namespace) || host.includes('.svc'))
+        ? behind(name, namespace ?? own)
+        : [];
+    const found = lookUp(labels);
+    return found.length === 0 && /-\d+$/.test(labels[0] ?? '') ? lookUp(labels.slice(1)) : found;
+  };
+}
+
+/** A program without a port and without a Service takes no requests. Manifests without any Service do not tell. */
+function markUnreachable(cluster: Cluster, pods: readonly Pods[], resolve: Resolve): void {
+  const served = new Set(cluster.all('Service').flatMap(({ name, namespace }) => resolve(name, namespace)));
+  for (const each of served.size > 0 ? pods : []) {
+    if (isProgram(each.component) && !each.listens && !served.has(each)) each.component.duty ??= { role: 'controller' };
+  }
+}
+
+/** Versions of a program behind one Service, such as `api-v1` and `api-canary`, are one component: a request reaches only one of them. */
+function joinVersions(cluster: Cluster, pods: readonly Pods[], resolve: Resolve): void {
+  const members = groupBy(pods, ({ component }) => component);
+  for (const { name, namespace } of cluster.all('Service')) {
+    const behind = unique(resolve(name, namespace).map(({ component }) => component));
+    const [first, ...others] = behind;
+    if (!first) continue;
+    if (others.length === 0) first.aliases.push(name);
+    const stems = unique(behind.map((each) => each.name.replace(/-(?:v\d+|canary|stable|blue|green)$/, '')));
+    if (others.length === 0 || stems.length > 1 || !behind.every(isProgram)) continue;
+    set(
+      first,
+      'replicas',
+      behind.reduce((total, each) => total + (numberOf(each, 'replicas') ?? 1), 0),
+      `${shortList(behind.map((each) => each.name))} together`,
+    );
+    first.name = stems[0] ?? name;
+    for (const each of others.flatMap((other) => members.get(other) ?? []))
+      members.get(first)?.push(Object.assign(each, { component: first }));
+  }
+}
+
+/** Adds a load balancer for each Ingress, Gateway and Service of the type LoadBalancer. */
+function addEntries({ components, calls }: System, cluster: Cluster, resolve: Resolve): void {
+  const names = new Set(components.map(({ name }) => name));
+  const add = ({ kind, name, namespace }: Pick<Manifest, 'kind' | 'name' | 'namespace'>, targets: readonly Pods[]): Component => {
+    const isTaken = names.has(name);
+    const balancer = newComponent(isTaken ? `${name}-${kind === 'Service' ? 'lb' : kind}` : name, 'load_balancer', `${kind}/${name}`);
+    Object.assign(balancer, { exposed: true, scope: namespace });
+    set(balancer, 'redundancy', 'active_active', assumed('the cluster provides it'));
+    const probe = targets.find((each) => each.probe)?.probe;
+    if (probe)
+      set(
+        balancer,
+        'health_check',
+        `{ interval: ${number(probe, 'periodSeconds') ?? 10}s, failures: ${Math.min(10, number(probe, 'failureThreshold') ?? 3)} }`,
+      );
+    components.push(balancer);
+    names.add(balancer.name);
+    calls.push(...targets.map(({ component }) => ({ from: balancer, to: component })));
+    return balancer;
+  };
+  const backends = ({ spec, namespace }: Manifest): Pods[] =>
+    deep(spec, 'service', 'serviceName', 'services', 'backendRefs', 'destination', 'to')
+      .filter((backend) => at(backend, 'weight') !== 0)
+      .flatMap((backend) => resolve(text(at(backend, 'name') ?? at(backend, 'host') ?? backend), text(backend, 'namespace') || namespace));
+  const attached = cluster.all(...ROUTES).flatMap((route) => {
+    const parents = list(route.spec, 'parentRefs')
+      .filter((parent) => text(parent, 'kind') !== 'Service')
+      .map((parent) => [text(parent, 'namespace'), text(parent, 'name')].filter(Boolean).join('/'));
+    return [...parents, ...texts(route.spec, 'gateways').filter((name) => name !== 'mesh')].map((written) => {
+      const [name = '', namespace = route.namespace] = withoutCredentials(written).split('/').reverse();
+      return { gateway: cluster.find('Gateway', name, namespace) ?? `${namespace}/${name}`, name, route };
+    });
+  });
+  const routes = groupBy(attached, ({ gateway }) => gateway);
+  const routed = (gateway: Manifest | string): Pods[] => routes.get(gateway)?.flatMap(({ route }) => backends(route)) ?? [];
+  for (const entry of cluster.all(...ENTRIES)) {
+    const balancer = add(entry, entry.kind === 'Gateway' ? routed(entry) : backends(entry));
+    if (deep(entry.spec, 'tls').length > 0) set(balancer, 'tls', 'terminate');
+    else set(balancer, 'tls', 'none', ABSENT);
+    readAnnotations(balancer, entry);
+  }
+  for (const [gateway, [first]] of routes)
+    if (typeof gateway === 'string' && first) add({ kind: 'Gateway', name: first.name, namespace: '' }, routed(gateway));
+  for (const service of cluster.all('Service')) {
+    const type = text(service.spec, 'type');
+    const targets = resolve(service.name, service.namespace);
+    if (type === 'LoadBalancer' && targets.some(({ component }) => isProgram(component))) set(add(service, targets), 'layer', 'l4');
+    else if (type === 'NodePort' || type === 'LoadBalancer' || list(service.spec, 'externalIPs').length > 0)
+      for (const { component } of targets) component.exposed = true;
+  }
+}
+
+/** The annotations of ingress-nginx and of the controllers of AWS and Google that the checks judge. */
+function readAnnotations(balancer: Component, { value }: Manifest): void {
+  for (const [key, written] of entries(value, 'metadata', 'annotations')) {
+    const name = key.replace(/^.*\//, '');
+    if (/^limit-rp[sm]$/.test(name) && /^[1-9]\d*$/.test(text(written)))
+      set(balancer, 'rate_limit', `${text(written)}/${name === 'limit-rps' ? 's' : 'min'} per client`);
+    if (/^(?:certificate-arn|managed-certificates|pre-shared-cert|ssl-redirect)$/.test(name) && text(written) !== 'false')
+      set(balancer, 'tls', 'terminate');
+    if (name === 'auth-url' || (name === 'auth-type' && /^(?:oidc|cognito)$/.test(text(written))))
+      set(balancer, 'authentication', 'oidc', name === 'auth-url' ? assumed('the method behind auth-url') : undefined);
+  }
+}
+
+/** A NetworkPolicy shows a call when it names one workload at each end. Wider rules say nothing about calls. */
+function permittedCalls(cluster: Cluster, index: ByNamespace<Pods>, notes: Notes): Call[] {
+  return cluster.all('NetworkPolicy').flatMap(({ name, namespace, spec }) => {
+    const selected = (peer: unknown): Component | undefined => {
+      const selector = at(peer, 'podSelector');
+      if (entries(selector, 'matchLabels').length + list(selector, 'matchExpressions').length === 0) return undefined;
+      const elsewhere = at(peer, 'namespaceSelector');
+      const where = elsewhere ? text(elsewhere, 'matchLabels', 'kubernetes.io/metadata.name') : namespace;
+      const found = selectedPods(selector, where, index);
+      if (found.length === 0 && !elsewhere) leaveOut(notes, `NetworkPolicy ${name}: a selector matches no pod`, 'check its labels');
+      return only(unique(found.map(({ component }) => component)));
+    };
+    const own = selected(spec);
+    const ends = [
+      ...deep(at(spec, 'ingress'), 'from').map((peer) => [selected(peer), own]),
+      ...deep(at(spec, 'egress'), 'to').map((peer) => [own, selected(peer)]),
+    ];
+    return ends.flatMap(([from, to]): Call[] =>
+      from && to && !isStore(from) && !isQueue(from) && !isTelemetry(from)
+        ? [{ from, to, note: `permitted by NetworkPolicy ${name}`, undirected: isQueue(to) && !isRouter(from) }]
+        : [],
+    );
+  });
+}
+
+function noteUnread(cluster: Cluster, pods: readonly Pods[], disk: Disk, notes: Notes): void {
+  const read = new Set([
+    ...ROUTES,
+    ...ENTRIES,
+    'ScaledObject',
+    'KafkaNodePool',
+    'KafkaTopic',
+    ...pods.map(({ manifest }) => manifest.kind),
+  ]);
+  const custom = cluster.objects.filter(({ kind, group }) => group.includes('.') && !PASSIVE_GROUP.test(group) && !read.has(kind));
+  for (const [kind, objects] of groupBy(custom, (each) => each.kind)) {
+    const path = objects[0]?.path ?? '';
+    const content = optionalText(disk, path) ?? '';
+    const line = lineAt(content, Math.max(0, content.indexOf(`kind: ${kind}\n`), content.indexOf(`"kind": "${kind}"`)));
+    const names = objects.map(({ name }) => name);
+    if (
+      kind === 'HelmRelease' ||
+      kind === 'HelmChart' ||
+      (kind === 'Application' && objects.some(({ spec }) => deep(spec, 'chart').length > 0))
+    )
+      notRead(
+        notes,
+        `${path}:${line}: the chart of ${kind} ${shortList(names, 3)} is not read`,
+        'import the output of `helm get manifest` for each release',
+      );
+    else
+      leaveOut(
+        notes,
+        `the custom resource ${kind} (${shortList(names, 3)}) is unknown`,
+        'if it runs a component, add that to the design',
+        `${path}:${line}`,
+      );
+  }
+  // Only the update of a design from all deployments leaves kustomizations as they are.
+  for (const { path, value } of cluster.all('Kustomization')) {
+    const changes = entries(value).some(([key]) => /^(?:patches|replicas|configMapGenerator|helmCharts|replacements)/.test(key));
+    if (!changes && ![...texts(value, 'resources'), ...texts(value, 'bases')].some((each) => /^\.\.|:\/\//.test(each))) continue;
+    leaveOut(notes, 'Kustomize is not run', `import the output of \`kubectl kustomize ${folderOf(path)}\``, `${path}:1`);
+  }
+}

@@ -1,0 +1,232 @@
+import { counted, groupBy, oneLine, shortList } from '../../../base/index.js';
+import { ensure, unique } from '../data.js';
+import { isExternal, isProgram, isQueue, isRouter, isSource, isTelemetry } from '../kinds.js';
+import { withoutSecrets } from '../secrets/index.js';
+import { callsIn, type CallStep, type Component, type Property, type Step } from '../system.js';
+import { duration, quoted, rounded, snakeCase } from '../words.js';
+import { ASSUMED_DEFAULTS, besideMark } from './assumptions.js';
+import { unusedIn, type Environment } from './environments.js';
+import { OTHER_CLIENTS, type Flow } from './flows.js';
+import { roundedShares } from './load.js';
+
+/** The line length of the formatter. */
+const WIDTH = 140;
+/** Names that would be read as something else in a value or at the start of a line. */
+const RESERVED = ['on', 'off', 'default', 'parallel', 'repeat'];
+
+/** The facts about a design beside its components and flows. */
+export interface Heading {
+  readonly title: string | undefined;
+  /** The environment that the base design describes. */
+  readonly stage: string | undefined;
+  readonly environments: readonly Environment[];
+  /** False writes assumptions only into comments, as the first release did. */
+  readonly marks: boolean;
+}
+
+/** Prints a design in canonical form. Also returns the name that each component has in it. */
+export function printDesign(
+  components: readonly Component[],
+  flows: readonly Flow[],
+  { title, stage, environments, marks }: Heading,
+): { text: string; nameOf: (component: Component) => string } {
+  const printer = new Printer(components, marks);
+  const sections = [
+    ['// Imported by `spandrel import`. Comments give the evidence for each line; review those that say "assumed".'],
+    title === undefined ? [] : [`architecture ${snakeCase(title).slice(0, 60).replace(/^\d/, '_$&') || 'design'} ${quoted(title)}`],
+    marks ? [commented(ASSUMED_DEFAULTS, 'unstated properties are not known; delete this line to accept their defaults')] : [],
+    unique(components.flatMap(({ region }) => region ?? [])).map((region) => {
+      const provider = components.find((each) => each.region === region)?.provider;
+      return `region ${printer.name(region, region)} ${quoted(region)}${provider === undefined ? '' : ` { provider: ${provider} }`}`;
+    }),
+    [...printer.systems].map(([name, owner]) => `system ${printer.name(owner, name, `${name}_system`)} ${quoted(name)}`),
+    ...[...groupBy(components, sectionOf)]
+      .sort(([a], [b]) => a - b)
+      .map(([, own]) => own.flatMap((component) => printer.component(component))),
+    ...printer.flows(flows),
+    stage !== undefined && environments.length > 0 ? [`// The base design is ${stage}.`] : [],
+    ...environments.map((environment) => printer.environment(environment, flows)),
+  ];
+  return {
+    text: `${sections
+      .filter((lines) => lines.length > 0)
+      .map((lines) => lines.join('\n'))
+      .join('\n\n')}\n`,
+    nameOf: (component) => printer.name(component),
+  };
+}
+
+function sectionOf(component: Component): number {
+  const holdsData = (each: Component): boolean => !isExternal(each) && !isTelemetry(each);
+  return [isSource, isRouter, isProgram, holdsData, isExternal, isTelemetry].findIndex((is) => is(component));
+}
+
+function commented(line: string, note: string | undefined): string {
+  // A comment must not suppress a rule.
+  const comment = oneLine(note ?? '')
+    .replaceAll('arch-ignore', 'arch ignore')
+    .slice(0, 160)
+    .trim();
+  return comment === '' ? line : `${line} // ${comment}`;
+}
+
+function indented(lines: readonly string[]): string[] {
+  return lines.map((line) => `  ${line}`);
+}
+
+class Printer {
+  /** The owner of the name of each system. A single system would only be a box around the design. */
+  readonly systems: ReadonlyMap<string, object>;
+  private readonly names = new Map<unknown, string>();
+  private readonly taken = new Set(RESERVED);
+
+  constructor(
+    components: readonly Component[],
+    private readonly marks: boolean,
+  ) {
+    const systems = unique(components.flatMap(({ system }) => system ?? [])).filter(Boolean);
+    this.systems = new Map(
+      systems.length > 1 || components.some(({ keepsSystem }) => keepsSystem) ? systems.map((name) => [name, {}]) : [],
+    );
+    const homonyms = groupBy(components, ({ name }) => snakeCase(name));
+    // Where components of different kinds share a name, the program keeps it.
+    for (const component of [
+      ...components.filter(isProgram),
+      ...components.filter(({ origin, kind }) => origin !== '' && kind !== 'waf'),
+      ...components,
+    ]) {
+      const { name, kind, scope, region } = component;
+      const twins = homonyms.get(snakeCase(name))?.filter((other) => other.kind === kind) ?? [];
+      const place = twins.some((other) => other.region !== region) ? region : scope;
+      const suffix = kind === 'load_balancer' ? 'lb' : kind.replace(/^.*_/, '');
+      this.name(component, twins.length > 1 ? `${name}_${place ?? ''}` : name, `${name}_${suffix}`);
+    }
+  }
+
+  /** The unique name of a component, a region or a flow: the first wish that is free, or the last one with a number. */
+  name(owner: unknown, ...wishes: readonly string[]): string {
+    return ensure(this.names, owner, () => {
+      const valid = wishes.map((wish) => snakeCase(wish).slice(0, 60).replace(/^\d/, '_$&')).filter(Boolean);
+      let name = valid.find((each) => !this.taken.has(each));
+      for (let number = 2; name === undefined || this.taken.has(name); number++) name = `${valid.at(-1) ?? 'unnamed'}_${number}`;
+      this.taken.add(name);
+      return name;
+    });
+  }
+
+  component(component: Component): string[] {
+    const { kind, name, region, origin, guessed } = component;
+    const head = `${kind} ${this.name(component)}${/^[\w-]*$/.test(name) ? '' : ` ${quoted(name)}`}`;
+    const properties = [...component.properties]
+      .filter(([, { isAbsent }]) => this.marks || !isAbsent)
+      .map(([key, { value, note, isAssumed }]) => ({
+        line: `${key}: ${this.mark(isAssumed)}${this.value(value)}`,
+        note: this.marks && isAssumed ? besideMark(note) : note,
+      }));
+    const system = this.systems.get(component.system ?? '');
+    if (system && !isSource(component)) properties.unshift({ line: `system: ${this.name(system)}`, note: undefined });
+    if (region !== undefined && !isSource(component) && !isExternal(component))
+      properties.unshift({ line: `in: ${this.name(region)}`, note: undefined });
+    const remark = [origin.replace(/^(?:module\.[^.]+\.)+(?=module\.)/, ''), guessed && kind !== 'app_server' ? 'kind assumed' : '']
+      .filter(Boolean)
+      .join('; ');
+    const inline = properties.length === 0 ? head : `${head} { ${properties.map(({ line }) => line).join('  ')} }`;
+    const [note] = properties.flatMap((each) => each.note ?? []);
+    if (note === undefined && inline.length <= 115) return [commented(inline, remark)];
+    if (properties.length === 1 && inline.length <= WIDTH && /^(?:traces|service graph)?$/.test(remark)) return [commented(inline, note)];
+    return [commented(`${head} {`, remark), ...indented(properties.map((each) => commented(each.line, each.note))), '}'];
+  }
+
+  environment(environment: Environment, flows: readonly Flow[]): string[] {
+    const { name, paths, overrides, missing, added } = environment;
+    const lines = [
+      ...[...overrides].flatMap(([component, values]) => {
+        const own = [...values].map(([key, property]) =>
+          !property || (property.isAbsent && !this.marks)
+            ? `without ${key}`
+            : `${key}: ${this.mark(property.isAssumed)}${this.value(property.value)}`,
+        );
+        const inline = `${this.name(component)} { ${own.join('  ')} }`;
+        return inline.length <= 115 ? [inline] : [`${this.name(component)} {`, ...indented(own), '}'];
+      }),
+      ...[...missing, ...unusedIn(environment, flows)].map((each) => `without ${this.name(each)}`),
+    ];
+    const note = withoutSecrets(`${shortList(paths, 2)}${added.length > 0 ? `; not in the design: ${shortList(added, 4)}` : ''}`);
+    return lines.length === 0
+      ? [commented(`environment ${name} {}`, note)]
+      : [commented(`environment ${name} {`, note), ...indented(lines), '}'];
+  }
+
+  private mark(isAssumed: boolean | undefined): string {
+    return this.marks && isAssumed === true ? 'assumed ' : '';
+  }
+
+  private value(value: Property['value']): string {
+    if (typeof value === 'string') return value;
+    if ('name' in value) return this.name(value);
+    const names = value.map((each) => this.name(each));
+    return names.join(', ').length < 120 ? `[${names.join(', ')}]` : `[\n    ${names.join(',\n    ')},\n  ]`;
+  }
+
+  /** A section for each flow, and one for the objectives. */
+  flows(flows: readonly Flow[]): string[][] {
+    const bySource = groupBy(flows, ({ source }) => source);
+    const shares = new Map([...bySource.values()].flatMap((own) => [...roundedShares(own)]));
+    const sections = flows.map((flow) => {
+      const { name, title, source, steps, count } = flow;
+      const siblings = bySource.get(source) ?? [];
+      const isCounted = siblings.some((each) => each.count > 0);
+      const share = shares.get(flow) ?? 0;
+      const own =
+        title === undefined
+          ? this.name(flow, `${name}_requests`, `${name}_from_${source.name}`)
+          : this.name(flow, name, `${name}_requests`);
+      const assumed = `assumed: each call once per request, in this order${siblings.length > 1 && !isCounted ? '; an even share of the traffic' : ''}`;
+      const observed = title === undefined ? 'observed ratios; assumed: the order' : counted(count, 'trace');
+      return [
+        commented(`flow ${own}${title ? ` ${quoted(title)}` : ''} {`, count > 0 ? observed : assumed),
+        ...indented([...(siblings.length > 1 && isCounted ? [`share: ${share / 100}%`] : []), ...this.steps(source, steps)]),
+        '}',
+      ];
+    });
+    const objectives = flows
+      .filter(({ source }) => source.kind === 'users' && source.name !== OTHER_CLIENTS)
+      .flatMap((flow) => {
+        // Few traces give only mean times. The p99 of an exponential time is 4.6 times its mean.
+        const needed = flow.p99 === undefined ? 0.5 : flow.p99 * (flow.count < 30 ? 5 : 1.5);
+        const limit =
+          [1, 2, 5, 10].map((step) => step * 10 ** Math.floor(Math.log10(Math.max(needed, 0.01)))).find((each) => each >= needed) ?? needed;
+        return [
+          commented(
+            `expect p99(${this.name(flow)}) < ${this.mark(true)}${duration(limit)}`,
+            flow.p99 === undefined ? undefined : `traced: ${duration(flow.p99)}`,
+          ),
+          `expect availability(${this.name(flow)}) >= ${this.mark(true)}99.9%`,
+        ];
+      });
+    return [...sections, objectives.length > 0 ? ['// Assumed objectives. Replace them with yours.', ...objectives] : []];
+  }
+
+  private steps(from: Component, steps: readonly Step[]): string[] {
+    return steps.flatMap((step, index) => {
+      if (!('block' in step)) {
+        const lines = this.chain(this.mark(step.isAssumed) + this.name(from), step);
+        // A line continues the most recent call of its component. After a block, it continues the call before the block.
+        const returns = index < steps.length - 1 && [...callsIn(from, [step])].some(({ to }) => to === from);
+        return returns ? ['repeat 1 {', ...indented(lines), '}'] : lines;
+      }
+      const head = { parallel: 'parallel', repeat: `repeat ${step.times}`, chance: `${rounded(step.times * 100)}%` }[step.block];
+      const [first = '', ...rest] = this.steps(from, step.steps);
+      const [, code = '', comment = ''] = /^(.*?)( \/\/.*)?$/.exec(first) ?? [];
+      return rest.length === 0 && code.length < 70 ? [`${head} { ${code} }${comment}`] : [`${head} {`, ...indented([first, ...rest]), '}'];
+    });
+  }
+
+  private chain(start: string, { to, async, note, steps, timeout, operation = isQueue(to) ? 'publish' : undefined }: CallStep): string[] {
+    const line = `${start} ${async ? '~>' : '->'} ${this.name(to)}${operation === undefined ? '' : `: ${operation}`}${timeout === undefined ? '' : ` { timeout: ${timeout} }`}`;
+    const [next, ...others] = steps;
+    const continues =
+      next && !('block' in next) && others.length === 0 && (note ?? next.note ?? operation ?? timeout) === undefined && line.length < 70;
+    return continues ? this.chain(line, next) : [commented(line, this.marks ? besideMark(note) : note), ...this.steps(to, steps)];
+  }
+}

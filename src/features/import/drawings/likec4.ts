@@ -1,0 +1,81 @@
+// The output of `likec4 export json`: https://likec4.dev/tooling/cli/
+import { groupBy } from '../../../base/index.js';
+import { at, entries, isFields, list, text, texts } from '../data.js';
+import { isQueue, isStore, softwareOf } from '../kinds.js';
+import { checkLimit } from '../limits.js';
+import { linesOf, type Arrow, type Box, type Drawing, type Shape } from './drawing.js';
+
+const SHAPES = new Map<string, Shape>([
+  ['person', 'person'],
+  ['storage', 'store'],
+  ['cylinder', 'store'],
+  ['bucket', 'store'],
+  ['queue', 'queue'],
+  ['browser', 'browser'],
+]);
+/** Each model declares its own kinds of elements, so their names are the only sign of a level. */
+const GROUP = /system|domain|group|enterprise|boundary|context|platform|cloud|layer|team|product/i;
+const DEPLOYABLE = /service|app|container|database|queue|mobile|actor|person/i;
+
+/** True for one model, or for the list of the models of several projects. */
+export function isLikeC4(value: unknown): boolean {
+  const [model] = list(value);
+  return isFields(at(model, 'elements')) && isFields(at(model, 'relations'));
+}
+
+/** The models of an export. The parts of a service belong to it, except for its stores and queues. */
+export function parseLikeC4(value: unknown): Drawing[] {
+  return list(value).map((model) => {
+    const elements = entries(model, 'elements').sort(([a], [b]) => a.length - b.length);
+    checkLimit('boxes', elements.length);
+    const outerOf = (id: string): string => id.slice(0, Math.max(0, id.lastIndexOf('.')));
+    const parents = new Set(elements.map(([id]) => outerOf(id)));
+    const byId = new Map<string, Box>();
+    const groups = new Set<Box>();
+    for (const [id, element] of elements) {
+      const box = boxOf(id, element);
+      const outer = byId.get(outerOf(id));
+      const kind = text(element, 'kind');
+      const isPart = outer !== undefined && !groups.has(outer);
+      box.parent = isPart ? outer.parent : outer;
+      byId.set(id, isPart && (holdsData(outer) || !holdsData(box)) ? outer : box);
+      const isGroup = GROUP.test(kind) || (!outer && !DEPLOYABLE.test(kind));
+      if (parents.has(id) && !isPart && isGroup && box.shape === undefined) groups.add(box);
+    }
+    // Older exports have the name of an element in place of a reference.
+    const boxAt = (reference: unknown): Box | undefined => byId.get(text(at(reference, 'model') ?? reference));
+    const arrows = entries(model, 'relations').flatMap(([, relation]): Arrow[] => {
+      const [from, to] = [boxAt(at(relation, 'source')), boxAt(at(relation, 'target'))];
+      const isAsync = /async/i.test([text(relation, 'kind'), ...texts(relation, 'tags')].join());
+      // Relationships are dashed by default, so only their kind or a tag makes them asynchronous.
+      return from && to ? [{ from, to, label: linesOf(text(relation, 'title')).join(' '), isDashed: isAsync, isDirected: true }] : [];
+    });
+    checkLimit('arrows', arrows.length);
+    const instances = entries(model, 'deployments', 'elements').filter(([, node]) => at(node, 'element') !== undefined);
+    const environments = [...groupBy(instances, ([id]) => id.split('.')[0] ?? '')];
+    const [, chosen = []] = environments.find(([name]) => /^(?:prod|live)/i.test(name)) ?? environments.at(-1) ?? [];
+    for (const [id, own] of groupBy(chosen, ([, node]) => text(node, 'element'))) {
+      const box = byId.get(id);
+      if (box) box.machines = Math.max(box.machines ?? 0, own.length);
+    }
+    return { boxes: [...new Set(byId.values())], arrows };
+  });
+}
+
+function boxOf(id: string, element: unknown): Box {
+  const styled = (key: string): string => text(element, 'style', key) || text(element, key);
+  const kind = text(element, 'kind');
+  const shape = SHAPES.get(styled('shape'));
+  const isExternal = /external|third.?party|saas/i.test([kind, ...texts(element, 'tags')].join());
+  return {
+    lines: linesOf(text(element, 'title') || id.slice(id.lastIndexOf('.') + 1)),
+    shape: isExternal && shape !== 'person' ? 'external' : shape,
+    technology: text(element, 'technology') || undefined,
+    icon: /^\w+:[\w-]+$/.test(styled('icon')) ? styled('icon') : kind,
+  };
+}
+
+function holdsData({ shape, technology = '' }: Box): boolean {
+  const software = softwareOf(technology.slice(0, 200));
+  return shape === 'store' || shape === 'queue' || (software !== undefined && (isStore(software) || isQueue(software)));
+}

@@ -1,0 +1,229 @@
+import { counted, groupBy, oneLine, shortList } from '../../base/index.js';
+import { readCloudFormation } from './aws/cloudformation.js';
+import { awsSystem } from './aws/system.js';
+import { readCompose } from './containers/compose.js';
+import { readKubernetes } from './containers/kubernetes.js';
+import { unique } from './data.js';
+import { borrowedCalls } from './deployments/borrowed-calls.js';
+import type { Choice } from './deployments/choose.js';
+import { chooseSources, isFoundDrawing } from './deployments/drawings.js';
+import { openValues, setAbsences, type OpenValue } from './design/assumptions.js';
+import { settleCalls } from './design/calls.js';
+import { environmentOf } from './design/environments.js';
+import { flowsOf } from './design/flows.js';
+import { setLoad, setPartitions } from './design/load.js';
+import { mergeSystems } from './design/merge.js';
+import { printDesign } from './design/print.js';
+import { checkFlows, checkProperties, checkText } from './design/ranges.js';
+import { DRAWING_FORMATS, readDrawing } from './drawings/index.js';
+import { noContents, notingDisk } from './input/contents.js';
+import type { Disk } from './input/disk.js';
+import { findSources, type Format, type Source } from './input/sources.js';
+import { checkLimit } from './limits.js';
+import { withCleanNames, withoutSecrets } from './secrets/index.js';
+import { readServerless } from './serverless/system.js';
+import { readStructurizr } from './structurizr.js';
+import { ImportError, leaveOut, newNotes, type Notes, type System } from './system.js';
+import { readServiceGraph } from './telemetry/service-graph.js';
+import { readTraces } from './telemetry/traces.js';
+import { readHcl } from './terraform/modules.js';
+import { readTerraformJson } from './terraform/plan.js';
+import { terraformSystem } from './terraform/system.js';
+import { readTerragrunt } from './terragrunt/modules.js';
+
+export interface Imported {
+  readonly text: string;
+  /** The components of the sources, without the users that the import adds. */
+  readonly components: readonly { readonly name: string; readonly kind: string; readonly origin: string }[];
+  readonly calls: readonly { readonly from: string; readonly to: string; readonly async: boolean }[];
+  /** The path that identifies the imported deployment of each folder. */
+  readonly deployments: readonly string[];
+  /** The arguments that import each of the others, and the environment of the design that it became. */
+  readonly otherDeployments: readonly { readonly paths: readonly string[]; readonly environment: string | null }[];
+  /** True when Helm and Kustomize were allowed to run. */
+  readonly render: boolean;
+  readonly read: readonly string[];
+  /** The notes at the start of `leftOut`: descriptions of the system that were seen and not read. */
+  readonly notRead: readonly string[];
+  readonly leftOut: readonly string[];
+  /** The assumed values that matter most. */
+  readonly assumptions: readonly OpenValue[];
+  readonly questions: readonly string[];
+  readonly unreadable: Notes['unreadable'];
+}
+
+export interface ImportOptions {
+  readonly title?: string | undefined;
+  /** False writes assumptions only into comments, as the first release did. */
+  readonly marks?: boolean;
+  /** The `deployments` of an earlier import, which are chosen again. `all` merges all deployments. */
+  readonly deployments?: readonly string[] | 'all' | undefined;
+}
+
+/** The sources describe no component. */
+export class NothingFound extends ImportError {
+  constructor(
+    message: string,
+    readonly unreadable: Notes['unreadable'],
+  ) {
+    super(message);
+  }
+}
+
+/** Reads files and folders, and writes the design that they describe. Throws an `ImportError` when they describe none. Fills `contents`. */
+export function importSystem(paths: readonly string[], disk: Disk, contents = noContents(), options: ImportOptions = {}): Imported {
+  const isPath = (word: string): boolean => {
+    const path = word.replace(/(?::\d+)?[`:;,.?]*$/, '');
+    return paths.includes(path) || disk.kind(path) !== null;
+  };
+  const shown = (message: string): string => oneLine(withoutSecrets(message, isPath));
+  const notes = newNotes(contents);
+  const unreadable = (): Notes['unreadable'] => notes.unreadable.map(({ path, message }) => ({ path, message: shown(message) }));
+  try {
+    const design = designOf(paths, disk, notes, options);
+    return {
+      ...design,
+      render: disk.render !== undefined,
+      read: [...notes.read].map(shown),
+      notRead: [...notes.notRead].map(shown),
+      leftOut: [...notes.notRead, ...notes.leftOut].map(shown),
+      questions: [...notes.questions].map(shown),
+      unreadable: unreadable(),
+    };
+  } catch (error) {
+    // The named limits cover the evaluation. Other input can still exceed the stack, such as a list of a million addresses.
+    if (error instanceof RangeError)
+      throw new ImportError(
+        `${shortList(paths)}: a list or a text exceeds the limit of the JavaScript engine; import a part of the sources`,
+      );
+    if (error instanceof NothingFound) throw new NothingFound(shown(error.message), unreadable());
+    throw error instanceof ImportError ? new ImportError(shown(error.message)) : error;
+  }
+}
+
+/** The systems of some sources. The formats that are closest to production come first, and take precedence. */
+function readSources(sources: readonly Source[], disk: Disk, notes: Notes): System[] {
+  const byFormat = groupBy(sources, ({ format }) => format);
+  const read = (format: Format, reader: (found: readonly Source[]) => System | System[]): System[] => {
+    const found = byFormat.get(format);
+    return found ? [reader(found)].flat().map(withCleanNames) : [];
+  };
+  const variables = byFormat.get('Terraform variables')?.map(({ path }) => path) ?? [];
+  for (const [format, found] of byFormat) notes.read.add(`${format}: ${shortList(unique(found.map(({ path }) => path)), 4)}`);
+  if (variables.length > 0 && !byFormat.has('Terraform'))
+    leaveOut(notes, `${shortList(variables, 3)} has only variables`, 'name the folder of the .tf files too');
+  return [
+    ...read('Terraform JSON', (found) => found.map((each) => terraformSystem(readTerraformJson(each, notes), notes))),
+    ...read('Terraform', (found) => readHcl(found, variables, disk, notes).map((each) => terraformSystem(each, notes))),
+    ...read('Terragrunt', (found) => terraformSystem(readTerragrunt(found, disk, notes), notes)),
+    ...read('Serverless Framework', (found) => readServerless(found, disk, notes)),
+    ...read('CloudFormation', (found) => {
+      // A file of resources that a service includes looks like a template.
+      const own = found.filter(({ path }) => !notes.included.has(path));
+      return own.length === 0 ? [] : awsSystem(readCloudFormation(own, disk, notes), notes);
+    }),
+    ...read('Kubernetes', (found) => readKubernetes(found, disk, notes)),
+    ...read('Docker Compose', (found) => readCompose(found, disk, notes)),
+    ...read('Structurizr', (found) => found.map((each) => readStructurizr(each, notes))),
+    ...DRAWING_FORMATS.flatMap((format) => read(format, (found) => found.flatMap((each) => readDrawing(format, each, disk, notes)))),
+    ...read('Traces', (found) => readTraces(found, notes)),
+    ...read('Service graph', (found) => readServiceGraph(found, notes)),
+  ];
+}
+
+/** The sources of all deployments together, as the first release imported them. */
+function allDeployments(found: readonly Source[]): Choice {
+  const sources = found.filter((each) => (each.named || each.format !== 'Terraform variables') && !isFoundDrawing(each));
+  return { sources, stage: undefined, chosen: [], variants: [], others: [] };
+}
+
+/** The design. The notes and errors of this function can still contain secrets. */
+function designOf(
+  paths: readonly string[],
+  files: Disk,
+  notes: Notes,
+  { title, marks = true, deployments = [] }: ImportOptions,
+): Pick<Imported, 'text' | 'assumptions' | 'components' | 'calls' | 'deployments' | 'otherDeployments'> {
+  const found = findSources(paths, files, notes);
+  const disk = notingDisk(files, notes.contents.referenced);
+  const choice = deployments === 'all' ? allDeployments(found) : chooseSources(found, paths, deployments, readSources, disk, notes);
+  const systems = readSources(choice.sources, disk, notes);
+  const system = mergeSystems(systems, notes);
+  if (system.components.length === 0) throw nothingFound(paths, notes);
+  checkLimit('components', system.components.length);
+  if (!choice.sources.some(({ format }) => format === 'Docker Compose')) system.calls.push(...borrowedCalls(system, choice.others));
+  const calls = settleCalls(system, notes);
+  setAbsences(system.components);
+  const environments = choice.variants.flatMap((variant) => {
+    const own = newNotes();
+    const other = mergeSystems(readSources(variant.sources, disk, own), own);
+    settleCalls(other, own);
+    setAbsences(other.components);
+    checkProperties(other.components);
+    return environmentOf(variant.stage, variant.paths, system.components, other.components) ?? [];
+  });
+  const components = [...system.components];
+  const flows = flowsOf(components, calls, system.routes ?? [], notes);
+  setLoad(components, flows, systems.find((each) => each.observed === true && each.components.length > 0)?.period, notes);
+  setPartitions(calls);
+  checkProperties(components);
+  checkFlows(flows);
+  const { text, nameOf } = printDesign(components, flows, { title, stage: choice.stage, environments, marks });
+  checkText(text);
+  return {
+    text,
+    assumptions: marks ? openValues(text, components, flows, nameOf) : [],
+    components: system.components.map((each) => ({ name: nameOf(each), kind: each.kind, origin: each.origin })),
+    calls: calls.map(({ from, to, async = false }) => ({ from: nameOf(from), to: nameOf(to), async })),
+    deployments: choice.chosen,
+    otherDeployments: choice.others.map(({ paths: own, stage }) => ({
+      paths: own,
+      environment: environments.find((each) => each.name === stage && own.every((path) => each.paths.includes(path)))?.name ?? null,
+    })),
+  };
+}
+
+function nothingFound(paths: readonly string[], { remedies: [first], notRead, unreadable }: Notes): NothingFound {
+  if (notRead.size > 0) return new NothingFound([...notRead].slice(0, 3).join('. '), unreadable);
+  const formats =
+    'name files of Docker Compose, Kubernetes, Terraform, CloudFormation or Structurizr, drawings, traces, or service-graph metrics';
+  return new NothingFound(first?.hasLine ? first.text : `no components in ${shortList(paths)}: ${first?.text ?? formats}`, unreadable);
+}
+
+/** Paths as the words of a command. */
+export function commandWords(paths: readonly string[]): string {
+  return paths.map((path) => (/^[\p{L}\d_./:@+,=\\-]+$/u.test(path) ? path : `"${oneLine(path).replace(/["$`]/g, '\\$&')}"`)).join(' ');
+}
+
+/** The summary of an import, as lines. The first line has the numbers. `design` is the file that has the unedited text. */
+export function summaryOf(imported: Imported, design?: string): string[] {
+  const { components, calls, read, notRead, otherDeployments, leftOut, assumptions, questions } = imported;
+  const most = 15;
+  const section = (title: string, lines: readonly string[]): string[] =>
+    lines.length === 0
+      ? []
+      : [
+          '',
+          title,
+          ...lines.slice(0, most).map((line) => `  ${line}`),
+          ...(lines.length > most ? [`  and ${lines.length - most} more; \`spandrel import --format json\` lists all`] : []),
+        ];
+  return [
+    `${counted(components.length, 'component')} and ${counted(calls.length, 'call')}`,
+    ...section('Not read', notRead),
+    ...section('Read', read),
+    ...section(
+      'Other deployments',
+      otherDeployments.map(
+        ({ paths, environment }) =>
+          `spandrel import ${imported.render ? '--render ' : ''}${commandWords(paths)}${environment === null ? '' : `  # the environment ${environment} of this design`}`,
+      ),
+    ),
+    ...section('Left out', leftOut.slice(notRead.length)),
+    ...section('Only you know', questions),
+    ...section(
+      'Fill in first',
+      design === undefined ? [] : assumptions.map(({ line, text }) => `${design === '-' ? 'line ' : `${design}:`}${line}  ${text}`),
+    ),
+  ];
+}

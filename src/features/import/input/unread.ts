@@ -1,0 +1,83 @@
+import { groupBy, shortList } from '../../../base/index.js';
+import { notRead, type Notes } from '../system.js';
+import { baseName, folderOf, join } from './disk.js';
+
+/** A format that describes a system, and that the import does not read. */
+export interface Unread {
+  readonly format: string;
+  readonly file: RegExp;
+  /** A text that the file must have, when its name is not enough. */
+  readonly content?: RegExp;
+  readonly nextStep: (path: string) => string;
+}
+
+const BY_HAND = (): string => 'import traces of the running system, or write its components by hand';
+
+export const HELM_CHART: Unread = {
+  format: 'Helm chart',
+  file: /^Chart\.yaml$/,
+  nextStep: (path) => `add --render, or run \`helm template ${folderOf(path)} | spandrel import -\``,
+};
+
+const UNREAD: readonly Unread[] = [
+  HELM_CHART,
+  {
+    format: 'Helmfile',
+    file: /^helmfile\.ya?ml(?:\.gotmpl)?$/,
+    nextStep: (path) => `run \`helmfile -f ${path} template | spandrel import -\``,
+  },
+  {
+    format: 'A stack of Terragrunt',
+    file: /^terragrunt\.stack\.hcl$/,
+    nextStep: (path) => `run \`terragrunt stack generate\`, and import ${join(folderOf(path), '.terragrunt-stack')}`,
+  },
+  {
+    format: 'A script of the Serverless Framework',
+    file: /^serverless\.[cm]?[jt]s$/,
+    content: /\bprovider\b/,
+    nextStep: () => 'run `serverless print | spandrel import -`',
+  },
+  { format: 'AWS CDK', file: /^cdk\.json$/, nextStep: () => 'run `cdk synth`, and import cdk.out' },
+  {
+    format: 'Structurizr DSL',
+    file: /\.dsl$/,
+    content: /^\s*workspace\b.*\{/m,
+    nextStep: () => 'export the workspace as JSON and import that',
+  },
+  {
+    format: 'Jsonnet',
+    file: /\.jsonnet$/,
+    content: /apiVersion|\bk(?:8s|ube)?\.libsonnet/,
+    nextStep: () => 'import the manifests that it generates',
+  },
+  { format: 'Bicep', file: /\.bicep$/, nextStep: BY_HAND },
+  {
+    format: 'Azure Resource Manager',
+    file: /\.json$/,
+    content: /schema\.management\.azure\.com\/[^"]*eploymentTemplate/,
+    nextStep: BY_HAND,
+  },
+  { format: 'Pulumi', file: /^Pulumi\.ya?ml$/, nextStep: BY_HAND },
+  { format: 'Nomad', file: /\.nomad(?:\.hcl)?$/, nextStep: BY_HAND },
+  { format: 'LikeC4 source', file: /\.(?:c4|likec4)$/, nextStep: () => 'run `likec4 export json -o model.json`, and import model.json' },
+  {
+    format: 'Mermaid other than flowcharts',
+    file: /\.(?:mmd|mermaid)$/,
+    content: /^ *(?:architecture-beta|C4(?:Context|Container|Component|Deployment))\s*$/m,
+    nextStep: () => 'write the diagram as a `flowchart`',
+  },
+];
+
+/** The format of a file, if it is one that is not read. `head` gives the beginning of the file. */
+export function unreadFormat(path: string, head: () => string): Unread | undefined {
+  return UNREAD.find(({ file, content }) => file.test(baseName(path)) && content?.test(head()) !== false);
+}
+
+/** Notes the files of each format, with the next step for the first one. */
+export function noteUnread(files: ReadonlyMap<string, Unread>, notes: Notes): void {
+  const byFormat = groupBy(files.keys(), (path) => files.get(path));
+  for (const unread of UNREAD) {
+    const paths = byFormat.get(unread)?.sort((a, b) => a.split('/').length - b.split('/').length) ?? [];
+    if (paths[0] !== undefined) notRead(notes, `${unread.format} is not read: ${shortList(paths, 2)}`, unread.nextStep(paths[0]));
+  }
+}

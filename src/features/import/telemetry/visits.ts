@@ -1,0 +1,90 @@
+import { groupBy } from '../../../base/index.js';
+import type { Peer, Span } from './spans.js';
+
+/** Flows of the language nest at most 100 blocks, and a call can need four. */
+const MAX_DEPTH = 24;
+
+interface Interval {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** The handling of one call by a service or a peer. `start` and `end` are on the caller's clock if it has a span for the call. */
+export interface Visit extends Interval {
+  readonly target: string | Peer;
+  readonly async: boolean;
+  /** The time without waiting for calls, in seconds. Undefined for a queue. */
+  readonly ownTime: number | undefined;
+  readonly calls: readonly Visit[];
+}
+
+/** Turns the spans of a trace into trees of calls, one for each span without a parent. `assume` receives each assumption. */
+export function visitsOf(spans: readonly Span[], assume: (text: string) => void): { root: Span; visit: Visit }[] {
+  const byId = new Map(spans.map((span) => [span.id, span]));
+  const children = groupBy(byId.values(), (span) => byId.get(span.parent));
+  const peerVisit = ({ start, end }: Span, target: Peer, calls: readonly Visit[]): Visit => ({
+    target,
+    start,
+    end,
+    async: false,
+    calls,
+    ownTime: target.type === 'queue' ? undefined : (end - start) / 1e6,
+  });
+
+  /** The calls that a span and its descendants in the same service make. */
+  const callsOf = (span: Span, depth: number, nesting: number): Visit[] => {
+    if (depth > MAX_DEPTH || nesting > 500) {
+      assume(`Calls that are nested more than ${MAX_DEPTH} levels deep are left out.`);
+      return [];
+    }
+    const queue = span.kind === 'producer' ? span.peer : undefined;
+    const calls = (children.get(span) ?? []).flatMap((child): Visit[] => {
+      const isDelivery = child.kind === 'consumer' && span.kind !== 'consumer';
+      if (child.service === span.service && !(isDelivery && queue)) return callsOf(child, depth, nesting + 1);
+      const visit = { ...visitOf(child, depth + 1, nesting + 1), async: isDelivery || child.follows || span.kind === 'producer' };
+      if (isDelivery && !queue && child.peer) return [{ ...peerVisit(child, child.peer, [visit]), async: true }];
+      if (span.kind === 'client') return [children.get(span)?.length === 1 ? { ...visit, start: span.start, end: span.end } : visit];
+      if (!visit.async && child.start >= span.end)
+        assume(`Does ${span.service} wait for ${child.service}? The call starts after its caller ends; clock skew is assumed.`);
+      return [visit];
+    });
+    if (queue) return [peerVisit(span, queue, calls)];
+    // A database client may have an HTTP span below it.
+    const isLeaf =
+      span.peer?.type === 'database'
+        ? calls.every(({ target }) => typeof target !== 'string' && target.type === 'service')
+        : calls.length === 0;
+    return span.peer && span.kind !== 'consumer' && isLeaf ? [peerVisit(span, span.peer, [])] : calls;
+  };
+  const visitOf = (span: Span, depth: number, nesting: number): Visit => {
+    const calls = callsOf(span, depth, nesting).sort((a, b) => a.start - b.start);
+    const waits = calls.filter(({ async, ownTime }) => !async && ownTime !== undefined);
+    return { target: span.service, start: span.start, end: span.end, async: false, calls, ownTime: uncovered(span, waits) / 1e6 };
+  };
+  return (children.get(undefined) ?? []).map((root) => {
+    const visit = visitOf(root, 0, 0);
+    return { root, visit: root.kind === 'consumer' && root.peer ? peerVisit(root, root.peer, [{ ...visit, async: true }]) : visit };
+  });
+}
+
+/** The latency of a visit in microseconds, until its last synchronous call ends. With clock skew, that is after the end of its span. */
+export function latencyOf({ start, end, calls, target }: Visit): number {
+  if (typeof target !== 'string') return end - start;
+  return calls.reduce((last, call) => (call.async ? last : Math.max(last, call.start + latencyOf(call))), end) - start;
+}
+
+/** The time of an interval that none of the sorted parts covers. */
+function uncovered(whole: Interval, parts: readonly Interval[]): number {
+  let free = 0;
+  let reached = whole.start;
+  for (const { start, end } of parts) {
+    free += Math.max(0, Math.min(start, whole.end) - reached);
+    reached = Math.max(reached, end);
+  }
+  return free + Math.max(0, whole.end - reached);
+}
+
+/** True when two calls overlap for more than half of the shorter one. Clocks cause smaller overlaps. */
+export function areConcurrent(a: Interval, b: Interval): boolean {
+  return Math.min(a.end, b.end) - Math.max(a.start, b.start) > Math.min(a.end - a.start, b.end - b.start) / 2;
+}

@@ -1,0 +1,95 @@
+import type { Variant } from '../../model/index.js';
+import type { Unit } from '../../catalogue/contracts/metrics/results.js';
+import type { RunGap } from '../../catalogue/contracts/metrics/run-gap.js';
+
+/** The answer of the search for the cheapest design, as in the JSON of the command line. Costs are US dollars per month. */
+export interface Answer extends Variant {
+  readonly architecture: string;
+  /**
+   * - `cheaper`: the edits save money.
+   * - `repaired`: the design as written misses a requirement, and the edits give the cheapest design that meets all.
+   * - `unchanged`: no cheaper design passes the gates.
+   * - `impossible`: no design that the search found meets the objectives. There are no edits.
+   * - `unknown`: a gate could not judge the design; see `gaps`. There are no edits.
+   */
+  readonly verdict: 'cheaper' | 'repaired' | 'unchanged' | 'impossible' | 'unknown';
+  /** The runs that have no result, with and without the edits. Empty unless the verdict is `unknown`. */
+  readonly gaps: readonly RunGap[];
+  readonly headroom: number;
+  readonly seed: number;
+  /** `isPartial` is true when components without a price are left out. */
+  readonly cost: { readonly before: number; readonly after: number; readonly isPartial: boolean };
+  readonly edits: readonly Edit[];
+  readonly obstacles: readonly Obstacle[];
+  /** The sizes that stay as written. */
+  readonly kept: readonly { readonly variable: string; readonly value: string; readonly reason: string }[];
+  /** The simulated expectations before and after the edits. Empty without edits. */
+  readonly expectations: readonly SimulatedExpectation[];
+  readonly flows: readonly string[];
+  /** Designs around the proposal, by rising cost. */
+  readonly designs: readonly ChartedDesign[];
+  /** `isAtLimit` is true when the search has used all its runs of the solver. */
+  readonly effort: { readonly variables: number; readonly designs: number; readonly simulations: number; readonly isAtLimit: boolean };
+}
+
+/** The new sizes of one component. They belong together: more replicas may be what allows smaller ones. */
+export interface Edit {
+  readonly component: string;
+  readonly sizes: readonly Resize[];
+  /** Savings after the edits before it, so that they add up to the total. Negative for a higher cost. */
+  readonly savings: number;
+  readonly effects: readonly string[];
+}
+
+export interface Resize {
+  /** The property, with its field if it has one: `replicas`, `scaling.min`. */
+  readonly name: string;
+  readonly from: string;
+  readonly to: string;
+  /** The reason why the size is no smaller. */
+  readonly limit: string;
+}
+
+export interface Obstacle {
+  /**
+   * - `overload`, `objective`: the design as written has it at its load.
+   * - `headroom`: the design as written has it at the higher load.
+   * - `finding`: the checks report an error, with and without the edits.
+   * - `price`: a component has no price.
+   * - `expression`: a size comes from a calculation or a constant that cannot be edited, and is not searched.
+   * - `environment`: an environment inherits the edits, misses a requirement with them, and cannot keep its sizes.
+   * - `simulation`: an expectation fails in the simulation.
+   */
+  readonly type: 'overload' | 'objective' | 'headroom' | 'finding' | 'price' | 'expression' | 'environment' | 'simulation';
+  readonly text: string;
+  /** True when the edits remove it. */
+  readonly isRemoved: boolean;
+}
+
+export interface SimulatedExpectation {
+  readonly scenario: string | null;
+  readonly text: string;
+  readonly unit: Unit;
+  readonly before: number | null;
+  readonly after: number | null;
+  readonly passed: boolean | null;
+}
+
+export interface ChartedDesign {
+  /** `passes` has passed solver and checks, and has not been simulated. */
+  readonly role: 'written' | 'proposal' | 'passes' | 'fails';
+  readonly cost: number;
+  /** The metrics of each flow by the solver, at the load as written and with headroom. */
+  readonly flows: readonly ChartedFlow[];
+  readonly flowsWithHeadroom: readonly ChartedFlow[];
+  /** The sizes that differ from the written ones. */
+  readonly sizes: readonly { readonly variable: string; readonly value: string }[];
+  /** The first requirement that it misses. */
+  readonly failure: string | null;
+}
+
+/** Null stands for a value that is unknown or unbounded. */
+export interface ChartedFlow {
+  readonly p99: number | null;
+  readonly availability: number | null;
+}

@@ -1,0 +1,204 @@
+import { expectationSentence } from '../../catalogue/contracts/scenarios/expectation-text.js';
+import { solveArchitecture } from '../../analysis/solve.js';
+import type { Severities } from '../checks/index.js';
+import { systemAt, variantOf, type Architecture, type Change } from '../../model/index.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { runGapOf, type RunGap } from '../../catalogue/contracts/metrics/run-gap.js';
+import type { Answer, Obstacle, SimulatedExpectation } from './answer.js';
+import type { DesignText } from '../edits/design-text.js';
+import { chartedDesigns } from './search/chart.js';
+import { budgetOf, cheapestDesign, spaceOf } from './search/cheapest.js';
+import { editsOf, keptOf } from './search/edits.js';
+import { inheritanceOf, NO_INHERITANCE, withHeirs } from './search/environments.js';
+import { expressionObstacle, keptExpression, withExpressions } from './search/expressions.js';
+import { costOf } from './search/judge.js';
+import { CENT, type Candidate, type Space } from './search/space.js';
+import { changesFor, isNamedBy, variablesOf } from '../edits/variables.js';
+import { Verification, type RunPair } from './search/verification.js';
+import { assumptionsOf, assumptionsText } from '../../catalogue/contracts/assumptions.js';
+
+export interface OptimizeSettings {
+  /** Factor on the load at which the objectives must still hold. */
+  readonly headroom: number;
+  /** Sizes that stay as written: a system, `orders`, `orders.shards`, `*.shards`. */
+  readonly keep: readonly string[];
+  readonly seed: number;
+  readonly severities: Severities;
+}
+
+export interface OptimizeHost {
+  /** Calls `simulateUntilCertain`, in any thread. */
+  simulate(architecture: Architecture, scenario: string | null, seed: number): Promise<Results>;
+  /** Called after each design of the search, with the progress from 0 to 1. A host can pause here, and end the search with an exception. */
+  onSearch(ratio: number): void | Promise<void>;
+}
+
+export interface Optimized {
+  readonly answer: Answer;
+  /** The changes of the text for all edits, for each edit alone, and for each design of the chart. */
+  readonly changes: readonly Change[];
+  readonly editChanges: readonly (readonly Change[])[];
+  readonly designChanges: readonly (readonly Change[])[];
+  /** The part of `changes` that keeps the sizes of environments. */
+  readonly overrides: readonly Change[];
+}
+
+/** Finds the cheapest design that passes the solver, the checks and the simulation of every scenario. The result depends on the design and the settings only. */
+export async function optimize(
+  text: DesignText,
+  { headroom, keep, seed, severities }: OptimizeSettings,
+  host: OptimizeHost,
+): Promise<Optimized> {
+  const { architecture } = text;
+  const solved = solveArchitecture(architecture);
+  const patterns = keep.flatMap((pattern) => systemAt(architecture, pattern)?.members ?? pattern);
+  const free = variablesOf(architecture, solved).filter((variable) => !patterns.some((pattern) => isNamedBy(variable, pattern)));
+  const calculated = free.filter((variable) => text.losesExpression(changesFor([variable], [variable.written === 0 ? 1 : 0])));
+  const variables = free.filter((variable) => !calculated.includes(variable));
+  const unknown = (gaps: readonly RunGap[], effort: Answer['effort']): Optimized => ({
+    answer: {
+      architecture: architecture.name,
+      ...variantOf(architecture),
+      verdict: 'unknown',
+      gaps,
+      headroom,
+      seed,
+      cost: { before: costOf(solved), after: costOf(solved), isPartial: solved.whole.cost?.value === null },
+      edits: [],
+      obstacles: [],
+      kept: [],
+      expectations: [],
+      flows: architecture.flows.map(({ name }) => name),
+      designs: [],
+      effort,
+    },
+    changes: [],
+    editChanges: [],
+    designChanges: [],
+    overrides: [],
+  });
+  const assumptions = assumptionsOf(architecture);
+  const open: RunGap | null =
+    runGapOf(solved) ??
+    (assumptions.length > 0 ? { cause: 'assumed', scenario: null, reason: `Confirm ${assumptionsText(assumptions)}.` } : null);
+  if (open) return unknown([open], { variables: variables.length, designs: 0, simulations: 0, isAtLimit: false });
+  const space = spaceOf(architecture, variables, headroom, severities);
+  const steps = cheapestDesign(space);
+  let step = steps.next();
+  for (; !step.done; step = steps.next()) await host.onSearch(Math.min(1, space.solves / budgetOf(architecture)));
+  const { best } = step.value;
+  const isAtLimit = space.solves >= budgetOf(architecture);
+  const written = space.at(space.written);
+  const needsRepair = !space.passes(written);
+
+  let simulations = 0;
+  const verification = new Verification(space, text, (design, scenario) => {
+    simulations++;
+    return host.simulate(design, scenario, seed);
+  });
+  const verified = best && best !== written ? await verification.verify(best) : null;
+  const better = verified && 'candidate' in verified && (needsRepair || verified.candidate.cost < written.cost - CENT) ? verified : null;
+  const inheritance = better ? await inheritanceOf(text, space, better.candidate.choice) : NO_INHERITANCE;
+  const accepted = inheritance.obstacle ? null : better;
+  const effort = (): Answer['effort'] => ({ variables: variables.length, designs: space.candidates.length, simulations, isAtLimit });
+  const gaps = accepted?.runs.flatMap(({ after }) => runGapOf(after) ?? []) ?? [];
+  if (gaps.length > 0) return unknown(gaps, effort());
+  const isSized = best !== null && (!needsRepair || accepted !== null);
+  const refuted = isSized ? await verification.refuted((accepted?.candidate ?? written).choice) : [];
+  const proposal = refuted.length > 0 ? null : (accepted?.candidate ?? null);
+  const runs = proposal ? (accepted?.runs ?? []) : [];
+  const verdict = !isSized || refuted.length > 0 ? 'impossible' : !proposal ? 'unchanged' : needsRepair ? 'repaired' : 'cheaper';
+  const final = proposal ?? written;
+  const { heirs, overrides } = proposal ? inheritance : NO_INHERITANCE;
+  const obstacles: Obstacle[] = [
+    ...step.value.obstacles.map((each) => ({ ...each, isRemoved: each.isRemoved && proposal !== null })),
+    ...(verdict === 'impossible' ? [] : errorObstacles(space, final)),
+    ...priceObstacles(solved),
+    ...calculated.map((each) => expressionObstacle(each, architecture)),
+    ...(inheritance.obstacle ? [inheritance.obstacle] : []),
+    ...(verified && 'text' in verified
+      ? [{ type: 'simulation' as const, text: `with the edits, ${verified.text}`, isRemoved: false }]
+      : []),
+    ...refuted,
+    ...(verdict === 'impossible' ? [] : await verification.lackingHeadroom(final.choice)),
+    ...runs.flatMap(simulationObstacles),
+  ];
+  const edits = proposal ? editsOf(space, proposal, verification.limits) : [];
+  const kept =
+    verdict === 'impossible'
+      ? []
+      : [...keptOf(space, final, verification.limits), ...calculated.map((each) => keptExpression(each, architecture))];
+  const charted = chartedDesigns(space, proposal, verification.rejected);
+  return {
+    answer: {
+      architecture: architecture.name,
+      ...variantOf(architecture),
+      verdict,
+      gaps,
+      headroom,
+      seed,
+      cost: { before: written.cost, after: final.cost, isPartial: solved.whole.cost?.value === null },
+      edits: edits.map(({ edit, changes }) => withHeirs(withExpressions(edit, changes, variables, text), heirs)),
+      obstacles,
+      kept,
+      expectations: runs.flatMap(simulatedExpectations),
+      flows: architecture.flows.map(({ name }) => name),
+      designs: charted.map(({ design }) => design),
+      effort: effort(),
+    },
+    changes: [...changesFor(variables, final.choice), ...overrides],
+    editChanges: edits.map(({ changes }) => changes),
+    designChanges: charted.map(({ candidate }) => [
+      ...changesFor(variables, candidate.choice),
+      ...(candidate === written ? [] : overrides),
+    ]),
+    overrides,
+  };
+}
+
+/** The errors of the checks that remain, such as a load beyond the quota of a managed service. */
+function errorObstacles(space: Space, { choice }: Candidate): Obstacle[] {
+  const design = space.designOf(choice);
+  return space.judge
+    .findingsOf(design, solveArchitecture(design))
+    .flatMap(({ severity, message, code }): Obstacle[] =>
+      severity === 'error' ? [{ type: 'finding', text: `${message} (${code})`, isRemoved: false }] : [],
+    );
+}
+
+function priceObstacles({ components }: Results): Obstacle[] {
+  return Object.entries(components).flatMap(
+    ([
+      id,
+      {
+        metrics: { cost },
+      },
+    ]): Obstacle[] =>
+      cost?.lacks === 'price'
+        ? [{ type: 'price', text: `${id} stays as it is, because its cost is unknown: ${cost.method}`, isRemoved: false }]
+        : [],
+  );
+}
+
+/** The expectations that fail with the edits. They do not hold without them either. */
+function simulationObstacles({ after }: RunPair): Obstacle[] {
+  const name = after.scenario === null ? 'the simulation' : `the scenario ${after.scenario}`;
+  return after.expectations
+    .filter(({ passed }) => passed === false)
+    .map((each) => ({
+      type: 'simulation',
+      text: `${expectationSentence(each)}, in ${name}, and fails without the edits as well`,
+      isRemoved: false,
+    }));
+}
+
+function simulatedExpectations({ before, after }: RunPair): SimulatedExpectation[] {
+  return after.expectations.map(({ text, unit, value, passed }, index) => ({
+    scenario: after.scenario,
+    text,
+    unit,
+    before: before.expectations[index]?.value ?? null,
+    after: value,
+    passed,
+  }));
+}

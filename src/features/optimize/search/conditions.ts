@@ -1,0 +1,200 @@
+import { expectationSentence } from '../../../catalogue/contracts/scenarios/expectation-text.js';
+import { isDeepEqual } from '../../../base/index.js';
+import { formatQuantity, type Architecture, type Expectation, type Finding } from '../../../model/index.js';
+import type { ExpectationResult, Results } from '../../../catalogue/contracts/metrics/results.js';
+import type { RuleContext } from '../../../catalogue/contracts/rule.js';
+import { zonesOf } from '../../../catalogue/contracts/topology.js';
+import { metricText } from '../../report/metric-text.js';
+import { bottlenecksOf } from './bottlenecks.js';
+
+/** A requirement on a design, with the distance of one design from it. */
+export interface Condition {
+  /** The same in every design. */
+  readonly key: string;
+  /**
+   * - `objective`: an expectation, or the capacity of a component, at the load as written.
+   * - `headroom`: the same at a higher load.
+   * - `guard`: a quality that the design has and must keep.
+   */
+  readonly type: 'objective' | 'headroom' | 'guard';
+  readonly isMet: boolean;
+  /** The value relative to its limit: above 1 it is beyond the limit. Between the solver's margin and 1, a condition is not met either. */
+  readonly ratio: number;
+  /** The component or the flow that it is about. */
+  readonly subject: string | null;
+  /** True when the capacity of a component is exceeded unless it is met. */
+  readonly isCapacity?: true;
+  /** The reason why it is not met. */
+  readonly text: string;
+}
+
+/** The ratio of a value that is unknown or grows without end. */
+const FAR = 1e6;
+
+/** A load at which conditions are checked. */
+export interface Load {
+  /** Words after a statement, such as " at 1.5 times the load". Empty for the load as written. */
+  readonly words: string;
+  readonly type: 'objective' | 'headroom';
+}
+
+/** The value of an expectation relative to its limit. For an availability, the errors relative to those allowed. */
+export function ratioOf({ comparison, limit, metric }: Expectation, value: number | null): number {
+  if (value === null) return FAR;
+  const divided = (part: number, whole: number): number =>
+    whole > 0 ? Math.min(FAR, part / whole) : part > 0 ? Math.min(FAR, 1 + part) : 0;
+  if (comparison === '==') return 1 + Math.abs(value - limit) / (Math.abs(limit) || 1);
+  if (comparison === '<' || comparison === '<=') return divided(value, limit);
+  return metric === 'availability' ? divided(1 - value, 1 - limit) : divided(limit, value);
+}
+
+export function valueText({
+  value,
+  unbounded,
+  unit,
+  accuracy,
+}: Pick<ExpectationResult, 'value' | 'unbounded' | 'unit' | 'accuracy'>): string {
+  return unbounded ? 'unbounded' : value === null ? 'unknown' : metricText(value, unit, accuracy);
+}
+
+/** A budget is no reason for more machines. The search lowers the cost in any case. */
+export function isBudget({ metric, subjectKind }: Expectation): boolean {
+  return metric === 'cost' && subjectKind === 'architecture';
+}
+
+export function expectationConditions(
+  expectations: readonly Expectation[],
+  results: readonly ExpectationResult[],
+  load: Load,
+): Condition[] {
+  return expectations.flatMap((expectation, index): Condition[] => {
+    const result = results[index];
+    // More load costs more money.
+    if (!result || isBudget(expectation) || (load.type === 'headroom' && result.unit === 'USD/mo')) return [];
+    const ratio = Math.max(...[result.value, ...(result.fitRange ?? [])].map((value) => ratioOf(expectation, value)));
+    const verdict = result.passed === null && ratio <= 1 ? ', too near to the limit for the solver' : '';
+    return [
+      {
+        key: `${load.words} expect ${index}`,
+        // The simulation judges a value that the solver does not know.
+        type: result.passed === null && !result.uncertain && !result.dependsOnFit ? 'guard' : load.type,
+        isMet: result.passed === true,
+        ratio,
+        subject: expectation.subject,
+        text: `${expectationSentence(result)}${load.words === '' ? '' : ','}${load.words}${verdict}`,
+      },
+    ];
+  });
+}
+
+/** No station gets more work than it can do, at `factor` times the load of the context. */
+export function capacityConditions(context: RuleContext, factor: number, load: Load): Condition[] {
+  // In a closed system, users wait for responses and never cause an overload.
+  if (context.compiled.network.sources.every((source) => source.load.type === 'closed')) return [];
+  // A load of exactly 100% has no steady state, also when it is rounded down.
+  const ratioOfLoad = (share: number): number => Math.min(FAR, share * factor + 1e-9);
+  return bottlenecksOf(context).map(({ id, name, rate, load: share, capacity }) => ({
+    key: `${load.words} capacity ${id}`,
+    type: load.type,
+    isMet: ratioOfLoad(share) < 1,
+    ratio: ratioOfLoad(share),
+    subject: id,
+    isCapacity: true,
+    text: `${name} gets ${formatQuantity(rate * factor, 'rate', 3)}${load.words} and can serve ${formatQuantity(rate / share, 'rate', 3)} with ${capacity}`,
+  }));
+}
+
+/** The replicas that remain after the loss of a zone carry the load. Without zones, one replica is lost. Autoscaling has had no time yet. */
+export function survivalConditions(context: RuleContext, pools: readonly string[]): Condition[] {
+  return pools.flatMap((id): Condition[] => {
+    const [component, metrics] = [context.component(id), context.results?.components[id]?.metrics];
+    if (!component) return [];
+    const replicas = Math.round(metrics?.instances?.value ?? Number(component.properties.replicas));
+    const zones = zonesOf(component, context) ?? 1;
+    const left = replicas - (zones > 1 ? Math.ceil(replicas / zones) : 1);
+    const ratio = left > 0 ? ((metrics?.utilisation?.value ?? 0) * replicas) / left : FAR;
+    const text = `${id} is overloaded after the loss of a ${zones > 1 ? 'zone' : 'replica'}`;
+    return [{ key: `survival ${id}`, type: 'guard', isMet: ratio < 1, ratio, subject: id, text }];
+  });
+}
+
+/** Factor by which the p99 of a flow without an objective for its latency may grow. */
+const SLOWER = 1.2;
+/** Share of the requests of a flow without an objective for its errors that may fail in addition. */
+const MORE_ERRORS = 1e-4;
+
+/** Qualities without an expectation stay about as they are in `before`. */
+export function unstatedConditions(architecture: Architecture, results: Results, before: Results, load: Load): Condition[] {
+  const conditions: Condition[] = [];
+  for (const { name, origin } of architecture.flows) {
+    const guard = (metric: 'p99' | 'errors', stated: RegExp, limitOf: (value: number) => number): void => {
+      const [was, now] = [before.flows[name]?.[metric], results.flows[name]?.[metric]];
+      const isStated = architecture.expectations.some(
+        (each) => (each.subject === name || each.subject === origin) && stated.test(each.metric),
+      );
+      if (isStated || !now || typeof was?.value !== 'number') return;
+      const ratio = now.value === null ? FAR : now.value / (limitOf(was.value) || 1);
+      const text = `${metric}(${name}) rises from ${valueText(was)} to ${valueText(now)}${load.words}, and no expectation allows that`;
+      conditions.push({ key: `${load.words} ${metric} ${name}`, type: 'guard', isMet: ratio <= 1, ratio, subject: name, text });
+    };
+    if (load.type === 'objective') guard('p99', /^(?:mean|p\d+|apdex)$/, (value) => value * SLOWER);
+    guard('errors', /^(?:errors|availability)$/, (value) => value + MORE_ERRORS);
+  }
+  for (const [id, { metrics }] of Object.entries(results.components)) {
+    const was = before.components[id]?.metrics;
+    const lost = (name: string, text: string): void => {
+      conditions.push({ key: `${load.words} ${name} ${id}`, type: 'guard', isMet: false, ratio: 2, subject: id, text });
+    };
+    if (metrics.cost?.value === null && typeof was?.cost?.value === 'number') lost('price', `${id} has no price: ${metrics.cost.method}`);
+    const endless = Object.keys(metrics).find((name) => metrics[name]?.unbounded && !was?.[name]?.unbounded);
+    if (endless !== undefined) lost('bounded', `${endless}(${id}) grows without end${load.words}`);
+  }
+  return conditions;
+}
+
+/** The components that a finding is about, or else points to. */
+export function componentsOf({ component, related = [] }: Finding, { components }: Architecture): string[] {
+  if (component !== undefined) return [component];
+  return components.filter(({ nameSource }) => related.some(({ source }) => isDeepEqual(source, nameSource))).map(({ id }) => id);
+}
+
+/** Components that a scenario overloads already get no busier, because their backlog would grow. */
+export function strainConditions(results: Results, before: Results, overloaded: readonly string[]): Condition[] {
+  return overloaded.map((id) => {
+    const [was, now] = [before, results].map(({ components }) => components[id]?.metrics.utilisation?.value ?? 0);
+    const ratio = (now ?? 0) / (1.01 * (was ?? 0) || 1);
+    return {
+      key: `strain ${id}`,
+      type: 'guard',
+      isMet: ratio <= 1,
+      ratio,
+      subject: id,
+      text: `${id} gets busier, and a scenario overloads it already`,
+    };
+  });
+}
+
+/** A condition for each finding that `before` does not have. Findings are the same when they have the same rule and name the same things. */
+export function findingConditions(architecture: Architecture, findings: readonly Finding[], before: readonly Finding[]): Condition[] {
+  const names = new Set([...architecture.components, ...architecture.flows, ...architecture.scenarios].map(({ name }) => name));
+  const keyOf = ({ code, component, message }: Finding): string =>
+    `${code} ${component ?? [...new Set(message.split(/\W+/))].filter((word) => names.has(word)).join()}`;
+  const known = new Map<string, number>();
+  for (const finding of before) known.set(keyOf(finding), (known.get(keyOf(finding)) ?? 0) + 1);
+  return findings.flatMap((finding): Condition[] => {
+    const key = keyOf(finding);
+    const left = known.get(key) ?? 0;
+    known.set(key, left - 1);
+    if (left > 0) return [];
+    return [
+      {
+        key,
+        type: 'guard',
+        isMet: false,
+        ratio: 2,
+        subject: componentsOf(finding, architecture)[0] ?? null,
+        text: `${finding.message} (${finding.code})`,
+      },
+    ];
+  });
+}

@@ -1,0 +1,140 @@
+import { compiledOf } from '../../../analysis/compile.js';
+import { resultsOf } from '../../../analysis/metrics/results-of.js';
+import { solveArchitecture } from '../../../analysis/solve.js';
+import { contextOf } from '../../checks/context.js';
+import { applySeverities, checkArchitecture, isFailedExpectation, type Severities } from '../../checks/index.js';
+import { formatQuantity, type Architecture, type Finding } from '../../../model/index.js';
+import type { Results } from '../../../catalogue/contracts/metrics/results.js';
+import { viewAt } from '../../../catalogue/contracts/view.js';
+import { solve } from '../../../queueing/solver/index.js';
+import {
+  capacityConditions,
+  componentsOf,
+  expectationConditions,
+  findingConditions,
+  strainConditions,
+  survivalConditions,
+  unstatedConditions,
+  type Condition,
+  type Load,
+} from './conditions.js';
+
+const AS_WRITTEN: Load = { words: '', type: 'objective' };
+
+/** The first two gates, solver and checks, as three stages. A later stage is needed only for a design that passes the earlier ones. */
+export class Judge {
+  readonly solved: Results;
+  readonly higher: Load;
+  private readonly solvedHigher: Results;
+  private readonly findings: readonly Finding[];
+  /** The components that a scenario overloads as written. */
+  private readonly overloaded: readonly string[];
+  /** The highest factor on the load of a source. */
+  private readonly factor: number;
+  /** Ratios up to which conditions count as met, because the design as written does not meet them either. */
+  private readonly tolerated = new Map<string, number>();
+
+  constructor(
+    private readonly written: Architecture,
+    private readonly pools: readonly string[],
+    readonly headroom: number,
+    readonly severities: Severities,
+  ) {
+    const peak = Math.max(1, ...written.components.map(({ id }) => peakOf(written, id)));
+    this.factor = headroom * peak;
+    const load = peak > 1 ? 'the peak load' : 'the load';
+    this.higher = { type: 'headroom', words: headroom === 1 ? ` at ${load}` : ` at ${formatQuantity(headroom, 'number')} times ${load}` };
+    this.solved = solveArchitecture(written);
+    this.findings = this.findingsOf(written, this.solved);
+    this.overloaded = this.findings.flatMap((each) => (each.code === 'scenario/overload' ? componentsOf(each, written) : []));
+    this.solvedHigher = this.solveHigher(written, this.solved);
+    for (const condition of this.conditionsAsWritten()) {
+      if (condition.isMet) continue;
+      if (condition.ratio < 1 || condition.type === 'guard') this.tolerate(condition);
+    }
+  }
+
+  private conditionsAsWritten(): Condition[] {
+    return [...this.atLoad(this.written, this.solved), ...this.withHeadroom(this.written, this.solvedHigher)];
+  }
+
+  /** Accepts a condition up to its ratio. One that is only too near to its limit for the solver may use half of the distance, because the simulation follows. */
+  tolerate({ key, type, ratio }: Condition): void {
+    // An expectation is a guard while its value is unknown. That tolerance ends when the value is known.
+    this.tolerated.set(`${type} ${key}`, ratio <= 1 ? (ratio + 1) / 2 : ratio * 1.001);
+  }
+
+  isViolated({ isMet, key, type, ratio }: Condition): boolean {
+    return !isMet && ratio > (this.tolerated.get(`${type} ${key}`) ?? -1);
+  }
+
+  atLoad(design: Architecture, results: Results): Condition[] {
+    const context = contextOf(design, results);
+    return [
+      ...capacityConditions(context, 1, AS_WRITTEN),
+      ...expectationConditions(design.expectations, results.expectations, AS_WRITTEN),
+      ...(this.factor > 1 ? capacityConditions(context, this.factor, this.higher) : []),
+      ...survivalConditions(context, this.pools),
+      ...strainConditions(results, this.solved, this.overloaded),
+      ...unstatedConditions(design, results, this.solved, AS_WRITTEN),
+    ];
+  }
+
+  /** Solves a design with headroom on the peak of each source. `results` are those at the load as written. */
+  solveHigher(design: Architecture, results: Results): Results {
+    if (this.factor === 1) return results;
+    const compiled = compiledOf(design);
+    const load = compiled.network.sources.map(({ owner }) => this.headroom * peakOf(design, owner));
+    const experiment = { load, disruptions: [] };
+    return resultsOf(compiled, solve(compiled.network, experiment), { scenario: null, experiment, seed: null, notes: [] });
+  }
+
+  withHeadroom(design: Architecture, results: Results): Condition[] {
+    if (this.factor === 1) return [];
+    return [
+      ...expectationConditions(design.expectations, results.expectations, this.higher),
+      ...unstatedConditions(design, results, this.solvedHigher, this.higher),
+    ];
+  }
+
+  /** The positions of the expectations whose values with headroom only a simulation gives. */
+  openWithHeadroom(design: Architecture): number[] {
+    if (this.headroom === 1) return [];
+    const { expectations } = this.solveHigher(design, this.solved);
+    return expectations.flatMap(({ passed, uncertain, needsSimulation, unit }, index) =>
+      passed === null && !uncertain && needsSimulation && unit !== 'USD/mo' ? index : [],
+    );
+  }
+
+  checks(design: Architecture, results: Results): Condition[] {
+    return findingConditions(design, this.findingsOf(design, results), this.findings);
+  }
+
+  /** The conditions that a design violates, in all stages. */
+  violations(design: Architecture): Condition[] {
+    const results = solveArchitecture(design);
+    return [
+      ...this.atLoad(design, results),
+      ...this.checks(design, results),
+      ...this.withHeadroom(design, this.solveHigher(design, results)),
+    ].filter((condition) => this.isViolated(condition));
+  }
+
+  /** The findings without those of expectations, which have conditions of their own. */
+  findingsOf(design: Architecture, results: Results): readonly Finding[] {
+    return applySeverities(checkArchitecture(design, results), this.severities).filter((each) => !isFailedExpectation(each));
+  }
+}
+
+/** The highest rate of users relative to their `rate`. */
+function peakOf(architecture: Architecture, id: string): number {
+  const shape = viewAt(architecture, id, 'users')?.shape ?? 'flat';
+  if (shape === 'flat') return 1;
+  if (shape.call === 'diurnal') return (2 * Math.max(1, shape.ratio)) / (Math.max(1, shape.ratio) + 1);
+  return Math.max(1, ...(shape.call === 'steps' ? shape.factors : [shape.to]));
+}
+
+/** Monthly cost, without the parts that have no price. */
+export function costOf({ whole }: Results): number {
+  return whole.cost?.value ?? whole.cost?.atLeast ?? 0;
+}

@@ -1,0 +1,145 @@
+import { solveArchitecture } from '../../../analysis/solve.js';
+import { systemAt, type Architecture } from '../../../model/index.js';
+import { callsOf } from '../../../catalogue/contracts/call-graph.js';
+import type { Results } from '../../../catalogue/contracts/metrics/results.js';
+import type { ChartedFlow } from '../answer.js';
+import type { Condition } from './conditions.js';
+import { costOf, type Judge } from './judge.js';
+import { designMaker, type Choice, type Variable } from '../../edits/variables.js';
+
+/** A design that the search has solved. It keeps no results, because those of thousands of designs are too large. */
+export interface Candidate {
+  readonly choice: Choice;
+  readonly cost: number;
+  /** The cost of the components of each variable. */
+  readonly costs: readonly number[];
+  /** In the order of the flows. */
+  readonly flows: readonly ChartedFlow[];
+  /** The same with headroom. Null until the design has been solved for it. */
+  higher: readonly ChartedFlow[] | null;
+  /** The conditions that are not met in each stage that has run. */
+  readonly stages: (readonly Condition[])[];
+}
+
+const STAGES = 3;
+
+/** The designs that the variables allow. Each is solved at most once, and each stage of the judge runs when it is first needed. */
+export class Space {
+  readonly written: Choice;
+  readonly designOf: (choice: Choice) => Architecture;
+  /** Number of times that the solver has run. */
+  solves = 0;
+  private readonly known = new Map<string, Candidate>();
+  private last: { readonly candidate: Candidate; readonly design: Architecture; readonly results: Results } | null = null;
+  /** The components that each flow calls, and that the flows of each source call. */
+  private readonly called = new Map<string, Set<string>>();
+
+  constructor(
+    readonly architecture: Architecture,
+    readonly variables: readonly Variable[],
+    readonly judge: Judge,
+  ) {
+    this.written = variables.map(({ written }) => written);
+    this.designOf = designMaker(architecture, variables);
+    for (const { name, origin, steps } of architecture.flows) {
+      const ids = [...callsOf(steps)].map(({ to }) => to);
+      for (const subject of [name, origin]) this.called.set(subject, new Set([...(this.called.get(subject) ?? []), ...ids]));
+    }
+  }
+
+  get candidates(): readonly Candidate[] {
+    return [...this.known.values()];
+  }
+
+  at(choice: Choice): Candidate {
+    const known = this.known.get(choice.join());
+    if (known) return known;
+    const { design, results } = this.solve(choice);
+    const candidate: Candidate = {
+      choice,
+      cost: costOf(results),
+      costs: this.variables.map(({ components }) =>
+        components.reduce((sum, id) => sum + (results.components[id]?.metrics.cost?.value ?? 0), 0),
+      ),
+      flows: this.flowsOf(results),
+      higher: null,
+      stages: [unmet(this.judge.atLoad(design, results))],
+    };
+    this.known.set(choice.join(), candidate);
+    this.last = { candidate, design, results };
+    return candidate;
+  }
+
+  /** The violations of the `first` stage that has any, of `all` stages, or of those that are `known` without more work. */
+  violations(candidate: Candidate, stages: 'first' | 'all' | 'known' = 'first'): Condition[] {
+    const found: Condition[] = [];
+    for (let stage = 0; stage < (stages === 'known' ? candidate.stages.length : STAGES); stage++) {
+      if (stages === 'first' && found.length > 0) break;
+      const conditions = (candidate.stages[stage] ??= this.runStage(candidate, stage));
+      found.push(...conditions.filter((condition) => this.judge.isViolated(condition)));
+    }
+    return found;
+  }
+
+  passes(candidate: Candidate): boolean {
+    return this.violations(candidate).length === 0;
+  }
+
+  /** True when a condition is about a component of the variable. */
+  names({ subject }: Pick<Condition, 'subject'>, variable: Variable): boolean {
+    const named = systemAt(this.architecture, subject)?.members ?? [subject];
+    return variable.components.some((id) => named.includes(id));
+  }
+
+  /** True when a variable can change a metric of the subject: they share a flow. */
+  reaches({ subject }: Pick<Condition, 'subject'>, { components }: Variable): boolean {
+    if (subject === null) return true;
+    const own = this.called.get(subject);
+    const paths = own
+      ? [own]
+      : this.architecture.flows.flatMap(({ name }) => this.called.get(name) ?? []).filter((ids) => ids.has(subject));
+    return paths.length === 0 || paths.some((ids) => components.some((id) => ids.has(id)));
+  }
+
+  private runStage(candidate: Candidate, stage: number): readonly Condition[] {
+    if (this.last?.candidate !== candidate) this.last = { candidate, ...this.solve(candidate.choice) };
+    const { design, results } = this.last;
+    if (stage === 1) return this.judge.checks(design, results);
+    const higher = this.judge.solveHigher(design, results);
+    if (higher !== results) this.solves++;
+    candidate.higher = this.flowsOf(higher);
+    return unmet(this.judge.withHeadroom(design, higher));
+  }
+
+  private solve(choice: Choice): { readonly design: Architecture; readonly results: Results } {
+    this.solves++;
+    const design = this.designOf(choice);
+    return { design, results: solveArchitecture(design) };
+  }
+
+  private flowsOf({ flows }: Results): ChartedFlow[] {
+    return this.architecture.flows.map(({ name }) => ({
+      p99: flows[name]?.p99?.value ?? null,
+      availability: flows[name]?.availability?.value ?? null,
+    }));
+  }
+}
+
+function unmet(conditions: readonly Condition[]): Condition[] {
+  return conditions.filter(({ isMet }) => !isMet);
+}
+
+/** A variable by its position, and the index of a size. */
+export interface Move {
+  readonly variable: number;
+  readonly to: number;
+}
+
+export function moved(choice: Choice, moves: readonly Move[]): Choice {
+  const next = [...choice];
+  for (const { variable, to } of moves) next[variable] = to;
+  return next;
+}
+
+/** Differences in cost below a cent are rounding errors. */
+export const CENT = 0.01;

@@ -1,0 +1,198 @@
+import { solveArchitecture } from '../../../analysis/solve.js';
+import type { Architecture } from '../../../model/index.js';
+import type { Results } from '../../../catalogue/contracts/metrics/results.js';
+import { expectationSentence } from '../../../catalogue/contracts/scenarios/expectation-text.js';
+import type { Obstacle } from '../answer.js';
+import type { DesignText } from '../../edits/design-text.js';
+import { atHigherLoad, lostHeadroom } from './headroom.js';
+import { failuresOf, scenarioOf, type Failure } from './scenarios.js';
+import { CENT, moved, type Candidate, type Move, type Space } from './space.js';
+import { changesFor, type Choice } from '../../edits/variables.js';
+
+/** Simulates a design with a scenario, or without one. */
+export type Simulate = (architecture: Architecture, scenario: string | null) => Promise<Results>;
+
+/** The runs of one scenario for the design as written and for the proposal. */
+export interface RunPair {
+  readonly before: Results;
+  readonly after: Results;
+}
+
+export interface Verified {
+  readonly candidate: Candidate;
+  readonly runs: readonly RunPair[];
+}
+
+/** Tries that the bisection of one size gets. Each costs a simulation. */
+const BISECTIONS = 3;
+
+/** Takes back edits until the edited text passes all three gates. */
+export class Verification {
+  /** The reason why a variable is no smaller, by its position. */
+  readonly limits = new Map<number, string>();
+  /** Designs that pass solver and checks and fail here, with the reason. */
+  readonly rejected = new Map<Candidate, string>();
+  private readonly runs = new Map<string, Results>();
+  /** Scenarios that have failed. The others run again only for a design that passes these. */
+  private readonly watched = new Set<string | null>();
+
+  constructor(
+    private readonly space: Space,
+    private readonly text: DesignText,
+    private readonly simulate: Simulate,
+  ) {}
+
+  /** The design nearest to `best` that passes, or the failure that no smaller change avoids. */
+  async verify(best: Candidate): Promise<Verified | Failure> {
+    const { space } = this;
+    const scenarios = [...space.architecture.scenarios.map(({ name }) => name), null];
+    // Larger sizes rarely break anything, so the search for the culprits starts with them.
+    const largest = best.choice.map((index, variable) => Math.max(index, space.written[variable] ?? 0));
+    let current = best.choice;
+    for (;;) {
+      const failure = await this.failure(current, scenarios);
+      if (!failure) break;
+      const moves = current.flatMap((to, variable): Move[] => (to === largest[variable] ? [] : [{ variable, to }]));
+      this.watched.add(failure.scenario);
+      const next = await this.withoutNeedlessGrowth(await this.admit(largest, moves));
+      if (next.join() === current.join() || (await this.failure(next, this.watched))) return failure;
+      current = next;
+    }
+    const runs: RunPair[] = [];
+    for (const scenario of [null, ...scenarios.slice(0, -1)])
+      runs.push({ before: await this.run(space.written, scenario), after: await this.run(current, scenario) });
+    return { candidate: space.at(current), runs };
+  }
+
+  /** The expectations outside of scenarios that a simulation of a design refutes. It needs no run when formulas settle all of them. */
+  async refuted(choice: Choice): Promise<Obstacle[]> {
+    const isSettled = solveArchitecture(this.space.designOf(choice)).expectations.every(
+      ({ passed, provisional }) => passed === true && !provisional,
+    );
+    if (isSettled && !this.runs.has(keyOf(choice, null))) return [];
+    const edits = choice.join() === this.space.written.join() ? '' : ' with the best sizes found';
+    return (await this.run(choice, null)).expectations
+      .filter(({ passed }) => passed === false)
+      .map((each) => ({
+        type: 'simulation',
+        text: `${expectationSentence(each)}, in the simulation${edits}; the solver does not show this, so the search finds no size for it`,
+        isRemoved: false,
+      }));
+  }
+
+  /** The expectations that the solver leaves open with headroom, and that a simulation does not confirm there. */
+  async lackingHeadroom(choice: Choice): Promise<Obstacle[]> {
+    const { judge } = this.space;
+    const open = judge.openWithHeadroom(this.space.designOf(choice));
+    if (open.length === 0) return [];
+    return (await this.runHigher(choice, open)).expectations
+      .filter(({ passed }) => passed !== true)
+      .map((each) => ({
+        type: 'headroom',
+        text: `${expectationSentence(each)}, in the simulation${judge.higher.words}`,
+        isRemoved: false,
+      }));
+  }
+
+  /** Applies as many of the moves as pass. */
+  private async admit(current: Choice, moves: readonly Move[]): Promise<Choice> {
+    const [only] = moves;
+    if (!only) return current;
+    const next = moved(current, moves);
+    const failure = await this.failure(next, this.watched);
+    if (!failure) return next;
+    if (moves.length === 1) return this.bisect(current, only, failure);
+    const suspects = this.suspects(failure, moves);
+    const others = moves.filter((move) => !suspects.includes(move));
+    return this.admit(await this.admit(current, others), suspects);
+  }
+
+  /** Some of the moves, but not all, that are the likeliest to cause a failure. */
+  private suspects(failure: Failure, moves: readonly Move[]): readonly Move[] {
+    const { space } = this;
+    const targets = scenarioOf(space.architecture, failure.scenario)?.events.map(({ target }) => target.component) ?? [];
+    const about = (by: 'names' | 'reaches', subjects: readonly (string | null)[]): Move[] =>
+      moves.filter((move) => {
+        const variable = space.variables[move.variable];
+        return variable !== undefined && subjects.some((subject) => space[by]({ subject }, variable));
+      });
+    const groups = [about('names', [failure.subject, ...targets]), about('reaches', [failure.subject])];
+    return groups.find(({ length }) => length > 0 && length < moves.length) ?? moves.slice(Math.floor(moves.length / 2));
+  }
+
+  private async bisect(current: Choice, { variable, to }: Move, first: Failure): Promise<Choice> {
+    let [failing, passing, failure] = [to, current[variable] ?? to, first];
+    for (let tries = 0; tries < BISECTIONS && passing - failing > 1; tries++) {
+      const middle = Math.ceil((failing + passing) / 2);
+      const found = await this.failure(moved(current, [{ variable, to: middle }]), this.watched);
+      if (found) [failing, failure] = [middle, found];
+      else passing = middle;
+    }
+    this.limits.set(variable, `with ${this.space.variables[variable]?.sizes[failing]?.text ?? ''}, ${failure.text}`);
+    const next = moved(current, [{ variable, to: passing }]);
+    return this.space.at(next).cost < this.space.at(current).cost - CENT ? next : current;
+  }
+
+  /** Takes back larger sizes that only made room for an edit which has been taken back. */
+  private async withoutNeedlessGrowth(start: Choice): Promise<Choice> {
+    const { space } = this;
+    let current = start;
+    for (const [variable, written] of space.written.entries()) {
+      let [low, high] = [written, current[variable] ?? written];
+      // The smallest size that passes solver and checks needs no simulation to be found.
+      while (low < high) {
+        const middle = Math.floor((low + high) / 2);
+        if (space.passes(space.at(moved(current, [{ variable, to: middle }])))) high = middle;
+        else low = middle + 1;
+      }
+      if (high < (current[variable] ?? 0)) current = await this.admit(current, [{ variable, to: high }]);
+    }
+    return current;
+  }
+
+  /** The first failure of a design in the gates. They judge the edited text, which is what a person gets. */
+  private async failure(choice: Choice, scenarios: Iterable<string | null>): Promise<Failure | null> {
+    const { space } = this;
+    const { architecture, findings } = await this.text.load(changesFor(space.variables, choice));
+    if (!architecture) return { scenario: null, subject: null, text: findings.find(({ severity }) => severity === 'error')?.message ?? '' };
+    const [violation] = space.judge.violations(architecture);
+    if (violation) return { scenario: null, subject: violation.subject, text: violation.text };
+    for (const scenario of new Set([...this.watched, ...scenarios])) {
+      const before = await this.run(space.written, scenario);
+      const [atLoad] = failuresOf(architecture, before, await this.run(choice, scenario, architecture));
+      const failure = atLoad ?? (scenario === null ? await this.headroomFailure(choice, architecture) : undefined);
+      if (!failure) continue;
+      this.rejected.set(space.at(choice), failure.text);
+      return failure;
+    }
+    return null;
+  }
+
+  private async headroomFailure(choice: Choice, design: Architecture): Promise<Failure | undefined> {
+    const { judge, written } = this.space;
+    const open = judge.openWithHeadroom(design);
+    if (open.length === 0) return undefined;
+    const after = await this.runHigher(choice, open);
+    if (after.expectations.every(({ passed }) => passed === true)) return undefined;
+    return lostHeadroom(atHigherLoad(design, judge.headroom, open), await this.runHigher(written, open), after, judge.higher.words)[0];
+  }
+
+  private async runHigher(choice: Choice, open: readonly number[]): Promise<Results> {
+    const { space } = this;
+    const key = `${keyOf(choice, null)} ${open.join()}`;
+    const results = this.runs.get(key) ?? (await this.simulate(atHigherLoad(space.designOf(choice), space.judge.headroom, open), null));
+    this.runs.set(key, { ...results, timeline: null });
+    return results;
+  }
+
+  private async run(choice: Choice, scenario: string | null, design = this.space.designOf(choice)): Promise<Results> {
+    const key = keyOf(choice, scenario);
+    const results = this.runs.get(key) ?? (await this.simulate(design, scenario));
+    this.runs.set(key, { ...results, timeline: null });
+    return results;
+  }
+}
+
+function keyOf(choice: Choice, scenario: string | null): string {
+  return `${choice.join()} ${scenario ?? ''}`;
+}

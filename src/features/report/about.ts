@@ -1,0 +1,51 @@
+import * as v from 'valibot';
+import { documentedParts, labelledCalls, type Architecture, type Documented, type LabelledCall } from '../../model/index.js';
+import type { Section } from './sections.js';
+
+/** The schema of an `About` in a message or a file. */
+export const AboutSchema = v.object({
+  description: v.exactOptional(v.string()),
+  technology: v.exactOptional(v.string()),
+  links: v.exactOptional(v.array(v.object({ name: v.string(), address: v.string() }))),
+});
+
+/** The documentation in a design. */
+export interface Documentation {
+  readonly parts: readonly Documented[];
+  readonly calls: readonly LabelledCall[];
+}
+
+/** The field `documentation` of a report. Absent when the design has none. */
+export function documentationOf(architecture: Architecture): { readonly documentation?: Documentation } {
+  const [parts, calls] = [documentedParts(architecture), labelledCalls(architecture)];
+  return parts.length + calls.length > 0 ? { documentation: { parts, calls } } : {};
+}
+
+/** `name` converts the id of a component to its name. */
+export function documentationSections({ parts, calls }: Documentation, name: (id: string) => string): Section[] {
+  const nameOf = (part: Documented): string => (part.subject === 'component' ? name(part.name) : `${part.subject} ${part.name}`);
+  const align = ['left', 'left', 'left'] as const;
+  return [
+    {
+      title: 'Descriptions',
+      head: ['', 'Technology', 'Description'],
+      align,
+      rows: parts
+        .filter(({ technology, description }) => (technology ?? description) !== undefined)
+        .map((part) => [nameOf(part), part.technology ?? '', part.description ?? '']),
+    },
+    {
+      title: 'Calls',
+      head: ['Flow', 'Call', 'Purpose'],
+      align,
+      rows: calls.map(({ flow, from, to, label }) => [flow ?? '–', `${name(from)} → ${name(to)}`, label]),
+    },
+    {
+      title: 'Links',
+      head: ['', 'Link', 'Address'],
+      align,
+      rows: parts.flatMap((part) => (part.links ?? []).map((link) => [nameOf(part), link.name, link.address])),
+      addresses: 2,
+    },
+  ];
+}

@@ -1,0 +1,36 @@
+import { groupBy, shortList } from '../../base/index.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+
+/** One note for each reason of a missing price. */
+export function missingPriceNotes({ components }: Results): string[] {
+  const unpriced = Object.entries(components).flatMap(([id, { metrics }]) =>
+    metrics.cost?.lacks === 'price' ? { id, ...metrics.cost } : [],
+  );
+  return [...groupBy(unpriced, ({ method }) => method)].map(
+    ([reason, all]) =>
+      `The cost of ${shortList(
+        all.map(({ id }) => id),
+        4,
+      )} is not known: ${reason}`,
+  );
+}
+
+/** Prices are old after two years, in milliseconds. */
+const OLD = 2 * 365.25 * 86_400_000;
+/** Share of the bill from which old prices are reported. */
+const RELEVANT = 0.05;
+
+/** A note when old prices make up a relevant part of the bill. Hosts add it, because results do not depend on the clock. */
+export function oldPriceNotes({ bill = [] }: Results, today: Date | undefined): string[] {
+  const old = today ? bill.filter(({ date }) => today.getTime() - Date.parse(date) > OLD) : [];
+  const [oldest] = old.map(({ date }) => date).sort();
+  const share = sumOf(old) / sumOf(bill);
+  if (oldest === undefined || !(share >= RELEVANT)) return [];
+  return [
+    `${Math.round(100 * share)}% of the bill uses prices that are more than two years old (the oldest: ${oldest}). Update Spandrel, or write the \`prices\` of the region.`,
+  ];
+}
+
+function sumOf(items: readonly { readonly amount: number }[]): number {
+  return items.reduce((sum, { amount }) => sum + amount, 0);
+}

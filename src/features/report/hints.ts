@@ -1,0 +1,53 @@
+import type { Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
+import { formatQuantity } from '../../model/index.js';
+import { withInterval } from './metric-text.js';
+
+/** A short text beside a line of the editor, with a Markdown tooltip. */
+export interface Hint {
+  readonly label: string;
+  readonly tooltip: string;
+  /** True when a full run can tell what is not known or not confirmed. */
+  readonly needsSimulation?: boolean;
+}
+
+/** The hint beside a component's name: `61% · p99 24ms`. Null without results. */
+export function hintOf(results: Results | null, id: string): string | null {
+  const system = results?.systems?.[id]?.metrics;
+  if (system)
+    return (
+      [metricPart(system, 'availability', 'available '), metricPart(system, 'cost', '')].filter((text) => text !== null).join(' · ') || null
+    );
+  const metrics = metricsOf(results, id);
+  // A component that no flow calls has no metrics worth a hint.
+  if (!metrics || (metrics.utilisation?.value === 0 && !metrics.throughput?.value && !metrics.errors?.value)) return null;
+  const parts = [
+    utilisation(metrics),
+    metrics.hit_ratio?.value == null ? null : `hits ${percentText(metrics.hit_ratio.value)}`,
+    // DNS answers from resolver caches have a latency of 0, which is not worth showing.
+    metrics.p99?.value === 0 ? null : metricPart(metrics, 'p99', 'p99 '),
+    // An error ratio of 0 is not shown.
+    (metrics.errors?.value ?? 0) > 0.0005 ? metricPart(metrics, 'errors', 'errors ') : null,
+    results?.components[id]?.beyondMeasured ? 'far beyond the measured load' : null,
+  ].filter((text) => text !== null);
+  return parts.length > 0 ? parts.join(' · ') : null;
+}
+
+/** The utilisation in whole percent. Small values above 0 are shown as `<1%`. */
+function utilisation({ utilisation: figure }: Metrics): string | null {
+  if (figure?.value == null) return null;
+  return figure.value > 0 && figure.value < 0.005 ? '<1%' : percentText(figure.value);
+}
+
+/** A percentage without decimals, as in the diagram. Values above 99% have more digits, to tell 99.9% from 99.99%. */
+function percentText(value: number): string {
+  return value > 0.99 && value < 1 ? formatQuantity(value, 'percent', 2) : `${Math.round(value * 100)}%`;
+}
+
+function metricPart(metrics: Metrics, name: string, before: string): string | null {
+  const figure = metrics[name];
+  return figure?.value == null ? null : `${before}${withInterval({ ...figure, ci: null })}`;
+}
+
+function metricsOf(results: Results | null, id: string): Metrics | null {
+  return results?.components[id]?.metrics ?? null;
+}

@@ -1,0 +1,108 @@
+import { DIMENSION_OF } from '../../catalogue/contracts/metrics/units.js';
+import type { ExpectationResult, MetricValue, FlowProgress, Unit } from '../../catalogue/contracts/metrics/results.js';
+import { formatWithin } from '../../model/index.js';
+import { fitRangeText, metricText, smallestShown } from '../../catalogue/contracts/metrics/value-text.js';
+import type { Span } from './text.js';
+
+export { metricText };
+export {
+  expectationCountText,
+  expectationSentence,
+  outcomeText,
+  overallOutcome,
+  scopeText,
+} from '../../catalogue/contracts/scenarios/expectation-text.js';
+
+/** The metrics of a flow while its simulation runs: `browse 184/s, p99 21.3ms, errors 0.3%`. */
+export function progressText({ flow, throughput, p99, errors }: FlowProgress): string {
+  return `${flow} ${metricText(throughput, '1/s')}, p99 ${metricText(p99, 's')}, errors ${metricText(errors, 'ratio')}`;
+}
+
+/** The value with half of its 95 % confidence interval, when it has one: `24.1ms ± 0.3ms`. */
+export function withInterval(figure: MetricValue): string {
+  const { value, half } = measured(figure);
+  return half === null ? value : `${value} ± ${half}`;
+}
+
+/** Intervals below this share of the value are not shown, because the digits of the value say as much. */
+const NARROW = 0.0005;
+
+/**
+ * A value and half of its 95 % confidence interval, with the same number of decimals. `half` is null without an interval, or when it is
+ * negligible.
+ */
+export function measured({ value, unbounded, atLeast, lacks, ci, unit, accuracy }: MetricValue): {
+  readonly value: string;
+  readonly half: string | null;
+} {
+  const half = value === null || !ci ? 0 : (ci[1] - ci[0]) / 2;
+  if (unbounded) return { value: metricText(Infinity, unit), half: null };
+  if (atLeast !== undefined) return { value: `at least ${metricText(atLeast, unit, accuracy)}`, half: null };
+  if (value === null && (lacks === 'price' || lacks === 'mechanism')) return { value: 'not known', half: null };
+  // No event or nothing else was seen, and the interval has the values that are still likely.
+  if (ci && unit === 'ratio' && half >= smallestShown(unit)) {
+    if (value === 0 && ci[0] === 0) return { value: `< ${metricText(ci[1], unit, 'rough')}`, half: null };
+    if (value === 1 && ci[1] === 1) return { value: `> ${metricText(ci[0], unit)}`, half: null };
+  }
+  if (value === null || !Number.isFinite(half) || half <= NARROW * Math.abs(value) || half < smallestShown(unit)) {
+    return { value: metricText(value, unit, accuracy), half: null };
+  }
+  const [text, interval] = formatWithin(value, half, DIMENSION_OF[unit]);
+  return { value: text, half: interval };
+}
+
+/** The utilisation of a nearly idle component: `<0.1%`. Null for any other metric or value. */
+export function idleText(metric: string, value: number | null): string | null {
+  return metric.endsWith('utilisation') && value !== null && value > 0 && value < 0.001 ? '<0.1%' : null;
+}
+
+/** True for a value that is 0 by construction, such as the rejections of a component without a limit. */
+export function isExactZero({ value, accuracy }: MetricValue): boolean {
+  return value === 0 && accuracy === 'exact';
+}
+
+const ACCURACY: Readonly<Record<MetricValue['accuracy'], string>> = {
+  exact: 'exact',
+  close: 'within 2 %',
+  fair: 'within 10 %',
+  rough: 'rough',
+  simulated: 'simulated',
+};
+
+/** The accuracy of the engine, and the range of a fit: `exact; the fit allows 80ms to 95ms`. */
+export function accuracyText({ accuracy, fitRange, unit = '1' }: Pick<MetricValue, 'accuracy'> & Partial<MetricValue>): string {
+  return fitRange ? `${ACCURACY[accuracy]}; the fit allows ${fitRangeText(fitRange, unit)}` : ACCURACY[accuracy];
+}
+
+/** The difference of two values with its unit: `+12ms`, `−3%`. */
+export function changeText(before: number, after: number, unit: Unit): string {
+  const sign = after > before ? '+' : after < before ? '−' : '±';
+  return `${sign}${metricText(Math.abs(after - before), unit)}`;
+}
+
+/** The method and the accuracy of a metric: `M/M/c (Erlang C); exact`. For an undefined metric, the reason. */
+export function provenance(figure: MetricValue): string {
+  return figure.value === null ? figure.method : [figure.method, accuracyText(figure)].filter((part) => part !== '').join('; ');
+}
+
+/** The outcome of an expectation: `holds`. Solved values have their accuracy: `holds; rough`. */
+export function outcomeLabel(expectation: ExpectationResult): string {
+  const { passed, accuracy = 'exact' } = expectation;
+  const isCertain = passed === null || accuracy === 'exact' || accuracy === 'simulated';
+  return isCertain ? verdict(expectation) : `${verdict(expectation)}; ${ACCURACY[accuracy]}`;
+}
+
+/** The outcome alone: `holds`, `fails`, `not known`. */
+export function verdict({ passed }: ExpectationResult): string {
+  return passed === null ? 'not known' : passed ? 'holds' : 'fails';
+}
+
+/** The symbol of an outcome: ✓, ✗ or ?. */
+export function mark({ passed }: Pick<ExpectationResult, 'passed'>): string {
+  return passed === null ? '?' : passed ? '✓' : '✗';
+}
+
+/** The same for a table. */
+export function markCell(passed: boolean | null): Span {
+  return { text: mark({ passed }), tone: passed === null ? 'warning' : passed ? 'good' : 'bad' };
+}

@@ -1,0 +1,116 @@
+import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
+import type { MetricValue, Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
+import { declarationAt, type Architecture, type MetricDeclaration } from '../../model/index.js';
+import { accuracyText, idleText, isExactZero, provenance, withInterval } from './metric-text.js';
+import { escaped, markdownTable } from './markdown.js';
+
+/**
+ * The metrics of a component or a flow as a Markdown table with the source of each value. With `metric`, only that one with its
+ * description. Null for an unknown subject or metric. A component takes precedence over a flow of the same name.
+ */
+export function metricTable(architecture: Architecture, results: Results | null, subject: string, metric: string | null): string | null {
+  const metrics = results && subjectMetrics(results, subject);
+  if (!metrics) return null;
+  if (metric === null) return tableOf(metrics);
+  const figure = metrics[metric];
+  if (!figure) return null;
+  const doc = declarations(architecture, subject).find(({ name }) => name === metric)?.doc ?? '';
+  return [`**${escaped(metric)}** ${withInterval(figure)} (${escaped(provenance(figure))})`, doc]
+    .filter((each) => each !== '')
+    .join('\n\n');
+}
+
+/**
+ * A Markdown table of metrics. Values that are 0 by construction come after the others, and undefined ones last, with the reason. The most
+ * common method is named once below the table. Null without metrics, as for a region.
+ */
+function tableOf(metrics: Metrics): string | null {
+  const figures = Object.entries(metrics);
+  if (figures.length === 0) return null;
+  const commonMethod = findCommonMethod(figures.map(([, figure]) => figure));
+  const rows = figures
+    .sort(([, one], [, other]) => rank(one) - rank(other))
+    .map(([name, figure]) => [
+      name,
+      withInterval(figure),
+      provenance(commonMethod === null ? figure : withoutMethod(commonMethod, figure)),
+    ]);
+  const table = markdownTable(
+    ['Metric', 'Value', 'From'],
+    ['left', 'right', 'left'],
+    rows.map((row) => row.map(escaped)),
+  );
+  return commonMethod === null ? table : `${table}\n\nSource of the other values: ${escaped(commonMethod)}.`;
+}
+
+function rank(figure: MetricValue): number {
+  return figure.value === null && !figure.unbounded ? 2 : isExactZero(figure) ? 1 : 0;
+}
+
+/** The metrics of a short hover, by importance. Metrics of single kinds follow when these are too few. */
+const MAIN_METRICS = ['utilisation', 'throughput', 'p99', 'hit_ratio', 'lag', 'errors', 'cost', 'mean'];
+const SHORT_TABLE_ROWS = 4;
+
+/** A Markdown table of the main metrics of a component or flow, with their accuracy. Null without metrics. */
+export function mainMetricTable(results: Results | null, subject: string): string | null {
+  const metrics = results && subjectMetrics(results, subject);
+  if (!metrics || Object.keys(metrics).length === 0) return null;
+  const rows = [...new Set([...MAIN_METRICS, ...Object.keys(metrics)])]
+    .flatMap((name) => (metrics[name] && rank(metrics[name]) < 2 ? [{ name, figure: metrics[name] }] : []))
+    .sort((a, b) => Number(a.figure.value === 0) - Number(b.figure.value === 0))
+    .slice(0, SHORT_TABLE_ROWS)
+    // The cells of a hover have no padding.
+    .map(({ name, figure }) => [`${escaped(name)}&emsp;`, escaped(valueText(name, figure)), `&emsp;${accuracyText(figure)}`]);
+  return rows.length === 0
+    ? ''
+    : markdownTable(['Metric', 'Value', '&emsp;Accuracy'], ['left with heading', 'right', 'left with heading'], rows);
+}
+
+/** One metric with its accuracy, as Markdown. The list of all metrics has its formulas. Null for an unknown subject or metric. */
+export function metricLine(results: Results | null, subject: string, metric: string): string | null {
+  const figure = results && subjectMetrics(results, subject)?.[metric];
+  if (!figure) return null;
+  if (figure.unbounded) return `**${escaped(metric)}** ${withInterval(figure)}`;
+  return `**${escaped(metric)}** ${withInterval(figure)} (${escaped(rank(figure) < 2 && !figure.doubt ? accuracyText(figure) : provenance(figure))})`;
+}
+
+/** All metrics of a component or flow as text, in the order of the full table. */
+export function metricList(results: Results | null, subject: string): { name: string; text: string; from: string }[] {
+  return Object.entries((results && subjectMetrics(results, subject)) ?? {})
+    .sort(([, one], [, other]) => rank(one) - rank(other))
+    .map(([name, figure]) => ({ name, text: valueText(name, figure), from: provenance(figure) }));
+}
+
+function valueText(name: string, figure: MetricValue): string {
+  return idleText(name, figure.value) ?? withInterval(figure);
+}
+
+/** Methods up to this length are repeated in each row. */
+const SHORT = 24;
+
+/** The method that three or more metrics share, possibly with a further step of their own. Null when it is short. */
+function findCommonMethod(figures: readonly MetricValue[]): string | null {
+  const uses = new Map<string, number>();
+  for (const { value, method } of figures) {
+    const [first = ''] = method.split('; ');
+    if (value !== null && first.length > SHORT) uses.set(first, (uses.get(first) ?? 0) + 1);
+  }
+  const [most] = [...uses].sort(([, one], [, other]) => other - one);
+  return most && most[1] >= 3 ? most[0] : null;
+}
+
+function withoutMethod(commonMethod: string, figure: MetricValue): MetricValue {
+  const { value, method } = figure;
+  const hasCommonMethod = value !== null && (method === commonMethod || method.startsWith(`${commonMethod}; `));
+  return hasCommonMethod ? { ...figure, method: method.slice(commonMethod.length + 2) } : figure;
+}
+
+function subjectMetrics(results: Results, subject: string): Metrics | undefined {
+  return results.components[subject]?.metrics ?? results.systems?.[subject]?.metrics ?? results.flows[subject];
+}
+
+function declarations(architecture: Architecture, subject: string): readonly MetricDeclaration[] {
+  const component = declarationAt(architecture, subject);
+  if (component) return declarationOf(architecture, component)?.metrics ?? [];
+  return architecture.catalogue.kinds.find(({ name }) => name === 'flow')?.metrics ?? [];
+}

@@ -1,0 +1,32 @@
+import { formatQuantity, type Period } from '../../model/index.js';
+import type { Fault, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { Section } from './sections.js';
+import { nameText, type TitledResults } from './titles.js';
+import { omissionsFor } from '../../catalogue/contracts/scenarios/omissions.js';
+
+const timeText = (seconds: number): string => formatQuantity(seconds, 'duration');
+
+/** The fault with which an outage begins. */
+export function causeOfOutage({ from }: Period, { faults }: Results): Fault | undefined {
+  return faults.find(({ at }) => at === from);
+}
+
+/** The end of an outage: `it recovered at 2m`. */
+export function recoveryText({ until }: Pick<Period, 'until'>): string {
+  return until === null ? 'it did not recover before the end of the run' : `it recovered at ${timeText(until)}`;
+}
+
+/** A row for each outage of a flow, and one for each flow without an outage. */
+export function outageSection(results: TitledResults): Section {
+  const rows = Object.entries(results.outages ?? {}).flatMap(([flow, outages]): Section['rows'] => {
+    const name = nameText(results.titles?.flows, flow);
+    if (outages.length === 0) return [[name, '', omissionsFor(flow, results).length > 0 ? 'not known' : 'no outage', '']];
+    return outages.map((outage) => {
+      const { from, until } = outage;
+      const cause = `${causeOfOutage(outage, results)?.text ?? 'a fault'} at ${timeText(from)}`;
+      if (until === null) return [name, cause, { text: 'not before the end of the run', tone: 'bad' }, ''];
+      return [name, cause, `at ${timeText(until)}`, timeText(until - from)];
+    });
+  });
+  return { title: 'Recovery', head: ['', 'After', 'Recovered', 'recovery_time'], align: ['left', 'left', 'left', 'right'], rows };
+}

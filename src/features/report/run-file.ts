@@ -1,0 +1,195 @@
+import * as v from 'valibot';
+import { newerFormat } from '../../model/index.js';
+import { RUN_VERSION } from './run-version.js';
+import { AboutSchema } from './about.js';
+import { StoriesShape } from './story-file.js';
+import type { TitledResults } from './titles.js';
+
+/** Saved runs contain no longer texts. */
+const Text = v.pipe(v.string(), v.maxLength(10_000));
+const number = v.number();
+const Course = v.array(v.nullable(number));
+
+/** One of several words. Words of a later version become `other`, so that the rest of the run can be shown. */
+function oneOf<const W extends readonly string[]>(words: W, other: W[number]): v.GenericSchema<unknown, W[number]> {
+  return v.pipe(
+    Text,
+    v.transform((word): W[number] => words.find((each) => each === word) ?? other),
+  );
+}
+
+const Interval = v.nullable(v.tuple([number, number]));
+const Accuracy = oneOf(['exact', 'close', 'fair', 'rough', 'simulated'], 'rough');
+const FitRange = v.exactOptional(v.tuple([number, v.nullable(number)]));
+const FigureShape = v.object({
+  value: v.nullable(number),
+  unbounded: v.exactOptional(v.literal(true)),
+  atLeast: v.exactOptional(number),
+  allRoles: v.exactOptional(number),
+  lacks: v.exactOptional(v.picklist(['simulation', 'price', 'mechanism'])),
+  ci: Interval,
+  unit: oneOf(['s', '1/s', 'B', 'B/s', 'ratio', 'USD', 'USD/mo', '1'], '1'),
+  accuracy: Accuracy,
+  method: Text,
+  fitRange: FitRange,
+  withTimeouts: v.exactOptional(v.object({ value: v.nullable(number), ci: Interval, accuracy: Accuracy })),
+  withUnfinished: v.exactOptional(v.object({ value: number, ratio: number })),
+});
+const MetricsShape = named(FigureShape);
+
+const TitleList = v.array(v.tuple([Text, v.nullable(v.string())]));
+
+const ResultsShape = v.object({
+  architecture: Text,
+  environment: v.exactOptional(Text),
+  set: v.exactOptional(v.array(v.object({ name: Text, text: Text }))),
+  engine: v.picklist(['solver', 'simulator']),
+  scenario: v.nullable(Text),
+  seed: v.nullable(number),
+  flows: named(MetricsShape),
+  locations: v.optional(named(named(MetricsShape))),
+  components: named(
+    v.object({ kind: Text, metrics: MetricsShape, ownTime: v.exactOptional(v.nullable(number)), scaledReplicas: v.exactOptional(number) }),
+  ),
+  systems: v.exactOptional(
+    named(v.object({ system: v.nullable(Text), owner: v.nullable(v.string()), components: v.array(Text), metrics: MetricsShape })),
+  ),
+  whole: MetricsShape,
+  expectations: v.array(
+    v.object({
+      text: Text,
+      metric: v.exactOptional(Text),
+      subject: v.exactOptional(v.nullable(Text)),
+      value: v.nullable(number),
+      unbounded: v.exactOptional(v.literal(true)),
+      limit: number,
+      unit: FigureShape.entries.unit,
+      accuracy: v.exactOptional(FigureShape.entries.accuracy),
+      passed: v.nullable(v.boolean()),
+      engine: v.exactOptional(v.picklist(['solver', 'simulator'])),
+      answered: v.exactOptional(v.nullable(number)),
+      load: v.exactOptional(v.picklist(['peak', 'mean', 'lowest', 'whole'])),
+      assumed: v.exactOptional(v.picklist(['limit', 'values'])),
+      lacksFault: v.exactOptional(v.literal(true)),
+      fitRange: FitRange,
+      beyondMeasured: v.exactOptional(v.array(Text)),
+      why: v.exactOptional(Text),
+      line: number,
+      file: Text,
+      reason: v.nullable(Text),
+    }),
+  ),
+  leftOut: v.exactOptional(v.array(v.object({ text: Text, line: number, file: Text, reason: Text }))),
+  faults: v.optional(
+    v.array(
+      v.object({
+        text: Text,
+        component: Text,
+        failedZone: v.exactOptional(number),
+        at: number,
+        duration: v.nullable(number),
+        detected: v.exactOptional(v.nullable(v.object({ alert: Text, after: number }))),
+        notSimulated: v.exactOptional(v.object({ reason: Text, subjects: v.array(Text) })),
+      }),
+    ),
+    [],
+  ),
+  outages: v.exactOptional(named(v.array(v.object({ from: number, until: v.nullable(number) })))),
+  stories: v.exactOptional(StoriesShape),
+  timeline: v.nullable(v.object({ step: v.pipe(number, v.gtValue(0)), series: named(Course) })),
+  run: v.nullable(
+    v.object({
+      events: number,
+      simulatedSeconds: number,
+      warmupSeconds: number,
+      wallSeconds: number,
+      replications: number,
+      atDailyPeak: v.exactOptional(v.literal(true)),
+    }),
+  ),
+  bill: v.optional(
+    v.array(
+      v.object({
+        component: Text,
+        what: Text,
+        quantity: number,
+        unit: Text,
+        price: number,
+        amount: number,
+        hired: v.optional(v.boolean(), false),
+        source: Text,
+        date: Text,
+      }),
+    ),
+  ),
+  strategies: v.optional(
+    v.array(
+      v.object({
+        plan: Text,
+        strategy: Text,
+        rpo: FigureShape,
+        rto: FigureShape,
+        lostWrites: FigureShape,
+        stores: v.exactOptional(v.array(v.object({ store: Text, lostWrites: FigureShape }))),
+        planned: v.object({ rpo: FigureShape, rto: FigureShape }),
+        cost: FigureShape,
+      }),
+    ),
+  ),
+  notes: v.array(Text),
+  titles: v.exactOptional(
+    v.object({
+      components: TitleList,
+      flows: TitleList,
+      scenarios: TitleList,
+      scenarioAbout: v.exactOptional(v.array(v.tuple([v.string(), AboutSchema]))),
+    }),
+  ),
+});
+
+/** A record with user-chosen keys, in an object without a prototype. Valibot's own record drops the keys `__proto__` and `constructor`. */
+function named<const S extends v.GenericSchema>(value: S): v.GenericSchema<unknown, Readonly<Record<string, v.InferOutput<S>>>> {
+  return v.pipe(
+    v.custom<object>((input) => typeof input === 'object' && input !== null && !Array.isArray(input)),
+    v.transform((input) => Object.entries(input)),
+    v.array(v.tuple([Text, value])),
+    v.transform((entries) => {
+      const out = Object.create(null) as Record<string, v.InferOutput<S>>;
+      for (const [name, each] of entries) out[name] = each;
+      return out;
+    }),
+  );
+}
+
+/** Validates results from a file, a page or a message. Null when they are invalid. Unknown fields are dropped. */
+export function readResults(value: unknown): TitledResults | null {
+  const read = v.safeParse(ResultsShape, value);
+  if (!read.success) return null;
+  const { bill, strategies, locations, ...results } = read.output;
+  return { ...results, ...(bill && { bill }), ...(strategies && { strategies }), ...(locations && { locations }) };
+}
+
+/** The output of `spandrel simulate --all --format json`. */
+const AllShape = v.object({ runs: v.pipe(v.array(v.unknown()), v.minLength(1)), strategies: v.optional(v.unknown()) });
+
+/**
+ * Reads the runs of a file: one run that the editor saved or `spandrel simulate --format json` printed, or all runs of `spandrel simulate
+ * --all --format json`, with the design without a scenario first. Returns the reason as text when the file cannot be read.
+ */
+export function readRunFile(text: string): readonly TitledResults[] | string {
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    return 'The file is not valid JSON.';
+  }
+  const { version } = Object(value) as { version?: unknown };
+  const newer = newerFormat('It', version, RUN_VERSION);
+  if (newer !== null) return `${newer}.`;
+  const all = v.safeParse(AllShape, value);
+  const runs = all.success
+    ? all.output.runs.map((run, index) => readResults(index === 0 ? { strategies: all.output.strategies, ...Object(run) } : run))
+    : [readResults(value)];
+  const read = runs.filter((run) => run !== null);
+  return read.length === runs.length ? read : 'The file is valid JSON, but contains no simulation results.';
+}

@@ -1,0 +1,347 @@
+import { AS_WRITTEN } from '../../catalogue/contracts/bill.js';
+import { solvedText, whyText } from '../../catalogue/contracts/scenarios/expectation-text.js';
+import { formatDollars, withVariant, type Constant, type Severity } from '../../model/index.js';
+import { otherNotes } from '../../catalogue/contracts/metrics/missing-notes.js';
+import type { ExpectationResult, MetricValue, Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
+import { runGapOf, runGapText } from '../../catalogue/contracts/metrics/run-gap.js';
+import { latenciesWithTimeouts } from '../../catalogue/contracts/metrics/timeouts.js';
+import { metricText, isExactZero, outcomeLabel, mark, markCell, outcomeText, provenance, scopeText, withInterval } from './metric-text.js';
+import { constantSection } from './constants.js';
+import { largestCosts } from '../../catalogue/contracts/metrics/cost-items.js';
+import { missingPriceNotes } from './cost.js';
+import { fitRangeSection } from './fit-ranges.js';
+import { outageSection } from './outages.js';
+import { isMeasured, strategySection } from './recovery.js';
+import { summaryOf } from './run-summary.js';
+import { reportMarkdown, reportText, type Report, type Section } from './sections.js';
+import { storySections } from './story.js';
+import { systemSections, systemSummaryOf } from './systems.js';
+import { plain, type TextFormat } from './text.js';
+import { documentationSections } from './about.js';
+import { aboutRun, nameText, type TitledResults } from './titles.js';
+
+/** The columns of the tables of flows and components, in this order. */
+const FLOW_COLUMNS = ['throughput', 'mean', 'p50', 'p95', 'p99', 'errors', 'availability', 'apdex'];
+const COMPONENT_COLUMNS = ['throughput', 'utilisation', 'queue_length', 'mean', 'p99', 'errors'];
+/** Metrics that all kinds have. The table of kind-specific metrics leaves them out. */
+const SHARED_METRICS = new Set([
+  ...FLOW_COLUMNS,
+  ...COMPONENT_COLUMNS,
+  'in_flight',
+  'p90',
+  'p999',
+  'rejected',
+  'timed_out',
+  'unavailable',
+  'refused',
+  'cost',
+]);
+
+/** Formats results as a Markdown document. */
+export function runReport(results: Results): string {
+  return reportMarkdown(reportOf(results));
+}
+
+/** Formats results as text. */
+export function runText(results: Results): string {
+  return reportText(reportOf(results));
+}
+
+/** A problem of the design, as a summary prints it. */
+export interface Problem {
+  readonly severity: Severity;
+  /** File and line. */
+  readonly place: string;
+  readonly message: string;
+  readonly code: string;
+}
+
+export interface ResultsTextOptions extends TextFormat {
+  readonly problems: readonly Problem[];
+  /** The calculated ones are shown, and with `details` all. */
+  readonly constants?: readonly Constant[];
+  /** Adds metrics of single kinds, metrics that are zero, recovery strategies, the itemised bill and the reasons for missing metrics. */
+  readonly details: boolean;
+}
+
+/** Expectations, flows, components, errors and warnings, for a terminal. */
+export function resultsText(results: Results, { problems, constants = [], details, ...format }: ResultsTextOptions): string {
+  const report: Report = {
+    title: titleOf(results),
+    provenance: provenanceOf(results),
+    sections: [
+      constantSection(constants.filter(({ calculated }) => calculated || details)),
+      ...mainSections(results, true),
+      largestCostSection(results),
+      problemSection('Errors', 'error', problems),
+      problemSection('Warnings', 'warning', problems),
+      ...(details ? detailSections(results) : []),
+    ],
+    notes: details ? results.notes : [...otherNotes(results).filter((note) => note !== results.error), ...missingPriceNotes(results)],
+  };
+  return reportText(report, format);
+}
+
+function reportOf(results: Results): Report {
+  const all = [...aboutSections(results), ...mainSections(results), largestCostSection(results), ...detailSections(results)];
+  return { title: titleOf(results), provenance: provenanceOf(results), sections: all, notes: results.notes };
+}
+
+function aboutSections(results: TitledResults): Section[] {
+  const about = aboutRun(results);
+  return about
+    ? documentationSections({ parts: [{ subject: 'scenario', name: results.scenario ?? '', ...about }], calls: [] }, String)
+    : [];
+}
+
+/** A run in a few lines: the settings, each expectation, and remarks about components. */
+export function runLines(results: TitledResults): string[] {
+  const remarks = summaryOf(results).filter(({ component }) => component !== null);
+  return [
+    `${titleOf(results)}: ${provenanceOf(results)}`,
+    ...expectationLines(results.expectations),
+    ...remarks.map(({ text, subject }) =>
+      plain(subject ? nameText(results.titles?.[subject.group], subject.id) + text.slice(subject.id.length) : text),
+    ),
+  ];
+}
+
+/** The expectations alone, one to a line: `✓ p99(browse) < 250ms: 241ms, holds`. */
+export function expectationLines(expectations: readonly ExpectationResult[]): string[] {
+  return expectations.map((expectation) => {
+    const value = expectation.passed === null ? '' : `${outcomeText(expectation)}, `;
+    const remarks = [expectation.reason, scopeText(expectation)].filter((part) => part !== null);
+    const reason = remarks.length === 0 ? '' : ` (${remarks.join('; ')})`;
+    return plain(`${mark(expectation)} ${expectation.text}: ${value}${outcomeLabel(expectation)}${reason}${whyText(expectation)}`);
+  });
+}
+
+/** The title starts every report, so it tells when the run has judged nothing. */
+function titleOf(results: TitledResults): string {
+  const { scenario, titles } = results;
+  const architecture = withVariant(results.architecture, results);
+  const name = scenario === null ? null : nameText(titles?.scenarios, scenario);
+  const gap = runGapOf(results);
+  if (gap) return `${architecture}: ${runGapText({ ...gap, scenario: name })}`;
+  return name === null ? architecture : `${architecture}: ${name}`;
+}
+
+/** The settings of a run: replications, time, events, seed. */
+export function provenanceOf({ engine, run, seed, error, confirmation }: Results): string {
+  if (error !== undefined) return error;
+  if (engine === 'solver' && confirmation) {
+    const size = `${confirmation.replications} replications of ${metricText(confirmation.duration, 's')}`;
+    return `Solved with queueing theory. Expectations simulated: ${size}, seed ${confirmation.seed}.`;
+  }
+  if (engine === 'solver') return 'Solved with queueing theory.';
+  if (!run) return 'Simulated.';
+  const times = run.replications === 1 ? '1 replication' : `${run.replications} replications`;
+  const warmup = run.warmupSeconds > 0 ? `, including ${metricText(run.warmupSeconds, 's')} of warm-up, which the metrics exclude` : '';
+  return `Simulated${run.atDailyPeak ? ' at the daily peak' : ''}: ${times} of ${metricText(run.simulatedSeconds, 's')}${warmup}, ${metricText(run.events, '1')} events, seed ${seed ?? '–'}. Values with ± are 95 % confidence intervals.`;
+}
+
+/** The main tables. With `hasCost`, the components have a cost column and a total. */
+function mainSections(results: TitledResults, hasCost = false): Section[] {
+  const { titles } = results;
+  const flows = Object.entries(results.flows).flatMap(([id, metrics]) => {
+    const [name, all] = [nameText(titles?.flows, id), latenciesWithTimeouts(metrics)];
+    return [[name, metrics] as const, ...(all ? [[`${name}, with timeouts`, all] as const] : [])];
+  });
+  const components = Object.entries(results.components).map(([id, { metrics }]) => [componentName(results, id), metrics] as const);
+  return [
+    expectationSection(results),
+    causeSection(results),
+    leftOutSection(results),
+    faultSection(results),
+    ...storySections(results),
+    outageSection(results),
+    metricSection('Flows', flows, FLOW_COLUMNS),
+    metricSection('Flows by location', locationsOf(results), FLOW_COLUMNS),
+    ...systemSections(systemSummaryOf(results), (id) => componentName(results, id)),
+    hasCost
+      ? metricSection('Components', [...components, ['total', results.whole]], [...COMPONENT_COLUMNS, 'cost'])
+      : metricSection('Components', components, COMPONENT_COLUMNS),
+    fitRangeSection(flows, components),
+  ];
+}
+
+function detailSections(results: Results): Section[] {
+  return [specificMetrics(results), zeroMetrics(results), recoverySection(results), costSection(results)];
+}
+
+function componentName({ titles }: TitledResults, id: string): string {
+  return nameText(titles?.components, id);
+}
+
+function largestCostSection(results: Results): Section {
+  const rows = largestCosts(results).map(({ component, what, amount, share }) => [
+    componentName(results, component),
+    what,
+    metricText(amount, 'USD/mo', 'fair'),
+    `${Math.round(100 * share)}%`,
+  ]);
+  return {
+    title: 'Largest costs',
+    head: ['', 'What', 'Cost', results.whole.cost?.lacks === 'price' ? 'Share of the known cost' : 'Share'],
+    align: ['left', 'left', 'right', 'right'],
+    rows,
+  };
+}
+
+function problemSection(title: string, severity: Severity, problems: readonly Problem[]): Section {
+  const own = problems.filter((each) => each.severity === severity);
+  return {
+    title,
+    head: ['Where', 'Problem'],
+    align: ['left', 'left'],
+    rows: own.map(({ place, message, code }) => [place, [{ text: `${message}  ` }, { text: code, tone: 'detail' }]]),
+  };
+}
+
+/** Solved results name the engine of each verdict, because some may be simulated. */
+function expectationSection({ engine, expectations }: Results): Section {
+  const by = <T>(cell: T): T[] => (engine === 'solver' ? [cell] : []);
+  return {
+    title: 'Expectations',
+    head: ['', 'Expected', expectations.some(({ assumed }) => assumed) ? 'Value' : 'Measured', ...by('By'), ''],
+    align: ['left', 'left', 'right', ...by('left' as const), 'left'],
+    rows: expectations.map((each) => [
+      markCell(each.passed),
+      each.text,
+      outcomeText(each),
+      ...by(each.engine ?? engine),
+      [each.reason ?? outcomeLabel(each), scopeText(each), solvedText(each)].filter((part) => part !== null).join('; '),
+    ]),
+  };
+}
+
+function causeSection({ expectations }: Results): Section {
+  const rows = expectations.flatMap(({ text, why }) => (why === undefined ? [] : [[text, why]]));
+  return { title: 'Causes', head: ['Expected', 'Cause'], align: ['left', 'left'], rows };
+}
+
+function leftOutSection({ leftOut = [] }: Results): Section {
+  return {
+    title: 'Not checked',
+    head: ['Statement', 'Reason'],
+    align: ['left', 'left'],
+    rows: leftOut.map(({ text, reason }) => [text, reason]),
+  };
+}
+
+/** The faults, and the alert that reported each of them. Empty when no alert can. */
+function faultSection({ faults }: Results): Section {
+  const rows = faults.flatMap(({ text, at, detected, notSimulated }) => {
+    if (detected === undefined || (notSimulated && !detected)) return [];
+    return [[text, metricText(at, 's'), detected ? `after ${metricText(detected.after, 's')}` : 'undetected', detected?.alert ?? '']];
+  });
+  return { title: 'Faults', head: ['', 'At', 'Alert', 'By'], align: ['left', 'right', 'right', 'left'], rows };
+}
+
+/** Metrics by flow and user location, with a name for each row. */
+function locationsOf({ locations = {}, titles }: TitledResults): (readonly [string, Metrics])[] {
+  return Object.entries(locations).flatMap(([flow, places]) =>
+    Object.entries(places).map(([location, metrics]) => [`${nameText(titles?.flows, flow)} from ${location}`, metrics] as const),
+  );
+}
+
+/** A table with a row for each subject that has at least one value. */
+function metricSection(title: string, subjects: readonly (readonly [string, Metrics])[], columns: readonly string[]): Section {
+  const isShown = (figure: MetricValue | undefined): boolean => isKnown(figure) || figure?.lacks === 'price';
+  const known = subjects.filter(([, metrics]) => columns.some((column) => isShown(metrics[column])));
+  const used = columns.filter((column) => known.some(([, metrics]) => isShown(metrics[column])));
+  return {
+    title,
+    head: ['', ...used],
+    align: ['left', ...used.map(() => 'right' as const)],
+    rows: known.map(([name, metrics]) => [name, ...used.map((column) => cellText(metrics[column]))]),
+  };
+}
+
+/** Metrics that only some kinds have: hit ratios, lost writes, lookups. */
+function specificMetrics(results: Results): Section {
+  const rows = Object.entries(results.components).flatMap(([id, { metrics }]) =>
+    Object.entries(metrics)
+      .filter(([name, figure]) => isSpecific(name, figure) && !isExactZero(figure))
+      .map(([name, figure]) => [componentName(results, id), name, withInterval(figure), provenance(figure)]),
+  );
+  return { title: 'Kind-specific metrics', head: ['', 'Metric', 'Value', 'From'], align: ['left', 'left', 'right', 'left'], rows };
+}
+
+/** Metrics that are 0 by construction, one row for each component instead of one for each metric. */
+function zeroMetrics(results: Results): Section {
+  const rows = Object.entries(results.components).flatMap(([id, { metrics }]) => {
+    const names = Object.entries(metrics).flatMap(([name, figure]) => (isSpecific(name, figure) && isExactZero(figure) ? [name] : []));
+    return names.length === 0 ? [] : [[componentName(results, id), names.join(', ')]];
+  });
+  return { title: 'Metrics with the value 0', head: ['', 'Metrics'], align: ['left', 'left'], rows };
+}
+
+/**
+ * The recovery strategies: planned values without a scenario, measured ones when the run lost a plan's region. Other scenarios add nothing
+ * to them.
+ */
+function recoverySection({ scenario, strategies = [] }: Results): Section {
+  return strategySection(scenario === null ? strategies : strategies.filter(isMeasured));
+}
+
+/** Every line of the bill, with the sum of each component below its lines, and the total. The numbers can be added up by hand. */
+function costSection(results: Results): Section {
+  const totals = Object.entries(results.whole).map(([name, figure]) => [
+    name === 'cost' ? 'total' : name,
+    provenance(figure),
+    '',
+    '',
+    name === 'cost' && isKnown(figure) ? sumText(figure) : withInterval(figure),
+  ]);
+  const rows = Object.entries(results.components).flatMap(([id, { metrics }]) => {
+    const figure = metrics.cost;
+    if (!figure || !isKnown(figure)) return [];
+    const lines = (results.bill ?? []).filter(({ component }) => component === id);
+    if (lines.length === 0) return [[componentName(results, id), provenance(figure), '', '', sumText(figure)]];
+    return [
+      ...lines.map(({ what, quantity, unit, price, amount }) => [
+        '',
+        what,
+        amountText(quantity),
+        `$${amountText(price)} per ${unit}`,
+        formatDollars(amount, true),
+      ]),
+      [componentName(results, id), `sum (prices of ${dates(lines)})`, '', '', sumText(figure)],
+    ];
+  });
+  return {
+    title: 'Cost',
+    head: ['', 'What', 'Quantity', 'Price', 'Per month'],
+    align: ['left', 'left', 'right', 'left', 'right'],
+    rows: [...rows, ...totals],
+  };
+}
+
+/** Formats a number with six digits, so that quantity × price gives the amount beside them. */
+function amountText(value: number): string {
+  return String(Number(value.toPrecision(6)));
+}
+
+/** Formats a sum to the cent, like the lines above it. */
+function sumText({ value, atLeast, ci }: MetricValue): string {
+  if (atLeast !== undefined) return `at least ${formatDollars(atLeast, true)}`;
+  const half = ci ? (ci[1] - ci[0]) / 2 : 0;
+  return formatDollars(value ?? 0, true) + (half >= 0.005 ? ` ± ${formatDollars(half, true)}` : '');
+}
+
+function dates(lines: readonly { readonly date: string }[]): string {
+  return [...new Set(lines.map(({ date }) => (date === AS_WRITTEN ? 'the design' : date)))].join(', ');
+}
+
+function isSpecific(name: string, figure: MetricValue): boolean {
+  return !SHARED_METRICS.has(name) && isKnown(figure);
+}
+
+function isKnown(figure: MetricValue | undefined): boolean {
+  return figure !== undefined && (figure.value !== null || figure.unbounded === true || figure.atLeast !== undefined);
+}
+
+function cellText(figure: MetricValue | undefined): string {
+  return figure ? withInterval(figure) : '';
+}

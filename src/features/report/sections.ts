@@ -1,0 +1,106 @@
+import { markdownAddress, webAddress } from '../../model/index.js';
+import { escaped, markdownTable } from './markdown.js';
+import { quoted } from './share-page.js';
+import { NO_STYLE, plain, tableLines, textOf, wrapped, type Cell, type TextFormat } from './text.js';
+
+/** A table before it is printed. */
+export interface Section {
+  readonly title: string;
+  readonly head: readonly string[];
+  readonly align: readonly ('left' | 'right')[];
+  readonly rows: readonly (readonly Cell[])[];
+  /** The index of a column with the addresses of links. */
+  readonly addresses?: number;
+}
+
+/** The content of a report, independent of its format. */
+export interface Report {
+  readonly title: string;
+  /** One sentence about the source of the metrics. */
+  readonly provenance: string;
+  /** Sections without rows are not printed. */
+  readonly sections: readonly Section[];
+  readonly notes: readonly string[];
+}
+
+export function reportMarkdown({ title, provenance, sections, notes }: Report): string {
+  const parts = [`# ${escaped(title)}`, escaped(provenance)];
+  for (const { title: heading, head, align, rows, addresses } of nonEmpty(sections)) {
+    const cells = rows.map((row) => row.map((cell, column) => (column === addresses ? markdownAddress : escaped)(textOf(cell))));
+    parts.push(`## ${escaped(heading)}`, markdownTable(head.map(escaped), align, cells));
+  }
+  if (notes.length > 0) parts.push('## Notes', notes.map((note) => `- ${escaped(note)}`).join('\n'));
+  return `${parts.join('\n\n')}\n`;
+}
+
+/** Formats a report for a terminal. Long lines are broken at spaces. */
+export function reportText(
+  { title, provenance, sections, notes }: Report,
+  { width = Infinity, style = NO_STYLE }: TextFormat = {},
+): string {
+  const lines = [style.heading(plain(title)), ...wrapped(plain(provenance), width).map(style.detail)];
+  for (const { title: heading, head, align, rows } of nonEmpty(sections)) {
+    const titles = head.map((text) => ({ text, tone: 'detail' as const }));
+    lines.push('', style.heading(plain(heading)), ...indented(tableLines([titles, ...rows], { align, width: width - INDENT, style })));
+  }
+  // The second and later lines of a note are indented further.
+  const noteLines = notes.flatMap((note) =>
+    wrapped(plain(note), width - 2 * INDENT).map((line, index) => (index === 0 ? line : `  ${line}`)),
+  );
+  if (notes.length > 0) lines.push('', style.heading('Notes'), ...indented(noteLines));
+  return `${lines.join('\n')}\n`;
+}
+
+const INDENT = 2;
+
+function indented(lines: readonly string[]): string[] {
+  return lines.map((line) => (line === '' ? '' : ' '.repeat(INDENT) + line));
+}
+
+/** Formats a report as one HTML page without scripts. */
+export function reportHtml({ title, provenance, sections, notes }: Report): string {
+  const tables = nonEmpty(sections).map(({ title: heading, head, align, rows, addresses }) => {
+    const cell = (tag: 'th' | 'td', text: string, column: number): string => {
+      const attributes = `${tag === 'th' ? ' scope="col"' : ''}${align[column] === 'right' ? ' class="number"' : ''}`;
+      const url = column === addresses ? webAddress(text) : null;
+      const content = url === null ? quoted(plain(text)) : `<a href="${quoted(url)}" rel="noreferrer">${quoted(url)}</a>`;
+      return `<${tag}${attributes}>${content}</${tag}>`;
+    };
+    const row = (cells: readonly string[]): string => `<tr>${cells.join('')}</tr>`;
+    // A column without a title gets no heading cell, for screen readers.
+    const titles = row(head.map((text, column) => cell(text === '' ? 'td' : 'th', text, column)));
+    const body = rows.map((texts) => row(texts.map((text, column) => cell('td', textOf(text), column)))).join('\n');
+    return `<h2>${quoted(plain(heading))}</h2>\n<table>\n<thead>${titles}</thead>\n<tbody>\n${body}\n</tbody>\n</table>`;
+  });
+  const noteLines =
+    notes.length > 0 ? `<h2>Notes</h2>\n<ul>\n${notes.map((note) => `<li>${quoted(plain(note))}</li>`).join('\n')}\n</ul>` : '';
+  return `<!DOCTYPE html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${quoted(plain(title))}</title>
+<style>${STYLE}</style>
+</head>
+<body>
+<main>
+<h1>${quoted(plain(title))}</h1>
+<p>${quoted(plain(provenance))}</p>
+${tables.join('\n')}
+${noteLines}
+</main>
+</body>
+</html>
+`;
+}
+
+const STYLE = `:root { color-scheme: light dark; font: 14px/1.45 system-ui, sans-serif }
+body { margin: 2rem auto; max-width: 72rem; padding: 0 1rem }
+table { border-collapse: collapse; width: 100% }
+th, td { border-bottom: 1px solid color-mix(in srgb, currentcolor 20%, transparent); padding: .3rem .6rem; text-align: left; vertical-align: top }
+.number { text-align: right; white-space: nowrap }`;
+
+function nonEmpty(sections: readonly Section[]): readonly Section[] {
+  return sections.filter(({ rows }) => rows.length > 0);
+}

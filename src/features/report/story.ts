@@ -1,0 +1,178 @@
+// The sentences of the story of a fault.
+import { counted } from '../../base/index.js';
+import { formatQuantity } from '../../model/index.js';
+import type { Happening, Obstacle, Story, StoryEvent } from '../../catalogue/contracts/metrics/story.js';
+import type { Section } from './sections.js';
+import { nameText, type TitledResults } from './titles.js';
+
+export interface StoryLine {
+  /** The time since the start of the run, and since the first fault of the story. */
+  readonly at: string;
+  readonly after: string;
+  readonly text: string;
+  readonly tone: 'good' | 'bad' | 'neutral';
+  /** The differences between the replications. Empty when they agree. */
+  readonly spread: string;
+}
+
+const timeText = (seconds: number): string => formatQuantity(seconds, 'duration');
+const percent = (ratio: number): string => `${Math.round(100 * ratio)}%`;
+const amount = (count: number, noun: string): string => `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
+
+export function storySections(results: TitledResults): Section[] {
+  return (results.stories ?? []).map((story) => {
+    const lines = storyLines(story, results);
+    const varies = <T>(cell: T): T[] => (lines.some(({ spread }) => spread !== '') ? [cell] : []);
+    return {
+      title: storyTitle(story, results),
+      head: ['At', 'After', 'Event', ...varies('Replications')],
+      align: ['right', 'right', 'left', ...varies('left' as const)],
+      rows: lines.map(({ at, after, text, tone, spread }) => [
+        at,
+        after,
+        tone === 'neutral' ? text : { text, tone },
+        ...varies({ text: spread, tone: 'detail' as const }),
+      ]),
+    };
+  });
+}
+
+export function storyTitle({ faults: [first = -1, ...others] }: Story, results: TitledResults): string {
+  return `Story of ${faultName(first, results)}${others.length > 0 ? ` and ${counted(others.length, 'more fault')}` : ''}`;
+}
+
+export function storyLines({ faults: [first = -1], events }: Story, results: TitledResults): StoryLine[] {
+  const start = results.faults[first]?.at ?? 0;
+  return events.map((event) => ({
+    at: timeText(event.at),
+    after: event.at > start ? `+${timeText(event.at - start)}` : '',
+    text: eventText(event, results) + drainText(event, events),
+    tone: event.type === 'flow_recovered' ? 'good' : event.type === 'flow_not_recovered' ? 'bad' : 'neutral',
+    spread: spreadText(event, start, results),
+  }));
+}
+
+/** The time in which a backlog or a lag has drained. Empty for other events. */
+function drainText(event: StoryEvent, events: readonly StoryEvent[]): string {
+  if (event.type !== 'backlog_gone' && event.type !== 'lag_gone') return '';
+  const type = event.type === 'lag_gone' ? 'lag_peaked' : 'backlog_peaked';
+  const peak = events.find((each) => each.type === type && each.component === event.component);
+  return peak && peak.at < event.at ? `, ${timeText(event.at - peak.at)} after its peak` : '';
+}
+
+function spreadText({ range, replications }: StoryEvent, start: number, { run }: TitledResults): string {
+  const [earliest, latest] = (range ?? []).map((time) => `+${timeText(time - start)}`);
+  const times = earliest === latest ? [] : [`${earliest ?? ''} to ${latest ?? ''}`];
+  return [...(replications === undefined ? [] : [`in ${replications} of ${run?.replications ?? replications}`]), ...times].join(', ');
+}
+
+function faultName(index: number, { faults }: TitledResults): string {
+  return faults[index]?.text ?? 'a fault';
+}
+
+/** The names of the components of an event or an obstacle. */
+function namesIn(event: Happening | Obstacle, { titles }: TitledResults): readonly [component: string, target: string] {
+  const name = (id: string): string => nameText(titles?.components, id);
+  return ['component' in event ? name(event.component) : '', 'target' in event ? name(event.target) : ''];
+}
+
+function eventText(event: Happening, results: TitledResults): string {
+  const [component, target] = namesIn(event, results);
+  switch (event.type) {
+    case 'fault_began':
+      return faultName(event.fault, results);
+    case 'fault_ended':
+      return `End of ${faultName(event.fault, results)}`;
+    case 'alert_fired':
+      return `The alert ${nameText(results.titles?.components, event.alert)} reports ${faultName(event.fault, results)}`;
+    case 'replicas_removed':
+      return `The health check of ${component} has removed ${amount(event.replicas, 'replica')} of ${target}`;
+    case 'replicas_returned':
+      return `${component} uses all replicas of ${target} again`;
+    case 'dns_detected':
+      return `The health check of ${component} detects that ${target} is down`;
+    case 'dns_expired':
+      return `The last clients leave ${target}, after the DNS TTL of ${timeText(event.ttl)}`;
+    case 'dns_restored':
+      return `The health check of ${component} detects that ${target} is up`;
+    case 'promoted':
+      return `${component} is promoted, and accepts writes in place of ${target}`;
+    case 'primary_loss_detected':
+      return `${component} detects the loss of its primary`;
+    case 'failover_done':
+      return `The failover of ${component} is done, after ${timeText(event.seconds)} without a primary`;
+    case 'primary_returned':
+      return `The primary of ${component} is back after ${timeText(event.seconds)}, without a failover`;
+    case 'standby_took_over':
+      return `A standby of ${component} takes over, after ${timeText(event.seconds)}`;
+    case 'peers_took_over':
+      return `The other machines of ${component} take over, after ${timeText(event.seconds)}`;
+    case 'breaker_opened':
+      return `The circuit breaker of ${component} opens`;
+    case 'breaker_closed':
+      return `The circuit breaker of ${component} closes`;
+    case 'scaled':
+      return `The autoscaler has ${event.to > event.from ? 'added' : 'removed'} ${amount(Math.abs(event.to - event.from), 'replica')} of ${component}: ${event.from} to ${event.to}`;
+    case 'backlog_peaked':
+      return `The backlog of ${component} peaks at ${amount(event.size, 'request')}`;
+    case 'lag_peaked':
+      return `The lag of ${component} peaks at ${amount(event.size, 'message')}`;
+    case 'backlog_remains':
+      return `${component} still has a backlog of ${amount(event.size, 'request')}`;
+    case 'lag_remains':
+      return `${component} still has a lag of ${amount(event.size, 'message')}`;
+    case 'backlog_gone':
+      return `The backlog of ${component} is gone`;
+    case 'lag_gone':
+      return `The lag of ${component} is gone`;
+    case 'rebalanced':
+      return `The consumers of ${component} rebalance`;
+    case 'retries_began':
+      return `Retries begin, and become up to ${percent(event.ratio)} of the calls to ${component}`;
+    case 'cache_cold':
+      return `The hit ratio of ${component} falls from ${percent(event.usual)} to ${percent(event.hitRatio)}`;
+    case 'cache_warm':
+      return `${component} is warm again`;
+    case 'flow_recovered':
+      return `${nameText(results.titles?.flows, event.flow)} has recovered`;
+    case 'flow_not_recovered':
+      return [
+        `${nameText(results.titles?.flows, event.flow)} has not recovered`,
+        ...event.causes.map((cause) => obstacleText(cause, results)),
+      ].join('. ');
+  }
+}
+
+function obstacleText(cause: Obstacle, results: TitledResults): string {
+  const [component, target] = namesIn(cause, results);
+  switch (cause.type) {
+    case 'fault_lasts':
+      return `The fault is still active: ${faultName(cause.fault, results)}`;
+    case 'fault_ended_late':
+      return `The run ends too soon after ${faultName(cause.fault, results)}`;
+    case 'no_primary':
+      return `${component} has no primary`;
+    case 'late_failover':
+      return `The failover of ${component} takes until ${timeText(cause.at)}, so the run is too short`;
+    case 'breaker_open':
+      return `The circuit breaker of ${component} is open`;
+    case 'no_health_check':
+      return `${component} has no health check, and still calls dead replicas of ${target}`;
+    case 'health_checks':
+      return `The health check of ${component} removes overloaded replicas of ${target}, which overloads the others`;
+    case 'dns_ttl':
+      return `Clients call ${target} until the TTL of ${component} has passed`;
+    case 'overload':
+      return `${component} stays overloaded`;
+    case 'lagging':
+      return `The consumers of ${component} are still behind`;
+    case 'draining':
+      return `The backlog of ${component} shrinks, and needs about ${formatQuantity(cause.seconds, 'duration', 2)} more`;
+    case 'retries':
+      return `Retries add to the load: they are ${percent(cause.ratio)} of the calls to ${component}`;
+    case 'timeouts':
+      return `${percent(cause.ratio)} of the calls to ${component} time out`;
+    case 'cold_cache':
+      return `${component} stays cold, with a hit ratio of ${percent(cause.hitRatio)} instead of ${percent(cause.usual)}`;
+  }
+}

@@ -1,0 +1,121 @@
+/** The texts of the editor about expectations: the verdict, and the engine that gave it. */
+import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
+import { confirmationOf } from '../../catalogue/contracts/scenarios/confirmation.js';
+import { scopeText, solvedText, whyText } from '../../catalogue/contracts/scenarios/expectation-text.js';
+import type { Hint } from './hints.js';
+import { escaped } from './markdown.js';
+import { expectationCountText, expectationSentence, mark, outcomeText, overallOutcome, verdict } from './metric-text.js';
+
+/** The simulation behind some verdicts. `full` is a run that the user has started. */
+export type SimulationState =
+  | { readonly type: 'none' | 'pending' }
+  | { readonly type: 'failed'; readonly error: string }
+  | { readonly type: 'background' | 'full'; readonly seed: number };
+
+/** The verdicts of a design or of a scenario, in the order of its expectations. A scenario without a simulation has none. */
+export interface ShownVerdicts {
+  readonly expectations: readonly ExpectationResult[];
+  readonly simulation: SimulationState;
+}
+
+const PENDING = 'A simulation is pending.';
+
+/** The hint behind an expectation: `✓ 241ms, holds · confirmed`. Null when there is neither a verdict nor a background simulation. */
+export function expectationHint({ expectations, simulation }: ShownVerdicts, index: number): Hint | null {
+  const result = expectations[index];
+  if (simulation.type === 'pending' && (!result || result.needsSimulation))
+    return {
+      label: '? simulation pending',
+      tooltip: `${result ? 'The solver cannot decide' : 'Only a simulation decides'} this. ${PENDING}`,
+    };
+  if (!result) {
+    if (simulation.type !== 'failed') return null;
+    return { label: '? not known', tooltip: escaped(failureText(simulation.error)), needsSimulation: true };
+  }
+  // An editor shows all hints in one colour, so a failure needs another form.
+  const outcome = result.passed === false ? `FAILS: ${outcomeText(result)}` : outcomeOf(result);
+  const origin = originText(result, simulation);
+  const scope = scopeText(result);
+  const paragraphs = [
+    `${mark(result)} ${result.text}: ${outcomeOf(result)}${scope === null ? '' : ` (${scope})`}`,
+    ...(result.why === undefined ? [] : [`Cause${whyText(result)}.`]),
+    ...(result.assumed ? [] : [originSentences(result, simulation)]),
+    // The cause of an unbounded value already names the overload. A reason can start with a name, which keeps its case.
+    ...(result.reason === null || (result.unbounded && result.why !== undefined) ? [] : [`Reason: ${result.reason}`]),
+  ];
+  const offersRun = simulation.type !== 'full' && (result.overBudget ?? result.needsSimulation) === true;
+  return {
+    label: `${mark(result)} ${outcome}${origin === null ? '' : ` · ${origin}`}`,
+    tooltip: paragraphs.map((each) => escaped(each)).join('\n\n'),
+    ...(offersRun && { needsSimulation: true }),
+  };
+}
+
+/** The measured value and the outcome: `241ms, holds`. Without a verdict, `not known`. */
+function outcomeOf(result: ExpectationResult): string {
+  if (result.assumed && (result.value !== null || result.unbounded)) return `${outcomeText(result)}, assumed`;
+  return result.passed === null ? verdict(result) : `${outcomeText(result)}, ${verdict(result)}`;
+}
+
+/** The engine of a verdict in a few words, because VS Code cuts long hints. Null when there is nothing to say. */
+export function originText(result: ExpectationResult, { type }: SimulationState): string | null {
+  if (result.lacksFault) return 'fault not simulated';
+  const confirmation = confirmationOf(result);
+  if (confirmation === 'confirmed') return 'confirmed';
+  if (confirmation === 'overruled') return solvedText(result);
+  if (confirmation === 'decided') return 'simulated';
+  const isTooLarge = result.overBudget === true && type === 'background';
+  if (result.passed === null) return isTooLarge ? 'run too large' : result.engine === 'simulator' ? 'simulated' : null;
+  if (isTooLarge) return 'solved, run too large';
+  return type === 'none' || type === 'pending' ? 'solved' : 'solved, not confirmed';
+}
+
+function originSentences(result: ExpectationResult, simulation: SimulationState): string {
+  const solved = result.passed === null ? 'The solver cannot decide this.' : 'Solved with queueing theory.';
+  if (simulation.type === 'failed') return `${solved} ${failureText(simulation.error)}`;
+  if (!('seed' in simulation)) return simulation.type === 'pending' && result.passed !== null ? `${solved} ${PENDING}` : solved;
+  const run = `${simulation.type === 'full' ? 'The full run' : 'The background simulation'} (seed ${simulation.seed})`;
+  switch (confirmationOf(result)) {
+    case 'confirmed':
+    case 'overruled':
+      return `${run} ${result.value === null ? '' : `has measured ${outcomeText(result)}, and `}${solvedText(result) ?? ''}.`;
+    case 'decided':
+      return `${run} has decided this.`;
+    case 'unconfirmed':
+      if (result.overBudget && simulation.type === 'background')
+        return `${result.engine === 'solver' ? `${solved} ` : ''}The run is too large for the background. A full run has no budget.`;
+      return result.passed === null ? `${run} could not decide this.` : `${solved} ${run} has neither confirmed nor overruled it.`;
+  }
+}
+
+function failureText(error: string): string {
+  return `The background simulation failed: ${error}`;
+}
+
+/** A verdict as one line of a list: `✗ p99(order) is 1.43s, above 1s`. */
+export function verdictLine(result: ExpectationResult, { type }: SimulationState): string {
+  if (result.passed !== null) return `${mark(result)} ${expectationSentence(result)}`;
+  const reason = type === 'pending' && result.needsSimulation ? 'a simulation is pending' : result.reason;
+  return `? ${result.text} is unknown${reason ? `: ${reason}` : ''}`;
+}
+
+/**
+ * The hint above a scenario or a group of expectations: the count of their verdicts, with each of them in the tooltip, which is plain text.
+ * Null without a simulation.
+ */
+export function runHint({ expectations, simulation }: ShownVerdicts): Hint | null {
+  if (!('seed' in simulation) || expectations.length === 0) return null;
+  const isFull = simulation.type === 'full';
+  const count = `${mark({ passed: overallOutcome(expectations) })} ${expectationCountText(expectations)}`;
+  const isTooLarge = !isFull && expectations.some(({ overBudget }) => overBudget);
+  return {
+    label: isTooLarge ? `${count} · too large for the background, run in full` : count,
+    tooltip: [
+      `${isFull ? 'Last simulation' : 'Background simulation'}, seed ${simulation.seed}:`,
+      ...expectations.map(
+        (each) =>
+          `${mark(each)} ${each.text}: ${(each.value === null || each.lacksFault) && each.reason ? each.reason : outcomeText(each)}`,
+      ),
+    ].join('\n'),
+  };
+}

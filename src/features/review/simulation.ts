@@ -1,0 +1,161 @@
+import { needsTraces, wantsSimulation, type SimulationMode } from '../../analysis/verdict/wanted.js';
+import { counted } from '../../base/index.js';
+import type { Architecture, Scenario } from '../../model/index.js';
+import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
+import { runGapOf } from '../../catalogue/contracts/metrics/run-gap.js';
+import type { MetricChange } from './comparison.js';
+import type { Solved } from './design.js';
+import { aligned, type Sides } from './edits.js';
+import { gapOf, runGaps, type Compared, type Gap } from './gaps.js';
+import { metricChanges } from './metrics.js';
+import { objectiveChanges, objectiveGaps, unconfirmedSides, type Expected } from './objectives.js';
+
+/** Simulates a scenario, or with null the steady state, whatever its size. Both designs should get the same seed. */
+export type Simulate = (architecture: Architecture, scenario: string | null) => Promise<Results>;
+
+/** The simulations that a comparison may start. */
+export interface Simulations {
+  /** The objectives outside of scenarios that go to the simulator, and the host's call of `verdictsOf`. */
+  readonly verdicts?: {
+    readonly mode: SimulationMode;
+    readonly of: (design: Solved, mode: SimulationMode) => Results | Promise<Results>;
+  };
+  /** Runs the scenarios, and the objectives that are too large for the budget of a verdict. */
+  readonly simulate?: Simulate | undefined;
+}
+
+/** Adds the simulated verdicts to a comparison. Runs that no edit affects are left out: their differences would be random. */
+export async function simulateBoth(solved: Compared, before: Solved, after: Solved, sides: Sides, runs: Simulations): Promise<Compared> {
+  const isJudged = after.architecture.expectations.length > 0 && isAffected(solved, null);
+  const steady = isJudged ? await withSteadyVerdicts(solved, before, after, sides, runs) : solved;
+  if (runs.simulate) return withScenarios(steady, affectedScenarios(solved, sides), sides, runs.simulate);
+  return { ...steady, gaps: [...steady.gaps, ...skippedScenarios(solved, sides)] };
+}
+
+async function withSteadyVerdicts(solved: Compared, before: Solved, after: Solved, sides: Sides, runs: Simulations): Promise<Compared> {
+  const { verdicts, simulate } = runs;
+  const mode = verdicts?.mode ?? 'never';
+  if (mode === 'never' && !simulate) return solved;
+  const judged = async (design: Solved, wanted: SimulationMode): Promise<Expected & { readonly results: Results }> => {
+    const { architecture, results } = design;
+    const isWanted = verdicts && results.expectations.some((each) => wantsSimulation(each, wanted));
+    return { expectations: architecture.expectations, results: isWanted ? await verdicts.of(design, wanted) : results };
+  };
+  let [was, is] = [await judged(before, mode), await judged(after, mode)];
+  if (mode === 'undecided') {
+    // A solved verdict against a simulated one can be a difference between the engines.
+    const unconfirmed = unconfirmedSides(was, is, sides.matching.names);
+    if (unconfirmed.before) was = await judged(before, 'all');
+    if (unconfirmed.after) is = await judged(after, 'all');
+  }
+  if (mode !== 'never') is = { ...is, results: await explained(after.architecture, is.results) };
+  if (simulate && is.results.expectations.some((each) => lacksRun(each, is.results))) {
+    if (was.expectations.length > 0) was = { ...was, results: withFullRun(was.results, await simulate(before.architecture, null)) };
+    is = { ...is, results: withFullRun(is.results, await simulate(after.architecture, null)) };
+    const gaps = [
+      ...solved.gaps.map((gap) => ({ ...gap, blocks: gap.blocks.filter((topic) => topic !== 'objective') })),
+      ...runGaps(was.results.engine === 'simulator' ? was.results : null, is.results),
+    ];
+    return withVerdicts({ ...solved, gaps }, was, is, null, sides);
+  }
+  return withVerdicts({ ...solved, notes: [...solved.notes, ...engineNotes(is.results)] }, was, is, null, sides);
+}
+
+/** Adds the causes of failing latencies. Most comparisons have none, and do not load the simulator. */
+async function explained(architecture: Architecture, results: Results): Promise<Results> {
+  if (!results.expectations.some(needsTraces)) return results;
+  const { withLatencyCauses } = await import('../../analysis/causes/latency.js');
+  return withLatencyCauses(architecture, results);
+}
+
+/** True for an open expectation that the verdict function has not simulated: the run is too large, or the solver declined the design. */
+function lacksRun({ passed, engine, overBudget }: ExpectationResult, { error }: Results): boolean {
+  return passed === null && engine !== 'simulator' && (overBudget === true || error !== undefined);
+}
+
+function withFullRun(verdicts: Results, run: Results): Results {
+  const isOpen = ({ passed, engine }: ExpectationResult): boolean => passed === null && engine !== 'simulator';
+  return { ...run, expectations: verdicts.expectations.map((each, index) => (isOpen(each) ? (run.expectations[index] ?? each) : each)) };
+}
+
+function engineNotes({ expectations }: Results): string[] {
+  const simulated = expectations.filter(({ engine }) => engine === 'simulator').length;
+  const tooLarge = expectations.filter(({ engine, overBudget }) => engine !== 'simulator' && overBudget).length;
+  return [
+    ...(simulated > 0 ? [`The simulator judged ${simulated} of ${counted(expectations.length, 'objective')} outside of scenarios.`] : []),
+    ...(tooLarge > 0 ? [`The simulation of ${counted(tooLarge, 'objective')} is too large for the budget of events.`] : []),
+  ];
+}
+
+interface ScenarioPair {
+  readonly old: Scenario | null;
+  readonly current: Scenario;
+}
+
+async function withScenarios(steady: Compared, pairs: readonly ScenarioPair[], sides: Sides, simulate: Simulate): Promise<Compared> {
+  let comparison = steady;
+  const metrics = [...steady.metrics];
+  const simulated: string[] = [];
+  for (const { old, current } of pairs) {
+    const { name, expectations } = current;
+    const was = old && (await simulate(sides.before, old.name));
+    const is = await explained(sides.after, await simulate(sides.after, name));
+    const expected = [
+      { expectations: old?.expectations ?? [], results: was },
+      { expectations, results: is },
+    ] as const;
+    comparison = withVerdicts({ ...comparison, gaps: [...comparison.gaps, ...runGaps(was, is)] }, ...expected, name, sides);
+    if (is.error === undefined) simulated.push(name);
+    if (was) metrics.push(...metricChanges(was, is, sides.matching, name).filter((change) => isCredible(change, was, is)));
+  }
+  return { ...comparison, metrics, simulated };
+}
+
+/** Replaces the changes and the gaps of the objectives of a scenario, or with null of those outside of scenarios. */
+function withVerdicts(comparison: Compared, old: Expected, is: Expected, scenario: string | null, { matching, label }: Sides): Compared {
+  const was = isEdited(comparison, scenario) ? old : withSharedVerdicts(old, is);
+  const { objectives, gaps } = comparison;
+  const changes = objectiveChanges(was, is, scenario, matching.names, label);
+  const others = objectives.filter((each) => each.scenario !== scenario);
+  return {
+    ...comparison,
+    objectives: scenario === null ? [...changes, ...others] : [...others, ...changes],
+    gaps: [
+      ...gaps.filter((gap) => gap.objective === null || gap.scenario !== scenario),
+      ...(is.results && runGapOf(is.results) ? [] : objectiveGaps(was, is, scenario, matching.names, true)),
+    ],
+  };
+}
+
+/** An edited objective changes the length of a run. The other objectives of the same system have one verdict all the same. */
+function withSharedVerdicts({ expectations, results }: Expected, { results: current }: Expected): Expected {
+  const shared = (own: ExpectationResult): ExpectationResult => current?.expectations.find(({ text }) => text === own.text) ?? own;
+  return { expectations, results: results && { ...results, expectations: results.expectations.map(shared) } };
+}
+
+/** The gaps of a comparison without a simulation: the affected scenarios that have expectations. */
+export function skippedScenarios(solved: Compared, sides: Sides): Gap[] {
+  return affectedScenarios(solved, sides)
+    .filter(({ current }) => current.expectations.length > 0)
+    .map(({ current }) => gapOf('skipped', 'only a simulation judges its expectations', { scenario: current.name }));
+}
+
+/** True when the system or the experiment differs. */
+function isEdited({ metrics, edits }: Compared, scenario: string | null): boolean {
+  return metrics.length > 0 || edits.some(({ subject, name }) => subject !== 'scenario' || name === scenario);
+}
+
+function isAffected(solved: Compared, scenario: string | null): boolean {
+  return isEdited(solved, scenario) || solved.objectives.some((each) => each.scenario === scenario);
+}
+
+function affectedScenarios(solved: Compared, { before, after, matching }: Sides): ScenarioPair[] {
+  return aligned(before.scenarios, after.scenarios, ({ name }) => name, matching.scenarios).flatMap(({ old, current }) =>
+    current && isAffected(solved, current.name) ? [{ old: old ?? null, current }] : [],
+  );
+}
+
+/** The metrics of an aborted run look better than they are. */
+function isCredible({ direction }: MetricChange, before: Results, after: Results): boolean {
+  return direction !== 'neutral' && runGapOf(direction === 'worse' ? before : after) === null;
+}

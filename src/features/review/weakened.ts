@@ -1,0 +1,91 @@
+import { isKind, parseQuantity, type Component, type Expectation, type Value } from '../../model/index.js';
+import { callsIn } from '../../catalogue/contracts/call-graph.js';
+import { componentAt } from '../../catalogue/contracts/view.js';
+import { boundOf, isRecord, SAME_NAMES } from './canonical.js';
+import type { Edit } from './comparison.js';
+import type { Sides } from './edits.js';
+import { isLooser } from './objectives.js';
+import { PROTECTIVE_KINDS, SAFEGUARDS, type Safeguard } from './safeguards.js';
+
+/** The safeguards that an edit weakens, one sentence each. */
+export function weakenedBy(edit: Edit, sides: Sides): string[] {
+  if (edit.subject === 'call') {
+    const isFlowRemoved = edit.flows.length > 0 && !sides.after.flows.some(({ name }) => edit.flows.includes(name));
+    return isFlowRemoved ? [] : [...weakenedCall(edit), ...(edit.change === 'removed' ? lostCall(edit, sides) : [])];
+  }
+  if (edit.subject !== 'component' || edit.change === 'added') return [];
+  const name = `\`${edit.name}\``;
+  if (edit.change === 'removed') {
+    const lineage = componentAt(sides.before, edit.name)?.lineage ?? [];
+    return lineage.flatMap((kind) => PROTECTIVE_KINDS.get(kind) ?? []).map((effect) => `${name} is removed, so ${effect}`);
+  }
+  const [oldId = ''] = [...sides.matching.components].find(([, id]) => id === edit.name) ?? [];
+  const [old, current] = [componentAt(sides.before, oldId), componentAt(sides.after, edit.name)];
+  if (!old || !current) return [];
+  const edited = new Set(edit.properties.map((each) => each.name.split('.')[0]));
+  const effects = SAFEGUARDS.filter((each) => edited.has(each.path[0] ?? '') && isWeaker(each, old, current)).map(({ effect }) => effect);
+  if (edited.has('when') && isKind(current, 'alert') && firesLater(old, current, sides)) effects.push('fires only in a worse outage');
+  return [...new Set(effects)].map((effect) => `${name} ${effect}`);
+}
+
+function isWeaker({ kinds, path: [name = '', field], strength }: Safeguard, before: Component, after: Component): boolean {
+  if (kinds.length > 0 && !kinds.some((kind) => isKind(before, kind) && isKind(after, kind))) return false;
+  const strengthOf = ({ properties: { [name]: value } }: Component): number | null => {
+    if (field === undefined) return strength(value);
+    return isRecord(value) ? strength(value[field]) : null;
+  };
+  const [old, current] = [strengthOf(before), strengthOf(after)];
+  return old !== null && current !== null && current < old;
+}
+
+function firesLater(before: Component, after: Component, { matching }: Sides): boolean {
+  const condition = (value: Value | undefined): Expectation | null => (isRecord(value) ? (value as unknown as Expectation) : null);
+  const [old, current] = [condition(before.properties.when), condition(after.properties.when)];
+  if (!old || !current) return old !== null;
+  const [was, is] = [boundOf(old, matching.names), boundOf(current, SAME_NAMES)];
+  return was.key === is.key && isLooser(is, was);
+}
+
+function weakenedCall({ name, change, properties, components: [from = '', to = ''] }: Edit): string[] {
+  const isFallback = properties.some(({ before }) => before?.startsWith('on failure') === true);
+  if (change === 'removed' && isFallback) return [`\`${from}\` no longer falls back to \`${to}\` when a call fails`];
+  const isSource = properties.some(({ before }) => before?.startsWith('on miss') === true);
+  if (change === 'removed' && isSource) return [`\`${from}\` no longer asks \`${to}\` after a cache miss`];
+  if (change !== 'changed') return [];
+  return properties.flatMap(({ name: setting, before, after }) => {
+    const rise = amountOf(after) - amountOf(before);
+    if (setting === 'mode' && after === 'sync') return `\`${from}\` now waits for \`${to}\` and fails with it`;
+    if (setting === 'when' && isFallback) return `\`${from}\` no longer falls back to \`${to}\` when a call fails`;
+    if (setting === 'timeout' && after === null) return `\`${from}\` waits without a limit when \`${to}\` hangs`;
+    if (setting === 'timeout' && before !== null && rise > 0) return `\`${from}\` waits longer when \`${to}\` hangs`;
+    if (setting === 'retries' && rise > 0) return `\`${name}\` sends up to ${amountOf(after) + 1} times the load while \`${to}\` fails`;
+    if (setting === 'retries' && after === null) return `\`${name}\` fails at the first error`;
+    if (setting === 'backoff' && rise < 0) return `\`${name}\` retries sooner, while \`${to}\` still fails`;
+    return [];
+  });
+}
+
+/** Kinds that protect the components behind them. */
+const GUARDS = ['waf', 'api_gateway', 'identity_provider'];
+
+/** The effect of a removed call whose callee is still there. */
+function lostCall({ name, flows, components: [, to = ''] }: Edit, { after }: Sides): string[] {
+  const callee = componentAt(after, to);
+  if (!callee) return [];
+  const [, arrow, operation = null] = /([-~]>) [^:]*(?:: (.*))?$/.exec(name) ?? [];
+  const isChange = operation !== null && !['read', 'query', 'scan'].includes(operation);
+  return after.flows.flatMap((flow) => {
+    if (!flows.includes(flow.name)) return [];
+    const left = callsIn(flow).filter((call) => call.to === to);
+    if (GUARDS.some((kind) => isKind(callee, kind))) return left.length === 0 ? `requests of \`${flow.name}\` bypass \`${to}\`` : [];
+    if (arrow === '~>' && left.length === 0) return `\`${to}\` no longer gets the messages of \`${flow.name}\``;
+    if (arrow === '~>' && left.every(({ mode }) => mode === 'sync')) return `\`${flow.name}\` now waits for \`${to}\` and fails with it`;
+    const isLost = isChange && !left.some((call) => call.operation === operation);
+    return isLost ? `\`${to}\` no longer gets the operation \`${operation}\` of \`${flow.name}\`` : [];
+  });
+}
+
+function amountOf(text: string | null): number {
+  const quantity = parseQuantity(text ?? '0');
+  return 'value' in quantity ? quantity.value : 0;
+}

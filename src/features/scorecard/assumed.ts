@@ -1,0 +1,19 @@
+// A scorecard gives no good grade on an assumption.
+import type { Architecture } from '../../model/index.js';
+import { assumptionsOf, assumptionsText } from '../../catalogue/contracts/assumptions.js';
+import { verdictOf } from '../report/verdict.js';
+import type { Aspect, FaultTrial, ScoreLine } from './card.js';
+
+/** The aspects whose poor grades follow from the structure, whatever the load is. */
+const STRUCTURAL: ReadonlySet<Aspect> = new Set(['consistency', 'fault tolerance', 'security']);
+
+export function unlessAssumed(line: ScoreLine, architecture: Architecture): ScoreLine {
+  const assumptions = assumptionsOf(architecture);
+  if (assumptions.length === 0 || (line.verdict.grade !== 'good' && STRUCTURAL.has(line.aspect))) return line;
+  return { ...line, verdict: verdictOf('unrated', 'not known', `The metrics rest on assumptions: ${assumptionsText(assumptions)}.`) };
+}
+
+export function withoutAssumedPasses(trial: FaultTrial, architecture: Architecture): FaultTrial {
+  if (assumptionsOf(architecture).length === 0) return trial;
+  return { ...trial, objectives: trial.objectives.map((each) => (each.holds === true ? { ...each, holds: null } : each)) };
+}

@@ -1,0 +1,125 @@
+import type { RunGap } from '../../catalogue/contracts/metrics/run-gap.js';
+import type { MetricValue, StrategyFigures, Unit } from '../../catalogue/contracts/metrics/results.js';
+import type { PartitionOutcome } from '../../analysis/partition/index.js';
+import type { Architecture, Variant } from '../../model/index.js';
+import { componentAt } from '../../catalogue/contracts/view.js';
+import type { Documentation } from '../report/about.js';
+import type { Verdict } from '../report/verdict.js';
+import type { SystemSummary } from '../report/systems.js';
+
+/** The aspects of the scorecard, in order. */
+export const ASPECTS = ['scalability', 'concurrency', 'consistency', 'fault tolerance', 'availability', 'efficiency', 'security'] as const;
+export type Aspect = (typeof ASPECTS)[number];
+
+/** One line of the scorecard: its metrics, of which the first summarises the aspect, and the components that limit it. */
+export interface ScoreLine {
+  readonly aspect: Aspect;
+  readonly verdict: Verdict;
+  readonly figures: readonly Scored[];
+  /** Worst first. */
+  readonly heldBackBy: readonly HeldBack[];
+}
+
+export interface Scored {
+  /** The name of the metric: "load at which the first objective breaks". */
+  readonly name: string;
+  readonly figure: MetricValue;
+}
+
+/** A component that limits an aspect. */
+export interface HeldBack {
+  readonly component: string;
+  readonly why: string;
+  /** The URI of the file and the line number, from 1. */
+  readonly file: string;
+  readonly line: number;
+}
+
+/** The effect of more replicas of the first bottleneck. */
+export interface Growth {
+  readonly component: string;
+  /** The objectives that already fail at the stated load, and do not limit these loads. */
+  readonly leftOut: readonly string[];
+  readonly steps: readonly {
+    readonly replicas: number;
+    /** Multiple of the load in the design. */
+    readonly load: number | null;
+    /** The bottleneck at that load. Null without one. */
+    readonly bottleneck: string | null;
+    /** The objective that fails at that load. Null when a component is saturated first. */
+    readonly objective: string | null;
+  }[];
+}
+
+/** A simulated fault and the outcome of each objective. */
+export interface FaultTrial {
+  /** The fault in the syntax of the language: `fail orders.primary`. */
+  readonly fault: string;
+  readonly component: string;
+  readonly objectives: readonly {
+    readonly text: string;
+    /** Null when unknown. */
+    readonly holds: boolean | null;
+    /** The flow that only has to be served, because it has no expectation that holds without a fault. */
+    readonly flow?: string;
+  }[];
+  /** Seconds until every flow was served as before; null when one was not until the end. */
+  readonly servedAfter: number | null;
+  /** Acknowledged writes that were lost, over all stores; null when no store counts them. */
+  readonly lostWrites: number | null;
+  /** The stores that lost writes or whose loss is unknown, the largest loss first. A loss is unbounded when all data is lost. */
+  readonly losses: readonly { readonly component: string; readonly lostWrites: MetricValue }[];
+  /** The plan for this fault, with the time until it has recovered: the outage and its manual steps. Absent without one. */
+  readonly recovery?: { readonly plan: string; readonly rto: MetricValue };
+  /** The reason why the run proves nothing. Absent for a complete run. */
+  readonly problem?: string;
+}
+
+/** The consistency of a store. */
+export interface StoreLine {
+  readonly component: string;
+  readonly kind: string;
+  readonly staleReads: MetricValue | null;
+  /** The largest loss over all single faults. */
+  readonly lostWrites: MetricValue | null;
+}
+
+/** The scorecard that `spandrel report` prints. Units are SI. */
+export interface Scorecard extends Variant, Partial<SystemSummary> {
+  readonly architecture: string;
+  readonly lines: readonly ScoreLine[];
+  readonly growth: Growth | null;
+  readonly faults: readonly FaultTrial[];
+  /** The objectives of flows that fail without a fault. The faults are not judged by them. */
+  readonly leftOut: readonly string[];
+  readonly stores: readonly StoreLine[];
+  /** The behaviour of every store during a network partition. */
+  readonly partitions: readonly PartitionOutcome[];
+  /** The recovery strategies after the loss of a plan's primary region. Empty without a plan. */
+  readonly strategies: readonly StrategyFigures[];
+  /** The runs that have no result or were aborted. The aspects that need them are incomplete. */
+  readonly gaps: readonly Omit<RunGap, 'scenario'>[];
+  readonly notes: readonly string[];
+  /** Descriptions, technologies, links and labels of calls. Absent when the design has none. */
+  readonly documentation?: Documentation;
+}
+
+export function scored(name: string, figure: MetricValue): Scored {
+  return { name, figure };
+}
+
+/** A value that a simulation measured. */
+export function measured(value: number | null, unit: Unit, method: string): MetricValue {
+  return { value, ci: null, unit, accuracy: 'simulated', method };
+}
+
+/** A value that is computed from solver results, with their accuracy. */
+export function computed(value: number | null, unit: Unit, method: string, accuracy: MetricValue['accuracy'] = 'fair'): MetricValue {
+  return { value, ci: null, unit, accuracy, method };
+}
+
+/** A component with its place in the text. Empty when there is no such component. */
+export function heldBack(architecture: Architecture, component: string, why: string): HeldBack[] {
+  const found = componentAt(architecture, component);
+  return found ? [{ component, why, file: found.nameSource.file, line: found.nameSource.start.line + 1 }] : [];
+}

@@ -1,0 +1,156 @@
+import { callsByCallee } from '../../catalogue/contracts/call-graph.js';
+import { isStateful } from '../../catalogue/contracts/declarations.js';
+import type { MetricValue, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { PartitionOutcome } from '../../analysis/partition/index.js';
+import { isKind, type Architecture } from '../../model/index.js';
+import { metricText } from '../report/metric-text.js';
+import { verdictOf, type Verdict } from '../report/verdict.js';
+import { heldBack, measured, scored, type FaultTrial, type HeldBack, type Scorecard, type ScoreLine, type StoreLine } from './card.js';
+import { compareLosses, lossesOf, type FaultRun } from './fault-outcome.js';
+import { countOfWrites, lossOf, lossSentence, lossText, totalLoss } from './wording.js';
+import { unfollowedWrite } from './unfollowed-writes.js';
+import { changesOf } from '../../catalogue/contracts/data-calls.js';
+import { viewAt } from '../../catalogue/contracts/view.js';
+
+/** Share of stale reads from which a store needs a review (our estimate). */
+const NOTABLY_STALE = 0.01;
+
+/** Stale reads of every store in a run without faults, and its largest loss of writes over all single faults. */
+export function storesOf(architecture: Architecture, run: Results, faults: readonly FaultRun[]): readonly StoreLine[] {
+  const losses = faults.map(lossesOf);
+  const worstLoss = (id: string): MetricValue | null => losses.flatMap((each) => each.get(id) ?? []).sort(compareLosses)[0] ?? null;
+  return architecture.components
+    .filter(
+      (component) =>
+        isStateful(architecture, component) ||
+        isKind(component, 'message_queue') ||
+        run.components[component.id]?.metrics.stale_reads?.value != null ||
+        (worstLoss(component.id)?.value ?? 0) > 0 ||
+        [run.components[component.id]?.metrics.stale_reads, worstLoss(component.id)].some(isNotModelled),
+    )
+    .map(({ id, kind }) => ({
+      component: id,
+      kind,
+      staleReads: run.components[id]?.metrics.stale_reads ?? null,
+      lostWrites: worstLoss(id),
+    }));
+}
+
+function isNotModelled(metric: MetricValue | null | undefined): metric is MetricValue {
+  return metric?.lacks === 'mechanism';
+}
+
+/** `run` is the simulation without faults. */
+export function consistency(
+  architecture: Architecture,
+  run: Results,
+  { stores, faults, partitions }: Pick<Scorecard, 'stores' | 'faults' | 'partitions'>,
+): ScoreLine {
+  const tried = partitions.filter(({ cap }) => cap !== null);
+  const consistent = tried.filter(({ cap }) => cap === 'CP').length;
+  const stale = stores.flatMap(({ staleReads }) => staleReads?.value ?? []);
+  const worst = faults.reduce<FaultTrial | undefined>(
+    (most, each) => ((totalLoss(each) ?? -1) > ((most && totalLoss(most)) ?? -1) ? each : most),
+    undefined,
+  );
+  // A store without a value can be the worst one.
+  const openReads = stores.map(({ staleReads }) => staleReads).find(isNotModelled);
+  const openLoss = worst && totalLoss(worst) ? undefined : stores.map(({ lostWrites }) => lostWrites).find(isNotModelled);
+  const nowhere = 'no store has such requests';
+  return {
+    aspect: 'consistency',
+    verdict: rate(architecture, stores, worst, tried, gapOf(architecture, run, stores, faults)),
+    figures: [
+      scored(
+        'stale reads of the worst store',
+        openReads ?? measured(largest(stale), 'ratio', stale.length > 0 ? 'counted without faults' : nowhere),
+      ),
+      scored(
+        'acknowledged writes lost at worst',
+        worst && totalLoss(worst) === Infinity
+          ? (worst.losses[0]?.lostWrites ?? measured(null, '1', nowhere))
+          : (openLoss ??
+              measured(worst?.lostWrites ?? null, '1', worst ? 'counted over all stores, with one thing failing at a time' : nowhere)),
+      ),
+      scored(
+        'stores that are consistent in a partition (CP)',
+        measured(
+          tried.length > 0 ? consistent / tried.length : null,
+          'ratio',
+          tried.length > 0
+            ? `${consistent} of ${tried.length}, each partitioned in a run of its own`
+            : 'no store has replicas to partition',
+        ),
+      ),
+    ],
+    heldBackBy: [
+      ...stores.flatMap((store) => complaint(architecture, store)),
+      ...tried.flatMap(({ component, cap, pacelc, text }) =>
+        cap === 'CP' ? [] : heldBack(architecture, component, `in a partition it ${text} (${cap ?? ''}, ${pacelc ?? ''})`),
+      ),
+    ],
+  };
+}
+
+/** The first missing value that could change a good verdict, as a sentence. */
+function gapOf(architecture: Architecture, run: Results, stores: readonly StoreLine[], faults: readonly FaultTrial[]): string | undefined {
+  const isRead = (id: string): boolean =>
+    Boolean(run.components[id]?.metrics.throughput?.value) &&
+    (callsByCallee(architecture).get(id) ?? []).some(({ call }) => call.operation === 'read');
+  const unread = stores.find(({ component, staleReads }) => (staleReads?.value === null && isRead(component)) || isNotModelled(staleReads));
+  if (unread) return `The stale reads of \`${unread.component}\` are not known: ${unread.staleReads?.method ?? ''}.`;
+  const open = faults.find(({ problem, losses }) => problem !== undefined || losses.length > 0);
+  if (!open) return unfollowedWrite(architecture);
+  return `The writes that \`${open.fault}\` loses are not known: ${open.problem ?? open.losses[0]?.lostWrites.method ?? ''}.`;
+}
+
+/** `worst` is the fault with the largest known loss. */
+function rate(
+  architecture: Architecture,
+  stores: readonly StoreLine[],
+  worst: FaultTrial | undefined,
+  partitions: readonly PartitionOutcome[],
+  gap: string | undefined,
+): Verdict {
+  const lost = worst ? totalLoss(worst) : null;
+  if (worst && lost) {
+    const headline = lost === Infinity ? 'data is lost' : `${countOfWrites(lost)} lost ${countOfWrites(lost) === '1' ? 'write' : 'writes'}`;
+    return verdictOf('warning', headline, `The worst single fault, \`${worst.fault}\`, loses ${lossSentence(worst) ?? ''}.`);
+  }
+  const [stale] = stores
+    .flatMap(({ component, staleReads }) => {
+      const value = staleReads?.value ?? staleReads?.atLeast;
+      return value === undefined ? [] : [{ component, value, bound: staleReads?.value === null ? ' or more' : '' }];
+    })
+    .sort((a, b) => b.value - a.value);
+  // The store behind a cache still has its writes.
+  const losing = partitions.find(
+    ({ component, lostWrites }) =>
+      lostWrites > 0 && changesOf(component, architecture).length > 0 && !viewAt(architecture, component, 'cache'),
+  );
+  if (losing && (stale?.value ?? 0) < NOTABLY_STALE)
+    return verdictOf('warning', 'a partition loses writes', `A network partition makes \`${losing.component}\` lose acknowledged writes.`);
+  const noLoss = gap === undefined && lost === 0 ? ', and no single fault lost a write' : '';
+  if (stale && stale.value > 0 && (stale.value >= NOTABLY_STALE || gap === undefined)) {
+    const share = `${metricText(stale.value, 'ratio', 'fair')}${stale.bound}`;
+    const sentence = `${share} of the reads of \`${stale.component}\` are stale${noLoss}.`;
+    return verdictOf(stale.value < NOTABLY_STALE ? 'good' : 'warning', `${share} stale reads`, sentence);
+  }
+  if (stores.length > 0 && gap !== undefined) return verdictOf('unrated', 'not known', gap);
+  if (lost === null && !stale) return verdictOf('unrated', 'no stores', 'No store was measured.');
+  const diverging = partitions.find(({ cap }) => cap !== 'CP');
+  const exception = diverging ? `; only a network partition makes \`${diverging.component}\` inconsistent` : '';
+  return verdictOf('good', lost === 0 ? 'no lost writes' : 'no stale reads', `No read was stale${noLoss}${exception}.`);
+}
+
+function largest(values: readonly number[]): number | null {
+  return values.length > 0 ? Math.max(...values) : null;
+}
+
+function complaint(architecture: Architecture, { component, staleReads, lostWrites }: StoreLine): HeldBack[] {
+  const what = [
+    ...((staleReads?.value ?? 0) > 0 ? [`${metricText(staleReads?.value ?? 0, 'ratio')} of its reads are stale`] : []),
+    ...(lostWrites && lossOf(lostWrites) ? [`it loses ${lossText(lossOf(lostWrites))} in a fault`] : []),
+  ];
+  return what.length > 0 ? heldBack(architecture, component, what.join(', ')) : [];
+}

@@ -1,0 +1,35 @@
+import type { Architecture, Flow } from '../../model/index.js';
+import { callGraph, callsOf } from '../../catalogue/contracts/call-graph.js';
+import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
+import { legitimateFlows } from './security.js';
+
+/** Share of the requests of a flow that may fail without a fault (our estimate). */
+export const TOLERATED = 0.01;
+
+/** Metrics of the share of failed requests. */
+export const ERROR_METRICS = /^(?:availability|errors)$/;
+
+/** The flows that `TOLERATED` applies to. Attackers do not count, and an objective that holds sets its own limit. */
+export function flowsWithoutLimit(architecture: Architecture, holding: readonly ExpectationResult[]): readonly Flow[] {
+  const limited = architecture.expectations
+    .filter(({ metric, text }) => ERROR_METRICS.test(metric) && holding.some((each) => each.text === text))
+    .map(({ subject }) => subject);
+  return legitimateFlows(architecture).filter(({ name }) => !limited.includes(name));
+}
+
+/**
+ * The components in which a flow loses requests because of its load. A full queue, a rate limit or a timeout keeps a utilisation below
+ * 100 %. `idle` gives the results without load, whose errors do not count.
+ */
+export function losingComponents(architecture: Architecture, flows: readonly Flow[], results: Results, idle: () => Results): string[] {
+  const errorsIn = ({ flows: all }: Results, { name }: Flow): number => all[name]?.errors?.value ?? 0;
+  const flow = flows.find((each) => errorsIn(results, each) > TOLERATED && errorsIn(results, each) - errorsIn(idle(), each) > TOLERATED);
+  if (!flow) return [];
+  const errorsOf = ({ components }: Results, id: string): number => components[id]?.metrics.errors?.value ?? 0;
+  const called = [...new Set([...callsOf(flow.steps, 'awaited')].map(({ to }) => to))];
+  const losing = called.filter((id) => errorsOf(results, id) - errorsOf(idle(), id) > TOLERATED / 2);
+  // The errors of a component include those of its callees.
+  const graph = callGraph(architecture);
+  const deepest = losing.filter((id) => !graph.callees(id).some((callee) => losing.includes(callee)));
+  return deepest.length > 0 ? deepest : called;
+}

@@ -1,0 +1,31 @@
+import { property, systemAt, type Architecture, type Expectation } from '../../model/index.js';
+import { callsByCallee, callsOf } from '../../catalogue/contracts/call-graph.js';
+import { componentAt } from '../../catalogue/contracts/view.js';
+
+/** Metrics of a component that do not include the calls below it. */
+const OWN_LOAD = /^(?:\w*utilisation|queue_length)$/;
+/** Metrics that do not include asynchronous work. */
+export const LATENCY = /^(?:mean|p\d+|apdex)$/;
+/** Properties that name a component which is called although no flow contains the call. */
+const OWN_CALLS = ['origin', 'identity_provider'];
+
+/** The components whose load can break an expectation. Null stands for all of them. */
+export function involvedIn(architecture: Architecture, { metric, subject, subjectKind }: Expectation): ReadonlySet<string> | null {
+  if (subject === null) return null;
+  if (subjectKind === 'component' && OWN_LOAD.test(metric)) return new Set([subject]);
+  const own = subjectKind === 'flow' ? [] : (systemAt(architecture, subject)?.members ?? [subject]);
+  const steps =
+    subjectKind === 'flow'
+      ? architecture.flows.flatMap((flow) => (flow.name === subject ? flow.steps : []))
+      : own.flatMap((id) => callsByCallee(architecture).get(id) ?? []).flatMap(({ call }) => call.then);
+  const involved = new Set(own);
+  for (const { to } of callsOf(steps, LATENCY.test(metric) ? 'awaited' : 'all')) involved.add(to);
+  for (const id of involved) {
+    const component = componentAt(architecture, id);
+    for (const name of OWN_CALLS) {
+      const callee = component && property(component, name);
+      if (typeof callee === 'string') involved.add(callee);
+    }
+  }
+  return involved;
+}

@@ -1,0 +1,186 @@
+import { withVariant } from '../../model/index.js';
+import type { MetricValue } from '../../catalogue/contracts/metrics/results.js';
+import { documentationSections } from '../report/about.js';
+import { markCell, metricText, provenance, withInterval } from '../report/metric-text.js';
+import { strategySection } from '../report/recovery.js';
+import { reportHtml, reportMarkdown, reportText, type Report, type Section } from '../report/sections.js';
+import type { TextFormat } from '../report/text.js';
+import { nameText, sentenceText, type Titles } from '../report/titles.js';
+import { GRADE_LABELS } from '../report/verdict.js';
+import type { Scorecard } from './card.js';
+import {
+  countOfWrites,
+  gradeOf,
+  lossOf,
+  lossSentence,
+  recoveryText,
+  SCORECARD_METHOD,
+  servedText,
+  totalLoss,
+  withoutText,
+} from './wording.js';
+import { systemSections } from '../report/systems.js';
+
+/** Converts the URI of a file to a readable path. */
+type Label = (uri: string) => string;
+/** Converts the id of a component to its name. */
+type Name = (id: string) => string;
+
+export function scorecardText(card: Scorecard, label: Label, format?: TextFormat): string {
+  return reportText(reportOf(card, label), format);
+}
+
+/** With `titles`, components are named as in the panel. */
+export function scorecardMarkdown(card: Scorecard, label: Label, titles?: Titles): string {
+  return reportMarkdown(reportOf(card, label, titles));
+}
+
+export function scorecardHtml(card: Scorecard, label: Label): string {
+  return reportHtml(reportOf(card, label));
+}
+
+function reportOf(card: Scorecard, label: Label, titles?: Titles): Report {
+  const name: Name = (id) => nameText(titles?.components, id);
+  return {
+    title: `${withVariant(card.architecture, card)}: scorecard${incompleteText(card)}`,
+    provenance: SCORECARD_METHOD,
+    sections: [
+      verdicts(card, titles),
+      figures(card),
+      ...systemSections({ systems: card.systems ?? [], owners: card.owners ?? [] }, name),
+      holdbacks(card, label, name),
+      growth(card, name),
+      ...matrix(card, titles),
+      stores(card, name),
+      partitions(card, name),
+      strategySection(card.strategies),
+      ...(card.documentation ? documentationSections(card.documentation, name) : []),
+    ],
+    notes: card.notes,
+  };
+}
+
+function incompleteText({ gaps }: Scorecard): string {
+  if (gaps.some(({ cause }) => cause === 'unsolved')) return ', incomplete because the design could not be solved';
+  return gaps.length === 0 ? '' : `, incomplete because ${gaps.length} ${gaps.length === 1 ? 'simulation' : 'simulations'} did not finish`;
+}
+
+const MARKS = { good: '✓', warning: '!', bad: '✗', unrated: '?' } as const;
+const TONES = { good: 'good', warning: 'warning', bad: 'bad', unrated: 'detail' } as const;
+
+function verdicts({ lines }: Scorecard, titles: Titles | undefined): Section {
+  return {
+    title: 'Scorecard',
+    head: ['', 'Verdict', 'Result', 'Reason'],
+    align: ['left', 'left', 'left', 'left'],
+    rows: lines.map(({ aspect, verdict: { grade, headline, sentence } }) => [
+      aspect,
+      { text: GRADE_LABELS[grade], tone: TONES[grade] },
+      headline,
+      sentenceText(titles, sentence),
+    ]),
+  };
+}
+
+function figures({ lines }: Scorecard): Section {
+  return {
+    title: 'Metrics',
+    head: ['', 'Measured', 'Value', 'From'],
+    align: ['left', 'left', 'right', 'left'],
+    rows: lines.flatMap(({ aspect, figures: all }) =>
+      all.map(({ name, figure }, index) => [index === 0 ? aspect : '', name, withInterval(figure), provenance(figure)]),
+    ),
+  };
+}
+
+function holdbacks({ lines }: Scorecard, label: Label, name: Name): Section {
+  return {
+    title: 'What holds it back',
+    head: ['', 'Component', 'Where', 'Why'],
+    align: ['left', 'left', 'left', 'left'],
+    rows: lines.flatMap(({ aspect, heldBackBy }) =>
+      heldBackBy.map(({ component, why, file, line }, index) => [
+        index === 0 ? aspect : '',
+        name(component),
+        `${label(file)}:${line}`,
+        why,
+      ]),
+    ),
+  };
+}
+
+function growth({ growth: curve }: Scorecard, name: Name): Section {
+  return {
+    title: curve ? `More replicas of ${name(curve.component)}${withoutText(curve)}` : '',
+    head: ['Replicas', 'Load limit', 'Fails first', 'Busiest'],
+    align: ['right', 'right', 'left', 'left'],
+    rows: (curve?.steps ?? []).map(({ replicas, load, objective, bottleneck }) => [
+      String(replicas),
+      load === null ? 'no limit found' : `${metricText(load, '1')}×`,
+      load === null ? '–' : (objective ?? `${bottleneck === null ? 'a component' : name(bottleneck)} is saturated`),
+      bottleneck === null ? '–' : name(bottleneck),
+    ]),
+  };
+}
+
+/** A matrix of faults and objectives, and a table that explains its columns. */
+function matrix({ faults, leftOut }: Scorecard, titles: Titles | undefined): Section[] {
+  const objectives = [...new Set(faults.flatMap((fault) => fault.objectives.map(({ text }) => text)))];
+  return [
+    {
+      title: 'Single faults',
+      head: ['', 'Fault', ...objectives.map((_, index) => String(index + 1)), 'Served again', 'Lost writes', ''],
+      align: ['left', 'left', ...objectives.map(() => 'left' as const), 'right', 'right', 'left'],
+      rows: faults.map((fault) => [
+        { text: MARKS[gradeOf(fault)], tone: TONES[gradeOf(fault)] },
+        fault.fault,
+        ...objectives.map((text) => markCell(fault.objectives.find((each) => each.text === text)?.holds ?? null)),
+        servedText(fault),
+        countOfWrites(totalLoss(fault)),
+        sentenceText(titles, [fault.problem, lossSentence(fault), recoveryText(fault)].flatMap((remark) => remark ?? []).join('; ')),
+      ]),
+    },
+    {
+      title: 'Objectives',
+      head: ['', 'Expected'],
+      align: ['right', 'left'],
+      rows: [
+        ...objectives.map((text, index) => [String(index + 1), text]),
+        ...leftOut.map((text) => ['–', `${text}: left out, because it fails without a fault`]),
+      ],
+    },
+  ];
+}
+
+function stores({ stores: all }: Scorecard, name: Name): Section {
+  return {
+    title: 'Stores',
+    head: ['', 'Kind', 'Stale reads', 'Lost writes at worst', 'Because'],
+    align: ['left', 'left', 'right', 'right', 'left'],
+    rows: all.map(({ component, kind, staleReads, lostWrites }) => [
+      name(component),
+      kind,
+      metricText(staleReads?.value ?? null, 'ratio'),
+      countOfWrites(lostWrites && lossOf(lostWrites)),
+      [staleReads, lostWrites].flatMap((figure) => (figure ? [reasonOf(figure)] : [])).join('; '),
+    ]),
+  };
+}
+
+/** The source of a value: its method, or `counted` for a simulated value. */
+function reasonOf({ method, accuracy }: MetricValue): string {
+  return accuracy === 'simulated' ? 'counted' : method;
+}
+
+function partitions({ partitions: all }: Scorecard, name: Name): Section {
+  return {
+    title: 'Stores in a network partition',
+    head: ['', 'Kind', 'CAP', 'PACELC', 'Stale reads', 'Lost writes', 'In a partition it'],
+    align: ['left', 'left', 'left', 'left', 'right', 'right', 'left'],
+    rows: all.map(({ component, kind, cap, pacelc, staleReads, lostWrites, text }) =>
+      cap === null
+        ? [name(component), kind, '–', '–', '–', '–', text]
+        : [name(component), kind, cap, pacelc ?? '–', metricText(staleReads, 'ratio'), metricText(lostWrites, '1'), text],
+    ),
+  };
+}

@@ -1,0 +1,94 @@
+import type { MetricValue } from '../../catalogue/contracts/metrics/results.js';
+import { metricText, withInterval } from '../report/metric-text.js';
+import type { Grade } from '../report/verdict.js';
+import type { FaultTrial, Growth } from './card.js';
+
+/** How the metrics of a scorecard are measured. */
+export const SCORECARD_METHOD = 'Solved at growing load. Simulated without faults, with each single fault, and under attack.';
+
+/** The time from a fault until all flows are served again. */
+export function servedText({ servedAfter, problem }: FaultTrial): string {
+  if (problem !== undefined) return 'not known';
+  return servedAfter === null ? 'never' : servedAfter === 0 ? 'no outage' : `after ${metricText(servedAfter, 's')}`;
+}
+
+/** True when every objective holds in a fault, and false when one fails. Null otherwise. */
+export function survives({ objectives, problem }: FaultTrial): boolean | null {
+  if (objectives.some(({ holds }) => holds === false)) return false;
+  return problem === undefined && objectives.every(({ holds }) => holds) ? true : null;
+}
+
+/** A fault is good only when the objectives hold, the flows recover, and no write is lost. */
+export function gradeOf(trial: FaultTrial): Grade {
+  const survived = survives(trial);
+  if (survived !== true) return survived === false ? 'bad' : 'unrated';
+  if (trial.servedAfter === null || trial.losses.some(({ lostWrites }) => lossOf(lostWrites) !== null)) return 'warning';
+  return trial.losses.length > 0 ? 'unrated' : 'good';
+}
+
+/** A number of lost writes: Infinity for all data, and null when it is unknown. */
+export function lossOf({ value, unbounded }: MetricValue): number | null {
+  return unbounded ? Infinity : value;
+}
+
+/** `1 acknowledged write`, `292 acknowledged writes`, `all data`. */
+export function lossText(writes: number | null): string {
+  if (writes === null) return 'an unknown number of writes';
+  return writes === Infinity ? 'all data' : `${countOfWrites(writes)} acknowledged ${countOfWrites(writes) === '1' ? 'write' : 'writes'}`;
+}
+
+/** A number of lost writes for a table. Extrapolated numbers are rounded, but never to 0. */
+export function countOfWrites(writes: number | null): string {
+  return writes === Infinity ? 'all' : metricText(writes && Math.max(1, Math.round(writes)), '1');
+}
+
+/** The loss of a fault over all stores. */
+export function totalLoss({ losses, lostWrites }: FaultTrial): number | null {
+  if (losses.some(({ lostWrites: each }) => each.unbounded)) return Infinity;
+  return !lostWrites && losses.length > 0 ? null : lostWrites;
+}
+
+/** The loss of a fault with its stores: "292 acknowledged writes, 290 of them in `receipts`". Null when nothing was lost. */
+export function lossSentence(trial: FaultTrial): string | null {
+  const [largest] = trial.losses;
+  if (!largest) return null;
+  const [all, own] = [totalLoss(trial), lossOf(largest.lostWrites)];
+  return all === own
+    ? `${lossText(all)} of \`${largest.component}\``
+    : `${lossText(all)}, ${countOfWrites(own)} of them in \`${largest.component}\``;
+}
+
+/** The recovery time of the plan for a fault. Null without one, and when it is the simulated outage. */
+export function recoveryText({ recovery, servedAfter }: FaultTrial): string | null {
+  if (!recovery || servedAfter === null || recovery.rto.value === servedAfter) return null;
+  const { plan, rto } = recovery;
+  return rto.unbounded ? `\`${plan}\` cannot recover the data` : `\`${plan}\` takes ${withInterval(rto)} with its manual steps`;
+}
+
+/** The broken objectives and lost writes of a fault, and the unknown results of its run. */
+export function faultRemarks(trial: FaultTrial): string[] {
+  const named = (outcome: false | null): string =>
+    trial.objectives.flatMap(({ text, holds }) => (holds === outcome ? `\`${text}\`` : [])).join(', ');
+  const [broken, open, loss] = [named(false), named(null), lossSentence(trial)];
+  return [
+    broken && `breaks ${broken}`,
+    trial.problem ?? (open && `not known: ${open}`),
+    loss && `loses ${loss}`,
+    recoveryText(trial),
+  ].flatMap((remark) => (remark === null || remark === '' ? [] : remark));
+}
+
+/** The sentence about objectives that the faults are not judged by. Empty without such objectives. */
+export function leftOutText(leftOut: readonly string[]): string {
+  if (leftOut.length === 0) return '';
+  return `${codeList(leftOut)} ${leftOut.length === 1 ? 'fails even without a fault and is' : 'fail even without a fault and are'} left out.`;
+}
+
+/** The end of the title of load limits that ignore some objectives. */
+export function withoutText({ leftOut }: Pick<Growth, 'leftOut'>): string {
+  return leftOut.length === 0 ? '' : `, without ${leftOut.join(', ')}`;
+}
+
+function codeList(texts: readonly string[]): string {
+  return new Intl.ListFormat('en-GB').format(texts.map((text) => `\`${text}\``));
+}

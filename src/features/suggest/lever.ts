@@ -1,0 +1,89 @@
+import { systemAt, type Architecture, type CallStep, type Change, type Expectation, type Flow } from '../../model/index.js';
+import { callsIn } from '../../catalogue/contracts/call-graph.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import type { VerdictCause } from '../../catalogue/contracts/scenarios/cause.js';
+
+/** One edit of the text. */
+export interface Option {
+  readonly title: string;
+  readonly changes: readonly Change[];
+  /** A fact outside of the model that must be true for the edit. */
+  readonly condition?: string | undefined;
+  /** True when the request no longer gets a result. That removes any delay and any failure, so it is the last choice. */
+  readonly dropsResult?: true;
+}
+
+/** One thing that can be changed, with its possible values. */
+export interface Lever {
+  /** The component whose metrics it changes first. */
+  readonly component: string;
+  /** Two levers with the same key edit the same text. */
+  readonly key: string;
+  /**
+   * - `ladder`: each option is stronger than the one before.
+   * - `cuts`: the same, and the stronger options can overload the component.
+   * - `choices`: the options have no order.
+   */
+  readonly type: 'ladder' | 'cuts' | 'choices';
+  readonly options: readonly Option[];
+}
+
+/** A failing expectation in its design. */
+export interface Problem {
+  readonly architecture: Architecture;
+  readonly text: string;
+  readonly solved: Results;
+  readonly expectation: Expectation;
+  readonly cause: VerdictCause | undefined;
+  /** The components that the faults of its scenario name. Null outside of scenarios. */
+  readonly faulty: readonly string[] | null;
+}
+
+export function isLatency({ metric }: Expectation): boolean {
+  return /^(?:mean|p\d+|apdex|end_to_end)$/.test(metric);
+}
+
+export function isCost({ metric }: Expectation): boolean {
+  return metric === 'cost' || metric === 'efficiency';
+}
+
+type Subject = Pick<Problem, 'architecture' | 'expectation'>;
+
+function subjectsOf({ architecture, expectation: { subject, subjectKind } }: Subject): readonly string[] {
+  return subject === null || subjectKind === 'flow' ? [] : (systemAt(architecture, subject)?.members ?? [subject]);
+}
+
+/** The flows that can change the metric. */
+export function flowsOf(problem: Subject): readonly Flow[] {
+  const { subject, subjectKind } = problem.expectation;
+  const subjects = subjectsOf(problem);
+  return problem.architecture.flows.filter((flow) =>
+    subjectKind === 'flow'
+      ? flow.name === subject
+      : subject === null || subjects.includes(flow.origin) || callsIn(flow).some(({ to }) => subjects.includes(to)),
+  );
+}
+
+/** The written calls of those flows, each once. */
+export function callsFor(problem: Problem): readonly CallStep[] {
+  const own = flowsOf(problem)
+    .flatMap(callsIn)
+    .filter(({ source }) => source.file === problem.architecture.file);
+  return [...new Map(own.map((call) => [placeKey(call), call])).values()];
+}
+
+export function placeKey({ source: { start } }: Pick<CallStep, 'source'>): string {
+  return `${start.line}:${start.character}`;
+}
+
+/** The components that the cause, the expectation and the faults name, the most likely one first. */
+export function suspectsOf(problem: Problem): readonly string[] {
+  return [...new Set([...namedIn(problem.cause), ...subjectsOf(problem), ...(problem.faulty ?? [])])];
+}
+
+const NAMING: ReadonlySet<string> = new Set(['component', 'heldFor', 'cache', 'caller']);
+
+function namedIn(part: unknown): string[] {
+  if (typeof part !== 'object' || part === null) return [];
+  return Object.entries(part).flatMap(([key, value]) => (typeof value === 'string' && NAMING.has(key) ? value : namedIn(value)));
+}

@@ -1,0 +1,173 @@
+// Edits of one property of a component: the sizes of its kind, and its limits.
+import { isShared } from '../../catalogue/kinds/messaging/message_queue/members.js';
+import { fieldText, isKind, property, quantityLiteral, type Component, type Dimension, type Fields } from '../../model/index.js';
+import { componentAt, viewAt } from '../../catalogue/contracts/view.js';
+import { changesOf, writtenText } from '../edits/design-text.js';
+import { changesFor, variablesOf, type Variable } from '../edits/variables.js';
+import { callsFor, isCost, suspectsOf, type Lever, type Option, type Problem } from './lever.js';
+
+/** A property that the search for the cheapest design does not change, or not for every kind. */
+interface Limit {
+  /** The property, or the property and its field. */
+  readonly name: string;
+  /** Absent for a whole number. */
+  readonly dimension?: Dimension;
+  readonly isLowered?: true;
+  /** True when the default of the kind is raised as well. */
+  readonly hasDefault?: true;
+  readonly only?: (component: Component, problem: Problem) => boolean;
+  readonly condition?: (id: string) => string;
+}
+
+const inScenario = (_: Component, { faulty }: Problem): boolean => faulty !== null;
+const isCache = (component: Component): boolean => isKind(component, 'cache') || isKind(component, 'cdn');
+const forMetric =
+  (pattern: RegExp) =>
+  (_: Component, { expectation }: Problem): boolean =>
+    pattern.test(expectation.metric);
+const detectsSooner = (): string => 'false alarms after a short pause are acceptable';
+
+const LIMITS: readonly Limit[] = [
+  { name: 'replicas', hasDefault: true, only: (component) => property(component, 'scaling') === undefined },
+  { name: 'scaling.min', only: inScenario },
+  { name: 'connection_pool' },
+  { name: 'workers' },
+  { name: 'threads' },
+  { name: 'partitions', hasDefault: true },
+  { name: 'capacity', dimension: 'size', hasDefault: true },
+  { name: 'rate_limit', dimension: 'rate', condition: (id) => `${id} may admit that rate` },
+  { name: 'concurrency_limit', hasDefault: true, condition: (id) => `${id} may admit that many calls` },
+  { name: 'concurrency', hasDefault: true, condition: (id) => `each machine of ${id} has the processors for it` },
+  { name: 'connections' },
+  { name: 'socket_limit' },
+  { name: 'queue' },
+  { name: 'read_capacity', dimension: 'rate' },
+  { name: 'write_capacity', dimension: 'rate' },
+  { name: 'iops', dimension: 'rate' },
+  { name: 'nodes', hasDefault: true },
+  { name: 'executors' },
+  { name: 'shards', hasDefault: true, condition: (id) => `the data of ${id} can be split by a key` },
+  { name: 'hot_rows', condition: (id) => `the hot rows of ${id} can be split` },
+  { name: 'ttl', dimension: 'duration', only: isCache, condition: () => 'readers accept values of that age' },
+  { name: 'storage', dimension: 'size', hasDefault: true, only: forMetric(/full/) },
+  {
+    name: 'retention',
+    dimension: 'duration',
+    isLowered: true,
+    hasDefault: true,
+    only: forMetric(/full|storage/),
+    condition: () => 'older data may be deleted',
+  },
+  { name: 'every', dimension: 'duration', isLowered: true, hasDefault: true, only: (each) => isKind(each, 'backup') },
+  { name: 'ttl', dimension: 'duration', isLowered: true, only: (each, problem) => isKind(each, 'dns') && inScenario(each, problem) },
+  { name: 'health_check.interval', dimension: 'duration', isLowered: true, only: inScenario, condition: detectsSooner },
+  { name: 'failover.detect', dimension: 'duration', isLowered: true, only: inScenario, condition: detectsSooner },
+];
+
+/** Factors on a written value. */
+const HIGHER = [1.25, 1.5, 2, 3, 4, 6, 8, 12, 16, 32];
+const LOWER = [1 / 2, 1 / 4, 1 / 10];
+/** Utilisation from which a component that the cause does not name may add to a wait. */
+const BUSY = 0.4;
+
+export function sizeLevers(problem: Problem): Lever[] {
+  const { architecture, solved, expectation } = problem;
+  const variables = variablesOf(architecture, solved);
+  if (isCost(expectation)) {
+    const costOf = ({ components }: Variable): number => solved.components[components[0] ?? '']?.metrics.cost?.value ?? 0;
+    return variables.toSorted((a, b) => costOf(b) - costOf(a)).map((each) => leverOf(each, 'cuts'));
+  }
+  return componentsOf(problem).flatMap((component) => {
+    const own = variables.filter(({ components }) => components.includes(component.id)).map((each) => leverOf(each, 'ladder'));
+    const limits = LIMITS.filter(({ only }) => only?.(component, problem) ?? true).map((limit) => limitLever(component, limit));
+    const sized = own.filter(({ options }) => options.length > 0);
+    // The capacities of a cache's node types start far above that of a small cache.
+    const isSmall = ({ key }: Lever): boolean => key.endsWith('.capacity') && Number(property(component, 'capacity')) < 2 ** 28;
+    const kept = sized.filter((each) => !isSmall(each));
+    return [...kept, ...limits.filter(({ key }) => !kept.some((each) => each.key === key)), ...replicationLevers(component, problem)].map(
+      (each) => withPartitions(each, problem),
+    );
+  });
+}
+
+/** A commit that waits for a replica is not lost with the primary. */
+function replicationLevers(component: Component, { expectation: { metric } }: Problem): Lever[] {
+  if (!['rpo', 'lost_writes', 'stale_reads'].includes(metric) || property(component, 'replication') !== 'async') return [];
+  const option = {
+    title: titleOf(component, ['replication: sync']),
+    changes: changesOf([{ component, property: 'replication', text: 'sync' }]),
+  };
+  return [
+    { component: component.id, key: `${component.id}.replication`, type: 'choices', options: component.parent === null ? [option] : [] },
+  ];
+}
+
+/** The suspects, then the busy components and the caches on the way, the busiest first. */
+function componentsOf(problem: Problem): Component[] {
+  const { architecture, solved, faulty } = problem;
+  const load = (id: string): number => solved.components[id]?.metrics.utilisation?.value ?? 0;
+  const others = callsFor(problem)
+    .flatMap(({ to }) => componentAt(architecture, to) ?? [])
+    .filter((each) => faulty !== null || isCache(each) || load(each.id) >= BUSY || writtenText(each, 'connection_pool') !== undefined)
+    .sort((a, b) => load(b.id) - load(a.id));
+  const backups = problem.expectation.metric === 'rpo' ? architecture.components.filter((each) => isKind(each, 'backup')) : [];
+  const named = suspectsOf(problem).flatMap((id) => componentAt(architecture, id) ?? []);
+  return [...new Set([...named, ...backups, ...others])].filter((each) => !isKind(each, 'source') && !isKind(each, 'place'));
+}
+
+function leverOf(variable: Variable, type: 'ladder' | 'cuts'): Lever {
+  const { id, sizes, written, statement, parameter, name, components } = variable;
+  const indexes = [...sizes.keys()];
+  const options = (type === 'cuts' ? indexes.slice(0, written).reverse() : indexes.slice(written + 1)).map((index): Option => {
+    const { settings = [], text = '' } = sizes[index] ?? {};
+    const values = settings.length > 1 ? settings.map((each) => `${nameOf(each)}: ${each.text}`) : [`${parameter ?? name}: ${text}`];
+    return { title: titleOf(statement, values), changes: changesFor([variable], [index]) };
+  });
+  return { component: components[0] ?? statement.id, key: id, type, options };
+}
+
+function nameOf({ property: name, field }: { readonly property: string; readonly field?: string }): string {
+  return field === undefined ? name : `${name}.${field}`;
+}
+
+function titleOf({ id }: Component, values: readonly string[]): string {
+  return `Set ${values.map((each) => `\`${each}\``).join(', ')} on ${id}`;
+}
+
+function limitLever(component: Component, { name, dimension, isLowered, hasDefault, condition }: Limit): Lever {
+  const [own = name, field] = name.split('.');
+  const record = writtenText(component, own);
+  const written = field === undefined ? record : record && fieldText(record, field);
+  const whole = property(component, own);
+  const value = field === undefined ? whole : (whole as Fields | undefined)?.[field];
+  // An instance type decides the processors, and the statement of a part is in its kind.
+  const isFixed = component.parent !== null || (name === 'concurrency' && property(component, 'instance') !== undefined);
+  const isOpen = typeof value === 'number' && !isFixed && (written !== undefined || hasDefault === true);
+  const textOf = (factor: number): string => {
+    const scaled = Number(value) * factor;
+    return dimension ? quantityLiteral(scaled, dimension, 2) : String(Math.ceil(value === 0 ? factor - 1 : scaled));
+  };
+  const texts = isOpen ? [...new Set((isLowered ? LOWER : HIGHER).map(textOf))] : [];
+  const options = texts.map((text) => ({
+    title: titleOf(component, [`${name}: ${text}`]),
+    changes: changesOf([{ component, property: own, field, text }]),
+    condition: condition?.(component.id),
+  }));
+  return { component: component.id, key: `${component.id}.${name}`, type: 'ladder', options };
+}
+
+/** A consumer without a partition is idle, so more consumers than partitions come with more partitions. */
+function withPartitions(lever: Lever, { architecture, cause, expectation }: Problem): Lever {
+  const queue = viewAt(architecture, expectation.subject ?? '', 'message_queue');
+  if (cause?.type !== 'lag' || !queue || isShared(queue) || lever.key !== `${cause.resource.component}.replicas`) return lever;
+  const { partitions } = queue;
+  const options = lever.options.map((option): Option => {
+    const [change] = option.changes;
+    if (change?.change !== 'set' || !(Number(change.value) > partitions)) return option;
+    return {
+      title: `${option.title} and \`partitions: ${change.value}\` on ${queue.id}`,
+      changes: [...option.changes, { ...change, component: queue.id, property: 'partitions' }],
+    };
+  });
+  return { ...lever, options };
+}

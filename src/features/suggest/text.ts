@@ -1,0 +1,50 @@
+/** The words about suggested edits, for quick fixes, the command line and agents. */
+import { listed } from '../../base/index.js';
+import { formatQuantity } from '../../model/index.js';
+import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
+import { outcomeText } from '../../catalogue/contracts/scenarios/expectation-text.js';
+import type { SuggestedEdit, Suggestion } from './suggestion.js';
+
+/** A value with its certainty: `241ms`, `about 240ms`, `roughly 240ms`. */
+function promisedText(result: ExpectationResult): string {
+  const { accuracy = 'exact', value } = result;
+  if (value === null || accuracy === 'exact') return outcomeText(result);
+  const isWide = accuracy === 'rough' || (result.ci !== undefined && result.ci[1] - result.ci[0] > value / 2);
+  return `${isWide ? 'roughly' : 'about'} ${outcomeText({ ...result, accuracy: isWide ? 'rough' : 'fair' })}`;
+}
+
+/** `holds at about 240ms`, `still fails at 1.2s`. */
+export function gainText({ after }: SuggestedEdit): string {
+  const verdict = after.passed === null ? 'may hold' : after.passed ? 'holds' : 'still fails';
+  return after.value === null ? verdict : `${verdict} at ${promisedText(after)}`;
+}
+
+export function priceText({ price }: SuggestedEdit): string {
+  if (price === null) return 'price not known';
+  return Math.abs(price) < 0.5 ? 'same cost' : `${price > 0 ? '+' : '−'}${formatQuantity(Math.abs(price), 'price', 3)}`;
+}
+
+/** The broken expectations, the side effects and the conditions. */
+export function remarksOf({ breaks, sideEffects, conditions, notChecked }: SuggestedEdit): string[] {
+  return [
+    ...breaks.map(({ scenario, after }) => {
+      const name = `${after.text}${scenario === null ? '' : ` in scenario ${scenario}`}`;
+      return after.passed === false ? `breaks ${name}` : `may break ${name}`;
+    }),
+    ...sideEffects,
+    ...(conditions.length > 0 ? [`only if ${listed(conditions)}`] : []),
+    ...(notChecked.length > 0 ? [`not tried in scenario ${listed(notChecked)}`] : []),
+  ];
+}
+
+/** One line: "Set `replicas: 4` on api: holds at about 240ms, +$72/mo". */
+export function summaryOf(edit: SuggestedEdit): string {
+  return [`${edit.title}: ${gainText(edit)}, ${priceText(edit)}`, ...remarksOf(edit)].join('; ');
+}
+
+/** The sentences after the edits. Null when there is nothing to add. */
+export function adviceText({ edits, advice, isAtLimit }: Suggestion): string | null {
+  if (advice === null) return null;
+  if (edits.some(({ after }) => after.passed === true)) return `Otherwise: ${advice.charAt(0).toLowerCase()}${advice.slice(1)}`;
+  return `${isAtLimit ? 'The search ended at its limit without an edit that makes it hold' : 'No tried edit makes it hold'}. ${advice}`;
+}

@@ -1,0 +1,170 @@
+// Applies edits to the text of a design and judges them, within a budget that does not depend on the clock.
+import { solveArchitecture } from '../../analysis/solve.js';
+import { plannedEvents, verdictsOf } from '../../analysis/verdict/index.js';
+import { contextOf } from '../checks/context.js';
+import type { Architecture, Expectation } from '../../model/index.js';
+import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
+import { metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
+import type { DesignText } from '../edits/design-text.js';
+import { bottlenecksOf } from '../optimize/search/bottlenecks.js';
+import { ratioOf } from '../optimize/search/conditions.js';
+import type { Option } from './lever.js';
+
+/** Events of all simulations for one expectation: a few seconds of one core. The first half is for the search, the rest for its result. */
+export const SUGGESTION_EVENTS = 24_000_000;
+/** Parts of the budget that one verdict gets: of a tried edit, and of a proposed one. */
+const [TRIED, PROPOSED] = [1 / 40, 1 / 8];
+/** Edited texts that are read and solved for one expectation, and their characters together. */
+const [MOST_TRIALS, FEWEST_TRIALS, CHARACTERS] = [160, 12, 2_000_000];
+
+/** Share of a flow's requests whose failure is too high a price for any gain. */
+const MOST_ERRORS = 0.1;
+
+export interface TrialSettings {
+  readonly scenario: string | null;
+  readonly seed: number;
+  readonly events: number;
+  /** Called before each piece of work with the used ratio of the budget. An exception ends the search. */
+  readonly onProgress?: ((ratio: number) => void | Promise<void>) | undefined;
+}
+
+/** A design after some edits. */
+export interface Trial {
+  readonly options: readonly Option[];
+  readonly architecture: Architecture;
+  readonly solved: Results;
+  readonly result: ExpectationResult;
+  /** The value relative to the limit: below 1 it holds. Among unbounded values, a smaller overload has a smaller ratio. */
+  readonly ratio: number;
+  /** The components whose load exceeds their capacity. */
+  readonly overloaded: readonly string[];
+}
+
+export function expectationsIn({ expectations, scenarios }: Architecture, scenario: string | null): readonly Expectation[] {
+  return scenario === null ? expectations : (scenarios.find(({ name }) => name === scenario)?.expectations ?? []);
+}
+
+/** Events for the verdicts of a proposed edit. A large run gets more than its usual part. */
+export function eventsFor(architecture: Architecture, scenario: string | null, events: number, part = PROPOSED): number {
+  return Math.min(events / 3, Math.max(part * events, 1.3 * plannedEvents(architecture, scenario)));
+}
+
+export class Trials {
+  /** True when an edit was not tried, because the budget had ended. */
+  isAtLimit = false;
+  private spent = 0;
+  private loads = 0;
+  private readonly mostLoads: number;
+  private readonly known = new Map<string, Trial | null>();
+  private readonly before = new Map<string | null, readonly ExpectationResult[]>();
+  /** True when the solver does not see the failure, so that its values say nothing about an edit. */
+  private readonly isBlind: boolean;
+  readonly written: Trial;
+  /** Least share by which an edit must improve the value. A cost is the sum of many small items, and has no noise. */
+  readonly notable: number;
+
+  constructor(
+    private readonly design: DesignText,
+    solved: Results,
+    private readonly index: number,
+    failing: ExpectationResult,
+    private readonly settings: TrialSettings,
+  ) {
+    const { architecture } = design;
+    const own = settings.scenario === null ? solved.expectations[index] : undefined;
+    this.isBlind = !own || !isMeasured(own) || this.ratioIn(architecture, own) < 1;
+    this.notable = failing.unit === 'USD/mo' ? 0.01 : 0.05;
+    this.mostLoads = Math.max(FEWEST_TRIALS, Math.min(MOST_TRIALS, CHARACTERS / design.edited([]).length));
+    this.written = this.trialOf([], architecture, solved, this.isBlind || !own ? failing : own);
+  }
+
+  /** Null when the edits do not fit the text or cause an error, when their value is not known, and after the budget has ended. */
+  async tried(options: readonly Option[]): Promise<Trial | null> {
+    const changes = options.flatMap((each) => each.changes);
+    const key = JSON.stringify(changes);
+    const known = this.known.get(key);
+    if (known !== undefined) return known;
+    if (!this.design.canEdit(changes)) return null;
+    if (this.loads >= this.mostLoads || (this.isBlind && !this.maySearch())) {
+      this.isAtLimit = true;
+      return null;
+    }
+    await this.report();
+    this.loads++;
+    const { architecture } = await this.design.load(changes);
+    const trial = architecture && this.screened(options, architecture);
+    this.known.set(key, trial);
+    return trial;
+  }
+
+  /** The verdicts of a run of a proposed edit. A rough value of the failing expectation is replaced by a simulated one. */
+  async verdicts({ architecture, solved }: Trial, scenario: string | null): Promise<readonly ExpectationResult[]> {
+    await this.report();
+    const isOwn = scenario === this.settings.scenario;
+    const isRough = isOwn && (this.isBlind || solved.expectations[this.index]?.accuracy === 'rough');
+    const left = (isOwn ? 1.5 : 1) * this.settings.events - this.spent;
+    const events = Math.max(0, Math.min(left, eventsFor(architecture, scenario, this.settings.events)));
+    return this.judged(architecture, scenario, isRough ? 'all' : 'undecided', events).expectations;
+  }
+
+  /** The verdicts of a run without an edit. */
+  verdictsBefore(scenario: string | null): readonly ExpectationResult[] {
+    const { architecture } = this.design;
+    const events = eventsFor(architecture, scenario, this.settings.events);
+    const results = this.before.get(scenario) ?? this.judged(architecture, scenario, 'undecided', events).expectations;
+    this.before.set(scenario, results);
+    return results;
+  }
+
+  ratioIn(architecture: Architecture, { value }: Pick<ExpectationResult, 'value'>): number {
+    const expectation = expectationsIn(architecture, this.settings.scenario)[this.index];
+    return expectation ? ratioOf(expectation, value) : Infinity;
+  }
+
+  private maySearch(): boolean {
+    return this.spent < this.settings.events / 2;
+  }
+
+  private async report(): Promise<void> {
+    await this.settings.onProgress?.(Math.min(1, Math.max(this.loads / this.mostLoads, this.spent / this.settings.events)));
+  }
+
+  private screened(options: readonly Option[], architecture: Architecture): Trial | null {
+    const { scenario, events } = this.settings;
+    const solved = solveArchitecture(architecture);
+    const expectation = expectationsIn(architecture, scenario)[this.index];
+    const addedErrors = (flow: string): number =>
+      (solved.flows[flow]?.errors?.value ?? 0) - (this.written.solved.flows[flow]?.errors?.value ?? 0);
+    if (!expectation || architecture.flows.some(({ name }) => addedErrors(name) > MOST_ERRORS)) return null;
+    let result = this.isBlind ? undefined : solved.expectations[this.index];
+    const isDoubted = result?.unbounded !== true && metricOf(expectation, solved)?.ignores !== undefined;
+    if ((!result || !isMeasured(result) || isDoubted) && this.maySearch()) {
+      // The other expectations would make the run longer.
+      const alone =
+        scenario === null
+          ? { ...architecture, expectations: [expectation] }
+          : { ...architecture, scenarios: architecture.scenarios.map((each) => ({ ...each, expectations: [expectation] })) };
+      const [simulated] = this.judged(alone, scenario, 'all', eventsFor(alone, scenario, events, TRIED)).expectations;
+      this.isAtLimit ||= simulated?.overBudget === true && !isMeasured(simulated);
+      result = simulated;
+    }
+    return result && isMeasured(result) ? this.trialOf(options, architecture, solved, result) : null;
+  }
+
+  private judged(architecture: Architecture, scenario: string | null, simulate: 'all' | 'undecided', events: number): Results {
+    const results = verdictsOf(architecture, { simulate, scenario, events, seed: this.settings.seed });
+    this.spent += results.confirmation?.events ?? 0;
+    return results;
+  }
+
+  private trialOf(options: readonly Option[], architecture: Architecture, solved: Results, result: ExpectationResult): Trial {
+    const over = bottlenecksOf(contextOf(architecture, solved)).filter(({ load }) => load >= 1);
+    const excess = result.unbounded ? over.reduce((sum, { load }) => sum + Math.min(load, 100), 1) : 1;
+    const ratio = this.ratioIn(architecture, result) * excess;
+    return { options, architecture, solved, result, ratio, overloaded: over.map(({ id }) => id) };
+  }
+}
+
+export function isMeasured({ value, unbounded }: ExpectationResult): boolean {
+  return value !== null || unbounded === true;
+}

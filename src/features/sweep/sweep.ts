@@ -1,0 +1,178 @@
+import { solveArchitecture } from '../../analysis/solve.js';
+import { isDeepEqual } from '../../base/index.js';
+import { fieldText, variantOf, type Architecture, type Variant } from '../../model/index.js';
+import type { Metrics, MetricValue, Results, Unit } from '../../catalogue/contracts/metrics/results.js';
+import { runGapOf, runGapSentences } from '../../catalogue/contracts/metrics/run-gap.js';
+import { changesOf, writtenText, type DesignText } from '../edits/design-text.js';
+import { axisOf, hint, MAX_POINTS, type Axis } from './axes.js';
+import { omissionsFor } from '../../catalogue/contracts/scenarios/omissions.js';
+
+/** A metric of a flow, a component, a system or of the whole design: `p99(browse)`, `cost()`. */
+export interface Column {
+  readonly name: string;
+  readonly metric: string;
+  readonly subject: string | null;
+  readonly unit: Unit;
+}
+
+/** The questions of a sweep. With its points, it is the JSON of the command line. */
+export interface SweepHead extends Variant {
+  readonly architecture: string;
+  /** Null for the solver. */
+  readonly simulation: SweepSimulation | null;
+  readonly axes: readonly Pick<Axis, 'name' | 'values'>[];
+  readonly columns: readonly Column[];
+}
+
+export interface SweepSimulation {
+  readonly scenario: string | null;
+  readonly seed: number;
+  readonly replications: number;
+  readonly duration: number | null;
+}
+
+/** The results of one design. */
+export interface Point {
+  /** The value of each axis. */
+  readonly values: readonly string[];
+  /** The value of each column. Null when the design has an error, its run was aborted, or lacks a fault that could change the value. */
+  readonly metrics: readonly (Omit<MetricValue, 'method'> | null)[];
+  readonly held: number;
+  /** The expectations that fail, and those that the engine cannot decide. */
+  readonly failed: readonly string[];
+  readonly unknown: readonly string[];
+  readonly error: string | null;
+}
+
+export interface Sweep extends SweepHead {
+  readonly points: readonly Point[];
+}
+
+export interface SweepPlan {
+  readonly head: SweepHead;
+  readonly count: number;
+  /** Measures the design with a number. The last axis changes fastest. */
+  point(index: number, measure: (architecture: Architecture) => Results | Promise<Results>): Promise<Point>;
+}
+
+/** Checks the axes and the metrics of a sweep. Returns the first problem when there is one. */
+export async function planSweep(
+  text: DesignText,
+  vary: readonly string[],
+  metrics: readonly string[],
+  simulation: SweepSimulation | null,
+): Promise<SweepPlan | string> {
+  const { architecture } = text;
+  const axes: Axis[] = [];
+  for (const each of vary) {
+    const axis = axisOf(each, architecture);
+    if (typeof axis === 'string') return `--vary ${each}: ${axis}`;
+    const twice = axes.find(({ name }) => `${name}.`.startsWith(`${axis.name}.`) || axis.name.startsWith(`${name}.`));
+    if (twice) return `--vary names ${twice.name} twice; separate its values with commas`;
+    axes.push(axis);
+  }
+  const constants = axes.flatMap(({ name, target }) => (target ? [] : name));
+  for (const { name, target } of axes) {
+    const written = (target && writtenText(target.component, target.property)) ?? '';
+    const value = target?.field === undefined ? written : (fieldText(written, target.field) ?? '');
+    if (constants.includes(value)) return `--vary names ${name} and ${value}, which is its value; vary one of them`;
+  }
+  const count = axes.reduce((product, { values }) => product * values.length, 1);
+  if (count > MAX_POINTS)
+    return `the sweep has ${count.toLocaleString('en-US')} designs; the limit is ${MAX_POINTS.toLocaleString('en-US')}`;
+  const load = async (values: readonly (readonly [Axis, string])[]): Promise<Architecture | string> => {
+    const { architecture: design, findings } = await text.load(
+      changesOf(values.flatMap(([{ target }, value]) => (target ? [{ ...target, text: value }] : []))),
+      values.flatMap(([{ name, target }, value]) => (target ? [] : [{ name, text: value }])),
+    );
+    return design ?? findings.find(({ severity }) => severity === 'error')?.message ?? 'the design has an error';
+  };
+  // A wrong unit or a value out of range shows at the ends of an axis.
+  for (const axis of axes) {
+    for (const value of new Set([axis.values[0] ?? '', axis.values.at(-1) ?? ''])) {
+      const design = await load([[axis, value]]);
+      if (typeof design === 'string') return `--vary ${axis.name}=${value}: ${design}`;
+    }
+  }
+  for (const {
+    name,
+    target,
+    values: [first = ''],
+  } of axes) {
+    if (target) continue;
+    const { architecture: design, findings } = await text.load([], [{ name, text: first }]);
+    const place = design?.constants?.find((each) => each.name === name)?.source;
+    const unused = findings.find(({ code, source }) => code === 'unused-setting' && isDeepEqual(source, place));
+    if (unused) return `--vary ${name}: ${unused.message}`;
+  }
+  const solved = solveArchitecture(architecture);
+  const columns: Column[] = [];
+  for (const name of new Set(metrics.length > 0 ? metrics : usualMetrics(architecture))) {
+    const column = columnOf(name, solved);
+    if (typeof column === 'string') return `--metric ${name}: ${column}`;
+    columns.push(column);
+  }
+  return {
+    head: {
+      architecture: architecture.name,
+      ...variantOf(architecture),
+      simulation,
+      axes: axes.map(({ name, values }) => ({ name, values })),
+      columns,
+    },
+    count,
+    point: async (index, measure) => {
+      let size = count;
+      const chosen = axes.map((axis) => {
+        size /= axis.values.length;
+        return [axis, axis.values[Math.floor(index / size) % axis.values.length] ?? ''] as const;
+      });
+      const design = await load(chosen);
+      return pointOf(
+        chosen.map(([, value]) => value),
+        columns,
+        typeof design === 'string' ? design : await measure(design),
+      );
+    },
+  };
+}
+
+/** Number of flows that have columns when no metric is named. */
+const USUAL_FLOWS = 3;
+
+function usualMetrics({ flows }: Architecture): string[] {
+  return [...flows.slice(0, USUAL_FLOWS).flatMap(({ name }) => [`p99(${name})`, `availability(${name})`]), 'cost()'];
+}
+
+function metricsOf({ flows, components, systems, whole }: Results, subject: string | null): Metrics | undefined {
+  return subject === null ? whole : (flows[subject] ?? components[subject]?.metrics ?? systems?.[subject]?.metrics);
+}
+
+function columnOf(name: string, solved: Results): Column | string {
+  const [, metric, inside] = /^(\w+)\(([^()]*)\)$/.exec(name.trim()) ?? [];
+  if (metric === undefined) return 'write a metric as in an expectation, such as p99(browse) or cost()';
+  const subject = inside === undefined || inside.trim() === '' ? null : inside.trim();
+  const metrics = metricsOf(solved, subject);
+  if (!metrics)
+    return `there is no flow${solved.systems ? ', system' : ''} or component ${subject ?? ''}${hint(subject ?? '', [...Object.keys(solved.flows), ...Object.keys(solved.components), ...Object.keys(solved.systems ?? {})])}`;
+  const unit = Object.hasOwn(metrics, metric) ? metrics[metric]?.unit : undefined;
+  if (unit === undefined) return `${subject ?? 'the architecture'} has no metric ${metric}${hint(metric, Object.keys(metrics))}`;
+  return { name: `${metric}(${subject ?? ''})`, metric, subject, unit };
+}
+
+function pointOf(values: readonly string[], columns: readonly Column[], outcome: Results | string): Point {
+  const empty = { values, metrics: columns.map(() => null), held: 0, failed: [], unknown: [] };
+  if (typeof outcome === 'string') return { ...empty, error: outcome };
+  const having = (passed: boolean | null): string[] =>
+    outcome.expectations.filter((each) => each.passed === passed).map(({ text }) => text);
+  const gap = runGapOf(outcome);
+  // The metrics of an aborted run would look better than those of a milder overload.
+  if (gap) return { ...empty, unknown: having(null), error: runGapSentences(gap) };
+  const metrics = columns.map(({ subject, metric }) => {
+    const found = metricsOf(outcome, subject)?.[metric];
+    if (!found || omissionsFor(subject, outcome).length > 0) return null;
+    const { value, unbounded, atLeast, ci, unit, accuracy } = found;
+    return { value, ...(unbounded ? { unbounded } : {}), ...(atLeast === undefined ? {} : { atLeast }), ci, unit, accuracy };
+  });
+  return { values, metrics, held: having(true).length, failed: having(false), unknown: having(null), error: null };
+}

@@ -1,0 +1,120 @@
+/** Reads, solves and simulates the text of a what-if. A host runs this in a thread. */
+import { createArchServices, loadArchitecture, type ArchServices, type Disk } from '../../../language/index.js';
+import { plannedEvents, simulateArchitecture, solveArchitecture, verdictsOf, wantsSimulation } from '../../analysis/index.js';
+import { VERDICT_EVENTS } from '../../analysis/verdict/index.js';
+import { machinesUp } from '../diagram/drawing/badges.js';
+import { graphOf } from '../diagram/graph/graph-of.js';
+import type { DiagramGraph } from '../diagram/graph/graph.js';
+import type { Architecture, Variant } from '../../model/index.js';
+import { LIBRARY } from '../../catalogue/contracts/generated/library.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { busiest } from '../scorecard/load-limit.js';
+import { measuredObjectives, summaryOf } from './summary.js';
+import type { MeasuredObjective, Summary } from './values.js';
+
+export interface EvaluationJob {
+  /** The URI and the text of the design, then those of its imports. */
+  readonly texts: readonly (readonly [uri: string, text: string])[];
+  readonly variant: Variant;
+  /** The URIs of the folders from which measured values may be read. */
+  readonly folders: readonly string[];
+  /** Null solves the design. */
+  readonly simulation: {
+    /** Null simulates the expectations of the design that the solver has not decided. */
+    readonly scenario: string | null;
+    /** True makes one replication, which gives metrics and no verdicts. */
+    readonly isSample: boolean;
+    readonly seed: number;
+    /** Shared memory. A value other than 0 cancels the job. */
+    readonly cancelled: Int32Array;
+  } | null;
+}
+
+export interface Solved {
+  readonly type: 'solved';
+  readonly graph: DiagramGraph;
+  readonly summary: Summary;
+  /** The title of a component that cannot serve its load. */
+  readonly overloaded: string | null;
+  readonly needsSimulation: boolean;
+}
+
+export interface Simulated {
+  readonly type: 'simulated';
+  readonly graph: DiagramGraph;
+  /** The expectations of the scenario, or else those of the design. */
+  readonly objectives: readonly MeasuredObjective[];
+  readonly replications: number;
+}
+
+export type Evaluation = Solved | Simulated | { readonly type: 'failed'; readonly error: string };
+
+let services: ArchServices | undefined;
+
+export async function evaluate({ texts, variant, simulation }: EvaluationJob, disk: Disk): Promise<Evaluation> {
+  const files = new Map(texts);
+  const [uri, text] = texts[0] ?? ['', ''];
+  services ??= createArchServices({ library: LIBRARY });
+  const read: Disk['read'] = (file) => files.get(file) ?? disk.read(file);
+  const { architecture, findings } = await loadArchitecture(services, { uri, text, variant }, { ...disk, read });
+  if (!architecture) {
+    const { message = '', source } = findings.find(({ severity }) => severity === 'error') ?? {};
+    return { type: 'failed', error: `These values give an error in line ${(source?.start.line ?? 0) + 1}: ${message.replaceAll('`', '')}` };
+  }
+  return simulation ? simulated(architecture, simulation) : solved(architecture);
+}
+
+function solved(architecture: Architecture): Evaluation {
+  const results = solveArchitecture(architecture);
+  if (results.error !== undefined) return { type: 'failed', error: results.error };
+  const most = busiest(results);
+  const overloaded = most && most.utilisation >= 1 ? architecture.components.find(({ id }) => id === most.component) : undefined;
+  return {
+    type: 'solved',
+    graph: graphOf(architecture, { results, findings: [], view: null }),
+    summary: summaryOf(architecture, results),
+    overloaded: overloaded ? (overloaded.title ?? overloaded.id) : null,
+    needsSimulation: results.expectations.some((each) => wantsSimulation(each, 'undecided')),
+  };
+}
+
+const TOO_LARGE = 'The run is too large for a what-if. Lower the load, or save the scenario and run it.';
+
+function simulated(architecture: Architecture, simulation: NonNullable<EvaluationJob['simulation']>): Evaluation {
+  const { scenario, isSample, seed, cancelled } = simulation;
+  const signal = {
+    get aborted(): boolean {
+      return Atomics.load(cancelled, 0) !== 0;
+    },
+  };
+  // The events of a verdict are those of at least three replications.
+  if (scenario !== null && plannedEvents(architecture, scenario) > (isSample ? 3 : 1) * VERDICT_EVENTS)
+    return { type: 'failed', error: TOO_LARGE };
+  const run = isSample
+    ? simulateArchitecture(architecture, { scenario, seed, replications: 1 }, undefined, signal)
+    : verdictsOf(architecture, { simulate: 'undecided', scenario, seed, signal });
+  if (run.error !== undefined) return { type: 'failed', error: run.error };
+  const results = isSample ? { ...run, expectations: run.expectations.map((each) => ({ ...each, passed: null })) } : run;
+  const { expectations } = architecture.scenarios.find(({ name }) => name === scenario) ?? architecture;
+  const judged = { ...architecture, expectations };
+  return {
+    type: 'simulated',
+    graph: withFailures(graphOf(judged, { results, findings: [], view: null }), results),
+    objectives: measuredObjectives(judged, results),
+    replications: results.run?.replications ?? 0,
+  };
+}
+
+/** Shows the machines that are down at the end of a run. Rates follow from the answers of a flow, so a flow without any has none. */
+function withFailures(graph: DiagramGraph, { timeline, flows }: Results): DiagramGraph {
+  const nodes = graph.nodes.map((node) => {
+    const down = timeline?.series[`components.${node.id}.machines_down`]?.at(-1) ?? 0;
+    if (down <= 0) return node;
+    const badge = machinesUp(node.machines ?? 1, down);
+    return { ...node, machinesDown: down, badges: [badge, ...node.badges], description: `${node.description}, ${badge.text}` };
+  });
+  const edges = graph.edges.map((edge) =>
+    edge.flows.some((flow) => flows[flow]?.availability?.value === 0) ? { ...edge, rate: null } : edge,
+  );
+  return { ...graph, nodes, edges };
+}

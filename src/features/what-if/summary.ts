@@ -1,0 +1,72 @@
+import { objectivesOf } from '../diagram/graph/objectives.js';
+import { hasAssumptions } from '../../catalogue/contracts/assumptions.js';
+import { groupBy } from '../../base/index.js';
+import { formatQuantity, isKind, quantityLiteral, type Architecture } from '../../model/index.js';
+import type { ExpectationResult, MetricValue, Results } from '../../catalogue/contracts/metrics/results.js';
+import { accuracyText, measured, outcomeText } from '../report/metric-text.js';
+import type { Amount, BillItem, MeasuredObjective, Summary } from './values.js';
+
+export function summaryOf(architecture: Architecture, results: Results): Summary {
+  const rates = architecture.components.flatMap((each) =>
+    isKind(each, 'users') ? (results.components[each.id]?.metrics.offered?.value ?? []) : [],
+  );
+  return {
+    objectives: measuredObjectives(architecture, results),
+    rate: rates.length === 0 ? null : rates.reduce((sum, rate) => sum + rate, 0),
+    constants: (architecture.constants ?? []).flatMap(({ name, shown, calculated }) => (calculated ? [[name, shown] as const] : [])),
+    cost: totalOf(architecture, results),
+    bill: billOf(architecture, results),
+  };
+}
+
+export function measuredObjectives(architecture: Architecture, results: Pick<Results, 'expectations'>): MeasuredObjective[] {
+  return objectivesOf(architecture, results).map((objective, index) => {
+    const result = results.expectations[index];
+    const hasValue = result !== undefined && (result.value !== null || result.unbounded === true);
+    return {
+      ...objective,
+      value: hasValue ? outcomeText(result) : null,
+      accuracy: hasValue ? accuracyOf(result) : '',
+      isSolved: hasValue && !isSimulated(result),
+      remark: result?.why ?? result?.reason ?? null,
+    };
+  });
+}
+
+function isSimulated({ engine, accuracy }: ExpectationResult): boolean {
+  return engine === 'simulator' || accuracy === 'simulated';
+}
+
+function accuracyOf(result: ExpectationResult): string {
+  return isSimulated(result) ? 'simulated' : `solved, ${accuracyText({ accuracy: result.accuracy ?? 'exact' })}`;
+}
+
+/** The monthly cost of a design. A question mark follows an amount that rests on assumptions. */
+export function totalOf(architecture: Architecture, { whole: { cost } }: Results): Amount {
+  const amount = amountOf(cost);
+  return hasAssumptions(architecture) && (cost?.value ?? cost?.atLeast) !== undefined ? { ...amount, text: `${amount.text}?` } : amount;
+}
+
+/** A monthly cost. With a missing price, its text is `at least $120/mo` or `not known`. */
+function amountOf(cost: MetricValue | undefined): Amount {
+  return { text: cost && (cost.value ?? cost.atLeast) !== undefined ? measured(cost).value : 'not known', value: cost?.value ?? null };
+}
+
+function billOf({ components }: Architecture, results: Results): BillItem[] {
+  const charges = groupBy(results.bill ?? [], ({ component }) => component);
+  const items = components.flatMap(({ id, title }): BillItem[] => {
+    const cost = results.components[id]?.metrics.cost;
+    const own = charges.get(id) ?? [];
+    if (!cost || cost.value === 0 || (cost.value === null && cost.lacks !== 'price')) return [];
+    const lines = own
+      .filter(({ amount }) => amount > 0)
+      .sort((a, b) => b.amount - a.amount)
+      .map(({ what, quantity, unit, price, amount }) => ({
+        what,
+        calculation: `${formatQuantity(quantity, 'number')} ${unit} × ${quantityLiteral(price, 'money')}`,
+        amount: formatQuantity(amount, 'price'),
+      }));
+    return [{ component: id, title: title ?? id, cost: amountOf(cost), lines }];
+  });
+  return items.sort((a, b) => (b.cost.value ?? -1) - (a.cost.value ?? -1));
+}

@@ -1,0 +1,46 @@
+// The expectations that `check --fix` breaks.
+import type { Regression } from '../../analysis/verdict/regressions.js';
+import { variantOf, withVariant, type Architecture } from '../../model/index.js';
+import { outcomeText } from '../../catalogue/contracts/scenarios/expectation-text.js';
+
+/** An expectation that fails after the fixes, or that is not known after them. */
+export interface ReportedRegression {
+  readonly file: string;
+  readonly line: number;
+  readonly text: string;
+  readonly scenario: string | null;
+  /** Absent for the base design. */
+  readonly environment?: string;
+  readonly passed: false | null;
+  readonly message: string;
+}
+
+/** Loads the simulator only for a design with expectations. */
+export async function regressionsOfFixes(
+  before: Architecture,
+  after: Architecture,
+  label: (uri: string) => string,
+): Promise<ReportedRegression[]> {
+  if ([after, ...after.scenarios].every(({ expectations }) => expectations.length === 0)) return [];
+  const { regressionsOf } = await import('../../analysis/verdict/regressions.js');
+  return regressionsOf(before, after).map((each) => {
+    const { file, line, text, passed } = each.after;
+    return {
+      file: label(file),
+      line,
+      text,
+      scenario: each.scenario,
+      ...variantOf(after),
+      passed: passed === null ? null : false,
+      message: messageOf(each, after),
+    };
+  });
+}
+
+function messageOf({ scenario, before, after }: Regression, { environment }: Architecture): string {
+  const variant = environment === undefined ? {} : { environment };
+  const expectation = withVariant(`${after.text}${scenario === null ? '' : ` in scenario ${scenario}`}`, variant);
+  if (after.passed === false) return `the fixes break ${expectation}: ${outcomeText(before)} before, ${outcomeText(after)} after`;
+  const command = `spandrel simulate${scenario === null ? '' : ` --scenario ${scenario}`}${environment === undefined ? '' : ` --environment ${environment}`}`;
+  return `${expectation} is not known after the fixes${after.reason ? `: ${after.reason}` : ''}; run \`${command}\``;
+}

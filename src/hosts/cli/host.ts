@@ -1,0 +1,78 @@
+import type { Variant } from '../../model/index.js';
+
+/** The environment of a command. Tests pass their own. */
+export interface Host {
+  readonly cwd: string;
+  readonly env: Readonly<Record<string, string | undefined>>;
+  /** True for standard output and standard error that are terminals. */
+  readonly terminal: { readonly out: boolean; readonly err: boolean };
+  /** Width of the terminal. */
+  readonly columns: number;
+  /** URL of the manual's folder. Null without a manual. */
+  readonly manual: string | null;
+  /** The date by which prices count as old. Without it, none does. */
+  readonly today?: Date;
+  /** The time of the waits between calls of an API. Without it, the real time. */
+  readonly clock?: Clock;
+  /** The variant of the designs that the command reads. Absent for designs as they are written. */
+  readonly variant?: Variant;
+  out(text: string): void;
+  err(text: string): void;
+  /** True after a write to standard output has failed. The host reports that itself. */
+  readonly hasOutputFailed?: () => boolean;
+  /** Standard input, read to its end or until `limit` bytes are exceeded. */
+  stdin(limit: number): Promise<Uint8Array>;
+  /** Standard input as a stream, for measurements of any size. */
+  readonly stdinStream?: () => AsyncIterable<Uint8Array>;
+  /** Calls the listener on Ctrl-C; returns a function that removes it. */
+  onInterrupt(listener: () => void): () => void;
+  /** Called with the absolute path of each file or folder before it is read, also when it does not exist. */
+  readonly onRead?: (path: string) => void;
+  /** The paths that `onRead` has received so far. `withInputs` adds them for each run of a verb. */
+  readonly inputs?: Iterable<string>;
+}
+
+/** A host that records its reads, so that no output replaces one of these files. */
+export function withInputs(host: Host): Host {
+  const inputs = new Set<string>();
+  const onRead = (path: string): void => {
+    inputs.add(path);
+    host.onRead?.(path);
+  };
+  return { ...host, inputs, onRead };
+}
+
+/** Times in milliseconds. */
+export interface Clock {
+  now(): number;
+  sleep(duration: number): Promise<void>;
+}
+
+/**
+ * Exit codes. Wrong usage and unreadable files have their own code (64, EX_USAGE of sysexits.h), so that a pipeline can distinguish them from errors in a
+ * design.
+ */
+export const EXIT = {
+  fine: 0,
+  /** The file has errors, or `format --check` found a difference. */
+  errors: 1,
+  /** An expectation fails. */
+  expectation: 2,
+  /** An export would overwrite edited files. */
+  conflict: 3,
+  usage: 64,
+  /** EX_SOFTWARE of sysexits.h. */
+  bug: 70,
+  /** 128 + SIGINT, as in shells. */
+  interrupted: 130,
+} as const;
+
+/** Ends a command with a one-line message for the user. Any other exception is a bug. */
+export class CommandError extends Error {
+  constructor(
+    message: string,
+    readonly exit: number = EXIT.usage,
+  ) {
+    super(message);
+  }
+}

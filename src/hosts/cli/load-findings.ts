@@ -1,0 +1,119 @@
+import type { EditsOf } from '../../../language/index.js';
+import { isListOfAssumptions } from '../../features/checks/assumptions.js';
+import { RULES, SEVERITY_ORDER, withEqualJoined } from '../../features/checks/index.js';
+import { withVariant, type Architecture, type Finding } from '../../model/index.js';
+import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
+import { CommandError, type Host } from './host.js';
+import { readInput, type Input } from './input.js';
+import { checkInput, labelOf, type CheckedDesign, type Label } from './load.js';
+import { reportedFinding, type ReportedFinding } from './output/json.js';
+import { isNeededElsewhere, joined, loadVariants, namedEnvironments, requireNames, type Shared } from './variants.js';
+
+export interface LoadOptions {
+  /** Adds the text edits of fixes. */
+  readonly edits?: boolean;
+  /** Joins the equal findings of a design with `defaults: assumed`. */
+  readonly joinsEqual?: boolean;
+  /** Texts that replace those on the disk, by file name. */
+  readonly texts?: ReadonlyMap<string, string>;
+  /** Receives the error of each file that cannot be read. Without it, the first such file ends the command. */
+  readonly onUnreadable?: (error: CommandError) => void;
+}
+
+export interface Findings {
+  /** For each file: the worst first, followed by the suppressed ones. */
+  readonly findings: readonly ReportedFinding[];
+  /** The expectations that formulas do not decide. */
+  readonly unknown: readonly Shared<ExpectationResult>[];
+  /** The environments that were checked. */
+  readonly environments: readonly string[];
+}
+
+/** Checks some files and their imports: the base design and all environments of each, unless the command chooses one. */
+export async function loadFindings(
+  files: readonly string[],
+  host: Host,
+  { edits = false, joinsEqual = false, texts = new Map(), onUnreadable }: LoadOptions = {},
+): Promise<Findings> {
+  const inputs: Input[] = [];
+  for (const file of files) {
+    try {
+      inputs.push(await readInput(file, host));
+    } catch (error) {
+      if (!onUnreadable || file === '-' || !(error instanceof CommandError)) throw error;
+      onUnreadable(error);
+    }
+  }
+  const { variant: chosen = {} } = host;
+  const label = labelOf(inputs, host);
+  const [findings, unknown]: [ReportedFinding[], Shared<ExpectationResult>[]] = [[], []];
+  const designs: (Architecture | null)[] = [];
+  const environments = new Set<string>();
+  const seen = new Set<string>();
+  for (const disk of inputs) {
+    const input = { ...disk, text: texts.get(disk.label) ?? disk.text };
+    const { written, variants } = await loadVariants(chosen, (variant) =>
+      checkInput(input, variant, host, (checked, editsOf) => {
+        const { architecture, findings: all } = checked;
+        const shown = joinsEqual && architecture ? { ...checked, findings: withEqualJoined(all, architecture) } : checked;
+        return { ...checked, reported: reportedOf(shown, edits && editsOf, label) };
+      }),
+    );
+    designs.push(written.architecture);
+    for (const { environment } of variants) if (environment !== null) environments.add(environment);
+    const open = variants.map(({ environment, loaded }) => ({
+      environment,
+      loaded: loaded.expectations.filter(({ passed }) => passed === null),
+    }));
+    unknown.push(...joined(open, ({ text, file, line }) => `${file}:${line} ${text}`).map((each) => ({ ...each, file: label(each.file) })));
+    const found = joined(
+      variants.map(({ environment, loaded }) => ({
+        environment,
+        loaded: loaded.reported.flatMap(([finding, reported]) => (isNeededElsewhere(finding, variants) ? [] : reported)),
+      })),
+      ({ code, file, range, severity, message, suppressionReason }) =>
+        // One list of assumptions is enough for all environments.
+        isListOfAssumptions({ code }) ? code : JSON.stringify([code, file, range, severity, message, suppressionReason]),
+    );
+    // A finding in a file that several of these files import is reported once. Only the numbers in its message can differ.
+    const key = (one: ReportedFinding): string => JSON.stringify([one.code, one.file, one.range, namedEnvironments(one)]);
+    const added = found.filter((one) => !seen.has(key(one))).sort((a, b) => rankOf(a) - rankOf(b));
+    for (const one of added) seen.add(key(one));
+    findings.push(...added);
+  }
+  requireNames(chosen, designs, inputs.length === 1 ? (inputs[0]?.label ?? null) : null);
+  return { findings, unknown, environments: [...environments] };
+}
+
+function rankOf({ severity, suppressionReason }: ReportedFinding): number {
+  return suppressionReason === null ? SEVERITY_ORDER[severity] : Object.keys(SEVERITY_ORDER).length;
+}
+
+const DOCS: ReadonlyMap<string, string> = new Map(RULES.map((rule) => [rule.code, rule.doc]));
+
+function reportedOf(
+  { architecture, findings, suppressed }: CheckedDesign,
+  editsOf: EditsOf | false,
+  label: Label,
+): (readonly [Finding, ReportedFinding])[] {
+  const one = (finding: Finding): ReportedFinding => {
+    const plain = reportedFinding(finding, label, DOCS.get(finding.code) ?? '');
+    // Environments can share a finding, and its edits are for the first of them.
+    const fixEdits = editsOf ? fixEditsOf(finding, editsOf, label) : [];
+    return { ...plain, fixEdits: fixEdits.map(({ title, edits }) => ({ title: withVariant(title, architecture ?? {}), edits })) };
+  };
+  return [
+    ...findings.map((finding) => [finding, one(finding)] as const),
+    ...suppressed.map(({ finding, suppression }) => [finding, { ...one(finding), suppressionReason: suppression.reason }] as const),
+  ];
+}
+
+function fixEditsOf(finding: Finding, editsOf: EditsOf, label: Label): ReportedFinding['fixEdits'] {
+  return finding.fixes.flatMap(({ title, changes }) => {
+    const edits = editsOf(changes);
+    if (!edits) return [];
+    return [
+      { title, edits: [...edits].flatMap(([uri, own]) => own.map(({ range, newText }) => ({ file: label(uri), range, text: newText }))) },
+    ];
+  });
+}

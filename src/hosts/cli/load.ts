@@ -1,0 +1,180 @@
+import path from 'node:path';
+import { loadArchitecture, withArchitecture, type EditsOf, type LoadResult, type Source } from '../../../language/index.js';
+import {
+  bySeverity,
+  checkArchitecture,
+  checkWithSuppressed,
+  withEqualJoined,
+  isFailedExpectation,
+  configurationOf,
+  applySeverities,
+  type Configuration,
+  type SuppressedFinding,
+} from '../../features/checks/index.js';
+import { solveArchitecture } from '../../analysis/solve.js';
+import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
+import { withVariant, type Architecture, type Finding, type Variant } from '../../model/index.js';
+import { pathOfUri, uriOfPath } from '../../platform/files/uri.js';
+import { diskFor } from './disk.js';
+import { CommandError, EXIT, type Host } from './host.js';
+import { readInput, type Input } from './input.js';
+import { printFindings } from './output/findings.js';
+import { reportedFinding } from './output/json.js';
+import type { Terminal } from './output/terminal.js';
+import { languageServices } from './services.js';
+import { requireVariant } from './variants.js';
+
+/** Converts the URI of a file to the name that the user knows. */
+export type Label = (uri: string) => string;
+
+/** A design without errors in its text, with its metrics and findings. */
+export interface SolvedDesign {
+  readonly architecture: Architecture;
+  readonly results: Results;
+  readonly findings: readonly Finding[];
+  readonly label: Label;
+  readonly input: Input;
+}
+
+/** A design after the checks. */
+export interface CheckedDesign {
+  /** False when the text has errors. */
+  readonly isValid: boolean;
+  readonly architecture: Architecture | null;
+  readonly findings: readonly Finding[];
+  readonly suppressed: readonly SuppressedFinding[];
+  readonly expectations: readonly ExpectationResult[];
+}
+
+/** Reads, solves and checks a file. `use` can translate fixes into text edits. */
+export async function checkInput<T>(
+  input: Input,
+  variant: Variant,
+  host: Host,
+  use: (design: CheckedDesign, editsOf: EditsOf) => T,
+): Promise<T> {
+  const { severities, findings: configured } = await configurationFor(input, host);
+  return withArchitecture(languageServices(), sourceOf(input, variant), diskFor(input.path, host), (loaded, editsOf) => {
+    const { architecture, findings } = requireVariant(loaded, input.label);
+    const results = architecture && solveArchitecture(architecture);
+    const design = architecture ? checkWithSuppressed(architecture, results) : { findings: [], suppressed: [] };
+    const all = bySeverity(applySeverities([...findings, ...configured, ...design.findings], severities));
+    return use(
+      {
+        isValid: architecture !== null,
+        architecture,
+        findings: all,
+        suppressed: design.suppressed,
+        expectations: results?.expectations ?? [],
+      },
+      editsOf,
+    );
+  });
+}
+
+/** Reads a file without checks, and calls `use` while changes can be translated into text edits. */
+export function withEdits<T>(
+  input: Input,
+  variant: Variant,
+  host: Host,
+  use: (design: Architecture | null, editsOf: EditsOf) => T,
+): Promise<T> {
+  return withArchitecture(languageServices(), sourceOf(input, variant), diskFor(input.path, host), ({ architecture }, editsOf) =>
+    use(architecture, editsOf),
+  );
+}
+
+/**
+ * Loads, solves and checks a design. Prints the errors in its text and ends the command if there are any. `accept` is called before the design is solved,
+ * and throws an exception to reject it.
+ */
+export async function loadSolved(
+  file: string,
+  host: Host,
+  terminal: Terminal,
+  accept?: (architecture: Architecture) => void,
+): Promise<SolvedDesign> {
+  const { architecture, input, label } = await loadDesign(file, host, terminal);
+  accept?.(architecture);
+  const results = solveArchitecture(architecture);
+  const { severities } = await configurationFor(input, host);
+  // These commands print the verdicts of the expectations, and that of a simulation can differ from the solver's.
+  const findings = checkArchitecture(architecture, results).filter((each) => !isFailedExpectation(each));
+  return { architecture, results, findings: withEqualJoined(applySeverities(findings, severities), architecture), label, input };
+}
+
+/** The same without metrics and rules. */
+export async function loadDesign(
+  file: string,
+  host: Host,
+  terminal: Terminal,
+): Promise<Pick<SolvedDesign, 'architecture' | 'label'> & { readonly input: Input }> {
+  const input = await readInput(file, host);
+  const label = labelOf([input], host);
+  const { architecture, findings } = requireVariant(await read(input, host), input.label);
+  if (!architecture) {
+    const errors = findings.filter(({ severity }) => severity === 'error');
+    printFindings(
+      errors.map((finding) => reportedFinding(finding, label, '')),
+      {
+        ...terminal,
+        line: (text = '') => {
+          terminal.error(text);
+        },
+      },
+    );
+    throw new CommandError(
+      `${withVariant(input.label, host.variant ?? {})} has ${errors.length === 1 ? 'an error' : `${errors.length} errors`}`,
+      EXIT.errors,
+    );
+  }
+  for (const { code, message } of findings) if (code === 'unused-setting') terminal.error(`${input.label}: ${message}`);
+  return { architecture, input, label };
+}
+
+/** The configuration of a file. Invalid configuration ends the command, because a pipeline may rely on its settings. */
+export async function configurationFor(input: Input, host: Host, disk = diskFor(input.path, host)): Promise<Configuration> {
+  const configuration = await configurationOf(uriOf(input), disk.configuration);
+  const error = configuration.findings.find(({ severity }) => severity === 'error');
+  if (!error) return configuration;
+  const { file, start } = error.source;
+  throw new CommandError(`${labelOf([], host)(file)}:${start.line + 1}:${start.character + 1}: ${error.message}`);
+}
+
+function read(input: Input, host: Host): Promise<LoadResult> {
+  return loadArchitecture(languageServices(), sourceOf(input, host.variant), diskFor(input.path, host));
+}
+
+/** The text of a file with a variant, as the language reads it. Every verb loads its designs from this. */
+export function sourceOf(input: Pick<Input, 'path' | 'text'>, variant: Variant = {}): Source {
+  return { uri: uriOfPath(input.path), text: input.text, variant };
+}
+
+export function uriOf(input: Input): string {
+  return uriOfPath(input.path);
+}
+
+/** Files from the command line have the name that the user typed first. Others have their path relative to the working directory. */
+export function labelOf(inputs: readonly Input[], host: Host): Label {
+  const named = new Map(inputs.map((input) => [uriOf(input), input.label] as const).reverse());
+  return (uri) => {
+    const label = named.get(uri);
+    if (label !== undefined) return label;
+    const file = pathOfUri(uri);
+    if (file === null) return uri;
+    const relative = path.relative(host.cwd, file);
+    return relative.startsWith('..') ? file : relative;
+  };
+}
+
+/** The message of the first error in the text of a design. Null when it has none. */
+export async function firstError(input: Input, host: Host): Promise<string | null> {
+  const { findings } = await read(input, host);
+  return findings.find(({ severity }) => severity === 'error')?.message ?? null;
+}
+
+/** Replaces the URIs of files in results by their names. */
+export function withLabels(results: Results, label: Label): Results {
+  const named = <T extends { readonly file: string }>(each: T): T => ({ ...each, file: label(each.file) });
+  return { ...results, expectations: results.expectations.map(named), ...(results.leftOut && { leftOut: results.leftOut.map(named) }) };
+}

@@ -1,0 +1,133 @@
+import type { DiagramLevel } from '../../features/diagram/graph/levels.js';
+import { InvalidArgumentError, Option, type Command } from 'commander';
+import type { Routing } from '../../features/diagram/index.js';
+import { parseQuantity } from '../../model/index.js';
+import type { VariantOptions } from './variant-options.js';
+
+/** Options of every verb. Only some have `--watch`, and only those that read a design choose a variant. */
+export interface CommonOptions extends VariantOptions {
+  readonly format: string;
+  readonly quiet?: boolean;
+  readonly color: boolean;
+  readonly watch?: boolean;
+}
+
+export function common(command: Command, formats: readonly string[] = ['text', 'json']): Command {
+  return command
+    .addOption(new Option('--format <format>', 'output format').choices(formats).default('text'))
+    .option('-q, --quiet', 'print results and errors only')
+    .option('--no-color', 'disable colours');
+}
+
+/** Exit codes of every verb. `--help` lists them after those of the verb. */
+const COMMON_EXITS: Readonly<Record<number, string>> = {
+  64: 'wrong usage, a file that cannot be read or written, or a limit that is exceeded',
+  70: 'internal error',
+  130: 'interrupted by Ctrl-C',
+};
+
+/** Adds the exit codes of a verb to its help. */
+export function exits(command: Command, own: Readonly<Record<number, string>>): Command {
+  const lines = Object.entries({ ...own, ...COMMON_EXITS }).map(([code, meaning]) => `  ${code.padEnd(5)}${meaning}`);
+  return command.addHelpText('after', `\nExit codes:\n${lines.join('\n')}`);
+}
+
+/** Parses a whole number from `least` to `most`. Commander adds the option and the text to the message. */
+export function integer(least: number, most: number): (text: string) => number {
+  return (text) => {
+    const value = /^\d+$/.test(text) ? Number(text) : NaN;
+    if (!(value >= least && value <= most)) throw new InvalidArgumentError(`It is a whole number from ${least} to ${most}.`);
+    return value;
+  };
+}
+
+/** Parses a duration in Arch notation. Returns seconds. */
+export function duration(text: string): number {
+  const quantity = parseQuantity(text);
+  if ('error' in quantity || quantity.dimension !== 'duration' || !(quantity.value > 0)) {
+    throw new InvalidArgumentError('It is a duration such as 30s or 10m.');
+  }
+  return quantity.value;
+}
+
+/** Parses the warm-up: a duration in seconds, or `auto` for the choice of the simulator. */
+export function warmup(text: string): number | 'auto' {
+  if (text === 'auto') return 'auto';
+  return /^0[a-z]*$/.test(text) ? 0 : duration(text);
+}
+
+/** A shard has no verdicts, so `merge` takes the option for it. */
+export function strictOption(): Option {
+  return new Option('--strict', 'exit with 2 unless every expectation holds; for CI').conflicts(['fail', 'shard']);
+}
+
+export interface SolveOptions {
+  readonly format: string;
+  readonly details?: boolean;
+  /** False with `--no-fail`. */
+  readonly fail: boolean;
+  /** False with `--no-simulate`. */
+  readonly simulate: boolean;
+  readonly confirm?: boolean;
+}
+
+export interface SimulateOptions {
+  readonly format: string;
+  readonly details?: boolean;
+  readonly fail: boolean;
+  readonly strict?: boolean;
+  readonly scenario?: string;
+  readonly all?: boolean;
+  readonly duration?: number;
+  readonly warmup: number | 'auto';
+  readonly seed: number;
+  readonly replications: number;
+  /** The file for OTLP traces. */
+  readonly traces?: string;
+}
+
+export interface ExplainOptions {
+  readonly format: string;
+  readonly edits: boolean;
+  readonly details?: boolean;
+  readonly scenario?: string;
+  readonly duration?: number;
+  readonly seed: number;
+  readonly replications?: number;
+  readonly output?: string;
+  readonly theme: 'light' | 'dark';
+}
+
+export interface ReportOptions {
+  readonly format: string;
+  readonly fail: boolean;
+  readonly seed: number;
+}
+
+export interface DiagramOptions {
+  readonly format: string;
+  readonly view?: string;
+  readonly level?: DiagramLevel;
+  readonly system?: string;
+  readonly metrics: boolean;
+  readonly findings: boolean;
+  readonly heat?: string;
+  readonly edges: Routing;
+  readonly supporting?: boolean;
+  readonly flow?: string;
+  readonly sequence?: boolean;
+  readonly interactive?: boolean;
+  readonly run?: readonly string[];
+  readonly output: string;
+  readonly source: boolean;
+}
+
+export interface ExportOptions {
+  readonly format: string;
+  readonly output: string;
+  readonly force?: boolean;
+  readonly conflictMarkers?: boolean;
+  readonly keepData?: boolean;
+  readonly acceptLoss?: readonly string[];
+  readonly notDeployed?: readonly string[];
+}

@@ -1,0 +1,108 @@
+import path from 'node:path';
+import { variantOf, withVariant } from '../../../model/index.js';
+import { isMergeable, MANIFEST, type Comparison, type Conflict, type Exported } from '../../../features/export/index.js';
+import type { ExportOptions } from '../options.js';
+import { plural } from './findings.js';
+import { jsonText } from './json.js';
+import type { Terminal } from './terminal.js';
+import { unifiedDiff } from './unified-diff.js';
+
+/** The result of `spandrel export`. */
+export interface ExportRun {
+  readonly target: string;
+  readonly exported: Exported;
+  readonly comparison: Comparison;
+  readonly isWritten: boolean;
+}
+
+/** The end of a sentence that begins with the name of the file. */
+export const CONFLICT_CAUSES: Readonly<Record<Conflict['cause'], string>> = {
+  overlap: 'was edited in lines that the export changes too',
+  'no base': `was edited, and ${MANIFEST} lacks the exported text for a merge`,
+  markers: 'still has conflict markers',
+  foreign: 'is not from Spandrel',
+  unknown: 'differs from the export',
+};
+
+/** Prints the warnings and losses, before the files are written. */
+export function printWarnings({ losses, warnings }: Exported, terminal: Terminal): void {
+  const names = (all: readonly { readonly component: string }[]): string => [...new Set(all.map(({ component }) => component))].join(',');
+  for (const { component, message } of warnings) terminal.error(`warning: ${component}: ${message}`);
+  for (const { component, message, protection, migration } of losses)
+    for (const line of [`data loss: ${component}: ${message}`, `  ${protection}`, `  ${migration}`]) terminal.error(line);
+  if (losses.length > 0) terminal.error(`Each export reports a loss until you accept it: --accept-loss ${names(losses)}`);
+  const affected = [...warnings.filter(({ warning }) => warning === 'kept'), ...losses];
+  if (affected.length > 0) terminal.error(`If the earlier state was exported but never deployed: --not-deployed ${names(affected)}`);
+}
+
+export function printExport(run: ExportRun, { output, format }: ExportOptions, terminal: Terminal): void {
+  if (format === 'json') {
+    terminal.raw(jsonText(jsonOf(run, output)));
+    return;
+  }
+  const { exported, comparison, isWritten } = run;
+  const { write, merged, marked, conflicts, unchanged, stale } = comparison;
+  const { style } = terminal;
+  const inFolder = (name: string): string => path.join(output, name);
+  for (const { path: name } of isWritten ? write : []) {
+    const overlaps = marked.find((each) => each.path === name)?.overlaps;
+    if (overlaps) terminal.error(`✗ ${inFolder(name)} has ${plural(overlaps.length, 'conflict')} between markers`);
+    else terminal.line(`${style.good('✓')} ${inFolder(name)}${merged.includes(name) ? ', merged with your edits' : ''}`);
+  }
+  for (const { path: name, edited } of stale)
+    terminal.line(`${style.warning('?')} ${inFolder(name)} is no longer part of the export${edited ? ' and was edited' : ''}`);
+  for (const conflict of conflicts) printDifference(conflict, inFolder(conflict.path), run, terminal);
+  for (const { path: name, cause } of conflicts) terminal.error(`✗ ${inFolder(name)} ${CONFLICT_CAUSES[cause]}`);
+  if (conflicts.some(({ cause }) => cause === 'unknown'))
+    terminal.error(`${inFolder(MANIFEST)} cannot be read. It lists the files that the last export wrote.`);
+  if (!isWritten) {
+    terminal.error(`Nothing was written. ${remedyFor(conflicts)}`);
+    return;
+  }
+  const warned = new Set(exported.warnings.map(({ component, message }) => `${component}: ${message}`));
+  for (const note of exported.notes) if (!warned.has(note)) terminal.note(`note: ${note}`);
+  const counts = `${withVariant(output, exported)}: ${plural(write.length, 'file')} written, ${unchanged.length} up to date`;
+  if (marked.length > 0) terminal.error(`${counts}. Resolve the conflicts before you deploy.`);
+  else terminal.note(`✓ ${counts}`);
+}
+
+function jsonOf({ target, exported, comparison, isWritten }: ExportRun, folder: string): object {
+  const { notes, warnings, losses } = exported;
+  const { write, merged, marked, conflicts, unchanged, stale } = comparison;
+  const paths = (all: readonly { readonly path: string }[]): string[] => all.map((each) => each.path);
+  return {
+    target,
+    folder,
+    ...variantOf(exported),
+    written: isWritten ? paths(write) : [],
+    merged: isWritten ? merged : [],
+    unchanged,
+    conflicts: paths([...conflicts, ...marked]),
+    foreign: paths(conflicts.filter(({ cause }) => cause === 'foreign')),
+    stale,
+    notes,
+    warnings: warnings.map(({ component, message }) => ({ component, message })),
+    losses,
+  };
+}
+
+function remedyFor(conflicts: readonly Conflict[]): string {
+  if (conflicts.length === 0) return '--keep-data allows no loss of data.';
+  if (conflicts.every(isMergeable))
+    return 'Use --conflict-markers to write both versions of these lines, or --force to discard all your edits.';
+  if (conflicts.some(({ cause }) => cause === 'markers')) return 'Resolve the conflicts first, or use --force to discard all your edits.';
+  return 'The export needs these files. Use -o to choose another folder, or --force to overwrite them.';
+}
+
+/** Prints the overlapping lines of a merge. Without the text of the last export, it prints all differences. */
+function printDifference({ path: file, cause, overlaps }: Conflict, name: string, run: ExportRun, terminal: Terminal): void {
+  if (cause === 'overlap')
+    for (const { line, text } of overlaps) for (const each of `${name}:${line}\n${text}`.split('\n')) terminal.line(each);
+  if (cause === 'overlap' || cause === 'markers') return;
+  const { good, bad } = terminal.style;
+  const current = run.comparison.current.get(file)?.replaceAll('\r\n', '\n') ?? '';
+  const exported = run.exported.files.find((each) => each.path === file)?.text ?? '';
+  const diff = unifiedDiff({ name, text: current }, { name: `${name}, exported`, text: exported }, 2);
+  if (diff === '') return;
+  for (const line of diff.trimEnd().split('\n')) terminal.line(line.startsWith('+') ? good(line) : line.startsWith('-') ? bad(line) : line);
+}

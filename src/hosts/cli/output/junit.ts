@@ -1,0 +1,72 @@
+import { withVariant } from '../../../model/index.js';
+import type { ExpectationResult, Results } from '../../../catalogue/contracts/metrics/results.js';
+import { outcomeText } from '../../../features/report/index.js';
+
+/**
+ * Expectations as JUnit XML for CI servers: a suite for each run and a case for each expectation. An expectation without a result is skipped,
+ * unless `isStrict` is set, its run was aborted or only its values are assumed: it then fails, as the command does. One that the environment leaves out is skipped.
+ */
+export function junit(results: readonly Results[], isStrict = false): string {
+  const runs = results.map((run) => ({
+    ...run,
+    expectations: [
+      ...run.expectations
+        .map((each) => (run.run?.abortedAt === undefined && each.assumed !== 'values' ? each : { ...each, passed: false }))
+        .map((each) => (isStrict && each.passed === null ? { ...each, passed: false } : each))
+        .map(caseOf),
+      ...(run.leftOut ?? []).map(({ reason, ...each }): Case => ({ ...each, passed: null, message: reason })),
+    ],
+  }));
+  const all = runs.flatMap((run) => run.expectations);
+  const lines = [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    `<testsuites name="spandrel" tests="${all.length}" failures="${count(all, false)}" skipped="${count(all, null)}">`,
+  ];
+  for (const run of runs) {
+    const design = withVariant(run.architecture, run);
+    const name = run.scenario === null ? design : `${design}.${run.scenario}`;
+    const { expectations } = run;
+    lines.push(
+      `  <testsuite name="${xml(name)}" tests="${expectations.length}" failures="${count(expectations, false)}" skipped="${count(expectations, null)}" time="${run.run?.wallSeconds ?? 0}">`,
+    );
+    for (const expectation of expectations) {
+      const open = `    <testcase classname="${xml(name)}" name="${xml(expectation.text)}" file="${xml(expectation.file)}" line="${expectation.line}"`;
+      if (expectation.passed === true) {
+        lines.push(`${open}/>`);
+        continue;
+      }
+      const { message } = expectation;
+      lines.push(`${open}>`);
+      lines.push(expectation.passed === null ? `      <skipped message="${xml(message)}"/>` : `      <failure message="${xml(message)}"/>`);
+      lines.push('    </testcase>');
+    }
+    lines.push('  </testsuite>');
+  }
+  lines.push('</testsuites>');
+  return `${lines.join('\n')}\n`;
+}
+
+type Case = Pick<ExpectationResult, 'text' | 'file' | 'line' | 'passed'> & { readonly message: string };
+
+function caseOf(expectation: ExpectationResult): Case {
+  return { ...expectation, message: expectation.reason ?? `was ${outcomeText(expectation)}` };
+}
+
+function count(expectations: readonly Case[], passed: boolean | null): number {
+  return expectations.filter((expectation) => expectation.passed === passed).length;
+}
+
+// Control characters except tabs and line ends, lone surrogates and noncharacters.
+const FORBIDDEN = /[^\P{Cc}\t\n\r]|[\p{Cs}\uFFFE\uFFFF]/gu;
+
+/** Escapes text for an attribute; characters that XML 1.0 forbids are dropped. */
+function xml(text: string): string {
+  return text
+    .replace(FORBIDDEN, '')
+    .replaceAll('&', '&amp;')
+    .replaceAll('<', '&lt;')
+    .replaceAll('>', '&gt;')
+    .replaceAll('"', '&quot;')
+    .replaceAll('\n', '&#10;')
+    .replaceAll('\t', '&#9;');
+}

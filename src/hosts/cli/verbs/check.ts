@@ -1,0 +1,235 @@
+import path from 'node:path';
+import { RULES } from '../../../features/checks/index.js';
+import { variantOf, withVariant, type Finding, type Fix, type Severity } from '../../../model/index.js';
+import { baselineOf, compareWith, readBaseline, writeBaseline, type Compared } from '../baseline.js';
+import type { ReportedRegression } from '../fix-regressions.js';
+import { plural, printFindings } from '../output/findings.js';
+import { github } from '../output/github.js';
+import { CommandError, EXIT, type Host } from '../host.js';
+import { findingsJson, type ReportedFinding } from '../output/json.js';
+import { loadFindings, type Findings } from '../load-findings.js';
+import { loadAndFix, type FixedFile } from '../load-fixes.js';
+import { fromRepositoryRoot } from '../output/repository-paths.js';
+import { sarif, type SarifFinding } from '../output/sarif.js';
+import type { Terminal } from '../output/terminal.js';
+import { rewrite } from '../save.js';
+import { environmentsField, withEnvironments } from '../variants.js';
+
+export interface CheckOptions {
+  readonly format: string;
+  readonly maxWarnings?: number;
+  readonly fix?: boolean;
+  readonly fixAll?: boolean;
+  readonly dryRun?: boolean;
+  readonly baseline?: string;
+  readonly updateBaseline?: boolean;
+}
+
+/** `spandrel check FILE…`: reports errors in the text and problems in the design. With `--fix` it applies fixes first. */
+export async function check(
+  files: readonly string[],
+  options: CheckOptions,
+  host: Host,
+  terminal: Terminal,
+  version: string,
+): Promise<number> {
+  const { variant = {} } = host;
+  if (options.updateBaseline === true && variant.environment !== undefined)
+    throw new CommandError('--update-baseline writes the findings of all environments; leave out --environment');
+  const fixes = await fix(files, options, host, terminal);
+  const unreadable: CommandError[] = [];
+  const {
+    findings: all,
+    unknown,
+    environments,
+  } = await loadFindings(files, host, {
+    edits: options.format === 'sarif',
+    // A baseline, a limit and code scanning must notice one more finding of the same rule.
+    joinsEqual: options.baseline === undefined && options.maxWarnings === undefined && options.format !== 'sarif',
+    // Without all files, a baseline would lose the findings of the unreadable ones.
+    ...(options.baseline === undefined && { onUnreadable: (error: CommandError) => unreadable.push(error) }),
+    texts: new Map(fixes.map(({ file, after }) => [file, after])),
+  });
+  if (unreadable.length === files.length) return reportUnreadable(unreadable, terminal);
+  const unsuppressed = all.filter(({ suppressionReason }) => suppressionReason === null);
+  const compared = await compare(unsuppressed, options, host, terminal);
+  const findings = compared?.added ?? unsuppressed;
+  // Hints are for editors and other tools.
+  const shown = findings.filter(({ severity }) => severity !== 'hint');
+  const errors = count(findings, 'error');
+  const warnings = count(findings, 'warning');
+  const hasTooManyWarnings = options.maxWarnings !== undefined && warnings > options.maxWarnings;
+
+  if (options.format === 'json')
+    terminal.raw(
+      findingsJson(findings, {
+        ...variantOf(variant),
+        ...(environments.length > 0 && { environments }),
+        ...otherFields(compared, fixes, unknown, options),
+      }),
+    );
+  else if (options.format === 'github') terminal.raw(github(shown.map(await fromRepositoryRoot(shown, host))));
+  else if (options.format === 'sarif') {
+    const state = (finding: ReportedFinding): SarifFinding['state'] =>
+      !compared ? undefined : compared.known.includes(finding) ? 'unchanged' : 'new';
+    const renamed = await fromRepositoryRoot(all, host);
+    const reported = all.map((finding) => ({ finding: renamed(finding), state: state(finding) }));
+    terminal.raw(sarif(reported, { rules: RULES, version, manual: host.manual }, variant));
+  } else {
+    printFindings(shown, terminal);
+    const assumed = unknown.filter((each) => each.assumed).length;
+    if (assumed > 0) terminal.note(`? ${plural(assumed, 'expectation')} not known, because of assumptions`);
+    for (const each of unknown.filter((one) => !one.assumed))
+      terminal.note(`? ${each.file}:${each.line}: ${withEnvironments(each.text, each)} is not known from formulas; run \`spandrel solve\``);
+    const read = files.length === 1 ? (files[0] === '-' ? '<stdin>' : (files[0] ?? '')) : plural(files.length - unreadable.length, 'file');
+    const covered =
+      variant.environment === undefined && environments.length > 0 ? ` with ${plural(environments.length, 'environment')}` : '';
+    terminal.note(summary(withVariant(read + covered, variant), errors, warnings, shown.length - errors - warnings));
+    if (hasTooManyWarnings) terminal.error(`${plural(warnings, 'warning')}, ${options.maxWarnings} allowed`);
+  }
+  // These lines come last, so that a summary without errors does not hide them.
+  for (const { file, line, passed, message } of fixes.flatMap(({ regressions }) => regressions))
+    terminal.error(`${passed === false ? '✗' : '?'} ${file}:${line}: ${message}`);
+  if (unreadable.length > 0) return reportUnreadable(unreadable, terminal);
+  return errors > 0 || hasTooManyWarnings ? EXIT.errors : EXIT.fine;
+}
+
+function reportUnreadable(errors: readonly CommandError[], terminal: Terminal): number {
+  for (const { message } of errors) terminal.error(`spandrel: ${message}`);
+  return EXIT.usage;
+}
+
+interface Repair {
+  readonly code: string;
+  readonly line: number;
+  readonly title: string;
+  readonly message: string;
+  readonly environment?: string;
+}
+
+function repairOf({ finding: { code, message, source }, fix: { title }, environment }: FixedFile['appliedFixes'][number]): Repair {
+  return { code, line: source.start.line + 1, title, message, ...(environment !== null && { environment }) };
+}
+
+interface Fixed {
+  readonly file: string;
+  readonly before: string;
+  readonly after: string;
+  readonly repairs: readonly Repair[];
+  readonly notFixed: readonly (Repair & { readonly reason: string })[];
+  readonly regressions: readonly ReportedRegression[];
+}
+
+/** Applies fixes to files and prints them. With `--dry-run` it writes nothing. */
+async function fix(files: readonly string[], options: CheckOptions, host: Host, terminal: Terminal): Promise<Fixed[]> {
+  const { dryRun = false, format } = options;
+  if (options.fix !== true && options.fixAll !== true) {
+    if (dryRun) throw new CommandError('--dry-run needs --fix or --fix-all');
+    return [];
+  }
+  if (files.includes('-') && !dryRun) throw new CommandError('standard input cannot be fixed in place; add --dry-run to print the changes');
+  if (host.variant?.set)
+    throw new CommandError('--fix cannot be used with --set, because the fixes would be for values that the file does not have');
+  // A wrong name of an environment must end the command before a file is written.
+  if (host.variant?.environment !== undefined && !dryRun) await loadFindings(files, host);
+  const done: Fixed[] = [];
+  for (const file of files) {
+    const { input, text, appliedFixes, regressions, skippedFixes } = await loadAndFix(file, host, chooser(options.fixAll === true));
+    const repairs = appliedFixes.map(repairOf);
+    const notFixed = skippedFixes.map((each) => ({ ...repairOf(each), reason: each.reason }));
+    done.push({ file: input.label, before: input.text, after: text, repairs, notFixed, regressions });
+    if (text === input.text) continue;
+    if (!dryRun) await rewrite(input, text);
+    if (format === 'text') {
+      if (dryRun) {
+        const { unifiedDiff } = await import('../output/unified-diff.js');
+        terminal.raw(unifiedDiff({ name: input.label, text: input.text }, { name: input.label, text }));
+      }
+      for (const each of repairs) terminal.note(`${input.label}:${each.line}: ${withVariant(each.title, each)}  ${each.code}`);
+    }
+  }
+  if (format === 'text')
+    for (const { file, notFixed } of done)
+      for (const each of notFixed)
+        terminal.note(`${file}:${each.line}: not applied: ${withVariant(each.title, each)}, because ${each.reason}  ${each.code}`);
+  const total = done.reduce((sum, { repairs }) => sum + repairs.length, 0);
+  const fixes = `${total === 0 ? 'no' : total} ${total === 1 ? 'fix' : 'fixes'}`;
+  terminal.note(`${fixes} ${dryRun ? 'would be applied' : 'applied'}`);
+  return done;
+}
+
+/** Selects the fix of a finding: the first one of a rule when it is safe or all are wanted, and the one of a syntax error when there is only one. */
+function chooser(all: boolean): (finding: Finding) => Fix | null {
+  const rules = new Set(RULES.map(({ code }) => code));
+  return ({ code, fixes: [first, ...others] }) => {
+    if (!first) return null;
+    const isWanted = rules.has(code) ? first.safe === true || all : others.length === 0;
+    return isWanted ? first : null;
+  };
+}
+
+/** Compares findings with the baseline. Null without a baseline. Errors in the text are always new, because a baseline accepts only design findings. */
+async function compare(
+  findings: readonly ReportedFinding[],
+  options: CheckOptions,
+  host: Host,
+  terminal: Terminal,
+): Promise<Compared | null> {
+  const { baseline: label, updateBaseline = false } = options;
+  if (label === undefined) {
+    if (updateBaseline) throw new CommandError('--update-baseline needs the file: --baseline FILE');
+    return null;
+  }
+  const file = path.resolve(host.cwd, label);
+  const rules = new Set(RULES.map(({ code }) => code));
+  const acceptable = findings.filter(({ code, severity }) => severity !== 'error' || rules.has(code));
+  const errors = findings.filter((finding) => !acceptable.includes(finding));
+  if (updateBaseline) {
+    await writeBaseline(label, baselineOf(acceptable, file, host.cwd), host);
+    terminal.note(`${label}: ${plural(acceptable.length, 'finding')} written`);
+    return { added: errors, known: acceptable, resolved: [] };
+  }
+  const baseline = await readBaseline(file, label);
+  if (!baseline) throw new CommandError(`${label} does not exist; --update-baseline writes it`);
+  const compared = compareWith(baseline, acceptable, file, host.cwd, host.variant?.environment);
+  if (compared.known.length > 0) terminal.note(`${plural(compared.known.length, 'finding')} known from ${label}`);
+  for (const entry of compared.resolved) terminal.note(`gone: ${entry.file}: ${withVariant(entry.message, entry)}  ${entry.code}`);
+  if (compared.resolved.length > 0) terminal.note(`--update-baseline removes these entries from ${label}`);
+  return { ...compared, added: [...errors, ...compared.added] };
+}
+
+/** The fields of the JSON output beside the findings. */
+function otherFields(
+  compared: Compared | null,
+  fixes: readonly Fixed[],
+  unknown: Findings['unknown'],
+  { fix, fixAll }: CheckOptions,
+): object {
+  const notFixed = fixes.flatMap(({ file, notFixed: own }) => own.map((each) => ({ file, ...each })));
+  return {
+    ...(unknown.length > 0 && {
+      notKnown: unknown.map(({ text, file, line, reason, environments }) => ({
+        text,
+        file,
+        line,
+        reason,
+        ...environmentsField({ environments }),
+      })),
+    }),
+    ...((fix === true || fixAll === true) && {
+      repairs: fixes.flatMap(({ file, repairs }) => repairs.map((each) => ({ file, ...each }))),
+      regressions: fixes.flatMap(({ regressions }) => regressions),
+    }),
+    ...(notFixed.length > 0 && { notFixed }),
+    ...(compared && { baseline: { known: compared.known.length, gone: compared.resolved } }),
+  };
+}
+
+function summary(where: string, errors: number, warnings: number, others: number): string {
+  const rest = others > 0 ? `, ${plural(others, 'note')}` : '';
+  return `${errors === 0 ? '✓' : '✗'} ${where}: ${plural(errors, 'error')}, ${plural(warnings, 'warning')}${rest}`;
+}
+
+function count(findings: readonly ReportedFinding[], severity: Severity): number {
+  return findings.filter((finding) => finding.severity === severity).length;
+}

@@ -1,0 +1,80 @@
+import path from 'node:path';
+import { TRACE_NAMES, type TraceName } from '../../../analysis/explain/explanation.js';
+import { explanationTitle } from '../../../analysis/explain/labels.js';
+import type { PublicExplanation } from '../../../analysis/explain/lines.js';
+import { publicSuggestion } from '../../../features/suggest/public.js';
+import { legendLine, splitLines, waterfallLines } from '../../../features/report/explanation/text.js';
+import { explained } from '../explanations.js';
+import { CommandError, EXIT, type Host } from '../host.js';
+import { loadDesign } from '../load.js';
+import { requireFlow, requireScenario } from '../names.js';
+import type { ExplainOptions } from '../options.js';
+import { jsonText } from '../output/json.js';
+import type { Terminal } from '../output/terminal.js';
+import { png } from '../png.js';
+import { checkOutput, save } from '../save.js';
+import { printSuggestion, suggested } from '../suggestions.js';
+import { isDocument, portableLabel } from '../portable-names.js';
+
+/** `spandrel explain FILE [FLOW]`: prints the split of the latency, waterfalls of single requests, and edits for failing expectations. */
+export async function explain(
+  file: string,
+  flow: string | undefined,
+  options: ExplainOptions,
+  host: Host,
+  terminal: Terminal,
+): Promise<number> {
+  const { output, scenario = null, seed, duration = null, replications } = options;
+  const extension = output === undefined ? '.svg' : path.extname(output).toLowerCase();
+  if (extension !== '.svg' && extension !== '.png') throw new CommandError(`the format of ${output} is not supported; use .svg or .png`);
+  const design = await loadDesign(file, host, terminal);
+  requireScenario(file, scenario, design.architecture);
+  requireFlow(file, flow, design.architecture);
+  if (output !== undefined) await checkOutput(output, host);
+  const label = output !== undefined || isDocument(options.format) ? portableLabel(design.label, host) : design.label;
+  const all = await explained(
+    { ...design, label },
+    { scenario, seed, duration, ...(replications !== undefined && { replications }) },
+    host,
+    terminal,
+  );
+  const explanation = { ...all, flows: all.flows.filter((each) => (flow ?? each.flow) === each.flow) };
+  const traces = explanation.flows.length > 1 && options.details !== true ? (['slow'] as const) : TRACE_NAMES;
+
+  if (output !== undefined) {
+    const picture = await svgOf(explanation, traces, options);
+    await save(output, extension === '.png' ? await png(picture, output) : picture, host);
+  }
+  const triesEdits = options.edits && (options.format === 'json' || (options.format === 'text' && output === undefined));
+  const { suggestions = [], notes = [] } = triesEdits ? await suggested(design.input, { scenario, seed, flow }, host, terminal) : {};
+  if (options.format === 'json') {
+    const failing = triesEdits && { suggestions: suggestions.map((each) => publicSuggestion(each, design.label)) };
+    terminal.raw(jsonText({ ...explanation, ...failing, notes: [...explanation.notes, ...notes] }));
+  } else {
+    if (output !== undefined) terminal.note(`✓ ${output}`);
+    else if (options.format === 'svg') terminal.raw(await svgOf(explanation, traces, options));
+    else print(explanation, traces, options, terminal);
+    for (const each of suggestions) printSuggestion(each, design.label, terminal);
+    for (const note of [...explanation.notes, ...notes]) terminal.note(note);
+  }
+  return EXIT.fine;
+}
+
+async function svgOf(explanation: PublicExplanation, traces: readonly TraceName[], { theme }: ExplainOptions): Promise<string> {
+  const { explanationSvg } = await import('../../../features/diagram/drawing/draw-waterfall.js');
+  return explanationSvg(explanationTitle(explanation), explanation.flows, traces, theme);
+}
+
+function print(explanation: PublicExplanation, traces: readonly TraceName[], { details }: ExplainOptions, terminal: Terminal): void {
+  const format = { width: terminal.width, style: terminal.style, details: details === true };
+  terminal.line(terminal.style.heading(explanationTitle(explanation)));
+  if (explanation.flows.length === 0) terminal.line('The design has no flow. Add users and a call, such as `visitors -> web`.');
+  for (const flow of explanation.flows) {
+    terminal.lines(['', ...splitLines(flow, format)]);
+    // A flow without answers has only a failed request.
+    for (const name of flow.answered > 0 ? traces : TRACE_NAMES)
+      if (flow.traces[name]) terminal.lines(['', ...waterfallLines(name, flow.traces[name], format)]);
+  }
+  if (explanation.flows.some(({ answered, failed }) => answered + failed > 0)) terminal.lines(['', legendLine(format)]);
+  if (traces.length < TRACE_NAMES.length) terminal.note('Name a flow to see its typical and its failed request too.');
+}

@@ -1,0 +1,42 @@
+import path from 'node:path';
+import { flowDetailOf, isSequenceFormat, LIGHT, SEQUENCE_FORMATS, sequenceWithHidden, tooLong } from '../../../features/diagram/index.js';
+import { counted } from '../../../base/index.js';
+import { variantOf } from '../../../model/index.js';
+import { CommandError, EXIT, type Host } from '../host.js';
+import { loadSolved } from '../load.js';
+import type { DiagramOptions } from '../options.js';
+import { jsonText } from '../output/json.js';
+import type { Terminal } from '../output/terminal.js';
+import { png } from '../png.js';
+import { save } from '../save.js';
+import { requireFlow } from './diagram-flow.js';
+import { svgWithSource } from './diagram-source.js';
+
+/** `spandrel diagram FILE --flow NAME --sequence -o x.svg`: writes the sequence diagram of a flow to a file. */
+export async function sequence(file: string, options: DiagramOptions, host: Host, terminal: Terminal): Promise<number> {
+  const { output } = options;
+  const format = output === '-' ? 'svg' : path.extname(output).slice(1).toLowerCase();
+  const textFormat = format === 'png' ? 'svg' : format;
+  if (!isSequenceFormat(textFormat))
+    throw new CommandError(
+      `the format of ${output} is not supported for a sequence; use .png, .${Object.keys(SEQUENCE_FORMATS).join(', .')}`,
+    );
+  const { architecture, results, input } = await loadSolved(file, host, terminal, (design) => requireFlow(design, options.flow, file));
+  const solved = flowDetailOf(architecture, requireFlow(architecture, options.flow, file), results);
+  const detail = sequenceWithHidden(solved, { metrics: !options.metrics, findings: !options.findings });
+  const refusal = textFormat === 'svg' ? tooLong(detail) : null;
+  if (refusal !== null) throw new CommandError(`${output} was not written: ${refusal}`);
+  const picture = SEQUENCE_FORMATS[textFormat](detail, LIGHT);
+  const { text, note } = format === 'svg' && options.source ? svgWithSource(picture, input) : { text: picture, note: null };
+  if (output === '-') {
+    terminal.raw(text);
+    if (note !== null) terminal.note(note);
+    return EXIT.fine;
+  }
+  await save(output, format === 'png' ? await png(text, output) : text, host);
+  const [nodes, edges] = [detail.participants.length, detail.rows.filter(({ row }) => row === 'call').length];
+  if (options.format === 'json') terminal.raw(jsonText({ file: output, ...variantOf(architecture), nodes, edges, notice: null }));
+  else terminal.note(`✓ ${output}: ${counted(nodes, 'component')}, ${counted(edges, 'call')}`);
+  if (note !== null) terminal.note(note);
+  return EXIT.fine;
+}

@@ -1,0 +1,169 @@
+import type { Results, StrategyFigures } from '../../../catalogue/contracts/metrics/results.js';
+import { runGapOf, runGapText } from '../../../catalogue/contracts/metrics/run-gap.js';
+import { withLeftOutScenarios } from '../../../catalogue/contracts/scenarios/left-out.js';
+import { measureStrategies } from '../../../features/scorecard/strategies.js';
+import type { Run } from '../../../features/scorecard/index.js';
+import { progressText, RunTime, strategiesText, titlesOf, type Titles } from '../../../features/report/index.js';
+import { CommandError, EXIT, type Host } from '../host.js';
+import { allResultsJson, resultsJson } from '../output/json.js';
+import { junit } from '../output/junit.js';
+import type { SimulationSettings } from '../../../analysis/index.js';
+import type { Architecture, Finding } from '../../../model/index.js';
+import { withLabels, loadSolved, type Label, type SolvedDesign } from '../load.js';
+import { requireScenario } from '../names.js';
+import type { SimulateOptions } from '../options.js';
+import { printFailures } from '../output/expectations.js';
+import { printResults } from '../output/results.js';
+import { resultsPage } from '../output/results-page.js';
+import type { SimulationJob, SimulationPool, SimulationProgress } from '../../../platform/workers/simulation.js';
+import { notSimulated, simulated, simulationPool } from '../simulation-pool.js';
+import type { Terminal } from '../output/terminal.js';
+import { checkOutput } from '../save.js';
+
+/** `spandrel simulate FILE`: simulates the design, request by request. */
+export async function simulate(file: string, options: SimulateOptions, host: Host, terminal: Terminal): Promise<number> {
+  let design: Promise<SolvedDesign> | undefined;
+  const load = (): Promise<SolvedDesign> => (design ??= loadSolved(file, host, terminal));
+  if (options.traces !== undefined) {
+    await load();
+    await checkOutput(options.traces, host);
+  }
+  const exit = await simulateAndPrint({ file, load }, options, host, terminal);
+  if (options.traces === undefined) return exit;
+  const loaded = await load();
+  const { writeTraces } = await import('./simulate-traces.js');
+  await writeTraces(options.traces, loaded, scenariosOf(file, loaded.architecture, options), options, host, terminal);
+  return exit;
+}
+
+/** The design of a simulation. */
+export interface SimulationSource {
+  readonly file: string;
+  readonly load: () => Promise<Omit<SolvedDesign, 'input'>>;
+  /** The results of a run by its number, when shards have simulated it. */
+  readonly merged?: (settings: SimulationSettings, run: number) => Results;
+}
+
+/** The scenarios that the options select. Null stands for the design without one. */
+export function scenariosOf(file: string, architecture: Architecture, options: SimulateOptions): (string | null)[] {
+  requireScenario(file, options.scenario, architecture);
+  return options.all === true ? [null, ...architecture.scenarios.map(({ name }) => name)] : [options.scenario ?? null];
+}
+
+/** Prints the runs of a design, and returns the exit code. */
+export async function simulateAndPrint(
+  source: SimulationSource,
+  options: SimulateOptions,
+  host: Host,
+  terminal: Terminal,
+): Promise<number> {
+  if (options.format === 'html' && options.all === true)
+    throw new CommandError('--format html shows one run; use --scenario instead of --all');
+  const interrupt = new AbortController();
+  const stopListening = host.onInterrupt(() => {
+    interrupt.abort();
+  });
+  const simulations = simulationPool();
+  try {
+    const done = await simulateAll(source, options, simulations, interrupt.signal, terminal);
+    if (options.format === 'html') terminal.raw(await resultsPage(done.runs.map((run) => ({ ...run, titles: done.titles }))));
+    else print(done, options, terminal);
+    const isStrict = options.strict === true;
+    const hasFailed = printFailures(
+      done.runs.flatMap(({ expectations }) => expectations),
+      terminal,
+      isStrict,
+    );
+    // An aborted run cannot show that its expectations hold.
+    const open = done.runs.flatMap((run) => (isStrict || run.expectations.length > 0 ? (runGapOf(run) ?? []) : []));
+    for (const gap of open) terminal.note(`✗ ${runGapText(gap)}`);
+    return (hasFailed || open.length > 0) && options.fail ? EXIT.expectation : EXIT.fine;
+  } finally {
+    terminal.progress(null);
+    stopListening();
+    simulations.dispose();
+  }
+}
+
+interface Simulated {
+  readonly findings: readonly Finding[];
+  readonly label: Label;
+  readonly runs: readonly Results[];
+  readonly titles: Titles;
+  /** The recovery strategies, for `--all`. */
+  readonly strategies: readonly StrategyFigures[];
+}
+
+/** Simulates the design without a scenario, one scenario, or with `--all` each of these. */
+async function simulateAll(
+  { file, load, merged }: SimulationSource,
+  options: SimulateOptions,
+  simulations: SimulationPool,
+  signal: AbortSignal,
+  terminal: Terminal,
+): Promise<Simulated> {
+  const { architecture, results, findings, label } = await load();
+  const scenarios = scenariosOf(file, architecture, options);
+
+  const one = async (name: string, job: SimulationJob): Promise<Results> => {
+    terminal.progress(`simulating ${name}`, 0);
+    const runTime = new RunTime();
+    let isAnnounced = false;
+    const onProgress = ({ ratio, flows }: SimulationProgress): void => {
+      const time = isAnnounced ? null : runTime.totalText(ratio);
+      if (time !== null) {
+        terminal.note(
+          `Simulating ${name} takes ${time}. A shorter --duration or fewer --replications take less, with wider confidence intervals.`,
+        );
+        isAnnounced = true;
+      }
+      terminal.progress(`simulating ${name}`, ratio, flows.map((flow) => `${progressText(flow)} so far`).join('; '));
+    };
+    const outcome = await simulations.run(job, onProgress, signal);
+    terminal.progress(null);
+    const results = simulated(outcome, name);
+    if (results.error !== undefined) throw notSimulated(name, results.error);
+    return results;
+  };
+  const { seed, replications, duration = null, warmup } = options;
+  const settings = { seed, replications, duration, warmup };
+  const timed = options.format === 'junit';
+  const runs: Results[] = [];
+  for (const [index, scenario] of scenarios.entries()) {
+    const name = scenario ?? architecture.name;
+    const run =
+      merged?.({ ...settings, scenario }, index) ?? (await one(name, { architecture, settings: { ...settings, scenario }, timed }));
+    if (run.error !== undefined) throw notSimulated(name, run.error);
+    runs.push(withLabels(options.all === true && scenario === null ? withLeftOutScenarios(run, architecture) : run, label));
+  }
+  const simulateRegionLoss = ({ architecture: design, ...run }: Run): Promise<Results> =>
+    one('the loss of a region', { architecture: design, settings: { ...run, seed } });
+  return {
+    findings,
+    label,
+    runs,
+    titles: titlesOf(architecture),
+    strategies: options.all === true ? await measureStrategies(architecture, results, runs, simulateRegionLoss) : [],
+  };
+}
+
+function print(
+  { findings, label, runs, strategies }: Simulated,
+  { format, all, details, strict }: SimulateOptions,
+  terminal: Terminal,
+): void {
+  const [first] = runs;
+  if (format === 'junit') terminal.raw(junit(runs, strict));
+  else if (format === 'json') terminal.raw(all === true || !first ? allResultsJson(runs, strategies) : resultsJson(first));
+  else {
+    for (const [index, run] of runs.entries()) {
+      if (index > 0) terminal.line();
+      // The findings are the same for every run.
+      printResults(run, index === 0 ? findings : [], label, details === true, terminal);
+    }
+    if (strategies.length > 0) {
+      terminal.line();
+      terminal.line(strategiesText(first?.architecture ?? '', strategies, terminal).trimEnd());
+    }
+  }
+}

@@ -1,0 +1,11 @@
+import { webRole } from '../../platform/workers/web-thread.js';
+import type { Role } from './threads.js';
+
+// The language server as a worker of a browser. Its threads run the same script, and evaluate only the modules of their role.
+const role = webRole() as Role | null;
+if (role === null) void import('./browser/browser-server.js');
+else {
+  void import('./browser/browser-thread.js').then(({ serveRole }) => {
+    serveRole(role);
+  });
+}

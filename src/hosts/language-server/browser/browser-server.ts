@@ -1,0 +1,19 @@
+import { BrowserMessageReader, BrowserMessageWriter, createConnection, ProposedFeatures } from 'vscode-languageserver/browser';
+import { threadsWithin } from '../../../platform/workers/thread-budget.js';
+import { webLimits, webThread } from '../../../platform/workers/web-thread.js';
+import { clientFiles, clientSource, type FileSource } from '../files/client-files.js';
+import { startServer } from '../server.js';
+import { serverThreads } from '../threads.js';
+
+const connection = createConnection(ProposedFeatures.all, new BrowserMessageReader(globalThis), new BrowserMessageWriter(globalThis));
+const source: FileSource = clientSource(connection, () => server.client());
+const server = startServer(connection, {
+  files: (folders) => clientFiles(source, folders),
+  ...serverThreads({
+    start: webThread,
+    threads: threadsWithin(webLimits()),
+    source,
+    // A browser has no Git.
+    history: { lastCommitted: () => Promise.resolve(null), commits: () => Promise.resolve([]) },
+  }),
+});

@@ -1,0 +1,148 @@
+import { verdictsAfterRun } from '../../../analysis/index.js';
+import { withSimulatedFindings } from '../../../features/checks/index.js';
+import type { Architecture } from '../../../model/index.js';
+import type { Results } from '../../../catalogue/contracts/metrics/results.js';
+import type { ShownVerdicts } from '../../../features/report/index.js';
+import type { AnalysisCache } from '../designs/analysis-cache.js';
+import type { Analysis } from '../designs/analysis.js';
+import { createAppliedFixes, type AppliedFixes } from './applied-fixes.js';
+import type { ConfirmationPool } from './job.js';
+import { createScheduler, type Task } from './scheduler.js';
+import { createSettingsCache } from './settings.js';
+import { createVerdictStore, judgedRuns } from './verdict-store.js';
+
+/** The verdicts that the editor shows. Hints, diagnostics, lenses, the diagram and the objectives all read them here. */
+export interface Verdicts {
+  /** Resolves when the settings of the file are known. Before that, no simulation counts as pending. */
+  ready(architecture: Architecture): Promise<void>;
+  /** The verdicts of a scenario, or of the design itself for null. Without a simulation, the design has the solver's and a scenario has none. */
+  of(architecture: Architecture, scenario: string | null): ShownVerdicts;
+  /** An analysis whose expectations and findings have the simulated verdicts. */
+  apply(architecture: Architecture, analysis: Analysis): Analysis;
+  readonly fixes: AppliedFixes;
+}
+
+/** The background simulation, with the verdicts that it and the user's runs have given. */
+export interface Confirmation extends Verdicts {
+  /** Stores the verdicts of a run that the user has started. They replace those of the background simulation. */
+  addFullRun(architecture: Architecture, results: Results): void;
+  /** Stops the running simulation after a change of a text. */
+  interrupt(): void;
+  /** Follows a change of the visible designs. */
+  reorder(): void;
+  reloadSettings(): void;
+  forget(uri: string): void;
+  dispose(): void;
+}
+
+export interface ConfirmationHost {
+  readonly analyses: AnalysisCache;
+  readonly createPool: () => ConfirmationPool;
+  /** The designs on the screen, the active one first. Empty while the window has no focus. */
+  readonly visible: () => readonly string[];
+  /** The architecture of the current text. Null when the text has errors. */
+  readonly architectureOf: (uri: string) => Promise<Architecture | null>;
+  /** The client's simulation settings for a file, of any type. */
+  readonly settings: (uri: string) => Promise<unknown>;
+  /** Called when the verdicts of a file have changed without an edit. */
+  readonly onChange: (uri: string) => void;
+  readonly log: (message: string) => void;
+  /** Shows a warning to the user. */
+  readonly warn: (message: string) => void;
+}
+
+export function createConfirmation(host: ConfirmationHost): Confirmation {
+  const { analyses, onChange } = host;
+  const store = createVerdictStore();
+  const fixes = createAppliedFixes(store, host.warn);
+  const settings = createSettingsCache(host.settings);
+
+  const taskOf = async (uri: string): Promise<Task | null> => {
+    const { background, seed } = await settings.load(uri);
+    const architecture = background ? await host.architectureOf(uri) : null;
+    // The solver goes first, so that its verdicts are not delayed.
+    if (!architecture || !(await analyses.compute(architecture))?.results) return null;
+    return { architecture, seed, scenarios: judgedRuns(architecture).filter((each) => !store.get(architecture, each)) };
+  };
+
+  const scheduler = createScheduler({
+    createPool: host.createPool,
+    designs: host.visible,
+    taskOf,
+    log: host.log,
+    onEnd: ({ architecture, seed }, end) => {
+      const current = settings.get(architecture.file);
+      // The settings can change while a result is on its way.
+      if (current?.background !== true || current.seed !== seed) return;
+      store.add(
+        architecture,
+        end.scenario,
+        end.type === 'done'
+          ? { expectations: end.expectations, simulation: { type: 'background', seed } }
+          : { expectations: [], simulation: { type: 'failed', error: end.error } },
+      );
+      fixes.check(architecture.file);
+      onChange(architecture.file);
+    },
+  });
+
+  const of: Verdicts['of'] = (architecture, scenario) => {
+    const solved = analyses.get(architecture)?.results;
+    // The key of a large design takes time, and is not computed during typing.
+    if (!solved) return { expectations: [], simulation: { type: 'none' } };
+    const stored = store.get(architecture, scenario);
+    if (stored && stored.simulation.type !== 'failed') return stored;
+    return {
+      expectations: scenario === null ? solved.expectations : [],
+      simulation: stored?.simulation ?? { type: settings.get(architecture.file)?.background === true ? 'pending' : 'none' },
+    };
+  };
+
+  return {
+    of,
+    fixes,
+    ready: async ({ file }) => {
+      await settings.load(file);
+    },
+    apply: (architecture, analysis) => {
+      const { results, findings } = analysis;
+      if (!results) return analysis;
+      const runs = judgedRuns(architecture).map((scenario) => ({ scenario, expectations: of(architecture, scenario).expectations }));
+      if (!runs.some(({ expectations }) => expectations.some(({ engine }) => engine === 'simulator'))) return analysis;
+      return {
+        results: { ...results, expectations: runs.find(({ scenario }) => scenario === null)?.expectations ?? [] },
+        findings: withSimulatedFindings(findings, architecture, runs),
+      };
+    },
+    addFullRun: (architecture, results) => {
+      const { scenario, seed } = results;
+      const solved = scenario === null ? analyses.get(architecture)?.results : null;
+      const expectations = solved ? verdictsAfterRun(of(architecture, null).expectations, results) : results.expectations;
+      if (expectations.length === 0) return;
+      store.add(architecture, scenario, { expectations, simulation: { type: 'full', seed: seed ?? 1 } });
+      fixes.check(architecture.file);
+      onChange(architecture.file);
+    },
+    interrupt: () => {
+      scheduler.interrupt();
+    },
+    reorder: () => {
+      scheduler.reorder();
+    },
+    reloadSettings: () => {
+      settings.reload((uri) => {
+        store.clear(uri, { keepsFullRuns: true });
+        scheduler.interrupt();
+        onChange(uri);
+      });
+    },
+    forget: (uri) => {
+      store.clear(uri, { keepsFullRuns: false });
+      settings.forget(uri);
+      fixes.forget(uri);
+    },
+    dispose: () => {
+      scheduler.dispose();
+    },
+  };
+}

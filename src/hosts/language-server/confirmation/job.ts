@@ -1,0 +1,56 @@
+import { plannedEvents, verdictsOf } from '../../../analysis/index.js';
+import type { ExpectationResult } from '../../../catalogue/contracts/metrics/results.js';
+import type { WorkerPool } from '../../../platform/workers/worker-pool.js';
+import { deltaDecoder, type ArchitectureDelta } from '../designs/architecture-delta.js';
+
+/** The background simulations of one design. */
+export interface ConfirmationJob {
+  /** The difference to the last architecture that the thread received. */
+  readonly delta: ArchitectureDelta;
+  /** Null is the design without a scenario. */
+  readonly scenarios: readonly (string | null)[];
+  readonly seed: number;
+  /** Shared memory. A value other than 0 cancels the job, and the thread stays loaded. */
+  readonly cancelled: Int32Array;
+}
+
+/** The start or the end of one simulation. A cancelled one has no end. */
+export type ConfirmationProgress = { readonly scenario: string | null } & (
+  | { readonly type: 'started' }
+  | { readonly type: 'done'; readonly expectations: readonly ExpectationResult[] }
+  | { readonly type: 'failed'; readonly error: string }
+);
+
+export type ConfirmationPool = WorkerPool<ConfirmationJob, ConfirmationProgress, null>;
+
+/** Creates the function that runs the jobs of one thread: first the design itself, then its scenarios, the shortest first. */
+export function confirmationRunner(): (job: ConfirmationJob, onProgress: (progress: ConfirmationProgress) => void) => null {
+  const decode = deltaDecoder();
+  return ({ delta, scenarios, seed, cancelled }, onProgress) => {
+    const architecture = decode(delta);
+    const isCancelled = (): boolean => Atomics.load(cancelled, 0) !== 0;
+    const signal = {
+      get aborted(): boolean {
+        return isCancelled();
+      },
+    };
+    const simulate = (scenario: string | null): void => {
+      if (isCancelled()) return;
+      onProgress({ type: 'started', scenario });
+      const { expectations, error } = verdictsOf(architecture, { simulate: 'all', scenario, seed, signal, explains: true });
+      if (isCancelled()) return;
+      // A scenario that is too large for the budget has an error, and its expectations say so.
+      onProgress(
+        error === undefined || expectations.some(({ overBudget }) => overBudget)
+          ? { type: 'done', scenario, expectations }
+          : { type: 'failed', scenario, error },
+      );
+    };
+    if (scenarios.includes(null)) simulate(null);
+    const planned = scenarios.flatMap((name) =>
+      name === null || isCancelled() ? [] : { name, events: plannedEvents(architecture, name) },
+    );
+    for (const { name } of planned.sort((a, b) => a.events - b.events)) simulate(name);
+    return null;
+  };
+}

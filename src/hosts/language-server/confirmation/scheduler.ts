@@ -1,0 +1,127 @@
+import type { Architecture } from '../../../model/index.js';
+import { Cancellation } from '../../../platform/workers/cancellation.js';
+import { deltaEncoder } from '../designs/architecture-delta.js';
+import type { ConfirmationPool, ConfirmationProgress } from './job.js';
+
+/** The simulations that a design lacks. */
+export interface Task {
+  readonly architecture: Architecture;
+  readonly scenarios: readonly (string | null)[];
+  readonly seed: number;
+}
+
+export interface SchedulerHost {
+  readonly createPool: () => ConfirmationPool;
+  /** The designs that may be simulated now, the most urgent first. */
+  readonly designs: () => readonly string[];
+  /** Null when a design needs no simulation, or cannot have one. */
+  readonly taskOf: (uri: string) => Promise<Task | null>;
+  readonly onEnd: (task: Task, end: Exclude<ConfirmationProgress, { readonly type: 'started' }>) => void;
+  readonly log: (message: string) => void;
+}
+
+/** Runs background simulations in one thread. */
+export interface Scheduler {
+  /** Stops the running simulation. The work resumes after a pause without another call. */
+  interrupt(): void;
+  /** The same after a change of the list of designs, unless the running simulation belongs to its first one. */
+  reorder(): void;
+  dispose(): void;
+}
+
+/** Milliseconds without a keystroke before a simulation starts. */
+export const PAUSE = 500;
+
+/** Milliseconds after which an idle thread is ended, because the memory of the simulator never shrinks. */
+export const IDLE_TIME = 5 * 60_000;
+
+export function createScheduler({ createPool, designs, taskOf, onEnd, log }: SchedulerHost): Scheduler {
+  let thread: { readonly pool: ConfirmationPool; readonly encode: ReturnType<typeof deltaEncoder> } | null = null;
+  /** The cancellation of the current pass over the designs. */
+  let pass: Cancellation | null = null;
+  let running: string | null = null;
+  /** A pass starts when the one before has ended, because each job builds on the architecture of the last one. */
+  let passes = Promise.resolve();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let isDisposed = false;
+
+  const endThread = (): void => {
+    thread?.pool.dispose();
+    thread = null;
+  };
+
+  /** Runs a task. When the thread fails, only the simulation that was running counts as failed. */
+  const run = async (task: Task, cancellation: Cancellation): Promise<void> => {
+    const open = new Set(task.scenarios);
+    while (open.size > 0 && pass === cancellation) {
+      const { pool, encode } = (thread ??= { pool: createPool(), encode: deltaEncoder() });
+      let suspects = [...open];
+      const job = { delta: encode(task.architecture), scenarios: [...open], seed: task.seed, cancelled: cancellation.flag };
+      const onProgress = (progress: ConfirmationProgress): void => {
+        if (progress.type !== 'started') {
+          open.delete(progress.scenario);
+          onEnd(task, progress);
+        }
+        suspects = progress.type === 'started' ? [progress.scenario] : [...open];
+      };
+      const outcome = await pool.run(job, onProgress, cancellation.endsThread);
+      if (outcome.type === 'done') return;
+      endThread();
+      if (outcome.type === 'cancelled') return;
+      log(`The background simulation failed: ${outcome.error}`);
+      for (const scenario of suspects) {
+        open.delete(scenario);
+        onEnd(task, { type: 'failed', scenario, error: outcome.error });
+      }
+    }
+  };
+
+  const work = async (cancellation: Cancellation): Promise<void> => {
+    const visited = new Set<string>();
+    while (pass === cancellation) {
+      const uri = designs().find((each) => !visited.has(each));
+      if (uri === undefined) {
+        if (thread) timer = setTimeout(endThread, IDLE_TIME);
+        return;
+      }
+      visited.add(uri);
+      const task = await taskOf(uri);
+      if (!task || pass !== cancellation) continue;
+      running = uri;
+      await run(task, cancellation);
+      running = null;
+    }
+  };
+
+  const stop = (): void => {
+    clearTimeout(timer);
+    pass?.cancel();
+    pass = null;
+    running = null;
+  };
+
+  const interrupt = (): void => {
+    stop();
+    if (isDisposed) return;
+    timer = setTimeout(() => {
+      const cancellation = (pass = new Cancellation());
+      passes = passes
+        .then(() => work(cancellation))
+        .catch((error: unknown) => {
+          log(`The background simulation failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+        });
+    }, PAUSE);
+  };
+
+  return {
+    interrupt,
+    reorder: () => {
+      if (running !== designs()[0]) interrupt();
+    },
+    dispose: () => {
+      isDisposed = true;
+      stop();
+      endThread();
+    },
+  };
+}

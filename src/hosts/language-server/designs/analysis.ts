@@ -1,0 +1,41 @@
+import { checkUnsolved, checkWithSuppressed, withEqualJoined } from '../../../features/checks/index.js';
+import type { Results } from '../../../catalogue/contracts/metrics/results.js';
+import { solveArchitecture } from '../../../analysis/solve.js';
+import type { Architecture, Finding } from '../../../model/index.js';
+
+/** The results of the solver and the checks for an architecture. */
+export interface Analysis {
+  /** Null when the solver threw an exception. That is a bug, and the log has its stack trace. */
+  readonly results: Results | null;
+  readonly findings: readonly Finding[];
+}
+
+/** Solves and checks an architecture in the caller's thread. Returns null when it is cancelled; `isCancelled` is called between two rules. */
+export function analyse(architecture: Architecture, log: (message: string) => void): Analysis;
+export function analyse(architecture: Architecture, log: (message: string) => void, isCancelled: () => boolean): Analysis | null;
+export function analyse(
+  architecture: Architecture,
+  log: (message: string) => void,
+  isCancelled: () => boolean = () => false,
+): Analysis | null {
+  if (isCancelled()) return null;
+  const results = orElse('Solving', log, () => solveArchitecture(architecture), null);
+  if (isCancelled()) return null;
+  const findings = orElse('Checking', log, () => checkWithSuppressed(architecture, results, isCancelled).findings, []);
+  return isCancelled() ? null : { results, findings: withEqualJoined(findings, architecture) };
+}
+
+/** The findings of the rules that need no metrics. They are available before the others. */
+export function analyseEarly(architecture: Architecture, log: (message: string) => void): readonly Finding[] {
+  return orElse('Checking', log, () => withEqualJoined(checkUnsolved(architecture), architecture), []);
+}
+
+/** Returns a fallback after an exception, and logs it. A bug in a formula or a rule must not disable completion and hovers. */
+function orElse<T>(task: string, log: (message: string) => void, compute: () => T, fallback: T): T {
+  try {
+    return compute();
+  } catch (error) {
+    log(`${task} failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+    return fallback;
+  }
+}

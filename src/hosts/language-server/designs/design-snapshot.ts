@@ -1,0 +1,36 @@
+import { contentHash, memoiseByObject } from '../../../base/index.js';
+import type { Architecture, WrittenProperty } from '../../../model/index.js';
+import type { DesignSnapshot } from '../../../features/report/index.js';
+
+/** Hash of an architecture without the positions of its text. A comment or an empty line moves positions and changes no result. */
+export const designHash = memoiseByObject((architecture: Architecture) => hashOf(architecture));
+
+export function snapshotOf(architecture: Architecture): DesignSnapshot {
+  const { components, flows, scenarios } = architecture;
+  return {
+    hash: designHash(architecture),
+    components: components.map(({ id, kind }) => [id, kind]),
+    values: components.flatMap(({ id, written }) => written.flatMap(fieldsOf).map(([name, text]) => [id, name, text] as const)),
+    parts: [
+      ...flows.map(({ name, origin, properties, steps }) => [`flow ${name}`, hashOf([origin, properties, steps])] as const),
+      ...scenarios.map(({ name, properties, load, events }) => [`scenario ${name}`, hashOf([properties, load, events])] as const),
+    ],
+  };
+}
+
+/** A written value, or each field of a record without nested values: `health_check.interval`. */
+function fieldsOf({ name, text, expression }: WrittenProperty): (readonly [string, string])[] {
+  const line = (expression?.result ?? text).replace(/\s+/g, ' ');
+  const body = /^\{([^{}()[\]"]*)\}$/.exec(line)?.[1];
+  if (body === undefined || body.includes('//')) return [[name, line]];
+  const [, ...parts] = body.replaceAll(',', ' ').split(/\b(\w+) ?:/);
+  return parts.flatMap((key, index) => (index % 2 === 0 ? [[`${name}.${key}`, parts[index + 1]?.trim() ?? ''] as const] : []));
+}
+
+function hashOf(value: unknown): string {
+  return contentHash(JSON.stringify(value, (_, each: unknown) => (isPosition(each) ? undefined : each)));
+}
+
+function isPosition(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && 'file' in value && 'start' in value && 'end' in value;
+}

@@ -1,0 +1,42 @@
+import type { LanguageHost, ShownDesign } from '../../../../language/services/host.js';
+import type { Architecture, Finding } from '../../../model/index.js';
+
+/** The last architecture of a document whose text had no errors. */
+export interface Design {
+  readonly architecture: Architecture;
+  /** The text of the architecture. */
+  readonly text: string;
+  /** True when the current text has errors. */
+  readonly stale: boolean;
+}
+
+export interface DesignStore {
+  /** Null when the text of the document always had errors. */
+  get(uri: string): Design | null;
+  /** The design of the diagram and of the metrics, which can be partial. Runs, reports and exports never use it. */
+  shown(uri: string): ShownDesign | null;
+  /** The errors in the current text of the document and of its imports. */
+  errors(uri: string): readonly Finding[];
+}
+
+/** Stores the last architecture of each document, so that its diagram stays visible during typing. `onChange` is called after each build. */
+export function createDesignStore(host: LanguageHost, onChange: (uri: string, version: number) => void): DesignStore {
+  const designs = new Map<string, Design>();
+  const built = new Map<string, { readonly shown: ShownDesign | null; readonly errors: readonly Finding[] }>();
+  host.onBuilt(({ uri, version, text, architecture, shown, errors }) => {
+    built.set(uri, { shown, errors });
+    const previous = designs.get(uri);
+    if (architecture) designs.set(uri, { architecture, text, stale: false });
+    else if (previous) designs.set(uri, { ...previous, stale: true });
+    onChange(uri, version);
+  });
+  host.onDeleted((uri) => {
+    designs.delete(uri);
+    built.delete(uri);
+  });
+  return {
+    get: (uri) => designs.get(uri) ?? null,
+    shown: (uri) => built.get(uri)?.shown ?? null,
+    errors: (uri) => built.get(uri)?.errors ?? [],
+  };
+}

@@ -1,0 +1,77 @@
+import { foreignPropertiesOf } from '../../../catalogue/kinds/ignored-values.js';
+import { ICONS } from '../../../catalogue/contracts/generated/icons.js';
+import type { Results } from '../../../catalogue/contracts/metrics/results.js';
+import { declarationAt, type Architecture, type KindDeclaration } from '../../../model/index.js';
+import { idleText, isExactZero, provenance, withInterval } from '../../../features/report/index.js';
+import type { Details, PaletteKind } from '../../../protocol/designs.js';
+
+/** The details of a component, which a panel shows beside the diagram. Null when there is no such component. */
+export function detailsOf(architecture: Architecture, results: Results | null, id: string): Details | null {
+  const component = declarationAt(architecture, id);
+  if (!component) return null;
+  const kind = architecture.catalogue.kinds.find(({ name }) => name === component.kind);
+  const written = new Map(component.written.map(({ name, text }) => [name, text]));
+  const metrics = Object.entries((results?.components[id] ?? results?.systems?.[component.id])?.metrics ?? {});
+  return {
+    component: id,
+    name: component.name,
+    title: component.title,
+    ...(component.about && { about: component.about }),
+    kind: component.kind,
+    doc: kind?.doc ?? '',
+    partOf: architecture.components.find((each) => each.id === component.parent)?.kind ?? null,
+    properties: propertiesOf(kind, written, foreignPropertiesOf(component)),
+    metrics: metrics
+      .filter(([, metric]) => metric.value !== null)
+      .map(([name, metric]) => ({
+        name,
+        text: idleText(name, metric.value) ?? withInterval(metric),
+        from: provenance(metric),
+        isNothing: isExactZero(metric),
+      })),
+  };
+}
+
+/** The properties of a kind in the order of their declaration. Those in the text come first. */
+function propertiesOf(
+  kind: KindDeclaration | undefined,
+  written: ReadonlyMap<string, string>,
+  foreign: readonly string[],
+): Details['properties'] {
+  const properties = (kind?.properties ?? []).filter(
+    ({ name, deprecated }) => (deprecated === null && !foreign.includes(name)) || written.has(name),
+  );
+  const rows = properties.map(({ name, type, doc, default: value }) => ({
+    name,
+    type,
+    doc,
+    written: written.get(name) ?? null,
+    default: value,
+  }));
+  return [...rows.filter((row) => row.written !== null), ...rows.filter((row) => row.written === null)];
+}
+
+/** The kinds that a new component can have: all that are not abstract. */
+export function paletteOf({ catalogue }: Architecture): readonly PaletteKind[] {
+  return catalogue.kinds
+    .filter(({ abstract }) => !abstract)
+    .map(({ name, family, doc, lineage }) => ({
+      name,
+      family,
+      icon: lineage.find((each) => ICONS.has(each)) ?? 'component',
+      doc: firstSentence(doc),
+    }));
+}
+
+function firstSentence(doc: string): string {
+  return /^[\s\S]*?[.!?](?=\s|$)/.exec(doc)?.[0].replace(/\s+/g, ' ') ?? doc;
+}
+
+/** The flows in the text, which can be extended by a step. Connections outside of flows form another one, which has no position of its own. */
+export function writtenFlows({ flows }: Architecture): readonly string[] {
+  return flows
+    .filter(
+      ({ source, nameSource }) => source.start.character !== nameSource.start.character || source.start.line !== nameSource.start.line,
+    )
+    .map(({ name }) => name);
+}

@@ -1,0 +1,70 @@
+import type { Insight } from '../../../../language/context.js';
+import { commandLink } from '../../../../language/services/markdown.js';
+import { isFailedExpectation, RULES, SOLVED_RULES } from '../../../features/checks/index.js';
+import { describeName, knownNames } from '../../../catalogue/pricing/known-names.js';
+import { foreignPropertiesOf } from '../../../catalogue/kinds/ignored-values.js';
+import { expectationHint, hintOf, mainMetricTable, metricLine, metricTable, runHint } from '../../../features/report/index.js';
+import type { AnalysisCache } from './analysis-cache.js';
+import type { Verdicts } from '../confirmation/index.js';
+import { expectationsOf } from '../confirmation/verdict-store.js';
+import { EDITS_COMMAND, LATENCY_COMMAND, METRICS_COMMAND, REVEAL_COMMAND, type ClientOptions } from '../../../protocol/designs.js';
+import { assumptionsBehind, assumptionsText } from '../../../catalogue/contracts/assumptions.js';
+
+/**
+ * The analysis results that the language services show: hints beside names and expectations, hovers, and diagnostics. Hovers are
+ * short when the client has the command that lists all metrics.
+ */
+export function createInsight(analyses: AnalysisCache, verdicts: () => Verdicts, client = (): ClientOptions => ({})): Insight {
+  const tables: Insight['metrics'] = (architecture, subject, metric) => {
+    const results = analyses.get(architecture)?.results ?? null;
+    if (client().listsMetrics !== true) return metricTable(architecture, results, subject, metric);
+    const table = metric === null ? mainMetricTable(results, subject) : metricLine(results, subject, metric);
+    return table === null ? null : `${table}\n\n${commandLink('All metrics', METRICS_COMMAND, { uri: architecture.file, subject })}`;
+  };
+  const metrics: Insight['metrics'] = (architecture, subject, metric) => {
+    const [table, assumptions] = [tables(architecture, subject, metric), assumptionsBehind(architecture, subject)];
+    return table === null || assumptions.length === 0
+      ? table
+      : `These numbers rest on assumptions: ${assumptionsText(assumptions)}.\n\n${table}`;
+  };
+  return {
+    rules: RULES,
+    knownTexts: knownNames,
+    describeText: describeName,
+    foreignProperties: foreignPropertiesOf,
+    findings: (architecture) => {
+      const analysis = analyses.get(architecture);
+      return analysis && verdicts().apply(architecture, analysis).findings;
+    },
+    isVerdict: (code) => isFailedExpectation({ code }),
+    earlyFindings: (architecture) => {
+      const findings = analyses.earlyFindings(architecture);
+      return findings && { findings, isPending: (code) => SOLVED_RULES.has(code) };
+    },
+    ready: async (architecture) => {
+      const [analysis] = await Promise.all([analyses.compute(architecture), verdicts().ready(architecture)]);
+      return analysis !== null;
+    },
+    hint: (architecture, component) => {
+      const label = hintOf(analyses.get(architecture)?.results ?? null, component);
+      if (label === null) return null;
+      const tooltip = metrics(architecture, component, null) ?? '';
+      return { label: assumptionsBehind(architecture, component).length > 0 ? `assumed: ${label}` : label, tooltip };
+    },
+    expectationHint: (architecture, scenario, index) => expectationHint(verdicts().of(architecture, scenario), index),
+    lastRun: (architecture, scenario) => runHint(verdicts().of(architecture, scenario)),
+    onFixesOffered: (architecture, text, results) => {
+      verdicts().fixes.offered(architecture, text, results);
+    },
+    revealCommand: () => (client().revealsStatements === true ? REVEAL_COMMAND : null),
+    latencyCommand: () => (client().explainsLatency === true ? LATENCY_COMMAND : null),
+    editsCommand: () => (client().suggestsEdits === true ? EDITS_COMMAND : null),
+    failures: (architecture, scenario) => {
+      const { expectations } = verdicts().of(architecture, scenario);
+      return expectationsOf(architecture, scenario).flatMap(({ source }, index) =>
+        source.file === architecture.file && expectations[index]?.passed === false ? [source.start] : [],
+      );
+    },
+    metrics,
+  };
+}

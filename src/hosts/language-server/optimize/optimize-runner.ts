@@ -1,0 +1,30 @@
+import type { Disk } from '../../../../language/index.js';
+import type { SimulationPart } from '../../../analysis/index.js';
+import type { Results } from '../../../catalogue/contracts/metrics/results.js';
+import { evaluate, type EvaluationJob } from '../../../features/what-if/evaluation.js';
+import type { Runner } from '../../../platform/workers/jobs.js';
+import { runSimulationJob, type ShareJob } from '../../../platform/workers/simulation.js';
+import type { Helpers } from '../../../platform/workers/thread.js';
+import { WorkerPool } from '../../../platform/workers/worker-pool.js';
+import type { FileSource } from '../files/client-files.js';
+import { runOptimizeJob, type OptimizeJob } from './optimize-job.js';
+import { runSuggestionJob, type SuggestionJob } from './suggestion-job.js';
+
+/** Searches for the cheapest design, or for the edits that help an expectation, and evaluates what-ifs. The helper threads end with their owner. */
+export function optimizeRunner({ start, count }: Helpers, diskOf: (source: FileSource, folders: readonly string[]) => Disk): Runner {
+  const helpers = new WorkerPool<ShareJob, never, SimulationPart>(start, { limit: Infinity, idle: Infinity });
+  return (job: OptimizeJob | SuggestionJob | EvaluationJob | ShareJob, onProgress, ask) => {
+    if ('share' in job) return runSimulationJob(job, () => undefined, helpers, 1);
+    const disk = diskOf(ask, job.folders);
+    if ('failing' in job) return runSuggestionJob(job, disk);
+    if ('texts' in job) return evaluate(job, disk);
+    return runOptimizeJob(
+      job,
+      disk,
+      onProgress,
+      (simulation, onRun) =>
+        // Only a share gives a part.
+        runSimulationJob(simulation, onRun, helpers, count(simulation.architecture)) as Promise<Results>,
+    );
+  };
+}

@@ -1,0 +1,35 @@
+import type { Disk } from '../../../../language/index.js';
+import type { Fix } from '../../../model/index.js';
+import type { ExpectationResult } from '../../../catalogue/contracts/metrics/results.js';
+import { withDesignText } from '../../../features/edits/design-text.js';
+import { suggestionFor } from '../../../features/suggest/index.js';
+import { adviceText, summaryOf } from '../../../features/suggest/text.js';
+import type { WorkerPool } from '../../../platform/workers/worker-pool.js';
+import type { OptimizeJob } from './optimize-job.js';
+
+/** A search for the edits that help one failing expectation, for a worker thread. */
+export interface SuggestionJob extends Omit<OptimizeJob, 'settings'> {
+  readonly scenario: string | null;
+  /** The position of the expectation in the design or the scenario. */
+  readonly index: number;
+  readonly failing: ExpectationResult;
+  readonly seed: number;
+}
+
+export type SuggestionPool = WorkerPool<SuggestionJob, never, readonly Fix[]>;
+
+/** Searches in the caller's thread. Advice is a last fix without changes. */
+export function runSuggestionJob(job: SuggestionJob, disk: Disk): Promise<readonly Fix[]> {
+  const { uri, text, variant = {}, unsaved, scenario, index, failing, seed } = job;
+  return withDesignText<readonly Fix[]>(
+    { uri, text, variant },
+    { ...disk, read: (file) => unsaved.find((each) => each.uri === file)?.text ?? disk.read(file) },
+    async (design) => {
+      const suggestion = await suggestionFor(design, index, failing, { scenario, seed });
+      const advice = adviceText(suggestion);
+      const fixes = suggestion.edits.map((edit): Fix => ({ title: summaryOf(edit), changes: edit.changes }));
+      return advice === null ? fixes : [...fixes, { title: advice, changes: [] }];
+    },
+    () => [],
+  );
+}

@@ -1,0 +1,415 @@
+import type { CancellationToken, Connection } from 'vscode-languageserver';
+import { ruleUri } from '../../../language/services/diagnostics.js';
+import { hostLanguage, type Files, type LanguageHost } from '../../../language/services/host.js';
+import { createLanguageServices } from '../../../language/services/module.js';
+import { diagnosticOf } from '../../../language/validation/validator.js';
+import { RULES } from '../../features/checks/index.js';
+import { flowDetailOf, graphOf, objectivesOf, withSharedPictures } from '../../features/diagram/index.js';
+import { EXPORT_TARGETS, exportArchitecture, ExportRefused, isExportTarget } from '../../features/export/index.js';
+import type { Rule } from '../../catalogue/contracts/rule.js';
+import { addressOf } from '../../catalogue/contracts/rule-sources.js';
+import { LIBRARY } from '../../catalogue/contracts/generated/library.js';
+import { metricList } from '../../features/report/index.js';
+import { addComparisons, type ComparisonHost } from './review/comparisons.js';
+import { OBJECTIVES, type ObjectivesResult } from '../../protocol/confirmation.js';
+import { connectConfirmation } from './confirmation/connect.js';
+import type { Confirmation, Verdicts } from './confirmation/index.js';
+import type { ConfirmationPool } from './confirmation/job.js';
+import { addDesignFiles } from './files/design-files.js';
+import { designHash } from './designs/design-snapshot.js';
+import { createDesignStore, type DesignStore } from './designs/design-store.js';
+import type { AnalysisCache } from './designs/analysis-cache.js';
+import { detailsOf, paletteOf, writtenFlows } from './designs/details.js';
+import { CHOOSE_ENVIRONMENT, ENVIRONMENTS, type ChooseEnvironmentParams, type EnvironmentsResult } from '../../protocol/environments.js';
+import { createInsight } from './designs/insight.js';
+import { createSeveritySettings, isConfiguration, type SeveritySettings } from './designs/severity-settings.js';
+import { objectivesResult } from './designs/objectives.js';
+import type { OptimizePool } from './optimize/optimize-job.js';
+import { addOptimize } from './optimize/optimize-requests.js';
+import * as protocol from '../../protocol/designs.js';
+import { reportResult, simulateResult } from './simulation/job-outcomes.js';
+import type { ReportPool } from './simulation/report-job.js';
+import type { SuggestionPool } from './optimize/suggestion-job.js';
+import { connectSuggestions } from './optimize/suggestions.js';
+import { addWhatIf, type WhatIfPool } from './what-if/requests.js';
+import { totalOf } from '../../features/what-if/summary.js';
+import type { SimulationPool } from '../../platform/workers/simulation.js';
+import { contentHash } from '../../base/index.js';
+import { declarationAt, declaredId, type Architecture, type Expectation, type Span } from '../../model/index.js';
+
+/** The platform of the language server: Node, or a worker of a browser. */
+export interface ServerHost {
+  /** Access to files. The folders are URIs, and files outside of them do not exist for the server. */
+  readonly files: (folders: () => readonly string[]) => Files;
+  readonly simulations: SimulationPool;
+  /** Creates the pool of the background simulation, which has one thread. */
+  readonly confirmations: () => ConfirmationPool;
+  readonly reports: ReportPool;
+  readonly comparisons: ComparisonHost;
+  readonly searches: OptimizePool;
+  readonly suggestions: SuggestionPool;
+  /** Creates a pool with one thread. */
+  readonly whatIfs: () => WhatIfPool;
+  /** The manual page of a design rule, as Markdown. Null without a manual. */
+  readonly rulePage?: (code: string) => Promise<string | null>;
+  /** Creates the cache of analyses, which writes errors to `log`. */
+  readonly analysisCache: (log: (message: string) => void) => AnalysisCache;
+}
+
+/** Serves the language server protocol and the requests of `protocol.ts` on a connection, until the client ends it. */
+export function startServer(
+  connection: Connection,
+  { files, simulations, confirmations, reports, comparisons, searches, suggestions, whatIfs, rulePage, analysisCache }: ServerHost,
+): { readonly client: () => protocol.ClientOptions } {
+  const analyses = analysisCache((message) => {
+    connection.console.error(message);
+  });
+  const severitySettings = createSeveritySettings({
+    read: (uri) => language.readText(uri),
+    settings: (file) => language.settings(file, 'arch.checks.severity'),
+    publish: (uri, findings) => void connection.sendDiagnostics({ uri, diagnostics: findings.map(diagnosticOf) }),
+  });
+  const client = (): protocol.ClientOptions => Object(language.clientOptions()) as protocol.ClientOptions;
+  const services = createLanguageServices(
+    {
+      library: LIBRARY,
+      insight: {
+        ...createInsight(analyses, () => confirmation, client),
+        severityPolicy: severitySettings.policyFor,
+        expectationFixes: (...request) => expectationFixes(...request),
+      },
+    },
+    { connection, files: files(() => language.readableFolders()) },
+  );
+  const language: LanguageHost = hostLanguage(services);
+  const designs = createDesignStore(language, (uri, version) => {
+    const params: protocol.ChangedParams = { uri, version };
+    void connection.sendNotification(protocol.CHANGED, params);
+  });
+  const confirmation: Confirmation = connectConfirmation(connection, { language, designs, analyses, client, createPool: confirmations });
+  const expectationFixes: ReturnType<typeof connectSuggestions> = connectSuggestions(connection, language, confirmation, suggestions);
+  language.onDeleted((uri) => void connection.sendNotification(protocol.REMOVED, { uri }));
+  // The findings about a large design are published when it has been solved, after those about its text.
+  language.onBuilt(({ uri, architecture }) => {
+    if (!architecture || analyses.get(architecture)) return;
+    void analyses.compute(architecture).then((analysis) => {
+      const design = designs.get(uri);
+      if (analysis && design?.architecture === architecture && !design.stale) return language.publish(uri);
+      return undefined;
+    });
+  });
+  analyses.onEarlyFindings((architecture) => {
+    const design = designs.get(architecture.file);
+    if (design?.architecture === architecture && !design.stale) void language.publish(architecture.file);
+  });
+  addDesignRequests(connection, language, designs, analyses, confirmation, severitySettings);
+  addLibrary(connection, language, rulePage);
+  addEnvironments(connection, language);
+  addDesignFiles(connection, language, designs, severitySettings);
+  language.onEnvironmentChange((changed) => {
+    if (changed !== 'settings' && !changed.files.some(isConfiguration)) return;
+    severitySettings.reload();
+    void language.revalidateAll();
+  });
+  addSimulation(connection, language, designs, simulations, confirmation);
+  addReport(connection, language, designs, reports, analyses, severitySettings);
+  addOptimize(connection, searches, {
+    design: async (uri, token) => {
+      await language.waitUntilBuilt(uri, token);
+      const current = currentDesign(uri, language, designs);
+      return current.ok ? { ...current, text: designs.get(uri)?.text ?? '' } : current;
+    },
+    solved: async (architecture) => (await analyses.compute(architecture))?.results ?? null,
+    severities: severitySettings.severitiesFor,
+    folders: () => language.readableFolders(),
+    signalOf,
+  });
+  const stopComparisons = addComparisons(connection, language, designs, comparisons);
+  const stopWhatIfs = addWhatIf(connection, { language, designs, analyses, verdicts: confirmation, createPool: whatIfs });
+  connection.onShutdown(() => {
+    stopWhatIfs();
+    stopComparisons();
+    confirmation.dispose();
+    searches.dispose();
+    suggestions.dispose();
+    simulations.dispose();
+    reports.dispose();
+    analyses.dispose();
+  });
+  language.listen();
+  return { client };
+}
+
+function addDesignRequests(
+  connection: Connection,
+  language: LanguageHost,
+  designs: DesignStore,
+  analyses: AnalysisCache,
+  verdicts: Verdicts,
+  severitySettings: SeveritySettings,
+): void {
+  connection.onRequest(
+    protocol.DIAGRAM,
+    async ({ uri, view }: protocol.DiagramParams, token: CancellationToken): Promise<protocol.DiagramResult> => {
+      await language.waitUntilBuilt(uri, token);
+      const design = designs.shown(uri);
+      const errors = designs.errors(uri).map(({ message, source }) => ({ message, place: placeOf(source) }));
+      if (!design) return { graph: null, stale: false, partial: false, errors, objectives: [], cost: null, hash: '', views: [] };
+      const { stale, partial } = design;
+      const solved = await analyses.compute(design.architecture);
+      const analysis = solved ? verdicts.apply(design.architecture, solved) : { results: null, findings: [] };
+      const { apply } = await severitySettings.policyFor(uri);
+      // The findings of a partial design would follow from its errors.
+      const graph = withSharedPictures(
+        graphOf(design.architecture, { ...analysis, findings: partial ? [] : apply(analysis.findings), view }),
+      );
+      const objectives = objectivesOf(design.architecture, analysis.results);
+      const cost = analysis.results && !partial ? totalOf(design.architecture, analysis.results).text : null;
+      return { graph, stale, partial, errors, objectives, cost, hash: contentHash(graph), views: design.architecture.views.map(titled) };
+    },
+  );
+
+  connection.onRequest(protocol.FLOW, async ({ uri, flow }: protocol.FlowParams, token: CancellationToken) => {
+    await language.waitUntilBuilt(uri, token);
+    const architecture = designs.shown(uri)?.architecture;
+    const solved = architecture?.flows.some(({ name }) => name === flow) ? await analyses.compute(architecture) : null;
+    return architecture && solved ? flowDetailOf(architecture, flow, verdicts.apply(architecture, solved).results) : null;
+  });
+
+  connection.onRequest(protocol.SOURCE, async ({ uri }: protocol.DocumentParams, token: CancellationToken): Promise<string | null> => {
+    await language.waitUntilBuilt(uri, token);
+    const design = designs.shown(uri);
+    return design && !design.partial ? design.text : null;
+  });
+
+  connection.onRequest(protocol.DESIGN_HASH, async ({ uri }: protocol.DocumentParams, token: CancellationToken): Promise<string | null> => {
+    await language.waitUntilBuilt(uri, token);
+    const design = designs.get(uri);
+    return design && designHash(design.architecture);
+  });
+
+  connection.onRequest(
+    protocol.COMPONENT_AT,
+    async ({ uri, line, character }: protocol.ComponentAtParams, token: CancellationToken): Promise<protocol.ComponentAtResult> => {
+      await language.waitUntilBuilt(uri, token);
+      const component = language.componentAt(uri, { line, character });
+      return component === null ? null : { component };
+    },
+  );
+
+  connection.onRequest(
+    protocol.LOCATE,
+    async ({ uri, component }: protocol.LocateParams, token: CancellationToken): Promise<protocol.LocateResult> => {
+      await language.waitUntilBuilt(uri, token);
+      const design = designs.shown(uri);
+      const place = design && declarationAt(design.architecture, component)?.nameSource;
+      if (!place) return null;
+      if (!design.stale) return placeOf(place);
+      // The position in the earlier text may have changed.
+      const range = language.nameRange(place.file, declaredId(component));
+      return range && { uri: place.file, range };
+    },
+  );
+
+  connection.onRequest<protocol.EditResult, unknown>(
+    protocol.EDIT,
+    async ({ uri, change }: protocol.EditParams, token: CancellationToken): Promise<protocol.EditResult> => {
+      await language.waitUntilBuilt(uri, token);
+      const current = currentDesign(uri, language, designs);
+      return current.ok ? language.edit(change, current.architecture) : current;
+    },
+  );
+
+  connection.onRequest(
+    protocol.DETAILS,
+    async ({ uri, component }: protocol.DetailsParams, token: CancellationToken): Promise<protocol.Details | null> => {
+      await language.waitUntilBuilt(uri, token);
+      const design = designs.shown(uri);
+      if (!design) return null;
+      return detailsOf(design.architecture, (await analyses.compute(design.architecture))?.results ?? null, component);
+    },
+  );
+
+  connection.onRequest(protocol.METRICS, async ({ uri, subject }: protocol.MetricsParams): Promise<protocol.MetricsResult> => {
+    const design = designs.shown(uri);
+    return design ? metricList((await analyses.compute(design.architecture))?.results ?? null, subject) : [];
+  });
+
+  connection.onRequest(
+    protocol.PALETTE,
+    async ({ uri }: protocol.DocumentParams, token: CancellationToken): Promise<protocol.PaletteResult> => {
+      await language.waitUntilBuilt(uri, token);
+      const design = designs.shown(uri);
+      return design ? { kinds: paletteOf(design.architecture), flows: writtenFlows(design.architecture) } : { kinds: [], flows: [] };
+    },
+  );
+
+  connection.onRequest(
+    protocol.OUTLINE,
+    async ({ uri }: protocol.DocumentParams, token: CancellationToken): Promise<protocol.OutlineResult> => {
+      await language.waitUntilBuilt(uri, token);
+      const architecture = designs.get(uri)?.architecture;
+      const expected = (scenario: string | null, expectations: readonly Expectation[]): protocol.OutlineResult['expectations'] =>
+        expectations.map(({ text, source }) => ({ text, scenario, place: placeOf(source) }));
+      return {
+        name: architecture?.name ?? '',
+        scenarios: architecture?.scenarios.map((each) => ({ ...titled(each), place: placeOf(each.nameSource) })) ?? [],
+        flows: architecture?.flows.map(titled) ?? [],
+        views: architecture?.views.map(titled) ?? [],
+        expectations: architecture
+          ? [
+              ...expected(null, architecture.expectations),
+              ...architecture.scenarios.flatMap(({ name, expectations }) => expected(name, expectations)),
+            ]
+          : [],
+        // Only errors in the text count. An overloaded design is an error that a simulation helps to understand.
+        errors: currentDesign(uri, language, designs).ok ? 0 : language.errorCount(uri),
+      };
+    },
+  );
+
+  connection.onRequest(OBJECTIVES, async ({ uri }: protocol.DocumentParams, token: CancellationToken): Promise<ObjectivesResult> => {
+    await language.waitUntilBuilt(uri, token);
+    const design = designs.get(uri);
+    if (!design || design.stale) return { errors: designs.errors(uri).length, hash: null, objectives: [], scenarios: [], isPending: false };
+    await Promise.all([analyses.compute(design.architecture), verdicts.ready(design.architecture)]);
+    return objectivesResult(design.architecture, verdicts);
+  });
+
+  connection.onRequest<protocol.ExportResult, unknown>(
+    protocol.EXPORT,
+    async ({ uri, target, previous, decisions }: protocol.ExportParams, token: CancellationToken): Promise<protocol.ExportResult> => {
+      await language.waitUntilBuilt(uri, token);
+      const current = currentDesign(uri, language, designs);
+      if (!current.ok) return current;
+      if (!isExportTarget(target))
+        return { ok: false, error: `The export target ${target} is unknown; there are ${EXPORT_TARGETS.join(', ')}.` };
+      try {
+        const exported = exportArchitecture(current.architecture, target, previous, decisions);
+        return exported.files.length > 0
+          ? { ok: true, ...exported }
+          : { ok: false, error: exported.notes.at(-1) ?? 'The export has no files.' };
+      } catch (error) {
+        if (error instanceof ExportRefused) return { ok: false, error: `Nothing was exported: ${error.message}.` };
+        throw error;
+      }
+    },
+  );
+}
+
+function addEnvironments(connection: Connection, language: LanguageHost): void {
+  connection.onRequest(ENVIRONMENTS, async ({ uri }: protocol.DocumentParams, token: CancellationToken): Promise<EnvironmentsResult> => {
+    await language.waitUntilBuilt(uri, token);
+    const { environments, shown } = language.environments(uri);
+    return { environments: environments.map(titled), shown };
+  });
+  connection.onRequest(CHOOSE_ENVIRONMENT, ({ environment }: ChooseEnvironmentParams) => language.chooseEnvironment(environment));
+}
+
+function addSimulation(
+  connection: Connection,
+  language: LanguageHost,
+  designs: DesignStore,
+  simulations: SimulationPool,
+  confirmation: Confirmation,
+): void {
+  connection.onRequest<protocol.SimulateResult, unknown>(
+    protocol.SIMULATE,
+    async (params: protocol.SimulateParams, token: CancellationToken): Promise<protocol.SimulateResult> => {
+      const signal = signalOf(token);
+      await language.waitUntilBuilt(params.uri, token);
+      const current = currentDesign(params.uri, language, designs);
+      if (!current.ok) return current;
+      const { scenario, seed, replications, duration, run } = params;
+      const outcome = await simulations.run(
+        { architecture: current.architecture, settings: { scenario, seed, replications, duration, playback: true }, timed: true },
+        ({ ratio, flows }) => {
+          const progress: protocol.ProgressParams = { run, ratio, flows };
+          void connection.sendNotification(protocol.PROGRESS, progress);
+        },
+        signal,
+      );
+      const result = simulateResult(outcome, current.architecture);
+      if (result.ok) confirmation.addFullRun(current.architecture, result.results);
+      return result;
+    },
+  );
+}
+
+function addReport(
+  connection: Connection,
+  language: LanguageHost,
+  designs: DesignStore,
+  reports: ReportPool,
+  analyses: AnalysisCache,
+  severitySettings: SeveritySettings,
+): void {
+  connection.onRequest<protocol.ReportResult, unknown>(
+    protocol.REPORT,
+    async ({ uri, about, scenario = null, seed, run }: protocol.ReportParams, token: CancellationToken): Promise<protocol.ReportResult> => {
+      await language.waitUntilBuilt(uri, token);
+      const current = currentDesign(uri, language, designs);
+      if (!current.ok) return current;
+      const { architecture } = current;
+      const analysis = await analyses.compute(architecture);
+      if (!analysis?.results) return { ok: false, error: 'The design could not be solved.' };
+      const { apply } = await severitySettings.policyFor(uri);
+      const outcome = await reports.run(
+        { about, architecture, solved: analysis.results, findings: apply(analysis.findings), scenario, seed },
+        (ratio) => {
+          const progress: protocol.ProgressParams = { run, ratio };
+          void connection.sendNotification(protocol.PROGRESS, progress);
+        },
+        signalOf(token),
+      );
+      return reportResult(outcome, architecture);
+    },
+  );
+}
+
+/** Converts the cancellation of a request to an abort signal. */
+function signalOf(token: CancellationToken): AbortSignal {
+  const abort = new AbortController();
+  token.onCancellationRequested(() => {
+    abort.abort();
+  });
+  if (token.isCancellationRequested) abort.abort();
+  return abort.signal;
+}
+
+function titled({ name, title }: protocol.Titled): protocol.Titled {
+  return { name, title };
+}
+
+function placeOf({ file, start, end }: Span): protocol.Place {
+  return { uri: file, range: { start, end } };
+}
+
+/** The architecture of the current text. Simulations and exports never use an outdated one. */
+function currentDesign(
+  uri: string,
+  language: LanguageHost,
+  designs: DesignStore,
+): { readonly ok: true; readonly architecture: Architecture } | { readonly ok: false; readonly error: string } {
+  const design = designs.get(uri);
+  if (design && !design.stale) return { ok: true, architecture: design.architecture };
+  const errors = language.errorCount(uri);
+  if (errors === 0) return { ok: false, error: 'The file has no architecture yet.' };
+  return { ok: false, error: `The file has ${errors} error${errors === 1 ? '' : 's'}; see the Problems view.` };
+}
+
+function addLibrary(connection: Connection, language: LanguageHost, rulePage: ServerHost['rulePage']): void {
+  connection.onRequest(protocol.LIBRARY_TEXT, async ({ uri }: protocol.DocumentParams): Promise<string | null> => {
+    const rule = RULES.find(({ code }) => ruleUri(code) === uri);
+    return rule ? ((await rulePage?.(rule.code)) ?? descriptionOf(rule)) : language.libraryText(uri);
+  });
+}
+
+/** Description of a rule, for a server without a manual. */
+function descriptionOf({ code, title, severity, doc, sources }: Rule): string {
+  const links = sources.map((source) => {
+    const address = addressOf(source, null);
+    return `- ${address === null ? source.text : `[${source.text}](${address})`}\n`;
+  });
+  return `# ${code}\n\n**${title}** (${severity})\n\n${doc}\n\n## Sources\n\n${links.join('')}`;
+}

@@ -1,0 +1,34 @@
+import type { Architecture } from '../../../model/index.js';
+import type { Results } from '../../../catalogue/contracts/metrics/results.js';
+import { titlesOf } from '../../../features/report/index.js';
+import type { Outcome } from '../../../platform/workers/worker-pool.js';
+import { designHash, snapshotOf } from '../designs/design-snapshot.js';
+import type { ReportResult, SimulateResult } from '../../../protocol/designs.js';
+import type { MeasuredReport } from '../../../protocol/reports.js';
+
+/** The answer to a request for a simulation. */
+export function simulateResult(outcome: Outcome<Results>, architecture: Architecture): SimulateResult {
+  if (outcome.type === 'cancelled') return { ok: false, error: 'The simulation was cancelled.' };
+  if (outcome.type === 'done') {
+    const { result } = outcome;
+    return result.error === undefined
+      ? { ok: true, results: { ...result, titles: titlesOf(architecture) }, design: snapshotOf(architecture) }
+      : { ok: false, error: result.error };
+  }
+  const problem = { start: 'The simulator could not be started', thread: 'The simulation stopped', job: 'The simulator failed' }[
+    outcome.cause
+  ];
+  return { ok: false, error: `${problem}: ${outcome.error}` };
+}
+
+/** The answer to a request for a report. */
+export function reportResult(outcome: Outcome<MeasuredReport>, architecture: Architecture): ReportResult {
+  if (outcome.type === 'cancelled') return { ok: false, error: 'The report was cancelled.' };
+  if (outcome.type === 'done') {
+    const { content } = outcome.result;
+    const error = content.about === 'latency' ? content.explanation.error : undefined;
+    return error === undefined ? { ok: true, ...outcome.result, hash: designHash(architecture) } : { ok: false, error };
+  }
+  const problem = { start: 'The report could not be started', thread: 'The report stopped', job: 'The report failed' }[outcome.cause];
+  return { ok: false, error: `${problem}: ${outcome.error}` };
+}

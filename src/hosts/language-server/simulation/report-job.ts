@@ -1,0 +1,83 @@
+import type { Results } from '../../../catalogue/contracts/metrics/results.js';
+import { explainLatency } from '../../../analysis/explain/index.js';
+import { withLines } from '../../../analysis/explain/lines.js';
+import { simulateArchitecture } from '../../../analysis/index.js';
+import { removePrototypes, type Architecture, type Finding } from '../../../model/index.js';
+import { measureStrategies } from '../../../features/scorecard/strategies.js';
+import { scorecardMarkdown, scorecardOf, type Run } from '../../../features/scorecard/index.js';
+import { comparePlans, strategiesMarkdown, titlesOf } from '../../../features/report/index.js';
+import type { SimulationPool } from '../../../platform/workers/simulation.js';
+import type { WorkerPool } from '../../../platform/workers/worker-pool.js';
+import { firstFlow, latencyMarkdown } from './latency-report.js';
+import type { ReportParams } from '../../../protocol/designs.js';
+import type { MeasuredReport } from '../../../protocol/reports.js';
+
+/** A report for a worker thread to measure. */
+export interface ReportJob {
+  readonly about: ReportParams['about'];
+  readonly architecture: Architecture;
+  readonly solved: Results;
+  readonly findings: readonly Finding[];
+  readonly scenario: string | null;
+  readonly seed: number;
+}
+
+/** Measures reports. The progress is a number from 0 to 1. */
+export type ReportPool = WorkerPool<ReportJob, number, MeasuredReport>;
+
+/** Most simulations at the same time: one in the report's own thread and one in a helper thread. */
+const AT_ONCE = 2;
+
+/** Measures a report in the caller's thread, and in one of `helpers` when `threads` allows a second one. */
+export async function measureReport(
+  { about, architecture: received, solved, findings, scenario, seed }: ReportJob,
+  onProgress: (ratio: number) => void,
+  helpers: SimulationPool,
+  threads: number,
+): Promise<MeasuredReport> {
+  const architecture = removePrototypes(received);
+  const design = { name: architecture.name, title: architecture.title, titles: titlesOf(architecture) };
+  if (about === 'latency') {
+    const measured = explainLatency(architecture, { scenario, seed }, onProgress);
+    return {
+      report: latencyMarkdown(measured, architecture, fileName),
+      content: { about, ...design, explanation: withLines(measured, architecture, String), firstFlow: firstFlow(measured, solved) },
+    };
+  }
+  if (about === 'recovery') {
+    const strategies = await measureStrategies(architecture, solved, [], (run) => simulateHere(run, seed, onProgress));
+    return {
+      report: strategiesMarkdown(architecture.name, strategies),
+      content: { about, ...design, plans: comparePlans(architecture, strategies) },
+    };
+  }
+  const atOnce = Math.min(AT_ONCE, threads);
+  helpers.prepare(atOnce - 1);
+  let isHelperBusy = false;
+  const simulate = async (run: Run): Promise<Results> => {
+    if (isHelperBusy || atOnce === 1) return simulateHere(run, seed);
+    isHelperBusy = true;
+    const { architecture: variant, ...settings } = run;
+    const outcome = await helpers.run({ architecture: variant, settings: { ...settings, seed }, threads: 1 });
+    isHelperBusy = false;
+    if (outcome.type === 'done') return outcome.result;
+    throw new Error(outcome.type === 'failed' ? `The simulator stopped: ${outcome.error}` : 'The simulator was cancelled.');
+  };
+  try {
+    const card = await scorecardOf({ architecture, solved, findings, atOnce, simulate, onProgress });
+    return { report: scorecardMarkdown(card, fileName, design.titles), content: { about, ...design, card } };
+  } finally {
+    helpers.dispose();
+  }
+}
+
+async function simulateHere({ architecture, ...run }: Run, seed: number, onProgress?: (ratio: number) => void): Promise<Results> {
+  const results = simulateArchitecture(architecture, { ...run, seed }, onProgress);
+  // The pause delivers the messages of the helper thread before the next simulation blocks this one.
+  await new Promise((resolve) => setTimeout(resolve));
+  return results;
+}
+
+function fileName(uri: string): string {
+  return decodeURIComponent(uri.split('/').at(-1) ?? uri);
+}

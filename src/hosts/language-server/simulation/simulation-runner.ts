@@ -1,0 +1,24 @@
+import type { SimulationPart } from '../../../analysis/index.js';
+import type { Results } from '../../../catalogue/contracts/metrics/results.js';
+import type { Runner } from '../../../platform/workers/jobs.js';
+import { runSimulationJob, type ShareJob, type SimulationJob, type SimulationProgress } from '../../../platform/workers/simulation.js';
+import type { Helpers } from '../../../platform/workers/thread.js';
+import { WorkerPool } from '../../../platform/workers/worker-pool.js';
+import type { FileSource } from '../files/client-files.js';
+import type { ComparisonAnswer, ComparisonJob } from '../review/comparisons.js';
+import { measureReport, type ReportJob } from './report-job.js';
+
+/** Runs simulations, measures reports and compares designs. The helper threads end after each job, because memory is scarce beside an editor. */
+export function simulationRunner(
+  { start, count }: Helpers,
+  compare: (job: ComparisonJob, source: FileSource) => Promise<ComparisonAnswer>,
+): Runner {
+  const helpers = new WorkerPool<ShareJob, never, SimulationPart>(start, { limit: Infinity, idle: 0 });
+  return (job: SimulationJob | ShareJob | ReportJob | ComparisonJob, onProgress, ask) => {
+    if ('base' in job) return compare(job, ask);
+    const threads = count(job.architecture);
+    return 'about' in job
+      ? measureReport(job, onProgress, new WorkerPool<SimulationJob, SimulationProgress, Results>(start, { limit: 1, idle: 1 }), threads)
+      : runSimulationJob(job, onProgress, helpers, threads);
+  };
+}

@@ -1,0 +1,36 @@
+import { answering } from '../../platform/workers/jobs.js';
+import type { Thread } from '../../platform/workers/thread.js';
+import { WorkerPool } from '../../platform/workers/worker-pool.js';
+import { createAnalysisCache } from './designs/analysis-cache.js';
+import type { FileSource } from './files/client-files.js';
+import type { History } from './review/comparisons.js';
+import type { ServerHost } from './server.js';
+
+/** The kinds of threads of the server. On Node, each has the file `ROLE-thread.ts`. */
+export type Role = 'design' | 'simulation' | 'confirmation' | 'optimize';
+
+interface Platform {
+  readonly start: (role: Role) => Thread<unknown, unknown>;
+  /** The number of threads that may simulate at the same time. */
+  readonly threads: number;
+  /** Answers the questions of threads about the client's files. */
+  readonly source: FileSource;
+  readonly history: History;
+}
+
+/** The parts of a server that run in threads. */
+export function serverThreads({ start, threads, source, history }: Platform): Omit<ServerHost, 'files' | 'rulePage'> {
+  const thread = <Job, Reply>(role: Role): Thread<Job, Reply> => answering(start(role), source);
+  const pool = <Job, Progress, Result>(role: Role, limit: number, idle: number): WorkerPool<Job, Progress, Result> =>
+    new WorkerPool<Job, Progress, Result>(() => thread(role), { limit, idle });
+  return {
+    analysisCache: (log) => createAnalysisCache(() => thread('design'), log),
+    simulations: pool('simulation', Math.max(1, threads - 1), 1),
+    confirmations: () => pool('confirmation', 1, 1),
+    searches: pool('optimize', Infinity, 0),
+    suggestions: pool('optimize', 1, 0),
+    whatIfs: () => pool('optimize', 1, 1),
+    comparisons: { history, createPool: () => pool('simulation', 1, 1) },
+    reports: pool('simulation', Infinity, 0),
+  };
+}

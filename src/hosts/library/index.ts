@@ -1,0 +1,224 @@
+import {
+  createArchServices,
+  loadArchitecture,
+  type ArchServices,
+  type Disk,
+  type LoadResult,
+  type Source,
+} from '../../../language/index.js';
+import { explainLatency } from '../../analysis/explain/index.js';
+import { withLines } from '../../analysis/explain/lines.js';
+import { simulateArchitecture } from '../../analysis/simulate.js';
+import { solveArchitecture } from '../../analysis/solve.js';
+import { verdictsOf } from '../../analysis/verdict/index.js';
+import { bySeverity, checkArchitecture } from '../../features/checks/index.js';
+import {
+  atLevel,
+  DARK,
+  FORMATS,
+  graphOf,
+  isLaidOut,
+  isPicture,
+  layout,
+  LEVELS,
+  LIGHT,
+  onlyFlow,
+  tooLarge,
+  withMarksFor,
+  type Format,
+} from '../../features/diagram/index.js';
+import type { Architecture, Finding, Variant } from '../../model/index.js';
+import { LIBRARY } from '../../catalogue/contracts/generated/library.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { withDesignText } from '../../features/edits/design-text.js';
+import { suggestEdits } from '../../features/suggest/index.js';
+import { publicSuggestion } from '../../features/suggest/public.js';
+import type * as api from './api.js';
+import { didYouMean, codeList, flag, number, oneOf, optionsOf, settings, text, texts, wrongType, type Check } from './arguments.js';
+import { chosenLevel } from './level.js';
+import { drawSequence } from './sequence.js';
+import { diskOf, FOLDER, nameOf, uriOf } from './files.js';
+
+const LOAD_OPTIONS = { name: text, files: texts, environment: text, set: settings } satisfies Record<keyof api.LoadOptions, unknown>;
+
+const warmupSeconds = number('`auto` or a number of seconds from 0', (value) => value >= 0);
+const SIMULATE_OPTIONS = {
+  scenario: text,
+  seed: number('a finite number', () => true, { orText: true }),
+  duration: number('a number of seconds above 0', (value) => value > 0),
+  replications: number('a whole number from 1 to 1000', (value) => Number.isInteger(value) && value >= 1 && value <= 1000, {
+    orText: true,
+  }),
+  warmup: ((value, name) => (value === 'auto' ? value : warmupSeconds(value, name))) satisfies Check<number | 'auto'>,
+} satisfies Record<keyof api.SimulateOptions, unknown>;
+
+const VERDICT_OPTIONS = {
+  simulate: oneOf(['never', 'undecided', 'all']),
+  scenario: text,
+  seed: SIMULATE_OPTIONS.seed,
+  events: number('a number above 0', (value) => value > 0),
+} satisfies Record<keyof api.VerdictOptions, unknown>;
+
+const SUGGEST_OPTIONS = {
+  scenario: text,
+  seed: SIMULATE_OPTIONS.seed,
+  events: VERDICT_OPTIONS.events,
+} satisfies Record<keyof api.SuggestOptions, unknown>;
+
+const DRAW_OPTIONS = {
+  format: oneOf(Object.keys(FORMATS) as Format[]),
+  theme: oneOf(['light', 'dark']),
+  view: text,
+  level: oneOf(LEVELS),
+  system: text,
+  supporting: flag,
+  flow: text,
+  sequence: flag,
+} satisfies Record<keyof api.DrawOptions, unknown>;
+
+/** A design with its text and its files. The architecture is null when the text has errors. */
+interface Loaded extends LoadResult {
+  readonly source: Source;
+  readonly disk: Disk;
+}
+
+const loaded = new WeakMap<api.Design, Loaded>();
+
+let services: ArchServices | null = null;
+
+export const load: typeof api.load = async (source, ...rest) => {
+  text(source, 'The text of `load`');
+  const { name = 'design.arch', files = new Map<string, string>(), ...variant } = optionsOf('load', LOAD_OPTIONS, rest).options;
+  const result = await loadWithFiles(source, name, files, variant);
+  const { architecture, findings } = result;
+  const design: api.Design = {
+    name: architecture?.name ?? name,
+    components: architecture?.components.map(({ id, name: short, kind }) => ({ id, name: short, kind })) ?? [],
+    flows: architecture?.flows.map((flow) => flow.name) ?? [],
+    scenarios: architecture?.scenarios.map((scenario) => scenario.name) ?? [],
+    environments: architecture?.environments?.map((environment) => environment.name) ?? [],
+    constants: architecture?.constants?.map((constant) => constant.name) ?? [],
+    errors: architecture ? [] : bySeverity(findings).map(findingOf),
+  };
+  loaded.set(design, result);
+  return design;
+};
+
+/** The paths of `files` are relative to the design. Programs also write them like its name, as `sub/b.arch` beside `sub/a.arch`. */
+async function loadWithFiles(source: string, name: string, files: ReadonlyMap<string, string>, variant: Variant): Promise<Loaded> {
+  const uri = uriOf(name);
+  const loadFrom = async (base: string): Promise<Loaded> => {
+    const own = { source: { uri, text: source, variant }, disk: diskOf(files, base) };
+    return { ...(await loadArchitecture((services ??= createArchServices({ library: LIBRARY })), own.source, own.disk)), ...own };
+  };
+  if (files.has(name) || uriOf('.', uri) === FOLDER) return loadFrom(FOLDER);
+  const missing = ({ findings }: LoadResult): number =>
+    findings.filter(({ code }) => ['missing-import', 'missing-file'].includes(code)).length;
+  const beside = await loadFrom(uri);
+  if (missing(beside) === 0) return beside;
+  const likeName = await loadFrom(FOLDER);
+  return missing(likeName) < missing(beside) ? likeName : beside;
+}
+
+export const check: typeof api.check = (design) => {
+  const { architecture, findings } = loadedFrom(design, 'check');
+  const violations = architecture ? checkArchitecture(architecture, solveArchitecture(architecture)) : [];
+  return bySeverity([...findings, ...violations]).map(findingOf);
+};
+
+export const solve: typeof api.solve = (design) => resultsOf(solveArchitecture(architectureOf(design, 'solve')));
+
+export const simulate: typeof api.simulate = (design, ...rest) => {
+  const architecture = architectureOf(design, 'simulate');
+  const { options, ignored } = optionsOf('simulate', SIMULATE_OPTIONS, rest);
+  return withIgnored(resultsOf(simulateArchitecture(architecture, { scenario: null, seed: 1, ...options })), ignored, SIMULATE_OPTIONS);
+};
+
+export const verdicts: typeof api.verdicts = (design, ...rest) => {
+  const architecture = architectureOf(design, 'verdicts');
+  const { options, ignored } = optionsOf('verdicts', VERDICT_OPTIONS, rest);
+  return withIgnored(resultsOf(verdictsOf(architecture, { simulate: 'undecided', explains: true, ...options })), ignored, VERDICT_OPTIONS);
+};
+
+export const explain: typeof api.explain = (design, ...rest) => {
+  const architecture = architectureOf(design, 'explain');
+  const { options, ignored } = optionsOf('explain', SIMULATE_OPTIONS, rest);
+  return withIgnored(withLines(explainLatency(architecture, options), architecture, nameOf), ignored, SIMULATE_OPTIONS);
+};
+
+export const suggest: typeof api.suggest = async (design, ...rest) => {
+  const scenarios = architectureOf(design, 'suggest').scenarios.map(({ name }) => name);
+  const { options, ignored } = optionsOf('suggest', SUGGEST_OPTIONS, rest);
+  const { scenario } = options;
+  if (scenario !== undefined && !scenarios.includes(scenario))
+    throw new RangeError(`${design.name} has no scenario ${scenario}${didYouMean(scenario, scenarios)}`);
+  const { source, disk } = loadedFrom(design, 'suggest');
+  const { suggestions, notes } = await withDesignText(
+    source,
+    disk,
+    (own) => suggestEdits(own, options),
+    () => ({ suggestions: [], notes: [] }),
+  );
+  return withIgnored({ suggestions: suggestions.map((each) => publicSuggestion(each, nameOf)), notes }, ignored, SUGGEST_OPTIONS);
+};
+
+function withIgnored<T extends { readonly notes: readonly string[] }>(results: T, ignored: readonly string[], known: object): T {
+  const notes = ignored.map((key) => `The unknown option \`${key}\` was ignored. The options are ${codeList(Object.keys(known))}.`);
+  return { ...results, notes: [...notes, ...results.notes] };
+}
+
+function resultsOf(results: Results): api.Results {
+  return { ...results, expectations: results.expectations.map((each) => ({ ...each, file: nameOf(each.file) })) };
+}
+
+export const draw: typeof api.draw = async (design, ...rest) => {
+  const architecture = architectureOf(design, 'draw');
+  const {
+    format = 'svg',
+    theme = 'light',
+    view = null,
+    level,
+    system,
+    supporting = false,
+    flow,
+    sequence,
+  } = optionsOf('draw', DRAW_OPTIONS, rest).options;
+  const views = architecture.views.map(({ name }) => name);
+  if (view !== null && !views.includes(view)) throw new RangeError(`${design.name} has no view ${view}${didYouMean(view, views)}`);
+  const flows = architecture.flows.map(({ name }) => name);
+  if (flow !== undefined && !flows.includes(flow)) throw new RangeError(`${design.name} has no flow ${flow}${didYouMean(flow, flows)}`);
+  if ([level, system, sequence ? flow : undefined].filter((each) => each !== undefined).length > 1)
+    throw new TypeError('`draw` takes only one of the options `level`, `system` and `sequence`.');
+  if (sequence) return drawSequence(architecture, { flow, format, view, theme: theme === 'dark' ? DARK : LIGHT });
+  const results = solveArchitecture(architecture);
+  const whole = onlyFlow(
+    graphOf(architecture, { results, findings: checkArchitecture(architecture, results), view }),
+    flow,
+    architecture,
+    results,
+  );
+  const marked = isPicture(format) && !supporting ? withMarksFor(whole, system) : whole;
+  const graph = atLevel(marked, chosenLevel(whole, level, system, design.name));
+  const refusal = isLaidOut(format) ? tooLarge(graph) : null;
+  if (refusal !== null) throw new RangeError(refusal);
+  // The layout engine is larger than everything else together.
+  const { elkInProcess } = await import('../../features/diagram/layout/elk-in-process.js');
+  return FORMATS[format].write(await layout(graph, elkInProcess()), theme === 'dark' ? DARK : LIGHT);
+};
+
+function loadedFrom(design: api.Design, owner: string): Loaded {
+  const known = loaded.get(design);
+  if (!known) throw wrongType(`The design of \`${owner}\``, 'a result of `load` itself', design);
+  return known;
+}
+
+function architectureOf(design: api.Design, owner: string): Architecture {
+  const { architecture } = loadedFrom(design, owner);
+  if (architecture) return architecture;
+  const [first] = design.errors;
+  throw new Error(first ? `${first.file}:${first.range.start.line + 1}: ${first.message}` : `${design.name} has errors`);
+}
+
+function findingOf({ code, severity, message, source: { file, start, end }, fixes }: Finding): api.Finding {
+  return { code, severity, message, file: nameOf(file), range: { start, end }, fixes: fixes.map(({ title }) => title) };
+}

@@ -1,0 +1,67 @@
+import { isKind, type Architecture, type Component, type PropertyDeclaration } from '../../../model/index.js';
+import type { Results } from '../../../catalogue/contracts/metrics/results.js';
+import { otherNotes } from '../../../catalogue/contracts/metrics/missing-notes.js';
+import { kindNamed } from '../../../catalogue/contracts/metrics/units.js';
+import { assumptionsOf, assumptionsText } from '../../../catalogue/contracts/assumptions.js';
+
+/** Properties whose defaults decide capacity, latency and hit ratios. */
+const DECISIVE = new Set(
+  'time replicas concurrency think keys objects capacity popularity cold_start concurrency_limit partitions failover'.split(' '),
+);
+
+/** Properties of a dataset that replace those of a cache or a CDN. */
+const FROM_CONTENT = new Set(['keys', 'objects', 'popularity']);
+
+/** Maximum number of components that one assumption names. */
+const MAX_NAMES = 6;
+
+/**
+ * The assumptions behind some results: implicit flows and shares, the decisive defaults of components in their order, and the notes of the
+ * engine. `all` lists every default.
+ */
+export function assumptions(architecture: Architecture, results: Results, components: readonly Component[], all = false): string[] {
+  const groups = new Map<string, string[]>();
+  for (const component of components) {
+    const defaults = defaultsOf(architecture, component).filter(({ name }) => all || isDecisive(name, component));
+    const text = defaults.map(({ name, default: value }) => `${name}: ${value ?? ''}`).join(', ');
+    if (text !== '') groups.set(text, [...(groups.get(text) ?? []), component.id]);
+  }
+  const defaults = [...groups].map(([text, ids]) => `${named(ids)}: default ${text}`);
+  const notes = otherNotes(results);
+  // Notes and defaults alternate, so that a short answer has some of both.
+  const mixed = Array.from({ length: Math.max(defaults.length, notes.length) }, (_, at) => [defaults[at], notes[at]]);
+  const marked = assumptionsOf(architecture);
+  const open = marked.length > 0 ? [`Not known, so no verdict on them holds: ${assumptionsText(marked)}`] : [];
+  return [...open, ...flowAssumptions(architecture), ...mixed.flat().filter((text) => text !== undefined)];
+}
+
+/** The defaults of the standard library that apply to a component. A default of the design's own kind is no assumption. */
+function defaultsOf(architecture: Architecture, { kind, lineage, written }: Component): readonly PropertyDeclaration[] {
+  const standard = lineage.map((name) => kindNamed(architecture, name)).find((each) => each?.builtin);
+  const own = new Map(kindNamed(architecture, kind)?.properties.map((each) => [each.name, each.default]));
+  return (standard?.properties ?? []).filter(
+    ({ name, default: value }) => value !== null && own.get(name) === value && !written.some((each) => each.name === name),
+  );
+}
+
+function isDecisive(name: string, component: Component): boolean {
+  const { instance, workers, managed, content, count } = component.properties;
+  if (name === 'concurrency' && (instance ?? workers) !== undefined) return false;
+  if ((name === 'concurrency' || name === 'replicas') && managed === true) return false;
+  if (name === 'think') return isKind(component, 'users') && count !== undefined;
+  return DECISIVE.has(name) && !(FROM_CONTENT.has(name) && content !== undefined);
+}
+
+function flowAssumptions({ flows }: Architecture): string[] {
+  const unshared = flows.filter((flow) => flow.share === null && flows.some((other) => other !== flow && other.origin === flow.origin));
+  return [
+    ...(flows.some(({ name }) => name === 'default') ? ['The flow `default` follows each connection once, in order.'] : []),
+    ...(unshared.length > 0
+      ? [`${named(unshared.map(({ name }) => name))}: no \`share\`, so the remaining requests are split evenly`]
+      : []),
+  ];
+}
+
+function named(ids: readonly string[]): string {
+  return ids.slice(0, MAX_NAMES).join(', ') + (ids.length > MAX_NAMES ? ` and ${ids.length - MAX_NAMES} more` : '');
+}

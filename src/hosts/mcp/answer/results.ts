@@ -1,0 +1,128 @@
+import { shortList } from '../../../base/index.js';
+import { variantText, type Architecture, type Component, type Variant } from '../../../model/index.js';
+import type { ExpectationResult, Metrics, MetricValue, Results } from '../../../catalogue/contracts/metrics/results.js';
+import { runGapOf, runGapSentences } from '../../../catalogue/contracts/metrics/run-gap.js';
+import { expectationCountText, idleText, outcomeText, scopeText, withInterval } from '../../../features/report/metric-text.js';
+import { didYouMean } from '../../cli/did-you-mean.js';
+import { CommandError } from '../../cli/host.js';
+import type { MetricRow, Output } from '../schemas.js';
+import { assumptions } from './assumptions.js';
+import { rows, section, type Section } from './budget.js';
+
+type ExpectationRow = Output<'check'>['expectations'][number];
+
+const FLOW_METRICS = ['throughput', 'p50', 'p99', 'availability', 'recovery_time'];
+const SYSTEM_METRICS = ['throughput', 'p99', 'availability', 'cost'];
+const COMPONENT_METRICS = ['utilisation', 'p99', 'errors', 'hit_ratio', 'lag_time', 'lost_writes', 'cost'];
+
+/** The lists that `check` and `simulate` have in common. `only` names the components and flows to show, with all their metrics. */
+export function resultSections(
+  architecture: Architecture,
+  results: Results,
+  only: readonly string[] | undefined,
+): {
+  expectations: Section<ExpectationRow>;
+  flows: Section<MetricRow>;
+  components: Section<MetricRow>;
+  systems?: Section<MetricRow>;
+  assumed: Section<string>;
+} {
+  const systems = Object.entries(results.systems ?? {});
+  const names = [
+    ...architecture.components.map(({ id }) => id),
+    ...systems.map(([id]) => id),
+    ...architecture.flows.map(({ name }) => name),
+  ];
+  const unknown = only?.find((name) => !names.includes(name));
+  if (unknown !== undefined) throw new CommandError(`The design has no component or flow ${unknown}${didYouMean(unknown, names)}`);
+  const isShown = (name: string): boolean => only?.includes(name) ?? true;
+  const components = busiestFirst(architecture, results).filter(({ id }) => isShown(id));
+  const flows = Object.entries(results.flows).filter(([name]) => isShown(name));
+  const measured = components.flatMap(({ id }) => {
+    const row = metricRow(id, results.components[id]?.metrics ?? {}, only ? null : COMPONENT_METRICS);
+    return Object.keys(row).length > 1 ? [row] : [];
+  });
+  return {
+    expectations: section(3, failuresFirst(results.expectations), expectationRow),
+    flows: section(2, flows, ([name, metrics]) => metricRow(name, metrics, only ? null : FLOW_METRICS)),
+    components: rows(2, measured),
+    ...(systems.length > 0 && {
+      systems: section(
+        2,
+        systems.filter(([id]) => isShown(id)),
+        ([id, { owner, metrics }]) => ({ ...metricRow(id, metrics, only ? null : SYSTEM_METRICS), ...(owner !== null && { owner }) }),
+      ),
+    }),
+    assumed: rows(3, assumptions(architecture, results, components, only !== undefined)),
+  };
+}
+
+export function busiestFirst({ components }: Architecture, results: Results): Component[] {
+  const load = ({ id }: Component): number => results.components[id]?.metrics.utilisation?.value ?? -1;
+  return components.toSorted((a, b) => load(b) - load(a));
+}
+
+function failuresFirst(expectations: readonly ExpectationResult[]): ExpectationResult[] {
+  const rank = ({ passed }: ExpectationResult): number => (passed === null ? 1 : passed ? 2 : 0);
+  return expectations.toSorted((a, b) => rank(a) - rank(b));
+}
+
+function expectationRow(expectation: ExpectationResult): ExpectationRow {
+  const { text, passed, reason, accuracy, engine, why } = expectation;
+  const notes = [passed === true ? null : reason, scopeText(expectation)].filter((note) => note !== null);
+  return {
+    expect: text,
+    verdict: passed === null ? 'not known' : passed ? 'holds' : 'fails',
+    value: (accuracy === 'rough' ? '~' : '') + outcomeText(expectation),
+    ...(engine && { engine }),
+    ...(notes.length > 0 && { note: notes.join('; ') }),
+    ...(why !== undefined && { why }),
+  };
+}
+
+/** The known metrics of a subject. Of a selection of metrics, zeros are left out. */
+function metricRow(name: string, metrics: Metrics, selection: readonly string[] | null): MetricRow {
+  const row: MetricRow = { name };
+  for (const metric of selection ?? Object.keys(metrics)) {
+    const value = metrics[metric];
+    if (metric === 'name' || !value || !isKnown(value)) continue;
+    if (selection !== COMPONENT_METRICS || value.value !== 0) row[metric] = idleText(metric, value.value) ?? valueText(value);
+  }
+  return row;
+}
+
+function isKnown({ value, unbounded, atLeast }: MetricValue): boolean {
+  return value !== null || unbounded === true || atLeast !== undefined;
+}
+
+export function valueText(value: MetricValue): string {
+  return (value.accuracy === 'rough' && value.value !== null ? '~' : '') + withInterval(value);
+}
+
+export function costOf({ whole: { cost } }: Results): { cost?: string } {
+  return cost && (isKnown(cost) || cost.lacks === 'price') ? { cost: valueText(cost) } : {};
+}
+
+/** Starts a summary with its variant, and with the reason why the run has judged nothing, if there is one. */
+export function withGap(results: Results, summary: string): string {
+  const gap = runGapOf(results);
+  return inVariant(results, gap ? `${runGapSentences(gap)} ${summary}` : summary);
+}
+
+/** Starts a summary with the environment and the settings that it is for. */
+export function inVariant(variant: Variant, summary: string): string {
+  const text = variantText(variant);
+  return text === '' ? summary : `With ${text}: ${summary}`;
+}
+
+/** `1 of 3 expectations fails.` */
+export function verdictSummary({ expectations, leftOut = [] }: Results): string {
+  const skipped =
+    leftOut.length > 0
+      ? ` Left out by the environment: ${shortList(
+          leftOut.map(({ text }) => text),
+          5,
+        )}.`
+      : '';
+  return `${expectations.length === 0 ? 'No expectations' : expectationCountText(expectations)}.${skipped}`;
+}

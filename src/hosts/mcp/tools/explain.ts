@@ -1,0 +1,128 @@
+import { applyEdits } from '../../../../language/index.js';
+import { TIME_KINDS, TRACE_NAMES, type FlowExplanation, type LatencySplit } from '../../../analysis/explain/explanation.js';
+import { explainInSteps } from '../../../analysis/explain/index.js';
+import { abortLabel, KIND_LABELS, requestsLabel, shareLabel, timeLabel, useLabel } from '../../../analysis/explain/labels.js';
+import { withLines, type Line } from '../../../analysis/explain/lines.js';
+import { splitRows, waterfallRows } from '../../../analysis/explain/rows.js';
+import { withDesignText } from '../../../features/edits/design-text.js';
+import { suggestEdits, type SuggestionOptions } from '../../../features/suggest/index.js';
+import { adviceText, summaryOf } from '../../../features/suggest/text.js';
+import { CommandError } from '../../cli/host.js';
+import { requireFlow, requireScenario } from '../../cli/names.js';
+import { fitted, rows } from '../answer/budget.js';
+import { lineEdits } from '../answer/edits.js';
+import { solveDraft, withStatements } from '../design.js';
+import type { Input, Output } from '../schemas.js';
+import type { Draft, Workspace } from '../workspace.js';
+import { secondsOf } from './simulate.js';
+
+/** Ratio of the latency below which parts are summed, and number of spans of a trace. */
+const SMALL = 0.01;
+const MAX_SPANS = 20;
+
+/** The tool `explain`. Its defaults are those of `spandrel explain`. */
+export async function explain(
+  input: Input<'explain'>,
+  workspace: Workspace,
+  onProgress?: (ratio: number) => void,
+): Promise<Output<'explain'>> {
+  const { scenario = null, seed = 1, flow } = input;
+  const duration = input.duration === undefined ? null : secondsOf(input.duration);
+  const draft = withStatements(await workspace.open(input), input.add);
+  const { architecture } = await solveDraft(draft, workspace);
+  requireScenario('The design', scenario, architecture);
+  requireFlow('The design', flow, architecture);
+  const steps = explainInSteps(architecture, { scenario, seed, duration });
+  let step = steps.next();
+  for (; !step.done; step = steps.next()) onProgress?.(step.value);
+  if (step.value.error !== undefined) throw new CommandError(`The design could not be simulated: ${step.value.error}`);
+  const explanation = withLines(step.value, architecture, (uri) => (uri === draft.uri ? '' : workspace.label(uri)));
+  const flows = explanation.flows.filter((each) => (flow ?? each.flow) === each.flow);
+  const tried = await suggestionRows(draft, workspace, { scenario, seed, flow });
+  return fitted(
+    {
+      summary: `${abortLabel(explanation)}Simulated with seed ${seed}. The times are those on the critical path of the answered requests.`,
+    },
+    {
+      flows: rows(2, flows.map(flowRow)),
+      parts: rows(
+        4,
+        flows
+          .flatMap(partRows)
+          .sort((a, b) => b.share - a.share)
+          .map(({ row }) => row),
+      ),
+      suggestions: rows(4, tried.rows),
+      traces: rows(2, flows.length === 1 ? flows.flatMap(traceRows) : []),
+      notes: rows(1, [...explanation.notes, ...tried.notes]),
+    },
+    input.max_tokens,
+  );
+}
+
+function suggestionRows(
+  { uri, texts, variant }: Draft,
+  { disk }: Workspace,
+  options: SuggestionOptions,
+): Promise<{ readonly rows: Output<'explain'>['suggestions']; readonly notes: readonly string[] }> {
+  const text = texts.get(uri) ?? '';
+  return withDesignText(
+    { uri, text, variant },
+    { read: (file) => texts.get(file) ?? disk.read(file), list: disk.list },
+    async (design) => {
+      const { suggestions, notes } = await suggestEdits(design, options);
+      const all = suggestions.flatMap((suggestion) => {
+        const [expect, advice] = [suggestion.expectation.text, adviceText(suggestion)];
+        const edits = suggestion.edits.map((each) => ({
+          expect,
+          title: summaryOf(each),
+          edits: lineEdits(text, applyEdits(text, each.replacements)),
+        }));
+        return [...edits, ...(advice === null ? [] : [{ expect, title: advice }])];
+      });
+      return { rows: all, notes };
+    },
+    () => ({ rows: [], notes: [] }),
+  );
+}
+
+function placeOf({ file, line }: Line): { file?: string; line: number } {
+  return { ...(file !== '' && { file }), line };
+}
+
+function flowRow(flow: FlowExplanation<Line>): Output<'explain'>['flows'][number] {
+  const text = ({ seconds, kinds }: LatencySplit<Line>): string => {
+    const shares = TIME_KINDS.filter((kind) => kinds[kind] > 0).map((kind) => `${KIND_LABELS[kind]} ${shareLabel(kinds[kind] / seconds)}`);
+    return [timeLabel(seconds), ...shares].join(', ');
+  };
+  return {
+    name: flow.flow,
+    requests: requestsLabel(flow),
+    ...(flow.mean && flow.tail && { mean: text(flow.mean), tail: text(flow.tail) }),
+  };
+}
+
+function partRows(flow: FlowExplanation<Line>): { row: Output<'explain'>['parts'][number]; share: number }[] {
+  return splitRows(flow, SMALL).map(({ kind, label, mean, tail, source }) => {
+    const [ofMean, ofTail] = [mean / (flow.mean?.seconds ?? 1), tail / (flow.tail?.seconds ?? 1)];
+    const times = { mean: `${timeLabel(mean)}, ${shareLabel(ofMean)}`, tail: `${timeLabel(tail)}, ${shareLabel(ofTail)}` };
+    return { row: { flow: flow.flow, kind, part: label, ...times, ...(source && placeOf(source)) }, share: Math.max(ofMean, ofTail) };
+  });
+}
+
+function traceRows({ traces }: FlowExplanation<Line>): Output<'explain'>['traces'] {
+  return TRACE_NAMES.flatMap((name) => {
+    if (!traces[name]) return [];
+    const { rows: shown, omitted } = waterfallRows(traces[name], MAX_SPANS);
+    const spans = shown.map(({ span: { start, seconds, segments, source }, depth, label, outcome }) => {
+      const [longest] = [...segments].sort((a, b) => b.seconds - a.seconds);
+      const facts = [
+        `${timeLabel(seconds)} from ${timeLabel(start)}`,
+        outcome,
+        longest && `${useLabel(longest)} ${timeLabel(longest.seconds)}`,
+      ];
+      return `${'  '.repeat(depth)}${label} (${source.file || 'line'} ${source.line}): ${facts.filter(Boolean).join('; ')}`;
+    });
+    return [{ name, spans: omitted > 0 ? [...spans, `${omitted} more`] : spans }];
+  });
+}

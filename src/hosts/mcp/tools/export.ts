@@ -1,0 +1,132 @@
+import path from 'node:path';
+import { variantOf } from '../../../model/index.js';
+import { flowDetailOf, graphOf, isNotation, NOTATIONS, onlyFlow, SEQUENCE_FORMATS } from '../../../features/diagram/index.js';
+import { exportArchitecture, exportInto, ExportRefused, type Exported, type ExportFolder } from '../../../features/export/index.js';
+import { LOCK_HOLDER } from '../../../platform/files/lock-holder.js';
+import { didYouMean } from '../../cli/did-you-mean.js';
+import { designFile } from '../../cli/export-design.js';
+import { exportFolder } from '../../cli/export-folder.js';
+import { CommandError } from '../../cli/host.js';
+import { CONFLICT_CAUSES } from '../../cli/output/export-report.js';
+import { plural } from '../../cli/output/findings.js';
+import { requireFlow } from '../../cli/verbs/diagram-flow.js';
+import { fitted, maxCharacters, rows } from '../answer/budget.js';
+import { inVariant } from '../answer/results.js';
+import { solveDraft, type Solved } from '../design.js';
+import type { Input, Output } from '../schemas.js';
+import type { Workspace } from '../workspace.js';
+
+/** Share of an answer that the text of a file can take. */
+const TEXT_SHARE = 0.8;
+
+/** The tool `export`. It writes like `spandrel export --keep-data`: accepting a loss or overwriting an edit is left to a person. */
+export async function exportDesign(input: Input<'export'>, workspace: Workspace): Promise<Output<'export'>> {
+  const draft = await workspace.open(input);
+  const design = await solveDraft(draft, workspace);
+  const make = (previous: string | null): Exported => {
+    const exported = exportOf(design, input, previous);
+    const paths = exported.files.map((file) => file.path);
+    if (input.show !== undefined && !paths.includes(input.show))
+      throw new CommandError(`The export has no file ${input.show}${didYouMean(input.show, paths) || `; it has ${paths.join(', ')}`}`);
+    return exported;
+  };
+  const { exported, summary } =
+    input.folder === undefined
+      ? { exported: make(null), summary: 'Nothing was written; `folder` writes the files, and `show` returns one.' }
+      : await write(make, input.folder, path.posix.basename(workspace.label(draft.uri)), input.file, workspace);
+  const { files, notes } = exported;
+  const shown = input.show === undefined ? (files.length === 1 ? files[0] : undefined) : files.find((file) => file.path === input.show);
+  const size = JSON.stringify(shown?.text ?? '').length / TEXT_SHARE;
+  const fits = size <= maxCharacters(input.max_tokens);
+  const needed = Math.ceil(size / maxCharacters(1000)) * 1000;
+  return fitted(
+    {
+      summary: inVariant(exported, fits ? summary : `${summary} The text of ${shown?.path ?? ''} needs \`max_tokens: ${needed}\`.`),
+      ...(shown && fits && { text: shown.text }),
+    },
+    {
+      files: rows(
+        1,
+        files.map((file) => file.path),
+      ),
+      notes: rows(2, notes),
+    },
+    input.max_tokens,
+  );
+}
+
+function exportOf(
+  { architecture, results, findings }: Solved,
+  { target, flow, sequence }: Input<'export'>,
+  previous: string | null,
+): Exported {
+  if (sequence && (flow === undefined || target !== 'mermaid')) throw new CommandError('`sequence` needs `flow` and the target `mermaid`.');
+  if (flow !== undefined && !isNotation(target))
+    throw new CommandError(`\`flow\` needs one of the targets ${Object.keys(NOTATIONS).join(', ')}.`);
+  if (flow !== undefined) requireFlow(architecture, flow, 'The design');
+  try {
+    if (!isNotation(target)) return exportArchitecture(architecture, target, previous);
+  } catch (error) {
+    throw error instanceof ExportRefused ? new CommandError(`Nothing was exported: ${error.message}`) : error;
+  }
+  const { extension, write: print } = NOTATIONS[target];
+  const text =
+    sequence && flow !== undefined
+      ? SEQUENCE_FORMATS.mmd(flowDetailOf(architecture, flow, results))
+      : print(onlyFlow(graphOf(architecture, { results, findings, view: null }), flow, architecture, results));
+  return {
+    ...variantOf(architecture),
+    files: [{ path: `${sequence ? 'sequence' : flow === undefined ? 'architecture' : 'flow'}.${extension}`, text }],
+    notes: [],
+    warnings: [],
+    losses: [],
+    kept: null,
+  };
+}
+
+async function write(
+  make: (previous: string | null) => Exported,
+  name: string,
+  source: string,
+  file: string | undefined,
+  workspace: Workspace,
+): Promise<{ exported: Exported; summary: string }> {
+  const folder = await workspace.inside(workspace.resolve(name), name);
+  const { exported, comparison } = await exportInto(confined(folder, workspace), LOCK_HOLDER, make, {
+    force: false,
+    source,
+    design: file === undefined ? undefined : designFile(workspace.resolve(file), workspace.resolve(name)),
+    mayWrite: ({ conflicts }, { losses }) => conflicts.length + losses.length === 0,
+  }).catch((error: unknown) => {
+    throw error instanceof ExportRefused ? new CommandError(`${name}: ${error.message}`) : error;
+  });
+  const { conflicts, write: written, unchanged, stale } = comparison;
+  const obstacles = [
+    ...conflicts.map((conflict) => `${conflict.path} ${CONFLICT_CAUSES[conflict.cause]}.`),
+    ...exported.losses.map(({ component, message }) => `Data loss: ${component}: ${message}`),
+  ];
+  if (obstacles.length > 0)
+    throw new CommandError(
+      ['Nothing was written. Choose another folder, or ask the user to run `spandrel export`.', ...obstacles].join('\n'),
+    );
+  const left = stale.map((file) => `${file.path} is no longer part of the export.`);
+  return {
+    exported: { ...exported, notes: [...left, ...exported.notes] },
+    summary: `${plural(written.length, 'file')} written to ${name}, ${unchanged.length} up to date.`,
+  };
+}
+
+/** The folder of an export, in which no path leaves the workspace through a link. */
+function confined(folder: string, workspace: Workspace): ExportFolder {
+  const files = exportFolder(folder, workspace.inputs);
+  const checked = async (name: string): Promise<string> => {
+    await workspace.inside(path.join(folder, name), name);
+    return name;
+  };
+  return {
+    read: async (name) => files.read(await checked(name)),
+    write: async (name, text) => files.write(await checked(name), text),
+    create: async (name, text) => files.create(await checked(name), text),
+    remove: async (name) => files.remove(await checked(name)),
+  };
+}

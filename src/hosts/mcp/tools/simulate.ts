@@ -1,0 +1,59 @@
+import { formatQuantity, parseQuantity } from '../../../model/index.js';
+import type { Fault, Results } from '../../../catalogue/contracts/metrics/results.js';
+import { provenanceOf } from '../../../features/report/run.js';
+import { storyLines, type StoryLine } from '../../../features/report/story.js';
+import type { SimulationJob } from '../../../platform/workers/simulation.js';
+import { CommandError } from '../../cli/host.js';
+import { requireScenario } from '../../cli/names.js';
+import { fitted, rows, section } from '../answer/budget.js';
+import { documentationList } from '../answer/documentation.js';
+import { costOf, resultSections, verdictSummary, withGap } from '../answer/results.js';
+import { solveDraft, withStatements } from '../design.js';
+import type { Input, Output } from '../schemas.js';
+import type { Workspace } from '../workspace.js';
+
+export type Simulate = (job: SimulationJob) => Promise<Results>;
+
+/** The tool `simulate`. Its defaults are those of `spandrel simulate`, so both give the same results. */
+export async function simulate(input: Input<'simulate'>, workspace: Workspace, run: Simulate): Promise<Output<'simulate'>> {
+  const { scenario = null, seed = 1, replications = 6, only } = input;
+  const duration = input.duration === undefined ? null : secondsOf(input.duration);
+  const { architecture, results: solved } = await solveDraft(withStatements(await workspace.open(input), input.add), workspace);
+  requireScenario('The design', scenario, architecture);
+  // An unknown name in `only` is refused before the simulation.
+  if (only) resultSections(architecture, solved, only);
+  const results = await run({ architecture, settings: { scenario, seed, replications, duration, warmup: 'auto' } });
+  if (results.error !== undefined) throw new CommandError(`The design could not be simulated: ${results.error}`);
+  return fitted(
+    { summary: withGap(results, `${verdictSummary(results)} ${provenanceOf(results)}`), ...costOf(results) },
+    {
+      faults: section(1, results.faults, faultText),
+      ...(results.stories && {
+        story: rows(
+          2,
+          results.stories.flatMap((story) => storyLines(story, results).map(eventText)),
+        ),
+      }),
+      ...resultSections(architecture, results, only),
+      ...documentationList(architecture, (name, subject) => (subject === 'scenario' ? name === scenario : only?.includes(name) === true)),
+    },
+    input.max_tokens,
+  );
+}
+
+export function secondsOf(text: string): number {
+  const read = parseQuantity(text);
+  if ('error' in read || read.dimension !== 'duration' || !(read.value > 0))
+    throw new CommandError('`duration` is a time such as 30s or 10m');
+  return read.value;
+}
+
+function faultText({ text, at, duration, detected }: Fault): string {
+  const time = (seconds: number): string => formatQuantity(seconds, 'duration');
+  const alert = detected === undefined ? '' : detected ? `; ${detected.alert} fired after ${time(detected.after)}` : '; no alert fired';
+  return `at ${time(at)}: ${text}${duration === null ? '' : ` for ${time(duration)}`}${alert}`;
+}
+
+function eventText({ at, text, spread }: StoryLine): string {
+  return `at ${at}: ${text}${spread === '' ? '' : ` (replications: ${spread})`}`;
+}

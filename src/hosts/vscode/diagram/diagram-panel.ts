@@ -1,0 +1,197 @@
+import * as vscode from 'vscode';
+import { DiagramClient, type DiagramHost, type DiagramRequest } from '../../../ui/controllers/diagram-client.js';
+import { randomId } from '../../../ui/controllers/names.js';
+import { logError, messageOf } from '../../../ui/controllers/services.js';
+import { ROUTINGS, type Routing } from '../../../features/diagram/graph/graph.js';
+import { LOCATE, type ToPanel } from '../../../protocol/designs.js';
+import { fileName, toRange } from '../documents/documents.js';
+import { diagramPage } from '../panels/page.js';
+import { showLine } from '../panels/panel-support.js';
+import { savePicture } from './picture.js';
+import { PresentationWindow } from './presentation.js';
+import { shareDesign, type ShareServices } from '../sharing/share-design.js';
+import { returnFocus } from '../panels/tabs.js';
+
+/** Milliseconds of the line highlight. A selection in an editor without the focus is easy to overlook. */
+const HIGHLIGHT_TIME = 1200;
+const highlight = vscode.window.createTextEditorDecorationType({
+  isWholeLine: true,
+  backgroundColor: new vscode.ThemeColor('editor.findRangeHighlightBackground'),
+});
+
+function highlightBriefly(editor: vscode.TextEditor, range: vscode.Range): void {
+  editor.setDecorations(highlight, [range]);
+  setTimeout(() => {
+    editor.setDecorations(highlight, []);
+  }, HIGHLIGHT_TIME);
+}
+
+/** Start of the title of a locked diagram. The title also keeps the lock over a window reload. */
+const LOCKED = '[Diagram]';
+
+export function diagramTitle(uri: vscode.Uri, isLocked: boolean): string {
+  return `${isLocked ? LOCKED : 'Diagram'} ${fileName(uri)}`;
+}
+
+export interface DiagramServices extends ShareServices {
+  readonly endRunComparison: DiagramHost['endRunComparison'];
+}
+
+/** Diagram panel of one document. */
+export class DiagramPanel {
+  readonly client: DiagramClient;
+  readonly #messages: vscode.Disposable;
+  readonly #window = new PresentationWindow();
+
+  constructor(
+    readonly panel: vscode.WebviewPanel,
+    readonly uri: vscode.Uri,
+    private readonly services: DiagramServices,
+  ) {
+    const { extension } = services;
+    this.client = new DiagramClient(uri.toString(), services, {
+      post: async (message) => {
+        await panel.webview.postMessage(message);
+      },
+      prepare: this.#prepare.bind(this),
+      handle: this.#handle.bind(this),
+      runHistory: this.#runInEditor.bind(this),
+      followEdit: this.#followEdit.bind(this),
+      endRunComparison: services.endRunComparison,
+    });
+    const files = vscode.Uri.joinPath(extension, 'dist', 'webview');
+    const { webview } = panel;
+    const address = (name: string): string => webview.asWebviewUri(vscode.Uri.joinPath(files, name)).toString();
+    webview.options = { enableScripts: true, localResourceRoots: [files] };
+    panel.title = diagramTitle(uri, this.isLocked);
+    const icon = (theme: string): vscode.Uri => vscode.Uri.joinPath(extension, 'media', `arch-${theme}.svg`);
+    panel.iconPath = { light: icon('light'), dark: icon('dark') };
+    this.#messages = webview.onDidReceiveMessage(this.client.receive.bind(this.client));
+    webview.html = diagramPage({
+      nonce: randomId(),
+      cspSource: webview.cspSource,
+      script: address('panel.js'),
+      style: address('panel.css'),
+      worker: address('elk-worker.js'),
+      uri: uri.toString(),
+    });
+  }
+
+  get isActive(): boolean {
+    return this.panel.active;
+  }
+
+  get isVisible(): boolean {
+    return this.panel.visible;
+  }
+
+  /** A locked diagram keeps its document when another one becomes active. */
+  get isLocked(): boolean {
+    return this.panel.title.startsWith(LOCKED);
+  }
+
+  toggleLock(): void {
+    this.panel.title = diagramTitle(this.uri, !this.isLocked);
+  }
+
+  /** Stops all messages from and to the panel, which has closed or shows another document. */
+  detach(): void {
+    this.client.detach();
+    this.#window.set(false).catch(logError.bind(null, this.services.log));
+    this.#messages.dispose();
+  }
+
+  reveal(preserveFocus = true): void {
+    this.panel.reveal(undefined, preserveFocus);
+  }
+
+  /** Sends the edge routing of the settings. */
+  async showEdges(): Promise<void> {
+    const chosen = vscode.workspace.getConfiguration('arch.diagram').get<Routing>('edges');
+    await this.client.send({ type: 'edges', edges: ROUTINGS.find((each) => each === chosen) ?? 'orthogonal' });
+  }
+
+  async present(): Promise<void> {
+    await this.panel.webview.postMessage({ type: 'present' } satisfies ToPanel);
+  }
+
+  /** Shows the source, and selects the name of the component. */
+  async showSource(component: string | null, preserveFocus: boolean): Promise<void> {
+    const location = component === null ? null : await this.services.connection.request(LOCATE, { uri: this.uri.toString(), component });
+    if (component !== null && !location) return;
+    const uri = location ? vscode.Uri.parse(location.uri) : this.uri;
+    const visibleEditor = vscode.window.visibleTextEditors.find((editor) => editor.document.uri.toString() === uri.toString());
+    const editor = await vscode.window.showTextDocument(await vscode.workspace.openTextDocument(uri), {
+      viewColumn: visibleEditor?.viewColumn ?? vscode.ViewColumn.One,
+      preserveFocus,
+      ...(location ? { selection: toRange(location.range) } : {}),
+    });
+    if (!location) return;
+    const { line } = location.range.start;
+    // The editor may be scrolled sideways. Only a range of several lines scrolls it back to the start.
+    editor.revealRange(new vscode.Range(line, 0, line + 1, 0), vscode.TextEditorRevealType.InCenterIfOutsideViewport);
+    highlightBriefly(editor, toRange(location.range));
+  }
+
+  async #prepare(): Promise<void> {
+    await this.#window.set(false);
+    await returnFocus(this.panel);
+    await this.showEdges();
+    await this.#openDocument();
+  }
+
+  async #handle(request: DiagramRequest): Promise<void> {
+    switch (request.type) {
+      case 'edges':
+        await vscode.workspace.getConfiguration('arch.diagram').update('edges', request.edges, vscode.ConfigurationTarget.Global);
+        return;
+      case 'present':
+        await this.#window.set(request.isOn);
+        return;
+      case 'simulate':
+        await vscode.commands.executeCommand('arch.runSimulation', this.uri);
+        return;
+      case 'explain':
+        await vscode.commands.executeCommand('arch.explainLatency', { ...request, uri: this.uri.toString() });
+        return;
+      case 'reveal':
+        await this.showSource(request.component, true);
+        return;
+      case 'line':
+        await showLine(request.file, request.line);
+        return;
+      case 'share':
+        await shareDesign(this.uri, request, this.services).catch((error: unknown) => {
+          this.services.dialogs.showError(`The page was not saved: ${messageOf(error)}`);
+        });
+        return;
+      case 'save':
+        await savePicture(this.uri, request.format, request.data, this.services.connection).catch((error: unknown) => {
+          this.services.dialogs.showError(`The picture was not saved: ${messageOf(error)}`);
+        });
+    }
+  }
+
+  async #followEdit(component: string): Promise<void> {
+    // A visible editor moves the cursor to the changed component. Otherwise the diagram would select the component at the position to which
+    // the edit moved the cursor.
+    const isVisible = vscode.window.visibleTextEditors.some(({ document }) => document.uri.toString() === this.uri.toString());
+    if (isVisible) await this.showSource(component, true);
+  }
+
+  /** Runs undo or redo in the editor of the source. */
+  async #runInEditor(command: 'undo' | 'redo'): Promise<undefined> {
+    await this.showSource(null, false);
+    await vscode.commands.executeCommand(command);
+    this.panel.reveal(undefined, false);
+  }
+
+  /** Opens the document, because the server only knows open documents, and a restored panel may have no editor. */
+  async #openDocument(): Promise<void> {
+    try {
+      await vscode.workspace.openTextDocument(this.uri);
+    } catch {
+      await this.client.send({ type: 'empty', message: `${fileName(this.uri)} cannot be read.` });
+    }
+  }
+}

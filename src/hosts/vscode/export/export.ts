@@ -1,0 +1,164 @@
+import * as v from 'valibot';
+import * as vscode from 'vscode';
+import { counted } from '../../../base/index.js';
+import { exportInto, type Comparison, type Options } from '../../../features/export/folder.js';
+import { EXPORT } from '../../../protocol/designs.js';
+import { fileName } from '../documents/documents.js';
+import { browse, pickFolder, rememberFolder, type Destination } from './export-destination.js';
+import { designFile, exportFolder } from './export-folder.js';
+import { askAboutDeployment, askAboutFiles, lossText } from './export-questions.js';
+import { platform } from '../platform.js';
+import type { Proposals } from '../documents/proposals.js';
+import type { Server } from '../connection/server.js';
+import type { Decisions, Exported } from '../../../features/export/index.js';
+
+const TITLES = {
+  terraform: 'Export to Terraform',
+  cdk: 'Export to CDK',
+  compose: 'Export to Docker Compose',
+  kubernetes: 'Export to Kubernetes',
+  monitoring: 'Export to Prometheus and Grafana',
+  k6: 'Export to k6',
+} as const;
+export type Target = keyof typeof TITLES;
+
+/**
+ * Command argument of other extensions, key bindings and tasks. With a folder the command asks no questions: it writes the export, or
+ * nothing when a file is in conflict.
+ */
+const Argument = v.object({ folder: v.custom<vscode.Uri>((value) => value instanceof vscode.Uri) });
+
+/** Result of an export. */
+export interface ExportOutcome {
+  readonly folder: vscode.Uri;
+  readonly written: readonly string[];
+  readonly unchanged: readonly string[];
+  /** Files that the export could not merge, or that are not from Spandrel. */
+  readonly conflicts: readonly string[];
+}
+
+/** Exports the design into a folder. */
+type Run = (folder: vscode.Uri, options: Options<Exported> & { readonly decisions: Decisions }) => ReturnType<typeof exportInto<Exported>>;
+
+/** Exports an architecture into a folder. Returns undefined when it has errors or the user cancels. */
+export async function exportArchitecture(
+  document: vscode.TextDocument,
+  target: Target,
+  argument: unknown,
+  server: Server,
+  proposals: Proposals,
+): Promise<ExportOutcome | undefined> {
+  const request = { uri: document.uri.toString(), target };
+  // Errors in the design are reported before the folder is requested.
+  const first = await server.request(EXPORT, { ...request, previous: null });
+  if (!first.ok) {
+    void vscode.window.showWarningMessage(first.error);
+    return undefined;
+  }
+  const name = first.environment === undefined ? target : `${target}-${first.environment}`;
+  const destination: Destination = { design: document.uri, name, title: TITLES[target] };
+  const parsedArgument = v.safeParse(Argument, argument);
+  const folder = parsedArgument.success ? parsedArgument.output.folder : await pickFolder(destination);
+  if (!folder) return undefined;
+  const run: Run = (into, { decisions, mayWrite, ...options }) =>
+    exportInto(
+      exportFolder(into),
+      platform().lockHolder,
+      async (previous) => {
+        const exported = await server.request(EXPORT, { ...request, previous, decisions });
+        if (!exported.ok) throw new Error(exported.error);
+        return exported;
+      },
+      { ...options, source: fileName(document.uri), design: designFile(document.uri, into), mayWrite },
+    );
+  if (parsedArgument.success) return exportSilently(run, folder);
+  const outcome = await exportWithQuestions(run, folder, destination, proposals);
+  if (outcome && outcome.written.length > 0) rememberFolder(destination, outcome.folder);
+  return outcome;
+}
+
+async function exportSilently(run: Run, folder: vscode.Uri): Promise<ExportOutcome> {
+  const { exported, comparison } = await run(folder, { decisions: {}, mayWrite: hasNoConflicts });
+  for (const loss of exported.losses) void vscode.window.showWarningMessage(lossText(loss));
+  if (hasNoConflicts(comparison)) await showReadme(folder);
+  return outcomeOf(folder, comparison, hasNoConflicts(comparison));
+}
+
+async function exportWithQuestions(
+  run: Run,
+  folder: vscode.Uri,
+  destination: Destination,
+  proposals: Proposals,
+  decisions: Decisions = {},
+): Promise<ExportOutcome | undefined> {
+  const again = (into: vscode.Uri, decided: Decisions): Promise<ExportOutcome | undefined> =>
+    exportWithQuestions(run, into, destination, proposals, decided);
+  const preview = await run(folder, { decisions, mayWrite: () => false });
+  const decided = await askAboutDeployment(preview.exported);
+  if (decided === undefined) return outcomeOf(folder, preview.comparison, false);
+  if (decided !== 'continue')
+    return again(folder, {
+      acceptLoss: [...(decisions.acceptLoss ?? []), ...(decided.acceptLoss ?? [])],
+      notDeployed: [...(decisions.notDeployed ?? []), ...(decided.notDeployed ?? [])],
+    });
+  const answer = await askAboutFiles(nameOf(folder), preview.comparison, (paths) => {
+    const texts = new Map([...preview.exported.files, ...preview.comparison.write].map(({ path, text }) => [path, text]));
+    return proposals.show(
+      destination.title,
+      folder,
+      paths.map((path) => ({ path, text: texts.get(path) ?? '' })),
+    );
+  });
+  if (answer === undefined) return outcomeOf(folder, preview.comparison, false);
+  if (answer === 'another folder') {
+    const other = await browse(folder, destination);
+    return other && again(other, {});
+  }
+  // The design and the files can change while a question is open. The answers do not cover new losses and conflicts.
+  const mayWrite = (comparison: Comparison, { losses }: Exported): boolean =>
+    hasNoConflicts(comparison) && losses.every((loss) => preview.exported.losses.some((seen) => lossText(seen) === lossText(loss)));
+  const { exported, comparison } = await run(folder, { decisions, mayWrite, force: answer === 'overwrite', markers: answer === 'merge' });
+  if (!mayWrite(comparison, exported)) return again(folder, decisions);
+  await showResult(folder, exported, comparison, proposals);
+  return outcomeOf(folder, comparison, true);
+}
+
+async function showResult(folder: vscode.Uri, { files }: Exported, comparison: Comparison, proposals: Proposals): Promise<void> {
+  if (comparison.marked.length === 0) await showReadme(folder);
+  for (const { path, base } of comparison.marked) {
+    const exported = files.find((file) => file.path === path)?.text ?? '';
+    await proposals.merge(vscode.Uri.joinPath(folder, path), { base, edited: comparison.current.get(path) ?? '', exported });
+  }
+  const reveal = vscode.workspace.getWorkspaceFolder(folder) ? ['Reveal in Explorer'] : [];
+  void vscode.window.showInformationMessage(summary(folder, comparison), ...reveal).then(async (answer) => {
+    if (answer) await vscode.commands.executeCommand('revealInExplorer', folder);
+  });
+}
+
+async function showReadme(folder: vscode.Uri): Promise<void> {
+  await vscode.commands.executeCommand('markdown.showPreview', vscode.Uri.joinPath(folder, 'README.md'));
+}
+
+function hasNoConflicts({ conflicts }: Comparison): boolean {
+  return conflicts.length === 0;
+}
+
+function outcomeOf(folder: vscode.Uri, { write, unchanged, conflicts, marked }: Comparison, isWritten: boolean): ExportOutcome {
+  const written = isWritten ? write.map(({ path }) => path) : [];
+  return { folder, written, unchanged, conflicts: [...conflicts, ...marked].map(({ path }) => path) };
+}
+
+function summary(folder: vscode.Uri, { write, merged, marked, unchanged, stale }: Comparison): string {
+  const parts = [`${counted(write.length, 'file')} written to ${nameOf(folder)}`];
+  if (merged.length > 0) parts.push(`${merged.length} merged with your edits`);
+  if (marked.length > 0) parts.push(`${marked.length} with conflicts`);
+  if (unchanged.length > 0) parts.push(`${unchanged.length} unchanged`);
+  const staleFiles = stale.map(({ path }) => path).join(', ');
+  return `${parts.join(', ')}.${stale.length > 0 ? ` No longer part of the export: ${staleFiles}.` : ''}`;
+}
+
+/** The path of a folder within the workspace. */
+function nameOf(folder: vscode.Uri): string {
+  const isRoot = vscode.workspace.getWorkspaceFolder(folder)?.uri.path === folder.path;
+  return isRoot ? fileName(folder) : vscode.workspace.asRelativePath(folder);
+}

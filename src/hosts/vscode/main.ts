@@ -1,0 +1,151 @@
+import * as vscode from 'vscode';
+import type { NamedBase } from '../../ui/controllers/diagram-client.js';
+import { EDITS_COMMAND, METRICS_COMMAND, REVEAL_COMMAND } from '../../protocol/designs.js';
+import { showAllMetrics } from './documents/all-metrics.js';
+import { ChangeLens } from './review/change-lens.js';
+import { chooseBase, commitOf, LAST_COMMIT, mayUseGit, resourceOf } from './review/compare.js';
+import { findCheapest } from './optimize/cheapest.js';
+import { copyLink } from './sharing/copy-link.js';
+import { panelServices } from './connection/client-services.js';
+import { DiagramPanels, DIAGRAM_VIEW } from './diagram/diagram-panels.js';
+import { currentDocument } from './documents/documents.js';
+import { EnvironmentChoice, storedEnvironment } from './documents/environment-choice.js';
+import { exportArchitecture } from './export/export.js';
+import { registerLibrary } from './documents/library.js';
+import { newArchitecture } from './start/new-architecture.js';
+import { ObjectiveStatus } from './testing/objective-status.js';
+import { Proposals } from './documents/proposals.js';
+import { RESULTS_VIEW, ResultsPanel } from './results/results-panel.js';
+import { REPORT_FORMAT, Reports } from './results/reports.js';
+import { revealStatement } from './documents/reveal.js';
+import { createServer, type Server } from './connection/server.js';
+import { Simulations } from './results/simulation.js';
+import { ExpectationTests } from './testing/tests.js';
+import { reportVisibility } from './connection/visibility.js';
+import { suggestEdits } from './optimize/suggest-edits.js';
+
+/** The parts of the active extension, for the features of one platform. */
+export interface Activation {
+  readonly context: vscode.ExtensionContext;
+  readonly server: Server;
+  readonly proposals: Proposals;
+  readonly output: vscode.LogOutputChannel;
+  readonly command: (id: string, run: (argument: unknown, selection: unknown) => unknown) => void;
+  readonly documentCommand: (id: string, run: (document: vscode.TextDocument, argument: unknown) => unknown) => void;
+}
+
+/** Activates the features of all platforms, when the first `.arch` document or diagram opens, or a command runs. */
+export function activateWith(context: vscode.ExtensionContext, addPlatformFeatures: (activation: Activation) => void): void {
+  const output = vscode.window.createOutputChannel('Spandrel', { log: true });
+  const server = createServer(context.extensionUri, output, () => storedEnvironment(context.workspaceState));
+  const services = panelServices(context.extensionUri, server, output);
+  const { version } = context.extension.packageJSON as { readonly version: string };
+  const results = new ResultsPanel(services);
+  const panels = new DiagramPanels({ ...services, version, runs: () => results.client.runs }, server);
+  const simulations = new Simulations(server, services, results.client, panels);
+  const reports = new Reports({ ...services, version: `${version}/${REPORT_FORMAT}` });
+  const proposals = new Proposals();
+  context.subscriptions.push(output, server, panels, simulations, reports, proposals, registerLibrary(server));
+  context.subscriptions.push(vscode.window.registerWebviewPanelSerializer(DIAGRAM_VIEW, panels));
+  context.subscriptions.push(vscode.window.registerWebviewPanelSerializer(RESULTS_VIEW, results));
+  context.subscriptions.push(reportVisibility(server, panels));
+  const environments = new EnvironmentChoice(server, context.workspaceState, panels, output);
+  context.subscriptions.push(environments, new ExpectationTests(server, simulations, output), new ObjectiveStatus(server, output));
+  context.subscriptions.push(new ChangeLens(server, output, panels.refresh.bind(panels)));
+  // The menu of Source Control cannot ask for the type of its file, so its entry appears once a design was opened.
+  void vscode.commands.executeCommand('setContext', 'arch.isActive', true);
+
+  /** Registers a command that shows errors as messages and logs them to the output. */
+  const command = (id: string, run: (argument: unknown, selection: unknown) => unknown): void => {
+    context.subscriptions.push(
+      vscode.commands.registerCommand(id, async (argument: unknown, selection: unknown) => {
+        try {
+          return await run(argument, selection);
+        } catch (error) {
+          output.error(error instanceof Error ? error : String(error));
+          await showFailure(error, output);
+          return undefined;
+        }
+      }),
+    );
+  };
+  /** Registers a command for an architecture: the one in the editor, or the one in the active diagram. */
+  const documentCommand = (id: string, run: (document: vscode.TextDocument, argument: unknown) => unknown): void => {
+    command(id, async (argument) => {
+      const document = await currentDocument(argument, panels.active);
+      if (document) return run(document, argument);
+      void vscode.window.showInformationMessage('Open an .arch file first.');
+      return undefined;
+    });
+  };
+
+  documentCommand('arch.showDiagramToSide', (document) => panels.show(document.uri));
+  documentCommand('arch.openAnotherDiagram', (document) => {
+    panels.open(document.uri);
+  });
+  command('arch.toggleDiagramLock', () => {
+    panels.toggleLock();
+  });
+  command('arch.openDiagramInNewWindow', () => panels.moveToNewWindow());
+  command('arch.presentDiagram', () => panels.present());
+  documentCommand('arch.runSimulation', (document, argument) => simulations.run(document, argument));
+  documentCommand('arch.chooseEnvironment', (document, argument) => environments.choose(document, argument));
+  documentCommand('arch.showScorecard', (document) => reports.show(document, 'scorecard'));
+  documentCommand('arch.explainLatency', (document, argument) => reports.explain(document, argument));
+  documentCommand('arch.compareRecovery', (document) => reports.show(document, 'recovery'));
+  const compare = async (
+    resource: unknown,
+    choose: (uri: vscode.Uri) => Promise<NamedBase | undefined> | NamedBase | undefined,
+  ): Promise<void> => {
+    const document = await currentDocument(resourceOf(resource), panels.active);
+    if (!document) return void vscode.window.showInformationMessage('Only an .arch file can be compared.');
+    const chosen = await choose(document.uri);
+    if (chosen && 'commit' in chosen.base && !mayUseGit(document.uri))
+      void vscode.window.showInformationMessage('Only a file on a disk, in a trusted workspace, can be compared with a commit.');
+    else if (chosen) await panels.compare(document.uri, chosen);
+  };
+  command('arch.compareWith', (resource) => compare(resource, (uri) => chooseBase(uri, server)));
+  command('arch.compareWithLastCommit', (resource) => compare(resource, () => LAST_COMMIT));
+  command('arch.compareWithCommit', (item, resource) => compare(resource, () => commitOf(item)));
+  documentCommand('arch.findCheapest', (document) => findCheapest(document, server, services));
+  documentCommand('arch.exportTerraform', (document, argument) => exportArchitecture(document, 'terraform', argument, server, proposals));
+  documentCommand('arch.exportCdk', (document, argument) => exportArchitecture(document, 'cdk', argument, server, proposals));
+  documentCommand('arch.exportCompose', (document, argument) => exportArchitecture(document, 'compose', argument, server, proposals));
+  documentCommand('arch.exportKubernetes', (document, argument) => exportArchitecture(document, 'kubernetes', argument, server, proposals));
+  documentCommand('arch.exportMonitoring', (document, argument) => exportArchitecture(document, 'monitoring', argument, server, proposals));
+  documentCommand('arch.exportK6', (document, argument) => exportArchitecture(document, 'k6', argument, server, proposals));
+  documentCommand('arch.copyLink', (document) => copyLink(document, server));
+  command('arch.showSource', () => panels.showSource());
+  command('arch.runLastSimulation', () => simulations.runLast());
+  command('arch.stopSimulation', () => {
+    simulations.stop();
+  });
+  command('arch.showResults', () => results.open());
+  command('arch.openResults', () => results.openFile());
+  command(METRICS_COMMAND, (argument) => showAllMetrics(argument, server));
+  command(REVEAL_COMMAND, revealStatement);
+  command(EDITS_COMMAND, suggestEdits);
+  command('arch.new', (name, origin) => newArchitecture(name, origin, (uri) => panels.show(uri)));
+  command('arch.restartServer', () => server.restart());
+  command('arch.showOutput', () => {
+    output.show();
+  });
+  addPlatformFeatures({ context, server, proposals, output, command, documentCommand });
+
+  // The activation does not wait for the server.
+  if (vscode.workspace.textDocuments.some((document) => document.languageId === 'arch')) void server.start();
+  else {
+    const opened = vscode.workspace.onDidOpenTextDocument((document) => {
+      if (document.languageId !== 'arch') return;
+      opened.dispose();
+      void server.start();
+    });
+    context.subscriptions.push(opened);
+  }
+}
+
+async function showFailure(error: unknown, output: vscode.LogOutputChannel): Promise<void> {
+  const message = error instanceof Error ? error.message : String(error);
+  const chosen = await vscode.window.showErrorMessage(message, 'Show Output');
+  if (chosen) output.show();
+}

@@ -1,0 +1,56 @@
+import * as vscode from 'vscode';
+import type { Connection } from '../../../ui/controllers/connection.js';
+import { proposedName, randomId } from '../../../ui/controllers/names.js';
+import { LOCATE } from '../../../protocol/designs.js';
+import { toRange } from '../documents/documents.js';
+import type { resultsPage } from './page.js';
+
+/** Loads the page of a results or report panel. `bundle` is the name of its script and style sheet. */
+export function setUpPanel(panel: vscode.WebviewPanel, extension: vscode.Uri, bundle: string, page: typeof resultsPage): void {
+  const files = vscode.Uri.joinPath(extension, 'dist', 'webview');
+  const { webview } = panel;
+  webview.options = { enableScripts: true, localResourceRoots: [files] };
+  const icon = (theme: string): vscode.Uri => vscode.Uri.joinPath(extension, 'media', `arch-${theme}.svg`);
+  panel.iconPath = { light: icon('light'), dark: icon('dark') };
+  const address = (name: string): string => webview.asWebviewUri(vscode.Uri.joinPath(files, name)).toString();
+  webview.html = page({
+    nonce: randomId(),
+    cspSource: webview.cspSource,
+    script: address(`${bundle}.js`),
+    style: address(`${bundle}.css`),
+  });
+}
+
+/** Asks where to save a file. */
+export function pickTarget(
+  title: string,
+  extension: string,
+  filters: Record<string, string[]>,
+  heading: string,
+): Thenable<vscode.Uri | undefined> {
+  const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
+  const name = proposedName(title, extension);
+  return vscode.window.showSaveDialog({ ...(folder ? { defaultUri: vscode.Uri.joinPath(folder, name) } : {}), filters, title: heading });
+}
+
+/** Puts the cursor on a component. `uri` is empty for a run from another machine. */
+export async function showComponent(connection: Connection, uri: string, component: string): Promise<void> {
+  const location = uri === '' ? null : await connection.request(LOCATE, { uri, component });
+  if (location) await showRange(vscode.Uri.parse(location.uri), toRange(location.range));
+  else void vscode.window.showInformationMessage(`${component} is not in an open architecture.`);
+}
+
+/** Shows a line of a file. Runs of this window refer to files by URI; runs of other machines have file names that cannot be opened. */
+export async function showLine(file: string, line: number): Promise<void> {
+  if (!/^[a-z][\w+.-]*:/i.test(file)) return;
+  const position = new vscode.Position(line - 1, 0);
+  await showRange(vscode.Uri.parse(file), new vscode.Range(position, position));
+}
+
+async function showRange(uri: vscode.Uri, selection: vscode.Range): Promise<void> {
+  const visibleEditor = vscode.window.visibleTextEditors.find((editor) => editor.document.uri.toString() === uri.toString());
+  await vscode.window.showTextDocument(await vscode.workspace.openTextDocument(uri), {
+    viewColumn: visibleEditor?.viewColumn ?? vscode.ViewColumn.One,
+    selection,
+  });
+}

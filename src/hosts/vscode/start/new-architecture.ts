@@ -1,0 +1,73 @@
+import * as vscode from 'vscode';
+import { example, EXAMPLE_TEMPLATES, filesOf, type Template } from '../../../platform/files/templates.js';
+import { FIRST_DESIGN, FIRST_RATE } from './first-design.js';
+import { arrangeBesideWalkthrough } from './walkthrough-layout.js';
+
+const FIRST: Template = { name: 'first', title: 'a web site whose comments lead through the first steps', text: FIRST_DESIGN };
+/** The extension has no folder of examples, so it offers more of them than the command line. */
+const TEMPLATES = [
+  FIRST,
+  example('shop', 'an online shop with a cache, a database failover and a zone outage'),
+  example('messaging', 'a queue with two consumer groups and their lag'),
+  example('recovery', 'a warm standby and the loss of a region'),
+  example('web_application', 'sixty components in two regions'),
+  ...EXAMPLE_TEMPLATES,
+];
+
+/**
+ * Opens the template with this name, or the one that the user chooses, and its diagram. A single file opens as an unsaved document. The
+ * buttons of the walkthrough pass the `origin` "walkthrough", which keeps it visible.
+ */
+export async function newArchitecture(name: unknown, origin: unknown, showDiagram: (uri: vscode.Uri) => Promise<void>): Promise<void> {
+  const template = TEMPLATES.find((each) => each.name === name) ?? (await chooseTemplate());
+  if (!template) return;
+  const file = template.imports && (await createFolder(template));
+  if (template.imports && !file) return;
+  // VS Code adds the tab of an unsaved document to the active group at once, so the layout comes first.
+  if (origin === 'walkthrough') await arrangeBesideWalkthrough();
+  const { workspace } = vscode;
+  const document = await (file
+    ? workspace.openTextDocument(file)
+    : workspace.openTextDocument({ language: 'arch', content: template.text }));
+  const editor = await vscode.window.showTextDocument(document, { preview: false });
+  if (template === FIRST) {
+    // Its first step changes this value.
+    const at = FIRST_DESIGN.indexOf(FIRST_RATE);
+    editor.selection = new vscode.Selection(document.positionAt(at), document.positionAt(at + FIRST_RATE.length));
+  }
+  await showDiagram(document.uri);
+}
+
+async function chooseTemplate(): Promise<Template | undefined> {
+  const items = TEMPLATES.map((template) => ({ label: template.name, description: template.title, template }));
+  const options = { title: 'New Architecture', placeHolder: 'Choose an example to start from', matchOnDescription: true };
+  return (await vscode.window.showQuickPick(items, options))?.template;
+}
+
+/** Unsaved documents cannot import each other, so the files are saved in a new folder. Returns the main file. */
+async function createFolder(template: Template): Promise<vscode.Uri | undefined> {
+  const [workspace] = vscode.workspace.workspaceFolders ?? [];
+  const [parent] =
+    (await vscode.window.showOpenDialog({
+      title: `Choose where to create the folder ${template.name}`,
+      openLabel: 'Create Here',
+      canSelectFiles: false,
+      canSelectFolders: true,
+      ...(workspace && { defaultUri: workspace.uri }),
+    })) ?? [];
+  if (!parent) return undefined;
+  const { fs } = vscode.workspace;
+  const folder = vscode.Uri.joinPath(parent, template.name);
+  if ((await fs.readDirectory(parent)).some(([name]) => name.toLowerCase() === template.name)) {
+    void vscode.window.showErrorMessage(`${vscode.workspace.asRelativePath(folder)} exists and was not changed. Choose another folder.`);
+    return undefined;
+  }
+  await fs.createDirectory(folder);
+  try {
+    for (const [name, text] of filesOf(template)) await fs.writeFile(vscode.Uri.joinPath(folder, name), new TextEncoder().encode(text));
+  } catch (error) {
+    await fs.delete(folder, { recursive: true, useTrash: false });
+    throw error;
+  }
+  return vscode.Uri.joinPath(folder, `${template.name}.arch`);
+}

@@ -1,7 +1,0 @@
-import { leaderProtocol, type Replication } from '../../../modelling/replication.js';
-import { documentLeader } from './behaviour.js';
-
-export const documentReplication: Replication<'document_database'> = {
-  protocol: (view) => leaderProtocol(documentLeader(view)),
-  leader: documentLeader,
-};

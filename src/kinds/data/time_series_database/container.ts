@@ -1,7 +1,0 @@
-import type { SoftwareOf } from '../../../modelling/container.js';
-import { engineOf } from './engines/index.js';
-
-export const timeSeriesContainer: SoftwareOf<'time_series_database'> = (view, key) => ({
-  ...engineOf(view).container(view, key),
-  notes: view.replicas > 1 ? ['It is one node here.'] : [],
-});

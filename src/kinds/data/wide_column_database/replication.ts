@@ -1,9 +1,0 @@
-import type { Replication } from '../../../modelling/replication.js';
-import { quorumOf } from './behaviour.js';
-
-export const wideColumnReplication: Replication<'wide_column_database'> = {
-  protocol: (view) => {
-    const { copies, read, write } = quorumOf(view);
-    return { style: 'leaderless', members: copies, read, write };
-  },
-};

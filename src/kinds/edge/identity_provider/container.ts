@@ -1,9 +1,0 @@
-import { password, type SoftwareOf } from '../../../modelling/container.js';
-
-export const identityContainer: SoftwareOf<'identity_provider'> = (_, key) => ({
-  image: 'quay.io/keycloak/keycloak:26.0',
-  command: ['start-dev'],
-  environment: { KC_BOOTSTRAP_ADMIN_USERNAME: 'admin', KC_BOOTSTRAP_ADMIN_PASSWORD: password(key) },
-  port: 8080,
-  data: '/opt/keycloak/data',
-});

@@ -1,6 +1,0 @@
-import { copyProtocol, type Replication } from '../../../modelling/replication.js';
-
-/** Only the response cache of a web server has a copy of data. */
-export const webServerReplication: Replication<'web_server'> = {
-  protocol: ({ cache }) => (cache ? copyProtocol({ ttl: cache.ttl }) : null),
-};

@@ -1,7 +1,0 @@
-import { isDeepEqual } from '../base/index.js';
-import { property, type Component, type Value } from '../model/index.js';
-
-/** True when the design sets a property: in the component, or in one of its own kinds. `usual` is the default of the standard kind. */
-export function isStated(component: Component, name: string, usual: Value): boolean {
-  return !isDeepEqual(property(component, name), usual) || component.written.some((written) => written.name === name);
-}

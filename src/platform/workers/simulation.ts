@@ -1,0 +1,78 @@
+import {
+  simulateArchitectureShare,
+  simulateArchitectureShared,
+  simulateUntilCertain,
+  type OnProgress,
+  type SimulationPart,
+  type SimulationSettings,
+  type SimulationShare,
+} from '../../analysis/index.js';
+import { removePrototypes, type Architecture } from '../../model/index.js';
+import type { FlowProgress, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { WorkerPool } from './worker-pool.js';
+
+/** A simulation for a worker thread. */
+export interface SimulationJob {
+  readonly architecture: Architecture;
+  readonly settings: Omit<SimulationSettings, 'now'>;
+  /** Threads that share the replications, the job's own included. Default: as many as the process may use. */
+  readonly threads?: number;
+  /** Adds the wall time to the results, which then differ from run to run. */
+  readonly timed?: boolean;
+  /** Makes a run with expectations as long as their verdicts need. Of the settings, only the scenario and the seed count then. */
+  readonly untilCertain?: boolean;
+}
+
+/** Some replications of a simulation, for a thread that helps the simulation's own. */
+export interface ShareJob extends SimulationJob {
+  readonly share: SimulationShare;
+}
+
+export interface SimulationProgress {
+  /** 0 to 1. */
+  readonly ratio: number;
+  readonly flows: readonly FlowProgress[];
+}
+
+export type SimulationPool = WorkerPool<SimulationJob, SimulationProgress, Results>;
+
+/** Milliseconds between two progress messages. */
+const PROGRESS_INTERVAL = 100;
+
+/** Runs a job in the caller's thread. `helpers` runs shares of the replications; its threads are `available` less one. */
+export function runSimulationJob(
+  { architecture: received, settings, threads, timed, untilCertain, ...job }: SimulationJob | ShareJob,
+  onProgress: (progress: SimulationProgress) => void,
+  helpers: WorkerPool<ShareJob, never, SimulationPart>,
+  available: number,
+): SimulationPart | Promise<Results> {
+  const architecture = removePrototypes(received);
+  if ('share' in job) return simulateArchitectureShare(architecture, settings, job.share);
+  if (untilCertain === true) return Promise.resolve(simulateUntilCertain(architecture, settings, paced(onProgress)));
+  const runShare = async (share: SimulationShare): Promise<SimulationPart> => {
+    const outcome = await helpers.run({ architecture: received, settings, share });
+    if (outcome.type === 'done') return outcome.result;
+    throw new Error(outcome.type === 'failed' ? outcome.error : 'a thread was cancelled');
+  };
+  return simulateArchitectureShared(
+    architecture,
+    timed === true ? { ...settings, now: () => performance.now() } : settings,
+    paced(onProgress),
+    threads ?? available,
+    async (count) => {
+      helpers.prepare(count);
+      await helpers.started();
+      return Array.from({ length: count }, () => runShare);
+    },
+  );
+}
+
+function paced(onProgress: (progress: SimulationProgress) => void): OnProgress {
+  let last = -Infinity;
+  return (ratio, flows) => {
+    const now = performance.now();
+    if (now - last < PROGRESS_INTERVAL) return;
+    last = now;
+    onProgress({ ratio, flows: flows() });
+  };
+}

@@ -1,0 +1,67 @@
+/** The content of the scorecard, the recovery comparison and the latency report, and the messages of their panel. This file has only types. */
+import type { PublicExplanation } from '../analysis/explain/lines.js';
+import type { Scorecard } from '../features/scorecard/index.js';
+import type { PlanComparison, Titles } from '../features/report/index.js';
+
+export type ReportContent = {
+  /** Name and title of the architecture. */
+  readonly name: string;
+  readonly title: string | null;
+  readonly titles: Titles;
+} & (
+  | { readonly about: 'scorecard'; readonly card: Scorecard }
+  | { readonly about: 'recovery'; readonly plans: readonly PlanComparison[] }
+  /** The files of the explanation are URIs. `firstFlow` is shown until the user chooses one. */
+  | { readonly about: 'latency'; readonly explanation: PublicExplanation; readonly firstFlow: string | null }
+);
+
+export type LatencyContent = Extract<ReportContent, { about: 'latency' }>;
+
+export interface LatencyChoice {
+  readonly flow: string | null;
+  /** Null for the steady state. */
+  readonly scenario: string | null;
+}
+
+export interface MeasuredReport {
+  /** The report as Markdown. */
+  readonly report: string;
+  readonly content: ReportContent;
+}
+
+/** From the extension to a report panel: its complete state. The panel stores it for the next session. */
+export interface ReportState {
+  readonly type: 'report';
+  readonly about: ReportContent['about'];
+  /** The file and the time of the measurement: `shop.arch · 17:56`. */
+  readonly origin: string;
+  /** Null before the first measurement has ended. */
+  readonly content: ReportContent | null;
+  /** Progress from 0 to 1 while a measurement runs. */
+  readonly ratio: number | null;
+  readonly error: string | null;
+  /** True when the design has changed since the measurement. */
+  readonly isOutdated: boolean;
+  /** Only in a latency report. */
+  readonly choice?: LatencyChoice;
+  /** Data that only the extension reads. A shared page has none. */
+  readonly source?: ReportSource;
+}
+
+export interface ReportSource {
+  /** URI of the document. */
+  readonly uri: string;
+  /** The version of the extension. The content of another version can have another shape. */
+  readonly version: string;
+  /** The hash of the measured design, and the report as Markdown. Null before the first measurement has ended. */
+  readonly measured: { readonly hash: string; readonly markdown: string } | null;
+}
+
+/** From a report panel to the extension, which validates each message. */
+export type FromReport =
+  | { readonly type: 'ready' | 'again' | 'stop' | 'share' | 'copy' }
+  | { readonly type: 'reveal'; readonly component: string }
+  | { readonly type: 'line'; readonly file: string; readonly line: number }
+  | ({ readonly type: 'choose' } & LatencyChoice)
+  /** Write a strategy into a recovery plan. */
+  | { readonly type: 'strategy'; readonly plan: string; readonly strategy: string };

@@ -1,0 +1,15 @@
+import { memoiseByObject } from '../../base/index.js';
+import { children } from './children.js';
+import type { Instances } from './instances.js';
+import type { Step } from './network.js';
+
+export type InstanceChoice = Extract<Step, { do: 'choose' }> & { readonly instances: Instances };
+
+export function isInstanceChoice(step: Step): step is InstanceChoice {
+  return step.do === 'choose' && step.instances !== undefined;
+}
+
+/** The choices of instances within a step. */
+export const instanceChoices = memoiseByObject((step: Step): readonly InstanceChoice[] =>
+  isInstanceChoice(step) ? [step] : children(step).flatMap(instanceChoices),
+);

@@ -1,0 +1,277 @@
+import type { Period } from '../../model/index.js';
+import type { Doubt } from './doubt.js';
+import type { FaultRun } from './fault-run.js';
+import type { Cause } from './network.js';
+
+/**
+ * Results of an engine for a network, by the index of each primitive. Kinds derive their metrics from them. Units are seconds, per second
+ * and ratios.
+ */
+export interface Measurements {
+  readonly engine: 'solver' | 'simulator';
+  readonly flows: readonly CallMeasure[];
+  /** Results by owner index. */
+  readonly owners: readonly CallMeasure[];
+  /** The calls that enter each boundary. Absent when the network has none. */
+  readonly boundaries?: readonly CallMeasure[];
+  readonly stations: readonly StationMeasure[];
+  readonly stores: readonly StoreMeasure[];
+  readonly routers: readonly RouterMeasure[];
+  readonly limiters: readonly LimiterMeasure[];
+  readonly replicaSets: readonly ReplicaSetMeasure[];
+  /** Results by log. Absent when the network has none. */
+  readonly logs?: readonly LogMeasure[];
+  /** Results by scaler. Absent when the network has none. */
+  readonly scalers?: readonly ScalerMeasure[];
+  /** Results by breaker, pool, retry budget and shedder. Absent when the network has none. */
+  readonly breakers?: readonly BreakerMeasure[];
+  readonly pools?: readonly PoolMeasure[];
+  readonly retryBudgets?: readonly LimiterMeasure[];
+  readonly shedders?: readonly LimiterMeasure[];
+  /** The results of the experiment's periods that lie within the run. Absent without one. */
+  readonly periods?: readonly { readonly period: Period | 'peak'; readonly measurements: Measurements }[];
+  readonly timeline: Timeline | null;
+  /** The single replications of a simulation with faults. Absent in other runs. */
+  readonly faultRuns?: readonly FaultRun[];
+  readonly run: RunFacts | null;
+  /** Sentences for the user about assumptions and unknown values. */
+  readonly notes: readonly string[];
+  /** The reason why there is no result (too large, cancelled, invalid network). Every value is null then. Absent when there is a result. */
+  readonly error?: string;
+}
+
+/**
+ * Accuracy of a value: `exact` theory, `close` (within 2%), `fair` (within 10%) and `rough` (worse). A `simulated` value has a confidence
+ * interval instead.
+ */
+export type Accuracy = 'exact' | 'close' | 'fair' | 'rough' | 'simulated';
+
+/** The lowest and the highest possible value. An end without a limit is absent. */
+export interface Bounds {
+  readonly low?: number;
+  readonly high?: number;
+}
+
+export interface Estimate {
+  /** Null when the value is not defined (no data, no steady state). Infinity when it grows without limit. */
+  readonly value: number | null;
+  /** 95 % confidence interval, when simulated with more than one replication. */
+  readonly ci: readonly [number, number] | null;
+  readonly accuracy: Accuracy;
+  /** The formula or method: `M/M/c (Erlang C)`, `Che's approximation`, `5 replications`. */
+  readonly method: string;
+  /** A feature that the formula ignores and that can change the value by more than its accuracy. Absent when there is none. */
+  readonly doubt?: Doubt;
+  /** The overloaded components at which the requests of a solved latency wait. Absent when there is none. */
+  readonly overloaded?: readonly string[];
+  /** The cause of a null value that a simulation, a price or a mechanism that is not modelled would give. */
+  readonly lacks?: 'simulation' | 'price' | 'mechanism';
+  /** Ratio by which a solved value may be too low, when the solver has a closer estimate than the limit of `accuracy`. */
+  readonly margin?: number;
+  /** Limits of a solved value that hold whatever the solver ignores. Absent where they say no more than the value. */
+  readonly bounds?: Bounds;
+  /** The known part of a cost whose value is null, because a price is missing. */
+  readonly atLeast?: number;
+  /** The mean over all servers, beside a utilisation that is that of the busiest of several roles. */
+  readonly allRoles?: number;
+  /** A latency over the answered calls and those that timed out, each with the time that its caller waited. Absent when none timed out. */
+  readonly withTimeouts?: Pick<Estimate, 'value' | 'ci' | 'accuracy'>;
+  /** The least value of a simulated latency with the requests that still wait at the end, and their ratio. Absent when they do not raise it. */
+  readonly withUnfinished?: { readonly value: number; readonly ratio: number };
+}
+
+export interface LatencyMeasure {
+  readonly mean: Estimate;
+  readonly p50: Estimate;
+  readonly p90: Estimate;
+  readonly p95: Estimate;
+  readonly p99: Estimate;
+  readonly p999: Estimate;
+}
+
+/**
+ * Calls of a flow or of a component: arrivals, the latency of answered calls, and the causes of failures. A component counts every try of
+ * its callers. A try that its caller gave up counts as timed out, although its work continues.
+ */
+export interface CallMeasure {
+  readonly arrivalRate: Estimate;
+  /** Answered calls per second. */
+  readonly throughput: Estimate;
+  readonly inFlight: Estimate;
+  readonly latency: LatencyMeasure;
+  /** Ratio of the arrivals that failed, by cause. */
+  readonly errors: Readonly<Record<Cause, Estimate>>;
+  /** Accuracy of the sum of these ratios. Absent when it is that of the least accurate one. */
+  readonly failures?: Pick<Estimate, 'accuracy' | 'margin'>;
+  /** Ratio of the arrivals that were answered. */
+  readonly availability: Estimate;
+  /**
+   * Apdex score (apdex.org): calls answered within T plus half of those answered within 4T, as a ratio of the arrivals. T is
+   * `apdexThreshold`.
+   */
+  readonly apdex: Estimate;
+}
+
+export interface StationMeasure {
+  readonly arrivalRate: Estimate;
+  readonly utilisation: Estimate;
+  /** Number of waiting requests over all queues, without those in service. */
+  readonly queueLength: Estimate;
+  readonly wait: Estimate;
+  /** Highest mean load of a replica divided by the mean over all replicas. 1 is even. */
+  readonly imbalance: Estimate;
+}
+
+/** Lookups, evictions and expirations per second. */
+export interface StoreMeasure {
+  readonly lookups: Estimate;
+  readonly hitRatio: Estimate;
+  readonly evictions: Estimate;
+  readonly expirations: Estimate;
+  /** Mean number of stored entries. */
+  readonly entries: Estimate;
+}
+
+export interface RouterMeasure {
+  /** Requests per second. */
+  readonly routed: Estimate;
+  readonly imbalance: Estimate;
+  /** Mean number of replicas that the router sends requests to. */
+  readonly healthy: Estimate;
+}
+
+export interface LimiterMeasure {
+  /** Ratio of refused requests, or of refused retries for a retry budget. */
+  readonly refused: Estimate;
+  /** Requests per second at a rate limiter. */
+  readonly arrivalRate?: Estimate;
+}
+
+export interface ReplicaSetMeasure {
+  /** Commits per second. */
+  readonly writes: Estimate;
+  /** Number of acknowledged writes that failovers lost in the entire run. */
+  readonly lostWrites: Estimate;
+  /** Ratio of the reads from followers that returned old data. */
+  readonly staleReads: Estimate;
+  /** Ratio of the commits to a record whose last change came from another leader and had not arrived yet. */
+  readonly conflicts: Estimate;
+  /** Mean seconds from a commit until it is visible. */
+  readonly lag: Estimate;
+  /** Seconds without a primary per failover. Null when there was no failover. */
+  readonly failoverTime: Estimate;
+  /** Number of failovers in the entire run that ended with another primary. */
+  readonly failovers: Estimate;
+  /** Seconds without a primary in the entire run, summed over the shards. */
+  readonly leaderless: Estimate;
+  /** Age of the remote replica's data in seconds when all other data was lost. Null when not everything was lost. */
+  readonly copyAge: Estimate;
+}
+
+export interface LogMeasure {
+  /** Messages appended per second. */
+  readonly published: Estimate;
+  /** Messages lost through the death of a broker in the entire run: acknowledged ones, and those published without acknowledgement. */
+  readonly lost: Estimate;
+  /** Mean number of partitions with fewer replicas than configured. */
+  readonly underReplicated: Estimate;
+  /** Messages of the busiest partition divided by the mean over all partitions. 1 is even. */
+  readonly imbalance: Estimate;
+  readonly groups: readonly GroupMeasure[];
+}
+
+export interface GroupMeasure {
+  /** Messages handled per second. Repeated messages count once. */
+  readonly consumed: Estimate;
+  /** Mean number of messages that are appended and not yet handled by the group. */
+  readonly lag: Estimate;
+  /** Change of the lag per second, from the start of the measurement to its end. The solver omits it where the loads determine it. */
+  readonly growth?: Estimate;
+  /** Mean seconds from the append of a message until its handling begins. */
+  readonly wait: Estimate;
+  /** Seconds from the append of a message until its handling ends. */
+  readonly latency: LatencyMeasure;
+  /** Number of messages in the entire run that were handled more than once, became dead letters, or were dropped unhandled. */
+  readonly duplicates: Estimate;
+  readonly deadLetters: Estimate;
+  readonly dropped: Estimate;
+  readonly rebalances: Estimate;
+}
+
+export interface BreakerMeasure {
+  /** Ratio of the time during which the breaker is open. */
+  readonly open: Estimate;
+  /** Ratio of the calls that the breaker refuses. */
+  readonly refused: Estimate;
+  /** Number of times that the breaker opened in the entire run. */
+  readonly openings: Estimate;
+}
+
+export interface PoolMeasure {
+  /** Mean number of connections in use, and of calls that wait for one. */
+  readonly inUse: Estimate;
+  readonly waiting: Estimate;
+  /** Mean wait in seconds of the calls that got a connection after waiting. */
+  readonly wait: Estimate;
+  /** Ratio of the calls that were rejected because too many were waiting. */
+  readonly rejected: Estimate;
+}
+
+export interface ScalerMeasure {
+  /** Mean and maximum number of replicas in service. */
+  readonly instances: Estimate;
+  readonly maxInstances: Estimate;
+  /** Mean seconds from the need for more replicas until they serve. Null when there was no such need. */
+  readonly lag: Estimate;
+  /** Number of scaling changes in the entire run. */
+  readonly changes: Estimate;
+}
+
+export interface Timeline {
+  /** Seconds between two points. */
+  readonly step: number;
+  readonly flows: readonly {
+    readonly throughput: readonly number[];
+    readonly p99: readonly (number | null)[];
+    readonly errors: readonly number[];
+    /** Failures per second, and mean requests in flight. Only in a run with faults. */
+    readonly service?: { readonly failures: readonly number[]; readonly inFlight: readonly number[] };
+  }[];
+  readonly stations: readonly {
+    readonly utilisation: readonly number[];
+    readonly queueLength: readonly number[];
+    /** Replicas out of service at the end of each step. Only for a station with random failures. */
+    readonly stopped?: readonly number[];
+  }[];
+  /** Number of replicas in service, by scaler. Absent when the network has none. */
+  readonly instances?: readonly (readonly number[])[];
+  /** Consumer lag in messages, by log and group. Absent when the network has no logs. */
+  readonly lags?: readonly (readonly (readonly number[])[])[];
+  /** By log: the messages that were published in each step. */
+  readonly published?: readonly (readonly number[])[];
+  /** Only for a network with `siteGroups`. */
+  readonly traffic?: TrafficCourse;
+}
+
+/** Counts by step. */
+export interface TrafficCourse {
+  /** By owner: the calls that were answered or timed out, and the seconds that their callers waited. */
+  readonly owners: readonly { readonly waits: readonly number[]; readonly seconds: readonly number[] }[];
+  /** By group of sites: the tries that began, and those that failed. */
+  readonly calls: readonly { readonly tries: readonly number[]; readonly failures: readonly number[] }[];
+}
+
+export interface RunFacts {
+  readonly events: number;
+  readonly simulatedSeconds: number;
+  /** Seconds removed from the start of each replication. */
+  readonly warmup: number;
+  readonly wallSeconds: number;
+  readonly replications: number;
+  /** Simulated seconds after which a replication was aborted, because too much work had accumulated. Absent when all were completed. */
+  readonly abortedAt?: number;
+  /** Set when every daily curve stayed at its peak. */
+  readonly atDailyPeak?: true;
+  /** Set when the run ended before a load shape had reached its peak. */
+  readonly missesPeak?: true;
+}

@@ -1,0 +1,463 @@
+import type { HealthCheck, PassiveCheck, RouterRetry } from './balancing.js';
+import type { Period } from '../../model/index.js';
+import type { CpuQuota } from './cpu-quota.js';
+import type { Distribution, Interarrival, LoadShape, Popularity } from './distribution.js';
+import type { Election } from './election.js';
+import type { Breaker, Codel, Pool, RetryBudget, Shedder } from './guards.js';
+import type { Instances } from './instances.js';
+import type { Log } from './log.js';
+import type { Pin } from './pins.js';
+import type { Quorum } from './quorum.js';
+import type { Scaler } from './scaler.js';
+
+/**
+ * The queueing network that the kinds of a design compile to. It has a few primitives, referenced by index, and one program per flow. The
+ * solver and the simulator read only this. Immutable and serialisable. Owners are component ids, so that results can be reported by
+ * component.
+ */
+export interface Network {
+  readonly sources: readonly Source[];
+  readonly stations: readonly Station[];
+  readonly routers: readonly Router[];
+  readonly stores: readonly Store[];
+  readonly limiters: readonly Limiter[];
+  readonly replicaSets: readonly ReplicaSet[];
+  /** Optional lists are empty when absent. */
+  readonly logs?: readonly Log[];
+  readonly scalers?: readonly Scaler[];
+  readonly breakers?: readonly Breaker[];
+  readonly pools?: readonly Pool[];
+  readonly retryBudgets?: readonly RetryBudget[];
+  readonly shedders?: readonly Shedder[];
+  readonly flows: readonly Program[];
+  /** Components whose calls are measured; `call` steps name them by index. */
+  readonly owners: readonly string[];
+  /** Groups of owners whose incoming calls are also measured together. They change nothing else. */
+  readonly boundaries?: readonly Boundary[];
+  /** The group of each `site` of a call. With it, a simulation records the traffic of each group over time. */
+  readonly siteGroups?: readonly number[];
+}
+
+/** The indices of the owners inside a boundary. */
+export type Boundary = readonly number[];
+
+/** A source of requests. */
+export interface Source {
+  readonly owner: string;
+  readonly load: OpenLoad | ClosedLoad;
+  /** The flows that the requests take. The shares add up to at most 1. */
+  readonly mix: readonly { readonly flow: number; readonly share: number }[];
+}
+
+export interface OpenLoad {
+  readonly type: 'open';
+  /** Requests per second, averaged over the shape. */
+  readonly rate: number;
+  readonly arrivals: Interarrival;
+  readonly shape: LoadShape;
+}
+
+export interface ClosedLoad {
+  readonly type: 'closed';
+  readonly count: number;
+  /** Think time: seconds between an answer and the user's next request. */
+  readonly think: Distribution;
+}
+
+/**
+ * Servers with a queue: `replicas` machines with `servers` requests in service each. With `queueing: 'central'` all servers share one queue
+ * (M/G/c with c = replicas × servers). With `'per_replica'` each replica has its own queue, and a router picks one, or else the choice is
+ * random.
+ */
+export interface Station {
+  readonly owner: string;
+  /** Distinguishes the stations of one component: `''`, `primary`, `replicas`. */
+  readonly role: string;
+  readonly replicas: number;
+  readonly servers: number;
+  readonly queueing: 'central' | 'per_replica';
+  /**
+   * Queueing discipline. `fifo` (the default), `lifo` and `priority` (lowest `rank` of the `serve` step first) never interrupt a service.
+   * With `sharing` (processor sharing) all requests are served at once: each of n requests at c servers gets min(1, c / n) of a server, and
+   * the waiting time is the time that this adds to the service.
+   */
+  readonly discipline?: Discipline;
+  /** Waiting places in each queue. Null is unlimited. A full queue rejects requests. */
+  readonly capacity: number | null;
+  /** The zone of each replica, counted from 1. Empty when the station runs in no zone. */
+  readonly zones: readonly number[];
+  /**
+   * Seconds after the death of a replica during which requests are still sent to it and fail as unavailable. A router before the station
+   * has its own value.
+   */
+  readonly detection: number;
+  /**
+   * Active-passive: seconds after the loss of single replicas until standbys replace them. Standbys are not counted in `replicas`. 0 when
+   * all replicas are active. The loss of all replicas (`replicas: null` in the effect) includes the standbys.
+   */
+  readonly takeover: number;
+  /**
+   * Random failures: every replica fails after exponential times with the mean `mtbf` seconds, as with the effect `down`. It is repaired
+   * after exponential times with the mean `mttr`, or when a standby has taken over. Absent when replicas do not fail.
+   */
+  readonly breakdowns?: { readonly mtbf: number; readonly mttr: number };
+  /** Slowdown of a request by others in service on the same machine. Absent when there is none. Not available with processor sharing. */
+  readonly slowdown?: Slowdown;
+  /**
+   * Load shedding by waiting time, decided when a request leaves the queue. Absent when there is none. Not available with processor
+   * sharing, which has no queue.
+   */
+  readonly codel?: Codel;
+  /** Absent without a CPU limit. Not available with processor sharing. */
+  readonly quota?: CpuQuota;
+  /** Seconds after which a waiting request leaves the queue and is rejected. Absent without a limit. Only for the discipline `fifo`. */
+  readonly queueTimeout?: number;
+  /** True when every request holds a connection of a pool that has no more connections than the station has servers. None waits here then. */
+  readonly isPooled?: true;
+}
+
+/** The two coefficients of the Universal Scalability Law (Gunther, "Guerrilla Capacity Planning", 2007), each from 0. */
+export interface Slowdown {
+  /** Contention σ: share of the work that needs exclusive access to a resource. */
+  readonly contention: number;
+  /** Coherency κ: cost of keeping each pair of requests consistent, as a share of the work. */
+  readonly coherency: number;
+}
+
+export type Discipline = 'fifo' | 'lifo' | 'priority' | 'sharing';
+
+/** Policies that ignore the load of the replicas. */
+type LoadBlindPolicy = 'round_robin' | 'weighted_round_robin' | 'ip_hash' | 'random';
+export type RouterPolicy = LoadBlindPolicy | 'least_connections' | 'least_response_time' | 'power_of_two';
+
+/** Picks a replica of the station behind it. */
+export interface Router {
+  readonly owner: string;
+  readonly policy: RouterPolicy;
+  readonly station: number;
+  readonly weights: readonly number[] | null;
+  /** Seconds until the router removes a dead replica, on average with a `check`. Null when it never does. */
+  readonly detection: number | null;
+  readonly check?: HealthCheck;
+  readonly passive?: PassiveCheck;
+  readonly retry?: RouterRetry;
+  /** Ratio of the replicas that must pass their checks. With fewer, the router ignores the checks. 0 when absent. */
+  readonly panicBelow?: number;
+  /** Number of client addresses that `ip_hash` distributes. Each sends the same load. 10 000 when absent. */
+  readonly clients?: number;
+  /** The callers that stay on their replicas. The `pin` of a `serve` step is an index of this list. */
+  readonly pins?: readonly Pin[];
+  /** Mean seconds from the end of a request's service until its answer, for which the router still counts it. The solver computes it. */
+  readonly unanswered?: number;
+}
+
+/** A keyed cache with eviction. */
+export interface Store {
+  readonly owner: string;
+  readonly eviction: 'lru' | 'lfu' | 'fifo' | 'random' | 'ttl_only' | 'none';
+  /** Maximum number of entries. */
+  readonly entries: number;
+  /** Seconds. Null never expires. */
+  readonly ttl: number | null;
+  /** Number of keys, and how requests are distributed over them. */
+  readonly keys: number;
+  readonly popularity: Popularity;
+  /** A hit is stale for at most the TTL, unless writes invalidate entries. */
+  readonly consistency: 'ttl' | 'invalidate';
+  /** Request coalescing: a miss on a key that is being loaded waits for that load and looks it up again, instead of loading it too. */
+  readonly coalesced?: boolean;
+  /** Number of equal stores that this one represents. It gets the requests of all, with a TTL divided by their number. 1 when absent. */
+  readonly represents?: number;
+}
+
+/** A token bucket. */
+export interface Limiter {
+  readonly owner: string;
+  readonly rate: number;
+  readonly burst: number;
+  /** Number of buckets, over which requests are spread evenly. 1 is a limit on the total. */
+  readonly clients: number;
+  /** Tokens in each bucket at the start of a simulation. The bucket is full when absent. */
+  readonly tokens?: number;
+  /** True for a leaky bucket: a request waits until the tokens that earlier ones have taken are refilled. */
+  readonly delays?: true;
+}
+
+/**
+ * Speed at which followers apply missed writes, as a multiple of the speed at which they were written. This is our estimate: meanwhile they
+ * only apply writes, and reads wait.
+ */
+export const CATCH_UP = 4;
+
+/** A leader with followers. Defines which writes may be lost and for how long writes stop when the leader dies. */
+export interface ReplicaSet {
+  readonly owner: string;
+  /** One primary station per shard. */
+  readonly primaries: readonly number[];
+  /** The station of the read replicas of each shard. Null for a shard without replicas. */
+  readonly followers: readonly (number | null)[];
+  readonly replication: 'sync' | 'async' | 'semi_sync';
+  /** Seconds from a commit until it is visible on a follower or on another leader. */
+  readonly lag: Distribution;
+  /**
+   * Number of leaders of a shard (multi-leader replication). Each accepts writes and replicates them to the others. `primaries` are then
+   * stations with this number of machines, and there are no followers. 1 when absent.
+   */
+  readonly leaders?: number;
+  /** Seconds to detect the loss of a primary, and seconds to promote a follower. */
+  readonly failover: { readonly detect: number; readonly promote: number };
+  /**
+   * Number of followers that must acknowledge a commit. A commit waits while fewer are up. When absent, `sync` needs all followers,
+   * `semi_sync` one and `async` none.
+   */
+  readonly acknowledgements?: number;
+  /** Seconds after which commits stop waiting for missing followers. Infinity when absent. */
+  readonly patience?: number;
+  /** Election by more than half of the members. When absent, a system beside the members promotes any follower. */
+  readonly vote?: Election;
+  /** Seconds between two flushes of the commits to the disk of a primary. A crash loses those since the last one. 0 when absent. */
+  readonly flushInterval?: number;
+  /** Seconds for which a client waits for a leader before it sends a request. When absent, only the `hold` of the vote applies. */
+  readonly selection?: number;
+  /** Share of the load of each shard. The shares add up to 1. */
+  readonly shardShares: readonly number[];
+  /**
+   * Number of records in each shard that reads and writes pick from. When absent, a read is stale if its follower lacks any commit of the
+   * shard.
+   */
+  readonly records?: number;
+  /** Distribution of the requests over the records. Uniform when absent. */
+  readonly popularity?: Popularity;
+  /**
+   * A remote replica that is never promoted. It is needed only when all `primaries` are lost, and steps name the first of these as their
+   * shard. It follows with the replication lag, or has the last complete snapshot.
+   */
+  readonly remoteCopy?: 'follows' | Snapshots;
+}
+
+/** Periodic snapshots with a random phase: the age of the last complete one is random. Seconds. */
+export interface Snapshots {
+  readonly interval: number;
+  readonly duration: number;
+}
+
+/** The steps of one request of a flow. */
+export interface Program {
+  readonly name: string;
+  readonly body: Step;
+  /** Apdex threshold in seconds: the time within which a user is satisfied. 0.5 when absent. */
+  readonly apdexThreshold?: number;
+}
+
+/** The reason for a delay that is not a round trip. It changes only the explanation of a latency. */
+export type DelayPurpose = 'replication' | 'service';
+
+export type Step =
+  | { readonly do: 'sequence'; readonly steps: readonly Step[] }
+  /**
+   * Waits for a server and is served. `router` picks the replica when the station has a queue per replica. `rank` (0 when absent, at most
+   * 7) is for stations with priority: the lowest goes first, and equal ranks go in order of arrival.
+   * `isReplay` marks a replicated write, which every replica of the station must apply.
+   */
+  | {
+      readonly do: 'serve';
+      readonly station: number;
+      readonly time: Distribution;
+      readonly router: number | null;
+      readonly rank?: number;
+      readonly pin?: number;
+      readonly isReplay?: true;
+    }
+  /** Time without a server: network, resolver, think time. `error` is the possible error of an estimated time, as a ratio of it. */
+  | { readonly do: 'delay'; readonly time: Distribution; readonly error?: number; readonly purpose?: DelayPurpose }
+  /** Looks up a random key of the store. On a miss, `miss` runs and fills the entry. */
+  | { readonly do: 'lookup'; readonly store: number; readonly hit: Step; readonly miss: Step }
+  /** Writes a random key of the store: fills the entry (`put`) or removes it (`invalidate`). */
+  | { readonly do: 'put'; readonly store: number; readonly mode: 'put' | 'invalidate' }
+  /** Fails as refused while the shedder's station is too busy. */
+  | { readonly do: 'shed'; readonly shedder: number }
+  /** Takes a token, or fails as refused. `tokens` is below 1 for a request that is smaller than the largest one at its limiter. */
+  | { readonly do: 'limit'; readonly limiter: number; readonly tokens?: number }
+  /** Fails as refused by policy with a probability, such as an invalid request that validation rejects. `cause` is another cause. See also `Quorum`. */
+  | { readonly do: 'refuse'; readonly probability: number; readonly quorum?: Quorum; readonly cause?: 'rejected' | 'unavailable' }
+  /** Runs all branches and continues when `need` of them have succeeded. Fails as soon as that is impossible. */
+  | { readonly do: 'fork'; readonly branches: readonly Step[]; readonly need: number }
+  /**
+   * Runs one of several steps at random. Choices with the same `split` have the same probabilities, and the effect `shift` changes all of
+   * them.
+   */
+  | {
+      readonly do: 'choose';
+      readonly choices: readonly { readonly probability: number; readonly step: Step }[];
+      readonly split?: number;
+      readonly instances?: Instances;
+      /**
+       * The station of a provider. The first choice runs while it is up, and the second during an outage. An outage outlasts a request, so
+       * all calls and retries of one request make the same choice.
+       */
+      readonly outageOf?: number;
+    }
+  | { readonly do: 'repeat'; readonly times: number; readonly body: Step }
+  /** Runs in the background. The request does not wait for it. */
+  | { readonly do: 'spawn'; readonly body: Step }
+  /**
+   * A write to (or a read from) a shard of a replica set, for lost writes and stale reads. A commit waits for missing followers, and fails
+   * without a primary. A read takes no time, unless it `needs` a primary, or a primary that is confirmed by a majority. Before a request is
+   * served, a read that needs an `election` waits for its end. With `forwarding`, the request is also lost when the members send it to a
+   * leader whose loss they have not detected.
+   */
+  | { readonly do: 'commit'; readonly set: number; readonly shard: number }
+  | {
+      readonly do: 'read';
+      readonly set: number;
+      readonly shard: number;
+      readonly from: 'primary' | 'follower';
+      readonly needs?: 'primary' | 'majority' | 'election' | 'forwarding';
+    }
+  /**
+   * Appends a message to a log and continues after the acknowledgement. `deliveries` defines the work of the consumers by group. Groups
+   * without an entry do no work. Fails as unavailable while too few replicas are up.
+   */
+  | { readonly do: 'publish'; readonly log: number; readonly deliveries: readonly Delivery[] }
+  | Call;
+
+export interface Delivery {
+  /** The index of one of the log's groups. */
+  readonly group: number;
+  readonly body: Step;
+}
+
+/**
+ * A call of a component, measured from its arrival until its answer, with everything that the component calls. After a failure or a timeout
+ * there are up to `retries` more tries, the nth after `backoff × 2^(n-1)` seconds with full jitter.
+ */
+export interface Call {
+  readonly do: 'call';
+  readonly owner: number;
+  readonly body: Step;
+  /** Seconds. Null waits for ever. Work that has started continues after a timeout, unless the call `cancels`. */
+  readonly timeout: number | null;
+  readonly retries: number;
+  readonly backoff: number;
+  /** Runs when all tries failed, and turns the failure into a success. Null fails the caller. */
+  readonly onFailure: Step | null;
+  /** The index of the call in the text. Only a network that is compiled for an explanation or for playback has it. */
+  readonly site?: number;
+  /** The calling owner, for effects on the network between the two. */
+  readonly from?: number;
+  /** Bytes of the request and the answer together. They are counted and take no time here. */
+  readonly bytes?: number;
+  /** The part of `bytes` that is the answer. */
+  readonly responseBytes?: number;
+  /**
+   * Hedging: seconds after which a call without an answer is sent a second time. The first answer counts, and the work of the other call
+   * continues. Both calls have the same timeout and retries. When the first call fails earlier, the second is still sent at its time.
+   */
+  readonly hedgeAfter?: number;
+  /** True when a router does not retry a request that a replica has received. */
+  readonly isSentOnce?: true;
+  /** Number of requests that find an open connection during a cut. The others must open one. Unlimited when absent. */
+  readonly openConnections?: number;
+  /** Indices of the guards of the call. */
+  readonly breaker?: number;
+  readonly pool?: number;
+  readonly budget?: number;
+  /**
+   * Cancellation: after a timeout, work that has not begun is dropped. Waiting requests leave their queues, and no further calls are sent.
+   * Work in service is finished.
+   */
+  readonly cancels?: boolean;
+  /** True for a proxy: it closes its own calls when this one is given up, so that those with `cancels` are dropped. */
+  readonly relaysCancellation?: true;
+  /** True when the callee does not notice a timeout. The call then keeps its place in the queue of its pool, and its thread until the work ends. */
+  readonly keepsPool?: true;
+}
+
+/** A change of the network at a point in time. */
+export interface Disruption {
+  /** Seconds after the start. */
+  readonly at: number;
+  /** Duration in seconds. Null lasts to the end. */
+  readonly duration: number | null;
+  readonly effects: readonly Effect[];
+}
+
+/** One of several nodes of a cache, by index from 0. The keys are spread over the nodes by their hash. */
+export interface CacheNode {
+  readonly index: number;
+  readonly of: number;
+}
+
+export type Effect =
+  /** Stops the replicas (by index from 0, all when null). Their requests in service and in the queue fail as unavailable. */
+  | { readonly effect: 'down'; readonly station: number; readonly replicas: readonly number[] | null }
+  /** Multiplies the service times of a station, or of replicas (by index from 0). */
+  | { readonly effect: 'slow'; readonly station: number; readonly replicas?: readonly number[]; readonly factor: number }
+  /** Planned restart: the replicas (by index from 0) get no new requests, finish those that they have, and come back. */
+  | { readonly effect: 'away'; readonly station: number; readonly replicas: readonly number[] }
+  /**
+   * Pauses the replicas (by index from 0, all when null) without losing requests. Services continue afterwards where they stopped. Waiting
+   * and new requests wait, or are rejected by a full queue. Callers notice only the delay. When replicas share a queue, a random selection
+   * of services pauses, as many as these replicas have.
+   */
+  | { readonly effect: 'pause'; readonly station: number; readonly replicas: readonly number[] | null }
+  /**
+   * Stops replication to the followers. Their lag grows, and commits that need a follower wait. Afterwards the followers catch up at
+   * `CATCH_UP` times the speed of the writes. With `isCut`, the followers cannot reach the primary at all.
+   */
+  | { readonly effect: 'pause_replication'; readonly set: number; readonly isCut?: true }
+  /** Removes all entries, a random share of them, or those of one node. */
+  | { readonly effect: 'flush'; readonly store: number; readonly share?: number; readonly node?: CacheNode }
+  /**
+   * Moves the store's clock ahead by some seconds. Present entries expire that much earlier. Entries that are present when the clock is
+   * corrected expire that much later.
+   */
+  | { readonly effect: 'skew'; readonly store: number; readonly seconds: number }
+  /**
+   * Removes a ratio of the store's capacity. Entries that no longer fit are evicted. With a policy that never evicts they stay until they
+   * expire.
+   */
+  | { readonly effect: 'shrink'; readonly store: number; readonly share: number }
+  | { readonly effect: 'surge'; readonly source: number; readonly factor: number }
+  /**
+   * Loses packets of calls to an owner (from another owner, or from all when null). Each lost packet is sent again after 0.2 s, then 0.4 s
+   * and so on, as TCP does. A `share` of 1 cuts the connection.
+   */
+  | { readonly effect: 'lose'; readonly from: number | null; readonly to: number; readonly share: number }
+  /** Adds seconds to each call. */
+  | { readonly effect: 'delay'; readonly from: number | null; readonly to: number; readonly seconds: number }
+  /**
+   * Network partition. TCP sends requests and answers again with the times of Linux, and they arrive with the first try after the cut. A
+   * request on an open connection arrives even when its caller has timed out. A caller without a timeout fails as unavailable when TCP gives up.
+   */
+  | { readonly effect: 'cut'; readonly from: number | null; readonly to: number }
+  /**
+   * Answers a ratio of the calls to an owner (from another owner, or from all when null) with an immediate error. These calls never reach
+   * the owner. Several effects at the same time hit independently.
+   */
+  | { readonly effect: 'errors'; readonly from: number | null; readonly to: number; readonly share: number; readonly cause: Cause }
+  /** Refuses calls to an owner above a rate per second. */
+  | { readonly effect: 'throttle'; readonly owner: number; readonly rate: number }
+  /**
+   * Kills a broker of a log and its disk. Its partitions get new leaders, and data without another replica is lost. The broker returns as a
+   * follower.
+   */
+  | { readonly effect: 'broker_down'; readonly log: number; readonly broker: number }
+  /**
+   * Moves the probabilities of the choices with this `split` linearly from the first to the last list during the effect. Among several
+   * effects the latest start wins.
+   */
+  | { readonly effect: 'shift'; readonly split: number; readonly from: readonly number[]; readonly to: readonly number[] };
+
+/** The input of a run beside the network: load factors by source, and disruptions. An empty experiment is the plain design. */
+export interface Experiment {
+  /** The parts of the run that a simulation also measures on their own. `peak` is the period in which a load shape is highest. */
+  readonly periods?: readonly (Period | 'peak')[];
+  /** Factor of each source's rate (or number of users), by index. 1 when absent. */
+  readonly load: readonly number[];
+  readonly disruptions: readonly Disruption[];
+}
+
+/** Causes of a failed request. */
+export const CAUSES = ['rejected', 'timeout', 'unavailable', 'refused'] as const;
+export type Cause = (typeof CAUSES)[number];

@@ -1,0 +1,25 @@
+// A day is too long for most simulations. A shorter run has the load of the day's peak.
+import { formatQuantity } from '../../model/index.js';
+import { dailyPeak, DAY, shapesOf, type Network } from '../network/index.js';
+import type { SimulationOptions } from './options.js';
+
+/** The network with a constant load at the peak of each daily curve. Null when it has none, or when the run follows the curves. */
+export function withPeakLoad(network: Network, { duration, staysAtPeak }: SimulationOptions): Network | null {
+  if ((duration ?? 0) >= DAY && staysAtPeak !== true) return null;
+  if (!shapesOf(network).some(({ type }) => type === 'diurnal')) return null;
+  const sources = network.sources.map((source) => {
+    const { load } = source;
+    if (load.type !== 'open' || load.shape.type !== 'diurnal') return source;
+    return { ...source, load: { ...load, rate: load.rate * dailyPeak(load.shape), shape: { type: 'flat' as const } } };
+  });
+  return { ...network, sources };
+}
+
+export function peakNote({ sources }: Network): string {
+  const peaks = sources.flatMap(({ owner, load }) =>
+    load.type === 'open' && load.shape.type === 'diurnal'
+      ? `${formatQuantity(load.rate * dailyPeak(load.shape), 'rate')} for ${owner}`
+      : [],
+  );
+  return `The load stays at its daily peak: ${peaks.join(', ')}. Cost and stored data are solved for the daily mean. To follow the curve, set a duration of 24h.`;
+}

@@ -1,0 +1,100 @@
+import { formatQuantity } from '../../model/index.js';
+import { boundariesEntered, children, type Network, type Step } from '../network/index.js';
+import { periodsFor } from './statistics/estimates.js';
+import type { Sample } from './statistics/sample.js';
+import { average } from './statistics/statistics.js';
+
+/** Ratio of a wait to the latency below which the wait does not affect the latency. */
+const RELEVANT_WAIT = 0.01;
+
+/**
+ * Number of independent periods in the measured time of a replication, by the relaxation time. Infinity without a queue that has a memory.
+ */
+export interface IndependentPeriods {
+  /** Values of the flows, followed by the owners and the boundaries. */
+  readonly calls: readonly number[];
+  readonly stations: readonly number[];
+  /** The station with the longest relaxation time among those that affect a flow or owner. Null when there is none. */
+  readonly slowest: number | null;
+}
+
+/** `relaxation` is the relaxation time in seconds by station. 0 for a station without memory or without a steady state. */
+export function independentPeriods(network: Network, relaxation: readonly number[], samples: readonly Sample[]): IndependentPeriods {
+  const seconds = Math.min(...samples.map((sample) => sample.seconds - sample.warmup));
+  const waits = network.stations.map((_, index) => mean(samples.map((sample) => sample.stations[index]?.wait ?? null)));
+  const relevantStations = awaitedStations(network).map((stations, row) => {
+    const latency = mean(samples.map((sample) => sample.calls[row]?.mean ?? null));
+    return slowestOf(
+      relaxation,
+      [...stations].filter((station) => (waits[station] ?? 0) >= RELEVANT_WAIT * latency),
+    );
+  });
+  return {
+    calls: relevantStations.map((station) => seconds / (station === null ? 0 : (relaxation[station] ?? 0))),
+    stations: relaxation.map((time) => seconds / time),
+    slowest: slowestOf(
+      relaxation,
+      relevantStations.filter((station) => station !== null),
+    ),
+  };
+}
+
+/** Explains why high percentiles have no confidence interval. Empty when they have one, or with a single replication. */
+export function intervalNotes(
+  { stations }: Network,
+  relaxation: readonly number[],
+  { calls, slowest }: IndependentPeriods,
+  replications: number,
+): string[] {
+  const station = slowest === null ? undefined : stations[slowest];
+  const wanted = Math.ceil(periodsFor(0.99));
+  if (!station || slowest === null || replications < 2 || calls.every((periods) => periods >= wanted)) return [];
+  const time = relaxation[slowest] ?? 0;
+  return [
+    `Not enough data for confidence intervals of high percentiles. The relaxation time of ${station.owner} is about ${formatQuantity(time, 'duration')}, so a 99th percentile needs a run of ${formatQuantity(wanted * time, 'duration')}.`,
+  ];
+}
+
+/** By flow, then by owner and by boundary, the stations that its calls may wait for. */
+function awaitedStations(network: Network): readonly ReadonlySet<number>[] {
+  const { flows, owners, boundaries = [] } = network;
+  const found = [...flows, ...owners, ...boundaries].map(() => new Set<number>());
+  const walk = (step: Step, waiting: readonly number[]): void => {
+    switch (step.do) {
+      case 'serve':
+        for (const row of waiting) found[row]?.add(step.station);
+        break;
+      case 'call': {
+        const rows = [step.owner, ...boundariesEntered(network, step).map((each) => owners.length + each)].map(
+          (each) => flows.length + each,
+        );
+        walk(step.body, [...new Set([...waiting, ...rows])]);
+        if (step.onFailure) walk(step.onFailure, waiting);
+        break;
+      }
+      case 'spawn':
+      case 'publish':
+        // The caller does not wait for this work.
+        for (const child of children(step)) walk(child, []);
+        break;
+      default:
+        for (const child of children(step)) walk(child, waiting);
+    }
+  };
+  flows.forEach(({ body }, flow) => {
+    walk(body, [flow]);
+  });
+  return found;
+}
+
+function slowestOf(relaxation: readonly number[], stations: readonly number[]): number | null {
+  return stations.reduce<number | null>((most, station) => {
+    const time = relaxation[station] ?? 0;
+    return time > 0 && (most === null || time > (relaxation[most] ?? 0)) ? station : most;
+  }, null);
+}
+
+function mean(values: readonly (number | null)[]): number {
+  const known = values.filter((value) => value !== null);
+  return known.length > 0 ? average(known) : 0;
+}

@@ -1,0 +1,317 @@
+import { formatQuantity, periodEnd } from '../../model/index.js';
+import {
+  cancellingQueues,
+  DAY,
+  peakCapacity,
+  peakPeriod,
+  poolSizeAt,
+  poolTitle,
+  steadyReplicas,
+  mean,
+  sourceRates,
+  squaredVariation,
+  storeState,
+  visits,
+  type Experiment,
+  type Limiter,
+  type Network,
+  type Visits,
+} from '../network/index.js';
+import { peakNote, withPeakLoad } from './daily-peak.js';
+import type { SimulationOptions } from './options.js';
+import { plannedPeriods, type PlannedPeriod } from './periods.js';
+
+/** Settings of a simulation run. */
+export interface Plan {
+  readonly replications: number;
+  /** Measured seconds in each replication. */
+  readonly duration: number;
+  /** True when there is no steady state to measure, because of events at fixed times or a changing load. */
+  readonly terminating: boolean;
+  /** Seconds removed from the start. `auto` computes the value, with `settle` as the minimum. */
+  readonly warmup: number | 'auto';
+  /** Seconds until the empty start no longer affects the results. */
+  readonly settle: number;
+  /** False when the measured time is too short for the steady state, or when an overload prevents one. */
+  readonly settles: boolean;
+  /** Relaxation time of each station in seconds. 0 without a steady state that results are estimates of. */
+  readonly relaxation: readonly number[];
+  /** Initial replicas of each station. For a steady state these are the numbers after scaling. */
+  readonly initialReplicas: readonly number[];
+  /** Initial tokens in the buckets of each limiter. For a steady state this is their mean. */
+  readonly initialTokens: readonly number[];
+  /** Lookups per second of each store, for its initial content. */
+  readonly lookups: readonly number[];
+  /** Seconds over which the starts of the measurements are spread, so that they cut the bursts of a schedule at different points. */
+  readonly stagger: number;
+  readonly periods: readonly PlannedPeriod[];
+  /** True when every daily curve stays at its peak. */
+  readonly atDailyPeak: boolean;
+  /** True when the run ends before a load shape has reached its peak. */
+  readonly missesPeak: boolean;
+  /** Expected events of all replications together. */
+  readonly events: number;
+  readonly notes: readonly string[];
+}
+
+/** Number of events in a run of automatic length: one or two seconds on a current machine. */
+const PLANNED_EVENTS = 5_000_000;
+/** Maximum number of expected events. Larger runs would take many minutes and are declined. */
+const MAX_EVENTS = 3_000_000_000;
+/** Number of expected events above which replications are reduced, and four times that when the user set a duration. */
+const AFFORDABLE = 50_000_000;
+
+/** Returns the plan, or the reason why there is none. */
+export function plan(design: Network, experiment: Experiment, options: SimulationOptions): Plan | string {
+  const atPeak = withPeakLoad(design, options);
+  const network = atPeak ?? design;
+  const notes = atPeak ? [peakNote(design)] : [];
+  const load = plannedLoad(network, experiment);
+  const terminating =
+    experiment.disruptions.length > 0 ||
+    (experiment.periods ?? []).some((period) => period !== 'peak') ||
+    network.sources.some(({ load: each }) => each.type === 'open' && each.shape.type !== 'flat');
+  const relaxation = relaxationTimes(network, load);
+  const settling = settlingTime(network, load, relaxation);
+  const rate = Math.max(1e-9, load.steps * 1.5 + load.sent) * routingCost(network);
+  const asked = Math.max(1, Math.min(1000, Math.round(options.replications ?? 6)));
+  const chosen = options.duration ?? null;
+  const duration =
+    chosen ??
+    (terminating ? scenarioDuration(network, experiment) : load.steps === 0 ? 60 : Math.min(1e8, round(PLANNED_EVENTS / asked / rate)));
+  if (!(duration > 0) || !Number.isFinite(duration)) return 'The duration must be above 0 seconds.';
+  if (duration * rate > MAX_EVENTS) {
+    return `One run would take about ${(duration * rate).toExponential(1)} events. The limit is ${MAX_EVENTS.toExponential(0)}. Shorten the duration or lower the load.`;
+  }
+  const periods = plannedPeriods(network, experiment, duration);
+  const events = rate * periods.reduce((sum, { until }) => sum + until, duration);
+  const missesPeak = peakPeriod(network, duration)?.isReached === false;
+  if (missesPeak) notes.push('The run ends before the load has reached the peak of its shape.');
+  const affordable = Math.max(1, Math.floor((chosen === null ? AFFORDABLE : 4 * AFFORDABLE) / events));
+  const replications = Math.min(asked, affordable);
+  if (replications < asked)
+    notes.push(
+      `${asked} replications would take too many events: ${replications === 1 ? '1 was run, so there are no confidence intervals' : `${replications} were run`}.`,
+    );
+  if (chosen === null) notes.push(`Measured for ${replications} × ${formatQuantity(duration, 'duration')}, chosen by the simulator.`);
+  for (const station of load.overloaded) {
+    notes.push(
+      `${station.name} gets ${times(station.ratio)} the load that it can serve. There is no steady state, and waits grow with the length of the run.`,
+    );
+  }
+  for (const { owner, breakdowns } of network.stations) {
+    if (breakdowns && breakdowns.mtbf > duration)
+      notes.push(
+        `A replica of ${owner} fails every ${formatQuantity(breakdowns.mtbf, 'duration')} on average, and the simulation covers ${replications} × ${formatQuantity(duration, 'duration')}. The results may not include a failure.`,
+      );
+  }
+  if (!terminating && load.overloaded.length === 0 && settling > duration) {
+    notes.push(
+      `The slowest station needs about ${formatQuantity(settling, 'duration')} to reach its steady state, more than the ${formatQuantity(duration, 'duration')} measured. The results may still drift.`,
+    );
+  }
+  return {
+    replications,
+    duration,
+    terminating,
+    warmup: terminating ? 0 : (options.warmup ?? 'auto'),
+    settle: load.overloaded.length > 0 ? 0 : Math.min(settling, duration),
+    settles: load.overloaded.length === 0 && settling <= duration,
+    relaxation: terminating
+      ? relaxation.map(() => 0)
+      : relaxation.map((time, index) => intervalRelaxation(network, experiment, load, index, time)),
+    initialReplicas: terminating
+      ? startingReplicas(network, atPeak !== null)
+      : network.stations.map((_, index) => steadyReplicas(network, index, load)),
+    initialTokens: network.limiters.map((limiter, index) => (terminating ? limiter.burst : meanTokens(limiter, load.limiters[index] ?? 0))),
+    lookups: load.lookups,
+    stagger: terminating || typeof options.warmup === 'number' ? 0 : longestPeriod(network, experiment, duration),
+    periods,
+    atDailyPeak: atPeak !== null,
+    missesPeak,
+    events: replications * events,
+    notes,
+  };
+}
+
+/** The replicas at the start of a scenario. Autoscaling has followed a daily curve up to its peak. */
+function startingReplicas(network: Network, atDailyPeak: boolean): number[] {
+  const load = atDailyPeak && network.scalers ? plannedLoad(network, { load: [], disruptions: [] }) : null;
+  return network.stations.map(({ replicas }, index) => (load ? Math.max(replicas, steadyReplicas(network, index, load)) : replicas));
+}
+
+/** Longest interval at which a trace of arrivals repeats within a duration. 0 without one. */
+export function longestPeriod(network: Network, experiment: Experiment, duration: number): number {
+  const rates = sourceRates(network, experiment);
+  const periods = network.sources.map(({ load }, source) =>
+    load.type === 'open' && load.arrivals.type === 'trace' ? load.arrivals.times.length / (rates[source] ?? 0) : 0,
+  );
+  return Math.max(0, ...periods.filter((period) => period <= duration));
+}
+
+function times(ratio: number): string {
+  return ratio < 1e6 ? `${ratio.toFixed(ratio < 100 ? 2 : 0)} times` : 'more than a million times';
+}
+
+/** Cost factor of an event. Policies that compare all replicas make events several times more expensive. */
+export function routingCost(network: Network): number {
+  const looking = network.routers.filter(({ policy }) => policy.startsWith('least') || policy === 'weighted_round_robin');
+  return 1 + Math.max(0, ...looking.map(({ station }) => network.stations[station]?.replicas ?? 0)) / 500;
+}
+
+/**
+ * Mean tokens of a bucket in the steady state. They are a Brownian motion between 0 and the size of the bucket, with an exponential density.
+ * A full bucket just above its rate would take very long to empty.
+ */
+function meanTokens({ rate, burst, clients }: Limiter, requests: number): number {
+  const slope = 2 * burst * ((rate * Math.max(1, clients)) / requests - 1);
+  if (!(slope < Infinity)) return burst;
+  return Math.abs(slope) < 1e-6 ? burst / 2 : Math.max(0, burst * (-1 / Math.expm1(-slope) - 1 / slope));
+}
+
+interface PlannedLoad extends Pick<Visits, 'steps' | 'stations' | 'limiters' | 'logs' | 'pools'> {
+  readonly sent: number;
+  readonly lookups: readonly number[];
+  /** Seconds that a request of the slowest source takes without waiting. */
+  readonly time: number;
+  readonly overloaded: readonly { readonly name: string; readonly ratio: number }[];
+}
+
+function plannedLoad(network: Network, experiment: Experiment): PlannedLoad {
+  const openRates = sourceRates(network, experiment);
+  // First the hit ratios without a TTL, because a TTL needs the rate. Then the ratios at the resulting rates.
+  let ratios = network.stores.map((store) => storeState({ ...store, ttl: null }, 1).hitRatio);
+  const times = network.sources.map((_, source) => {
+    const one = visits(
+      network,
+      network.sources.map((__, each) => (each === source ? 1 : 0)),
+      (store) => ratios[store] ?? 0,
+    );
+    return one.time;
+  });
+  // Users who wait for answers send fewer requests than users who only think.
+  const rates = network.sources.map(({ load }, source) => {
+    if (load.type === 'open') return openRates[source] ?? 0;
+    return (load.count * (experiment.load[source] ?? 1)) / Math.max(1e-9, mean(load.think) + (times[source] ?? 0));
+  });
+  const first = visits(network, rates, (store) => ratios[store] ?? 0);
+  ratios = network.stores.map((store, index) => storeState(store, first.stores[index] ?? 0).hitRatio);
+  const all = visits(network, rates, (store) => ratios[store] ?? 0);
+  // Users who wait for answers send no more requests, so only the others can make a queue grow without limit.
+  const unwaiting = rates.map((rate, source) => (network.sources[source]?.load.type === 'open' ? rate : 0));
+  const open = network.sources.every(({ load }) => load.type === 'open') ? all : visits(network, unwaiting, (store) => ratios[store] ?? 0);
+  return {
+    steps: all.steps,
+    stations: all.stations,
+    limiters: all.limiters,
+    logs: all.logs,
+    pools: all.pools,
+    sent: rates.reduce((sum, each) => sum + each, 0),
+    lookups: all.stores,
+    time: Math.max(0, ...times),
+    overloaded: overloadsOf(network, open),
+  };
+}
+
+/** Stations and pools whose queues grow without limit. A limited queue rejects requests instead. */
+function overloadsOf(network: Network, load: Visits): PlannedLoad['overloaded'] {
+  const { stations, pools } = load;
+  const cancelling = cancellingQueues(network);
+  const atStations = network.stations.flatMap(({ owner, role, servers, capacity, slowdown, queueTimeout }, index) => {
+    if (queueTimeout !== undefined || cancelling.stations.has(index)) return [];
+    const work = stations[index]?.work ?? 0;
+    const most = steadyReplicas(network, index, load) * (slowdown ? peakCapacity(slowdown, servers) : servers);
+    return capacity === null ? [{ name: role ? `${owner} (${role})` : owner, ratio: work / most }] : [];
+  });
+  const atPools = (network.pools ?? []).flatMap((pool, index) => {
+    if (pool.queueTimeout !== undefined || cancelling.pools.has(index)) return [];
+    const size = poolSizeAt(pool, (station) => steadyReplicas(network, station, load));
+    return pool.waiting === null ? [{ name: poolTitle(pool), ratio: (pools[index]?.work ?? 0) / size }] : [];
+  });
+  return [...atStations, ...atPools].filter(({ ratio }) => ratio >= 1);
+}
+
+/**
+ * Relaxation times in seconds by station: 1 / (cμ(1 − √ρ)²) of M/M/c (Cohen, The Single Server Queue, 1982, III.7), longer for variable
+ * service times. 0 without load or without a steady state.
+ */
+function relaxationTimes(network: Network, load: PlannedLoad): readonly number[] {
+  return load.stations.map((demand, index) => {
+    const { ratio, service, servers } = stationLoad(network, load, index);
+    if (!(ratio < 0.9999) || demand.rate === 0) return 0;
+    const variation = Number.isFinite(demand.square) ? demand.square / (demand.rate * service ** 2 || 1) : 10;
+    const time = ((service / servers) * Math.max(1, variation / 2)) / (1 - Math.sqrt(ratio)) ** 2;
+    return Number.isFinite(time) ? time : 0;
+  });
+}
+
+/** Utilisation of a station (1 at its capacity), its mean service time in seconds, and the number of servers that share a queue. */
+function stationLoad(network: Network, load: PlannedLoad, index: number): { ratio: number; service: number; servers: number } {
+  const station = network.stations[index];
+  const demand = load.stations[index];
+  if (!station || !demand || demand.rate === 0) return { ratio: 0, service: 0, servers: 1 };
+  const replicas = steadyReplicas(network, index, load);
+  return {
+    ratio: demand.work / (replicas * station.servers),
+    service: demand.work / demand.rate,
+    servers: station.queueing === 'central' ? replicas * station.servers : station.servers,
+  };
+}
+
+/**
+ * Policies that balance the replicas, so that these have the relaxation time of a single queue (Foschini & Salz, "A basic dynamic routing
+ * problem and diffusion", 1978).
+ */
+const BALANCING_POLICIES: ReadonlySet<string> = new Set(['least_connections', 'least_response_time', 'power_of_two']);
+
+/**
+ * Relaxation time that a confidence interval is based on, at most that of `relaxationTimes`. A queue with a capacity of K in total, or with
+ * K users who wait for their answers, relaxes at the rate cμ(1 − √ρ)² + 2cμ√ρ(1 − cos(π / (K + 1))) (M/M/1/K: Takács, Introduction to the
+ * Theory of Queues, 1962, section 1.2).
+ */
+function intervalRelaxation(network: Network, experiment: Experiment, load: PlannedLoad, index: number, time: number): number {
+  const station = network.stations[index];
+  if (time === 0 || !station) return 0;
+  const { ratio, service, servers } = stationLoad(network, load, index);
+  const evened =
+    station.queueing === 'per_replica' && network.routers.some((each) => each.station === index && BALANCING_POLICIES.has(each.policy));
+  const open = evened ? time / Math.max(1, steadyReplicas(network, index, load)) : time;
+  const users = network.sources.reduce(
+    (sum, source, at) => sum + (source.load.type === 'closed' ? source.load.count * (experiment.load[at] ?? 1) : Infinity),
+    0,
+  );
+  const room = Math.min(users, station.capacity === null ? Infinity : station.capacity + servers);
+  if (room === Infinity) return open;
+  return 1 / (1 / open + (2 * Math.sqrt(ratio) * (1 - Math.cos(Math.PI / (room + 1))) * servers) / service);
+}
+
+/** Four relaxation times of the slowest station, and at least a few durations of a request. */
+function settlingTime(network: Network, load: PlannedLoad, relaxation: readonly number[]): number {
+  const thinking = network.sources.map(({ load: each }) =>
+    each.type === 'closed' ? mean(each.think) * (1 + squaredVariation(each.think)) : 0,
+  );
+  // A token bucket starts at the mean of the planned load, and adapts to the real one within the time that it takes to fill.
+  const buckets = network.limiters.map(({ rate, burst }) => (rate > 0 ? burst / rate / 4 : 0));
+  return 4 * Math.max(0, load.time, ...buckets, ...relaxation, ...thinking.filter(Number.isFinite));
+}
+
+/** Duration that shows all events of the scenario and the time after them. */
+function scenarioDuration(network: Network, experiment: Experiment): number {
+  const ends = experiment.disruptions.map(({ at, duration }) => at + (duration ?? 60));
+  const shapes = network.sources.map(({ load }) => {
+    if (load.type === 'closed') return 0;
+    const { shape } = load;
+    if (shape.type === 'diurnal') return DAY;
+    if (shape.type === 'ramp') return shape.over * 1.5;
+    if (shape.type === 'spike') return shape.at + shape.lasts * 2;
+    return shape.type === 'steps' ? shape.every * shape.factors.length : 0;
+  });
+  const last = Math.max(0, ...ends);
+  const length = Math.max(60, last > 0 ? last * 1.25 + 30 : 0, ...shapes);
+  return Math.max(length, ...(experiment.periods ?? []).map((period) => (period === 'peak' ? 0 : periodEnd(period, length))));
+}
+
+/** Rounds to two significant digits, so that a small change of the design does not change the length of the run. */
+function round(value: number): number {
+  return Number(value.toPrecision(1)) >= 1e9 ? 1e9 : Number(value.toPrecision(2));
+}

@@ -1,0 +1,49 @@
+import { memoiseByObject } from '../../../base/index.js';
+import { children, type Experiment, type Network, type Source, type Step } from '../../network/index.js';
+
+/** True when a request can fail: by a limit, a timeout, a refusal or a fault. */
+export function canFail(network: Network, experiment: Experiment): boolean {
+  const { stations, pools = [], logs = [] } = network;
+  return (
+    experiment.disruptions.length > 0 ||
+    stations.some(
+      ({ capacity, codel, breakdowns, replicas }) => capacity !== null || codel !== undefined || breakdowns !== undefined || replicas === 0,
+    ) ||
+    pools.some(({ waiting, kept, codel }) => waiting !== null || kept !== undefined || codel !== undefined) ||
+    [...stations, ...pools].some(({ queueTimeout }) => queueTimeout !== undefined) ||
+    logs.length > 0 ||
+    network.flows.some(({ body }) => isFallible(body))
+  );
+}
+
+/** Computed once for each step, because flows share steps. */
+const isFallible = memoiseByObject((step: Step): boolean => {
+  switch (step.do) {
+    case 'limit':
+    case 'shed':
+    case 'refuse':
+    case 'commit':
+      return true;
+    case 'call':
+      return step.timeout !== null || step.breaker !== undefined || children(step).some(isFallible);
+    default:
+      return children(step).some(isFallible);
+  }
+});
+
+/** Part of the period of a trace within which its requests count as one burst. */
+const TOGETHER = 0.01;
+
+/** Largest number of requests that a source with a recorded trace sends nearly at once, such as the start of a schedule. 0 for other sources. */
+export function burstOf({ load }: Source): number {
+  if (load.type !== 'open' || load.arrivals.type !== 'trace') return 0;
+  const { times } = load.arrivals;
+  const window = (times.at(-1) ?? 0) * TOGETHER;
+  let most = 0;
+  let first = 0;
+  times.forEach((time, index) => {
+    while (time - (times[first] ?? 0) > window) first++;
+    most = Math.max(most, index + 1 - first);
+  });
+  return most > 1 ? most : 0;
+}

@@ -1,0 +1,384 @@
+import { formatQuantity } from '../../model/index.js';
+import { networkProblem, type Experiment, type Measurements, type Network } from '../network/index.js';
+import { errorMeasurements, measurementsOf } from './statistics/measure.js';
+import { withElections } from './program/elections.js';
+import { prepare, type Model } from './program/model.js';
+import type { EngineFactory } from './engine.js';
+import { enginesOf } from './engines.js';
+import type { SimulationOptions } from './options.js';
+import { withPeakLoad } from './daily-peak.js';
+import { measuredSpan } from './periods.js';
+import { plan, routingCost, type Plan } from './plan.js';
+import { Streams } from './kernel/random.js';
+import { LOOKUPS } from './kernel/store.js';
+import { prefill, type Contents } from './program/prefill.js';
+import { LARGE, largeContents } from './program/prefilled-stores.js';
+import { PILOT, Replication } from './replication.js';
+import { sampleOf, type Sample } from './statistics/sample.js';
+import { flowProgress, type FlowProgress } from './statistics/so-far.js';
+import { warmupLength } from './statistics/statistics.js';
+import { seeds } from './program/seeds.js';
+import { bytesOf, scaledStores, storeSize } from './program/store-size.js';
+
+/** Maximum number of points of a timeline, and number of values of the pilot run from which the warm-up is computed. */
+const MAX_POINTS = 600;
+const PILOT_POINTS = 500;
+/** Maximum number of requests, calls and branches in flight. Their records take about 100 bytes each. */
+const MAX_IN_FLIGHT = 3_000_000;
+
+/** Its multiples are spread evenly over the fractions, however many replications there are. */
+const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
+
+/** Bytes that the threads of a simulation may take together. A design that needs more than half of them runs in one thread. */
+const THREADS_MEMORY = 640 * 2 ** 20;
+/** Bytes of a thread for each flow and component: its latency histograms, its samples and its part of the design. Our estimate. */
+const ROW_BYTES = 100_000;
+
+/** The replications that one thread runs: number `first`, and then every `every`-th. Another thread has made the pilot run. */
+export interface Share {
+  readonly warmup: number;
+  /** Lookups per second of each store, for its initial content. */
+  readonly lookups: readonly number[];
+  readonly first: number;
+  readonly every: number;
+}
+
+/** Result of a share, which can be sent as a message. */
+export interface Part {
+  readonly samples: readonly (readonly [replication: number, sample: Sample])[];
+  /** Simulated time in seconds at which the last replication was aborted. Null when none was. */
+  readonly stoppedAt: number | null;
+}
+
+/**
+ * A simulation that runs in small steps, so that a worker can report progress and be stopped. A pilot run computes the warm-up, and the
+ * replications follow one after the other.
+ */
+export class Simulation {
+  private readonly model: Model;
+  private samples: (readonly [replication: number, sample: Sample])[] = [];
+  private readonly notes: string[] = [];
+  private readonly step: number;
+  private readonly maxEvents: number;
+  private pilot: Replication | null = null;
+  private current: Replication | null = null;
+  /** The samples of the current replication so far: that of the whole run, then one for each period. */
+  private passes: Sample[] = [];
+  private warmup: number;
+  private lookups: readonly number[];
+  /** Index of the current or next replication. */
+  private next: number;
+  /** Events of the current replication. */
+  private events = 0;
+  private allEvents = 0;
+  private stoppedAt: number | null = null;
+  private lastFlows: readonly FlowProgress[] = [];
+  /** Initial content of large stores. It is drawn once, because randomness makes no difference with so many entries. */
+  private readonly largeStoreContents = new Map<number, Contents>();
+
+  constructor(
+    network: Network,
+    experiment: Experiment,
+    private readonly seed: number,
+    readonly planned: Plan,
+    private readonly engines: EngineFactory,
+    private share: Share | null = null,
+  ) {
+    this.model = prepare(network, experiment, planned.lookups);
+    this.notes.push(...planned.notes);
+    this.step = timelineStep(planned.duration + (planned.warmup === 'auto' ? planned.settle : planned.warmup));
+    // Retries may multiply the planned work. Beyond this factor the work probably grows without limit.
+    this.maxEvents = Math.max(2e7, 20 * planned.events);
+    this.warmup = share?.warmup ?? (planned.warmup === 'auto' ? planned.settle : planned.warmup);
+    this.lookups = share?.lookups ?? planned.lookups;
+    this.next = share?.first ?? 0;
+    if (planned.warmup === 'auto' && !share) {
+      const length = Math.max(planned.settle * 2, planned.duration / 2);
+      this.pilot = this.replication(PILOT, 0, length, length / PILOT_POINTS);
+    }
+    this.notes.push(...scaledStores(network.stores, this.model.storeSizes));
+  }
+
+  /** Runs for about `budget` events. Returns true when the simulation is done. */
+  advance(budget: number): boolean {
+    if (this.isDone) return true;
+    if (this.pilot) {
+      if (this.run(this.pilot, budget)) this.endPilot(this.pilot);
+      return false;
+    }
+    const warmup = this.warmup + this.planned.stagger * ((this.next * GOLDEN_RATIO) % 1);
+    const period = this.planned.periods[this.passes.length - 1];
+    this.current ??= period
+      ? this.replication(this.next, ...measuredSpan(period), this.step)
+      : this.replication(this.next, warmup, this.planned.duration, this.step);
+    if (this.run(this.current, budget)) this.endPass(this.current);
+    return this.isDone;
+  }
+
+  private endPass(replication: Replication): void {
+    this.passes.push(sampleOf(replication.model, replication));
+    replication.kernel.release();
+    this.current = null;
+    this.events = 0;
+    const [whole, ...periods] = this.passes;
+    if (!whole || (periods.length < this.planned.periods.length && this.stoppedAt === null)) return;
+    this.samples.push([this.next, { ...whole, periods }]);
+    this.passes = [];
+    this.next += this.share?.every ?? 1;
+  }
+
+  /** Frees the kernel of a simulation that will not be continued. */
+  abandon(): void {
+    (this.pilot ?? this.current)?.kernel.release();
+    this.pilot = this.current = null;
+  }
+
+  /** Progress from 0 to 1. */
+  get ratio(): number {
+    const pilot = this.planned.warmup === 'auto' ? 0.5 : 0;
+    const current = (this.passes.length + (this.current ? progress(this.current) : 0)) / (1 + this.planned.periods.length);
+    const done = this.pilot ? pilot * progress(this.pilot) : pilot + this.samples.length + current;
+    return Math.min(1, done / (pilot + this.planned.replications / (this.share?.every ?? 1)));
+  }
+
+  /** Results of the flows in the current replication, or in the last one when none is running. */
+  get flows(): readonly FlowProgress[] {
+    const running = this.current ?? this.pilot;
+    if (running && running.kernel.now > running.from) this.lastFlows = flowProgress(running);
+    return this.lastFlows;
+  }
+
+  /** True when the warm-up is known and replications are running, which other threads can share. */
+  get isMeasuring(): boolean {
+    return this.pilot === null;
+  }
+
+  /** Events so far, with those of the pilot run. */
+  get eventCount(): number {
+    return this.allEvents;
+  }
+
+  /** Number of replications that have ended. */
+  get finished(): number {
+    return this.samples.length;
+  }
+
+  /** Events for one call of `advance` that take about 50 ms. */
+  get batch(): number {
+    return Math.ceil(BATCH / routingCost(this.model.network));
+  }
+
+  /** Number of threads that have a replication to run and fit into memory. Each has its own stores and histograms. */
+  get maxThreads(): number {
+    const { storeSizes, thresholds } = this.model;
+    const stores = storeSizes.reduce((sum, size, store) => sum + bytesOf(size, this.planned.lookups[store] ?? 0), 0);
+    return Math.max(1, Math.min(this.planned.replications, Math.floor(THREADS_MEMORY / (stores + thresholds.length * ROW_BYTES))));
+  }
+
+  /** Splits the replications into shares before the first one. This simulation keeps the first share and returns the others. */
+  divide(shares: number): readonly Share[] {
+    const all = Array.from({ length: shares }, (_, first) => ({ warmup: this.warmup, lookups: this.lookups, first, every: shares }));
+    this.share = all[0] ?? null;
+    return all.slice(1);
+  }
+
+  get part(): Part {
+    return { samples: this.samples, stoppedAt: this.stoppedAt };
+  }
+
+  /** Adds the results of other threads. As in a single thread, replications after an aborted one do not count. */
+  join(parts: readonly Part[]): void {
+    let last = Infinity;
+    for (const part of [this.part, ...parts]) {
+      const end = part.stoppedAt === null ? Infinity : (part.samples.at(-1)?.[0] ?? Infinity);
+      if (end >= last) continue;
+      last = end;
+      this.stoppedAt = part.stoppedAt;
+    }
+    this.samples = [...this.samples, ...parts.flatMap(({ samples }) => samples)]
+      .filter(([replication]) => replication <= last)
+      .sort(([a], [b]) => a - b);
+  }
+
+  private get isDone(): boolean {
+    return this.next >= this.planned.replications || (this.stoppedAt !== null && this.samples.length > 0);
+  }
+
+  /** The estimates from the replications that have ended. */
+  measurements(wallSeconds: number): Measurements {
+    const notes = [...this.notes];
+    if (this.stoppedAt !== null)
+      notes.push(`The run was aborted after ${formatQuantity(this.stoppedAt, 'duration')}, because too much work had accumulated.`);
+    if (this.model.network.stores.length > 0) notes.push('Caches start with their steady-state content.');
+    const { relaxation, atDailyPeak, missesPeak } = this.planned;
+    const of = (samples: readonly Sample[]): Measurements =>
+      measurementsOf(this.model, samples, this.step, { wallSeconds, abortedAt: this.stoppedAt, notes, relaxation });
+    const whole = of(this.samples.map(([, sample]) => sample));
+    const periods = this.planned.periods.map(({ period }, index) => ({
+      period,
+      measurements: of(this.samples.flatMap(([, sample]) => sample.periods?.[index] ?? [])),
+    }));
+    return {
+      ...whole,
+      ...(periods.length > 0 && { periods }),
+      run: whole.run && { ...whole.run, ...(atDailyPeak && { atDailyPeak }), ...(missesPeak && { missesPeak }) },
+    };
+  }
+
+  private replication(index: number, warmup: number, duration: number, step: number): Replication {
+    const contents = this.model.network.stores.map((store, at) => {
+      const known = this.largeStoreContents.get(at);
+      if (known) return known;
+      const rate = this.lookups[at] ?? 0;
+      const name = `contents ${store.owner} ${at}`;
+      const size = this.model.storeSizes[at] ?? storeSize(store);
+      if (size.entries <= LARGE) return prefill(store, rate, new Streams(seeds(this.seed, index, [name])), size);
+      const found = largeContents(store, rate, this.seed, name, size);
+      this.largeStoreContents.set(at, found);
+      return found;
+    });
+    return new Replication(withElections(this.model, this.seed, index), this.seed, index, warmup, duration, step, contents, this.engines);
+  }
+
+  /** Returns true when the replication has ended. */
+  private run(replication: Replication, budget: number): boolean {
+    const { kernel } = replication;
+    const before = kernel.eventCount;
+    const reached = replication.advance(budget);
+    this.events += kernel.eventCount - before;
+    this.allEvents += kernel.eventCount - before;
+    if (reached) return true;
+    if (kernel.live <= MAX_IN_FLIGHT && this.events <= this.maxEvents) return false;
+    this.stoppedAt = kernel.now;
+    return true;
+  }
+
+  private endPilot(pilot: Replication): void {
+    const cut = (warmupLength(pilot.course.inFlight) * pilot.end) / PILOT_POINTS;
+    this.warmup = Math.max(this.planned.settle, cut);
+    this.lookups = this.lookups.map((planned, store) => {
+      const rate = lookupRate(planned, pilot.kernel.store(store, LOOKUPS), pilot.kernel.now);
+      if (rate !== planned) this.largeStoreContents.delete(store);
+      return rate;
+    });
+    pilot.kernel.release();
+    this.pilot = null;
+    this.stoppedAt = null;
+    this.events = 0;
+  }
+}
+
+/** Ratio by which the lookups of a pilot run may be below the planned ones, beyond chance. */
+const LOOKUP_TOLERANCE = 0.05;
+
+/**
+ * Lookups per second for the initial content of a store. The plan assumes that no request fails or waits. A store behind a rate limit or
+ * behind waiting users gets fewer lookups, and would start with too many entries.
+ */
+function lookupRate(planned: number, counted: number, seconds: number): number {
+  const expected = planned * seconds;
+  return counted < expected * (1 - LOOKUP_TOLERANCE) - 4 * Math.sqrt(expected) ? counted / seconds : planned;
+}
+
+function progress(replication: Replication): number {
+  return Math.min(1, replication.kernel.now / replication.end);
+}
+
+/** Seconds per point: about one second, with a limit on the number of points. */
+function timelineStep(seconds: number): number {
+  if (seconds > MAX_POINTS) return Math.ceil(seconds / MAX_POINTS);
+  return seconds >= 30 ? 1 : seconds / 60;
+}
+
+/** Starts a simulation. Returns measurements with an error when it cannot run. */
+export function startSimulation(
+  network: Network,
+  experiment: Experiment,
+  options: SimulationOptions,
+  share: Share | null = null,
+): Simulation | Measurements {
+  const problem = networkProblem(network, experiment) ?? userLimitProblem(network, experiment);
+  if (problem) return errorMeasurements(network, problem);
+  const planned = plan(network, experiment, options);
+  if (typeof planned === 'string') return errorMeasurements(network, planned);
+  const run = withPeakLoad(network, options) ?? network;
+  const initialNetwork = {
+    ...run,
+    stations: run.stations.map((station, index) => ({ ...station, replicas: planned.initialReplicas[index] ?? station.replicas })),
+    limiters: run.limiters.map((limiter, index) => ({ ...limiter, tokens: planned.initialTokens[index] ?? limiter.burst })),
+  };
+  return new Simulation(initialNetwork, experiment, options.seed, planned, options.engines ?? enginesOf(options.compiled ?? true), share);
+}
+
+function userLimitProblem(network: Network, experiment: Experiment): string | null {
+  for (const [index, { owner, load }] of network.sources.entries()) {
+    const users = load.type === 'closed' ? load.count * (experiment.load[index] ?? 1) : 0;
+    if (users > MAX_IN_FLIGHT) return `${owner} has ${users} users. The simulation limit is ${MAX_IN_FLIGHT}.`;
+  }
+  return null;
+}
+
+/** Number of events between two checks for cancellation: about 50 ms. */
+const BATCH = 100_000;
+
+/**
+ * Simulates a network. The result is a pure function of the network, the experiment, and the seed, replications, duration and warm-up of
+ * the options. Errors are in `error` of the result.
+ */
+export function simulate(network: Network, experiment: Experiment, options: SimulationOptions): Measurements {
+  const began = options.now?.() ?? 0;
+  const simulation = startSimulation(network, experiment, options);
+  if (!(simulation instanceof Simulation)) return simulation;
+  if (!runUntil(simulation, options, () => false)) return errorMeasurements(network, 'The simulation was cancelled.');
+  options.onProgress?.(1, () => simulation.flows);
+  return simulation.measurements(((options.now?.() ?? 0) - began) / 1000);
+}
+
+/** Number of events below which a second thread takes more time than it saves. */
+const MIN_SHARED_EVENTS = 1_000_000;
+
+/** Another thread that runs a share with `simulateShare` and returns the result. */
+export type Helper = (share: Share) => Promise<Part>;
+
+/**
+ * Simulates with several threads and gives the same result as `simulate`, bit for bit. `threads` includes this one, which runs its own
+ * share without pauses. `helpers` starts the other threads, which can load during the pilot run.
+ */
+export async function simulateShared(
+  network: Network,
+  experiment: Experiment,
+  options: SimulationOptions,
+  threads: number,
+  helpers: (count: number) => readonly Helper[] | Promise<readonly Helper[]>,
+): Promise<Measurements> {
+  const began = options.now?.() ?? 0;
+  const simulation = startSimulation(network, experiment, options);
+  if (!(simulation instanceof Simulation)) return simulation;
+  const cancelled = errorMeasurements(network, 'The simulation was cancelled.');
+  const shares = simulation.planned.events < MIN_SHARED_EVENTS ? 1 : Math.min(threads, simulation.maxThreads);
+  const others = await helpers(shares - 1);
+  if (!runUntil(simulation, options, () => simulation.isMeasuring)) return cancelled;
+  const parts = simulation.divide(shares).flatMap((share, index) => others[index]?.(share) ?? []);
+  if (!runUntil(simulation, options, () => false)) return cancelled;
+  simulation.join(await Promise.all(parts));
+  options.onProgress?.(1, () => simulation.flows);
+  return simulation.measurements(((options.now?.() ?? 0) - began) / 1000);
+}
+
+/** Runs one share of a simulation for `simulateShared` in another thread. */
+export function simulateShare(network: Network, experiment: Experiment, options: SimulationOptions, share: Share): Part {
+  const simulation = startSimulation(network, experiment, options, share);
+  if (!(simulation instanceof Simulation)) return { samples: [], stoppedAt: null };
+  runUntil(simulation, options, () => false);
+  return simulation.part;
+}
+
+/** Runs until the simulation is done or `isDone` returns true. Returns false when it was cancelled. */
+function runUntil(simulation: Simulation, options: SimulationOptions, isDone: () => boolean): boolean {
+  const { batch } = simulation;
+  while (!isDone() && !simulation.advance(batch)) {
+    if (options.signal?.aborted === true || options.shouldStop?.() === true) return false;
+    options.onProgress?.(simulation.ratio, () => simulation.flows);
+  }
+  return true;
+}

@@ -1,0 +1,399 @@
+import { memoiseByObject } from '../../base/index.js';
+import {
+  bothDoubts,
+  boundariesEntered,
+  CAUSES,
+  changesMeans,
+  withTimeouts,
+  type Accuracy,
+  type CallMeasure,
+  type Cause,
+  type Doubt,
+  type Estimate,
+  type LatencyMeasure,
+  type Measurements,
+  type Network,
+  type Step,
+  type StoreMeasure,
+} from '../network/index.js';
+import { closedAt, type Closed } from './stations/closed-result.js';
+import { scalerMeasures } from './stations/scaling.js';
+import { guardMeasures } from './stations/guards.js';
+import { noGuardLoad, refusalAccuracy } from './stations/limiter.js';
+import { logMeasures } from './stations/logs.js';
+import { mayFailChecks } from './doubts/balancers.js';
+import { estimate, latencyOf, mapLatency, withUnbounded } from './estimates.js';
+import { failureMargin } from './accuracy/margins.js';
+import { replicaSetMeasure, unmeasured } from './replica-sets.js';
+import { hasClosedSource } from './rates/program.js';
+import { possibleCauses } from './rates/possible-causes.js';
+import type { Doubts } from './doubts/spread.js';
+import { Methods, type Method } from './methods.js';
+import type { Times, CallTimes } from './latency/times.js';
+import { FEW_TIMEOUTS, summaryWithTimeouts } from './latency/with-timeouts.js';
+import { limitQuality, withClosedSources, type Quality } from './accuracy/latency-error.js';
+import { accuracyOf, better, errorOf, worse } from './accuracy/labels.js';
+import { byCause, equalOutcomes, mixOutcomes, type Outcome } from './rates/step-outcome.js';
+import { demandOf, type SteadyState, type Tries } from './rates/steady-state.js';
+import { stationMeasure } from './station-measure.js';
+
+export interface Solved {
+  readonly state: SteadyState;
+  readonly times: CallTimes;
+  readonly doubts: Doubts;
+  readonly notes: readonly string[];
+}
+
+/** Computes all measurements from the solved rates and latencies. */
+export function measure(solved: Solved): Measurements {
+  const { state, doubts } = solved;
+  const { network, rates } = state;
+  const methods = new Methods(state);
+  return {
+    engine: 'solver',
+    flows: network.flows.map((_, flow) => flowMeasure(solved, flow, methods)),
+    owners: ownerMeasures(solved, methods),
+    ...(network.boundaries && { boundaries: boundaryMeasures(solved, methods) }),
+    stations: network.stations.map((_, station) => stationMeasure(state, station, doubts.at('station', station))),
+    stores: network.stores.map((_, store) => storeMeasure(state, store, doubts.at('store', store))),
+    routers: network.routers.map((router, index) => {
+      const served = state.stations[router.station];
+      const method = served?.method ?? '';
+      return {
+        routed: estimate(rates.routed[index] ?? 0, 'exact', 'traffic equations'),
+        imbalance: estimate(served?.imbalance ?? 1, served?.imbalance === 1 ? 'exact' : 'close', method),
+        healthy: mayFailChecks(state, router)
+          ? estimate(null, 'rough', 'health checks can time out in the queues; only a simulation shows that')
+          : estimate(
+              network.stations[router.station]?.replicas ?? 0,
+              network.stations[router.station]?.breakdowns ? 'rough' : 'exact',
+              'no faults in the steady state',
+            ),
+      };
+    }),
+    limiters: network.limiters.map((_, limiter) => ({
+      refused: estimate(
+        state.admission.refusedBy(limiter),
+        refusalAccuracy(state.admission.limiterLoads[limiter] ?? noGuardLoad()),
+        'M/D/1 with finite capacity (token bucket)',
+      ),
+      arrivalRate: estimate(state.admission.limiterLoads[limiter]?.rate ?? 0, 'exact', 'traffic equations'),
+    })),
+    replicaSets: network.replicaSets.map((_, set) => replicaSetMeasure(state, set)),
+    ...(network.logs
+      ? {
+          logs: logMeasures(network, state, (log) => worse(rates.publishedAccuracy[log] ?? 'exact', state.closed.accuracy)),
+        }
+      : {}),
+    ...(network.scalers ? { scalers: scalerMeasures(network) } : {}),
+    ...guardMeasures(network, state),
+    timeline: null,
+    run: null,
+    notes: solved.notes,
+  };
+}
+
+function storeMeasure(state: SteadyState, store: number, doubt: Doubt | undefined): StoreMeasure {
+  const { lookups, lookupAccuracy, changes } = state.rates;
+  const { hitRatio, evictions = 0, expirations = 0, entries, accuracy = 'close', method = '' } = state.stores[store] ?? {};
+  const rate = lookups[store] ?? 0;
+  const rateAccuracy = doubt
+    ? 'rough'
+    : worse(worse(accuracy, closedAt(state.closed, 'stores', store).accuracy), lookupAccuracy[store] ?? 'exact');
+  const used = rate + (changes[store]?.writes ?? 0);
+  const toEstimate = (value: number | undefined): Estimate => ({
+    ...estimate(value ?? null, rateAccuracy, method),
+    ...(doubt && { doubt }),
+  });
+  // A load that fails stores nothing.
+  const load = state.storeLoads.loads[store];
+  const failed = load ? 1 - state.outcomes.of(load).ok : 0;
+  // The split between evictions and expirations depends on the whole distribution of the lifetimes.
+  const removals = (own: number, other: number): Estimate => ({
+    ...toEstimate((used - rate * failed) * own),
+    accuracy: own > 0 ? worse(rateAccuracy, accuracyOf(other / own + 2 * failed)) : rateAccuracy,
+  });
+  const hits = rate > 0 ? hitRatio : undefined;
+  // The rate of lookups affects the hit ratio only through a TTL.
+  const isIndependent = state.network.stores[store]?.ttl === null && (!doubt || doubt.indirect);
+  return {
+    lookups: toEstimate(rate),
+    hitRatio: isIndependent ? estimate(hits ?? null, accuracy, method) : toEstimate(hits),
+    evictions: removals(evictions, expirations),
+    expirations: removals(expirations, evictions),
+    entries: toEstimate(used > 0 ? entries : 0),
+  };
+}
+
+function flowMeasure({ state, times, doubts }: Solved, flow: number, methods: Methods): CallMeasure {
+  const { network } = state;
+  const program = network.flows[flow];
+  if (!program) return noCalls('no such flow');
+  const closed = closedAt(state.closed, 'flows', flow);
+  const doubt = doubts.of(program.body);
+  const isRough = (doubt !== undefined && changesMeans(doubt)) || meetsFailures(state, program.body);
+  return callMeasure({
+    times: times.flow(program),
+    outcome: state.outcomes.of(program.body),
+    rate: state.rates.flows[flow] ?? 0,
+    rateAccuracy: hasClosedSource(network, flow) ? (isRough ? 'rough' : closed.accuracy) : 'exact',
+    isRough,
+    doubt,
+    causes: isRough ? possibleCauses(network, program.body) : 0,
+    closed,
+    method: methodOf(closed) ?? methods.of(program.body),
+  });
+}
+
+/** Returns true when a step visits machines that fail at random. The solver has their outages, but not the load of the other machines. */
+function meetsFailures(state: SteadyState, step: Step): boolean {
+  const { stations } = state.network;
+  return hasFailures(stations) && [...demandOf(state, step).keys()].some((station) => stations[station]?.breakdowns);
+}
+
+const hasFailures = memoiseByObject((stations: Network['stations']) => stations.some(({ breakdowns }) => breakdowns));
+
+function methodOf({ method }: Closed): Method | null {
+  return method === null ? null : { text: method, overloaded: [] };
+}
+
+interface Calls {
+  readonly times: Times;
+  readonly outcome: Outcome;
+  readonly rate: number;
+  /** Accuracy of the rate. */
+  readonly rateAccuracy: Accuracy;
+  /** True when the calls have a doubt, or meet random machine failures. */
+  readonly isRough: boolean;
+  readonly doubt: Doubt | undefined;
+  /** Causes of failures that such features can change, as bits in the order of `CAUSES`. */
+  readonly causes: number;
+  readonly closed: Closed;
+  readonly method: Method;
+}
+
+/** Smallest error that is not `exact`. */
+const MIN_ERROR = 1e-9;
+/** Ratio of failures that is within the rounding errors of the probabilities. */
+const ROUNDING = 1e-12;
+
+/**
+ * Measures by their times, which stay the same object as long as their inputs do. The analysis reuses the metrics of a measure that is the
+ * same object as before.
+ */
+const callMeasureCache = new WeakMap<Times, { readonly calls: Calls; readonly measure: CallMeasure }>();
+
+function callMeasure(calls: Calls): CallMeasure {
+  if (calls.doubt) return withDoubt(computeMeasure(calls), calls.doubt);
+  const before = callMeasureCache.get(calls.times);
+  if (before && areEqual(before.calls, calls)) return before.measure;
+  const measure = computeMeasure(calls);
+  callMeasureCache.set(calls.times, { calls, measure });
+  return measure;
+}
+
+/** Names the ignored feature in every estimate of the calls. */
+function withDoubt(measure: CallMeasure, doubt: Doubt): CallMeasure {
+  const marked = (estimate: Estimate): Estimate => ({ ...estimate, doubt });
+  const { latency, errors } = measure;
+  if (!changesMeans(doubt)) {
+    const rough = ({ value, method, withTimeouts: all }: Estimate): Estimate => ({
+      ...estimate(value, 'rough', method),
+      doubt,
+      ...(all && { withTimeouts: { ...all, accuracy: 'rough' } }),
+    });
+    return { ...measure, latency: { ...mapLatency(latency, rough), mean: latency.mean }, apdex: rough(measure.apdex) };
+  }
+  return {
+    arrivalRate: measure.arrivalRate,
+    throughput: marked(measure.throughput),
+    inFlight: marked(measure.inFlight),
+    latency: mapLatency(latency, marked),
+    errors: byCause((cause) => marked(errors[CAUSES[cause] ?? 'rejected'])),
+    availability: marked(measure.availability),
+    apdex: marked(measure.apdex),
+  };
+}
+
+function areEqual(one: Calls, other: Calls): boolean {
+  return (
+    one.rate === other.rate &&
+    one.rateAccuracy === other.rateAccuracy &&
+    one.isRough === other.isRough &&
+    one.causes === other.causes &&
+    one.method.text === other.method.text &&
+    one.method.overloaded.join() === other.method.overloaded.join() &&
+    one.closed.accuracy === other.closed.accuracy &&
+    one.closed.users === other.closed.users &&
+    equalOutcomes(one.outcome, other.outcome)
+  );
+}
+
+function computeMeasure({
+  times,
+  outcome: ended,
+  rate,
+  rateAccuracy,
+  isRough,
+  causes,
+  closed,
+  method: { text: method, overloaded },
+}: Calls): CallMeasure {
+  const isOverloaded = overloaded.length > 0;
+  const found = withClosedSources(times.quality, closed.accuracy, closed.users);
+  // Which requests an overloaded queue answers depends on how long it has grown.
+  const quality = isRough || times.isUnbounded || isOverloaded ? limitQuality(found, 'rough') : found;
+  const outcome: Outcome = isRough ? { ...ended, accuracy: 'rough' } : ended;
+  const latencyMethod = times.isUnbounded ? `${method}: latency grows without end` : method;
+  const { latency, apdex } = latencyOf(times.summary, { quality, queues: times.queues }, latencyMethod);
+  const whole =
+    times.isUnbounded && outcome.unserved > 0
+      ? withUnbounded(latency, 1 - times.summary.mass / (outcome.ok + outcome.unserved), latencyMethod)
+      : latencyWithTimeouts(latency, times, quality, outcome);
+  const hasCalls = rate > 0;
+  // In a queue that grows without limit no request is fast, and the number inside is as certain as the overload.
+  const isEndless = times.isUnbounded && !isRough && ended.accuracy !== 'rough';
+  // Shared by all causes that never happen.
+  const never = estimate(hasCalls ? 0 : null, 'exact', method);
+  // An error in the ratio of the failures hardly changes that of the answers when there are few.
+  const error = Math.max(
+    MIN_ERROR,
+    outcome.error / outcome.ok,
+    outcome.accuracy === 'rough' ? Math.min(errorOf('fair'), 1 - outcome.ok) : 0,
+  );
+  const answered = isRough || outcome.ok === 0 ? outcome.accuracy : better(outcome.accuracy, accuracyOf(error));
+  const ratioAccuracy = (ratio: number): Accuracy =>
+    isRough ? 'rough' : better(outcome.accuracy, worse('fair', accuracyOf(outcome.error / ratio)));
+  const failures = ratioAccuracy(1 - outcome.ok);
+  return {
+    arrivalRate: estimate(rate, rateAccuracy, 'traffic equations'),
+    throughput: estimate(rate * outcome.ok, worse(answered, rateAccuracy), method),
+    inFlight: estimate(
+      rate * times.busy,
+      worse(isEndless ? 'fair' : accuracyOf(quality.mean), worse(rateAccuracy, times.isUnbounded ? 'exact' : better(answered, 'fair'))),
+      `${method}; Little's law`,
+    ),
+    latency: isOverloaded ? mapLatency(whole, (each) => ({ ...each, overloaded })) : whole,
+    errors: byCause((cause) => {
+      const failed = outcome.failed[cause] ?? 0;
+      if (hasCalls && (failed > ROUNDING || Number.isNaN(failed))) return estimate(failed, ratioAccuracy(failed), method);
+      return (causes & (1 << cause)) === 0 ? never : { ...never, accuracy: 'rough' };
+    }),
+    failures:
+      failures === 'rough' && !isRough && outcome.ok < 1 - ROUNDING
+        ? { accuracy: failures, margin: failureMargin(1 - outcome.ok, outcome.error) }
+        : { accuracy: failures },
+    availability: estimate(
+      hasCalls ? outcome.ok : null,
+      answered,
+      outcome.unserved > 0 ? `${method}: requests beyond the capacity are never answered` : method,
+    ),
+    apdex: !hasCalls
+      ? estimate(null, 'exact', method)
+      : {
+          ...apdex,
+          accuracy: isEndless && apdex.value === 0 ? 'fair' : times.isUnbounded || isOverloaded ? 'rough' : worse(apdex.accuracy, answered),
+        },
+  };
+}
+
+function latencyWithTimeouts(answered: LatencyMeasure, { endings, queues }: Times, quality: Quality, { failed }: Outcome): LatencyMeasure {
+  const timedOut = failed[CAUSES.indexOf('timeout')] ?? 0;
+  if (!endings || timedOut < FEW_TIMEOUTS) return answered;
+  const { latency } = latencyOf(summaryWithTimeouts(endings, timedOut), { quality, queues }, '');
+  return withTimeouts(answered, (name) => latency[name]);
+}
+
+/** Measures each owner over all calls that reach it, weighted with the rate of their tries. */
+function ownerMeasures(solved: Solved, methods: Methods): CallMeasure[] {
+  const { state } = solved;
+  const { network } = state;
+  const calls = network.owners.map((): Tries[] | null => null);
+  for (const tries of state.tries.values()) {
+    if (tries.rate === 0) continue;
+    const others = calls[tries.call.owner];
+    if (others) others.push(tries);
+    else calls[tries.call.owner] = [tries];
+  }
+  return network.owners.map((_, owner) => triesMeasure(calls[owner] ?? [], [owner], solved, methods));
+}
+
+/** Measures each boundary over the calls that enter it. */
+function boundaryMeasures(solved: Solved, methods: Methods): CallMeasure[] {
+  const { network, tries } = solved.state;
+  const entering = (network.boundaries ?? []).map(() => ({ reached: [] as Tries[], owners: new Set<number>() }));
+  for (const each of tries.values()) {
+    for (const boundary of boundariesEntered(network, each.call)) {
+      entering[boundary]?.owners.add(each.call.owner);
+      if (each.rate > 0) entering[boundary]?.reached.push(each);
+    }
+  }
+  return entering.map(({ reached, owners }) => triesMeasure(reached, [...owners], solved, methods));
+}
+
+/** Measures the tries of some calls together. `owners` are their callees. */
+export function triesMeasure(
+  reached: readonly Tries[],
+  owners: readonly number[],
+  { state, times, doubts }: Solved,
+  methods: Methods,
+): CallMeasure {
+  const { network } = state;
+  const rate = reached.reduce((sum, each) => sum + each.rate, 0);
+  const unknown = owners.reduce<Doubt | undefined>((found, owner) => bothDoubts(found, doubts.at('owner', owner)), undefined);
+  if (rate === 0) return unknown ? withDoubt(noCalls('no calls'), unknown) : noCalls('no calls');
+  const parts = reached.map(({ call, rate: part }) => ({ call, weight: part / rate }));
+  const only = reached[0];
+  const closed = owners
+    .map((owner) => closedAt(state.closed, 'owners', owner))
+    .reduce((worst, each) => (worst.method === null || worse(worst.accuracy, each.accuracy) !== worst.accuracy ? each : worst));
+  const doubt = reached.reduce<Doubt | undefined>((found, { call }) => bothDoubts(found, doubts.of(call)), undefined);
+  const isRough = (doubt !== undefined && changesMeans(doubt)) || reached.some(({ call }) => meetsFailures(state, call));
+  return callMeasure({
+    times: times.calls(parts),
+    outcome:
+      only && reached.length === 1
+        ? state.outcomes.ofCall(only.call).attempt
+        : mixOutcomes(parts.map(({ call, weight }) => [weight, state.outcomes.ofCall(call).attempt])),
+    rate,
+    rateAccuracy: reached.reduce<Accuracy>((worst, { accuracy }) => worse(worst, accuracy), unknown ? 'rough' : closed.accuracy),
+    isRough,
+    doubt,
+    causes: isRough ? reached.reduce((bits, { call }) => bits | possibleCauses(network, call), 0) : 0,
+    closed,
+    method: methodOf(closed) ?? methods.of(...parts.map(({ call }) => call.body)),
+  });
+}
+
+/** Returns measurements without values and with an error. Every list has its normal length and every value is null. */
+export function unsolved(network: Network, error: string): Measurements {
+  const none = estimate(null, 'exact', 'not solved');
+  const call = noCalls('not solved', null);
+  return {
+    engine: 'solver',
+    flows: network.flows.map(() => call),
+    owners: network.owners.map(() => call),
+    ...(network.boundaries && { boundaries: network.boundaries.map(() => call) }),
+    stations: network.stations.map(() => ({ arrivalRate: none, utilisation: none, queueLength: none, wait: none, imbalance: none })),
+    stores: network.stores.map(() => ({ lookups: none, hitRatio: none, evictions: none, expirations: none, entries: none })),
+    routers: network.routers.map(() => ({ routed: none, imbalance: none, healthy: none })),
+    limiters: network.limiters.map(() => ({ refused: none })),
+    replicaSets: network.replicaSets.map(() => unmeasured(none)),
+    ...(network.logs ? { logs: logMeasures(network) } : {}),
+    ...(network.scalers ? { scalers: scalerMeasures(network, 'not solved') } : {}),
+    ...guardMeasures(network),
+    timeline: null,
+    run: null,
+    notes: [error],
+    error,
+  };
+}
+
+/** Measures of a flow or component without calls. */
+function noCalls(method: string, rate: number | null = 0): CallMeasure {
+  const none = estimate(null, 'exact', method);
+  const flow = estimate(rate, 'exact', method);
+  const latency: LatencyMeasure = { mean: none, p50: none, p90: none, p95: none, p99: none, p999: none };
+  const errors: Record<Cause, Estimate> = byCause(() => none);
+  return { arrivalRate: flow, throughput: flow, inFlight: flow, latency, errors, availability: none, apdex: none };
+}

@@ -1,0 +1,12 @@
+import { memoiseByObject } from '../../base/index.js';
+import type { Distribution } from '../network/index.js';
+
+/** The shortest measured value above 0 in a time, in seconds. Infinity when it has none. */
+export function shortestMeasured(time: Distribution): number {
+  if (time.type === 'sum') return Math.min(...time.parts.map(shortestMeasured));
+  return time.type === 'empirical' ? shortestOf(time.values) : Infinity;
+}
+
+const shortestOf = memoiseByObject((values: readonly number[]) =>
+  values.reduce((least, value) => (value > 0 ? Math.min(value, least) : least), Infinity),
+);

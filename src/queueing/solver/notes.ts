@@ -1,0 +1,97 @@
+import { formatQuantity } from '../../model/index.js';
+import { cancellingQueues, type Experiment, type Scaler } from '../network/index.js';
+import { guardNotes } from './stations/guards.js';
+import { waitsForLoads } from './rates/store-loads.js';
+import { stormFactors, type Storm } from './rates/retry-storms.js';
+import type { SteadyState } from './rates/steady-state.js';
+
+/** Utilisation above which a limited queue counts as overloaded. */
+const SATURATED = 0.99;
+/** A year in seconds. Notes omit storms that random load peaks cause less often than this. */
+const YEAR = 365 * 86_400;
+
+/** Notes for the user about assumptions and ignored features. */
+export function notesOf(state: SteadyState, experiment: Experiment, storms: readonly Storm[]): string[] {
+  const { network } = state;
+  const notes: string[] = [];
+  if (experiment.disruptions.length > 0)
+    notes.push('The results are for the steady state without faults. Simulate the design to see what happens during and after them.');
+  for (const { owner, load } of network.sources)
+    if (load.type === 'open' && load.shape.type !== 'flat')
+      notes.push(
+        `The load of ${owner} changes over time. The metrics are for its ${load.shape.type === 'diurnal' ? 'mean' : 'starting'} rate, and the verdicts cover its peak.`,
+      );
+  network.stations.forEach((station, index) => {
+    const served = state.stations[index];
+    const offered = state.offered[index];
+    if (!served || !offered) return;
+    const name = station.role ? `${station.owner} (${station.role})` : station.owner;
+    if (served.doubt === 'codel')
+      notes.push(`The results ignore the load shedding of ${name} by CoDel. Simulate the design to include it.`);
+    if (served.unserved > 0 && cancellingQueues(network).stations.has(index))
+      notes.push(`${name} is overloaded, and drops the requests whose callers have given up. Simulate the design to see how many.`);
+    else if (served.unserved > 0) {
+      const growth = formatQuantity(offered.rate * served.unserved, 'number', 2);
+      const grows = `its queue grows by ${growth} ${growth === '1' ? 'request' : 'requests'} per second, without end`;
+      // When the station serves no request at all, more servers would not help.
+      notes.push(served.unserved === 1 ? `${name}: ${served.method}; ${grows}.` : `${name} is overloaded: ${grows}.`);
+    }
+  });
+  const scaled = new Map<string, Scaler[]>();
+  for (const scaler of network.scalers ?? []) {
+    const text = `solved with ${network.stations[scaler.station]?.replicas ?? 0} replicas, which autoscaling reaches ${goalOf(scaler)}.`;
+    scaled.set(text, [...(scaled.get(text) ?? []), scaler]);
+  }
+  for (const [text, scalers] of scaled) notes.push(`${ownerList(scalers)} ${scalers.length === 1 ? 'is' : 'are each'} ${text}`);
+  const { logs = [] } = network;
+  if (logs.length > 0) notes.push(`Simulate the design to see the consumer lag of ${ownerList(logs)}.`);
+  for (const { owner, breakdowns } of network.stations)
+    if (breakdowns)
+      notes.push(`The results include the times in which no machine of ${owner} runs, but not the load of the others while some are down.`);
+  network.stores.forEach((store, index) => {
+    if (waitsForLoads(store, state.stores[index]))
+      notes.push(`Requests that wait while ${store.owner} loads their value are solved as if each waited for the whole load.`);
+  });
+  notes.push(...guardNotes(network, state));
+  return [...notes, ...stormNotes(state, storms)];
+}
+
+function goalOf({ target, requests, lag }: Scaler): string {
+  return [
+    ...(target === undefined ? [] : [`at a target utilisation of ${Math.round(target * 100)}%`]),
+    ...(requests === undefined ? [] : [`at ${formatQuantity(requests, 'rate')} for each`]),
+    ...(lag === undefined ? [] : ['at least, to keep the lag from growing']),
+  ].join(' and ');
+}
+
+function ownerList(owned: readonly { readonly owner: string }[]): string {
+  return owned.map(({ owner }) => owner).join(', ');
+}
+
+/** Notes on stations that retries keep overloaded, or could keep overloaded. */
+function stormNotes({ network, stations }: SteadyState, storms: readonly Storm[]): string[] {
+  const factors = stormFactors(network);
+  return network.stations.flatMap((station, index) => {
+    const served = stations[index];
+    const factor = factors[index] ?? 1;
+    if (!served || factor <= 1) return [];
+    const storm = storms.find((each) => each.station === index);
+    if (!storm && station.capacity !== null) return [];
+    if (!storm && served.utilisation * factor < 1) return [];
+    const name = station.role ? `${station.owner} (${station.role})` : station.owner;
+    const after = formatQuantity(storm?.after ?? 0, 'duration', 2);
+    if (storm?.hasBreaker)
+      return storm.after < YEAR
+        ? [`Random load peaks overload ${name} about every ${after}. Circuit breakers then refuse its calls until it has recovered.`]
+        : [];
+    if (served.wait.type === 'endless' || (served.loss > 0 && served.utilisation > SATURATED)) {
+      if (!storm) return [];
+      const burst = storm.after > 0 ? `, until a load peak causes timeouts and retries, after about ${after}` : '';
+      return [`Retries keep ${name} overloaded. Without them it handles its load${burst}.`];
+    }
+    if (served.utilisation * factor < 1) return [];
+    const load = `retries after timeouts multiply its load by up to ${factor}, to ${Math.round(served.utilisation * factor * 100)} % of its capacity.`;
+    const soon = storm && storm.after < YEAR ? ` Random load peaks overload it about every ${after}.` : '';
+    return [`Once overloaded, ${name} may not recover by itself: ${load}${soon}`];
+  });
+}

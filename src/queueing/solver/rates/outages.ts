@@ -1,0 +1,64 @@
+// The formulas take the steps of a request as independent, but all its calls find a provider in the same state. They are independent for a
+// given state, so the choice of the state moves in front of them (law of total probability).
+import { memoiseByObject } from '../../../base/index.js';
+import { children, mapChildren, type Network, type Step } from '../../network/index.js';
+import { programFacts } from './program.js';
+
+type Choice = Extract<Step, { do: 'choose' }>;
+/** A choice between the states of each provider, by its station. */
+type Outages = ReadonlyMap<number, Choice>;
+
+const NONE: Outages = new Map();
+
+/** Most steps that the copies of a step have together. Each provider doubles them. Further providers stay in place, and get a doubt. */
+const MAX_COPIED = 2000;
+
+/** Returns the network in which a request chooses the state of each provider once. */
+export function withLastingOutages(network: Network): Network {
+  const flows = network.flows.map((flow) => {
+    const body = conditionedBody(flow.body);
+    return body === flow.body ? flow : { ...flow, body };
+  });
+  return flows.every((flow, at) => flow === network.flows[at]) ? network : { ...network, flows };
+}
+
+const conditionedBody = memoiseByObject((body: Step): Step => (programFacts(body).refuses ? conditioned(body, 1) : body));
+
+function conditioned(step: Step, copies: number): Step {
+  const outage = repeatedOutage(step);
+  if (!outage || 2 * copies * programFacts(step).steps > MAX_COPIED) return mapChildren(step, (child) => conditioned(child, copies));
+  const choices = outage.choices.map(({ probability }, state) => ({
+    probability,
+    step: conditioned(inState(step, outage, state), 2 * copies),
+  }));
+  return { ...outage, choices };
+}
+
+function inState(step: Step, outage: Choice, state: number): Step {
+  if (outagesIn(step).size === 0) return step;
+  const chosen = step.do === 'choose' && step.outageOf === outage.outageOf ? step.choices[state] : undefined;
+  return chosen ? inState(chosen.step, outage, state) : mapChildren(step, (child) => inState(child, outage, state));
+}
+
+/** The choice of a provider's state that a step repeats, or that several of its parts make. */
+export function repeatedOutage(step: Step): Choice | undefined {
+  if (outagesIn(step).size === 0) return undefined;
+  const parts = children(step).map(outagesIn);
+  if (step.do === 'choose') return parts.some((part) => part.has(step.outageOf ?? -1)) ? step : undefined;
+  if (step.do === 'lookup') return undefined;
+  const repeats = step.do === 'call' ? step.retries > 0 || step.hedgeAfter !== undefined : step.do === 'repeat' && step.times > 1;
+  const seen = new Set(repeats ? parts[0]?.keys() : []);
+  for (const [station, choice] of parts.flatMap((part) => [...part])) {
+    if (seen.has(station)) return choice;
+    seen.add(station);
+  }
+  return undefined;
+}
+
+/** Background work and messages are requests of their own. */
+const outagesIn = memoiseByObject((step: Step): Outages => {
+  if (step.do === 'spawn' || step.do === 'publish') return NONE;
+  const found = children(step).flatMap((child) => [...outagesIn(child)]);
+  if (step.do === 'choose' && step.outageOf !== undefined) found.push([step.outageOf, step]);
+  return found.length > 0 ? new Map(found) : NONE;
+});

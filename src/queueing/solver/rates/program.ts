@@ -1,0 +1,145 @@
+import { memoiseByObject } from '../../../base/index.js';
+import { children, mean, type Call, type Network, type Step } from '../../network/index.js';
+import { shortestMeasured } from '../measured-values.js';
+
+/** A step that does nothing. */
+export const NOTHING: Step = { do: 'sequence', steps: [] };
+
+/** Rounding error of a sum of probabilities. */
+const ROUNDING = 1e-9;
+
+/** Ratio of the shortest measured value down to which a wait before it must be resolved. */
+const SHORT_WAIT = 0.1;
+
+type Of<Kind> = Extract<Step, { do: Kind }>;
+
+/** Facts about a program that do not depend on its load. */
+interface ProgramFacts {
+  readonly steps: number;
+  readonly calls: readonly Call[];
+  /** Calls with timeouts, also those in the background, the inner ones first. */
+  readonly timed: readonly Call[];
+  /** Hedged calls, in the same order. */
+  readonly hedged: readonly Call[];
+  /**
+   * Mean seconds of the shortest measured time (the program or a call, on the shortest path) and of the longest service or delay. Infinity
+   * and 0 when no step takes time.
+   */
+  readonly shortest: number;
+  readonly longest: number;
+  /** Steps that the solver may ignore, in order: guarded calls, and load shedding. */
+  readonly guarded: readonly (Call | Of<'shed'>)[];
+  /** By station, the factor on its load when no answer arrives in time and all calls are repeated. */
+  readonly storms: ReadonlyMap<number, number>;
+  readonly forks: readonly Of<'fork'>[];
+  readonly repeats: readonly Of<'repeat'>[];
+  readonly limits: readonly Of<'limit'>[];
+  /** The stores in which it looks up values. */
+  readonly stores: readonly number[];
+  /** True when a step refuses requests whatever the load. */
+  readonly refuses: boolean;
+}
+
+/** Returns the facts about a program. They are memoised, because most programs stay the same from one keystroke to the next. */
+export const programFacts = memoiseByObject(analyse);
+
+function analyse(body: Step): ProgramFacts {
+  const calls: Call[] = [];
+  const timed: Call[] = [];
+  const hedged: Call[] = [];
+  const guarded: (Call | Of<'shed'>)[] = [];
+  const forks: Of<'fork'>[] = [];
+  const repeats: Of<'repeat'>[] = [];
+  const limits: Of<'limit'>[] = [];
+  const stores: number[] = [];
+  const storms = new Map<number, number>();
+  let steps = 0;
+  let refuses = false;
+  let shortest = Infinity;
+  let longest = 0;
+  const walk = (step: Step, factor: number): Shortest => {
+    steps += 1;
+    refuses ||= step.do === 'refuse';
+    if (step.do === 'serve') storms.set(step.station, Math.max(storms.get(step.station) ?? 0, factor));
+    if (step.do === 'call') calls.push(step);
+    if (step.do === 'limit') limits.push(step);
+    if (step.do === 'lookup') stores.push(step.store);
+    if (step.do === 'fork') forks.push(step);
+    if (step.do === 'repeat' && step.times > 1) repeats.push(step);
+    if (step.do === 'shed' || (step.do === 'call' && isGuarded(step))) guarded.push(step);
+    const again = step.do === 'call' ? factor * maxTries(step) : factor;
+    const times = children(step).map((child) => walk(child, again));
+    if (step.do === 'call' && step.timeout !== null) timed.push(step);
+    if (step.do === 'call' && step.hedgeAfter !== undefined) hedged.push(step);
+    const way = shortestWay(step, times);
+    if (step.do === 'serve' || step.do === 'delay') longest = Math.max(longest, way.least);
+    if (step.do === 'serve') shortest = Math.min(shortest, SHORT_WAIT * shortestMeasured(step.time));
+    if (step.do === 'call' || step === body) shortest = Math.min(shortest, way.nonZero);
+    return way;
+  };
+  walk(body, 1);
+  return { steps, calls, timed, hedged, shortest, longest, guarded, storms, forks, repeats, limits, stores, refuses };
+}
+
+/** Returns true when users who wait for their answers send the requests of a flow. */
+export function hasClosedSource({ sources }: Network, flow: number): boolean {
+  return sources.some(({ load, mix }) => load.type === 'closed' && mix.some((part) => part.flow === flow));
+}
+
+/** Returns true when a call needs a second connection of the pool that it holds. */
+export function reentersPool({ pool, body }: Call): boolean {
+  return pool !== undefined && programFacts(body).calls.some((inner) => inner.pool === pool);
+}
+
+/** Maximum number of times that a call is sent when no answer arrives in time. */
+function maxTries({ timeout, retries, hedgeAfter }: Call): number {
+  return (timeout === null ? 1 : retries + 1) * (hedgeAfter === undefined ? 1 : 2);
+}
+
+/** Mean seconds of the shortest paths through a step, without queues. */
+interface Shortest {
+  readonly least: number;
+  /** Shortest path that takes any time. Infinity when there is none. */
+  readonly nonZero: number;
+}
+
+const NO_TIME: Shortest = { least: 0, nonZero: Infinity };
+
+/** Computes the shortest paths through a step from those through its children. */
+function shortestWay(step: Step, within: readonly Shortest[]): Shortest {
+  switch (step.do) {
+    case 'serve':
+    case 'delay': {
+      const time = mean(step.time);
+      return time > 0 && Number.isFinite(time) ? { least: time, nonZero: time } : NO_TIME;
+    }
+    case 'sequence': {
+      const least = within.reduce((sum, way) => sum + way.least, 0);
+      return { least, nonZero: least > 0 ? least : within.reduce((seen, way) => Math.min(seen, way.nonZero), Infinity) };
+    }
+    case 'call':
+    case 'repeat':
+      return within[0] ?? NO_TIME;
+    case 'lookup':
+    case 'fork':
+      return shortestOf(within);
+    case 'choose': {
+      const chosen = step.choices.reduce((sum, { probability }) => sum + probability, 0);
+      return shortestOf(chosen < 1 - ROUNDING ? [...within, NO_TIME] : within);
+    }
+    default:
+      return NO_TIME;
+  }
+}
+
+function shortestOf(ways: readonly Shortest[]): Shortest {
+  if (ways.length === 0) return NO_TIME;
+  return {
+    least: ways.reduce((least, way) => Math.min(least, way.least), Infinity),
+    nonZero: ways.reduce((seen, way) => Math.min(seen, way.nonZero), Infinity),
+  };
+}
+
+function isGuarded({ breaker, pool, budget }: Call): boolean {
+  return breaker !== undefined || pool !== undefined || budget !== undefined;
+}

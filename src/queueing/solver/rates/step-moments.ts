@@ -1,0 +1,55 @@
+import { memoiseByObject } from '../../../base/index.js';
+import { mean, variance, type Step } from '../../network/index.js';
+
+/** Mean and variance of the time of a step without waits, when it succeeds at the first try and every cache misses. */
+interface Moments {
+  readonly time: number;
+  readonly spread: number;
+}
+
+export const momentsOf = memoiseByObject((step: Step): Moments => sumMoments(step));
+
+/** Squared coefficient of variation of that time. */
+export function timeVariation(step: Step): number {
+  const { time, spread } = momentsOf(step);
+  return time > 0 ? spread / time ** 2 : 0;
+}
+
+/** Seconds that a step takes in any case, when the rest of it is exponential. */
+export function fixedTime(step: Step): number {
+  const { time, spread } = momentsOf(step);
+  const fixed = time - Math.sqrt(Math.max(0, spread));
+  return fixed > 0 && fixed < Infinity ? fixed : 0;
+}
+
+function sumMoments(step: Step): Moments {
+  const sum = (steps: readonly Step[], times = 1): Moments => {
+    const parts = steps.map(sumMoments);
+    return {
+      time: times * parts.reduce((all, { time }) => all + time, 0),
+      spread: times * parts.reduce((all, { spread }) => all + spread, 0),
+    };
+  };
+  switch (step.do) {
+    case 'serve':
+    case 'delay':
+      return { time: mean(step.time), spread: variance(step.time) };
+    case 'sequence':
+      return sum(step.steps);
+    case 'repeat':
+      return sum([step.body], step.times);
+    case 'call':
+      return sumMoments(step.body);
+    case 'lookup':
+      return sumMoments(step.miss);
+    case 'choose': {
+      const parts = step.choices.map(({ probability, step: chosen }) => ({ probability, ...sumMoments(chosen) }));
+      const time = parts.reduce((all, part) => all + part.probability * part.time, 0);
+      return { time, spread: parts.reduce((all, part) => all + part.probability * (part.spread + part.time ** 2), 0) - time ** 2 };
+    }
+    case 'fork':
+      return step.branches.map(sumMoments).reduce((longest, each) => (each.time > longest.time ? each : longest), { time: 0, spread: 0 });
+    default:
+      return { time: 0, spread: 0 };
+  }
+}

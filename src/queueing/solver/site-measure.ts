@@ -1,0 +1,30 @@
+import { groupBy } from '../../base/index.js';
+import type { LatencyMeasure } from '../network/index.js';
+import { triesMeasure, type Solved } from './measure.js';
+import { Methods } from './methods.js';
+import type { Tries } from './rates/steady-state.js';
+
+/** Measures of some calls of a program. */
+export interface SiteMeasure {
+  /** Calls per second, without their own retries and hedges. */
+  readonly rate: number;
+  /** The time of one answered try, with the network and the calls of the callee. */
+  readonly latency: LatencyMeasure;
+  /** Share of the tries that fail; null without calls. */
+  readonly errors: number | null;
+}
+
+/** Measures the calls of each group of `site` indices together. */
+export function siteMeasures(solved: Solved, groups: readonly (readonly number[])[]): SiteMeasure[] {
+  const { state } = solved;
+  const methods = new Methods(state);
+  const bySite = groupBy(state.tries.values(), ({ call }) => call.site);
+  const callRate = ({ call, rate }: Tries): number =>
+    rate / state.outcomes.ofCall(call).tries / (1 + (state.timeouts.hedges.get(call) ?? 0));
+  return groups.map((sites) => {
+    const reached = sites.flatMap((site) => bySite.get(site) ?? []).filter(({ rate }) => rate > 0);
+    const { latency, availability } = triesMeasure(reached, [...new Set(reached.map(({ call }) => call.owner))], solved, methods);
+    const errors = availability.value === null ? null : Math.max(0, 1 - availability.value);
+    return { rate: reached.reduce((sum, each) => sum + callRate(each), 0), latency, errors };
+  });
+}

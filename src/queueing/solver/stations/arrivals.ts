@@ -1,0 +1,89 @@
+import { memoiseByObject } from '../../../base/index.js';
+import { children, mean, variance, type Source, type Station, type Step } from '../../network/index.js';
+import type { Batch } from './dispersion.js';
+
+/** Returns true when every choice is only a delay, such as the network between zones. */
+export function isDelay({ choices }: Extract<Step, { do: 'choose' }>): boolean {
+  for (const { step } of choices) if (step.do !== 'delay') return false;
+  return true;
+}
+
+/** Steps that neither hold a request for long nor drop it. */
+const PASSING: ReadonlySet<Step['do']> = new Set(['commit', 'read', 'put', 'delay']);
+
+/** For each branch, the number of branches that visit the same station first. */
+export const firstStations = memoiseByObject((branches: readonly Step[]) => countEqual(branches, firstStation));
+
+/** For each branch, the number of branches that call the same stations first. */
+export const sameCallees = memoiseByObject((branches: readonly Step[]) => countEqual(branches, firstCallee));
+
+function countEqual(branches: readonly Step[], keyOf: (step: Step) => number | null): ReadonlyMap<Step, number> {
+  const counts = new Map<number, number>();
+  const keys = branches.map(keyOf);
+  for (const key of keys) if (key !== null) counts.set(key, (counts.get(key) ?? 0) + 1);
+  return new Map(branches.map((branch, index) => [branch, counts.get(keys[index] ?? -1) ?? 1]));
+}
+
+function firstCallee(step: Step): number | null {
+  const first = step.do === 'sequence' ? step.steps.find(holds) : undefined;
+  return first ? firstCallee(first) : step.do === 'call' ? anyStation(step) : null;
+}
+
+/** The first station within a step, also behind a choice. It stands for the shards and replicas that the step chooses from. */
+function anyStation(step: Step): number | null {
+  if (step.do === 'serve') return step.station;
+  for (const child of children(step)) {
+    const found = anyStation(child);
+    if (found !== null) return found;
+  }
+  return null;
+}
+
+/** Returns true when a step can hold a request for long, or drop it. */
+function holds(step: Step): boolean {
+  return !PASSING.has(step.do) && !(step.do === 'choose' && isDelay(step));
+}
+
+/** The station that a step visits first. Network delays before it hardly separate the requests. Null when something else comes before. */
+export function firstStation(step: Step): number | null {
+  switch (step.do) {
+    case 'serve':
+      return step.station;
+    case 'call':
+      return firstStation(step.body);
+    case 'sequence': {
+      const first = step.steps.find(holds);
+      return first ? firstStation(first) : null;
+    }
+    default:
+      return null;
+  }
+}
+
+/** Ratio of its interval over which a burst may be spread. */
+const SHORT_BURST = 0.6;
+
+/** The requests that a schedule sends together. Null for other sources. */
+export function burstOf({ load }: Source): Batch | null {
+  if (load.type === 'closed' || load.arrivals.type !== 'trace' || load.arrivals.times.length < 2) return null;
+  const { times } = load.arrivals;
+  const spread = 1 - (times[0] ?? 0) / (times.at(-1) ?? 0);
+  return spread < SHORT_BURST ? { size: times.length, spread: spread && (spread * times.length) / load.rate } : null;
+}
+
+type Serve = Extract<Step, { do: 'serve' }>;
+
+/** Returns true when the requests of a batch come faster than a station serves them. Others hardly wait for each other. */
+export function arrivesTogether({ size, spread }: Batch, { time }: Serve, { replicas, servers }: Station): boolean {
+  return spread < (mean(time) * Math.max(1, size / Math.max(1, replicas * servers))) / 2;
+}
+
+/** The part of a burst that a station has not served when its last request arrives. */
+export function restOfBurst({ size, spread }: Batch, { time }: Serve, { replicas, servers }: Station): Batch {
+  return { size: Math.max(size / 2, size - (spread * replicas * servers) / mean(time) || 0), spread };
+}
+
+/** A batch when it leaves a station. */
+export function spreadBy({ size, spread }: Batch, { time }: Serve, { replicas, servers }: Station): Batch {
+  return { size, spread: Math.max(spread, (size * mean(time)) / Math.max(1, replicas * servers), Math.sqrt(variance(time))) };
+}

@@ -1,0 +1,71 @@
+import { formatQuantity } from '../../../model/index.js';
+import { poolTitle, type Estimate, type Measurements, type Network, type PoolMeasure } from '../../network/index.js';
+import { estimate, NOT_SOLVED } from '../estimates.js';
+import { FREE } from './pool-wait.js';
+import { programFacts } from '../rates/program.js';
+import type { SteadyState } from '../rates/steady-state.js';
+import { mayRefuse } from './shedder.js';
+
+/**
+ * Breakers and retry budgets react to overload and failure, which the steady state without faults does not contain. Pools are solved
+ * as queues for the whole time of a call.
+ */
+export function guardMeasures(
+  network: Network,
+  traffic?: SteadyState,
+): Pick<Measurements, 'breakers' | 'pools' | 'retryBudgets' | 'shedders'> {
+  const { breakers, pools, retryBudgets, shedders } = network;
+  return {
+    ...(breakers ? { breakers: breakers.map(() => ({ open: NOT_SOLVED, refused: NOT_SOLVED, openings: NOT_SOLVED })) } : {}),
+    ...(pools ? { pools: pools.map((_, pool) => poolMeasure(pool, traffic)) } : {}),
+    ...(retryBudgets ? { retryBudgets: retryBudgets.map(() => ({ refused: NOT_SOLVED })) } : {}),
+    ...(shedders ? { shedders: shedders.map((_, shedder) => ({ refused: shedEstimate(shedder, traffic) })) } : {}),
+  };
+}
+
+function poolMeasure(pool: number, traffic: SteadyState | undefined): PoolMeasure {
+  const found = traffic?.pools.waits[pool];
+  if (!traffic || !found) return { inUse: NOT_SOLVED, waiting: NOT_SOLVED, wait: NOT_SOLVED, rejected: NOT_SOLVED };
+  const inUse = traffic.pools.inUse[pool] ?? null;
+  if (found === FREE) {
+    const zero = estimate(0, 'close', 'the pool is almost never full (Erlang B)');
+    return { inUse: estimate(inUse, 'close', "Little's law"), waiting: zero, wait: zero, rejected: zero };
+  }
+  const { loss, wait, meanWait, accuracy } = found;
+  const method = loss > 0 ? 'M/G/c/c (Erlang B)' : 'M/G/c over the time of the whole call';
+  return {
+    inUse: estimate(inUse, 'rough', method),
+    waiting: estimate(traffic.pools.rateOf(pool) * meanWait, accuracy, method),
+    wait: estimate(wait.type === 'exponential' ? wait.mean : wait.type === 'endless' ? Infinity : null, accuracy, method),
+    rejected: estimate(loss, accuracy, method),
+  };
+}
+
+function shedEstimate(shedder: number, traffic: SteadyState | undefined): Estimate {
+  return !traffic || mayRefuse(traffic, shedder) ? NOT_SOLVED : estimate(0, 'rough', 'the threshold is almost never reached (Palm)');
+}
+
+/** Notes on ignored guards, one sentence each. */
+export function guardNotes(network: Network, traffic: SteadyState): string[] {
+  const notes = new Set<string>();
+  const owner = (list: readonly { readonly owner: string }[] | undefined, index: number): string => list?.[index]?.owner ?? '';
+  for (const step of network.flows.flatMap(({ body }) => programFacts(body).guarded)) {
+    if (step.do === 'shed' && mayRefuse(traffic, step.shedder))
+      notes.add(`The results ignore the load shedding of ${owner(network.shedders, step.shedder)}.`);
+    if (step.do === 'call') {
+      const called = network.owners[step.owner] ?? '';
+      if (step.breaker !== undefined)
+        notes.add(
+          `The results assume that the circuit breaker of ${owner(network.breakers, step.breaker)} for calls to ${called} stays closed.`,
+        );
+      const growth = traffic.pools.rateOf(step.pool ?? -1) * (traffic.pools.waits[step.pool ?? -1]?.unserved ?? 0);
+      const pool = network.pools?.[step.pool ?? -1];
+      if (pool && growth > 0)
+        notes.add(
+          `${poolTitle(pool)} is overloaded: its queue grows by ${formatQuantity(growth, 'number', 2)} calls per second, without end.`,
+        );
+      if (step.budget !== undefined) notes.add(`The results assume that the retry budget of calls to ${called} is never used up.`);
+    }
+  }
+  return [...notes];
+}

@@ -1,0 +1,78 @@
+import { memoise } from '../../../base/index.js';
+import type { Accuracy, Limiter } from '../../network/index.js';
+import { accuracyOf, worse } from '../accuracy/labels.js';
+import { limitedSingleServer, MAX_PLACES } from './formulas/embedded-chain.js';
+import { dispersionOf } from './dispersion.js';
+import { isNearPoisson, SIMILAR_VARIATION } from './queue.js';
+import type { Stream } from './stream.js';
+
+/** Requests at a rate limiter: rate per second, variation, and the accuracy of the rate. */
+export interface GuardLoad {
+  rate: number;
+  variability: number;
+  /** Requests per second for which their batch finds no token even in a full bucket. */
+  excess: number;
+  poisson: boolean;
+  accuracy: Accuracy;
+}
+
+export function noGuardLoad(): GuardLoad {
+  return { rate: 0, variability: 0, excess: 0, poisson: true, accuracy: 'exact' };
+}
+
+/** Requests that take less than one token count as that many requests with a whole one. Their real load varies less. */
+export function addGuardLoad(guardLoad: GuardLoad, stream: Stream, { rate, burst, clients }: Limiter, tokens: number): void {
+  const { batch } = stream;
+  const asked = stream.rate * tokens;
+  guardLoad.rate += asked;
+  // The variation of the arrivals matters over the time in which the bucket fills.
+  guardLoad.variability += asked * dispersionOf(stream, Math.max(1, burst) / rate);
+  if (batch) guardLoad.excess += asked * Math.max(0, 1 - (Math.max(1, clients) * (burst + rate * batch.spread)) / (batch.size * tokens));
+  guardLoad.poisson &&= stream.poisson;
+  guardLoad.accuracy = worse(guardLoad.accuracy, accuracyOf(stream.error));
+}
+
+/** Smallest variation of the arrivals. Evenly spaced requests are refused when they exceed the rate, however many tokens there are. */
+const MIN_VARIABILITY = 0.1;
+
+/**
+ * Ratio of Poisson requests that a token bucket refuses. The missing tokens of a bucket that holds b tokens and fills at r per second are
+ * the work in M/D/1 with b places: a request adds one token's worth, 1/r seconds, and is refused when there is no capacity. The loss is
+ * that of the chain at departures (Bolch et al. 2006, section 6.7). `rate` is requests per second at the entire limiter. With another squared
+ * coefficient of variation of their interarrival times, the tokens last for that many times fewer requests, as in the diffusion limit.
+ */
+export function refusedRatio(limiter: Limiter, rate: number, variability = 1): number {
+  const clients = Math.max(1, limiter.clients);
+  const each = rate / clients;
+  if (each === 0) return 0;
+  if (limiter.burst < 1 || limiter.rate === 0) return 1;
+  const ratio = each / limiter.rate;
+  const burst = 1 + (limiter.burst - 1) / Math.max(MIN_VARIABILITY, 1 + (variability - 1) / clients);
+  const low = Math.floor(burst);
+  const part = burst - low;
+  const least = loss(low, ratio);
+  // Interpolates on a logarithmic scale between whole numbers of tokens.
+  return part < 1e-9 || least === 0 ? least : least ** (1 - part) * loss(low + 1, ratio) ** part;
+}
+
+/** Accuracy of the refusal ratio. The formula assumes Poisson arrivals, and its result is at most as accurate as their rate. */
+export function refusalAccuracy(guardLoad: GuardLoad): Accuracy {
+  const isSimilar = isNearPoisson({ arrivals: guardLoad.variability / guardLoad.rate }, SIMILAR_VARIATION);
+  const arrivals: Accuracy = guardLoad.poisson || guardLoad.rate === 0 ? 'close' : isSimilar ? 'fair' : 'rough';
+  return worse(arrivals, guardLoad.accuracy);
+}
+
+/** Loss of M/D/1 with `places`, including the one in service. */
+const loss = memoise((places: number, ratio: number) => `${places} ${ratio}`, computeLoss, 4096);
+
+function computeLoss(places: number, ratio: number): number {
+  const floor = Math.max(0, 1 - 1 / ratio);
+  if (places > MAX_PLACES) {
+    // Beyond the largest chain the loss decreases geometrically.
+    const last = loss(MAX_PLACES, ratio) - floor;
+    const before = loss(MAX_PLACES - 20, ratio) - floor;
+    if (last <= 1e-15 || before <= last) return floor + Math.max(0, last);
+    return floor + last * (last / before) ** ((places - MAX_PLACES) / 20);
+  }
+  return Math.max(floor, limitedSingleServer(ratio, 0, places - 1)?.loss ?? 0);
+}

@@ -1,5 +1,0 @@
-import { nodePort } from '../workers/node-thread.js';
-import { serveAnalyses } from './design-runner.js';
-
-// The thread that solves and checks large architectures.
-serveAnalyses(nodePort);

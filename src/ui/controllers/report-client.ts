@@ -1,0 +1,218 @@
+import * as v from 'valibot';
+import { DESIGN_HASH, REPORT, type ReportParams } from '../../protocol/designs.js';
+import type { FromReport, LatencyChoice, ReportContent, ReportSource, ReportState } from '../../protocol/reports.js';
+import type { Subscription } from './connection.js';
+import { editDesign } from './design-edits.js';
+import { watchDesign } from './design-watch.js';
+import { fileNameOf, originOf, randomId } from './names.js';
+import { LineMessage, Name, RevealMessage } from './results-messages.js';
+import { logError, messageOf, type Services } from './services.js';
+
+export type About = ReportParams['about'];
+
+const Message: v.GenericSchema<unknown, FromReport> = v.variant('type', [
+  v.strictObject({ type: v.picklist(['ready', 'again', 'stop', 'share', 'copy']) }),
+  v.strictObject({ type: v.literal('strategy'), plan: Name, strategy: v.pipe(Name, v.regex(/^\w+$/)) }),
+  v.strictObject({ type: v.literal('choose'), flow: v.nullable(Name), scenario: v.nullable(Name) }),
+  RevealMessage,
+  LineMessage,
+]);
+
+/** Follows the lines of designs through the edits since its creation. Lines count from 1. */
+export interface Lines extends Subscription {
+  current(file: string, line: number): number;
+}
+
+/** The window around a report. */
+export interface ReportHost {
+  /** The version that a stored state must have. */
+  readonly version: string;
+  post(state: ReportState): void;
+  seed(): number;
+  /** Makes the document known to the server. */
+  openDocument(): Promise<void>;
+  trackLines(): Lines;
+  showComponent(component: string): Promise<void>;
+  showLine(file: string, line: number): Promise<void>;
+  copy(markdown: string): Promise<void>;
+  /** Saves a page with this state. `name` is the proposed name of its file. */
+  share(name: string, state: ReportState): Promise<void>;
+}
+
+/** The scorecard, the recovery comparison or the latency of one file. */
+export class ReportClient {
+  #state: ReportState;
+  #running: AbortController | null = null;
+  #watch: Subscription | undefined;
+  /** The edits since the start of the shown measurement. */
+  #lines: Lines;
+  #isClosed = false;
+
+  constructor(
+    private readonly uri: string,
+    private readonly about: About,
+    private readonly services: Services,
+    private readonly host: ReportHost,
+  ) {
+    const source = this.#source(null);
+    this.#state = { type: 'report', about, origin: fileNameOf(uri), content: null, ratio: null, error: null, isOutdated: false, source };
+    this.#lines = host.trackLines();
+  }
+
+  get isMeasuring(): boolean {
+    return this.#running !== null;
+  }
+
+  /** Handles a message of the page. Errors are shown there. */
+  receive(message: unknown): void {
+    this.#handleMessage(message).catch(this.#fail.bind(this));
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#running?.abort();
+    this.#watch?.dispose();
+    this.#lines.dispose();
+  }
+
+  /** Shows a measurement, and marks it whenever the design differs from the measured one. */
+  show(content: ReportContent, origin: string, measured: NonNullable<ReportSource['measured']>): void {
+    this.#update({ content, origin, isOutdated: false, source: this.#source(measured) });
+    this.#watch?.dispose();
+    this.#watch = watchDesign(this.services, { uri: this.uri, hash: measured.hash }, (isOutdated) => {
+      if (isOutdated !== this.#state.isOutdated) this.#update({ isOutdated });
+    });
+  }
+
+  #source(measured: ReportSource['measured']): ReportSource {
+    return { uri: this.uri, version: this.host.version, measured };
+  }
+
+  choose(choice: LatencyChoice): void {
+    this.#update({ choice });
+  }
+
+  /** Measures the latency, unless the panel has it for the chosen scenario and the current design. */
+  async refresh(): Promise<string | undefined> {
+    const hash = await this.services.connection.request(DESIGN_HASH, { uri: this.uri });
+    const { content, choice, source } = this.#state;
+    const isShown = content?.about === 'latency' && content.explanation.scenario === choice?.scenario && source?.measured?.hash === hash;
+    if (!isShown || content.explanation.seed !== this.host.seed()) return this.measure();
+    this.#running?.abort();
+    this.#update({ error: null });
+    return source.measured.markdown;
+  }
+
+  /** Measures the current text. A measurement that still runs is cancelled. */
+  async measure(): Promise<string | undefined> {
+    this.#running?.abort();
+    const cancellation = (this.#running = new AbortController());
+    const run = randomId();
+    let lines = this.host.trackLines();
+    const listener = this.services.connection.onProgress((event) => {
+      if (event.run === run && this.#running === cancellation) this.#update({ ratio: event.ratio });
+    });
+    this.#update({ ratio: 0, error: null });
+    try {
+      await this.host.openDocument();
+      const result = await this.services.connection.request(
+        REPORT,
+        { uri: this.uri, about: this.about, scenario: this.#state.choice?.scenario ?? null, seed: this.host.seed(), run },
+        cancellation.signal,
+      );
+      if (cancellation.signal.aborted) return undefined;
+      if (!result.ok) {
+        this.#update({ error: result.error });
+        return undefined;
+      }
+      [this.#lines, lines] = [lines, this.#lines];
+      this.show(result.content, originOf(this.uri), { hash: result.hash, markdown: result.report });
+      return result.report;
+    } catch (error) {
+      // A cancelled request is rejected, but it is not an error.
+      if (!cancellation.signal.aborted) this.#fail(error);
+      return undefined;
+    } finally {
+      listener.dispose();
+      lines.dispose();
+      if (this.#running === cancellation) {
+        this.#running = null;
+        this.#update({ ratio: null });
+      }
+    }
+  }
+
+  async #handleMessage(message: unknown): Promise<void> {
+    const read = v.safeParse(Message, message);
+    const request = read.success ? read.output : null;
+    switch (request?.type) {
+      case 'ready':
+        this.#update({});
+        return;
+      case 'again':
+        await this.measure();
+        return;
+      case 'choose': {
+        const isOtherRun = request.scenario !== this.#state.choice?.scenario;
+        this.choose({ flow: request.flow, scenario: request.scenario });
+        if (isOtherRun) await this.refresh();
+        return;
+      }
+      case 'stop':
+        this.#running?.abort();
+        return;
+      case 'reveal':
+        await this.host.showComponent(request.component);
+        return;
+      case 'line':
+        await this.host.showLine(request.file, this.#lines.current(request.file, request.line));
+        return;
+      case 'strategy':
+        await this.#useStrategy(request.plan, request.strategy);
+        return;
+      case 'copy':
+        if (this.#state.source?.measured) await this.host.copy(this.#state.source.measured.markdown);
+        return;
+      case 'share':
+        await this.#share();
+        return;
+      case undefined:
+        this.services.log.warn('A report panel sent an unknown message, which was ignored.');
+    }
+  }
+
+  async #useStrategy(plan: string, strategy: string): Promise<void> {
+    const outcome = await editDesign(this.uri, { edit: 'set', component: plan, property: 'strategy', value: strategy }, this.services);
+    if (outcome?.failed) this.#update({ error: outcome.text });
+    else {
+      await this.host.showComponent(plan);
+      await this.measure();
+    }
+  }
+
+  async #share(): Promise<void> {
+    const { about, origin, content, choice } = this.#state;
+    if (!content) return;
+    const data: ReportState = {
+      type: 'report',
+      about,
+      origin,
+      content,
+      ratio: null,
+      error: null,
+      isOutdated: false,
+      ...(choice && { choice }),
+    };
+    await this.host.share(`${content.name}-${about}`, data);
+  }
+
+  #fail(error: unknown): void {
+    logError(this.services.log, error);
+    this.#update({ error: messageOf(error) });
+  }
+
+  #update(change: Partial<ReportState>): void {
+    this.#state = { ...this.#state, ...change };
+    if (!this.#isClosed) this.host.post(this.#state);
+  }
+}

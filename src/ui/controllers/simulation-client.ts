@@ -1,0 +1,212 @@
+import * as v from 'valibot';
+import { playbackOf } from '../../features/diagram/graph/run-playback.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { nameText, progressText, RunTime, type TitleList } from '../../features/report/index.js';
+import {
+  OUTLINE,
+  SIMULATE,
+  type OutlineResult,
+  type SimulateParams,
+  type SimulateResult,
+  type StoredRun,
+  type Titled,
+} from '../../protocol/designs.js';
+import type { LatestRun } from './diagram-client.js';
+import { fileNameOf, originOf, randomId, titleOf } from './names.js';
+import type { ResultsClient } from './results-client.js';
+import { messageOf, type Dialogs, type Services } from './services.js';
+
+/** Command argument of other extensions, key bindings and tasks. Without it, the command asks for the scenario. */
+const Argument = v.object({
+  scenario: v.nullable(v.string()),
+  seed: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
+  replications: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100))),
+  duration: v.optional(v.nullable(v.pipe(v.number(), v.finite(), v.gtValue(0)))),
+});
+type Argument = v.InferOutput<typeof Argument>;
+
+export type RunSettings = Pick<SimulateParams, 'seed' | 'replications' | 'duration'>;
+
+export const DEFAULT_SETTINGS: RunSettings = { seed: 1, replications: 6, duration: null };
+
+export interface RunProgress {
+  readonly percent: number;
+  readonly timeLeft: string | null;
+  /** The current metrics of each flow, as a sentence. */
+  readonly flows: readonly string[];
+}
+
+/** The diagrams that show runs. */
+export interface RunDiagrams {
+  showPlayback(uri: string, run: LatestRun): void;
+  showComparison(run: StoredRun, base: StoredRun | null): void;
+}
+
+/** The window in which simulations run. */
+export interface SimulationHost {
+  readonly diagrams: RunDiagrams;
+  /** Makes a document known to the server, and returns its settings. */
+  open(uri: string): Promise<RunSettings>;
+  /** Says that the errors of a text prevent a run. */
+  refuse(message: string): Promise<void>;
+  /** Shows the progress of a task, with a way to cancel it. */
+  withProgress<T>(title: string, cancel: () => void, task: (report: (progress: RunProgress) => void) => Promise<T>): PromiseLike<T>;
+  finished(run: StoredRun & Required<Pick<StoredRun, 'design'>>): void;
+}
+
+/** Runs simulations, and passes them to the results and the diagrams. */
+export class SimulationClient {
+  readonly #cancellations = new Set<AbortController>();
+  #last: { readonly uri: string; readonly argument: Argument } | null = null;
+  /** The run that the diagrams received last. */
+  #playedId: string | null = null;
+
+  constructor(
+    private readonly services: Services,
+    private readonly results: ResultsClient,
+    private readonly host: SimulationHost,
+  ) {
+    results.setRunner({
+      repeat: (run) => {
+        this.#repeat(run).catch((error: unknown) => {
+          services.dialogs.showError(messageOf(error));
+        });
+      },
+      stop: this.stop.bind(this),
+      showComparison: (run, base) => {
+        host.diagrams.showComparison(run, base);
+        this.#showPlayback(run);
+      },
+    });
+  }
+
+  /** The document and the argument of the last run. */
+  get last(): { readonly uri: string; readonly argument: unknown } | null {
+    return this.#last;
+  }
+
+  /** Gives the diagrams the run of the results panel, also one that a reloaded window has restored. A run from a file has no design. */
+  #showPlayback({ id, uri, design, results }: StoredRun): void {
+    if (!design || id === this.#playedId) return;
+    this.#playedId = id;
+    this.host.diagrams.showPlayback(uri, { playback: playbackOf(results), hash: design.hash, isRestored: this.#last === null });
+  }
+
+  /** Asks for a scenario unless the argument names one, runs it and shows the results. Returns undefined when nothing was run. */
+  async run(uri: string, argument: unknown): Promise<Results | undefined> {
+    const settings = await this.host.open(uri);
+    const outline = await this.services.connection.request(OUTLINE, { uri });
+    if (outline.errors > 0) {
+      const problem = outline.errors === 1 ? 'has an error' : `has ${outline.errors} errors`;
+      await this.host.refuse(`${fileNameOf(uri)} ${problem}. A simulation needs a file without errors.`);
+      return undefined;
+    }
+    const parsedArgument = v.safeParse(Argument, argument);
+    const scenario = parsedArgument.success ? parsedArgument.output.scenario : await pickScenario(outline, this.services.dialogs);
+    if (scenario === undefined) return undefined;
+    const chosen: Argument = parsedArgument.success ? parsedArgument.output : { scenario };
+    this.#last = { uri, argument: chosen };
+    const { seed = settings.seed, replications = settings.replications, duration = settings.duration } = chosen;
+    return this.#runNow({ uri, scenario, seed, replications, duration, run: randomId() }, outline);
+  }
+
+  async #repeat({ uri, results }: StoredRun): Promise<void> {
+    if (uri === '') return;
+    const isLastRun = this.#last?.uri === uri && this.#last.argument.scenario === results.scenario;
+    await this.run(uri, isLastRun ? this.#last?.argument : { scenario: results.scenario });
+  }
+
+  stop(): void {
+    for (const cancellation of this.#cancellations) cancellation.abort();
+  }
+
+  async #runNow(params: SimulateParams, outline: OutlineResult): Promise<Results | undefined> {
+    const result = await this.#simulate(params, outline).catch((error: unknown) => {
+      this.results.showEnd(messageOf(error));
+      throw error;
+    });
+    if (result === undefined) {
+      this.results.showEnd(null);
+      return undefined;
+    }
+    if (!result.ok) {
+      this.results.showEnd(result.error);
+      this.services.dialogs.showError(result.error);
+      return undefined;
+    }
+    const { uri } = params;
+    const { design, results } = result;
+    const run = {
+      id: params.run,
+      title: titleOf(results),
+      number: this.results.nextNumber(uri),
+      design,
+      origin: originOf(uri),
+      uri,
+      results,
+    };
+    this.results.show(run);
+    this.host.finished(run);
+    return results;
+  }
+
+  /** Returns undefined when the run was cancelled. */
+  async #simulate(params: SimulateParams, outline: OutlineResult): Promise<SimulateResult | undefined> {
+    const { connection } = this.services;
+    const title = params.scenario === null ? outline.name : nameText(titleList(outline.scenarios), params.scenario);
+    const titles = titleList(outline.flows);
+    const cancellation = new AbortController();
+    const { signal } = cancellation;
+    this.#cancellations.add(cancellation);
+    let shown = 0;
+    let shownAt = -Infinity;
+    return this.host.withProgress(title, cancellation.abort.bind(cancellation), async (report) => {
+      const runTime = new RunTime();
+      // The first progress of the server can take seconds.
+      this.results.showProgress({ title, ratio: 0, flows: [], titles });
+      const listener = connection.onProgress(({ run, ratio, flows = [] }) => {
+        if (run !== params.run) return;
+        const percent = Math.floor(ratio * 100);
+        const timeLeft = runTime.remainingText(ratio);
+        // Each update repaints three places. A slow window falls behind with ten updates per second.
+        if (percent === shown && performance.now() - shownAt < 1000) return;
+        shownAt = performance.now();
+        shown = percent;
+        report({ percent, timeLeft, flows: flows.map((each) => `${progressText({ ...each, flow: nameText(titles, each.flow) })} so far`) });
+        this.results.showProgress({ title, ratio, flows, titles });
+      });
+      try {
+        const result = await connection.request(SIMULATE, params, signal);
+        return signal.aborted ? undefined : result;
+      } catch (error) {
+        // A cancelled request is rejected, but it is not an error.
+        if (signal.aborted) return undefined;
+        throw error;
+      } finally {
+        listener.dispose();
+        this.#cancellations.delete(cancellation);
+      }
+    });
+  }
+}
+
+/** Returns null for the steady state, and undefined when the user cancels. */
+async function pickScenario(outline: OutlineResult, dialogs: Dialogs): Promise<string | null | undefined> {
+  if (outline.scenarios.length === 0) return null;
+  const steady = { label: 'Steady state', description: 'no faults', scenario: null };
+  const items = outline.scenarios.map(({ name, title }) => ({
+    label: title ?? name,
+    description: title === null ? '' : name,
+    scenario: name,
+  }));
+  const picked = await dialogs.pick([...items, steady], {
+    title: `Run Simulation of ${outline.name}`,
+    placeHolder: 'Select a scenario',
+    matchOnDescription: true,
+  });
+  return picked?.scenario;
+}
+
+function titleList(all: readonly Titled[]): TitleList {
+  return all.map(({ name, title }) => [name, title]);
+}

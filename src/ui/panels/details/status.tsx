@@ -1,0 +1,56 @@
+import type { JSX } from 'preact';
+import { useRef } from 'preact/hooks';
+import { objectivesText, type Objective } from '../../../features/diagram/graph/objectives.js';
+import type { ErrorLine } from '../../../protocol/designs.js';
+
+/** "1 error in line 39", or "3 errors, the first in line 2 of base.arch". */
+export function errorsText([first, ...others]: readonly ErrorLine[]): string | null {
+  if (!first) return null;
+  const place = `line ${first.line}${first.imported === null ? '' : ` of ${first.imported}`}`;
+  return others.length === 0 ? `1 error in ${place}` : `${others.length + 1} errors, the first in ${place}`;
+}
+
+/** A link to the first error; nothing without errors. */
+export function ErrorLink({
+  errors,
+  goTo,
+}: {
+  readonly errors: readonly ErrorLine[];
+  readonly goTo: (error: ErrorLine) => void;
+}): JSX.Element | null {
+  const [first] = errors;
+  return first ? (
+    <button type="button" class="link" title={first.message} onClick={goTo.bind(null, first)}>
+      {errorsText(errors)}
+    </button>
+  ) : null;
+}
+
+interface ObjectivesProps {
+  readonly objectives: readonly Objective[];
+  readonly goTo: (objective: Objective) => void;
+}
+
+/** Counts the objectives that fail or are unknown. Each press goes to the next one, the failing ones first. */
+export function Objectives({ objectives, goTo }: ObjectivesProps): JSX.Element | null {
+  const presses = useRef(0);
+  const open = (['fails', 'unknown'] as const).flatMap((each) => objectives.filter(({ verdict }) => verdict === each));
+  const [worst] = open;
+  if (!worst) return null;
+  const lines = open.map(({ text, verdict, line }) => `Line ${line}: ${text} ${verdict === 'fails' ? 'fails' : 'is unknown'}`);
+  return (
+    <div class={`chip objectives ${worst.verdict}`}>
+      <span aria-hidden="true">{worst.verdict === 'fails' ? '✗' : '?'}</span>
+      <button
+        type="button"
+        class="link"
+        title={lines.join('\n')}
+        onClick={() => {
+          goTo(open[presses.current++ % open.length] ?? worst);
+        }}
+      >
+        {objectivesText(objectives)}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,222 @@
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { Fault, Unit } from '../../../catalogue/contracts/metrics/results.js';
+import { metricText } from '../../../features/report/index.js';
+import { nameText, type TitleList } from '../../../features/report/titles.js';
+import { axisMaximum, linePath, timeTicks, ticks } from './axis.js';
+import { Name } from './names.js';
+
+export interface Series {
+  readonly name: string;
+  readonly values: readonly (number | null)[];
+  /** Values of the baseline run. */
+  readonly base: readonly (number | null)[] | null;
+}
+
+interface LineChartProps {
+  readonly title: string;
+  readonly unit: Unit;
+  /** Seconds between two points. */
+  readonly step: number;
+  readonly series: readonly Series[];
+  readonly titles: TitleList | undefined;
+  readonly faults: readonly Fault[];
+  /** Faults that only the baseline run has. */
+  readonly baseFaults: readonly Fault[];
+  /** Minimum upper limit of the axis, for example 100 % for a share of time. */
+  readonly top?: number;
+}
+
+const HEIGHT = 160;
+const LEFT = 52;
+const RIGHT = 10;
+const TOP = 22;
+const BOTTOM = 22;
+const LABEL_HEIGHT = 13;
+
+/**
+ * Line chart over time with shaded faults. The mouse or the arrow keys read the values at a time. A click on a name hides or shows its
+ * line.
+ */
+export function LineChart({ title, unit, step, series, titles, faults, baseFaults, top }: LineChartProps): JSX.Element {
+  const frame = useRef<HTMLDivElement>(null);
+  const [width, setWidth] = useState(480);
+  const [hidden, setHidden] = useState<ReadonlySet<string>>(new Set());
+  const [point, setPoint] = useState<number | null>(null);
+  useLayoutEffect(() => {
+    const element = frame.current;
+    if (!element) return;
+    const measure = (): void => {
+      setWidth(Math.max(200, Math.floor(element.clientWidth)));
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(element);
+    return () => {
+      observer.disconnect();
+    };
+  }, []);
+
+  const shown = series.filter(({ name }) => !hidden.has(name));
+  const count = Math.max(2, ...series.map(({ values, base }) => Math.max(values.length, base?.length ?? 0)));
+  const end = (count - 1) * step;
+  const allValues = shown.flatMap(({ values, base }) => [...values, ...(base ?? [])]).filter((value) => value !== null);
+  const highest = allValues.reduce((maximum, value) => Math.max(maximum, value), 0);
+  // The axis of a ratio ends at 100 % unless a value exceeds it.
+  const axisTop = Math.max(top ?? 0, unit === 'ratio' && highest <= 1 ? Math.min(1, axisMaximum(highest)) : axisMaximum(highest));
+  const x = (at: number): number => LEFT + (at / (count - 1)) * (width - LEFT - RIGHT);
+  const y = (value: number): number => HEIGHT - BOTTOM - (value / axisTop) * (HEIGHT - TOP - BOTTOM);
+  const above = baseFaults.length > 0 ? LABEL_HEIGHT : 0;
+  const movePoint = (delta: number): void => {
+    setPoint((at) => Math.min(count - 1, Math.max(0, (at ?? (delta > 0 ? -1 : count)) + delta)));
+  };
+
+  return (
+    <figure class="chart">
+      <figcaption>{title}</figcaption>
+      <div
+        ref={frame}
+        class="plot"
+        tabIndex={0}
+        role="img"
+        aria-label={`${title}. ${shown.map((each) => summary({ ...each, name: nameText(titles, each.name) }, unit)).join('. ')}`}
+        onPointerMove={(event) => {
+          const { left } = event.currentTarget.getBoundingClientRect();
+          const at = Math.round(((event.clientX - left - LEFT) / (width - LEFT - RIGHT)) * (count - 1));
+          setPoint(at >= 0 && at < count ? at : null);
+        }}
+        onPointerLeave={() => {
+          setPoint(null);
+        }}
+        onBlur={() => {
+          setPoint(null);
+        }}
+        onKeyDown={(event) => {
+          if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return;
+          event.preventDefault();
+          movePoint(event.key === 'ArrowRight' ? 1 : -1);
+        }}
+      >
+        <svg width={width} height={HEIGHT + above} viewBox={`0 ${-above} ${width} ${HEIGHT + above}`} aria-hidden="true">
+          {[...faults, ...baseFaults].map((fault, index) => (
+            <FaultSpan
+              key={index}
+              fault={fault}
+              isBase={index >= faults.length}
+              right={width - RIGHT}
+              from={x(fault.at / step)}
+              to={x(Math.min(end, fault.at + (fault.duration ?? end)) / step)}
+            />
+          ))}
+          {(unit === 's' && axisTop > 60 ? timeTicks(axisTop, 4) : ticks(0, axisTop)).map((value) => (
+            <g key={value} class="tick">
+              <line x1={LEFT} x2={width - RIGHT} y1={y(value)} y2={y(value)} />
+              <text x={LEFT - 6} y={y(value) + 3.5} text-anchor="end">
+                {metricText(value, unit)}
+              </text>
+            </g>
+          ))}
+          {timeTicks(end, Math.max(2, Math.floor(width / 90))).map((at) => (
+            <text key={at} class="time" x={x(at / step)} y={HEIGHT - 6} text-anchor="middle">
+              {metricText(at, 's')}
+            </text>
+          ))}
+          {series.map(({ name, values, base }, index) =>
+            hidden.has(name) ? null : (
+              <g key={name} class={`series s${index % 8}`}>
+                {base ? <path class="base" d={linePath(base, x, y)} /> : null}
+                <path d={linePath(values, x, y)} />
+              </g>
+            ),
+          )}
+          {point === null ? null : <line class="cursor" x1={x(point)} x2={x(point)} y1={TOP} y2={HEIGHT - BOTTOM} />}
+        </svg>
+      </div>
+      <ul class="legend" aria-live={point === null ? 'off' : 'polite'}>
+        {/* This element is always present, so that the legend does not move under the pointer. */}
+        <li class="moment">{point === null ? '' : metricText(point * step, 's')}</li>
+        {series.map(({ name, values, base }, index) => (
+          <li key={name}>
+            <button
+              type="button"
+              class={`s${index % 8}`}
+              aria-pressed={!hidden.has(name)}
+              title={`${hidden.has(name) ? 'Show' : 'Hide'} ${nameText(titles, name)}`}
+              onClick={() => {
+                setHidden((before) =>
+                  before.has(name) ? new Set([...before].filter((each) => each !== name)) : new Set([...before, name]),
+                );
+              }}
+            >
+              <svg width="18" height="8" aria-hidden="true">
+                <path d="M0 4H18" />
+              </svg>
+              <span>
+                <Name id={name} titles={titles} />
+              </span>
+              {point === null ? null : <b>{metricText(values[point] ?? null, unit)}</b>}
+              {point === null || !base ? null : <span class="was">before {metricText(base[point] ?? null, unit)}</span>}
+            </button>
+          </li>
+        ))}
+        {series.some(({ base }) => base) ? (
+          <li class="before s7">
+            <svg width="18" height="8" aria-hidden="true">
+              <path class="base" d="M0 4H18" />
+            </svg>
+            before
+          </li>
+        ) : null}
+      </ul>
+    </figure>
+  );
+}
+
+interface FaultSpanProps {
+  readonly fault: Fault;
+  /** A fault of the baseline run has a dotted outline, like its lines, and a row of labels of its own. */
+  readonly isBase: boolean;
+  readonly from: number;
+  readonly to: number;
+  /** The right edge of the plot. */
+  readonly right: number;
+}
+
+/** Upper estimate of the width of a character of a label. */
+const CHARACTER_WIDTH = 6.2;
+
+function FaultSpan({ fault, isBase, from, to, right }: FaultSpanProps): JSX.Element {
+  const label = isBase ? `before: ${fault.text}` : fault.text;
+  const start = Math.max(0, Math.min(from, right - label.length * CHARACTER_WIDTH));
+  return (
+    <g class={isBase ? 'fault of-base' : 'fault'}>
+      <rect x={from} y={TOP} width={Math.max(2, to - from)} height={HEIGHT - TOP - BOTTOM} />
+      <text x={start} y={TOP - 7 - (isBase ? LABEL_HEIGHT : 0)}>
+        {label}
+      </text>
+    </g>
+  );
+}
+
+function summary({ name, values }: Series, unit: Unit): string {
+  const measured = values.filter((value) => value !== null);
+  if (measured.length === 0) return `${name}: no data`;
+  const low = measured.reduce((minimum, value) => Math.min(minimum, value), Infinity);
+  const high = measured.reduce((maximum, value) => Math.max(maximum, value), -Infinity);
+  return `${name}: between ${metricText(low, unit)} and ${metricText(high, unit)}`;
+}
+
+/** Small timeline for a table cell. */
+export function Sparkline({ values, top }: { readonly values: readonly (number | null)[]; readonly top: number }): JSX.Element {
+  const count = Math.max(2, values.length);
+  const path = linePath(
+    values,
+    (at) => (at / (count - 1)) * 64 + 1,
+    (value) => 15 - (Math.min(value, top) / (top || 1)) * 14,
+  );
+  return (
+    <svg class="sparkline s0" width="66" height="16" aria-hidden="true">
+      <path d={path} />
+    </svg>
+  );
+}

@@ -1,0 +1,31 @@
+import * as v from 'valibot';
+import { StoredRunShape } from '../../../features/report/index.js';
+import type { ToResults } from '../../../protocol/designs.js';
+
+const Text = v.string();
+
+const FlowProgress = v.object({ flow: Text, throughput: v.number(), p99: v.nullable(v.number()), errors: v.nullable(v.number()) });
+
+const Message = v.variant('type', [
+  v.object({
+    type: v.literal('running'),
+    title: Text,
+    ratio: v.number(),
+    flows: v.array(FlowProgress),
+    titles: v.array(v.tuple([Text, v.nullable(Text)])),
+  }),
+  v.object({ type: v.literal('outdated'), isOutdated: v.boolean() }),
+  v.object({ type: v.literal('ended'), error: v.nullable(Text) }),
+  v.object({
+    type: v.literal('run'),
+    run: StoredRunShape,
+    base: v.nullable(StoredRunShape),
+    others: v.array(v.object({ id: Text, title: Text })),
+  }),
+]);
+
+/** Parses a message of the extension; null for other messages. */
+export function readMessage(message: unknown): ToResults | null {
+  const read = v.safeParse(Message, message);
+  return read.success ? read.output : null;
+}

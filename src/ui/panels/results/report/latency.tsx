@@ -1,0 +1,160 @@
+import type { JSX } from 'preact';
+import { TIME_KINDS, TRACE_NAMES, type FlowExplanation, type LatencySplit } from '../../../../analysis/explain/explanation.js';
+import { abortLabel, KIND_LABELS, requestsLabel, shareLabel, timeLabel, useLabel } from '../../../../analysis/explain/labels.js';
+import type { Line } from '../../../../analysis/explain/lines.js';
+import { splitRows } from '../../../../analysis/explain/rows.js';
+import { nameText } from '../../../../features/report/titles.js';
+import type { LatencyChoice, LatencyContent } from '../../../../protocol/reports.js';
+import { Name } from '../names.js';
+import { isStandalone, send, state } from './host.js';
+import { percent, SourceRows } from './source-rows.js';
+import { Waterfall } from './waterfall.js';
+
+interface LatencyProps {
+  readonly content: LatencyContent;
+  readonly choice: LatencyChoice | undefined;
+}
+
+/** Ratio of the latency below which parts are summed. */
+const SMALL = 0.01;
+
+function shownFlow({ content: { explanation, firstFlow }, choice }: LatencyProps): FlowExplanation<Line> | undefined {
+  const named = (name: string | null | undefined) => explanation.flows.find(({ flow }) => flow === name);
+  return named(choice?.flow) ?? named(firstFlow);
+}
+
+/** The lists that choose the flow and the scenario. Another scenario starts a simulation. */
+export function LatencyChoices(props: LatencyProps): JSX.Element {
+  const { titles, explanation } = props.content;
+  const choice = { flow: props.choice?.flow ?? null, scenario: props.choice ? props.choice.scenario : explanation.scenario };
+  const choose = (change: Partial<LatencyChoice>): void => {
+    if (state.value) state.value = { ...state.value, choice: { ...choice, ...change } };
+    send({ type: 'choose', ...choice, ...change });
+  };
+  return (
+    <div class="actions choices">
+      {explanation.flows.length < 2 ? null : (
+        <select
+          aria-label="Flow"
+          value={shownFlow(props)?.flow}
+          onChange={({ currentTarget }) => {
+            choose({ flow: currentTarget.value });
+          }}
+        >
+          {explanation.flows.map(({ flow }) => (
+            <option key={flow} value={flow}>
+              {nameText(titles.flows, flow)}
+            </option>
+          ))}
+        </select>
+      )}
+      {isStandalone || (titles.scenarios.length === 0 && choice.scenario === null) ? null : (
+        <select
+          aria-label="Scenario"
+          value={choice.scenario ?? ''}
+          onChange={({ currentTarget }) => {
+            choose({ scenario: currentTarget.value === '' ? null : currentTarget.value });
+          }}
+        >
+          <option value="">Steady state</option>
+          {titles.scenarios.map(([name]) => (
+            <option key={name} value={name}>
+              {nameText(titles.scenarios, name)}
+            </option>
+          ))}
+        </select>
+      )}
+    </div>
+  );
+}
+
+/** The split of the latency of one flow, and its waterfalls. */
+export function LatencyView(props: LatencyProps): JSX.Element {
+  const { explanation, titles } = props.content;
+  const flow = shownFlow(props);
+  if (!flow) return <p>The design has no flow. Add users and a call, such as visitors -&gt; web.</p>;
+  const { mean, tail, traces } = flow;
+  return (
+    <div class="latency">
+      {explanation.abortedAt === undefined ? null : <p class="trouble">{abortLabel(explanation)}Later requests are missing.</p>}
+      <div class="story">
+        <p>
+          <span class="subject">
+            <Name id={flow.flow} titles={titles.flows} />
+          </span>
+          {explanation.scenario === null ? '' : ` in ${nameText(titles.scenarios, explanation.scenario)}`}: {requestsLabel(flow)}
+        </p>
+        <Largest of="the mean" split={mean} />
+        <Largest of="the slowest 1%" split={tail} />
+      </div>
+      {flow.answered + flow.failed === 0 ? null : (
+        <ul class="uses" aria-label="Colours">
+          {TIME_KINDS.map((kind) => (
+            <li key={kind}>
+              <span class={`use ${kind}`} /> {KIND_LABELS[kind]}
+            </li>
+          ))}
+          <li>
+            <span class="use" /> its calls
+          </li>
+        </ul>
+      )}
+      <Split flow={flow} />
+      {TRACE_NAMES.map((name) => traces[name] && <Waterfall key={`${flow.flow} ${name}`} name={name} trace={traces[name]} />)}
+      {explanation.notes.map((note) => (
+        <p key={note} class="note">
+          {note}
+        </p>
+      ))}
+    </div>
+  );
+}
+
+function Largest({ of, split }: { readonly of: string; readonly split: LatencySplit<Line> | null }): JSX.Element | null {
+  const part = split?.parts[0];
+  return split && part ? (
+    <p>
+      Largest part of {of}: <span class="subject">{useLabel(part)}</span>, {timeLabel(part.seconds)} of {timeLabel(split.seconds)}
+    </p>
+  ) : null;
+}
+
+function Split({ flow }: { readonly flow: FlowExplanation<Line> }): JSX.Element | null {
+  if (!flow.mean || !flow.tail) return null;
+  const columns = [
+    { name: 'Mean', key: 'mean', total: flow.mean.seconds },
+    { name: 'Slowest 1%', key: 'tail', total: flow.tail.seconds },
+  ] as const;
+  const rows = splitRows(flow, SMALL).map((row) => ({
+    source: row.source,
+    content: (
+      <>
+        <span class="label">
+          <span class="unseen">{KIND_LABELS[row.kind]}: </span>
+          {row.label}
+        </span>
+        {columns.map(({ name, key, total }) => (
+          <span key={key} class="share">
+            <span class="unseen">, {name} </span>
+            <span class="lane">{row[key] > 0 ? <span class={`use ${row.kind}`} style={{ width: percent(row[key], total) }} /> : null}</span>
+            <span class="value">{row[key] > 0 ? timeLabel(row[key]) : '–'} </span>
+            <span class="value note">{row[key] > 0 ? shareLabel(row[key] / total) : ''}</span>
+          </span>
+        ))}
+      </>
+    ),
+  }));
+  return (
+    <section class="split">
+      <div class="columns">
+        <h2>Parts</h2>
+        {columns.map(({ name, total }) => (
+          <span key={name}>
+            {name}: {timeLabel(total)}
+          </span>
+        ))}
+      </div>
+      <SourceRows key={flow.flow} label="Parts of the latency" rows={rows} />
+    </section>
+  );
+}

@@ -1,0 +1,207 @@
+import type { JSX } from 'preact';
+import { counted } from '../../../../base/index.js';
+import { metricText } from '../../../../features/report/metric-text.js';
+import type { FaultTrial, Growth, HeldBack, Scorecard, ScoreLine } from '../../../../features/scorecard/card.js';
+import { countOfWrites, faultRemarks, gradeOf, lossOf, servedText, withoutText } from '../../../../features/scorecard/wording.js';
+import { type Grade } from '../../../../features/report/verdict.js';
+import { Button } from '../button.js';
+import { Name } from '../names.js';
+import { DocumentationView } from './documentation.js';
+import { hasSource, send, state } from './host.js';
+import { capitalise, ComponentLink, Entry, GradeIcon, MetricList, Part, Row, Sentence } from './parts.js';
+import { SystemsView } from './systems.js';
+
+const COUNT_LABELS: readonly (readonly [Grade, string])[] = [
+  ['bad', 'failing'],
+  ['warning', 'to review'],
+  ['good', 'good'],
+  ['unrated', 'not rated'],
+];
+
+/** The number of qualities with each grade, the worst first. */
+export function GradeCounts({ card }: { readonly card: Scorecard }): JSX.Element {
+  return (
+    <>
+      {COUNT_LABELS.map(([grade, label]) => {
+        const count = card.lines.filter(({ verdict }) => verdict.grade === grade).length;
+        return count === 0 ? null : <span key={grade} class={`badge ${grade}`}>{`${count} ${label}`}</span>;
+      })}
+    </>
+  );
+}
+
+export function ScorecardView({ card }: { readonly card: Scorecard }): JSX.Element {
+  return (
+    <>
+      <ul class="rows" aria-label="Qualities">
+        {card.lines.map((line) => (
+          <Quality key={line.aspect} line={line} card={card} />
+        ))}
+      </ul>
+      {card.systems ? <SystemsView systems={card.systems} owners={card.owners ?? []} /> : null}
+      {card.documentation ? <DocumentationView {...card.documentation} /> : null}
+      {card.notes.length === 0 ? null : (
+        <details>
+          <summary>{counted(card.notes.length, 'note')}</summary>
+          <ul>
+            {card.notes.map((note) => (
+              <li key={note}>
+                <Sentence text={note} />
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
+    </>
+  );
+}
+
+function Quality({ line, card }: { readonly line: ScoreLine; readonly card: Scorecard }): JSX.Element {
+  const { aspect, verdict, figures, heldBackBy } = line;
+  const [first] = heldBackBy;
+  const namesComponent = state.value?.content?.titles.components.some(([id]) => verdict.sentence.includes(`\`${id}\``));
+  const summary = (
+    <p>
+      <Sentence text={verdict.sentence} />
+      {first && !namesComponent ? (
+        <>
+          {' '}
+          See <Place {...first} />.
+        </>
+      ) : null}
+    </p>
+  );
+  return (
+    <Row
+      grade={verdict.grade}
+      title={capitalise(aspect)}
+      beside={<span class={`headline ${verdict.grade}`}>{verdict.headline}</span>}
+      summary={summary}
+    >
+      {aspect === 'scalability' && card.growth ? <GrowthChart growth={card.growth} /> : null}
+      {aspect === 'fault tolerance' && card.faults.length > 0 ? <Faults faults={card.faults} /> : null}
+      {aspect === 'consistency' ? <Stores card={card} /> : null}
+      {/* The lists of faults and stores already name what limits these two qualities. */}
+      {heldBackBy.length === 0 || aspect === 'fault tolerance' || aspect === 'consistency' ? null : (
+        <Part title="Limited by">
+          <ul class="entries">
+            {heldBackBy.map((each, index) => (
+              <Entry key={index} note={each.why}>
+                <Place {...each} />
+              </Entry>
+            ))}
+          </ul>
+        </Part>
+      )}
+      <Part title="Metrics">
+        <MetricList metrics={figures} />
+      </Part>
+    </Row>
+  );
+}
+
+/** A link to a component, or to the line of a finding outside of components. */
+function Place({ component, file, line }: HeldBack): JSX.Element {
+  if (component !== '') return <ComponentLink id={component} />;
+  if (!hasSource) return <>line {line}</>;
+  return (
+    <Button
+      kind="link"
+      onPress={() => {
+        send({ type: 'line', file, line });
+      }}
+    >
+      line {line}
+    </Button>
+  );
+}
+
+function GrowthChart({ growth }: { readonly growth: Growth }): JSX.Element {
+  const { component, steps } = growth;
+  const highest = Math.max(...steps.map(({ load }) => load ?? 0)) || 1;
+  const titles = state.value?.content?.titles.components;
+  return (
+    <Part
+      title={
+        <>
+          Load limit with more replicas of <Name id={component} titles={titles} />
+          {withoutText(growth)}
+        </>
+      }
+    >
+      <ul class="growth">
+        {steps.map(({ replicas, load, objective, bottleneck }) => (
+          <li key={replicas}>
+            <span>{counted(replicas, 'replica')}</span>
+            <svg class="bar" height="10" aria-hidden="true">
+              <rect class="now" width={`${((100 * (load ?? highest)) / highest).toFixed(2)}%`} height="10" rx="2" />
+            </svg>
+            <span class="value">{load === null ? 'no limit' : `${metricText(load, '1', 'fair')}×`}</span>
+            {load === null ? null : (
+              <span class="note">
+                <Sentence text={objective === null ? `then \`${bottleneck ?? ''}\` is saturated` : `then \`${objective}\` fails`} />
+              </span>
+            )}
+          </li>
+        ))}
+      </ul>
+    </Part>
+  );
+}
+
+/** The grades of a fault, the worst first. */
+const FAULT_LABELS: ReadonlyMap<Grade, string> = new Map([
+  ['bad', 'Not survived'],
+  ['warning', 'Survived with losses'],
+  ['unrated', 'Not known'],
+  ['good', 'Survived'],
+]);
+
+function Faults({ faults }: { readonly faults: readonly FaultTrial[] }): JSX.Element {
+  const sorted = [...FAULT_LABELS].flatMap(([grade, label]) =>
+    faults.filter((trial) => gradeOf(trial) === grade).map((trial) => ({ trial, grade, label })),
+  );
+  return (
+    <Part title="Single faults, and when all flows are served again">
+      <ul class="entries">
+        {sorted.map(({ trial, grade, label }) => {
+          const { fault, component } = trial;
+          const part = fault.slice(`fail ${component}.`.length);
+          return (
+            <Entry key={fault} value={servedText(trial)} note={faultRemarks(trial).join('; ')}>
+              <GradeIcon grade={grade} label={label} /> <ComponentLink id={component} /> {part === '' ? null : <code>{part}</code>}
+            </Entry>
+          );
+        })}
+      </ul>
+    </Part>
+  );
+}
+
+function Stores({ card: { stores, partitions } }: { readonly card: Scorecard }): JSX.Element | null {
+  const ids = [...new Set([...stores, ...partitions].map(({ component }) => component))];
+  if (ids.length === 0) return null;
+  return (
+    <Part title="Stores">
+      <ul class="entries">
+        {ids.map((id) => {
+          const store = stores.find(({ component }) => component === id);
+          const partition = partitions.find(({ component }) => component === id);
+          const [stale, lost] = [store?.staleReads?.value ?? null, store?.lostWrites ? lossOf(store.lostWrites) : null];
+          const values = [
+            ...(stale === null ? [] : [`${metricText(stale, 'ratio')} stale`]),
+            ...(lost === null ? [] : [`${countOfWrites(lost)} lost`]),
+          ];
+          const note = partition?.cap
+            ? `In a partition (${partition.cap}, ${partition.pacelc ?? '–'}) it ${partition.text}.`
+            : partition?.text;
+          return (
+            <Entry key={id} value={values.join(' · ')} note={note ?? ''}>
+              <ComponentLink id={id} />
+            </Entry>
+          );
+        })}
+      </ul>
+    </Part>
+  );
+}

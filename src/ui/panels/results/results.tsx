@@ -1,0 +1,413 @@
+import { signal } from '@preact/signals';
+import { render, type ComponentChildren, type JSX } from 'preact';
+import { withVariant } from '../../../model/index.js';
+import { kindWords } from '../../../features/diagram/graph/graph.js';
+import type { ExpectationResult, Results } from '../../../catalogue/contracts/metrics/results.js';
+import { latenciesWithTimeouts } from '../../../catalogue/contracts/metrics/timeouts.js';
+import { scopeText } from '../../../catalogue/contracts/scenarios/expectation-text.js';
+import {
+  aboutRun,
+  metricText,
+  expectationCountText,
+  outcomeText,
+  overallOutcome,
+  provenanceOf,
+  summaryOf,
+  type TitledResults,
+  type Titles,
+} from '../../../features/report/index.js';
+import type { FromResults, ToResults } from '../../../protocol/designs.js';
+import { canShare, hasEditor } from '../abilities.js';
+import { AboutText } from '../details/about.js';
+import './results.css';
+import { Button, Outdated, Progress } from './button.js';
+import { failedFlow } from './failed-objectives.js';
+import { ChartKey, Costs, Timelines, Percentiles } from './charts.js';
+import { MetricsTable, type Row } from './metrics-table.js';
+import { connectResults } from './host.js';
+import { Sparkline } from './line-chart.js';
+import { Name } from './names.js';
+import { Stories } from './stories.js';
+
+type ShownRun = Extract<ToResults, { type: 'run' }>;
+type Running = Extract<ToResults, { type: 'running' }>;
+
+const root = document.getElementById('results');
+if (!root) throw new Error('the page has no element #results');
+
+const host = connectResults();
+const hasSource = hasEditor && !host.isStandalone;
+const shownRun = signal<ShownRun | null>(null);
+const running = signal<Running | null>(null);
+const errorMessage = signal<string | null>(null);
+const isOutdated = signal(false);
+
+host.listen((message) => {
+  switch (message.type) {
+    case 'running':
+      running.value = message;
+      errorMessage.value = null;
+      return;
+    case 'ended':
+      running.value = null;
+      errorMessage.value = message.error;
+      return;
+    case 'outdated':
+      isOutdated.value = message.isOutdated;
+      return;
+    case 'run':
+      running.value = null;
+      errorMessage.value = null;
+      if (shownRun.value?.run.id !== message.run.id) isOutdated.value = false;
+      shownRun.value = message;
+      host.saveRun(message.run);
+  }
+});
+host.send({ type: 'ready' });
+
+function Page(): JSX.Element {
+  const message = shownRun.value;
+  return (
+    <main aria-busy={running.value !== null}>
+      {message ? null : <h1>Simulation results</h1>}
+      {running.value ? <Progress label={`Simulating ${running.value.title}`} ratio={running.value.ratio} onStop={stop} /> : null}
+      {running.value && running.value.flows.length > 0 ? <PreliminaryResults {...running.value} /> : null}
+      {errorMessage.value === null ? null : (
+        <p class="trouble" role="alert">
+          {errorMessage.value}
+        </p>
+      )}
+      {message ? (
+        <Run {...message} />
+      ) : running.value || errorMessage.value !== null ? null : (
+        <div class="empty">
+          <p>No simulation has been run yet.</p>
+          <MessageButton kind="primary" message={{ type: 'simulate' }}>
+            Run Simulation…
+          </MessageButton>
+        </div>
+      )}
+    </main>
+  );
+}
+
+/** Preliminary results. They change several times a second, so screen readers do not announce them. */
+function PreliminaryResults({ flows, titles }: Running): JSX.Element {
+  return (
+    <table class="so-far" aria-live="off">
+      <caption>Preliminary results of one run</caption>
+      <thead>
+        <tr>
+          <th scope="col" class="first">
+            flow
+          </th>
+          <th scope="col">throughput</th>
+          <th scope="col">p99</th>
+          <th scope="col">errors</th>
+        </tr>
+      </thead>
+      <tbody>
+        {flows.map(({ flow, throughput, p99, errors }) => (
+          <tr key={flow}>
+            <th scope="row">
+              <Name id={flow} titles={titles} />
+            </th>
+            <td>{metricText(throughput, '1/s')}</td>
+            <td>{metricText(p99, 's')}</td>
+            <td>{metricText(errors, 'ratio')}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function Run({ run, base, others }: ShownRun): JSX.Element {
+  const { results } = run;
+  return (
+    <>
+      <Heading run={run} base={base} others={others} />
+      <AboutText about={aboutRun(results)} />
+      {isOutdated.value && !running.value ? <Outdated since="run" action="Run Again" onPress={runAgain} /> : null}
+      <Summary results={results} />
+      <Expectations expectations={results.expectations} base={base?.results ?? null} />
+      <Stories results={results} />
+      {base && results.timeline && base.results.timeline ? <ChartKey title={base.title} /> : null}
+      <section class="charts" aria-label="Over time">
+        <Timelines results={results} base={base?.results ?? null} />
+      </section>
+      <section aria-label="Flows">
+        <MetricsTable caption="Flows" columns={FLOW_COLUMNS} rows={flowRows(results, base?.results ?? null)} />
+      </section>
+      {results.systems && (
+        <section aria-label="Systems">
+          <MetricsTable caption="Systems" columns={SYSTEM_COLUMNS} rows={systemRows(results, base?.results ?? null)} />
+        </section>
+      )}
+      <section aria-label="Components">
+        <MetricsTable caption="Components" columns={COMPONENT_COLUMNS} rows={componentRows(results, base?.results ?? null)} />
+      </section>
+      <section class="charts" aria-label="Latency and cost">
+        <Percentiles results={results} base={base?.results ?? null} />
+        <Costs results={results} base={base?.results ?? null} {...(hasSource ? { onPress: reveal } : {})} />
+      </section>
+      <p class="occasion">{provenanceOf(results)}</p>
+      {results.notes.length === 0 ? null : (
+        <details>
+          <summary>{results.notes.length === 1 ? '1 note' : `${results.notes.length} notes`}</summary>
+          <ul>
+            {results.notes.map((note) => (
+              <li key={note}>{note}</li>
+            ))}
+          </ul>
+        </details>
+      )}
+    </>
+  );
+}
+
+function Heading({ run, base, others }: Omit<ShownRun, 'type'>): JSX.Element {
+  const { expectations, scenario, titles, architecture } = run.results;
+  const outcome = overallOutcome(expectations);
+  return (
+    <header>
+      <h1>
+        <span class="name">{scenario === null ? 'Steady state' : <Name id={scenario} titles={titles?.scenarios} />}</span>{' '}
+        {expectations.length === 0 ? null : (
+          <span class={`badge ${outcome === null ? 'warning' : outcome ? 'good' : 'bad'}`}>{expectationCountText(expectations)}</span>
+        )}
+      </h1>
+      <p class="occasion">
+        {run.number === undefined ? null : `Run ${run.number} · `}
+        {withVariant(run.origin ?? architecture, run.results)}
+      </p>
+      {host.isStandalone ? null : (
+        <div class="actions">
+          {run.uri === '' ? null : (
+            <>
+              <MessageButton message={{ type: 'again' }}>Run Again</MessageButton>
+              <MessageButton message={{ type: 'diagram' }}>Show on Diagram</MessageButton>
+              <MessageButton message={{ type: 'explain', flow: failedFlow(run.results) }}>Explain Latency</MessageButton>
+            </>
+          )}
+          <MessageButton message={{ type: 'save' }}>Save…</MessageButton>
+          {canShare ? (
+            <MessageButton message={{ type: 'share' }} title="Share as HTML">
+              Share…
+            </MessageButton>
+          ) : null}
+          <MessageButton message={{ type: 'copy' }} title="Copy as Markdown">
+            Copy
+          </MessageButton>
+          {others.length === 0 ? null : (
+            <select
+              aria-label="Compare with"
+              value={base?.id ?? ''}
+              onChange={({ currentTarget }) => {
+                host.send({ type: 'compare', id: currentTarget.value === '' ? null : currentTarget.value });
+              }}
+            >
+              <option value="">{base ? 'No comparison' : 'Compare with…'}</option>
+              {others.map(({ id, title }) => (
+                <option key={id} value={id}>
+                  {id === base?.id ? `Compared with ${title}` : title}
+                </option>
+              ))}
+            </select>
+          )}
+        </div>
+      )}
+    </header>
+  );
+}
+
+function Summary({ results }: { readonly results: TitledResults }): JSX.Element {
+  const { titles } = results;
+  return (
+    <ul class="story" aria-label="Summary">
+      {summaryOf(results).map(({ tone, text, component, subject }) => (
+        <li key={text} class={tone}>
+          <span aria-hidden="true">{tone === 'good' ? '✓' : tone === 'bad' ? '✗' : '•'}</span>
+          <div>
+            {subject?.group === 'flows' ? (
+              <span class="subject">
+                <Name id={subject.id} titles={titles?.flows} />
+              </span>
+            ) : null}
+            {subject?.group === 'components' ? <ComponentLink id={subject.id} titles={titles} /> : null}
+            {withCode(text.slice(subject?.id.length ?? 0))}{' '}
+            {component === null || subject?.group === 'components' || !hasSource ? null : (
+              <MessageButton kind="link" message={{ type: 'reveal', component }}>
+                Show <Name id={component} titles={titles?.components} />
+              </MessageButton>
+            )}
+          </div>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** Text between backticks is source code. */
+function withCode(text: string): ComponentChildren {
+  return text.split('`').map((part, index) => (index % 2 === 1 ? <code key={index}>{part}</code> : part));
+}
+
+/** Lets an expectation wrap before its parenthesis, instead of within a word. */
+function withBreaks(text: string): ComponentChildren {
+  return text.split(/(?=\()/).flatMap((part, index) => (index === 0 ? [part] : [<wbr key={index} />, part]));
+}
+
+function Expectations({
+  expectations,
+  base,
+}: {
+  readonly expectations: readonly ExpectationResult[];
+  readonly base: Results | null;
+}): JSX.Element | null {
+  if (expectations.length === 0) return null;
+  return (
+    <table class="expectations">
+      <caption>Expectations</caption>
+      <thead>
+        <tr>
+          <th scope="col" class="first">
+            expected
+          </th>
+          <th scope="col">measured</th>
+          {base ? <th scope="col">before</th> : null}
+          <th scope="col" class="verdict">
+            verdict
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {expectations.map((expectation, index) => {
+          const { text, passed, reason, line, file } = expectation;
+          const before = base?.expectations.find((each) => each.text === text);
+          const scope = scopeText(expectation);
+          return (
+            <tr key={index}>
+              <th scope="row">
+                {!hasSource ? (
+                  withBreaks(text)
+                ) : (
+                  <MessageButton kind="link" message={{ type: 'line', file, line }}>
+                    {withBreaks(text)}
+                  </MessageButton>
+                )}
+              </th>
+              <td>{outcomeText(expectation)}</td>
+              {base ? <td>{before ? outcomeText(before) : '–'}</td> : null}
+              <td class={`verdict ${passed === null ? '' : passed ? 'good' : 'bad'}`}>
+                {passed === null ? (reason ?? 'not known') : passed ? '✓ holds' : '✗ fails'}
+                {scope === null ? null : <div class="kind">{scope}</div>}
+              </td>
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}
+
+/** The most important columns come first: a panel has room for three or four. */
+const FLOW_COLUMNS = ['p99', 'errors', 'throughput', 'mean', 'p50', 'p95', 'p999', 'apdex'];
+const SYSTEM_COLUMNS = ['availability', 'p99', 'cost', 'throughput'];
+const COMPONENT_COLUMNS = ['utilisation', 'p99', 'errors', 'throughput', 'queue_length', 'mean', 'cost'];
+
+function flowRows(results: TitledResults, base: Results | null): Row[] {
+  return Object.entries(results.flows).flatMap(([name, metrics]) => {
+    const head = <Name id={name} titles={results.titles?.flows} />;
+    const before = base?.flows[name] ?? null;
+    const row: Row = { name, head, metrics, base: before };
+    const all = latenciesWithTimeouts(metrics);
+    if (!all) return [row];
+    const withTimeouts = (
+      <>
+        {head} <span class="kind">with timeouts</span>
+      </>
+    );
+    return [
+      row,
+      { name: `${name} with timeouts`, head: withTimeouts, metrics: all, base: before && (latenciesWithTimeouts(before) ?? before) },
+    ];
+  });
+}
+
+/** Rows for components with traffic or cost. A region or a dataset has none. */
+function componentRows({ components, timeline, titles }: TitledResults, base: Results | null): Row[] {
+  return Object.entries(components)
+    .filter(([, { metrics }]) => COMPONENT_COLUMNS.some((column) => (metrics[column]?.value ?? null) !== null))
+    .map(([id, { kind, metrics }]) => {
+      const course = timeline?.series[`components.${id}.utilisation`];
+      return {
+        name: id,
+        head: (
+          <>
+            <ComponentLink id={id} titles={titles} /> <span class="kind">{kindWords(kind)}</span>
+          </>
+        ),
+        metrics,
+        base: base?.components[id]?.metrics ?? null,
+        ...(course ? { beside: { utilisation: <Sparkline values={course} top={1} /> } } : {}),
+      };
+    });
+}
+
+function systemRows({ systems = {}, titles }: TitledResults, base: Results | null): Row[] {
+  return Object.entries(systems).map(([id, { owner, metrics }]) => ({
+    name: id,
+    head: (
+      <>
+        <ComponentLink id={id} titles={titles} /> <span class="kind">{owner}</span>
+      </>
+    ),
+    metrics,
+    base: base?.systems?.[id]?.metrics ?? null,
+  }));
+}
+
+function ComponentLink({ id, titles }: { readonly id: string; readonly titles: Titles | undefined }): JSX.Element {
+  const name = <Name id={id} titles={titles?.components} />;
+  return !hasSource ? (
+    name
+  ) : (
+    <MessageButton kind="link" title="Go to Source" message={{ type: 'reveal', component: id }}>
+      {name}
+    </MessageButton>
+  );
+}
+
+function reveal(component: string): void {
+  host.send({ type: 'reveal', component });
+}
+
+interface MessageButtonProps {
+  readonly message: FromResults;
+  readonly kind?: 'link' | 'primary';
+  readonly title?: string;
+  readonly children: ComponentChildren;
+}
+
+function MessageButton({ message, kind, ...rest }: MessageButtonProps): JSX.Element {
+  return (
+    <Button
+      {...rest}
+      kind={kind ?? 'action'}
+      onPress={() => {
+        host.send(message);
+      }}
+    />
+  );
+}
+
+function runAgain(): void {
+  host.send({ type: 'again' });
+}
+
+function stop(): void {
+  host.send({ type: 'stop' });
+}
+
+render(<Page />, root);

@@ -1,0 +1,73 @@
+import type { Subscription } from '../controllers/connection.js';
+import { FRAME_SCRIPT, type PanelAsset } from './policy.js';
+import { currentTheme, watchTheme } from './theme.js';
+
+export interface FrameOptions {
+  /** The name of the panel's bundle, and the id of its root element. */
+  readonly bundle: 'panel' | 'results' | 'report';
+  readonly title: string;
+  /** See src/ui/panels/abilities.ts. */
+  readonly lacks: readonly ('editor' | 'share')[];
+  /** The stored state with which the panel starts. */
+  readonly state?: unknown;
+  readonly asset: (name: PanelAsset) => Promise<string>;
+  readonly receive: (message: unknown) => void;
+  readonly fail: (error: unknown) => void;
+}
+
+/** A panel in a frame. Like a webview of VS Code, the frame gives it a document, keys and a size of its own. */
+export class Frame {
+  readonly element = document.createElement('iframe');
+  readonly #theme: Subscription;
+  readonly #listening = new AbortController();
+
+  constructor(private readonly options: FrameOptions) {
+    const { bundle, title, lacks } = options;
+    this.element.title = title;
+    this.element.srcdoc = `<!DOCTYPE html><html lang="en" data-lacks="${lacks.join(' ')}"><title>${title}</title><body><div id="${bundle}"></div><script>${FRAME_SCRIPT}</script>`;
+    window.addEventListener('message', this.#receive.bind(this), { signal: this.#listening.signal });
+    this.#theme = watchTheme(() => {
+      this.post({ theme: currentTheme() });
+    });
+  }
+
+  /** A panel that has not started drops the message. It gets its state after its `ready`. */
+  post(message: object): void {
+    // The frame has no origin that could be named.
+    this.element.contentWindow?.postMessage(message, '*');
+  }
+
+  dispose(): void {
+    this.#listening.abort();
+    this.#theme.dispose();
+    this.element.remove();
+  }
+
+  #receive({ source, data }: MessageEvent<{ readonly started?: true; readonly message?: unknown }>): void {
+    if (source === null || source !== this.element.contentWindow) return;
+    if (data.started) this.#load().catch(this.options.fail);
+    else this.options.receive(data.message);
+  }
+
+  /** Lets the page handle files that are dragged over the frame. In a sandbox, the page has no access to the frame's document. */
+  #forwardFiles(): void {
+    const forward = (event: DragEvent): void => {
+      const { type, dataTransfer } = event;
+      if (!dataTransfer?.types.includes('Files')) return;
+      if (!this.element.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }))) event.preventDefault();
+    };
+    for (const type of ['dragover', 'drop'] as const) this.element.contentDocument?.addEventListener(type, forward);
+  }
+
+  async #load(): Promise<void> {
+    this.#forwardFiles();
+    const { bundle, state, asset } = this.options;
+    this.post({ theme: currentTheme() });
+    const [script, style, worker] = await Promise.all([
+      asset(`${bundle}.js`),
+      asset(`${bundle}.css`),
+      bundle === 'panel' ? asset('elk-worker.js') : null,
+    ]);
+    this.post({ load: { script, style, worker, state } });
+  }
+}

@@ -1,0 +1,21 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+
+const PAGE = new URL('../../../docs/accuracy.md', import.meta.url);
+
+export const HEADING = '## Running software';
+
+/** The section with its heading, up to the next heading of the same level. */
+const SECTION = new RegExp(`^${HEADING}\n.*?(?=\n## )`, 'ms');
+
+const readPage = (): string => readFileSync(PAGE, 'utf8').replaceAll('\r\n', '\n');
+
+/** The section of docs/accuracy.md that belongs to this suite. `npm run validity` writes the rest of the page. */
+export const readSection = (): string => SECTION.exec(readPage())![0];
+
+/** The section about fits, whose figures are copied from their benchmarks. */
+export const readFitSection = (): string => /^## Fitted designs\n.*?(?=\n## )/ms.exec(readPage())![0];
+
+export function writeSection(text: string): void {
+  const page = readPage().replace(SECTION, () => text);
+  writeFileSync(PAGE, page);
+}

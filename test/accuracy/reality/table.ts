@@ -1,0 +1,106 @@
+import { listed } from '../../../src/base/index.js';
+import type { Unit } from '../../../src/catalogue/contracts/metrics/results.js';
+import { FITTED, LAST_STEP, PREDICTED, STEP } from './calibration/system.js';
+import type { Fits } from './calibration/fits.js';
+import { designOf, type Row } from './compare.js';
+import { KNOWN_MISSES } from './known-misses.js';
+import type { Measurement } from './measurements.js';
+import { HEADING } from './section.js';
+
+const line = (...cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
+const head = (...cells: readonly string[]): string[] => [line(...cells), line(...cells.map(() => '---'))];
+const digits = (value: number, count = 3): string => Number(value.toPrecision(count)).toLocaleString('en', { maximumFractionDigits: 6 });
+
+/** The factor and the suffix with which values of this size are printed. */
+function scaleOf(unit: Unit, size: number): [number, string] {
+  if (unit === 'ratio') return [100, ' %'];
+  if (unit === 's') return size < 1 ? [1000, ' ms'] : [1, ' s'];
+  return [1, unit === '1/s' ? '/s' : ''];
+}
+
+/** `flows.get.p99` becomes "p99(get)", as in an expectation. */
+function metricName(path: string): string {
+  const [metric, subject, , peak] = path.split('.').reverse();
+  return `${peak ? 'peak of ' : ''}${metric}(${subject})`;
+}
+
+/** The name of an experiment, and the comment in the first line of its design. */
+const title = (experiment: string): string => `**${experiment}.** ${designOf(experiment).split('\n')[0].slice('// '.length)}`;
+
+function tableRow({ experiment, metric, unit, measured, simulated, agrees }: Row, index: number, rows: readonly Row[]): string {
+  const [factor, suffix] = scaleOf(unit, measured.value);
+  return line(
+    rows[index - 1]?.experiment === experiment ? '' : title(experiment),
+    metricName(metric),
+    `${digits(factor * measured.value)} ± ${digits(factor * measured.halfWidth, 2)}${suffix}`,
+    `\`${simulated === null ? 'not known' : `${digits(factor * simulated)}${suffix}`}\``,
+    agrees ? 'yes' : '**no**',
+  );
+}
+
+function method(measurements: readonly Measurement[]): string[] {
+  const versions = new Set(measurements.flatMap((each) => Object.entries(each.versions).map((pair) => pair.join(' '))));
+  const dates = [...new Set(measurements.map(({ date }) => date))].sort();
+  const loads = measurements.flatMap(({ loadAverage }) => loadAverage ?? []);
+  const longest = (statistic: 'mean' | 'p99'): string =>
+    digits(1000 * Math.max(...measurements.map(({ eventLoopDelay }) => eventLoopDelay[statistic])), 2);
+  return [
+    'The load is open-loop Poisson on loopback. Service times are timers or a sleep in SQL, and the HTTP backends and queue consumers are small Node.js programs. A steady load is one run of 4 to 8 minutes, and a fault is repeated 5 to 16 times. Latencies are those of answered requests. Real networks, work that needs a processor and the default service times are not measured.',
+    '',
+    `\`npm run reality\` measured ${[...versions].join(', ')} on ${dates.join(' and ')}. The load generator's event loop was late by up to ${longest('mean')} ms on average, and ${longest('p99')} ms at the 99th percentile. The load average, where it is recorded, was up to ${digits(Math.max(...loads), 2)}. Such delays of a busy machine are part of the measured latencies.`,
+  ];
+}
+
+const percent = (ratio: number): string => `${Math.round(100 * ratio)} %`;
+
+function calibration({ rows, times }: Fits): string[] {
+  const milliseconds = (seconds: number): string => `${digits(1000 * seconds)} ms`;
+  return [
+    `\`spandrel calibrate\` fitted a design with wrong times to each of these systems. It read the files of the real tools from ${STEP} s each at ${listed(FITTED.map(percent))} of the capacity. The table compares a simulation of the fitted design with ${LAST_STEP} s at ${percent(PREDICTED)}, which the fit did not see. ${rows.filter(({ agrees }) => agrees).length} of ${rows.length} values agree.`,
+    '',
+    ...head('System', 'Metric', `Measured at ${percent(PREDICTED)}`, 'Simulated', 'Agrees'),
+    ...rows.map(tableRow),
+    '',
+    'The systems were measured twice, and the table has the second run, which was not used to develop the fit. In the first run, 13 of 14 values agreed: p99(order) of calibrate-postgres was 506 ± 67 ms, and its simulation 22 % higher.',
+    '',
+    'The designs state the real numbers of replicas, workers and connections. `test/accuracy/reality/calibration/fitted/` has the results of the fit. A fitted time also contains the delays of timers, proxies and the busy machine. The log of calibrate-gunicorn shows only the sum of its two times. The fit says so, and changes one of them.',
+    '',
+    ...head('System', 'Mean time of', 'Before the fit', 'Fitted', 'Configured'),
+    ...times.map(({ system, of, ...each }) => line(system, `\`${of}\``, ...[each.before, each.fitted, each.configured].map(milliseconds))),
+  ];
+}
+
+/** The section of docs/accuracy.md. Simulated values are between backticks. */
+export function table(rows: readonly Row[], fits: Fits, measurements: readonly Measurement[]): string {
+  const agreeing = rows.filter(({ agrees }) => agrees).length;
+  return [
+    HEADING,
+    '',
+    '<!-- Written by `npm run reality`, or without measuring by `npm run reality -- --table`. -->',
+    '',
+    `The simulator agrees with ${agreeing} of ${rows.length} values that were measured on running software. Each of their designs in \`test/accuracy/reality/designs/\` states the real configuration, and no value in it is fitted.`,
+    '',
+    'Most of these experiments were known while the model was built. Six were not: memcached-lru, mongodb-primary-killed, mysql-semi-sync, nginx-hang, postgres-max-connections and postgres-transaction. A language model that had only this manual predicted them before they were measured, and 10 of its 15 values agreed. It had rejected one implausible result and rewritten that design.',
+    '',
+    'The accuracy labels of the solver and the intervals of the simulator describe the model, not its inputs. An "exact" metric is still wrong when a service time is a guess, or when the design lacks a mechanism of the real system.',
+    '',
+    'A value agrees within 20 % of the measurement, or within its 95 % interval (±) if that is wider. For a ratio, the 20 % apply to the smaller of it and its complement, and the tolerance is at least 0.2 points.',
+    '',
+    ...head('Experiment', 'Metric', 'Measured', 'Simulated', 'Agrees'),
+    ...rows.map(tableRow),
+    '',
+    '### Calibration',
+    '',
+    ...calibration(fits),
+    '',
+    '### Misses',
+    '',
+    ...head('Experiment', 'Metrics', 'Cause'),
+    ...KNOWN_MISSES.map(({ experiment, metrics, cause }) => line(experiment, metrics.map(metricName).join(', '), cause)),
+    '',
+    '### Method',
+    '',
+    ...method(measurements),
+    '',
+  ].join('\n');
+}

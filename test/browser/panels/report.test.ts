@@ -1,0 +1,218 @@
+// Runs the panel of the scorecard, the recovery comparison and the latency with its real bundle and content security policy.
+import { readFileSync } from 'node:fs';
+import { build } from 'esbuild';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { explainLatency } from '../../../src/analysis/explain/index.js';
+import { withLines } from '../../../src/analysis/explain/lines.js';
+import { solveArchitecture } from '../../../src/analysis/index.js';
+import { reportPage } from '../../../src/hosts/vscode/panels/page.js';
+import { comparePlans, titlesOf } from '../../../src/features/report/index.js';
+import { systemSummaryOf } from '../../../src/features/report/systems.js';
+import type { ReportContent, ReportState } from '../../../src/protocol/reports.js';
+import { design } from '../../catalogue/kinds/design.js';
+import { axeViolations } from '../../support/axe.js';
+import { newPage } from '../../support/browser.js';
+import { measureScorecard } from './measured-scorecard.js';
+import { sharedPage } from './shared-page.js';
+import { THEMES, type ThemeName } from './themes.js';
+
+/** The test answers all requests to this address itself. */
+const ORIGIN = 'http://127.0.0.1';
+const TITLE = '<img src=x onerror=alert(1)> `db`';
+const TEXT = `users u { rate: 50/s }
+app_server api "${TITLE}" { time: exponential(10ms)  mtbf: 99h  mttr: 1h }
+sql_database db "Orders"
+flow order "Place an order" { u -> api -> db: write }
+expect p99(order) < 200ms`;
+const SLOW = `users u { rate: 20/s }
+app_server api { time: constant(10ms)  concurrency: 50 }
+app_server pay { time: exponential(90ms)  concurrency: 50 }
+flow look { u -> api }
+flow order "${TITLE}" { u -> api
+  api -> pay { timeout: 200ms  retries: 1 } }
+scenario rush { duration: 20s }`;
+
+let page: Page;
+let bundles: { readonly script: string; readonly style: string };
+let scorecard: ReportContent;
+let recovery: ReportContent;
+let latency: ReportContent;
+
+beforeAll(async () => {
+  const { outputFiles } = await build({
+    entryPoints: ['src/ui/panels/results/report/report.tsx'],
+    bundle: true,
+    outdir: 'out',
+    write: false,
+  });
+  const textOf = (ending: string): string => outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? '';
+  bundles = { script: textOf('.js'), style: textOf('.css') };
+  page = await newPage({ viewport: { width: 320, height: 900 } });
+  await page.route(`${ORIGIN}/*`, (route) => {
+    const file = outputFiles.find(({ path }) =>
+      path.endsWith(
+        route
+          .request()
+          .url()
+          .slice(ORIGIN.length + 1),
+      ),
+    );
+    const html = reportPage({ nonce: 'bm9uY2U=', cspSource: ORIGIN, script: '/report.js', style: '/report.css' });
+    const contentType = file ? (file.path.endsWith('.css') ? 'text/css' : 'text/javascript') : 'text/html';
+    return route.fulfill({ body: file?.text ?? html, contentType });
+  });
+  await page.addInitScript(() => {
+    window.said = [];
+    window.acquireVsCodeApi = () => ({
+      postMessage: (message: never) => window.said.push(message),
+      getState: () => null,
+      setState: (kept: unknown) => (window.kept = kept),
+    });
+  });
+  const architecture = await design(TEXT);
+  const card = await measureScorecard(architecture);
+  scorecard = { about: 'scorecard', name: 'shop', title: TITLE, titles: titlesOf(architecture), card };
+  const ledger = await design(readFileSync('examples/recovery.arch', 'utf8'));
+  const plans = comparePlans(ledger, solveArchitecture(ledger).strategies ?? []);
+  recovery = { about: 'recovery', name: 'ledger', title: null, titles: titlesOf(ledger), plans };
+  const slow = await design(SLOW);
+  const explanation = withLines(explainLatency(slow, { duration: 60, replications: 1 }), slow, () => 'file:///work/slow.arch');
+  latency = { about: 'latency', name: 'slow', title: null, titles: titlesOf(slow), explanation, firstFlow: 'order' };
+});
+afterAll(() => page.close());
+
+function stateOf(content: ReportContent): ReportState {
+  return { type: 'report', about: content.about, origin: 'shop.arch', content, ratio: null, error: null, isOutdated: false };
+}
+
+async function show(content: ReportContent, change: Partial<ReportState> = {}): Promise<void> {
+  await page.goto(`${ORIGIN}/panel.html`);
+  const state = stateOf(content);
+  await page.evaluate(
+    (message) => {
+      window.postMessage(message, '*');
+    },
+    { ...state, ...change },
+  );
+  await page.getByRole('heading', { level: 1 }).waitFor();
+}
+
+const lastMessage = (): Promise<unknown> => page.evaluate(() => window.said.at(-1));
+const row = (title: string) => page.locator('.row', { has: page.getByRole('heading', { level: 2, name: title }) });
+
+async function openAll(): Promise<void> {
+  for (const button of await page.locator('h2 button').all()) await button.dispatchEvent('click');
+}
+
+test('the scorecard has a verdict for each quality, links to components by title and id, and details on demand', async () => {
+  await show(scorecard);
+  expect(await page.locator('.row').count()).toBe(7);
+  const faults = row('Fault tolerance');
+  expect(await faults.getByRole('img').getAttribute('aria-label')).toBe('Fails');
+  expect(await faults.locator('.summary').textContent()).toContain(`The loss of one machine of ${TITLE} (api) breaks an objective`);
+  expect(await faults.locator('.entries').count()).toBe(0);
+  await faults.getByRole('button', { expanded: false }).press('Enter');
+  await faults.getByRole('button', { name: 'Orders (db)' }).click();
+  expect(await lastMessage()).toEqual({ type: 'reveal', component: 'db' });
+  expect(await page.locator('img').count()).toBe(0);
+});
+
+test('the recovery comparison marks the current and the cheapest strategy, and writes another one into the plan', async () => {
+  await show(recovery);
+  expect(await page.locator('.conclusion .subject').allTextContents()).toEqual(['Warm standby', 'Pilot light']);
+  expect(await page.locator('.row .beside').allTextContents()).toEqual(['', 'best price', 'in the design', '']);
+  expect(await row('Backup and restore').locator('.gauge.bad .note').allTextContents()).toEqual(['Recovery time', 'Data loss']);
+  await row('Pilot light').getByRole('button', { expanded: false }).click();
+  await page.getByRole('button', { name: 'Use This Strategy' }).click();
+  expect(await lastMessage()).toEqual({ type: 'strategy', plan: 'plan', strategy: 'pilot_light' });
+  await show({ ...recovery, about: 'recovery', plans: [] });
+  await page.getByText('The design has no recovery plan').waitFor();
+  expect(await page.getByText('The line on a bar').count()).toBe(0);
+});
+
+test('a measurement can be stopped, and a report says when it is outdated or has failed', async () => {
+  await show(scorecard, { content: null, ratio: 0.4 });
+  await page.getByRole('button', { name: 'Stop' }).click();
+  expect(await lastMessage()).toEqual({ type: 'stop' });
+  await show(scorecard, { isOutdated: true, error: 'The file has 1 error' });
+  expect(await page.getByRole('alert').textContent()).toBe('The file has 1 error');
+  await page.getByRole('status').getByRole('button', { name: 'Measure Again' }).click();
+  expect(await lastMessage()).toEqual({ type: 'again' });
+});
+
+test('the panel stores its report for the next session', async () => {
+  const source = { uri: 'file:///shop.arch', version: '1.0.0', measured: { hash: 'a', markdown: '# shop' } };
+  await show(recovery, { source });
+  expect(await page.evaluate(() => window.kept)).toMatchObject({ content: { name: 'ledger' }, source });
+});
+
+test('a shared report has the rows and details of the panel, and no actions, links or folders', async () => {
+  const shared = await newPage({});
+  for (const content of [scorecard, recovery]) {
+    await show(content);
+    const data = stateOf(content);
+    const html = sharedPage({ title: TITLE, panel: 'report', data, ...bundles });
+    expect(html).not.toContain('file:///');
+    await shared.goto('about:blank');
+    await shared.setContent(html);
+    expect(await shared.locator('.row').allTextContents()).toEqual(await page.locator('.row').allTextContents());
+    await shared.locator('h2 button').first().click();
+    await shared.getByRole('heading', { name: 'Metrics' }).waitFor();
+    expect(await shared.locator('button:not(h2 button), img').count()).toBe(0);
+  }
+  await shared.close();
+});
+
+test('the latency report has the parts and three requests of a flow, and each bar leads to its line', async () => {
+  await show(latency);
+  expect(await page.locator('.story').textContent()).toMatch(/the mean: work of pay, .*the slowest 1%: timeouts of api -> pay, 200ms of/);
+  const slow = page.getByRole('toolbar', { name: 'A slow request' }).getByRole('button');
+  expect(await slow.locator('.label').allInnerTexts()).toEqual(['u', 'api', 'pay timeout', 'pay, try 2']);
+  const [whole, first, second] = await Promise.all([0, 2, 3].map((index) => slow.nth(index).locator('.use').first().boundingBox()));
+  expect(second?.x).toBeGreaterThanOrEqual((first?.x ?? NaN) + (first?.width ?? NaN) - 0.1);
+  expect(first?.width).toBeGreaterThan((whole?.width ?? NaN) / 3);
+  await slow.nth(1).click();
+  expect(await lastMessage()).toEqual({ type: 'line', file: 'file:///work/slow.arch', line: 5 });
+  for (const key of ['End', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
+  expect(await lastMessage()).toMatchObject({ line: 6 });
+  expect(await page.locator(':focus .own').textContent()).toMatch(/^starts at .*work of pay: /);
+  await page.keyboard.press('Tab');
+  expect(await page.getByRole('toolbar', { name: 'A failed request' }).locator(':focus').count()).toBe(1);
+  expect(await page.locator('img').count()).toBe(0);
+});
+
+test('the latency report shows another flow at once, and asks for the run of another scenario', async () => {
+  await show(latency, { choice: { flow: 'left_out', scenario: null } });
+  expect(await page.getByLabel('Flow').inputValue()).toBe('order');
+  await page.getByLabel('Flow').selectOption('look');
+  await page.locator('.story', { hasText: 'the mean: work of api' }).waitFor();
+  await page.getByLabel('Scenario').selectOption('rush');
+  expect(await lastMessage()).toEqual({ type: 'choose', flow: 'look', scenario: 'rush' });
+  expect(sharedPage({ title: TITLE, panel: 'report', data: stateOf(latency), ...bundles })).not.toContain('/work/');
+});
+
+test('all reports fit into 320 pixels and have no axe violations in any theme', async () => {
+  for (const content of [scorecard, recovery, latency]) {
+    await show(content);
+    await openAll();
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
+    for (const theme of Object.keys(THEMES) as ThemeName[]) {
+      await page.evaluate(({ variables, class: name }) => {
+        document.documentElement.removeAttribute('style');
+        for (const [key, value] of Object.entries(variables)) document.documentElement.style.setProperty(key, value);
+        document.body.className = name;
+      }, THEMES[theme]);
+      expect(await axeViolations(page, theme === 'light' ? undefined : 'colours'), theme).toEqual([]);
+    }
+  }
+}, 60_000);
+
+test('the scorecard lists systems with their cost, and the cost by owner', async () => {
+  const text = 'users u { rate: 1/s }  system shop { owner: "red"  system pay { app_server api { cost: $10/mo } } }\nu -> api';
+  const summary = systemSummaryOf(solveArchitecture(await design(text)));
+  await show(scorecard.about === 'scorecard' ? { ...scorecard, card: { ...scorecard.card, ...summary } } : scorecard);
+  await page.getByText('Systems', { exact: true }).click();
+  const rows = await page.locator('details[open] li').allTextContents();
+  expect(rows).toEqual(['shop$10/moavailability 100% · red', 'shop › pay$10/moavailability 100% · red', 'red$10/mo']);
+});

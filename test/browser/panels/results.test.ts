@@ -1,0 +1,354 @@
+// Runs the results panel as in VS Code: the real bundle with its real content security policy. Also tests the shared file.
+import { createServer, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { build } from 'esbuild';
+import type { Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { resultsPage } from '../../../src/hosts/vscode/panels/page.js';
+import type { Results } from '../../../src/catalogue/contracts/metrics/results.js';
+import type { FromResults, StoredRun, ToResults } from '../../../src/protocol/designs.js';
+import { HOSTILE } from '../../features/diagram/hostile.js';
+import { simulated } from '../../catalogue/kinds/design.js';
+import { axeViolations } from '../../support/axe.js';
+import { newPage } from '../../support/browser.js';
+import { sharedPage } from './shared-page.js';
+import { THEMES, type ThemeName } from './themes.js';
+
+const root = path.resolve(import.meta.dirname, '../../..');
+const folder = mkdtempSync(path.join(tmpdir(), 'results-'));
+const TEXT =
+  'users u { rate: 50/s }\napp_server api "<img src=x onerror=alert(1)>" { time: 5ms }\nsql_database db { time: 1ms }\nflow order { u -> api -> db }\n' +
+  'scenario dead {\n  duration: 40s\n  at 10s: fail db for 10s\n  expect availability(order) > 99%\n  expect p99(order) < 1s\n}\n';
+
+let server: Server;
+const origin = (): string => `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+let run: StoredRun;
+let other: StoredRun;
+const pages: Page[] = [];
+/** Requests of the pages to other hosts than their own. */
+const strangers: string[] = [];
+
+beforeAll(async () => {
+  await build({
+    bundle: true,
+    platform: 'browser',
+    target: 'es2022',
+    format: 'iife',
+    absWorkingDir: root,
+    logLevel: 'error',
+    minify: true,
+    entryPoints: ['src/ui/panels/results/results.tsx'],
+    outfile: path.join(folder, 'results.js'),
+  });
+  const types: Readonly<Record<string, string>> = { '.js': 'text/javascript', '.css': 'text/css' };
+  server = createServer((request, response) => {
+    const name = path.basename(request.url ?? '');
+    const html = (): string => resultsPage({ nonce: 'bm9uY2U=', cspSource: origin(), script: '/results.js', style: '/results.css' });
+    response.writeHead(200, { 'content-type': types[path.extname(name)] ?? 'text/html' });
+    response.end(name in { 'results.js': 0, 'results.css': 0 } ? readFileSync(path.join(folder, name)) : html());
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const settings = { scenario: 'dead', replications: 8 };
+  run = { id: '1', title: 'order, dead', uri: 'file:///order.arch', results: await simulated(TEXT, settings) };
+  other = { ...run, id: '2', title: 'order, slower', results: await simulated(TEXT.replace('5ms', '9ms'), settings) };
+});
+afterAll(() => {
+  server.close();
+  rmSync(folder, { recursive: true });
+});
+afterEach(async () => {
+  for (const page of pages.splice(0)) {
+    expect(await page.evaluate(() => window.violations)).toEqual([]);
+    await page.close();
+  }
+  expect(strangers.splice(0)).toEqual([]);
+});
+
+async function blank(theme: ThemeName, state?: unknown): Promise<Page> {
+  const page = await newPage({ viewport: { width: 1000, height: 900 } });
+  pages.push(page);
+  page.on('request', (request) => {
+    const url = request.url();
+    if (!url.startsWith(origin()) && !url.startsWith('file:') && !url.startsWith('data:')) strangers.push(url);
+  });
+  page.on('dialog', (dialog) => {
+    throw new Error(`a text opened a dialog: ${dialog.message()}`);
+  });
+  await page.addInitScript(
+    ({ variables, name, state: kept }) => {
+      window.said = [];
+      window.violations = [];
+      window.kept = kept;
+      document.addEventListener('securitypolicyviolation', (event) =>
+        window.violations.push(`${event.violatedDirective} ${event.blockedURI}`),
+      );
+      document.addEventListener('DOMContentLoaded', () => {
+        for (const [key, value] of Object.entries(variables)) document.documentElement.style.setProperty(key, value);
+        document.body.classList.add(...name.split(' '));
+      });
+    },
+    { variables: THEMES[theme].variables, name: THEMES[theme].class, state },
+  );
+  return page;
+}
+
+async function open(theme: ThemeName = 'dark', state?: unknown): Promise<Page> {
+  const page = await blank(theme, state);
+  await page.addInitScript(() => {
+    window.acquireVsCodeApi = () => ({
+      postMessage: (message: never) => window.said.push(message),
+      getState: () => window.kept,
+      setState: (kept: unknown) => (window.kept = kept),
+    });
+  });
+  await page.goto(`${origin()}/results.html`);
+  return page;
+}
+
+async function tell(page: Page, message: ToResults): Promise<void> {
+  await page.evaluate((said) => {
+    window.postMessage(said, '*');
+  }, message);
+}
+
+async function heard(page: Page): Promise<FromResults[]> {
+  return page.evaluate(() => window.said.splice(0) as unknown as FromResults[]);
+}
+
+async function show(page: Page, base: StoredRun | null = null): Promise<void> {
+  await tell(page, { type: 'run', run, base, others: [{ id: '2', title: 'order, slower' }] });
+  await page.getByRole('heading', { name: /^dead/ }).waitFor();
+}
+
+const SO_FAR = [{ flow: 'order', throughput: 80, p99: 0.2, errors: null }];
+
+describe('the results panel', () => {
+  test('shows the story of the fault', async () => {
+    const page = await open();
+    await show(page);
+    const rows = await page.getByRole('table', { name: 'Story of fail db' }).locator('tbody tr').allInnerTexts();
+    expect(rows.map((row) => row.trim().split(/\s+/).join(' '))).toEqual([
+      '10s fail db',
+      '20s +10s End of fail db',
+      '20s +10s The primary of db is back after 10s, without a failover',
+      '20s +10s order has recovered',
+    ]);
+  });
+
+  test('shows the load, the timeouts and the period of a verdict, and the recovery', async () => {
+    const results = await simulated(
+      `users u { rate: 10/s  shape: diurnal(peak: 20:00, ratio: 4) } app_server api flow order { u -> api { timeout: 1s } }
+      scenario dead { duration: 40s  at 10s: pause api for 10s  expect p99(order) < 100ms  expect errors(order) < 1% after 25s
+        expect recovery_time(order) < 15s }`,
+      { scenario: 'dead' },
+    );
+    const page = await open();
+    await tell(page, { type: 'run', run: { ...run, results }, base: null, others: [] });
+    await page.getByRole('row', { name: /^p99.+ 1s .*fails at the peak load; with timeouts/ }).waitFor();
+    expect(await page.getByRole('row', { name: /after 25s .*holds|^recovery_time.+holds|^order with timeouts 1s/ }).count()).toBe(3);
+    expect(await page.getByRole('list', { name: 'Summary' }).textContent()).toMatch(/it recovered at 2[01]s/);
+  });
+
+  test('reports the failures and links to their source', async () => {
+    const page = await open();
+    await show(page);
+    expect(await page.getByText('1 of 2 expectations fails').count()).toBe(1);
+    await page
+      .getByRole('list', { name: 'Summary' })
+      .getByText(/^.*availability\(order\) is 7\d.*, below 99%/)
+      .waitFor();
+    // Source code in the sentences is marked as code.
+    await page
+      .getByRole('list', { name: 'Summary' })
+      .locator('code', { hasText: /^fail db$/ })
+      .first()
+      .waitFor();
+    await heard(page);
+    await page.getByRole('button', { name: 'Show db' }).first().click();
+    await page.getByRole('button', { name: 'availability(order) > 99%' }).click();
+    const [reveal, line] = await heard(page);
+    expect(reveal).toEqual({ type: 'reveal', component: 'db' });
+    expect(line).toMatchObject({ type: 'line', line: 8 });
+  });
+
+  test('sorts the components by a column when its header is clicked', async () => {
+    const page = await open();
+    await show(page);
+    const table = page.getByRole('table', { name: 'Components' });
+    const names = (): Promise<string[]> =>
+      table.locator('tbody th').evaluateAll((all) => all.map((each) => each.textContent.split(' ')[0] ?? ''));
+    const written = await names();
+    await table.getByRole('button', { name: 'utilisation' }).click();
+    expect(await table.getByRole('columnheader', { name: 'utilisation' }).getAttribute('aria-sort')).toBe('descending');
+    expect((await names())[0]).toBe('api');
+    await table.getByRole('button', { name: 'utilisation' }).click();
+    expect((await names()).at(-1)).toBe('api');
+    await table.getByRole('button', { name: 'utilisation' }).click();
+    expect(await names()).toEqual(written);
+  });
+
+  test('reads chart values at a time with the mouse and the keyboard, and hides a line', async () => {
+    const page = await open();
+    await show(page);
+    const chart = page.getByRole('figure', { name: 'Failed requests' });
+    const plot = chart.getByRole('img');
+    expect(await plot.getAttribute('aria-label')).toMatch(/order: between 0% and 100%/);
+    // The axis of a ratio ends at 100 %, and the time axis starts at 0s.
+    expect(await chart.locator('.tick text').allTextContents()).toEqual(['0%', '25%', '50%', '75%', '100%']);
+    expect(await chart.locator('text.time').first().textContent()).toBe('0s');
+    const box = await plot.boundingBox();
+    await page.mouse.move((box?.x ?? 0) + 52 + ((box?.width ?? 0) - 62) * 0.35, (box?.y ?? 0) + 80);
+    expect(await chart.locator('.moment').textContent()).toMatch(/^1[345](\.\d+)?s$/);
+    expect(await chart.locator('.legend b').first().textContent()).toBe('100%');
+    await page.mouse.move(0, 0);
+    await plot.focus();
+    await page.keyboard.press('ArrowRight');
+    expect(await chart.locator('.moment').textContent()).toMatch(/^0/);
+    await chart.getByRole('button', { name: 'order' }).click();
+    expect(await chart.locator('.series').count()).toBe(0);
+  });
+
+  test('starts with the chart of the failed expectation, and explains the latency of its flow', async () => {
+    const page = await open();
+    const firstChart = async (metric: string): Promise<string | null> => {
+      const expectations = run.results.expectations.map((each, index) => ({ ...each, metric, passed: index === 0 }));
+      await tell(page, { type: 'run', run: { ...run, title: metric, results: { ...run.results, expectations } }, base: null, others: [] });
+      return page.getByRole('figure').first().textContent();
+    };
+    await expect.poll(() => firstChart('p95')).toMatch(/^Latency, 99th/);
+    await expect.poll(() => firstChart('availability')).toMatch(/^Failed requests/);
+    await page.getByRole('button', { name: 'Explain Latency' }).click();
+    expect((await heard(page)).at(-1)).toEqual({ type: 'explain', flow: 'order' });
+  });
+
+  test('compares two runs', async () => {
+    const page = await open();
+    await show(page);
+    await heard(page);
+    await page.getByRole('combobox', { name: 'Compare with' }).selectOption('order, slower');
+    expect(await heard(page)).toEqual([{ type: 'compare', id: '2' }]);
+    await show(page, other);
+    await page.getByRole('columnheader', { name: 'before' }).waitFor();
+    // The mean latency of the other run is twice as high, so the change is significant and an improvement.
+    const row = page.getByRole('table', { name: 'Components' }).getByRole('row', { name: /^api/ });
+    expect(await row.locator('.change.better').first().textContent()).toMatch(/^−/);
+    expect(await page.locator('.series .base').count()).toBeGreaterThan(3);
+    expect(await page.getByRole('list', { name: 'Lines of the charts' }).textContent()).toContain('before · order, slower');
+    expect(await page.locator('.fault.of-base').count()).toBe(0);
+  });
+
+  test('shows the faults and the lines of a compared run with other faults and another time step', async () => {
+    const page = await open();
+    const faults = other.results.faults.map((fault) => ({ ...fault, text: 'fail api', at: 25 }));
+    await show(page, {
+      ...other,
+      results: { ...other.results, faults, timeline: { step: 20, series: { 'flows.order.errors': [0, 0.5] } } },
+    });
+    const chart = page.getByRole('figure', { name: 'Failed requests' });
+    expect(await chart.locator('.fault text').allTextContents()).toEqual(['fail db', 'before: fail api']);
+    await chart.getByRole('img').press('ArrowLeft');
+    expect(await chart.locator('.was').textContent()).toBe('before 50%');
+  });
+
+  test('shows the progress with a stop button, and the reason for a failure', async () => {
+    const page = await open();
+    await page.getByRole('button', { name: 'Run Simulation…' }).click();
+    expect((await heard(page)).at(-1)).toEqual({ type: 'simulate' });
+    await tell(page, { type: 'running', title: 'order, dead', ratio: 0.42, flows: SO_FAR, titles: [['order', 'Buy']] });
+    await page.getByRole('status').getByText('Simulating order, dead, 42 %').waitFor();
+    const partial = page.getByRole('table', { name: 'Preliminary results' });
+    expect(await partial.getByRole('row', { name: /^Buy/ }).allTextContents()).toEqual(['Buy (order)80/s200ms–']);
+    await page.getByRole('button', { name: 'Stop' }).click();
+    expect((await heard(page)).at(-1)).toEqual({ type: 'stop' });
+    await tell(page, { type: 'ended', error: 'The simulator failed: no memory' });
+    await page.getByRole('alert').getByText('The simulator failed: no memory').waitFor();
+    expect(await page.getByRole('status').count()).toBe(0);
+    expect(await partial.count()).toBe(0);
+  });
+
+  test('marks a run as outdated until another one is shown, and offers to run again', async () => {
+    const page = await open();
+    await show(page);
+    await tell(page, { type: 'outdated', isOutdated: true });
+    const notice = page.getByRole('status').filter({ hasText: 'The design has changed since this run.' });
+    await notice.getByRole('button', { name: 'Run Again' }).click();
+    expect((await heard(page)).at(-1)).toEqual({ type: 'again' });
+    await tell(page, { type: 'run', run: other, base: null, others: [] });
+    await notice.waitFor({ state: 'detached' });
+  });
+
+  test('shows hostile names as text', async () => {
+    const hostile = HOSTILE.filter((text) => text.trim() !== '');
+    const page = await open();
+    const { results } = run;
+    const [api, expectation] = [results.components.api, results.expectations[0]];
+    if (!api || !expectation) throw new Error('the run has no api');
+    const named: StoredRun = {
+      ...run,
+      title: hostile.join(' '),
+      results: {
+        ...results,
+        architecture: hostile.join(' '),
+        components: Object.fromEntries(hostile.map((text) => [text, api])),
+        flows: Object.fromEntries(hostile.map((text) => [text, { ...results.flows.order }])),
+        expectations: hostile.map((text) => ({ ...expectation, text, reason: text })),
+        notes: hostile,
+      },
+    };
+    const before = await page.locator('img, script, a, iframe, object').count();
+    await tell(page, { type: 'run', run: named, base: null, others: hostile.map((text) => ({ id: text, title: text })) });
+    await page.getByRole('table', { name: 'Components' }).waitFor();
+    await page.locator('details > summary').click();
+    expect(await page.locator('img, script, a, iframe, object').count()).toBe(before);
+    const text = await page.locator('main').evaluate((main) => main.textContent);
+    expect(hostile.filter((each) => !text.includes(each))).toEqual([]);
+  });
+
+  test('restores the run after a restart', async () => {
+    const page = await open('dark', { run });
+    await page.getByRole('heading', { name: /^dead/ }).waitFor();
+    const nothing = await open('dark', { run: { ...run, results: 'gone' } });
+    await nothing.getByText('No simulation has been run yet.').waitFor();
+  });
+
+  test.each(Object.keys(THEMES) as ThemeName[])(
+    'has no axe violations in the %s theme while empty, running, showing or comparing runs',
+    async (theme) => {
+      const page = await open(theme);
+      const violations = (): Promise<string[]> => axeViolations(page, theme === 'light' ? undefined : 'colours');
+      expect(await violations()).toEqual([]);
+      await tell(page, { type: 'running', title: 'order, dead', ratio: 0.42, flows: SO_FAR, titles: [['order', 'Buy']] });
+      await page.getByRole('status').waitFor();
+      expect(await violations()).toEqual([]);
+      await show(page);
+      expect(await violations()).toEqual([]);
+      await show(page, other);
+      await page.getByRole('columnheader', { name: 'before' }).waitFor();
+      expect(await violations()).toEqual([]);
+    },
+    60_000,
+  );
+});
+
+describe('a shared page', () => {
+  test('shows the run from a file, loads no resources and runs only its own script', async () => {
+    const page = await blank('light');
+    const requests: string[] = [];
+    page.on('request', (request) => requests.push(request.url()));
+    const [script, style] = ['results.js', 'results.css'].map((name) => readFileSync(path.join(folder, name), 'utf8')) as [string, string];
+    const evil: Results = { ...run.results, notes: ['</script><script>alert(1)</script>', '<img src=x onerror=alert(1)>'] };
+    const file = path.join(folder, 'shared.html');
+    writeFileSync(file, sharedPage({ title: 'order, dead', panel: 'results', data: evil, script, style }));
+    await page.goto(pathToFileURL(file).href);
+    await page.getByRole('heading', { name: /^dead/ }).waitFor();
+    await page.getByRole('table', { name: 'Components' }).getByText('api').waitFor();
+    expect(await page.getByRole('button', { name: 'Run Again' }).count()).toBe(0);
+    await page.getByText('2 notes').click();
+    await page.getByText('<img src=x onerror=alert(1)>').waitFor();
+    expect(requests).toEqual([pathToFileURL(file).href]);
+  });
+});

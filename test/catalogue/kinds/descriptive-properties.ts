@@ -1,0 +1,112 @@
+// Properties that affect neither the metrics nor the export, by kind, with the reason. Remove an entry when the property gets an effect; a
+// test finds outdated ones.
+
+import type { KindDeclaration } from '../../../src/model/index.js';
+
+type Described = Readonly<Record<string, Readonly<Record<string, string>>>>;
+
+const JUDGED = 'rules judge it';
+const EXPORTED = 'it configures the export';
+const WORDS = 'people read it';
+const FIXED = 'its number of machines follows from other properties, which is said where it is written';
+const SOCKETS = 'only a call with long-lived connections reaches it';
+const MANAGED = 'it has no machines that anybody sees, which is said where it is written';
+
+/** Properties of all placed kinds. */
+export const EVERYWHERE: Readonly<Record<string, string>> = {
+  owner: WORDS,
+  encryption: JUDGED,
+  public: JUDGED,
+  managed: JUDGED,
+};
+
+export const DESCRIPTIVE_PROPERTIES: Described = {
+  api_gateway: { instance: MANAGED },
+  cdn: { instance: MANAGED },
+  dns: { instance: MANAGED },
+  identity_provider: { instance: MANAGED, tls: JUDGED },
+  load_balancer: { instance: MANAGED, scaling: FIXED },
+  waf: { instance: MANAGED },
+  app_server: { socket_limit: SOCKETS },
+  web_server: { socket_limit: SOCKETS, stateless: 'only a run in which a replica fails shows it' },
+  function: {
+    replicas: MANAGED,
+    concurrency: 'an instance serves one request at a time',
+    scaling: 'instances come with requests',
+    instance: MANAGED,
+    mtbf: MANAGED,
+    mttr: MANAGED,
+    runtime: 'its cold start is a property of its own',
+  },
+  schedule: { at: 'a run begins with an interval, whatever the time of day, and where it is not exported that is said' },
+  worker: { socket_limit: SOCKETS, idempotent: JUDGED },
+  cache: { scaling: FIXED },
+  document_database: {
+    scaling: FIXED,
+    consistency: JUDGED,
+    shard_key: 'what it comes to is said by `key_skew`',
+  },
+  graph_database: { scaling: FIXED, consistency: JUDGED },
+  key_value_store: { scaling: FIXED },
+  sql_database: { scaling: FIXED, shard_key: 'what it comes to is said by `key_skew`', consistency: JUDGED },
+  block_storage: {
+    instance: MANAGED,
+    immutable: JUDGED,
+    rebuild_bandwidth: 'how often a volume is lost is said by its provider, with its copies',
+  },
+  file_storage: { instance: MANAGED, immutable: JUDGED },
+  object_storage: { instance: MANAGED },
+  message_queue: { ordered: JUDGED },
+  search_engine: { scaling: FIXED, analyzer: WORDS, system_of_record: JUDGED },
+  hadoop_cluster: { time: 'its jobs say what they work' },
+  spark_cluster: { time: 'its jobs say what they work' },
+  backup: { restore_test: JUDGED },
+  disaster_recovery: { promise: JUDGED, drill: JUDGED },
+  region: { jurisdiction: 'rules judge it', machines: 'it sizes the components whose `instance` names a type' },
+  alert: { runbook: WORDS },
+  alertmanager: { time: 'no flow calls it' },
+  grafana: { dashboards: 'the export makes them, where there is a Prometheus' },
+};
+
+/**
+ * Properties that change no metric in the design of the catalogue and need no finding, by `kind.name`, `kind.engine.name` or name. They
+ * configure the export, or they have an effect in other designs.
+ */
+const WITHOUT_FINDING: Readonly<Record<string, string>> = {
+  tags: EXPORTED,
+  in: 'it changes distances to other regions',
+  authentication: 'rules judge it, and it rejects the share `unauthenticated`',
+  authorization: 'rules judge it, and it rejects the share `unauthorized`',
+  backup: 'it changes the recovery point of a store without replicas',
+  client_side_encryption: 'it undoes `compression` and deduplication',
+  store: EXPORTED,
+  'identity_provider.protocol': EXPORTED,
+  'identity_provider.mfa': JUDGED,
+  'identity_provider.token_lifetime': 'it changes the load of token checks',
+  'load_balancer.nlb.layer': '`lb/fixed-by-engine` reports the default `l7` when it is written',
+  'function.zones': EXPORTED,
+  'function.zone': EXPORTED,
+  immutable: JUDGED,
+  'load_balancer.drain': EXPORTED,
+  'schedule.jitter': 'it spreads the requests of a `count` above 1',
+  'cache.persistence': 'a simulated node that fails comes back with its values',
+  'dataset.classification': JUDGED,
+  'sql_database.version': EXPORTED,
+  'external_service.url': EXPORTED,
+  'key_value_store.dynamodb.managed': MANAGED,
+  'block_storage.disk_size': 'it changes the time of a rebuild',
+  'message_queue.batch': 'it limits the wait of `linger`',
+  'message_queue.storage': 'it limits a large backlog',
+  'search_engine.documents': 'a dataset overrules it',
+  'hadoop_cluster.replication': 'it changes jobs that the network limits',
+  'spark_cluster.replication': 'it changes jobs that the network limits',
+  'spark_cluster.memory_fraction': 'it changes jobs that the memory limits',
+  'disaster_recovery.scale': 'it sizes a standby',
+  'region.concurrent_executions': 'it limits the functions of the region',
+};
+
+/** True when one of the lists has the reason why a property changes no metric and has no finding. */
+export function isListed({ name: kind }: KindDeclaration, property: string, engine: string | null = null): boolean {
+  const keys = [property, `${kind}.${property}`, `${kind}.${engine}.${property}`];
+  return (EVERYWHERE[property] ?? DESCRIPTIVE_PROPERTIES[kind]?.[property]) !== undefined || keys.some((key) => key in WITHOUT_FINDING);
+}

@@ -1,0 +1,130 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { standardCatalogue } from '../../../language/index.js';
+import { graphOf } from '../../../src/features/diagram/index.js';
+import { exportArchitecture } from '../../../src/features/export/index.js';
+import { familyOf } from '../../../src/catalogue/contracts/declarations.js';
+import type { Results } from '../../../src/catalogue/contracts/metrics/results.js';
+import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
+import { simulateArchitecture, solveArchitecture } from '../../../src/analysis/index.js';
+import { design } from './design.js';
+
+/** Expectations that fail on purpose: the example explains the reason. */
+const LESSONS = new Set(['lost_writes(fast) == 0', 'p99(call) < 500ms']);
+
+const examples = readdirSync('examples').filter((name) => name.endsWith('.arch'));
+
+/** Results of the examples, solved and simulated with each scenario. Tests share them. */
+const known = new Map<string, Results>();
+
+async function resultsOf(name: string, scenario: string | null): Promise<Results> {
+  const key = `${name} ${scenario ?? ''}`;
+  const before = known.get(key);
+  if (before) return before;
+  const architecture = await design(readFileSync(`examples/${name}`, 'utf8'));
+  const results =
+    scenario === null ? solveArchitecture(architecture) : simulateArchitecture(architecture, { scenario, seed: 1, replications: 1 });
+  known.set(key, results);
+  return results;
+}
+
+describe.each(examples)('%s', (name) => {
+  const read = (): ReturnType<typeof design> => design(readFileSync(`examples/${name}`, 'utf8'));
+
+  test('meets its expectations in the solver', async () => {
+    const results = await resultsOf(name, null);
+    expect(results.error).toBeUndefined();
+    expect(results.expectations.length).toBeGreaterThan(0);
+    for (const { text, passed, value } of results.expectations) expect(passed, `${text} is ${value ?? 'not known'}`).toBe(true);
+  });
+
+  test('meets its expectations in every scenario, except those that fail on purpose', async () => {
+    const architecture = await read();
+    for (const scenario of architecture.scenarios) {
+      const results = await resultsOf(name, scenario.name);
+      expect(results.error).toBeUndefined();
+      expect(results.expectations.length).toBeGreaterThan(0);
+      for (const { text, passed, value } of results.expectations) {
+        expect(passed, `${scenario.name}: ${text} is ${value ?? 'not known'}`).toBe(!LESSONS.has(text));
+      }
+    }
+  });
+
+  test('has the same metrics in the solver and the simulator', async () => {
+    const architecture = await read();
+    const theory = await resultsOf(name, null);
+    // Long enough for more than a thousand requests of the rarest flow, whose number varies by its square root.
+    const rarest = Math.min(...Object.values(theory.flows).map((flow) => flow.throughput?.value ?? NaN));
+    const run = simulateArchitecture(architecture, {
+      scenario: null,
+      seed: 1,
+      replications: 3,
+      duration: name === 'shop.arch' ? 3 : Math.max(30, 1500 / rarest),
+    });
+    for (const [flow, metrics] of Object.entries(theory.flows)) {
+      for (const metric of ['mean', 'p50', 'p95', 'p99', 'throughput'] as const) {
+        const [solved, simulated] = [metrics[metric]?.value ?? NaN, run.flows[flow]?.[metric]?.value ?? NaN];
+        // A tolerance of 10 %, and 20 % for the 99th percentile of a short run.
+        expect(Math.abs(simulated / solved - 1), `${metric}(${flow}): ${solved} solved, ${simulated} simulated`).toBeLessThan(
+          metric === 'p99' ? 0.2 : 0.1,
+        );
+      }
+    }
+  });
+});
+
+describe('all examples together', async () => {
+  const all = await Promise.all(
+    examples.map(async (name) => ({ name, architecture: await design(readFileSync(`examples/${name}`, 'utf8')) })),
+  );
+
+  test('give every metric of every kind a value', async () => {
+    const { kinds } = await standardCatalogue(LIBRARY);
+    const measured = new Set<string>();
+    for (const { name, architecture } of all) {
+      for (const scenario of [null, ...architecture.scenarios.map((each) => each.name)]) {
+        const { components } = await resultsOf(name, scenario);
+        for (const { id, lineage } of architecture.components)
+          for (const [metric, { value }] of Object.entries(components[id]?.metrics ?? {}))
+            if (value !== null) for (const kind of lineage) measured.add(`${kind}.${metric}`);
+      }
+    }
+    // A shared metric counts once, for the kind that declares it. Prometheus, for example, has no callers and no value for it.
+    const metrics = kinds
+      .filter(({ lineage }) => lineage.includes('component'))
+      .flatMap(({ name, metrics }) => metrics.filter(({ declaredBy }) => declaredBy === name).map((metric) => `${name}.${metric.name}`));
+    expect(metrics.length).toBeGreaterThan(200);
+    const missing = metrics.filter((metric) => !measured.has(metric));
+    expect(missing.map((metric) => `${metric} has no value in any design in examples/`)).toEqual([]);
+  });
+
+  test.each(['edge', 'data', 'storage', 'messaging', 'observability', 'recovery', 'analytics', 'search'])(
+    'have a component of the family %s',
+    (family) => {
+      const families = all.flatMap(({ architecture }) => architecture.components.map((component) => familyOf(architecture, component)));
+      expect(families).toContain(family);
+    },
+  );
+
+  test.each(examples.filter((name) => name !== 'first.arch'))('suggest an experiment in a comment: %s', (name) => {
+    expect(readFileSync(`examples/${name}`, 'utf8')).toMatch(/^\/\/ (?:.* )?Try: `/m);
+    expect(all.find((each) => each.name === name)?.architecture.scenarios.length).toBeGreaterThan(0);
+  });
+
+  test('include two large designs that name their source', () => {
+    const large = all.filter(({ architecture }) => architecture.components.length >= 60);
+    expect(large.map(({ name }) => name)).toEqual(['social_network.arch', 'web_application.arch']);
+    for (const { name, architecture } of large) {
+      expect(readFileSync(`examples/${name}`, 'utf8')).toMatch(/^\/\/ After /m);
+      expect(architecture.scenarios.length).toBeGreaterThanOrEqual(3);
+    }
+  });
+
+  test.each(['social_network.arch', 'web_application.arch'])('can be exported to Terraform and CDK and drawn: %s', (name) => {
+    const architecture = all.find((each) => each.name === name)?.architecture;
+    if (!architecture) throw new Error(`There is no ${name}`);
+    for (const target of ['terraform', 'cdk'] as const) expect(exportArchitecture(architecture, target).files.length).toBeGreaterThan(10);
+    const graph = graphOf(architecture, { results: solveArchitecture(architecture), findings: [], view: null });
+    expect(graph.nodes.length).toBeGreaterThanOrEqual(55);
+  });
+});

@@ -1,0 +1,140 @@
+/** Checks exported projects with the tools of the CDK: types, synthesis with the rules of CloudFormation, and cdk-nag. */
+import { spawn } from 'node:child_process';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
+import { LEAST_PROCESSOR_TIME } from '../../../.config/scripts/test/test-workers.js';
+import type { ExportFile } from '../../../src/features/export/files.js';
+import { externalContext } from '../../../src/features/export/cdk/external-services.js';
+import { domainsOf } from '../../../src/features/export/cdk/project.js';
+import { kebab } from '../../../src/catalogue/aws-resources/names.js';
+import type { Plan } from '../../../src/catalogue/aws-resources/plan.js';
+import { ALERT_EMAIL } from '../terraform/check.js';
+import { run, type Ran } from '../terraform/run.js';
+import type { Template } from './facts.js';
+
+const oracle = path.join(path.dirname(fileURLToPath(import.meta.url)), '..');
+/** The projects are below the installed packages, so that they find them. */
+const workshop = path.join(oracle, 'node_modules/.cache/projects');
+
+export interface Project {
+  readonly folder: string;
+  readonly context: Record<string, unknown>;
+}
+
+export interface Synthesis {
+  /** The error of the synthesis; null without one. */
+  readonly error: string | null;
+  /** Findings and warnings, as the user sees them. */
+  readonly said: string;
+  readonly templates: readonly Template[];
+}
+
+/** Writes a project into a folder, with example values for its settings. */
+export function writeProject(name: string, files: readonly ExportFile[], plan: Plan): Project {
+  const folder = path.join(workshop, name);
+  rmSync(folder, { recursive: true, force: true });
+  for (const file of files) {
+    const target = path.join(folder, file.path);
+    mkdirSync(path.dirname(target), { recursive: true });
+    writeFileSync(target, file.text);
+  }
+  const { context } = JSON.parse(files.find((file) => file.path === 'cdk.json')!.text) as {
+    context: Record<string, Record<string, string>>;
+  };
+  const fill = (group: string, value: (name: string) => string): void => {
+    context[group] = Object.fromEntries(Object.entries(context[group]!).map(([key, given]) => [key, given === '' ? value(key) : given]));
+  };
+  const camel = (key: string): string => key.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase());
+  const services = plan.regions.flatMap(({ code, services: all, managed }) =>
+    [...all, ...managed].map(({ origin }) => ({ code, key: origin.key })),
+  );
+  fill('images', (wanted) => {
+    const service = services.find(({ key }) => camel(key) === wanted)!;
+    return `123456789012.dkr.ecr.${service.code}.amazonaws.com/${kebab(service.key)}:1.0.0`;
+  });
+  const named = new Map(domainsOf(plan, 'example.com'));
+  fill('domains', (wanted) => named.get(wanted) ?? '');
+  fill('certificates', () => 'arn:aws:acm:eu-west-1:123456789012:certificate/00000000-0000-0000-0000-000000000000');
+  for (const [group, examples] of Object.entries(externalContext(plan, 'examples') ?? {}))
+    fill(group, (wanted) => new Map(examples).get(wanted) ?? '');
+  // The default of the CDK CLI. With it, a nested stack has the path of its template.
+  const metadata = { 'aws:cdk:enable-asset-metadata': true };
+  return { folder, context: { ...context, ...metadata, alertEmail: ALERT_EMAIL, tags: { Team: 'platform' } } };
+}
+
+/** Checks the types of several projects at once, because reading the types of the CDK takes most of the time. */
+export async function checkTypes(projects: readonly Project[]): Promise<Ran> {
+  const [first] = projects;
+  const { compilerOptions: own } = JSON.parse(readFileSync(path.join(first!.folder, 'tsconfig.json'), 'utf8')) as {
+    compilerOptions: object;
+  };
+  // The projects import only the core from `aws-cdk-lib`. Its index also has all services, a million lines. The native compiler takes a tenth of the
+  // time, and has its own package resolution.
+  const compilerOptions = {
+    ...own,
+    moduleResolution: 'bundler',
+    paths: { 'aws-cdk-lib': [path.join(oracle, 'node_modules/aws-cdk-lib/core/index.d.ts')] },
+  };
+  const config = path.join(workshop, 'tsconfig.json');
+  const include = projects.flatMap(({ folder }) => ['bin', 'lib', 'test'].map((part) => path.join(folder, part)));
+  writeFileSync(config, JSON.stringify({ compilerOptions, include }));
+  return run(
+    process.execPath,
+    [path.join(oracle, '../../node_modules/@typescript/native/bin/tsc'), '-p', config, '--pretty', 'false'],
+    oracle,
+  );
+}
+
+interface Synthesiser {
+  /** Sends a line and returns the answer. */
+  ask(line: string): Promise<string>;
+}
+
+let synthesiser: Synthesiser | undefined;
+
+/** Starts the process that synthesises the projects of all test files. It ends with this process. */
+function startSynthesiser(): Synthesiser {
+  const child = spawn(process.execPath, [...LEAST_PROCESSOR_TIME, '--import', 'tsx', path.join(oracle, 'cdk/synth.cjs')], {
+    cwd: oracle,
+    env: { PATH: process.env.PATH, HOME: process.env.HOME, JSII_DEPRECATED: 'fail', JSII_SILENCE_WARNING_UNTESTED_NODE_VERSION: '1' },
+    stdio: ['pipe', 'pipe', 'inherit'],
+  });
+  const waiting: { resolve(line: string): void; reject(error: Error): void }[] = [];
+  createInterface({ input: child.stdout }).on('line', (line) => waiting.shift()?.resolve(line));
+  const end = (why: unknown): void => {
+    synthesiser = undefined;
+    for (const { reject } of waiting.splice(0)) reject(new Error(`synthesis ended with ${String(why)}`));
+  };
+  child.on('error', end);
+  child.on('exit', end);
+  process.on('exit', () => child.kill());
+  return {
+    ask: (line) =>
+      new Promise((resolve, reject) => {
+        waiting.push({ resolve, reject });
+        child.stdin.write(`${line}\n`);
+      }),
+  };
+}
+
+/** Synthesises projects one after the other, in a separate process. */
+export async function synthesise(projects: readonly Project[]): Promise<Synthesis[]> {
+  synthesiser ??= startSynthesiser();
+  const text = await synthesiser.ask(JSON.stringify(projects));
+  return (JSON.parse(text) as { folder: string; error: string | null; said: string }[]).map(({ folder, error, said }) => ({
+    error,
+    said: said.replace(/^A copy of this report can be found in: .*$/gm, '').trim(),
+    templates: error === null ? templatesIn(path.join(folder, 'cdk.out')) : [],
+  }));
+}
+
+function templatesIn(folder: string): Template[] {
+  return readdirSync(folder)
+    .filter((file) => file.endsWith('.template.json'))
+    .map((file) => ({
+      stack: file.slice(0, -'.template.json'.length),
+      ...(JSON.parse(readFileSync(path.join(folder, file), 'utf8')) as Omit<Template, 'stack'>),
+    }));
+}

@@ -1,0 +1,67 @@
+/**
+ * Holds the Terraform export of every example against the schema. A campaign also applies it and runs its own tests, as the test of the exports
+ * does with designs that have every kind, property and topology.
+ */
+import { readdirSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { NAMES } from './designs.js';
+import { toProve } from './proven.js';
+import { checkFormat, checkTerraform } from './terraform/check.js';
+import { policyFindings } from './terraform/policy.js';
+import { TERRAFORM } from './terraform/run.js';
+import { awsSchema } from './terraform/schema.js';
+import { staticProblems } from './terraform/static-check.js';
+import { example } from '../features/export/design.js';
+import { isCampaign } from '../support/campaign.js';
+import { exportArchitecture } from '../../src/features/export/index.js';
+import { plan as planOf } from '../../src/catalogue/aws-plan/plan.js';
+import { checkTypes, synthesise, writeProject } from './cdk/check.js';
+import { has } from '../support/platform.js';
+
+const elsewhere: readonly string[] = NAMES;
+const names = readdirSync('examples')
+  .filter((file) => file.endsWith('.arch'))
+  .map((file) => file.slice(0, -'.arch'.length))
+  .filter((name) => !elsewhere.includes(name));
+
+test('there are examples', () => {
+  expect(names.length).toBeGreaterThan(10);
+});
+
+const files = new Map(
+  await Promise.all(names.map(async (name) => [name, exportArchitecture(await example(`${name}.arch`), 'terraform').files] as const)),
+);
+
+if (has(TERRAFORM)) {
+  test('all are formatted', async () => {
+    expect(await checkFormat(files)).toMatchObject({ code: 0, stdout: '' });
+  });
+}
+
+test.concurrent.each(toProve('examples', files, names.slice(0, 1)))('%s', async (name) => {
+  const module = files.get(name)!;
+  expect(module.length).toBeGreaterThan(0);
+  expect(await staticProblems(module, awsSchema())).toEqual([]);
+  if (!TERRAFORM.isMet || !isCampaign) return;
+  const { validate, plan, again, test: own, resources } = await checkTerraform(module);
+  expect(validate).toMatchObject({ valid: true, diagnostics: [] });
+  expect(plan).toMatchObject({ code: 0, stderr: '' });
+  expect(again.code, again.stdout).toBe(0);
+  expect(own.code, own.stdout).toBe(0);
+  expect(own.stdout).toMatch(/1 passed, 0 failed/);
+  expect(resources.length).toBeGreaterThan(0);
+  expect(policyFindings(resources)).toEqual([]);
+});
+
+if (isCampaign) {
+  test('the CDK projects have valid types, and are synthesised without findings', async () => {
+    const projects = await Promise.all(
+      names.map(async (name) => {
+        const architecture = await example(`${name}.arch`);
+        return writeProject(`example-${name}`, exportArchitecture(architecture, 'cdk').files, planOf(architecture));
+      }),
+    );
+    expect(await checkTypes(projects)).toMatchObject({ code: 0, stdout: '' });
+    expect((await synthesise(projects)).map(({ error, said }) => `${error ?? ''}${said}`).join('')).toBe('');
+  });
+}

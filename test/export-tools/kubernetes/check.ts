@@ -1,0 +1,69 @@
+/** Checks manifests against the Kubernetes API, from which kubernetes-models is generated. */
+import { createRequire } from 'node:module';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type TypeScript from 'typescript';
+import type { KubernetesObject } from '../../../src/features/export/kubernetes/objects.js';
+
+const oracle = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
+const ts = createRequire(path.join(oracle, 'package.json'))('typescript') as typeof TypeScript;
+
+type Model = new (data: object) => { validate(): void };
+
+/** APIs whose schemas only a cluster with their definitions has. */
+const CUSTOM = new Set([
+  'gateway.networking.k8s.io/v1',
+  'monitoring.coreos.com/v1',
+  'postgresql.cnpg.io/v1',
+  'kafka.strimzi.io/v1',
+  'rabbitmq.com/v1beta1',
+]);
+
+/** The problems of objects: first invalid and missing values, from the schemas, then unknown fields, from the types. */
+export async function kubernetesProblems(all: readonly KubernetesObject[]): Promise<string[]> {
+  const objects = all.filter(({ apiVersion }) => !CUSTOM.has(apiVersion));
+  const invalid: string[] = [];
+  for (const object of objects) {
+    const models = (await import(/* @vite-ignore */ `kubernetes-models/${object.apiVersion}`)) as Record<string, Model>;
+    const model = models[object.kind];
+    try {
+      if (!model) throw new Error('there is no such kind');
+      new model(object).validate();
+    } catch (error) {
+      invalid.push(`${object.kind} ${object.metadata.name}: ${String(error)}`);
+    }
+  }
+  return invalid.length > 0 ? invalid : typeProblems(objects);
+}
+
+const OPTIONS: TypeScript.CompilerOptions = {
+  strict: true,
+  noEmit: true,
+  skipLibCheck: true,
+  types: [],
+  target: ts.ScriptTarget.ES2022,
+  module: ts.ModuleKind.NodeNext,
+  moduleResolution: ts.ModuleResolutionKind.NodeNext,
+};
+/** The types of Kubernetes and of TypeScript, read once. */
+const sources = new Map<string, TypeScript.SourceFile | undefined>();
+
+/** TypeScript reports unknown fields in object literals. */
+function typeProblems(objects: readonly KubernetesObject[]): string[] {
+  const name = path.join(oracle, 'manifests.ts');
+  const lines = objects.map(
+    (object, index) =>
+      `import type { I${object.kind} as T${index} } from 'kubernetes-models/${object.apiVersion}';\nexport const o${index}: T${index} = ${JSON.stringify(object)};`,
+  );
+  const host = ts.createCompilerHost(OPTIONS);
+  const read = host.getSourceFile.bind(host);
+  host.getSourceFile = (file, ...rest) => {
+    if (file === name) return ts.createSourceFile(name, lines.join('\n'), ts.ScriptTarget.ES2022);
+    if (!sources.has(file)) sources.set(file, read(file, ...rest));
+    return sources.get(file);
+  };
+  const exists = host.fileExists.bind(host);
+  host.fileExists = (file) => file === name || exists(file);
+  const program = ts.createProgram([name], OPTIONS, host);
+  return ts.getPreEmitDiagnostics(program).map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, ' '));
+}

@@ -1,0 +1,22 @@
+import { readdirSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { designs } from './designs.js';
+import { run } from './terraform/run.js';
+
+const LIBRARY = 'src/features/export/cdk/library';
+
+describe('The CDK library', () => {
+  test('compiles against aws-cdk-lib', async () => {
+    const compiler = path.resolve('node_modules/@typescript/native/bin/tsc');
+    const { code, stdout } = await run(process.execPath, [compiler, '-p', LIBRARY, '--pretty', 'false'], process.cwd());
+    expect(stdout).toBe('');
+    expect(code).toBe(0);
+  });
+
+  test('has no file without a design under test that uses it', async () => {
+    const exported = new Set((await designs()).flatMap(({ cdk }) => cdk.map((file) => file.path)));
+    const files = readdirSync(LIBRARY, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'));
+    expect(files.filter((file) => !exported.has(`lib/${file.replaceAll('\\', '/')}`))).toEqual(['constants.ts']);
+  });
+});

@@ -1,0 +1,94 @@
+/** A changed design keeps its existing resources: Terraform plans the new export with the state of the old one. */
+import { rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { exportArchitecture, reconcile } from '../../src/features/export/index.js';
+import { design } from '../features/export/design.js';
+import { releasedManifest, sharded } from '../features/export/sharded.js';
+import { checkTerraform, filledIn } from './terraform/check.js';
+import { TERRAFORM, terraformRun } from './terraform/run.js';
+import { has } from '../support/platform.js';
+
+const BEFORE = `
+  region east "us-east-1" { zones: 2 }
+  app_server web { in: east }
+  sql_database orders { in: east storage: 50GiB }
+  object_storage files { in: east }
+  cache sessions { in: east replicas: 1 }
+  web -> orders
+  web -> files
+  web -> sessions`;
+
+const RENAMED = BEFORE.replaceAll('orders', 'purchases').replaceAll('files', 'pictures').replaceAll('sessions', 'logins');
+const MORE = `region west "eu-west-1" { zones: 2 }\n${RENAMED.replace('zones: 2', 'zones: 3')}\nsql_database copies { in: west }`;
+
+/** The action of a plan for each resource that it changes. */
+async function changes(after: string, from: string | null): Promise<ReadonlyMap<string, string>> {
+  const first = exportArchitecture(await design(BEFORE), 'terraform');
+  const manifest = reconcile(first.files, null, new Map(), { kept: first.kept }).manifest.text;
+  const second = exportArchitecture(await design(after), 'terraform', from === 'manifest' ? manifest : null);
+  const run = await terraformRun(filledIn(first.files), second.files);
+  try {
+    await run.terraform('init', '-input=false');
+    const applied = await run.terraform('apply', '-auto-approve', '-input=false', '-no-color');
+    expect(applied.stderr).toBe('');
+    for (const file of first.files) if (file.path.endsWith('.tf')) rmSync(path.join(run.folder, file.path));
+    for (const file of filledIn(second.files).filter((each) => /\.tf(?:vars)?$/.test(each.path)))
+      writeFileSync(path.join(run.folder, file.path), file.text);
+    const planned = await run.terraform('plan', '-input=false', '-no-color', '-out=next');
+    expect(planned.stderr).toBe('');
+    const { resource_changes: all } = JSON.parse((await run.terraform('show', '-json', 'next')).stdout) as {
+      resource_changes: { address: string; mode: string; change: { actions: string[] } }[];
+    };
+    return new Map(
+      all
+        .filter(({ mode, change }) => mode === 'managed' && change.actions[0] !== 'no-op')
+        .map((each) => [each.address, each.change.actions.join()]),
+    );
+  } finally {
+    await run.stop();
+  }
+}
+
+if (has(TERRAFORM)) {
+  test('renamed components are moved, without created or deleted resources', async () => {
+    const done = await changes(RENAMED, 'manifest');
+    expect([...done].filter(([, action]) => action !== 'update')).toEqual([]);
+  });
+
+  test('a second region and a third zone are added without deleted resources', async () => {
+    const done = await changes(MORE, 'manifest');
+    expect([...done].filter(([, action]) => action.includes('delete'))).toEqual([]);
+    expect([...done].filter(([, action]) => action === 'create').map(([address]) => address)).toEqual(
+      expect.arrayContaining(['aws_vpc.west', 'aws_subnet.private["us-east-1c"]', 'aws_db_instance.copies_primary']),
+    );
+  });
+
+  test.each([
+    ['a new folder', 0, '1 2 3 4 5 6 7 8 9 10 11'],
+    ['a folder of version 0.2', 11, '1 10 11 2 3 4 5 6 7 8 9'],
+    ['a folder of version 0.2 that gets a shard', 10, '1 10 2 3 4 5 6 7 8 9 11'],
+  ])('hosts, read replicas and passwords of shards have one order in %s', async (_, before, order) => {
+    const { files } = exportArchitecture(await sharded(11), 'terraform', before > 0 ? await releasedManifest(before) : null);
+    const { resources, plan } = await checkTerraform(files, 'build');
+    expect(plan.stderr).toBe('');
+    const task = resources.find(({ type }) => type === 'aws_ecs_task_definition')!;
+    const [container] = JSON.parse(task.values.container_definitions as string) as [Record<string, Record<string, string>[]>];
+    const variables = new Map([...container.environment!, ...container.secrets!].map((each) => [each.name, each.value ?? each.valueFrom]));
+    const shardsOf = (name: string): unknown[] =>
+      variables
+        .get(name)!
+        .split(',')
+        .map((text) => resources.find(({ values }) => values.address === text || values.arn === text)?.index?.split('-')[0]);
+    const shards = order.split(' ');
+    expect(shardsOf('ORDERS_HOSTS')).toEqual(shards);
+    expect([...new Set(shardsOf('ORDERS_READER_HOSTS'))]).toEqual(shards);
+    expect(shards.flatMap((__, position) => shardsOf(`ORDERS_${position + 1}_CREDENTIALS`))).toEqual(shards);
+  });
+
+  test('without the manifest, renamed components would be replaced', async () => {
+    const done = await changes(RENAMED, null);
+    expect(done.get('aws_db_instance.orders_primary')).toBe('delete');
+    expect(done.get('aws_db_instance.purchases_primary')).toBe('create');
+  });
+}

@@ -1,0 +1,59 @@
+/** Stores the state of a module in this process. With a local file, Terraform would write all of it again after each resource. */
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import type { ExportFile } from '../../../src/features/export/files.js';
+import type { Resource } from './facts.js';
+
+export interface StateKeeper {
+  /** Configures a module to store its state here. */
+  readonly file: ExportFile;
+  /** The resources in the state. */
+  resources(): Resource[];
+  stop(): void;
+}
+
+/** The state format of Terraform. The attributes are those of the provider schema. */
+interface State {
+  readonly resources: readonly {
+    readonly mode: string;
+    readonly type: string;
+    readonly name: string;
+    readonly instances: readonly { readonly index_key?: string | number; readonly attributes: Resource['values'] }[];
+  }[];
+}
+
+export async function keepState(): Promise<StateKeeper> {
+  let state: Buffer | null = null;
+  const server = createServer((request, response) => {
+    const parts: Buffer[] = [];
+    request.on('data', (part: Buffer) => parts.push(part));
+    request.on('end', () => {
+      if (request.method === 'POST') state = Buffer.concat(parts);
+      else if (state === null) response.statusCode = 404;
+      response.end(request.method === 'GET' ? state : null);
+    });
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return {
+    file: { path: 'state_override.tf', text: `terraform {\n  backend "http" {\n    address = "${address}"\n  }\n}\n` },
+    resources: () => {
+      const { resources } = JSON.parse(state?.toString() ?? '{"resources":[]}') as State;
+      return resources.flatMap(({ mode, type, name, instances }) =>
+        mode !== 'managed'
+          ? []
+          : instances.map(({ index_key: index, attributes: values }) => ({
+              address: `${type}.${name}${index === undefined ? '' : `[${JSON.stringify(index)}]`}`,
+              type,
+              name,
+              ...(index === undefined ? {} : { index: String(index) }),
+              values,
+            })),
+      );
+    },
+    stop: () => {
+      server.close();
+      server.closeAllConnections();
+    },
+  };
+}

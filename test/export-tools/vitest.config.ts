@@ -1,0 +1,20 @@
+import path from 'node:path';
+import { defineConfig } from 'vitest/config';
+import { TEST_WORKERS } from '../../.config/scripts/test/test-workers.js';
+
+/** The tests of exports with Terraform and the CDK. One worker runs both tools at once, because each needs a core and a gigabyte. */
+export default defineConfig({
+  root: path.resolve(import.meta.dirname, '../..'),
+  test: {
+    include: ['test/export-tools/*.test.ts'],
+    // The limits only stop a hanging test: a busy machine takes ten times as long as an idle one.
+    testTimeout: 900_000,
+    hookTimeout: 1_800_000,
+    maxWorkers: 1,
+    fileParallelism: false,
+    maxConcurrency: 2,
+    ...TEST_WORKERS,
+    reporters: ['default', 'json'],
+    outputFile: { json: 'out/test/proof.json' },
+  },
+});

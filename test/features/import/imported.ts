@@ -1,0 +1,41 @@
+import { expect } from 'vitest';
+import { format } from '../../../language/index.js';
+import { importSystem, type Imported } from '../../../src/features/import/index.js';
+import type { Disk } from '../../../src/features/import/input/disk.js';
+import { readDesign } from './design.js';
+
+export type Files = Readonly<Record<string, string | object>>;
+
+/** Imports files from memory. Objects are written as JSON. */
+export function importFiles(files: Files, paths = ['.']): Imported {
+  const below = (folder: string): string[] =>
+    Object.keys(files).flatMap((path) => (folder === '.' ? path : path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : []));
+  const disk: Disk = {
+    kind: (path) => (path in files ? 'file' : below(path).length > 0 ? 'folder' : null),
+    list: (folder) =>
+      [
+        ...new Map(
+          below(folder)
+            .sort()
+            .map((path) => [path.split('/')[0]!, path.includes('/')]),
+        ),
+      ].map(([name, isFolder]) => ({ name, isFolder })),
+    chunks: (path) => [typeof files[path] === 'string' ? files[path] : JSON.stringify(files[path])],
+  };
+  return importSystem(paths, disk);
+}
+
+/** Imports files and reads the design. It must be canonical, have no error, and contain no `hunter2`, the secret of all fixtures. */
+export async function imported(files: Files, paths?: string[]) {
+  const result = importFiles(files, paths);
+  const design = await readDesign(result.text);
+  expect(design.errors, result.text).toEqual([]);
+  expect(format(result.text)).toBe(result.text);
+  expect(JSON.stringify(result)).not.toMatch(/hunter2/i);
+  return {
+    ...design,
+    text: result.text,
+    notes: [...result.leftOut, ...result.questions].join('\n'),
+    calls: design.calls.filter((call) => !/^(?:other_)?clients /.test(call)),
+  };
+}

@@ -1,0 +1,39 @@
+import { readFileSync } from 'node:fs';
+import { createArchServices, loadArchitecture } from '../../../language/index.js';
+import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
+import { compareDesigns, designOf, reviewOf, type Comparison, type Design, type Review } from '../../../src/features/review/index.js';
+
+const services = createArchServices({ library: LIBRARY });
+const label = (): string => 'design.arch';
+
+const designs = new Map<string, Design>();
+
+/** Loads, solves and checks a text, once for all tests. */
+export async function design(text: string): Promise<Design> {
+  const known = designs.get(text);
+  if (known) return known;
+  const { architecture, findings } = await loadArchitecture(services, { uri: 'file:///design.arch', text });
+  if (!architecture) throw new Error(`the design has errors: ${findings.map(({ message }) => message).join('; ')}`);
+  const solved = designOf(architecture);
+  designs.set(text, solved);
+  return solved;
+}
+
+export function example(name: string): string {
+  return readFileSync(new URL(`../../../examples/${name}`, import.meta.url), 'utf8');
+}
+
+export async function compare(before: string, after: string): Promise<Comparison> {
+  return compareDesigns(await design(before), await design(after), { label });
+}
+
+export async function review(before: string | Design, after: string): Promise<Review> {
+  return reviewOf(typeof before === 'string' ? await design(before) : before, await design(after), { file: label(), label });
+}
+
+/** Replaces a literal text that occurs exactly once, or with `all` at least once. */
+export function edited(text: string, find: string, replace: string, all = false): string {
+  const parts = text.split(find);
+  if (parts.length < 2 || (parts.length > 2 && !all)) throw new Error(`${JSON.stringify(find)} occurs ${parts.length - 1} times`);
+  return parts.join(replace);
+}

@@ -1,0 +1,137 @@
+import { expect, test } from 'vitest';
+import { applyEdits } from '../../../language/index.js';
+import { metricOf, holds } from '../../../src/catalogue/contracts/scenarios/expectations.js';
+import { withDesignText } from '../../../src/features/edits/design-text.js';
+import { suggestEdits, type SuggestionOptions } from '../../../src/features/suggest/index.js';
+import type { SuggestedEdit, Suggestion } from '../../../src/features/suggest/suggestion.js';
+import { adviceText, gainText, summaryOf } from '../../../src/features/suggest/text.js';
+import { design, simulated, solved } from '../../catalogue/kinds/design.js';
+import { isCampaign, runs } from '../../support/campaign.js';
+import { FAILING } from './failing-designs.js';
+
+async function suggestionOf(text: string, options: SuggestionOptions = {}): Promise<Suggestion> {
+  const { suggestions } = await withDesignText(
+    { uri: 'file:///design.arch', text },
+    { read: () => undefined, list: () => [] },
+    (own) => suggestEdits(own, { ...(!isCampaign && { events: 2e6 }), ...options }),
+    ([error]) => expect.fail(error?.message),
+  );
+  return suggestions[0] ?? expect.fail(`No expectation fails in\n${text}`);
+}
+
+const ERROR = { exact: 0, close: 0.02, fair: 0.1, simulated: 0 };
+
+/** The values that an edit promises. */
+function promiseOf({ after: { value, ci, accuracy = 'exact' } }: SuggestedEdit): readonly [number, number] {
+  const [own, error] = [value ?? NaN, accuracy === 'rough' ? 1 : ERROR[accuracy]];
+  return ci ?? [own / (1 + error), own * (1 + error)];
+}
+
+test(
+  'each edit, applied to the text, gains what it promised, and the first one makes the expectation hold',
+  { timeout: 3_600_000 },
+  async () => {
+    let state = 7;
+    const between = (low: number, high: number): number => {
+      state = (state * 48_271) % 2_147_483_647;
+      return low + (state % (high - low + 1));
+    };
+    const misses: string[] = [];
+    let count = 0;
+    for (let round = 0; round < runs(1, 15); round++)
+      for (const make of Object.values(FAILING).slice(0, runs(3, Infinity))) {
+        const text = make(between);
+        // With one seed, similar designs would share the error of their runs.
+        const { edits } = await suggestionOf(text, { seed: 1 + count });
+        expect.soft(edits[0]?.after.passed, text).toBe(true);
+        const cost = (await solved(text)).whole.cost?.value;
+        for (const edit of edits.slice(0, runs(1, 3))) {
+          const edited = applyEdits(text, edit.replacements);
+          const [expectation = expect.fail()] = (await design(edited)).expectations;
+          const results = await simulated(edited, { seed: 100_000 + count++, replications: 8, ...(!isCampaign && { duration: 800 }) });
+          const metric = metricOf(expectation, results);
+          const [low, high] = metric?.ci ?? [metric?.value ?? NaN, metric?.value ?? NaN];
+          // A quarter of the width on each side makes the interval of 95% one of about 99%.
+          const [from, to] = [low - (high - low) / 4, high + (high - low) / 4];
+          const [least, most] = promiseOf(edit);
+          const about = `${summaryOf(edit)}: ${least} to ${most}, simulated ${from} to ${to}\n${text}`;
+          if (!(least <= to && from <= most)) misses.push(about);
+          if (edit.after.passed === true) expect.soft(holds(from, expectation.comparison, expectation.limit), about).toBe(true);
+          if (typeof cost === 'number') expect(edit.price).toBeCloseTo(((await solved(edited)).whole.cost?.value ?? NaN) - cost, 1);
+        }
+      }
+    if (isCampaign) console.log(`${count - misses.length} of ${count} edits are within the interval`, misses);
+    // Two honest intervals miss each other now and then.
+    expect(misses.length, misses.join('\n')).toBeLessThanOrEqual(Math.floor(0.02 * count));
+  },
+);
+
+const BUSY = 'users u { rate: 46/s }\napp_server api { time: 20ms }\nflow f { u -> api }\n';
+
+test('the mildest size that holds comes first, with its price', async () => {
+  const { edits, advice } = await suggestionOf(`${BUSY}expect utilisation(api) < 40%`);
+  expect(edits.map(summaryOf)[0]).toMatch(/^Set `replicas: 3` on api: holds at 30.7%, \+\$\d+\/mo$/);
+  expect(advice).toBeNull();
+});
+
+test('an edit names the expectation that it breaks, and follows those that break none', async () => {
+  const text = `users u { rate: 44/s }\napp_server app { concurrency: 4  time: 1ms  connection_pool: 2 }
+    sql_database db { time: 40ms  concurrency: 32 }\nflow f { u -> app -> db: read }\nexpect mean(f) < 80ms\n`;
+  const { edits } = await suggestionOf(`${text}expect cost() < $${Math.ceil((await solved(text)).whole.cost?.value ?? 0) + 5}/mo`);
+  expect(edits.map(summaryOf).slice(0, 2)).toEqual([
+    expect.stringMatching(/^Set `connection_pool: 3` on app: holds at .*same cost$/),
+    expect.stringMatching(/^Set `replicas: 2` on app: holds .*; breaks cost\(\) < /),
+  ]);
+});
+
+test('a timeout states the errors that it causes, and the advice names the work that no size shortens', async () => {
+  const suggestion = await suggestionOf(`users u { rate: 20/s }\napp_server api { replicas: 2  time: constant(5ms) }
+    app_server fraud { replicas: 9  time: constant(900ms) }\nflow f { u -> api\n 3% { api -> fraud } }\nexpect p99(f) < 400ms`);
+  expect(suggestion.edits.map(summaryOf)).toEqual([
+    expect.stringMatching(/^Call fraud asynchronously from api: holds .*; only if api does not need the answer of fraud$/),
+    expect.stringMatching(/^Set `timeout: \d+ms` on api -> fraud: holds .*; errors\(f\) rises from 0% to about 3%$/),
+  ]);
+  expect(adviceText(suggestion)).toMatch(/more machines do not shorten the work of fraud/);
+});
+
+test('calls on consecutive lines become a parallel block', async () => {
+  const parts =
+    'users u { rate: 1/s }\napp_server api { time: 1ms }\napp_server a { time: constant(50ms) }\napp_server b { time: constant(50ms) }\n';
+  const text = `${parts}flow f {\n  u -> api\n  api -> a // first\n  api -> b\n}\nexpect mean(f) < 80ms`;
+  const [first] = (await suggestionOf(text)).edits;
+  expect(applyEdits(text, first?.replacements ?? [])).toContain('  u -> api\n  parallel {\n    api -> a // first\n    api -> b\n  }\n}');
+});
+
+test('a region moves to its users', async () => {
+  const text = `region r "eu-west-1"\nusers u { rate: 5/s  from: { oceania: 100% } }\napp_server api { in: r  time: 5ms }
+    flow f { u -> api }\nexpect p50(f) < 100ms`;
+  const [first] = (await suggestionOf(text)).edits;
+  expect(applyEdits(text, first?.replacements ?? [])).toContain('region r "ap-southeast-2"\n');
+});
+
+test('a budget is met by a smaller size that keeps the other expectations', async () => {
+  const text = BUSY.replace('time:', 'replicas: 30  time:');
+  const [first] = (await suggestionOf(`${text}expect cost() < $300/mo\nexpect utilisation(api) < 50%`)).edits;
+  expect(first).toMatchObject({
+    title: expect.stringMatching(/^Set `replicas: [2-7]` on api$/) as string,
+    breaks: [],
+    after: { passed: true },
+  });
+  expect(first?.price).toBeLessThan(-700);
+});
+
+test('an expectation of a scenario gets edits that are simulated in it', async () => {
+  const text = `users u { rate: 5/s }\napp_server api { time: 100ms }\nflow f { u -> api }
+    scenario rush { load: u * 3  duration: 60s\n expect p95(f) < 600ms }`;
+  const [first] = (await suggestionOf(text, { scenario: 'rush' })).edits;
+  expect(first).toMatchObject({
+    title: expect.stringMatching(/^Set `replicas: \d` on api$/) as string,
+    after: { passed: true, engine: 'simulator' },
+  });
+});
+
+test('only an exact value is promised without a qualifier', async () => {
+  const [edit = expect.fail()] = (await suggestionOf(`${BUSY}expect utilisation(api) < 40%`)).edits;
+  const texts = (['exact', 'fair', 'rough'] as const).map((accuracy) => gainText({ ...edit, after: { ...edit.after, accuracy } }));
+  expect(texts).toEqual(['holds at 30.7%', 'holds at about 30.7%', 'holds at roughly 31%']);
+});

@@ -1,0 +1,181 @@
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { ROOT } from '../../support/bundle.js';
+import { symlink } from '../../support/platform.js';
+import { workspace } from './run.js';
+
+const SHOP = readFileSync(path.join(ROOT, 'examples/shop.arch'), 'utf8');
+
+describe('export', () => {
+  test('writes each file once, and keeps files that the user has changed', async () => {
+    const { spandrel, cwd } = workspace({ 'shop.arch': SHOP });
+    const first = (await spandrel('export terraform shop.arch -o tf --format json')).json as { written: string[]; notes: string[] };
+    expect(first.written).toContain('compute.tf');
+    expect(first.notes.length).toBeGreaterThan(0);
+
+    const again = await spandrel('export terraform shop.arch -o tf --format json');
+    expect(again).toMatchObject({ exit: 0 });
+    expect(again.json).toMatchObject({ written: [], conflicts: [] });
+
+    const file = path.join(cwd, 'tf', 'compute.tf');
+    writeFileSync(file, '# mine\n');
+    writeFileSync(path.join(cwd, 'shop.arch'), SHOP.replace('replicas: 20', 'replicas: 24'));
+    const refused = await spandrel('export terraform shop.arch -o tf');
+    expect(refused.exit).toBe(3);
+    expect(refused.err).toContain('compute.tf was edited');
+    expect(refused.out).toContain(`tf${path.sep}compute.tf:1\n<<<<<<< your edit\n# mine\n||||||| last export\n`);
+    expect(refused.out).toMatch(/^ +desired_count += var\.small \? 1 : 24$/m);
+    expect(readFileSync(file, 'utf8')).toBe('# mine\n');
+
+    expect((await spandrel('export terraform shop.arch -o tf --force')).exit).toBe(0);
+    expect(readFileSync(file, 'utf8')).not.toContain('# mine');
+  });
+
+  test('announces a loss of data, and writes nothing with --keep-data', async () => {
+    const { spandrel, cwd } = workspace({ 'a.arch': 'message_queue q { engine: sqs }' });
+    await spandrel('export terraform a.arch -o tf');
+    const files = () => ['messaging.tf', '.spandrel.json'].map((name) => readFileSync(path.join(cwd, 'tf', name), 'utf8'));
+    const before = files();
+    writeFileSync(path.join(cwd, 'a.arch'), 'message_queue q { engine: sqs ordered: on }');
+    const refused = await spandrel('export terraform a.arch -o tf --keep-data --force --format json');
+    expect(refused.exit).toBe(3);
+    expect(refused.json).toMatchObject({ written: [], losses: [{ component: 'q' }] });
+    expect(files()).toEqual(before);
+    const { exit, err } = await spandrel('export terraform a.arch -o tf');
+    expect(exit).toBe(0);
+    expect(err).toContain('data loss: q: Its standard SQS queue in us-east-1 would be replaced by an empty SQS FIFO queue');
+    expect(err).toContain('undo the edit. Then add a second component');
+    expect(files()[0]).toContain('fifo_queue');
+    expect((await spandrel('export terraform a.arch -o tf --keep-data')).exit).toBe(3);
+    expect((await spandrel('export terraform a.arch -o tf --keep-data --accept-loss q')).exit).toBe(0);
+    expect((await spandrel('export terraform a.arch -o tf --keep-data')).exit).toBe(0);
+  });
+
+  test('takes back a setting that was never deployed', async () => {
+    const { spandrel, cwd } = workspace({ 'a.arch': 'block_storage b { disk_size: 1000GiB }' });
+    await spandrel('export terraform a.arch -o tf');
+    writeFileSync(path.join(cwd, 'a.arch'), 'block_storage b { disk_size: 100GiB }');
+    expect((await spandrel('export terraform a.arch -o tf')).err).toMatch(/warning: b: It keeps 1000 GiB.*\n.*--not-deployed b\n/);
+    const misspelt = await spandrel('export terraform a.arch -o tf --not-deployed b,c');
+    expect(misspelt).toMatchObject({ exit: 64, err: expect.stringContaining('has a component c') as string });
+    expect((await spandrel('export compose a.arch -o tf --not-deployed b')).exit).toBe(64);
+    expect((await spandrel('export terraform a.arch -o tf --not-deployed b')).err).not.toContain('warning');
+    expect(readFileSync(path.join(cwd, 'tf', 'storage.tf'), 'utf8')).toMatch(/ size += 100\n/);
+  });
+
+  test('merges edits, and writes conflict markers on request', async () => {
+    const { spandrel, cwd } = workspace({ 'a.arch': 'web_server w { replicas: 8 }' });
+    const file = path.join(cwd, 'tf', 'compute.tf');
+    const exportWith = (replicas: number, flags = '') => {
+      writeFileSync(path.join(cwd, 'a.arch'), `web_server w { replicas: ${replicas} }`);
+      return spandrel(`export terraform a.arch -o tf --format json${flags}`);
+    };
+    await exportWith(8);
+    writeFileSync(file, `# mine\n${readFileSync(file, 'utf8')}`);
+    expect(await exportWith(10)).toMatchObject({ exit: 0, json: { merged: ['compute.tf'], conflicts: [] } });
+    expect(readFileSync(file, 'utf8')).toMatch(/^# mine\n[\s\S]*\? 1 : 10\n/);
+    writeFileSync(file, readFileSync(file, 'utf8').replace('? 1 : 10', '? 2 : 10'));
+    expect(await exportWith(12)).toMatchObject({ exit: 3, json: { written: [], conflicts: ['compute.tf'] } });
+    expect(await exportWith(12, ' --conflict-markers')).toMatchObject({ exit: 3, json: { conflicts: ['compute.tf'] } });
+    expect(readFileSync(file, 'utf8')).toMatch(/<{7} your edit\n.*2 : 10\n\|{7} last export\n.*1 : 10\n={7}\n.*1 : 12\n>{7} new export\n/);
+    expect((await spandrel('export terraform a.arch -o tf')).err).toContain('compute.tf still has conflict markers');
+  });
+
+  test('shows all differences of an edited file if the manifest is of version 0.1', async () => {
+    const { spandrel, cwd } = workspace({
+      'a.arch': 'web_server w {}',
+      'tf/compute.tf': '# mine\n',
+      'tf/.spandrel.json': JSON.stringify({ version: 1, source: 'a.arch', files: [{ path: 'compute.tf', sha256: '0'.repeat(64) }] }),
+    });
+    const { exit, out, err } = await spandrel('export terraform a.arch -o tf');
+    expect(exit).toBe(3);
+    expect(err).toContain('compute.tf was edited, and .spandrel.json lacks the exported text');
+    expect(out).toMatch(/^--- tf\/compute\.tf\n\+\+\+ tf\/compute\.tf, exported\n@@ .* @@\n-# mine\n\+resource /m);
+    expect(readFileSync(path.join(cwd, 'tf', 'compute.tf'), 'utf8')).toBe('# mine\n');
+  });
+
+  test('reports a damaged list of exported files, and does not treat the files as changed by the user', async () => {
+    const { spandrel, cwd } = workspace({ 'shop.arch': SHOP });
+    await spandrel('export terraform shop.arch -o out');
+    writeFileSync(path.join(cwd, 'out', '.spandrel.json'), '');
+    expect((await spandrel('export terraform shop.arch -o out')).exit).toBe(0);
+    writeFileSync(path.join(cwd, 'out', '.spandrel.json'), '{ "version": 1, "fi');
+    writeFileSync(path.join(cwd, 'shop.arch'), SHOP.replace('replicas: 20', 'replicas: 24'));
+    const { exit, err } = await spandrel('export terraform shop.arch -o out');
+    expect(exit).toBe(3);
+    expect(err).toContain(`out${path.sep}.spandrel.json cannot be read`);
+    expect(err).not.toContain('person');
+    expect((await spandrel('export terraform shop.arch -o out --force')).exit).toBe(0);
+  });
+
+  test('keeps files that existed before the first export', async () => {
+    const { spandrel, cwd } = workspace({ 'shop.arch': SHOP, 'tf/README.md': 'my own\n' });
+    const { exit, err } = await spandrel('export terraform shop.arch -o tf');
+    expect(exit).toBe(3);
+    expect(err).toContain(`tf${path.sep}README.md is not from Spandrel`);
+    expect(readFileSync(path.join(cwd, 'tf', 'README.md'), 'utf8')).toBe('my own\n');
+    expect(existsSync(path.join(cwd, 'tf', 'compute.tf'))).toBe(false);
+  });
+
+  test('does not write through a link that leads out of the folder', async () => {
+    const { spandrel, cwd } = workspace({ 'shop.arch': SHOP, 'tf/x': '', 'outside.txt': 'precious' });
+    symlink(path.join(cwd, 'outside.txt'), path.join(cwd, 'tf', 'compute.tf'));
+    symlink(path.join(cwd, 'nowhere.txt'), path.join(cwd, 'tf', 'data.tf'));
+    for (const force of ['', ' --force']) expect((await spandrel(`export terraform shop.arch -o tf${force}`)).exit).toBe(3);
+    expect(readFileSync(path.join(cwd, 'outside.txt'), 'utf8')).toBe('precious');
+    expect(existsSync(path.join(cwd, 'nowhere.txt'))).toBe(false);
+  });
+
+  test('writes a CDK project, and lists the supported targets', async () => {
+    const { spandrel } = workspace({ 'shop.arch': SHOP });
+    const { json } = await spandrel('export cdk shop.arch -o cdk --format json');
+    expect((json as { written: string[] }).written).toContain('package.json');
+    expect(await spandrel('export teraform shop.arch -o x')).toMatchObject({
+      exit: 64,
+      err: expect.stringContaining('did you mean terraform?') as string,
+    });
+  });
+});
+
+describe('the folder of a design', () => {
+  const TICKETS = 'users u  app_server api  sql_database seats  u -> api -> seats';
+  const OTHER = 'users u  app_server web  u -> web';
+  const FILES = { 'a/tickets.arch': TICKETS, 'a/blog.arch': OTHER, 'b/wiki.arch': OTHER, 'b/tickets.arch': OTHER };
+
+  test.each(['terraform', 'cdk', 'compose', 'kubernetes', 'd2'])('is refused to other designs in %s', async (target) => {
+    const { spandrel, cwd } = workspace(FILES);
+    await spandrel(`export ${target} a/tickets.arch -o out`);
+    const manifest = (): string => readFileSync(path.join(cwd, 'out/.spandrel.json'), 'utf8');
+    const before = manifest();
+    for (const [file, owner] of Object.entries({
+      'a/blog.arch': 'tickets.arch',
+      'b/wiki.arch': 'tickets.arch',
+      'b/tickets.arch': '../a/tickets.arch',
+    })) {
+      const { exit, err } = await spandrel(`export ${target} ${file} -o out`);
+      expect(err).toContain(`out: this folder belongs to ${owner};`);
+      expect(err).not.toContain('data loss');
+      expect(exit).toBe(64);
+    }
+    expect(manifest()).toBe(before);
+    expect((await spandrel(`export ${target} a/blog.arch -o out --force`)).exit).toBe(0);
+  });
+
+  test.each(['0.1', '0.1-e3e60a75'])('is recognised by a manifest of version %s', async (version) => {
+    const manifest = readFileSync(path.join(ROOT, 'test/compatibility', version, 'project/terraform/.spandrel.json'), 'utf8');
+    const { spandrel } = workspace({ ...FILES, 'a/site.arch': TICKETS, 'a/infra/tf/.spandrel.json': manifest });
+    for (const file of ['a/blog.arch', 'b/wiki.arch'])
+      expect((await spandrel(`export terraform ${file} -o a/infra/tf`)).err).toContain('this folder belongs to site.arch');
+    expect((await spandrel('export terraform a/site.arch -o a/infra/tf')).exit).toBe(0);
+  });
+
+  test('stays with it when it is renamed or read from standard input', async () => {
+    const { spandrel, cwd } = workspace(FILES);
+    await spandrel('export terraform a/tickets.arch -o out');
+    renameSync(path.join(cwd, 'a/tickets.arch'), path.join(cwd, 'a/events.arch'));
+    expect((await spandrel('export terraform a/events.arch -o out --keep-data')).exit).toBe(0);
+    expect((await spandrel('export terraform - -o out --keep-data', TICKETS)).exit).toBe(0);
+    expect((await spandrel('export terraform a/blog.arch -o out')).err).toContain('this folder belongs to events.arch');
+  });
+});

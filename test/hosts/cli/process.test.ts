@@ -1,0 +1,268 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { build, CLI, SHORT_CLI } from '../../support/built.js';
+import { ROOT } from '../../support/bundle.js';
+import { withoutThreads } from '../../features/optimize/threads.js';
+import { workspace } from './run.js';
+import { FULL_DEVICE, needs, POSIX } from '../../support/platform.js';
+
+const QUEUE = 'users u { rate: 80/s }\napp_server a { time: exponential(10ms) }\nu -> a\n';
+const LOST = `${QUEUE}scenario lost "It dies" {\n  at 20s: fail a for 10s\n  duration: 60s\n  expect availability(default) >= 99%\n}\nexpect utilisation(a) < 90%\n`;
+const { cwd, spandrel: command } = workspace({ 'queue.arch': QUEUE, 'lost.arch': LOST, 'shop.arch': '' });
+
+beforeAll(build);
+
+/** Runs a command in this process, where the simulator is loaded and optimised already. */
+const inProcess = (args: string, input = ''): ReturnType<typeof command> => withoutThreads(() => command(args, input));
+
+/** Runs the built program, with its threads. */
+function spandrel(args: string, input = ''): { exit: number | null; out: string; err: string } {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [...SHORT_CLI, ...args.split(' ')], {
+    cwd,
+    input,
+    encoding: 'utf8',
+    timeout: 60_000,
+  });
+  return { exit: status, out: stdout, err: stderr };
+}
+
+interface Coverage {
+  readonly result: readonly {
+    readonly url: string;
+    readonly functions: readonly { readonly ranges: readonly { readonly count: number }[] }[];
+  }[];
+}
+
+/** Number of functions that the command executes, by V8's coverage. */
+function functionsRun(args: string): number {
+  const folder = path.join(cwd, `coverage of ${args}`);
+  const { status } = spawnSync(process.execPath, [CLI, ...args.split(' ')], {
+    cwd,
+    env: { ...process.env, NODE_V8_COVERAGE: folder },
+  });
+  expect(status).toBe(0);
+  const [report = ''] = readdirSync(folder);
+  const { result } = JSON.parse(readFileSync(path.join(folder, report), 'utf8')) as Coverage;
+  const functions = result.filter(({ url }) => url.includes('/dist/')).flatMap((script) => script.functions);
+  return functions.filter(({ ranges: [whole] }) => (whole?.count ?? 0) > 0).length;
+}
+
+interface Run {
+  engine: string;
+  scenario: string | null;
+  seed: number;
+  components: Record<string, { metrics: Record<string, { value: number; ci: [number, number] | null; unit: string }> }>;
+  expectations: { text: string; passed: boolean | null; line: number }[];
+  timeline: { step: number; series: Record<string, unknown[]> };
+  run: { events: number; simulatedSeconds: number; wallSeconds: number; replications: number };
+}
+
+describe('recovery strategies', () => {
+  test('are compared at the end of `simulate --all`', async () => {
+    const text = readFileSync(path.join(ROOT, 'examples/recovery.arch'), 'utf8');
+    const all = (await inProcess('simulate - --all --replications 1 --format json', text)).json as {
+      strategies: { strategy: string; rto: { value: number; accuracy: string }; cost: { value: number } }[];
+    };
+    expect(all.strategies.map(({ strategy }) => strategy)).toEqual(['backup_restore', 'pilot_light', 'warm_standby', 'active_active']);
+    expect(all.strategies.every(({ rto }) => rto.accuracy === 'simulated')).toBe(true);
+    // Faster strategies cost more.
+    const times = all.strategies.map(({ rto }) => rto.value);
+    expect([...times].sort((a, b) => b - a)).toEqual(times);
+    const costs = all.strategies.map(({ cost }) => cost.value);
+    expect([...costs].sort((a, b) => a - b)).toEqual(costs);
+  });
+});
+
+describe('report', () => {
+  test('has metrics for every aspect, with the limiting components and their places in the text', async () => {
+    const { exit, out: text, err } = spandrel('report queue.arch --format json');
+    expect([exit, err]).toEqual([0, '']);
+    const card = JSON.parse(text) as {
+      lines: {
+        aspect: string;
+        figures: { figure: { method: string } }[];
+        heldBackBy: { component: string; file: string; line: number }[];
+      }[];
+      faults: { fault: string }[];
+    };
+    expect(card.lines).toHaveLength(7);
+    expect(card.lines[0]?.heldBackBy[0]).toMatchObject({ component: 'a', file: 'queue.arch', line: 2 });
+    expect(card.faults.map(({ fault }) => fault)).toEqual(['fail a.replica(1)']);
+    // The same seed gives exactly the same report, also without threads.
+    expect((await inProcess('report queue.arch --format json')).out).toBe(text);
+  });
+
+  test('is written as text, Markdown and HTML', async () => {
+    expect((await inProcess('report queue.arch')).out).toContain('What holds it back');
+    expect((await inProcess('report queue.arch --format markdown')).out).toContain('| fault tolerance |');
+    expect((await inProcess('report queue.arch --format html')).out).toMatch(/^<!DOCTYPE html>/);
+  });
+});
+
+describe('simulate', () => {
+  test('agrees with theory within its confidence intervals, and prints the settings of the run', () => {
+    const { exit, out: text, err } = spandrel('simulate queue.arch --duration 20m --seed 7 --format json --quiet');
+    expect([exit, err]).toEqual([0, '']);
+    const run = JSON.parse(text) as Run;
+    expect(run).toMatchObject({ engine: 'simulator', scenario: null, seed: 7, run: { replications: 6 } });
+    const { mean, utilisation } = run.components.a?.metrics ?? {};
+    // M/M/1 at 80 %: five service times. Three half-widths of the 95 % interval are practically never exceeded.
+    const half = ((mean?.ci?.[1] ?? 0) - (mean?.ci?.[0] ?? 0)) / 2;
+    expect(half).toBeGreaterThan(0);
+    expect(Math.abs((mean?.value ?? 0) - 0.05)).toBeLessThan(3 * half);
+    expect(utilisation?.value).toBeGreaterThan(0.78);
+    expect(utilisation?.value).toBeLessThan(0.82);
+    expect(run.timeline.series['flows.default.p99']?.length).toBeGreaterThan(10);
+    expect(run.run.events).toBeGreaterThan(100_000);
+  });
+
+  test('gives the same results for the same seed, and others for another seed', async () => {
+    const args = (seed: number): string => `simulate queue.arch --duration 30s --replications 2 --seed ${seed} --format json`;
+    const { components } = JSON.parse(spandrel(args(1)).out) as Run;
+    expect(((await inProcess(args(1))).json as Run).components).toEqual(components);
+    expect(((await inProcess(args(2))).json as Run).components).not.toEqual(components);
+  });
+
+  test('fails when an expectation fails', () => {
+    const { exit, out: text } = spandrel('simulate lost.arch --scenario lost --replications 2');
+    expect(exit).toBe(2);
+    expect(text).toMatch(/✗ +availability\(default\) >= 99% +\d/);
+  });
+
+  test('runs all scenarios with --all', async () => {
+    const { exit, out: text } = await inProcess('simulate lost.arch --all --replications 2 --format json');
+    expect(exit).toBe(2);
+    const { runs } = JSON.parse(text) as { runs: Run[] };
+    expect(runs.map(({ scenario }) => scenario)).toEqual([null, 'lost']);
+    expect(runs.map(({ expectations }) => expectations.map(({ passed }) => passed))).toEqual([[true], [false]]);
+  });
+
+  test('excludes the requested warm-up', async () => {
+    const seconds = async (warmup: string): Promise<number> =>
+      (
+        (await inProcess(`simulate queue.arch --duration 30s --replications 2 --warmup ${warmup} --format json`)).json as {
+          run: { warmupSeconds: number };
+        }
+      ).run.warmupSeconds;
+    expect([await seconds('0'), await seconds('0s'), await seconds('7s')]).toEqual([0, 0, 7]);
+  });
+
+  test('an option with its default written out changes nothing', async () => {
+    const figures = async (args: string): Promise<unknown> => {
+      const { run, ...rest } = (await inProcess(`simulate queue.arch --format json${args}`)).json as Run;
+      return { ...rest, run: { ...run, wallSeconds: 0 } };
+    };
+    expect(await figures(' --warmup auto --seed 1 --replications 6')).toEqual(await figures(''));
+  });
+
+  test('writes a JUnit report', async () => {
+    const { out: text } = await inProcess('simulate lost.arch --all --replications 2 --format junit');
+    expect(text).toContain('<testsuites name="spandrel" tests="2" failures="1" skipped="0">');
+    expect(text).toContain('name="availability(default) &gt;= 99%"');
+  });
+
+  test('supports names of JavaScript’s built-in properties', () => {
+    const text = 'users constructor { rate: 10/s }\napp_server __proto__ { time: 5ms }\nconstructor -> __proto__\n';
+    const { exit, out: json } = spandrel('simulate - --duration 10s --replications 2 --format json', text);
+    expect(exit).toBe(0);
+    expect(Object.keys((JSON.parse(json) as Run).components)).toEqual(['constructor', '__proto__']);
+  });
+
+  test('ends at once after Ctrl-C, without partial output', async () => {
+    needs(POSIX);
+    const child = spawn(process.execPath, [CLI, ...'simulate - --duration 10m --replications 20 --format json'.split(' ')], { cwd });
+    let written = '';
+    let said = '';
+    child.stdout.on('data', (data: Buffer) => (written += data.toString()));
+    child.stderr.on('data', (data: Buffer) => (said += data.toString()));
+    const shop = readFileSync(path.join(ROOT, 'examples/shop.arch'), 'utf8');
+    // This is more than a pipe can hold. When all of it has been written, the program is reading and handles signals.
+    await new Promise((resolve) => child.stdin.end(`${shop}\n// ${'x'.repeat(500_000)}\n`, resolve as () => void));
+    await new Promise((resolve) => setTimeout(resolve, 1500));
+    // The simulation would take much longer than the timeout of this test.
+    child.kill('SIGINT');
+    const exit = await new Promise((resolve) => child.once('exit', resolve));
+    expect([exit, written, said]).toEqual([130, '', 'spandrel: interrupted; nothing was written\n']);
+  });
+});
+
+describe('the process', () => {
+  test('reads standard input and writes only the results to standard output', () => {
+    const { exit, out: text } = spandrel('solve - --format json', QUEUE);
+    expect(exit).toBe(0);
+    expect(JSON.parse(text)).toMatchObject({ engine: 'solver' });
+  });
+
+  test('rejects standard input above the size limit', () => {
+    const { exit, err } = spandrel('check -', ' '.repeat(6 * 2 ** 20));
+    expect(exit).toBe(64);
+    expect(err).toBe('spandrel: <stdin> is larger than 5 MiB, the most that is read\n');
+  });
+
+  test('rejects a device without an end', () => {
+    needs(POSIX);
+    expect(spandrel('check /dev/zero')).toMatchObject({
+      exit: 64,
+      err: 'spandrel: /dev/zero is larger than 5 MiB, the most that is read\n',
+    });
+  });
+
+  test('prints no error when the reader closes the pipe early', () => {
+    needs(POSIX);
+    const { stderr, status } = spawnSync('sh', ['-c', `"${process.execPath}" "${CLI}" kinds --format json | head -c 10`], {
+      cwd,
+      encoding: 'utf8',
+    });
+    expect([stderr, status]).toEqual(['', 0]);
+  });
+
+  test('keeps its exit code when the reader closes the pipe early', () => {
+    needs(POSIX);
+    const lines = 'cache c { ttl: 250mz }\n'.repeat(3000);
+    const script = `{ "${process.execPath}" "${CLI}" check - ; echo $? >&3; } 3>&2 2>/dev/null | head -1`;
+    const { stderr } = spawnSync('sh', ['-c', script], { cwd, input: lines, encoding: 'utf8' });
+    expect(stderr).toBe('1\n');
+  });
+
+  test('keeps its results and exit code when standard error is closed', () => {
+    needs(POSIX);
+    const shell = (pipeline: string): { stdout: string; status: number | null } =>
+      spawnSync('sh', ['-c', pipeline.replace('spandrel', `"${process.execPath}" "${CLI}"`)], { cwd, encoding: 'utf8' });
+    expect(shell('{ spandrel check queue.arch 2>&1 >/dev/null; echo $? >&3; } 3>&1 | true').stdout).toBe('');
+    expect(shell('{ { spandrel solve - --format json 2>&1 >&4; echo $? >&3; } | true; } 3>&1 4>/dev/null <queue.arch').stdout).toBe('0\n');
+  });
+
+  /** Runs a command of the shell, in which `spandrel` is the built program. */
+  const inShell = (script: string): [exit: number | null, err: string] => {
+    const command = script.replace('spandrel', `exec "${process.execPath}" "${CLI}"`);
+    const { status, stderr } = spawnSync('sh', ['-c', command], { cwd, encoding: 'utf8', timeout: 60_000 });
+    return [status, stderr];
+  };
+
+  test.each(['--help', 'solve queue.arch', 'solve queue.arch --watch', 'sweep queue.arch --vary a.replicas=1,2'])(
+    'reports a full disk for the output of %s',
+    (args) => {
+      needs(FULL_DEVICE);
+      expect(inShell(`spandrel ${args} > /dev/full`)).toEqual([64, 'spandrel: the output does not fit: the disk is full\n']);
+    },
+  );
+
+  test('reports output of which only a part fits into its file', () => {
+    needs(POSIX);
+    expect(inShell('ulimit -f 1; spandrel --help > help.txt')).toEqual([
+      64,
+      'spandrel: the output does not fit: the limit for the size of a file is reached\n',
+    ]);
+  });
+
+  test('keeps its exit code when messages cannot be written', () => {
+    needs(FULL_DEVICE);
+    expect(inShell('spandrel no-such-verb 2> /dev/full')).toEqual([64, '']);
+  });
+
+  test('loads neither the parser nor the simulator for --help, and executes far fewer functions than for a check', () => {
+    expect(functionsRun('--help')).toBeLessThan(functionsRun('check queue.arch') / 4);
+  });
+});

@@ -1,0 +1,207 @@
+// A language server in the process of the test, whose background thread works when the test tells it to.
+import { PassThrough } from 'node:stream';
+import {
+  createConnection,
+  createProtocolConnection,
+  StreamMessageReader,
+  StreamMessageWriter,
+  type CodeLens,
+  type ConfigurationParams,
+  type Diagnostic,
+  type Hover,
+  type InlayHint,
+  type PublishDiagnosticsParams,
+} from 'vscode-languageserver/node';
+import { simulateArchitecture } from '../../../src/analysis/index.js';
+import type { Fix } from '../../../src/model/index.js';
+import type { Results } from '../../../src/catalogue/contracts/metrics/results.js';
+import { evaluate, type Evaluation, type EvaluationJob } from '../../../src/features/what-if/evaluation.js';
+import { createAnalysisCache } from '../../../src/hosts/language-server/designs/analysis-cache.js';
+import { OBJECTIVES, VERDICTS_CHANGED, type ObjectivesResult } from '../../../src/protocol/confirmation.js';
+import {
+  confirmationRunner,
+  type ConfirmationJob,
+  type ConfirmationProgress,
+} from '../../../src/hosts/language-server/confirmation/job.js';
+import { nodeFiles } from '../../../src/hosts/language-server/files/node-files.js';
+import { nodeHistory } from '../../../src/hosts/language-server/review/node-history.js';
+import { startServer } from '../../../src/hosts/language-server/server.js';
+import { runSuggestionJob, type SuggestionJob } from '../../../src/hosts/language-server/optimize/suggestion-job.js';
+import type { SimulationJob } from '../../../src/platform/workers/simulation.js';
+import type { Thread } from '../../../src/platform/workers/thread.js';
+import { WorkerPool, type Reply } from '../../../src/platform/workers/worker-pool.js';
+
+const SIZE = { limit: 1, idle: 1 };
+
+/** A job that the background thread has received. */
+export interface HeldJob {
+  readonly scenarios: readonly (string | null)[];
+  readonly seed: number;
+  isCancelled(): boolean;
+  /** Runs the job, and returns its simulations in their order. `change` replaces each message before the server gets it. */
+  run(change?: (progress: ConfirmationProgress) => ConfirmationProgress): (string | null)[];
+  /** Ends the thread during a simulation. */
+  crash(scenario: string | null): void;
+}
+
+function noThread(): never {
+  throw new Error('This test needs no such thread');
+}
+
+function simulationThread(): Thread<SimulationJob, Reply<never, Results>> {
+  let reply: (message: Reply<never, Results>) => void = noThread;
+  return {
+    post: ({ architecture, settings }) => {
+      reply({ result: simulateArchitecture(architecture, settings) });
+    },
+    onReply: (listener) => (reply = listener),
+    onLost: () => undefined,
+    kill: () => undefined,
+  };
+}
+
+function whatIfThread(): Thread<EvaluationJob, Reply<never, Evaluation>> {
+  let reply: (message: Reply<never, Evaluation>) => void = noThread;
+  return {
+    post: (job) => void evaluate(job, { read: () => undefined, list: () => [] }).then((result) => reply({ result })),
+    onReply: (listener) => (reply = listener),
+    onLost: () => undefined,
+    kill: () => undefined,
+  };
+}
+
+/** `initialize` has the parameters of the client that differ from those of a plain one. */
+export async function serverInProcess(initialize: object) {
+  const jobs: HeldJob[] = [];
+  const threads = { started: 0, killed: 0 };
+  const backgroundThread = (): Thread<ConfirmationJob, Reply<ConfirmationProgress, null>> => {
+    const runner = confirmationRunner();
+    let reply: (message: Reply<ConfirmationProgress, null>) => void = noThread;
+    let lose: (reason: string) => void = noThread;
+    threads.started++;
+    return {
+      post: (job) =>
+        jobs.push({
+          ...job,
+          isCancelled: () => job.cancelled[0] !== 0,
+          run: (change = (progress) => progress) => {
+            const started: (string | null)[] = [];
+            runner(job, (progress) => {
+              if (progress.type === 'started') started.push(progress.scenario);
+              reply({ progress: change(progress) });
+            });
+            reply({ result: null });
+            return started;
+          },
+          crash: (scenario) => {
+            reply({ progress: { type: 'started', scenario } });
+            lose('out of memory');
+          },
+        }),
+      onReply: (listener) => (reply = listener),
+      onLost: (listener) => (lose = listener),
+      kill: () => void threads.killed++,
+    };
+  };
+
+  const searches: SuggestionJob[] = [];
+  const suggestionThread = (): Thread<SuggestionJob, Reply<never, readonly Fix[]>> => {
+    let reply: (message: Reply<never, readonly Fix[]>) => void = noThread;
+    return {
+      post: (job) => {
+        searches.push(job);
+        void runSuggestionJob(job, { read: () => undefined, list: () => [] }).then((result) => {
+          reply({ result });
+        });
+      },
+      onReply: (listener) => (reply = listener),
+      onLost: () => undefined,
+      kill: () => undefined,
+    };
+  };
+
+  const [up, down] = [new PassThrough(), new PassThrough()];
+  startServer(createConnection(new StreamMessageReader(up), new StreamMessageWriter(down)), {
+    files: nodeFiles,
+    analysisCache: (log) => createAnalysisCache(noThread, log),
+    confirmations: () => new WorkerPool(backgroundThread, SIZE),
+    simulations: new WorkerPool(simulationThread, SIZE),
+    reports: new WorkerPool(noThread, SIZE),
+    searches: new WorkerPool(noThread, SIZE),
+    suggestions: new WorkerPool(suggestionThread, SIZE),
+    whatIfs: () => new WorkerPool(whatIfThread, SIZE),
+    comparisons: { history: nodeHistory, createPool: noThread },
+  });
+
+  const connection = createProtocolConnection(new StreamMessageReader(down), new StreamMessageWriter(up));
+  const diagnostics = new Map<string, Diagnostic[]>();
+  /** The methods with which the server has announced new verdicts. */
+  const announced = new Set<string>();
+  let simulation: object = {};
+  connection.onNotification('textDocument/publishDiagnostics', (params: PublishDiagnosticsParams) => {
+    diagnostics.set(params.uri, params.diagnostics);
+  });
+  connection.onNotification(VERDICTS_CHANGED, () => void announced.add(VERDICTS_CHANGED));
+  for (const method of ['workspace/inlayHint/refresh', 'workspace/codeLens/refresh'])
+    connection.onRequest(method, () => void announced.add(method));
+  connection.onRequest('client/registerCapability', () => null);
+  connection.onRequest('workspace/configuration', ({ items }: ConfigurationParams) =>
+    items.map(({ section }) => (section === 'arch.simulation' ? simulation : null)),
+  );
+  connection.listen();
+  await connection.sendRequest('initialize', { processId: null, rootUri: null, capabilities: {}, ...initialize });
+  await connection.sendNotification('initialized', {});
+
+  const objectives = (uri: string): Promise<ObjectivesResult> => connection.sendRequest(OBJECTIVES, { uri });
+  /** Waits for the consequences of all earlier messages. The longest one has three round trips. */
+  const settle = async (uri: string): Promise<void> => {
+    for (let trip = 0; trip < 4; trip++) await objectives(uri);
+  };
+  let version = 0;
+  const open = new Set<string>();
+  return {
+    connection,
+    jobs,
+    searches,
+    threads,
+    announced,
+    objectives,
+    settle,
+    configure: (settings: object) => {
+      simulation = settings;
+      return connection.sendNotification('workspace/didChangeConfiguration', { settings: { arch: { simulation } } });
+    },
+    /** Opens a document, or replaces its text. */
+    write: async (uri: string, text: string) => {
+      const textDocument = { uri, version: ++version };
+      await (open.has(uri)
+        ? connection.sendNotification('textDocument/didChange', { textDocument, contentChanges: [{ text }] })
+        : connection.sendNotification('textDocument/didOpen', { textDocument: { ...textDocument, languageId: 'arch', text } }));
+      open.add(uri);
+      await settle(uri);
+    },
+    /** The messages about failing expectations, by line. */
+    failures: (uri: string) =>
+      Object.fromEntries(
+        (diagnostics.get(uri) ?? [])
+          .filter(({ code }) => code === 'expectation/fails')
+          .map(({ range, message }) => [range.start.line, message]),
+      ),
+    codes: (uri: string) => (diagnostics.get(uri) ?? []).map(({ code }) => code),
+    /** The labels of the inlay hints, by line. */
+    hints: async (uri: string) => {
+      const range = { start: { line: 0, character: 0 }, end: { line: 1000, character: 0 } };
+      const hints = await connection.sendRequest<InlayHint[]>('textDocument/inlayHint', { textDocument: { uri }, range });
+      return Object.fromEntries(hints.map(({ position, label }) => [position.line, label]));
+    },
+    lenses: async (uri: string) =>
+      (await connection.sendRequest<CodeLens[]>('textDocument/codeLens', { textDocument: { uri } })).map(({ command }) => command?.title),
+    hover: async (uri: string, line: number, character: number) => {
+      const { contents } = await connection.sendRequest<Hover>('textDocument/hover', {
+        textDocument: { uri },
+        position: { line, character },
+      });
+      return (contents as { value: string }).value;
+    },
+  };
+}

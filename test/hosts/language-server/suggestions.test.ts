@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { CodeActionTriggerKind, type CodeAction, type CodeLens, type InlayHint } from 'vscode-languageserver';
+import { applyEdits } from '../../../language/index.js';
+import { serverInProcess } from './in-process.js';
+
+const URI = 'file:///design/main.arch';
+const TEXT =
+  'let n = 1\nusers u { rate: 46/s }\napp_server api { replicas: n  time: 20ms }\nflow f { u -> api }\nexpect utilisation(api) < 40%\n';
+
+test('a failing expectation has its cause in hovers and quick fixes on demand, and the first one makes it hold', async () => {
+  const server = await serverInProcess({});
+  await server.configure({ background: false });
+  await server.write(URI, TEXT);
+  const fixes = (line: number, triggerKind: CodeActionTriggerKind): Promise<CodeAction[]> =>
+    server.connection.sendRequest('textDocument/codeAction', {
+      textDocument: { uri: URI },
+      range: { start: { line, character: 9 }, end: { line, character: 9 } },
+      context: { diagnostics: [], only: ['quickfix'], triggerKind },
+    });
+  const whole = { start: { line: 4, character: 0 }, end: { line: 5, character: 0 } };
+  const [hint] = await server.connection.sendRequest<InlayHint[]>('textDocument/inlayHint', { textDocument: { uri: URI }, range: whole });
+  expect(JSON.stringify(hint?.tooltip)).toMatch(/Cause: flow f causes 100% of the work of api/);
+  expect(await server.hover(URI, 4, 9)).toMatch(/flow f causes 100% of the work of api/);
+  expect(await fixes(4, CodeActionTriggerKind.Automatic)).toEqual([]);
+  await fixes(3, CodeActionTriggerKind.Invoked);
+  expect(server.searches).toEqual([]);
+
+  const offered = await fixes(4, CodeActionTriggerKind.Invoked);
+  expect(offered[0]?.title).toMatch(/^Set `replicas: 3` on api: holds at 30.7%, \+\$\d+\/mo \(changes the constant `n`\)$/);
+  expect(await fixes(4, CodeActionTriggerKind.Automatic)).toEqual(offered);
+  expect(server.searches).toHaveLength(1);
+
+  const edited = applyEdits(TEXT, offered[0]?.edit?.changes?.[URI] ?? []);
+  expect(edited).toBe(TEXT.replace('n = 1', 'n = 3'));
+  await server.write(URI, edited);
+  expect(server.failures(URI)).toEqual({});
+});
+
+test('a code lens leads to the first failing expectation of its group, and the hover names an overload once', async () => {
+  const server = await serverInProcess({ initializationOptions: { suggestsEdits: true, listsMetrics: true } });
+  await server.configure({ background: false });
+  const text = `users u { rate: 60/s }
+expect cost() < $9k/mo
+app_server api { replicas: 1  time: 20ms }
+flow f { u -> api }
+expect cost() < $8k/mo
+expect p99(f) < 1s
+`;
+  const targets = async (): Promise<unknown> =>
+    (await server.connection.sendRequest<CodeLens[]>('textDocument/codeLens', { textDocument: { uri: URI } })).flatMap(
+      ({ range, command }) => (command?.command === 'arch.suggestEdits' ? [[range.start.line, command.arguments]] : []),
+    );
+  await server.write(URI, text);
+  expect(await targets()).toEqual([[4, [{ uri: URI, position: { line: 5, character: 0 } }]]]);
+  const hover = await server.hover(URI, 5, 8);
+  expect(hover.match(/api is overloaded/gi)).toEqual(['api is overloaded']);
+  expect(hover).toContain('**p99** unbounded\n');
+  await server.write(URI, text.replace('replicas: 1', 'replicas: 4'));
+  expect(await targets()).toEqual([]);
+});

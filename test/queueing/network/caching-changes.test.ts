@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import type { Step, Store } from '../../../src/queueing/network/index.js';
+import { network, poisson, run, sequence, solved, store } from './build.js';
+
+/** 100 lookups per second, and changes of keys with the same popularity. */
+function changed(own: Partial<Store>, mode: 'put' | 'invalidate', rate: number): ReturnType<typeof network> {
+  const lookup: Step = { do: 'lookup', store: 0, hit: sequence(), miss: sequence() };
+  const flows = [
+    { name: 'read', body: lookup },
+    { name: 'change', body: { do: 'put', store: 0, mode } as const },
+  ];
+  const mix = [
+    { flow: 0, share: 100 / (100 + rate) },
+    { flow: 1, share: rate / (100 + rate) },
+  ];
+  return network(poisson(100 + rate, { mix }), sequence(), { stations: [], flows, stores: [store({ keys: 2000, ...own })] });
+}
+
+test.each([
+  ['writes with a TTL', { entries: 2000, ttl: 20 }, 'put', 300, 0.02],
+  ['writes without a TTL', { entries: 2000, ttl: null }, 'put', 50, 0.001],
+  ['removals with a TTL', { entries: 2000, ttl: 60 }, 'invalidate', 50, 0.02],
+  ['removals without a TTL', { entries: 2000, ttl: null }, 'invalidate', 200, 0.02],
+  ['writes to a store that is too small for all keys', { entries: 300, ttl: 60 }, 'put', 100, 0.1],
+] as const)('hit ratio, entries and expirations match the simulation for %s', (_, own, mode, rate, within) => {
+  const of = changed(own, mode, rate);
+  const [found] = solved(of).stores;
+  const [simulated] = run(of, { duration: 2000, replications: 5 }).stores;
+  for (const figure of ['hitRatio', 'entries', 'expirations'] as const) {
+    const expected = simulated?.[figure].value ?? NaN;
+    expect(Math.abs((found?.[figure].value ?? NaN) - expected), figure).toBeLessThan(
+      within * (figure === 'hitRatio' ? 1 : expected) + 0.02 * expected + 0.01,
+    );
+  }
+});

@@ -1,0 +1,260 @@
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { repository, SHOP, SMALLER_SHOP } from '../../features/review/repository.js';
+import { axeViolations } from '../../support/axe.js';
+import { choose, filter } from '../../support/diagram-controls.js';
+import { drawingIn } from './drawing.js';
+import { middle, Workbench } from './workbench.js';
+import { REDO } from '../../support/keys.js';
+
+let code: Workbench;
+
+beforeAll(async () => {
+  code = await Workbench.start('shop.arch', 'first.arch');
+});
+afterAll(() => code.stop());
+
+const { node, lit, named, press } = drawingIn(() => code);
+
+/** The complete text in the editor. */
+const lines = async (): Promise<string> => (await code.text.locator('.view-lines').innerText()).replaceAll('\u00a0', ' ');
+const says = (text: string | RegExp) => expect.poll(lines).toMatch(text);
+const stale = () => code.panel.locator('.note.stale', { hasText: 'last valid diagram' });
+
+test('dragging a kind from the palette into a place adds it there in the source', async () => {
+  await code.open('shop.arch');
+  await code.command('Spandrel: Show Diagram to the Side');
+  await node('us-east-1').focus();
+  await press('a');
+  const kind = code.panel.getByRole('listbox', { name: 'Kinds' }).getByRole('option', { name: 'cache', exact: true });
+  // The free space at the bottom of the place.
+  const ground = code.panel.locator('.ground').first();
+  const { height = 0 } = (await ground.boundingBox()) ?? {};
+  await kind.dragTo(ground, { targetPosition: { x: 20, y: height - 6 } });
+  await node('new_cache').click();
+  await code.text.locator('.view-line', { hasText: /cache.new_cache.*in:.virginia/ }).waitFor();
+  await press('ControlOrMeta+z');
+  await node('new_cache').waitFor({ state: 'detached' });
+});
+
+test('while the file has errors, the last valid diagram is shown with a notice', async () => {
+  await code.toText('shop.arch');
+  await code.openBeside('first.arch');
+  await code.command('Spandrel: Show Diagram to the Side');
+  await node('web').waitFor();
+  await code.clickText('sql_database');
+  await code.page.keyboard.press('End');
+  await code.page.keyboard.type(' {{{');
+  await stale().waitFor();
+  await expect.poll(() => code.panel.locator('g.node').count()).toBeGreaterThan(3);
+  for (let undone = 0; undone < 5; undone++) await code.page.keyboard.press('ControlOrMeta+z');
+  await stale().waitFor({ state: 'hidden' });
+});
+
+test('adding, titling and connecting a component in the diagram changes the source, with one undo step each', async () => {
+  await node('web').focus();
+  await code.page.keyboard.press('a');
+  await code.panel.getByRole('option', { name: 'cache', exact: true }).waitFor();
+  await code.page.keyboard.type('cache');
+  await code.page.keyboard.press('Enter');
+  await says(/cache new_cache/);
+  await code.panel.locator('g.node[aria-current="true"][aria-label^="new_cache,"]').waitFor();
+
+  await code.page.keyboard.press('F2');
+  await code.page.keyboard.type('Pages');
+  await code.page.keyboard.press('Enter');
+  await says(/cache new_cache.* "Pages"/);
+
+  await node('web').focus();
+  await code.page.keyboard.press('l');
+  await node('Pages').focus();
+  await code.page.keyboard.press('Enter');
+  await says(/web -> new_cache/);
+  // The three initial calls and the new one, from the text alternative of the caller.
+  await expect.poll(() => code.panel.locator('.edge').count()).toBe(4);
+  await expect.poll(() => node('web').getAttribute('aria-label')).toMatch(/ calls .*\bPages\b/);
+
+  await node('Pages').focus();
+  await code.page.keyboard.press('Delete');
+  await expect.poll(lines).not.toMatch(/new_cache/);
+  await node('web').focus();
+  await code.page.keyboard.press('ControlOrMeta+z');
+  await says(/web -> new_cache/);
+  await node('Pages').waitFor();
+});
+
+test('a property can be edited in the details panel, opened from the context menu', async () => {
+  await node('web').click({ button: 'right' });
+  await code.panel.getByRole('menuitem', { name: 'Details' }).click();
+  const replicas = code.panel.getByRole('textbox', { name: 'replicas' });
+  await replicas.fill('7');
+  await replicas.press('Enter');
+  await says(/replicas: 7/);
+  await code.panel.locator('g.node', { hasText: '×7' }).waitFor();
+  // Each press undoes one edit, without a click in between.
+  for (const count of ['8', '9']) {
+    await replicas.fill(count);
+    await replicas.press('Enter');
+    await code.panel.locator('g.node', { hasText: `×${count}` }).waitFor();
+  }
+  await node('web').click();
+  for (const [key, count] of [
+    ['ControlOrMeta+z', 8],
+    ['ControlOrMeta+z', 7],
+    [REDO, 8],
+    ['ControlOrMeta+z', 7],
+  ] as const) {
+    await press(key);
+    await says(`replicas: ${count}`);
+    await expect.poll(() => node('web').evaluate((card) => document.hasFocus() && card === document.activeElement)).toBe(true);
+  }
+  await replicas.press('Escape');
+  await expect.poll(() => code.panel.getByRole('complementary').count()).toBe(0);
+});
+
+test('Apply writes a what-if as one undo step', async () => {
+  const before = await lines();
+  await code.panel.getByRole('button', { name: 'What If…' }).click();
+  await code.panel.getByRole('slider', { name: 'Load' }).press('End');
+  await code.panel.getByRole('button', { name: 'Increase replicas of web' }).click();
+  await code.panel.locator('g.node', { hasText: '×8' }).waitFor();
+  expect(await lines()).toBe(before);
+  await code.panel.getByRole('button', { name: 'Apply' }).click();
+  await says(/rate: 800\/s[\s\S]*replicas: 8/);
+  await code.panel.getByText('What-if: no changes').waitFor();
+  await press('ControlOrMeta+z');
+  await expect.poll(lines).toBe(before);
+  await code.panel.getByRole('button', { name: 'Close What If' }).click();
+});
+
+test('dragging a card pins it in the source, and one undo removes the pin', async () => {
+  const [position, { x, y }] = [await node('db').getAttribute('transform'), await middle(node('db'))];
+  await code.page.mouse.move(x, y);
+  await code.page.mouse.down();
+  await code.page.mouse.move(x + 40, y + 40, { steps: 3 });
+  await code.page.mouse.up();
+  await says(/arranges: components[\s\S]*pin\(db, right: \d+, down: \d+\)/);
+  await expect.poll(() => node('db').getAttribute('transform')).not.toBe(position);
+  await node('db').focus();
+  await press('ControlOrMeta+z');
+  await expect.poll(lines).not.toMatch(/arranges/);
+  await expect.poll(() => node('db').getAttribute('transform')).toBe(position);
+});
+
+test('the tag filter highlights components', async () => {
+  await code.clickText('sql_database');
+  await press('End');
+  await code.page.keyboard.insertText(' { tags: { team: "money" } }');
+  await filter(code.panel, 'Tag', 'team: money');
+  await expect.poll(named).toEqual(['db']);
+  await filter(code.panel, 'Tag', '');
+  await expect.poll(() => lit().count()).toBeGreaterThan(1);
+});
+
+test('dragging from one component to another connects them', async () => {
+  await node('web').focus();
+  await press('0');
+  // The handle disappears while the diagram is still moving.
+  const isAtHand = async (): Promise<boolean> => {
+    await node('web').hover();
+    await node('visitors').hover();
+    await code.page.waitForTimeout(300);
+    return code.panel.locator('.handle').isVisible();
+  };
+  await expect.poll(isAtHand).toBe(true);
+  const handle = await middle(code.panel.locator('.handle'));
+  const web = await middle(node('web'));
+  await code.page.mouse.move(handle.x, handle.y);
+  await code.page.mouse.down();
+  await code.page.mouse.move(web.x, web.y, { steps: 5 });
+  await code.page.mouse.up();
+  await says(/visitors -> web/);
+  await node('web').focus();
+  await code.page.keyboard.press('ControlOrMeta+z');
+  await expect.poll(lines).not.toMatch(/visitors -> web/);
+});
+
+test('a reloaded window restores the diagram with its edge routing, also from a background tab', async () => {
+  const expectCurved = async (): Promise<void> => {
+    await code.panel.getByRole('button', { name: 'More Actions…' }).click();
+    await code.panel.getByRole('menuitemcheckbox', { name: 'Curved Lines', checked: true }).press('Escape');
+  };
+  await choose(code.panel, 'Curved Lines');
+  await expectCurved();
+  await code.clickText('users');
+  await code.page.keyboard.press('ControlOrMeta+s');
+  // The title of the tab can appear before or after the panel.
+  const saved = (): string => readFileSync(path.join(code.folder, 'first.arch'), 'utf8');
+  await expect.poll(saved, { timeout: 30_000 }).toMatch(/replicas: 7[\s\S]*"Pages"/);
+  await code.command('Spandrel: Show Scorecard');
+  await code.pageWith('#report .row');
+  // The diagram stores its own state.
+  await code.restore('Diagram first.arch', 'fault tolerance', pathToFileURL(path.join(code.folder, 'first.arch')).href);
+  const tabs = code.page.locator('.tab', { hasText: 'Diagram first.arch' });
+  await tabs.first().waitFor({ timeout: 60_000 });
+  await code.pageWith('#report .row');
+  await code.toText('first.arch');
+  await code.command('Spandrel: Show Diagram to the Side');
+  await node('Pages').waitFor({ timeout: 60_000 });
+  await expect.poll(() => tabs.count()).toBe(1);
+  await code.page.locator('.editor-instance .monaco-editor.focused').waitFor();
+  await expectCurved();
+});
+
+test('a code lens reports an unsaved change that breaks an objective, and opens the picture of the change', async () => {
+  cpSync(repository({ 'reviewed.arch': SHOP }).cwd, code.folder, { recursive: true });
+  await code.open('reviewed.arch');
+  await code.type(SMALLER_SHOP);
+  await code.page.locator('.codelens-decoration a', { hasText: /Since the last commit: breaks utilisation\(api\)/ }).click();
+  await code.panel.getByRole('region', { name: 'Comparison with the last commit' }).getByText('breaks 1 objective').waitFor();
+  await code.panel.locator('.change.changed', { hasText: 'replicas 3 → 2' }).waitFor();
+  await code.panel.locator('.review summary').click();
+  expect(await axeViolations(await code.pageWith('#panel'))).toEqual([]);
+  await code.panel.getByRole('button', { name: 'End Comparison' }).click();
+  await code.panel.locator('.change').waitFor({ state: 'detached' });
+  await code.panel.getByRole('button', { name: /^1 of \d objectives? fails$/ }).click();
+  const line = SMALLER_SHOP.split('\n').findIndex((text) => text.startsWith('expect utilisation(api)')) + 1;
+  await expect.poll(() => code.cursor.innerText()).toContain(`Ln ${line},`);
+});
+
+test('the cheapest design leaves deselected sizes, opens its points as designs, and applies through the refactor preview', async () => {
+  writeFileSync(path.join(code.folder, 'guests.arch'), 'users guests { rate: 21/s }\n');
+  const lavish = `import "guests.arch"
+web_server front "Storefront" { replicas: 7  concurrency: 4 }
+app_server desk { replicas: 12  time: 100ms }
+guests -> front -> desk
+expect p99(default) < 2s
+`;
+  writeFileSync(path.join(code.folder, 'lavish.arch'), lavish);
+  await code.open('lavish.arch');
+  await code.command('Spandrel: Find the Cheapest Design');
+  await code.entry('front.concurrency').click();
+  await code.page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
+  await code.entry('1.5 times the load').click();
+  const panel = await code.pageWith('#cheapest');
+  await panel.getByText(/^The cheapest design found costs/).waitFor();
+  await panel
+    .getByRole('table', { name: 'Edits' })
+    .getByRole('rowheader', { name: /^Storefront/ })
+    .waitFor();
+  await panel
+    .getByRole('group', { name: /^p99 of default/ })
+    .getByRole('button', { name: /proposal$/ })
+    .click();
+  await code.answer('Save the Design Beside Its Imports', path.join(code.folder, 'lean.arch'));
+  await says(/desk \{ replicas: 4 /);
+
+  await panel.getByRole('button', { name: 'Preview Edits…' }).click();
+  await code.page
+    .locator('.bulk-edit-panel')
+    .getByText(/app_server desk/)
+    .waitFor();
+  await code.page.locator('.bulk-edit-panel').getByRole('button', { name: 'Apply' }).click();
+  await says(/replicas: 2 {2}concurrency: 4.*\n.*replicas: 4 {2}time/);
+  await panel.getByRole('button', { name: 'Preview Edits…' }).click();
+  await code.page.getByText('lavish.arch has changed since the search').first().waitFor();
+  expect(code.complaints).toEqual([]);
+  expect(await axeViolations(panel)).toEqual([]);
+});

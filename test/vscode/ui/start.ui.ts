@@ -1,0 +1,142 @@
+// Opens the address that `npm start` prints, and follows the opening page. Keys, commands and values are read from that page.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { endTree, invocation, OWN_GROUP } from '../../../.config/scripts/processes.mjs';
+import { root } from '../../../.config/scripts/say.mjs';
+import { Workbench } from './workbench.js';
+
+const found = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, part]) => part);
+const STEPS = found(readFileSync(path.join(root, 'examples/README.md'), 'utf8'), /^\d+\. (.*)$/gm).map((text) => ({
+  file: found(text, /\]\((.*?)\)/g)[0],
+  quoted: found(text, /`(.*?)`/g),
+  bold: found(text, /\*\*(.*?)\*\*/g),
+}));
+
+let code: Workbench;
+
+beforeAll(async () => {
+  const copy = mkdtempSync(path.join(os.tmpdir(), 'my prøjects & co '));
+  const args = ['start', '--', '--no-browser', '--port', '0', '--home', copy];
+  const child = spawn(...invocation('npm', args, { cwd: root, ...OWN_GROUP }));
+  const closed = once(child, 'close');
+  const address = await new Promise<string>((resolve, reject) => {
+    let output = '';
+    for (const stream of [child.stdout, child.stderr])
+      stream.on('data', (text) => {
+        const [printed] = found((output += text), /^ +(http:\S+)\n/gm);
+        if (printed) resolve(printed);
+      });
+    void closed.then(() => reject(new Error(output)));
+  });
+  const stop = async () => {
+    endTree(child, 'SIGINT');
+    await closed;
+  };
+  code = await Workbench.on({ stop }, path.join(copy, 'examples'), copy);
+  await code.page.goto(address);
+});
+afterAll(() => code.stop());
+
+const editor = (file: string) => code.page.locator(`.editor-instance .monaco-editor[data-uri$="/${file}"]`);
+const line = (file: string, text: string) => editor(file).locator('.view-line', { hasText: text }).first();
+const tabs = (file: string) => code.page.locator(`.tab[data-resource-name="${file}"]`);
+
+async function press(keys: string) {
+  for (const key of keys.split(' '))
+    await code.page.keyboard.press(key.replace('Ctrl', 'ControlOrMeta').replace(/\b[A-Z]$/, (letter) => letter.toLowerCase()));
+}
+
+async function fromExplorer(file: string) {
+  await code.command('View: Close All Editor Groups');
+  await expect.poll(() => code.page.locator('.tab').count()).toBe(0);
+  await code.page.getByRole('treeitem', { name: file }).first().click();
+  await line(file, '').waitFor();
+}
+
+test('the page opens by itself, and each of its steps has a test', async () => {
+  const page = await code.pageWith('.markdown-body h1');
+  expect([await page.locator('ol > li').count(), STEPS.length]).toEqual([8, 8]);
+});
+
+test('1: the edit changes the metric as promised', async () => {
+  const { file, quoted } = STEPS[0];
+  const [property, component, value, before, after] = quoted;
+  await (await code.pageWith('.markdown-body h1')).getByRole('link', { name: file }).click();
+  await line(file, component).filter({ hasText: before }).waitFor();
+  await code.clickText(property);
+  await press(`End Backspace ${value} Ctrl+S`);
+  await line(file, component).filter({ hasText: after }).waitFor();
+});
+
+test('2: a card of the diagram leads to its line in the open editor', async () => {
+  const { quoted, bold } = STEPS[1];
+  await press(quoted[0]);
+  await (await code.pageWith('#panel')).locator('g.node', { hasText: bold[0] }).click();
+  const lines = readFileSync(path.join(code.folder, 'shop.arch'), 'utf8').split('\n');
+  await code.toText('shop.arch');
+  await expect.poll(() => code.cursor.textContent()).toContain(`Ln ${lines.findIndex((each) => each.includes(bold[0])) + 1},`);
+  expect(await tabs('shop.arch').count()).toBe(1);
+});
+
+test('3: the scenario shows the failover, and holds', async () => {
+  const [, scenario, failover] = STEPS[2].quoted;
+  await code.command(STEPS[2].bold[0]);
+  await code.entry(scenario).click();
+  await code.page.locator('.tab', { hasText: scenario }).waitFor({ timeout: 240_000 });
+  const results = await code.pageWith('#results');
+  await expect.poll(() => results.getByRole('heading').first().textContent()).toContain(`(${scenario}) 5 expectations hold`);
+  const rows = results.getByRole('table', { name: 'Expectations' }).getByRole('row');
+  expect(await rows.filter({ hasText: 'failover_time' }).first().textContent()).toContain(failover);
+});
+
+test.each([
+  [STEPS[3].bold[0], 'infra/terraform', 'compute.tf'],
+  [STEPS[3].bold[1], 'infra/cdk', 'cdk.json'],
+])('4: %s writes %s', async (command, folder, file) => {
+  await code.toText('shop.arch');
+  await code.command(command);
+  await code.entry(folder).click();
+  await code.page.locator('.notification-toast', { hasText: folder }).waitFor();
+  await code.pageWith('.markdown-body h1');
+  expect(existsSync(path.join(code.folder, folder, file))).toBe(true);
+});
+
+test('5: a file from the explorer has underlines and their fixes', async () => {
+  const { file, quoted } = STEPS[4];
+  const [name, keys, added] = quoted;
+  await fromExplorer(file);
+  await editor(file).locator('.squiggly-warning').first().waitFor();
+  await line(file, 'sql_database').filter({ hasText: 'p99' }).getByText(name, { exact: true }).click();
+  await press(keys);
+  const fix = code.page.locator('.action-widget .monaco-list-row', { hasText: added }).first();
+  // The menu ignores the mouse until it has moved.
+  await fix.hover({ force: true });
+  await fix.click();
+  await line(file, added).waitFor();
+  await press('Ctrl+S');
+  await expect.poll(() => readFileSync(path.join(code.folder, file), 'utf8')).toContain(`${name} { ${added} }`);
+});
+
+test('6: the example has the custom kind', async () => {
+  const { file, quoted } = STEPS[5];
+  await fromExplorer(file);
+  await line(file, `kind ${quoted[0]}`).waitFor();
+});
+
+test('7: the scorecard has the partition', async () => {
+  await fromExplorer(STEPS[6].file);
+  await code.command(STEPS[6].bold[0]);
+  await code.panel.getByText(STEPS[6].bold[1], { exact: true }).click({ timeout: 240_000 });
+  await code.panel.getByText(/PA.EL/).first().waitFor();
+});
+
+test('8: a new architecture opens with metrics', async () => {
+  await code.command(STEPS[7].bold[0]);
+  await code.page.locator('.quick-input-widget input[placeholder*="example"]').press('Enter');
+  await code.page.locator('.monaco-editor[data-uri^="untitled:"] .view-line', { hasText: /\d%/ }).first().waitFor();
+  expect([code.complaints, code.strangers]).toEqual([[], []]);
+});
