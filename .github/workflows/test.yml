@@ -43,3 +43,5 @@ jobs:
         if: runner.os == 'Linux'
       - run: npm test -- ${{ matrix.options }}
         working-directory: my projects/spandrel
+      - run: npm run test:slow -- ${{ matrix.options }}
+        working-directory: my projects/spandrel

@@ -33,7 +33,9 @@ const DESIGN_OF_SUITE: ReadonlyMap<string, string> = new Map([
   ['Texts that look like code', 'hostile'],
 ]);
 
-const NAMES = toProve('exports', new Map((await designs()).map(({ name, terraform, cdk }) => [name, [...terraform, ...cdk]])), [
+/** The tests also read the plan of a design. */
+const inputsOf = ({ terraform, cdk, plan }: Design) => [...terraform, ...cdk, { path: 'plan', text: JSON.stringify(plan.regions) }];
+const NAMES = toProve('exports', new Map((await designs()).map((design) => [design.name, inputsOf(design)])), [
   ...DESIGN_OF_SUITE.values(),
 ]);
 

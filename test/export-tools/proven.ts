@@ -3,7 +3,7 @@
  * only when its files, the tests of this folder or the versions of the tools differ from those in proven.json.
  */
 import { createHash } from 'node:crypto';
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, type RunnerTask as Task } from 'vitest';
@@ -44,5 +44,13 @@ export function toProve(group: string, exports: ReadonlyMap<string, readonly Exp
     renameSync(`${RECORD}.new`, RECORD);
   });
   const known = isCampaign || isRenewing ? {} : recorded();
-  return marks.filter(({ name, key, mark }) => always.includes(name) || known[key] !== mark).map(({ name }) => name);
+  const reused = marks.filter(({ name, key, mark }) => !always.includes(name) && known[key] === mark).map(({ name }) => name);
+  reportReused(group, reused);
+  return [...exports.keys()].filter((name) => !reused.includes(name));
+}
+
+/** Adds a group to the file from which `npm test` counts the reused proofs. The test files run one after the other. */
+function reportReused(group: string, names: readonly string[]): void {
+  const file = process.env.SPANDREL_REUSED;
+  if (file) writeFileSync(file, JSON.stringify({ ...(existsSync(file) && JSON.parse(readFileSync(file, 'utf8'))), [group]: names }));
 }

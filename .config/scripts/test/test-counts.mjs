@@ -15,11 +15,14 @@ export function countsText({ passed, failed, skipped }) {
 
 /** The last lines of a run, and its exit code. With `strict`, a skipped test fails the run. */
 export function summaryOf(steps, { strict }) {
-  const sum = (key) => steps.reduce((total, step) => total + step[key], 0);
+  const sum = (key) => steps.reduce((total, step) => total + (step[key] ?? 0), 0);
   const all = { passed: sum('passed'), failed: sum('failed'), skipped: steps.flatMap((step) => step.skipped) };
   const lines = steps.flatMap(({ name, skipped }) =>
     [...new Set(skipped)].map((need) => `Skipped in ${name}: ${skipped.filter((each) => each === need).length}, for lack of ${need}`),
   );
+  const flaky = steps.flatMap((step) => step.flaky ?? []);
+  lines.push(`Reused proofs of unchanged exports: ${sum('reused')}`, `Tests that passed only when they were run again: ${flaky.length}`);
+  lines.push(...flaky.map(({ name, error }) => `  ${name}: ${error.split('\n')[0]}`));
   const isIncomplete = strict && all.skipped.length > 0;
   if (isIncomplete) lines.push('With --strict, a skipped test fails the run.');
   return { lines: [...lines, countsText(all)], code: all.failed > 0 || isIncomplete ? 1 : 0 };

@@ -1,1 +1,1 @@
-export function testFiles(step: string | undefined): string[];
+export function testFiles(steps: readonly string[], tier: string | undefined): string[];

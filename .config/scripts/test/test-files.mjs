@@ -1,17 +1,60 @@
-// The test files that Vitest runs in its own processes, divided by their need of a browser.
+// The step and the tier of each test file that Vitest runs. Every file has one of each, so a new file needs no entry here.
 import fs from 'node:fs';
 import path from 'node:path';
 import { filesBelow } from '../fresh.mjs';
 import { root } from '../say.mjs';
 
-/** These folders have their own runners, or hold exported projects. */
-const ELSEWHERE = /^test\/(?:vscode|export-tools|bench|compatibility\/[^/]+\/project)\//;
+/** The steps `host` and `proof` find their own files. The stored projects have the tests of their exports. */
+const ELSEWHERE = /^test\/(?:vscode\/suite|export-tools|compatibility\/[^/]+\/project)\//;
 const OPENS_PAGES = /\b(?:newPage|panelTests|watchedPage)\b/;
+/** Signs of a test that starts a program or a server, runs whole verbs, or simulates. */
+const TAKES_TIME =
+  /child_process|\/(?:built|bundle|run|repository|shared-server|in-process)\.js'|\b(?:simulate\w*|verdictsOf|agrees?|calibrated|connect)\(|\.cases\.js'/;
 
-/** The files of the step `unit` or `browser`; without a step, those of both. */
-export function testFiles(step) {
-  const stepOf = (file) => (OPENS_PAGES.test(fs.readFileSync(path.join(root, file), 'utf8')) ? 'browser' : 'unit');
+/** The pass of `npm test` through VS Code, the panels and the pages. The other files of these two steps are slow. */
+export const ONE_PASS = [
+  'test/vscode/ui/start.ui.ts',
+  'test/browser/panels/editing.test.ts',
+  'test/browser/panels/results.test.ts',
+  'test/browser/panels/scorecard.test.ts',
+  'test/browser/panels/what-if.test.ts',
+  'test/browser/playground/site.test.ts',
+  'test/browser/shared-page/page.test.ts',
+  'test/hosts/library/library.test.ts',
+];
+
+/** Unit tests that go through many inputs of a feature which other files cover too. */
+export const SLOW = [
+  'test/accuracy/',
+  'test/agents/benchmark.test.ts',
+  'test/catalogue/kinds/catalogue.test.ts',
+  'test/catalogue/kinds/engines-agree.test.ts',
+  'test/catalogue/kinds/examples.test.ts',
+  'test/catalogue/kinds/ignored-values.test.ts',
+  'test/features/checks/repairs.test.ts',
+  'test/features/diagram/layout/generated.test.ts',
+  'test/features/diagram/layout/layout.test.ts',
+  'test/hosts/cli/interrupted-writes.test.ts',
+  'test/hosts/cli/outage.test.ts',
+  'test/language/parser/malformed-input.test.ts',
+];
+
+function placeOf(file) {
+  const text = fs.readFileSync(path.join(root, file), 'utf8');
+  const paged = [ONE_PASS.includes(file) ? 'main' : 'slow'];
+  if (file.endsWith('.ui.ts')) return { step: 'ui', tiers: paged };
+  if (OPENS_PAGES.test(text)) return { step: 'browser', tiers: paged };
+  if (SLOW.some((start) => file.startsWith(start))) return { step: 'unit', tiers: ['slow'] };
+  return { step: 'unit', tiers: TAKES_TIME.test(text) ? ['main'] : ['quick', 'main'] };
+}
+
+/** The files of some steps in a tier; without a tier, in all. */
+export function testFiles(steps, tier) {
   return filesBelow(['test'])
     .map((file) => path.relative(root, file).replaceAll(path.sep, '/'))
-    .filter((file) => file.endsWith('.test.ts') && !ELSEWHERE.test(file) && (step === undefined || stepOf(file) === step));
+    .filter((file) => /\.(?:test|ui)\.ts$/.test(file) && !ELSEWHERE.test(file))
+    .filter((file) => {
+      const { step, tiers } = placeOf(file);
+      return steps.includes(step) && (tier === undefined || tiers.includes(tier));
+    });
 }

@@ -1,6 +1,7 @@
 #!/usr/bin/env node
-// `npm test`: brings what the tests need, runs everything, and ends with a line `N passed, N failed`.
+// `npm test`: brings what the tests need, runs them, and ends with a line `N passed, N failed`.
 //   npm test -- unit host   runs these steps alone (and what they need)
+//   --quick, --slow         choose the tier of `npm run quick` or `npm run test:slow`
 //   npm test -- --strict    fails when this machine lacks something that a test needs
 import fs from 'node:fs';
 import path from 'node:path';
@@ -8,80 +9,17 @@ import { checkNode, ensureBuilt, ensureGenerated, ensurePackages } from '../fres
 import { ensureBrowser } from '../vscode/browser.mjs';
 import { ensureHost, hostIsAvailable } from '../vscode/install.mjs';
 import { main, root, run, say, seconds, step as runSetUp, Stop } from '../say.mjs';
-import { countsText, countVitest, summaryOf } from './test-counts.mjs';
-
-const results = path.join(root, 'out', 'test');
-const report = (name) => path.join(results, `${name}.json`);
-const flakyReport = (name) => path.join(results, `${name}.flaky.json`);
-const vitest = (config, name) => [
-  process.execPath,
-  'node_modules/vitest/vitest.mjs',
-  'run',
-  '-c',
-  config,
-  '--reporter=default',
-  '--reporter=json',
-  `--outputFile.json=${report(name)}`,
-];
-const script = (name) => ['npm', 'run', '--silent', name];
+import { countsText, summaryOf } from './test-counts.mjs';
+import { reportOf, REPORTS, STAGES } from './test-steps.mjs';
 
 /** Steps that run at the same time. Each can use two cores, so the second one only fills the time in which the first one waits. */
 const AT_ONCE = 2;
 
-/**
- * The steps in the order in which they start, the short ones last. `minutes` stops a step that hangs. A step that counts tests has `count`; any
- * other counts as one test.
- */
-const STEPS = [
-  // Alone: the tests in VS Code install the package that it makes.
-  {
-    name: 'package',
-    title: 'The packaged extension',
-    command: [process.execPath, '.config/scripts/release/package.mjs'],
-    alone: true,
-    minutes: 10,
-  },
-  {
-    name: 'ui',
-    title: 'Panels and palette in a real VS Code',
-    command: vitest('.config/vitest.ui.config.ts', 'ui'),
-    count: countVitest,
-    secondRun: true,
-    minutes: 30,
-    needs: ['browser', 'host'],
-  },
-  {
-    name: 'unit',
-    title: 'Unit tests',
-    command: vitest('.config/vitest.config.ts', 'unit'),
-    count: countVitest,
-    minutes: 40,
-  },
-  {
-    name: 'browser',
-    title: 'Panels and pages in a browser',
-    command: vitest('.config/vitest.config.ts', 'browser'),
-    count: countVitest,
-    minutes: 30,
-    needs: ['browser'],
-  },
-  {
-    name: 'host',
-    title: 'In a real VS Code',
-    command: script('host'),
-    count: (counts) => counts,
-    minutes: 20,
-    needs: ['browser', 'host'],
-  },
-  { name: 'proof', title: 'Exports against the real tools', command: script('proof'), count: countVitest, minutes: 40, needs: ['tools'] },
-  { name: 'lint', title: 'Rules for the source, and its format', command: script('lint'), minutes: 15 },
-  { name: 'types', title: 'TypeScript', command: script('types'), minutes: 10 },
-  { name: 'law', title: 'The import law', command: script('law'), minutes: 10 },
-  { name: 'dead', title: 'Dead code', command: script('dead'), minutes: 10 },
-];
+/** Milliseconds after which a step counts as hanging. */
+const PATIENCE = 40 * 60_000;
 
 function readReport(name) {
-  return fs.existsSync(report(name)) ? JSON.parse(fs.readFileSync(report(name), 'utf8')) : null;
+  return fs.existsSync(reportOf(name)) ? JSON.parse(fs.readFileSync(reportOf(name), 'utf8')) : null;
 }
 
 /**
@@ -99,25 +37,27 @@ async function flakyTests(name, runFiles) {
   });
 }
 
-async function runStep({ name, title, command, count, secondRun, minutes, lacks }) {
+async function runStep({ name, title, command, count, secondRun }, tier, lacks) {
   if (lacks) {
     say(`skipped ${title} (${name}): needs ${lacks}`);
     return { name, passed: 0, failed: 0, skipped: [lacks], flaky: [], time: '' };
   }
-  for (const file of [report(name), flakyReport(name)]) fs.rmSync(file, { force: true });
+  for (const file of [reportOf(name), reportOf(`${name}.flaky`), reportOf(`${name}.reused`)]) fs.rmSync(file, { force: true });
   const since = Date.now();
   const [program, ...args] = command;
   const env = {
     ...process.env,
+    SPANDREL_TIER: tier,
+    SPANDREL_REUSED: reportOf(`${name}.reused`),
     SPANDREL_STEP: name,
-    SPANDREL_REPORT: report(name),
-    SPANDREL_FLAKY: flakyReport(name),
+    SPANDREL_REPORT: reportOf(name),
+    SPANDREL_FLAKY: reportOf(`${name}.flaky`),
     NO_COLOR: '1',
     FORCE_COLOR: '0',
     // The TypeScript compiler, the linter and esbuild are Go programs. They then collect garbage less often.
     GOGC: '400',
   };
-  const runFiles = (files) => run(program, [...args, ...files], { env, timeout: minutes * 60_000 });
+  const runFiles = (files) => run(program, [...args, ...files], { env, timeout: PATIENCE });
   const { code, output } = await runFiles([]);
   const written = readReport(name);
   const counted = written && count(written);
@@ -131,20 +71,30 @@ async function runStep({ name, title, command, count, secondRun, minutes, lacks 
   say(
     `${failed > 0 ? 'FAILED' : 'passed'}  ${title} (${name})${counted ? `: ${countsText({ passed, failed, skipped })}` : ''}, ${seconds(since)}`,
   );
-  const flaky = recovered ?? (fs.existsSync(flakyReport(name)) ? JSON.parse(fs.readFileSync(flakyReport(name), 'utf8')) : []);
-  return { name, passed, failed, skipped, flaky, time: seconds(since) };
+  const flaky = recovered ?? readReport(`${name}.flaky`) ?? [];
+  const reused = Object.values(readReport(`${name}.reused`) ?? {}).flat().length;
+  return { name, passed, failed, skipped, flaky, reused, time: seconds(since) };
 }
 
-/** Runs the steps that need the checkout alone, then the others side by side. */
-async function runSteps(steps) {
+/** Runs the stages in turn, and the steps of each side by side. */
+async function runStages(stages, runOne) {
   const done = [];
-  const runAll = async (waiting) => {
-    while (waiting.length > 0) done.push(await runStep(waiting.shift()));
-  };
-  await runAll(steps.filter(({ alone }) => alone));
-  const others = steps.filter(({ alone }) => !alone);
-  await Promise.all(Array.from({ length: AT_ONCE }, () => runAll(others)));
+  for (const waiting of stages.map((steps) => [...steps])) {
+    if (done.some(({ failed }) => failed > 0)) break;
+    const runAll = async () => {
+      while (waiting.length > 0) done.push(await runOne(waiting.shift()));
+    };
+    await Promise.all(Array.from({ length: AT_ONCE }, runAll));
+  }
   return done;
+}
+
+/** The stages with the chosen steps. A step of another tier runs when it is named. */
+function stagesOf(tier, wanted) {
+  const names = STAGES.flat().map(({ name }) => name);
+  const unknown = wanted.filter((name) => !names.includes(name));
+  if (unknown.length > 0) throw new Stop(`There is no step ${unknown.join(', ')}; there are ${names.join(', ')}.`);
+  return STAGES.map((steps) => steps.filter(({ name, tiers }) => (wanted.length > 0 ? wanted.includes(name) : tiers.includes(tier))));
 }
 
 /** Installs the programs that the steps need. They do not depend on the packages of the project. */
@@ -157,35 +107,35 @@ async function install(needs) {
 await main(async () => {
   const since = Date.now();
   checkNode('tests');
-  const wanted = process.argv.slice(2).filter((word) => word !== '--strict');
-  const unknown = wanted.filter((name) => !STEPS.some((step) => step.name === name));
-  if (unknown.length > 0) throw new Stop(`There is no step ${unknown.join(', ')}; there are ${STEPS.map((step) => step.name).join(', ')}.`);
-  const steps = STEPS.filter(({ name }) => wanted.length === 0 || wanted.includes(name));
+  const words = process.argv.slice(2);
+  const tier = ['quick', 'slow'].find((name) => words.includes(`--${name}`)) ?? 'main';
+  const stages = stagesOf(
+    tier,
+    words.filter((word) => !['--strict', `--${tier}`].includes(word)),
+  );
+  const steps = stages.flat();
   const needs = new Set(steps.flatMap((step) => step.needs ?? []));
 
   const lacking = new Map(hostIsAvailable ? [] : [['host', 'Node 24 for VS Code']]);
-  let installed = since;
   const project = async () => {
     await ensurePackages();
-    installed = Date.now();
     if (needs.has('browser') && !(await ensureBrowser())) lacking.set('browser', 'Chromium, Chrome or Edge (or CHROMIUM_PATH)');
     await ensureGenerated();
-    await ensureBuilt();
+    if (tier !== 'quick') await ensureBuilt();
   };
   // Both finish before an error is reported, so that no installation is left running.
   for (const { status, reason } of await Promise.allSettled([project(), install(needs)])) if (status === 'rejected') throw reason;
-  fs.mkdirSync(results, { recursive: true });
+  fs.mkdirSync(REPORTS, { recursive: true });
+  const installed = Date.now();
 
-  const done = await runSteps(steps.map((step) => ({ ...step, lacks: step.needs?.map((need) => lacking.get(need)).find(Boolean) })));
+  const done = await runStages(stages, (step) => runStep(step, tier, step.needs?.map((need) => lacking.get(need)).find(Boolean)));
   say('');
   for (const step of done) {
     const outcome = step.failed > 0 ? 'FAILED' : step.passed > 0 ? 'passed' : 'skipped';
     say(`${outcome.padEnd(8)}${step.name.padEnd(8)} ${step.time.padStart(8)}  ${countsText(step)}`);
   }
-  const flaky = done.flatMap((step) => step.flaky);
-  if (flaky.length > 0) say(`\nFlaky tests, which passed only when they were run again: ${String(flaky.length)}`);
-  for (const { name, error } of flaky) say(`  ${name}\n    ${error.split('\n')[0]}`);
-  say(`\nIn all ${seconds(since)}; ${seconds(installed)} without \`npm ci\`.`);
+  for (const { name } of steps.slice(done.length)) say(`not run ${name}`);
+  say(`\nIn all ${seconds(since)}; ${seconds(installed)} after the installation and the build.`);
   const { lines, code } = summaryOf(done, { strict: process.argv.includes('--strict') });
   say(lines.join('\n'));
   return code;

@@ -56,6 +56,8 @@ describe('bad input', function () {
 
   it('the server keeps working after a file of 50 MB', async () => {
     await vscode.workspace.fs.writeFile(file('huge.arch'), new TextEncoder().encode('// nothing but comments\n'.repeat(2_200_000)));
+    const { document } = await openText('large.arch', 'import "./huge.arch"\n');
+    await diagnostics(document.uri, 'the limit', (found) => found.some(({ message }) => message.includes('5 MiB')));
     await answers();
     await vscode.workspace.fs.delete(file('huge.arch'));
   });

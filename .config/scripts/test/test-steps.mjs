@@ -1,0 +1,39 @@
+// The steps of the three tiers: `quick`, `main` for `npm test`, and `slow`.
+import path from 'node:path';
+import { root } from '../say.mjs';
+import { countVitest } from './test-counts.mjs';
+
+export const REPORTS = path.join(root, 'out', 'test');
+export const reportOf = (name) => path.join(REPORTS, `${name}.json`);
+
+const script = (name) => ({ name, command: ['npm', 'run', '--silent', name] });
+
+function vitest(name, config = '.config/vitest.config.ts') {
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${reportOf(name)}`];
+  return { name, command: [process.execPath, 'node_modules/vitest/vitest.mjs', 'run', '-c', config, ...reporters], count: countVitest };
+}
+
+/** The stages with their steps, in order. A stage starts when the one before it has passed. A step without `count` counts as one test. */
+export const STAGES = [
+  [
+    { ...script('types'), title: 'TypeScript', tiers: ['quick', 'main'] },
+    { ...script('lint'), title: 'Rules for the source, and its format', tiers: ['quick', 'main'] },
+    { ...script('law'), title: 'The import law', tiers: ['main'] },
+    { ...script('dead'), title: 'Dead code', tiers: ['main'] },
+  ],
+  // The tests in VS Code install this package.
+  [{ ...script('package'), title: 'The packaged extension', tiers: ['main', 'slow'] }],
+  [
+    {
+      ...vitest('ui', '.config/vitest.ui.config.ts'),
+      title: 'Panels and palette in a real VS Code',
+      tiers: ['main', 'slow'],
+      needs: ['browser', 'host'],
+      secondRun: true,
+    },
+    { ...vitest('unit'), title: 'Unit tests', tiers: ['quick', 'main', 'slow'] },
+    { ...vitest('browser'), title: 'Panels and pages in a browser', tiers: ['main', 'slow'], needs: ['browser'] },
+    { ...script('host'), title: 'The API in a real VS Code', tiers: ['slow'], needs: ['browser', 'host'], count: (counts) => counts },
+    { ...script('proof'), title: 'Exports against the real tools', tiers: ['main'], needs: ['tools'], count: countVitest },
+  ],
+];
