@@ -1,4 +1,4 @@
-import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { publicName } from '../../../src/features/calibrate/edits/comments.js';
@@ -7,6 +7,7 @@ import { Workspace } from '../../../src/hosts/mcp/workspace.js';
 import { tooManyPixels } from '../../../src/features/diagram/index.js';
 import { withoutFolders } from '../../../src/features/report/share-page.js';
 import { withoutThreads } from '../../features/optimize/threads.js';
+import { symlink } from '../../support/platform.js';
 import { workspace } from './run.js';
 
 const DESIGN = `import "db.arch"
@@ -57,7 +58,7 @@ describe('an output that is an input', () => {
 
   test('is found through a link to its folder, and in another case', async () => {
     const { spandrel, at, changed } = project();
-    symlinkSync(at('logs'), at('linked'), 'junction');
+    symlink(at('logs'), at('linked'), 'junction');
     // Where case counts, a hard link gives the file its second name.
     if (!existsSync(at('logs/LOAD.csv'))) linkSync(at('logs/load.csv'), at('logs/LOAD.csv'));
     const { err } = await spandrel('calibrate db.arch logs/load.csv -o linked/LOAD.csv');
