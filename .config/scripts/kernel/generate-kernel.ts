@@ -8,7 +8,6 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { builtInPlace, withFixedParts } from './fixed-parts.js';
-import { foldAddresses } from './fold-addresses.js';
 import { sourceText } from '../generate/source-text.js';
 
 const root = path.join(path.dirname(fileURLToPath(import.meta.url)), '../../..');
@@ -17,8 +16,8 @@ const assemblyscript = path.join(root, 'node_modules/assemblyscript');
 const kernel = path.join(root, 'src/queueing/simulator/kernel');
 
 /**
- * Rewrites TypeScript of the kernel to AssemblyScript where the languages differ or where the module becomes faster. Types and functions
- * that differ are in `kernel/assembly`.
+ * Rewrites TypeScript of the kernel to AssemblyScript where the languages differ. Types and functions that
+ * differ are in `kernel/assembly`.
  */
 function rewritten(text: string): string {
   return (
@@ -28,8 +27,7 @@ function rewritten(text: string): string {
       .replace(/ from '(?:.*\/)?([\w-]+)\.js'/g, " from './$1'")
       // The tag @inline in a comment becomes a decorator, which TypeScript does not allow at functions.
       .replace(/^( *)(\/\*\* (?:(?!\*\/).)*@inline \*\/)\n/gm, '$1$2\n$1@inline\n')
-      // Makes the module faster: an assignment such as `a[i] += b` is written out, so that constants in its address become part of the
-      // load and of the store (see fold-addresses.ts).
+      // AssemblyScript cannot increment an element with an assertion, so `a[i]!++` and `a[i]! += b` are written out.
       .replace(/([\w.]+\[[\w.+* -]+\])! ([-+*])= ([^;\n]+);/g, '$1 = $1 $2 ($3);')
       .replace(/([\w.]+\[[\w.+* -]+\])!([-+])\2;/g, '$1 = $1 $2 1;')
       // AssemblyScript does not detect that a constructor assigns a field after it has read another one. A definite assignment (`!:`) would
@@ -52,17 +50,12 @@ for (const name of ['hash32', 'replicas-wanted'])
   sources.set(`${name}.ts`, rewritten(sourceText(path.join(root, 'src/queueing/network', `${name}.ts`))));
 
 const target = path.join(root, 'src/queueing/simulator/generated/kernel.ts');
-/**
- * The compiler does not optimise, because the fixed addresses and the folding come first. Addresses below 1024 are reserved for the
- * optimiser.
- */
+/** The compiler does not optimise, because the fixed addresses come first. Addresses below 1024 are reserved for the optimiser. */
 const OPTIONS = ['--noAssert', '--uncheckedBehavior', 'always', '--runtime', 'stub', '--use', 'abort=', '--memoryBase', '1024'];
 /** The optimiser of AssemblyScript. */
 const optimiser = createRequire(path.join(assemblyscript, 'package.json')).resolve('binaryen/bin/wasm-opt');
 const FEATURES = ['bulk-memory', 'nontrapping-float-to-int', 'sign-ext', 'mutable-globals'].map((feature) => `--enable-${feature}`);
 const OPTIMISATIONS = [...FEATURES, '--low-memory-unused'];
-/** Common subexpressions of addresses are not shared before folding, because their constants could no longer be folded. */
-const BEFORE_FOLDING = ['-O3', '--skip-pass=local-cse'];
 const head = `// Generated from src/queueing/simulator/kernel by .config/scripts/kernel/generate-kernel.ts: a WebAssembly module in base 64.\n`;
 
 /** Compiles the module. */
@@ -74,14 +67,9 @@ function compiled(): Uint8Array {
       const { status, stderr } = spawnSync(process.execPath, [program, ...options], { cwd: folder, encoding: 'utf8' });
       if (status !== 0) throw new Error(`The kernel does not compile to WebAssembly:\n${stderr}`);
     };
-    const change = (from: string, to: string, by: (text: string) => string): void => {
-      writeFileSync(path.join(folder, to), by(sourceText(path.join(folder, from))));
-    };
     run(path.join(assemblyscript, 'bin/asc.js'), 'index.ts', ...OPTIONS, '--debug', '-t', 'kernel.wat');
-    change('kernel.wat', 'placed.wat', builtInPlace);
-    run(optimiser, 'placed.wat', ...OPTIMISATIONS, ...BEFORE_FOLDING, '-S', '-o', 'optimised.wat');
-    change('optimised.wat', 'folded.wat', foldAddresses);
-    run(optimiser, 'folded.wat', ...OPTIMISATIONS, '-O4', '-o', 'kernel.wasm');
+    writeFileSync(path.join(folder, 'placed.wat'), builtInPlace(sourceText(path.join(folder, 'kernel.wat'))));
+    run(optimiser, 'placed.wat', ...OPTIMISATIONS, '-O3', '-O4', '-o', 'kernel.wasm');
     return readFileSync(path.join(folder, 'kernel.wasm'));
   } finally {
     rmSync(folder, { recursive: true, force: true });
