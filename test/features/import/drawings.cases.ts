@@ -198,8 +198,17 @@ describe('a drawing', () => {
     ['a.drawio', () => file(PAGE.replace('id="1" parent="0"', 'id="1" parent="1"')), '200 levels'],
     ['a.drawio', () => file(packed(PAGE).slice(0, 200)), 'a compressed page is damaged'],
     ['a.drawio', () => file(PAGE).slice(0, 900), 'invalid XML'],
+    ['a.drawio', () => file(PAGE.replace('id="1"', 'id="1')), 'a tag is malformed'],
+    ['a.drawio', () => file(PAGE.replace('<mxCell', '< mxCell')), 'a tag is malformed'],
+    ['a.drawio', () => file(PAGE.replace('</root>', '')), 'an end tag does not match'],
   ])('%s that is too large or damaged is refused (%#)', async (name, content, message) => {
     await within(1000, () => expect(() => importFiles({ [name]: content() }, [name])).toThrow(message));
+  });
+
+  test('imports with a damaged declaration, and with unescaped markup in an attribute', () => {
+    const names = (content: string): string[] => importFiles({ 'a.drawio': content }, ['a.drawio']).components.map(({ name }) => name);
+    const page = PAGE.replace('id="1"', 'id="1" note="<b>R&D&nbsp;</b>"');
+    expect(names(`<?xml version="1.0">\n${page}`)).toEqual(names(PAGE));
   });
 
   test('is unpacked as zlib packs it, up to the limit', () => {
@@ -213,6 +222,12 @@ describe('a drawing', () => {
       { seed: 1, numRuns: runs(8) },
     );
     expect(() => inflate(deflateRawSync(Buffer.alloc(5000)), 31_999_000)).toThrow('32,000,000 unpacked bytes');
+  });
+
+  test.each([0, 6])('is unpacked in several steps, and bytes after its end are ignored (level %i)', async (level) => {
+    const bytes = Buffer.from(many(20_000, (n) => String(Math.sin(n))));
+    const input = Buffer.concat([deflateRawSync(bytes, { level }), Buffer.alloc(20_000_000)]);
+    await within(1000, () => expect(bytes.equals(inflate(input))).toBe(true));
   });
 
   test('with random damage gives a design or an error that names it', () => {
