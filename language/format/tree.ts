@@ -1,4 +1,5 @@
 import { AstUtils, GrammarUtils, type AstNode, type LexerResult } from 'langium';
+import { firstIndex } from '../../src/base/index.js';
 import { isCalculation, isOmission, type Calculation, type Document, type Value } from '../generated/ast.js';
 
 type Token = LexerResult['tokens'][number];
@@ -115,14 +116,7 @@ class TreeReader {
   }
 
   private indexOf(offset: number): number {
-    let low = 0;
-    let high = this.tokens.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.tokens[middle]?.startOffset ?? Infinity) < offset) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return firstIndex(0, this.tokens.length, (index) => (this.tokens[index]?.startOffset ?? Infinity) >= offset);
   }
 
   private items(content: Group['content'], close: string): Item[] {

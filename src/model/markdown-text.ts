@@ -1,3 +1,4 @@
+import { plain } from '../base/index.js';
 import { webAddress } from './about.js';
 
 const ENTITIES: ReadonlyMap<string, string> = new Map([
@@ -12,8 +13,7 @@ const ENTITIES: ReadonlyMap<string, string> = new Map([
  */
 export function markdownText(text: string): string {
   // Control characters and line breaks would end the paragraph or the table cell.
-  const line = text.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ');
-  return line
+  return plain(text)
     .replace(/[\\`*_{}[\]()|~$@<>&]|:(?=\/\/)/g, (sign) => ENTITIES.get(sign) ?? `\\${sign}`)
     .replace(/^(\s*)([#+-])/, '$1\\$2')
     .replace(/^(\s*\d+)([.)])(?=\s)/, '$1\\$2');

@@ -1,4 +1,5 @@
 import { AstUtils, URI, type AstNode, type LangiumDocuments } from 'langium';
+import { escapeRegExp } from '../../../src/base/index.js';
 import { isBefore, type Span } from '../../../src/model/index.js';
 import { isCalculation, isCall, isNameValue, type Calculation, type Value } from '../../generated/ast.js';
 import { isFunction } from '../../types/arithmetic.js';
@@ -39,6 +40,6 @@ function textAt(node: AstNode, range: Span): string {
 
 /** The number of times that a text has an expression as a value, and not as a part of a word or as the name of a field. */
 function occurrences(text: string, expression: string): number {
-  const escaped = expression.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  const escaped = escapeRegExp(expression);
   return text.match(new RegExp(`(?<![\\w.])${escaped}(?![\\w.]|\\s*:)`, 'g'))?.length ?? 0;
 }

@@ -1,5 +1,5 @@
 // Long-lived connections, counted against the limits of the balancers and servers that hold them.
-import { groupBy } from '../../base/index.js';
+import { groupBy, sumBy } from '../../base/index.js';
 import { isKind, property, type Architecture, type CallStep, type Component, type Flow } from '../../model/index.js';
 import { callsIn } from '../../catalogue/contracts/call-graph.js';
 import { connectionsOf, declaresConnections, headcountOf, parentOf } from './senders.js';
@@ -84,7 +84,6 @@ export function socketsUnder(conditions: Conditions, architecture: Architecture)
   const hops = hopsOf(architecture);
   const byComponent = groupBy(hops, ({ component }) => component);
   const following = groupBy(hops, ({ previous }) => previous);
-  const sum = (own: readonly Hop[], read: (hop: Hop) => number): number => own.reduce((total, hop) => total + read(hop), 0);
   const ratios = new Map<string, number>();
   const arriving = ({ holder, previous, amount }: Hop): number => amount * (previous ? accepted(previous) : conditions.load(holder));
   const accepted = (hop: Hop): number => arriving(hop) * acceptedRatio(hop.component);
@@ -94,18 +93,18 @@ export function socketsUnder(conditions: Conditions, architecture: Architecture)
       ratios.set(id, 1);
       const component = componentAt(architecture, id);
       const limit = component && socketLimitOf(component, architecture);
-      const wanted = sum(byComponent.get(id) ?? [], arriving);
+      const wanted = sumBy(byComponent.get(id) ?? [], arriving);
       const replicas = limit?.replicas == null ? 1 : Math.max(0, limit.replicas - conditions.down(id));
       // Without any replica the calls fail as unavailable.
       if (limit && replicas > 0 && wanted > 0) ratios.set(id, Math.min(1, (limit.each * replicas) / wanted));
     }
     return ratios.get(id) ?? 1;
   };
-  const open = (hop: Hop): number => Math.min(accepted(hop), following.has(hop) ? sum(following.get(hop) ?? [], open) : Infinity);
+  const open = (hop: Hop): number => Math.min(accepted(hop), following.has(hop) ? sumBy(following.get(hop) ?? [], open) : Infinity);
   return new Map(
     [...byComponent].map(([id, own]) => {
       const holders = [...new Set(own.map(({ holder }) => holder))];
-      return [id, { holders, rejected: 1 - acceptedRatio(id), wanted: sum(own, arriving), open: sum(own, open) }];
+      return [id, { holders, rejected: 1 - acceptedRatio(id), wanted: sumBy(own, arriving), open: sumBy(own, open) }];
     }),
   );
 }

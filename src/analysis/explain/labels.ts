@@ -2,6 +2,8 @@ import { counted } from '../../base/index.js';
 import { formatQuantity, withVariant, type Variant } from '../../model/index.js';
 import type { Explanation, FlowExplanation, TimeKind, TimeUse, TraceName } from './explanation.js';
 
+export { shareLabel } from '../../base/index.js';
+
 // The words that the text, the picture and the traces of an explanation share.
 
 export const KIND_LABELS: Readonly<Record<TimeKind, string>> = {
@@ -58,10 +60,6 @@ export function useLabel({ activity, component, caller, resource }: TimeUse): st
 
 export function timeLabel(seconds: number): string {
   return formatQuantity(seconds, 'duration', 3);
-}
-
-export function shareLabel(ratio: number): string {
-  return ratio > 0 && ratio < 0.005 ? '<1%' : `${Math.round(100 * ratio)}%`;
 }
 
 /** The start of the title of an explanation whose run was aborted. Empty for any other. */

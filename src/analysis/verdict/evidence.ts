@@ -1,4 +1,5 @@
 // The statement of one run about one expectation.
+import { student99To95 } from '../../base/index.js';
 import type { Expectation } from '../../model/index.js';
 import type { MetricValue } from '../../catalogue/contracts/metrics/results.js';
 import { holds, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
@@ -67,13 +68,10 @@ function decides({ comparison, limit }: Expectation, [low, high]: Interval): boo
     : holds(low, comparison, limit) === holds(high, comparison, limit);
 }
 
-/** Ratios of Student's t for 99% to that for 95%, two-sided, for 2 to 10 degrees of freedom. The last one is safe for more. */
-const WIDER = [2.307, 1.835, 1.658, 1.568, 1.515, 1.48, 1.455, 1.437, 1.422];
-
 /** The 99% interval of a value. A verdict looks at several runs, and each look is another chance for a value outside its interval. */
 function intervalOf({ value, ci }: MetricValue, { results }: Run): Interval | null {
   if (value === null || !ci) return null;
-  const factor = WIDER[Math.min(WIDER.length - 1, (results.run?.replications ?? 0) - 3)];
+  const factor = student99To95((results.run?.replications ?? 0) - 1);
   if (factor === undefined) return null;
   return [Math.max(0, value - factor * (value - ci[0])), value + factor * (ci[1] - value)];
 }

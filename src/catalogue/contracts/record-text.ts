@@ -1,4 +1,5 @@
 // Edits the text of a record such as `{ errors: 50%, window: 10s }`, so that a fix keeps its other fields.
+import { escapeRegExp } from '../../base/index.js';
 import { fieldText, setField } from '../../model/index.js';
 
 export function hasField(record: string, field: string): boolean {
@@ -17,6 +18,6 @@ export function withField(record: string, field: string, value: string): string 
 }
 
 function fieldPattern(field: string): RegExp {
-  const escaped = field.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  const escaped = escapeRegExp(field);
   return new RegExp(`((?:^|[{,\\s])\\s*)("?${escaped}"?)(\\s*:\\s*)`);
 }

@@ -1,3 +1,5 @@
+import { firstIndex } from '../../base/index.js';
+
 /** The number of following values with which each value is compared. A queue with many servers correlates many values a little. */
 const LAGS = 10;
 /** The least sum of the correlations. A single server reaches it at about 25 % utilisation, where waiting adds a third to the mean. */
@@ -20,13 +22,7 @@ function autocovariances(values: readonly number[]): { mean: number; variance: n
 
 /** The number of smaller values in a sorted list. */
 function rankIn(sorted: Float64Array, value: number): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((sorted[middle] ?? 0) < value) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstIndex(0, sorted.length, (index) => (sorted[index] ?? 0) >= value);
 }
 
 /** True for values in ascending or descending order, also in several such parts. Their order is not that of the measurement. */

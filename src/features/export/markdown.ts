@@ -1,3 +1,5 @@
+import { escapeBars, markdownTable } from '../../base/index.js';
+
 /** Escapes text from a design, so that Markdown shows it as it is: no markup, no HTML, and no end of a line or table cell. */
 export function plain(text: string): string {
   return escaped(text).trim();
@@ -24,6 +26,6 @@ export function markdownSentence(sentence: string): string {
 
 /** A table. The cells are Markdown; bars in them are escaped here. */
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
-  const line = (cells: readonly string[]): string => `| ${cells.map((cell) => cell.replace(/(?<!\\)\|/g, '\\|')).join(' | ')} |`;
-  return [line(head), line(head.map(() => '---')), ...rows.map(line)].join('\n');
+  const cells = rows.map((row) => row.map(escapeBars));
+  return markdownTable(head.map(escapeBars), [], cells);
 }

@@ -1,3 +1,4 @@
+import { sum } from '../../base/index.js';
 import { UNRESERVED } from '../../catalogue/providers/aws/function-quota.js';
 import type { Plan, RegionPlan, ServicePlan } from '../../catalogue/aws-resources/plan.js';
 import { table } from './markdown.js';
@@ -8,7 +9,6 @@ const WHILE_DEPLOYED = 2;
 
 /** The quotas that a region needs, by their names in Service Quotas. */
 function quotasOf({ services, balancers, caches, managed, databases, network, functionQuota }: RegionPlan): (readonly [string, number])[] {
-  const sum = (all: readonly number[]): number => all.reduce((total, each) => total + each, 0);
   const vcpus = (all: readonly ServicePlan[]): number =>
     Math.ceil(
       sum(

@@ -88,10 +88,6 @@ export function only<T>(items: readonly T[] | undefined): T | undefined {
   return items?.length === 1 ? items[0] : undefined;
 }
 
-export function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
-}
-
 /** Sorts by the first key that differs. False comes before true. */
 export function sorted<T>(items: readonly T[], keysOf: (item: T) => (number | boolean)[]): T[] {
   return items

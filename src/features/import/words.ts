@@ -1,4 +1,4 @@
-import { oneLine } from '../../base/index.js';
+import { escapeQuotes, oneLine } from '../../base/index.js';
 import { withoutSecrets } from './secrets/index.js';
 
 /** A name in lower case with underscores. */
@@ -15,7 +15,7 @@ export function snakeCase(name: string): string {
 }
 
 export function quoted(written: string): string {
-  return `"${oneLine(withoutSecrets(written)).slice(0, 80).replace(/["\\]/g, '\\$&')}"`;
+  return `"${escapeQuotes(oneLine(withoutSecrets(written)).slice(0, 80))}"`;
 }
 
 /** A number with three significant digits and no exponent. */

@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../base/index.js';
+import { groupBy, shortList, wholePercent } from '../../base/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 
 /** One note for each reason of a missing price. */
@@ -27,7 +27,7 @@ export function oldPriceNotes({ bill = [] }: Results, today: Date | undefined): 
   const share = sumOf(old) / sumOf(bill);
   if (oldest === undefined || !(share >= RELEVANT)) return [];
   return [
-    `${Math.round(100 * share)}% of the bill uses prices that are more than two years old (the oldest: ${oldest}). Update Spandrel, or write the \`prices\` of the region.`,
+    `${wholePercent(share)} of the bill uses prices that are more than two years old (the oldest: ${oldest}). Update Spandrel, or write the \`prices\` of the region.`,
   ];
 }
 

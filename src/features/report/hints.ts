@@ -1,3 +1,4 @@
+import { wholePercent } from '../../base/index.js';
 import type { Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
 import { formatQuantity } from '../../model/index.js';
 import { withInterval } from './metric-text.js';
@@ -40,7 +41,7 @@ function utilisation({ utilisation: figure }: Metrics): string | null {
 
 /** A percentage without decimals, as in the diagram. Values above 99% have more digits, to tell 99.9% from 99.99%. */
 function percentText(value: number): string {
-  return value > 0.99 && value < 1 ? formatQuantity(value, 'percent', 2) : `${Math.round(value * 100)}%`;
+  return value > 0.99 && value < 1 ? formatQuantity(value, 'percent', 2) : wholePercent(value);
 }
 
 function metricPart(metrics: Metrics, name: string, before: string): string | null {

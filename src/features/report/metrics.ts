@@ -1,8 +1,9 @@
+import { markdownTable } from '../../base/index.js';
 import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
 import type { MetricValue, Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
 import { declarationAt, type Architecture, type MetricDeclaration } from '../../model/index.js';
 import { accuracyText, idleText, isExactZero, provenance, withInterval } from './metric-text.js';
-import { escaped, markdownTable } from './markdown.js';
+import { escaped } from './markdown.js';
 
 /**
  * The metrics of a component or a flow as a Markdown table with the source of each value. With `metric`, only that one with its

@@ -1,6 +1,6 @@
 import type { Fault, Results } from '../../catalogue/contracts/metrics/results.js';
 import { whyText } from '../../catalogue/contracts/scenarios/expectation-text.js';
-import { groupBy } from '../../base/index.js';
+import { averageOfKnown, groupBy, wholePercent } from '../../base/index.js';
 import { formatQuantity, type Period } from '../../model/index.js';
 import { metricText, expectationSentence, overallOutcome } from './metric-text.js';
 import { causeOfOutage, recoveryText } from './outages.js';
@@ -127,8 +127,7 @@ function usualErrorLimit(before: readonly (number | null)[], answers: number): n
 }
 
 function meanOf(points: readonly (number | null)[]): number {
-  const known = points.filter((each) => each !== null);
-  return known.length > 0 ? known.reduce((sum, each) => sum + each, 0) / known.length : 0;
+  return averageOfKnown(points) ?? 0;
 }
 
 /** The last fault that began before the errors. A point of one second can begin before the fault in it. */
@@ -143,7 +142,7 @@ function bottleneck(results: Results): Remark[] {
     .sort((a, b) => Math.max(b.mean, b.peak?.value ?? 0) - Math.max(a.mean, a.peak?.value ?? 0))[0];
   if (!busiest || Math.max(busiest.mean, busiest.peak?.value ?? 0) <= 0) return [];
   const { id, mean, peak } = busiest;
-  const shown = mean < 0.005 ? '<1%' : `${Math.round(mean * 100)}%`;
+  const shown = mean < 0.005 ? '<1%' : wholePercent(mean);
   if (mean >= SATURATED) {
     const queue = results.components[id]?.metrics.queue_length;
     const waiting = queue && queue.value !== null ? ` ${metricText(queue.value, queue.unit)} requests wait on average.` : '';
@@ -166,7 +165,7 @@ function bottleneck(results: Results): Remark[] {
   // The peaks of a steady state are noise.
   const high = results.scenario === null ? null : peakOf(results, id, SUSTAINED);
   if (high && high.value >= mean + NOTABLE_PEAK) {
-    const text = `${id} has the highest utilisation, ${Math.round(high.value * 100)}% at ${formatQuantity(high.at, 'duration')} and ${shown} on average.`;
+    const text = `${id} has the highest utilisation, ${wholePercent(high.value)} at ${formatQuantity(high.at, 'duration')} and ${shown} on average.`;
     return [{ tone: high.value >= BUSY ? 'bad' : 'neutral', text, component: id }];
   }
   return [{ tone: 'neutral', text: `${id} has the highest utilisation, ${shown}.${room}`, component: id }];

@@ -1,3 +1,4 @@
+import { wholePercent } from '../../base/index.js';
 import { AS_WRITTEN } from '../../catalogue/contracts/bill.js';
 import { solvedText, whyText } from '../../catalogue/contracts/scenarios/expectation-text.js';
 import { formatDollars, withVariant, type Constant, type Severity } from '../../model/index.js';
@@ -178,7 +179,7 @@ function largestCostSection(results: Results): Section {
     componentName(results, component),
     what,
     metricText(amount, 'USD/mo', 'fair'),
-    `${Math.round(100 * share)}%`,
+    wholePercent(share),
   ]);
   return {
     title: 'Largest costs',

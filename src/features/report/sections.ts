@@ -1,6 +1,6 @@
+import { escapeHtml, htmlTable, markdownTable } from '../../base/index.js';
 import { markdownAddress, webAddress } from '../../model/index.js';
-import { escaped, markdownTable } from './markdown.js';
-import { quoted } from './share-page.js';
+import { escaped } from './markdown.js';
 import { NO_STYLE, plain, tableLines, textOf, wrapped, type Cell, type TextFormat } from './text.js';
 
 /** A table before it is printed. */
@@ -60,33 +60,29 @@ function indented(lines: readonly string[]): string[] {
 /** Formats a report as one HTML page without scripts. */
 export function reportHtml({ title, provenance, sections, notes }: Report): string {
   const tables = nonEmpty(sections).map(({ title: heading, head, align, rows, addresses }) => {
-    const cell = (tag: 'th' | 'td', text: string, column: number): string => {
-      const attributes = `${tag === 'th' ? ' scope="col"' : ''}${align[column] === 'right' ? ' class="number"' : ''}`;
+    const table = htmlTable(head, rows, (content, column) => {
+      const text = textOf(content);
       const url = column === addresses ? webAddress(text) : null;
-      const content = url === null ? quoted(plain(text)) : `<a href="${quoted(url)}" rel="noreferrer">${quoted(url)}</a>`;
-      return `<${tag}${attributes}>${content}</${tag}>`;
-    };
-    const row = (cells: readonly string[]): string => `<tr>${cells.join('')}</tr>`;
-    // A column without a title gets no heading cell, for screen readers.
-    const titles = row(head.map((text, column) => cell(text === '' ? 'td' : 'th', text, column)));
-    const body = rows.map((texts) => row(texts.map((text, column) => cell('td', textOf(text), column)))).join('\n');
-    return `<h2>${quoted(plain(heading))}</h2>\n<table>\n<thead>${titles}</thead>\n<tbody>\n${body}\n</tbody>\n</table>`;
+      const html = url === null ? escapeHtml(plain(text)) : `<a href="${escapeHtml(url)}" rel="noreferrer">${escapeHtml(url)}</a>`;
+      return { html, name: align[column] === 'right' ? 'number' : undefined };
+    });
+    return `<h2>${escapeHtml(plain(heading))}</h2>\n${table}`;
   });
   const noteLines =
-    notes.length > 0 ? `<h2>Notes</h2>\n<ul>\n${notes.map((note) => `<li>${quoted(plain(note))}</li>`).join('\n')}\n</ul>` : '';
+    notes.length > 0 ? `<h2>Notes</h2>\n<ul>\n${notes.map((note) => `<li>${escapeHtml(plain(note))}</li>`).join('\n')}\n</ul>` : '';
   return `<!DOCTYPE html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${quoted(plain(title))}</title>
+<title>${escapeHtml(plain(title))}</title>
 <style>${STYLE}</style>
 </head>
 <body>
 <main>
-<h1>${quoted(plain(title))}</h1>
-<p>${quoted(plain(provenance))}</p>
+<h1>${escapeHtml(plain(title))}</h1>
+<p>${escapeHtml(plain(provenance))}</p>
 ${tables.join('\n')}
 ${noteLines}
 </main>

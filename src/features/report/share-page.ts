@@ -1,3 +1,5 @@
+import { escapeHtml } from '../../base/index.js';
+
 export interface SharedPage {
   readonly title: string;
   /** The panel that shows the data. It is also the id of its root element. */
@@ -26,9 +28,9 @@ export function sharePage({ title, panel, data, script, style, scriptHash, style
 <html lang="en">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${quoted(policy)}">
+<meta http-equiv="Content-Security-Policy" content="${escapeHtml(policy)}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${quoted(title)}</title>
+<title>${escapeHtml(title)}</title>
 <style>${style}</style>
 </head>
 <body class="shared">
@@ -49,9 +51,4 @@ export async function hashOf(text: string): Promise<string> {
 /** Reduces the URI or the path of a file to its name, so that a shared page does not reveal the folders of its author. */
 export function withoutFolders(key: string, value: unknown): unknown {
   return key === 'file' && typeof value === 'string' ? value.replace(/^.*[/\\]/s, '') : value;
-}
-
-/** Escapes user text for HTML, also within attributes. */
-export function quoted(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
 }

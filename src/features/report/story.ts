@@ -1,5 +1,5 @@
 // The sentences of the story of a fault.
-import { counted } from '../../base/index.js';
+import { counted, wholePercent } from '../../base/index.js';
 import { formatQuantity } from '../../model/index.js';
 import type { Happening, Obstacle, Story, StoryEvent } from '../../catalogue/contracts/metrics/story.js';
 import type { Section } from './sections.js';
@@ -16,7 +16,6 @@ export interface StoryLine {
 }
 
 const timeText = (seconds: number): string => formatQuantity(seconds, 'duration');
-const percent = (ratio: number): string => `${Math.round(100 * ratio)}%`;
 const amount = (count: number, noun: string): string => `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
 
 export function storySections(results: TitledResults): Section[] {
@@ -128,9 +127,9 @@ function eventText(event: Happening, results: TitledResults): string {
     case 'rebalanced':
       return `The consumers of ${component} rebalance`;
     case 'retries_began':
-      return `Retries begin, and become up to ${percent(event.ratio)} of the calls to ${component}`;
+      return `Retries begin, and become up to ${wholePercent(event.ratio)} of the calls to ${component}`;
     case 'cache_cold':
-      return `The hit ratio of ${component} falls from ${percent(event.usual)} to ${percent(event.hitRatio)}`;
+      return `The hit ratio of ${component} falls from ${wholePercent(event.usual)} to ${wholePercent(event.hitRatio)}`;
     case 'cache_warm':
       return `${component} is warm again`;
     case 'flow_recovered':
@@ -169,10 +168,10 @@ function obstacleText(cause: Obstacle, results: TitledResults): string {
     case 'draining':
       return `The backlog of ${component} shrinks, and needs about ${formatQuantity(cause.seconds, 'duration', 2)} more`;
     case 'retries':
-      return `Retries add to the load: they are ${percent(cause.ratio)} of the calls to ${component}`;
+      return `Retries add to the load: they are ${wholePercent(cause.ratio)} of the calls to ${component}`;
     case 'timeouts':
-      return `${percent(cause.ratio)} of the calls to ${component} time out`;
+      return `${wholePercent(cause.ratio)} of the calls to ${component} time out`;
     case 'cold_cache':
-      return `${component} stays cold, with a hit ratio of ${percent(cause.hitRatio)} instead of ${percent(cause.usual)}`;
+      return `${component} stays cold, with a hit ratio of ${wholePercent(cause.hitRatio)} instead of ${wholePercent(cause.usual)}`;
   }
 }

@@ -1,7 +1,6 @@
-/** Text from a user, on one line: line breaks and other control characters, which a terminal would obey, become spaces. */
-export function plain(text: string): string {
-  return text.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ');
-}
+import { plain } from '../../base/index.js';
+
+export { plain };
 
 /** Meaning of a text. A terminal shows it as a colour or a weight. */
 export type Tone = 'heading' | 'detail' | 'name' | 'good' | 'warning' | 'bad';

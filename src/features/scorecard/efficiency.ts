@@ -1,3 +1,4 @@
+import { wholePercent } from '../../base/index.js';
 import type { MetricValue, Results } from '../../catalogue/contracts/metrics/results.js';
 import { SECONDS_PER_MONTH, type Architecture } from '../../model/index.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
@@ -47,7 +48,7 @@ export function efficiency(architecture: Architecture, solved: Results, run: Res
       ...largestCosts(solved).map(({ component, what, amount, share }) =>
         scored(
           `cost of ${component}: ${what}`,
-          computed(amount, 'USD/mo', `${Math.round(100 * share)}% of the ${cost.value === null ? 'known cost' : 'total'}`),
+          computed(amount, 'USD/mo', `${wholePercent(share)} of the ${cost.value === null ? 'known cost' : 'total'}`),
         ),
       ),
     ],

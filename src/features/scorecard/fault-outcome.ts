@@ -1,4 +1,5 @@
 /** The outcome of one simulated fault: its objectives, its outage and its lost writes. */
+import { averageOfKnown } from '../../base/index.js';
 import { compiledOf } from '../../analysis/compile.js';
 import { deliveriesOf } from '../../analysis/scenarios/consumer-lag.js';
 import { faultsOf } from '../../analysis/scenarios/experiment.js';
@@ -11,7 +12,7 @@ import type { FaultTrial } from './card.js';
 import type { Objective } from './objectives.js';
 import { isServed, isUsualLoss, servedAfter, unservedIn } from './outage.js';
 import { isStoreObjective } from './store-objectives.js';
-import { BEFORE, courseFrom, meanOf, problemOf, type Trial } from './trials.js';
+import { BEFORE, courseFrom, problemOf, type Trial } from './trials.js';
 import { lossOf } from './wording.js';
 
 /** A simulated fault. */
@@ -129,7 +130,7 @@ function holdsAfter(expectation: Expectation, flow: string, run: Results, solved
   const beyond = 1 - (Object.entries(PERCENTILES).find(([name]) => name === metric)?.[1] ?? 1);
   const isLate = late !== null && unserved > beyond && !holds(late, comparison, limit);
   if (isLate && missed === false) return false;
-  const value = metric === 'p99' ? meanOf(courseFrom(run, `flows.${flow}.p99`, from)) : (run.flows[flow]?.[metric]?.value ?? null);
+  const value = metric === 'p99' ? averageOfKnown(courseFrom(run, `flows.${flow}.p99`, from)) : (run.flows[flow]?.[metric]?.value ?? null);
   if (value === null) return null;
   if (!holds(value, comparison, limit)) return false;
   const isWithin = metric === 'p99' && value < limit ? isTailWithin(limit, flow, run, from) : true;

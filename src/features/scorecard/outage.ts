@@ -1,8 +1,9 @@
 /** The outages of the flows of a trial, from its timeline. */
+import { averageOfKnown } from '../../base/index.js';
 import type { Architecture } from '../../model/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { ODDS, surpriseOf } from '../../catalogue/contracts/scenarios/chance.js';
-import { BEFORE, courseFrom, meanOf } from './trials.js';
+import { BEFORE, courseFrom } from './trials.js';
 
 /** Additional error ratio that a flow without expectations may have during a fault (our estimate). */
 const LOST = 0.01;
@@ -39,8 +40,8 @@ export function isUsualLoss(flow: string, run: Results, solved: Results, from: n
  * Share of a flow's requests without a response in a part of the run. Hanging requests cause no error, but are missing among the responses.
  */
 export function unservedIn(flow: string, run: Results, solved: Results, from: number, until = Infinity): number | null {
-  const errors = meanOf(courseFrom(run, `flows.${flow}.errors`, from, until));
-  const answered = meanOf(courseFrom(run, `flows.${flow}.throughput`, from, until));
+  const errors = averageOfKnown(courseFrom(run, `flows.${flow}.errors`, from, until));
+  const answered = averageOfKnown(courseFrom(run, `flows.${flow}.throughput`, from, until));
   if (errors === null || answered === null) return null;
   const usually = solved.flows[flow]?.throughput?.value ?? null;
   const missing = usually === null || usually === 0 ? 0 : 1 - answered / usually;

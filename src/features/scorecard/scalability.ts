@@ -1,3 +1,4 @@
+import { wholePercent } from '../../base/index.js';
 import { withCause } from '../../analysis/causes/index.js';
 import { hasLastingPeak, solveAtLoad } from '../../analysis/solve.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
@@ -106,7 +107,7 @@ function rate({ load, objective, bottleneck }: Breaking, solved: Results, object
   }
   if (open[0]) return verdictOf('unrated', 'not known', `${unknownText(open[0].solved)}${rest}`);
   if (load === null) return verdictOf('good', 'no limit found', `No objective starts to fail up to ${MOST} times ${stated}.`);
-  const busy = bottleneck ? `, when ${name} is ${percentText(bottleneck.utilisation)} busy` : '';
+  const busy = bottleneck ? `, when ${name} is ${wholePercent(bottleneck.utilisation)} busy` : '';
   const sentence = objective === null ? `${saturates} at ${times} ${stated}.` : `\`${objective}\` fails at ${times} ${stated}${busy}.`;
   return verdictOf(load < HEADROOM ? 'warning' : 'good', `${times} the load`, sentence);
 }
@@ -121,11 +122,7 @@ function withUnknownQuota(verdict: Verdict, architecture: Architecture): Verdict
 /** The sign of an overload, when it is not the utilisation. */
 function symptomOf(bottleneck: Bottleneck | null): string | null {
   if (bottleneck?.behind !== undefined) return `falls behind \`${bottleneck.behind}\``;
-  return bottleneck?.losesRequests ? `fails ${percentText(TOLERATED)} of a flow's requests` : null;
-}
-
-function percentText(ratio: number): string {
-  return `${Math.round(100 * ratio)}%`;
+  return bottleneck?.losesRequests ? `fails ${wholePercent(TOLERATED)} of a flow's requests` : null;
 }
 
 /** The load limit with more replicas of one component. */
@@ -166,7 +163,7 @@ function isFields(value: unknown): value is Record<string, unknown> {
 /** The effect of more replicas in words. A component that gains nothing from twice as many is limited by another one. */
 function remedy(growth: Growth | null, bottleneck: Bottleneck): string {
   const symptom = symptomOf(bottleneck);
-  const busy = `${percentText(bottleneck.utilisation)} busy at the load limit${symptom === null ? '' : `, where it ${symptom}`}`;
+  const busy = `${wholePercent(bottleneck.utilisation)} busy at the load limit${symptom === null ? '' : `, where it ${symptom}`}`;
   const [one, two] = growth?.steps ?? [];
   if (!one || !two || one.load === null) return busy;
   if (two.load === null) return `${busy}; with ${two.replicas} replicas nothing fails`;

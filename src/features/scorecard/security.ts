@@ -1,10 +1,10 @@
-import { counted } from '../../base/index.js';
+import { averageOfKnown, counted } from '../../base/index.js';
 import { isKind, property, type Architecture, type Component, type FaultEvent, type Finding, type Flow } from '../../model/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { metricText } from '../report/metric-text.js';
 import { verdictOf, type Verdict } from '../report/verdict.js';
 import { computed, heldBack, measured, scored, type HeldBack, type ScoreLine, type Scored } from './card.js';
-import { BEFORE, courseFrom, eventAt, meanOf, problemOf, rateOf } from './trials.js';
+import { BEFORE, courseFrom, eventAt, problemOf, rateOf } from './trials.js';
 
 /** The security rules, by the missing protection. */
 export const CONCERNS: readonly (readonly [concern: string, codes: readonly string[]])[] = [
@@ -127,7 +127,10 @@ export function legitimateFlows({ flows, components }: Architecture): readonly F
 function worstFlow(architecture: Architecture, attack: Results): Kept | undefined {
   const kept = legitimateFlows(architecture).flatMap(({ name }) => {
     const series = `flows.${name}.throughput`;
-    const [before, during] = [meanOf(courseFrom(attack, series, 0, BEFORE)), meanOf(courseFrom(attack, series, BEFORE + 1))];
+    const [before, during] = [
+      averageOfKnown(courseFrom(attack, series, 0, BEFORE)),
+      averageOfKnown(courseFrom(attack, series, BEFORE + 1)),
+    ];
     return before === null || during === null || before === 0 ? [] : [{ name, share: during / before }];
   });
   return kept.sort((a, b) => a.share - b.share)[0];
@@ -151,7 +154,7 @@ function underAttack(worst: Kept | undefined, seconds: number): Scored[] {
 /** Components that the attack saturates. */
 function overrun(architecture: Architecture, attack: Results): HeldBack[] {
   return architecture.components.flatMap(({ id }) => {
-    const busy = meanOf(courseFrom(attack, `components.${id}.utilisation`, BEFORE + 1));
+    const busy = averageOfKnown(courseFrom(attack, `components.${id}.utilisation`, BEFORE + 1));
     return busy !== null && busy > 0.95
       ? heldBack(architecture, id, `${metricText(busy, 'ratio')} busy under ${ATTACK} times the load`)
       : [];

@@ -181,11 +181,6 @@ export function courseFrom(results: Results, series: string, from: number, until
   return (timeline.series[series] ?? []).filter((_, step) => step * timeline.step >= from && (step + 1) * timeline.step <= until);
 }
 
-export function meanOf(values: readonly (number | null)[]): number | null {
-  const known = values.filter((value) => value !== null);
-  return known.length > 0 ? known.reduce((sum, value) => sum + value, 0) / known.length : null;
-}
-
 /** The settings of one simulation. */
 export interface Run {
   readonly architecture: Architecture;

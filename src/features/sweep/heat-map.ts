@@ -1,6 +1,6 @@
+import { escapeXmlLine } from '../../base/index.js';
 import { withVariant } from '../../model/index.js';
 import { metricText } from '../report/metric-text.js';
-import { plain } from '../report/text.js';
 import type { Column, Point, Sweep } from './sweep.js';
 import { cellText, engineText } from './table.js';
 
@@ -53,7 +53,7 @@ export function heatMap(sweep: Sweep): string {
           .flat()
           .join('; ');
         return [
-          `<g><title>${escaped(title)}</title><rect x="${x}" y="${y}" width="${cell - 1}" height="${ROW - 1}" fill="${fill}"/>`,
+          `<g><title>${escapeXmlLine(title)}</title><rect x="${x}" y="${y}" width="${cell - 1}" height="${ROW - 1}" fill="${fill}"/>`,
           `${text(x + cell / 2, y + 16, labelOf(point, index), `text-anchor="middle" fill="${(heat ?? 0) > 0.65 ? '#ffffff' : '#000000'}"`)}</g>`,
         ];
       }),
@@ -61,7 +61,7 @@ export function heatMap(sweep: Sweep): string {
   });
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="system-ui, sans-serif" font-size="12" fill="#1f2328" role="img">`,
-    `<title>${escaped(note)}</title>`,
+    `<title>${escapeXmlLine(note)}</title>`,
     `<rect width="${width}" height="${height}" fill="#ffffff"/>`,
     text(MARGIN, MARGIN + 6, note, 'fill="#57606a"'),
     ...panels,
@@ -95,9 +95,5 @@ function scaleOf(
 }
 
 function text(x: number, y: number, content: string, attributes: string): string {
-  return `<text x="${x}" y="${y}" ${attributes}>${escaped(content)}</text>`;
-}
-
-function escaped(content: string): string {
-  return plain(content).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+  return `<text x="${x}" y="${y}" ${attributes}>${escapeXmlLine(content)}</text>`;
 }

@@ -1,3 +1,5 @@
+import { bisect } from '../../base/index.js';
+
 /** Election of a leader by more than half of the members. Without them there is no leader. */
 export interface Election {
   /** Seconds after which a leader without a majority steps down. */
@@ -39,17 +41,14 @@ export function meanDetection(timers: ElectionTimers, members: number): number {
 /** A quantile of that time, when `voters` of the members are up. */
 export function detectionAt(ratio: number, timers: ElectionTimers, members: number, voters: number): number {
   const [running, needed] = timersOf(timers, members, voters);
-  let [low, high] = [0, 1];
-  for (let step = 0; step < 30; step++) {
-    const ended = (low + high) / 2;
+  const { low } = bisect(0, 1, 30, (ended) => {
     let [fewer, term] = [0, (1 - ended) ** running];
     for (let count = 0; count < needed; count++) {
       fewer += term;
       term *= ((running - count) / (count + 1)) * (ended / (1 - ended));
     }
-    if (1 - fewer < ratio) low = ended;
-    else high = ended;
-  }
+    return 1 - fewer < ratio;
+  });
   return timers.timeout * (1 + (timers.spread ?? 1) * low) - (timers.tick ?? 0);
 }
 

@@ -1,8 +1,8 @@
+import { averageOfKnown } from '../../base/index.js';
 import { formatQuantity } from '../../model/index.js';
 import { boundariesEntered, children, type Network, type Step } from '../network/index.js';
 import { periodsFor } from './statistics/estimates.js';
 import type { Sample } from './statistics/sample.js';
-import { average } from './statistics/statistics.js';
 
 /** Ratio of a wait to the latency below which the wait does not affect the latency. */
 const RELEVANT_WAIT = 0.01;
@@ -95,6 +95,5 @@ function slowestOf(relaxation: readonly number[], stations: readonly number[]): 
 }
 
 function mean(values: readonly (number | null)[]): number {
-  const known = values.filter((value) => value !== null);
-  return known.length > 0 ? average(known) : 0;
+  return averageOfKnown(values) ?? 0;
 }

@@ -1,3 +1,4 @@
+import { wholePercent } from '../../base/index.js';
 import { formatQuantity } from '../../model/index.js';
 import { cancellingQueues, type Experiment, type Scaler } from '../network/index.js';
 import { guardNotes } from './stations/guards.js';
@@ -58,7 +59,7 @@ export function notesOf(state: SteadyState, experiment: Experiment, storms: read
 
 function goalOf({ target, requests, lag }: Scaler): string {
   return [
-    ...(target === undefined ? [] : [`at a target utilisation of ${Math.round(target * 100)}%`]),
+    ...(target === undefined ? [] : [`at a target utilisation of ${wholePercent(target)}`]),
     ...(requests === undefined ? [] : [`at ${formatQuantity(requests, 'rate')} for each`]),
     ...(lag === undefined ? [] : ['at least, to keep the lag from growing']),
   ].join(' and ');

@@ -1,5 +1,6 @@
+import { escapeHtml } from '../../base/index.js';
 import { linkScript } from '../../base/link-script.js';
-import { hashOf, quoted } from '../../features/report/share-page.js';
+import { hashOf } from '../../features/report/share-page.js';
 import { PANEL_ASSETS, WORKBENCH_POLICY } from '../workbench/policy.js';
 import { idOfPart, type Part, type SharedDesign } from './design.js';
 import { packed } from './packing.js';
@@ -37,15 +38,15 @@ export async function interactivePage({ design, picture, version }: PageContent,
     'form-action': ["'none'"],
   };
   const policy = Object.entries(sources).map(([directive, allowed]) => [directive, ...allowed].join(' '));
-  const title = quoted(design.title);
-  const image = `<img alt="Architecture diagram of ${title}" src="data:image/svg+xml,${quoted(picture?.replace(/[%#\t\n\r]/g, encodeURIComponent) ?? '')}">`;
+  const title = escapeHtml(design.title);
+  const image = `<img alt="Architecture diagram of ${title}" src="data:image/svg+xml,${escapeHtml(picture?.replace(/[%#\t\n\r]/g, encodeURIComponent) ?? '')}">`;
   return `<!DOCTYPE html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${quoted(policy.join('; '))}">
+<meta http-equiv="Content-Security-Policy" content="${escapeHtml(policy.join('; '))}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="generator" content="Spandrel ${quoted(version)}">
+<meta name="generator" content="Spandrel ${escapeHtml(version)}">
 <title>${title}</title>
 <link rel="icon" href="data:,">
 <style>${style}</style>
@@ -55,10 +56,10 @@ export async function interactivePage({ design, picture, version }: PageContent,
 <h1>${title}</h1>
 <button type="button" popovertarget="about">About</button>
 <section id="about" popover aria-label="About this page" tabindex="0">
-<p>Written by Spandrel ${quoted(version)}. This page solves and simulates the design in your browser, and makes no request.</p>
+<p>Written by Spandrel ${escapeHtml(version)}. This page solves and simulates the design in your browser, and makes no request.</p>
 <div id="texts"></div>
 <details><summary>Licences</summary><pre>Spandrel is licensed under the Apache License 2.0.
-${quoted(await read('THIRD_PARTY_NOTICES.txt'))}</pre></details>
+${escapeHtml(await read('THIRD_PARTY_NOTICES.txt'))}</pre></details>
 </section>
 </header>
 <main>

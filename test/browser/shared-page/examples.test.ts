@@ -4,11 +4,11 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
+import { escapeHtml } from '../../../src/base/index.js';
 import { uriOfPath } from '../../../src/platform/files/uri.js';
 import type { Results } from '../../../src/catalogue/contracts/metrics/results.js';
 import { interactivePage } from '../../../src/ui/shared-page/write.js';
 import { metricList } from '../../../src/features/report/index.js';
-import { quoted } from '../../../src/features/report/share-page.js';
 import { workspace } from '../../hosts/cli/run.js';
 import { build, DIST } from '../../support/built.js';
 import { ROOT } from '../../support/bundle.js';
@@ -44,7 +44,9 @@ test('a page in the sandbox of a wiki has the metrics of the command for every e
       },
     });
   });
-  const wiki = workspace({ 'wiki.html': `<iframe sandbox="allow-scripts" width="900" height="600" srcdoc="${quoted(html)}"></iframe>` });
+  const wiki = workspace({
+    'wiki.html': `<iframe sandbox="allow-scripts" width="900" height="600" srcdoc="${escapeHtml(html)}"></iframe>`,
+  });
   await page.goto(pathToFileURL(path.join(wiki.cwd, 'wiki.html')).href);
   const frame = page.frames()[1] ?? page.mainFrame();
   const diagram = await panelOf(frame, 'Architecture diagram', '.node');

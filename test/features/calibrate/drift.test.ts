@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { average } from '../../../src/base/index.js';
 import { judge, overallVerdict, type Pair } from '../../../src/features/calibrate/compare/drift.js';
 import type { Series } from '../../../src/features/calibrate/measurements.js';
-import { average, halfWidth } from '../../../src/queueing/simulator/statistics/statistics.js';
+import { halfWidth } from '../../../src/queueing/simulator/statistics/statistics.js';
 import { Drawing } from '../../accuracy/engines/drawing.js';
 import { runs } from '../../support/campaign.js';
 import { read } from './read/support.js';

@@ -1,4 +1,5 @@
 // Finds the end of the failures of a fault among the usual errors of a flow.
+import { bisect } from '../../../base/index.js';
 import { ODDS, surpriseOf } from './chance.js';
 
 /** A flow over time, as means over the replications. Rates are per second. */
@@ -74,13 +75,8 @@ function usualErrors(failures: number, requests: number, solved: number): { read
  */
 function decayOf(usual: number, tolerated: number): number {
   if (usual === 0 || tolerated >= 1) return Infinity;
-  let [low, high] = [0, -Math.log(usual) / (1 - tolerated)];
-  for (let round = 0; round < 40; round++) {
-    const middle = (low + high) / 2;
-    if (usual * Math.exp(middle * (1 - tolerated)) + (1 - usual) * Math.exp(-middle * tolerated) < 1) low = middle;
-    else high = middle;
-  }
-  return high;
+  const isBelow = (rate: number): boolean => usual * Math.exp(rate * (1 - tolerated)) + (1 - usual) * Math.exp(-rate * tolerated) < 1;
+  return bisect(0, -Math.log(usual) / (1 - tolerated), 40, isBelow).high;
 }
 
 /** The number of leading steps that usual errors explain least. It excludes the usual errors that happen to follow an outage. */

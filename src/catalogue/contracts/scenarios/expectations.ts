@@ -1,3 +1,4 @@
+import { wholePercent } from '../../../base/index.js';
 import { metricText } from '../metrics/value-text.js';
 import { formatQuantity, type Comparison, type Expectation } from '../../../model/index.js';
 import { effectOf, type Accuracy, type Bounds, type Doubt } from '../../../queueing/network/index.js';
@@ -137,7 +138,7 @@ function doubtAbout(expectation: Expectation, value: number, found: MetricValue,
     return 'requests wait at an overloaded component until they time out; simulate the design';
   const margin = marginOf(expectation, value, found, figures);
   if (!crossesLimit(expectation, value, margin)) return null;
-  return `the limit is within the possible error of the solved value (${margin >= 1 ? `a factor of ${Number((1 + margin).toPrecision(2))}` : `${Math.round(100 * margin)}%`}); simulate the design`;
+  return `the limit is within the possible error of the solved value (${margin >= 1 ? `a factor of ${Number((1 + margin).toPrecision(2))}` : wholePercent(margin)}); simulate the design`;
 }
 
 /** Possible error of a solved value, as a ratio of it. That of an availability is a ratio of the errors. */

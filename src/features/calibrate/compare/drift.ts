@@ -1,4 +1,5 @@
 // Decides which differences between measurements and a design exceed the noise.
+import { studentBound } from '../../../base/index.js';
 import type { Comparison, Verdict } from '../calibration.js';
 
 /** The chance that a check of an unchanged system reports a drift, over all its comparisons. */
@@ -35,7 +36,7 @@ export interface DriftSettings {
 /** Judges all comparisons of a check together. Each gets an equal part of the false alarms (Bonferroni), which holds for dependent figures too. */
 export function judge(pairs: readonly Pair[], settings: DriftSettings): Comparison[] {
   const tests = Math.max(1, pairs.filter(({ decided }) => !decided).length);
-  const factor = studentBound(FALSE_ALARMS / tests) / studentBound(0.05);
+  const factor = studentBound(FALSE_ALARMS / tests, DEGREES) / studentBound(0.05, DEGREES);
   return pairs.map(({ modelError = 0, budget = Infinity, excuse, decided, ...given }): Comparison => {
     if (decided) return { ...given, allowed: null, ...decided };
     const noise = given.noise ?? (settings.noise === undefined ? null : settings.noise * given.measured);
@@ -62,26 +63,4 @@ export function overallVerdict(comparisons: readonly Comparison[], gaps: readonl
   const times = comparisons.filter(({ unit }) => unit === 's');
   const decisive = times.length > 0 ? times : comparisons.filter(({ metric }) => metric !== 'errors');
   return decisive.some(({ verdict }) => verdict === 'agrees') ? 'agrees' : 'unknown';
-}
-
-/** The value that Student's t exceeds on either side with a chance. */
-function studentBound(chance: number): number {
-  let [low, high] = [0, 1000];
-  while (high - low > 1e-6) {
-    const middle = (low + high) / 2;
-    if (1 - studentWithin(middle) > chance) low = middle;
-    else high = middle;
-  }
-  return high;
-}
-
-/** The chance of |t| below a bound, for even degrees of freedom (Abramowitz & Stegun 26.7.4). */
-function studentWithin(bound: number): number {
-  const squaredCosine = DEGREES / (DEGREES + bound ** 2);
-  let [sum, term] = [1, 1];
-  for (let power = 2; power < DEGREES; power += 2) {
-    term *= (squaredCosine * (power - 1)) / power;
-    sum += term;
-  }
-  return Math.sqrt(1 - squaredCosine) * sum;
 }

@@ -1,7 +1,6 @@
 // The parts of a source that a check has not used, or cannot judge.
-import { sum } from '../../import/data.js';
+import { percent, sum } from '../../../base/index.js';
 import type { Comparison, SourceSummary } from '../calibration.js';
-import { percent } from '../read/figures.js';
 
 /** The share of a source that may be unreadable. */
 const FEW_UNREAD = 0.01;

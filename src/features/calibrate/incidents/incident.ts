@@ -1,4 +1,3 @@
-import { sum } from '../../import/data.js';
 import type { Interval } from '../measurements.js';
 
 /** An interval with the designed value of a metric under its load. */
@@ -10,10 +9,6 @@ export interface Expected extends Interval {
   readonly highest: number;
   /** A cause of a difference that is no drift. */
   readonly excuse: string | undefined;
-}
-
-export function totalOf<T>(items: readonly T[], pick: (item: T) => number): number {
-  return sum(items.map(pick));
 }
 
 /** NaN without values. */

@@ -1,6 +1,6 @@
 // Searches a source for incidents. An incident widens the noise of its load level, so the comparison of that level can miss it.
 import { loadOf } from '../../../catalogue/kinds/edge/users/behaviour.js';
-import { groupBy } from '../../../base/index.js';
+import { groupBy, sumBy } from '../../../base/index.js';
 import type { Architecture } from '../../../model/index.js';
 import { viewsOf } from '../../../catalogue/contracts/view.js';
 import type { SourceSummary } from '../calibration.js';
@@ -9,7 +9,7 @@ import type { MetricPair } from '../compare/metrics.js';
 import type { Observation } from '../levels.js';
 import type { MatchedSeries, MatchedSource } from '../match/index.js';
 import type { Anchor } from '../match/loads.js';
-import { timeText, totalOf, type Expected } from './incident.js';
+import { timeText, type Expected } from './incident.js';
 import { outageIn } from './outage.js';
 import { silenceIn } from './silence.js';
 import { slowdownIn } from './slowdown.js';
@@ -31,9 +31,9 @@ export function incidentPairs(source: MatchedSource, { load }: SourceSummary, me
       metric === 'errors' ? outageIn(expected, budget) : slowdownIn(expected.filter(({ period }) => load !== 'test' || period !== null));
     if (span.length === 0) return [];
     const [amount, count] = metric === 'errors' ? (['failed', 'requests'] as const) : (['time', 'timed'] as const);
-    const requests = totalOf(span, (each) => each[count]);
-    const measured = totalOf(span, (each) => each[amount]) / requests;
-    const designed = totalOf(span, (each) => each.designed * each[count]) / requests;
+    const requests = sumBy(span, (each) => each[count]);
+    const measured = sumBy(span, (each) => each[amount]) / requests;
+    const designed = sumBy(span, (each) => each.designed * each[count]) / requests;
     const excuses = span.flatMap(({ excuse }) => excuse ?? []);
     const decided: Pair['decided'] =
       2 * excuses.length > span.length

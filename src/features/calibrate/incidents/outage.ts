@@ -1,5 +1,6 @@
+import { sumBy } from '../../../base/index.js';
 import { BACKGROUND } from '../compare/drift.js';
-import { totalOf, type Expected } from './incident.js';
+import { type Expected } from './incident.js';
 
 /** Without a stricter objective, an outage fails at least this share of all requests: 86 s of a day. */
 const SMALLEST = 0.001;
@@ -18,10 +19,10 @@ export function outageIn(intervals: readonly Expected[], budget: number): readon
     if (open.excess > worst.excess) worst = { ...open, to: index + 1 };
   }
   const span = intervals.slice(worst.from, worst.to);
-  const failed = totalOf(span, (each) => each.failed);
-  const allowed = totalOf(span, allowedIn);
+  const failed = sumBy(span, (each) => each.failed);
+  const allowed = sumBy(span, allowedIn);
   // Chernoff's bound for a Poisson count.
   const isRare = failed - allowed - failed * Math.log(failed / allowed) < Math.log(CHANCE);
-  const isLarge = failed > totalOf(intervals, ({ requests, highest }) => requests * (highest + Math.min(SMALLEST, budget)));
+  const isLarge = failed > sumBy(intervals, ({ requests, highest }) => requests * (highest + Math.min(SMALLEST, budget)));
   return isRare && isLarge ? span : [];
 }

@@ -1,5 +1,6 @@
+import { sumBy } from '../../../base/index.js';
 import type { Interval } from '../measurements.js';
-import { quantileOf, runsWhere, totalOf } from './incident.js';
+import { quantileOf, runsWhere } from './incident.js';
 
 type Count = Pick<Interval, 'start' | 'duration' | 'requests'>;
 
@@ -23,7 +24,7 @@ export function silenceIn(intervals: readonly Interval[]): readonly Count[] {
     // The interval next to a silence has a part of it.
     const sides = [counts[from - 2], counts[to + 1]].filter((each) => each !== undefined);
     const beside = Math.min(median, ...sides.map(rateOf));
-    const seconds = totalOf(run, ({ duration }) => duration);
+    const seconds = sumBy(run, ({ duration }) => duration);
     return beside >= RATE.beside * median && seconds >= SHORTEST.seconds && beside * seconds >= SHORTEST.requests;
   };
   return runsWhere(counts, (each) => rateOf(each) < RATE.silent * median).find(isSudden) ?? [];

@@ -1,5 +1,5 @@
-import { groupBy } from '../../../base/index.js';
-import { quantileOf, runsWhere, totalOf, type Expected } from './incident.js';
+import { groupBy, sumBy } from '../../../base/index.js';
+import { quantileOf, runsWhere, type Expected } from './incident.js';
 
 /** A window has this many requests, and lasts this many designed latencies, so that the busy periods of a queue end within it. */
 const WINDOW = { requests: 30, latencies: 200 };
@@ -25,7 +25,7 @@ export function slowdownIn(intervals: readonly Expected[]): readonly Expected[] 
     (window.excess - usual) / Math.max(Math.log(SLOW.factor), SLOW.deviations * (deviations.get(levelOf(window)) ?? 0));
   // One very slow request makes one slow window. An incident has three in a row, or two that are far beyond the bound.
   const [longest = []] = runsWhere(windows, (window) => slowness(window) > 1)
-    .filter((run) => totalOf(run, (window) => Math.min(1.5, slowness(window))) >= 3)
+    .filter((run) => sumBy(run, (window) => Math.min(1.5, slowness(window))) >= 3)
     .sort((a, b) => b.length - a.length);
   return longest.flatMap((window) => window.intervals);
 }
@@ -35,9 +35,9 @@ function windowsOf(intervals: readonly Expected[]): Window[] {
   let open: Expected[] = [];
   for (const interval of intervals) {
     open.push(interval);
-    if (totalOf(open, ({ timed }) => timed) < WINDOW.requests) continue;
-    if (totalOf(open, ({ duration }) => duration) < WINDOW.latencies * interval.designed) continue;
-    const excess = Math.log(totalOf(open, ({ time }) => time) / totalOf(open, ({ timed, highest }) => timed * highest));
+    if (sumBy(open, ({ timed }) => timed) < WINDOW.requests) continue;
+    if (sumBy(open, ({ duration }) => duration) < WINDOW.latencies * interval.designed) continue;
+    const excess = Math.log(sumBy(open, ({ time }) => time) / sumBy(open, ({ timed, highest }) => timed * highest));
     if (Number.isFinite(excess)) windows.push({ intervals: open, excess });
     open = [];
   }

@@ -1,4 +1,5 @@
 // Turns the periods of a matched source into load levels of a design.
+import { sumBy } from '../../../base/index.js';
 import { solveArchitecture } from '../../../analysis/solve.js';
 import { table, type Architecture } from '../../../model/index.js';
 import type { Load, SourceSummary } from '../calibration.js';
@@ -127,22 +128,20 @@ function ratesAt(
     series?.periods[index]?.rate?.value;
   const origins = originsIn(architecture);
   const all = origins.flatMap((origin) => origin.flows.map(({ flow, share }) => ({ flow, designed: share * (origin.rate ?? 1) })));
-  const sum = (flows: typeof all, pick: (each: (typeof all)[number]) => number): number =>
-    flows.reduce((total, each) => total + pick(each), 0);
   const rates = table<number>();
   const measured = all.filter(({ flow }) => source.flows.has(flow.name));
   if (measured.some(({ flow }) => rateOf(source.flows.get(flow.name)) !== undefined)) {
     for (const { flow } of measured) rates[flow.name] = rateOf(source.flows.get(flow.name)) ?? 0;
     for (const { flow, designed } of all.filter((each) => !measured.includes(each))) {
       const siblings = measured.filter((each) => each.flow.origin === flow.origin);
-      const expected = sum(siblings, (each) => each.designed);
+      const expected = sumBy(siblings, (each) => each.designed);
       if (load === 'test') rates[flow.name] = 0;
-      else if (expected > 0) rates[flow.name] = (designed * sum(siblings, (each) => rates[each.flow.name] ?? 0)) / expected;
+      else if (expected > 0) rates[flow.name] = (designed * sumBy(siblings, (each) => rates[each.flow.name] ?? 0)) / expected;
     }
     return rates;
   }
   const total = rateOf(anchor ? source.components.get(anchor.id) : source.total);
-  const expected = anchor?.designed ?? sum(all, ({ designed }) => designed);
+  const expected = anchor?.designed ?? sumBy(all, ({ designed }) => designed);
   if (total === undefined || !(expected > 0) || (anchor && origins.some(({ rate }) => rate === null))) return null;
   for (const { flow, designed } of all) rates[flow.name] = (designed * total) / expected;
   return rates;

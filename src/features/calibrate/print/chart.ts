@@ -1,7 +1,6 @@
 // Latency over load as SVG: measured points with their noise, and the lines of the design before and after the fit.
-import { groupBy } from '../../../base/index.js';
+import { escapeXmlLine, groupBy, ticksCovering } from '../../../base/index.js';
 import { formatQuantity } from '../../../model/index.js';
-import { plain } from '../../report/text.js';
 import type { Curve, CurvePoint } from '../calibration.js';
 
 export interface Palette {
@@ -51,8 +50,8 @@ function panel({ source, subject, metric, unit, measured, designed, fitted }: Cu
   const lines = [...designed, ...fitted];
   // Near its capacity a line rises without end. It may leave the panel, but its start is always inside.
   const reach = Math.max(2 * highest, 1.2 * (designed[0]?.value ?? 0));
-  const times = ticks(Math.max(highest, Math.min(reach, Math.max(0, ...lines.map(({ value }) => value)))));
-  const loads = ticks(Math.max(...[...measured, ...lines].map(({ load }) => load)));
+  const times = ticksCovering(Math.max(highest, Math.min(reach, Math.max(0, ...lines.map(({ value }) => value)))));
+  const loads = ticksCovering(Math.max(...[...measured, ...lines].map(({ load }) => load)));
   const [right = 1, top = 1] = [loads.at(-1), times.at(-1)];
   const x = (load: number): number => round(PANEL.left + (width * load) / right);
   const y = (value: number): number => round(PANEL.top + height * (1 - Math.min(top, Math.max(0, value)) / top));
@@ -76,7 +75,7 @@ function panel({ source, subject, metric, unit, measured, designed, fitted }: Cu
     line(fitted, palette.fitted, ''),
     ...measured.map(({ load, value, noise }) => {
       const bar = noise === null ? '' : `<path d="M${x(load)} ${y(value - noise)}V${y(value + noise)}" stroke="${palette.text}"/>`;
-      return `<g><title>${escaped(`${loadText(load)}: ${formatQuantity(value, 'duration')}`)}</title>${bar}<circle cx="${x(load)}" cy="${y(value)}" r="3.5"/></g>`;
+      return `<g><title>${escapeXmlLine(`${loadText(load)}: ${formatQuantity(value, 'duration')}`)}</title>${bar}<circle cx="${x(load)}" cy="${y(value)}" r="3.5"/></g>`;
     }),
   ].join('');
 }
@@ -93,22 +92,10 @@ function below(points: readonly CurvePoint[], limit: number): readonly CurvePoin
   ];
 }
 
-/** Round values from zero to at least `most`. */
-function ticks(most: number): number[] {
-  if (!(most > 0)) return [0, 1];
-  const power = 10 ** Math.floor(Math.log10(most / 5));
-  const step = power * ([1, 2, 5].find((factor) => 5 * factor * power >= most) ?? 10);
-  return Array.from({ length: Math.ceil(most / step - 1e-9) + 1 }, (_, index) => index * step);
-}
-
 function round(pixels: number): number {
   return Math.round(10 * pixels) / 10;
 }
 
 function text(x: number, y: number, content: string, attributes = ''): string {
-  return `<text x="${x}" y="${y}" ${attributes}>${escaped(content)}</text>`;
-}
-
-export function escaped(content: string): string {
-  return plain(content).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+  return `<text x="${x}" y="${y}" ${attributes}>${escapeXmlLine(content)}</text>`;
 }

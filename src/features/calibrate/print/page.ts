@@ -1,8 +1,9 @@
 // A calibration as the page of a panel. Its colours are those of the editor's theme.
+import { escapeXmlLine } from '../../../base/index.js';
 import { withVariant } from '../../../model/index.js';
 import type { Cell, Span } from '../../report/text.js';
 import type { Calibration } from '../calibration.js';
-import { escaped, latencyChart, type Palette } from './chart.js';
+import { latencyChart, type Palette } from './chart.js';
 import { headline, sectionsOf, type Section } from './sections.js';
 
 const THEME: Palette = {
@@ -50,7 +51,7 @@ export function calibrationPage(calibration: Calibration, nonce: string): string
   const [short, long] = [sectionsOf(calibration, false), sectionsOf(calibration, true)];
   const shortened = long.filter(({ heading, rows }) => rows.length !== short.find((each) => each.heading === heading)?.rows.length);
   const body = [
-    `<h1>Calibration of ${escaped(withVariant(calibration.architecture, calibration))}</h1>`,
+    `<h1>Calibration of ${escapeXmlLine(withVariant(calibration.architecture, calibration))}</h1>`,
     `<p>${cellHtml(headline(calibration))}</p>`,
     edits.some(({ obstacle }) => obstacle === null) ? '<button id="preview">Preview Edits…</button>' : '',
     curves.length > 0 ? latencyChart(curves, THEME) : '',
@@ -93,7 +94,7 @@ function cellHtml(cell: Cell): string {
   const spans: readonly Span[] = typeof cell === 'string' ? [{ text: cell }] : 'text' in cell ? [cell] : cell;
   return spans
     .map(({ text, tone }) => {
-      const html = escaped(text).replace(/`([^`]+)`/g, '<code>$1</code>');
+      const html = escapeXmlLine(text).replace(/`([^`]+)`/g, '<code>$1</code>');
       const name = MARK_NAMES.get(text);
       return tone === undefined
         ? html

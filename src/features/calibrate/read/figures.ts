@@ -32,7 +32,3 @@ export function shareOf(hits: number, trials: number): Figure | undefined {
 export function rateOf(count: number, seconds: number | undefined): Figure | undefined {
   return seconds === undefined ? undefined : figure(count / seconds, (1.96 * Math.sqrt(count + 1)) / seconds);
 }
-
-export function percent(share: number): string {
-  return `${Number((share * 100).toPrecision(3))}%`;
-}

@@ -1,7 +1,6 @@
 // Notes that several formats have.
-import { counted } from '../../../base/index.js';
+import { counted, percent } from '../../../base/index.js';
 import type { SourceNote } from '../measurements.js';
-import { percent } from './figures.js';
 
 export const CLOSED_LOAD: SourceNote = {
   code: 'coordinated-omission',

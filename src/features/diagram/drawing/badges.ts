@@ -1,3 +1,4 @@
+import { shareLabel } from '../../../base/index.js';
 import { DIGITS_OF, DIMENSION_OF } from '../../../catalogue/contracts/metrics/units.js';
 import type { MetricValue, Metrics } from '../../../catalogue/contracts/metrics/results.js';
 import { formatQuantity } from '../../../model/index.js';
@@ -61,22 +62,17 @@ export function heatOf(metrics: Metrics | undefined): number | null {
 export function describeUtilisation(heat: number): string {
   const level = levelOf(heat);
   const words = level === 'bad' ? ', overloaded' : level === 'busy' ? ', busy' : '';
-  return `utilisation ${utilisationText(heat)}${words}`;
-}
-
-/** Utilisation as a whole percentage: "61%", "<1%". */
-export function utilisationText(heat: number): string {
-  return heat > 0 && heat < 0.005 ? '<1%' : `${Math.round(heat * 100)}%`;
+  return `utilisation ${shareLabel(heat)}${words}`;
 }
 
 /** Text of the heat bar. A component without any load is "idle". */
 export function heatLabel({ heat, heatText, assumed }: Pick<DiagramNode, 'heat' | 'heatText' | 'assumed'>): string {
-  return heat === null ? '' : marked(heatText ?? (heat === 0 ? 'idle' : utilisationText(heat)), assumed);
+  return heat === null ? '' : marked(heatText ?? (heat === 0 ? 'idle' : shareLabel(heat)), assumed);
 }
 
 /** Badge of a component with stopped machines: "2 of 8 up". A mean of replications has one decimal, or is a percentage for one machine. */
 export function machinesUp(machines: number, down: number): Badge {
   const up = Math.max(0, machines - down);
-  const single = up === 0 ? 'down' : `${utilisationText(down)} down`;
+  const single = up === 0 ? 'down' : `${shareLabel(down)} down`;
   return { title: '', text: machines > 1 ? `${Math.floor(up * 10 + 1e-6) / 10} of ${machines} up` : single, level: 'bad' };
 }

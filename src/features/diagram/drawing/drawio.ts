@@ -1,10 +1,11 @@
+import { escapeXml } from '../../../base/index.js';
 import { machinesText } from './machines-text.js';
 import { numberedLabel } from '../flow/flow-graph.js';
 import type { Box, LaidOut, Route } from '../layout/geometry.js';
 import { kindWords, type DiagramEdge, type DiagramNode, type EdgeMode } from '../graph/graph.js';
 import { badgeText, detailOf, rateText } from '../layout/sizes.js';
 import { aboutOf } from '../notation/about.js';
-import { element, escaped, toSvgText, type SvgElement } from './svg.js';
+import { element, toSvgText, type SvgElement } from './svg.js';
 import { drawable } from './text.js';
 import { accentOf, type Theme } from './theme.js';
 
@@ -56,7 +57,7 @@ function vertex(node: DiagramNode, id: string, parent: string, box: Box, theme: 
   const geometry = element('mxGeometry', { x: box.x, y: box.y, width: box.width, height: box.height, as: 'geometry' });
   if (about.lines.length === 0) return element('mxCell', { id, value: label, style, vertex: 1, parent }, [geometry]);
   // draw.io reads a tooltip as HTML, whatever the style says.
-  const tooltip = about.lines.map(escaped).join('<br>');
+  const tooltip = about.lines.map(escapeXml).join('<br>');
   return element('UserObject', { id, label, tooltip, ...(about.url !== '' && { link: about.url }) }, [
     element('mxCell', { style, vertex: 1, parent }, [geometry]),
   ]);

@@ -1,3 +1,4 @@
+import { wholePercent } from '../../../base/index.js';
 import { heatLabel } from './badges.js';
 import { drawMark, drawSign } from './draw-card.js';
 import { drawChangeSign } from './draw-change.js';
@@ -133,12 +134,12 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
 
 /** Labels of each heat metric: the bar, the busy level and the overloaded level. */
 const HEAT_LABELS: Readonly<Record<Heat, readonly [string, string, string]>> = {
-  utilisation: ['utilisation', `busy, from ${percent(BUSY)}`, `overloaded, from ${percent(OVERLOADED)}`],
-  latency: ['own time, relative to the slowest', `from ${percent(BUSY)} of the slowest`, `from ${percent(OVERLOADED)} of the slowest`],
+  utilisation: ['utilisation', `busy, from ${wholePercent(BUSY)}`, `overloaded, from ${wholePercent(OVERLOADED)}`],
+  latency: [
+    'own time, relative to the slowest',
+    `from ${wholePercent(BUSY)} of the slowest`,
+    `from ${wholePercent(OVERLOADED)} of the slowest`,
+  ],
   errors: ['failed calls', 'from 7%', 'from 9%'],
-  cost: ['cost, relative to the highest', `from ${percent(BUSY)} of the highest`, `from ${percent(OVERLOADED)} of the highest`],
+  cost: ['cost, relative to the highest', `from ${wholePercent(BUSY)} of the highest`, `from ${wholePercent(OVERLOADED)} of the highest`],
 };
-
-function percent(ratio: number): string {
-  return `${Math.round(ratio * 100)}%`;
-}

@@ -1,3 +1,4 @@
+import { bisect } from '../../../base/index.js';
 import { textElement, type SvgElement } from './svg.js';
 import { fitted, widthOf, type Weight } from './text.js';
 
@@ -50,12 +51,8 @@ function balanced(pieces: readonly string[], count: number, measure: (text: stri
     });
     return lines;
   };
-  let [low, high] = [0, widths.reduce((sum, each) => sum + each, 1)];
-  while (high - low > 1) {
-    const middle = (low + high) / 2;
-    if (filled(middle).length <= count) high = middle;
-    else low = middle;
-  }
+  const widest = widths.reduce((sum, each) => sum + each, 1);
+  const { high } = bisect(0, widest, Math.ceil(Math.log2(widest)), (width) => filled(width).length > count);
   return filled(high).map((line) => line.trim());
 }
 

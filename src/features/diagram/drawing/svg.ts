@@ -1,3 +1,5 @@
+import { escapeXml } from '../../../base/index.js';
+
 /**
  * An SVG element, independent of the output: serialised to a file, or built with `createElementNS` in a panel. Its text is never parsed as
  * markup.
@@ -49,11 +51,11 @@ export function toSvgText(root: SvgElement): string {
 function write(node: SvgElement, indent: string, lines: string[]): void {
   // XML parsers replace a line break in an attribute with a space unless it is a character reference.
   const attributes = Object.entries(node.attributes).map(
-    ([name, value]) => ` ${name}="${escaped(attributeText(value)).replace(/\n/g, '&#10;')}"`,
+    ([name, value]) => ` ${name}="${escapeXml(attributeText(value)).replace(/\n/g, '&#10;')}"`,
   );
   const openTag = `${indent}<${node.tag}${attributes.join('')}`;
   if (node.text !== null) {
-    lines.push(`${openTag}>${escaped(node.text)}</${node.tag}>`);
+    lines.push(`${openTag}>${escapeXml(node.text)}</${node.tag}>`);
   } else if (node.children.length === 0) {
     lines.push(`${openTag}/>`);
   } else {
@@ -61,21 +63,4 @@ function write(node: SvgElement, indent: string, lines: string[]): void {
     for (const child of node.children) write(child, `${indent}  `, lines);
     lines.push(`${indent}</${node.tag}>`);
   }
-}
-
-const ENTITIES: ReadonlyMap<string, string> = new Map([
-  ['&', '&amp;'],
-  ['<', '&lt;'],
-  ['>', '&gt;'],
-  ['"', '&quot;'],
-  ["'", '&#39;'],
-]);
-
-// XML 1.0 allows tab, line feed, carriage return and everything from U+0020 except surrogates and U+FFFE, U+FFFF.
-// eslint-disable-next-line no-control-regex
-const FORBIDDEN = /[\u0000-\u0008\v\f\u000E-\u001F\u007F-\u009F\uFFFE\uFFFF\p{Surrogate}]/gu;
-
-/** Escapes text for an XML element or a quoted attribute. */
-export function escaped(text: string): string {
-  return text.replace(FORBIDDEN, '').replace(/[&<>"']/g, (character) => ENTITIES.get(character) ?? '');
 }

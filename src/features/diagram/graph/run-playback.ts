@@ -1,3 +1,4 @@
+import { sum } from '../../../base/index.js';
 import type { Fault, Results } from '../../../catalogue/contracts/metrics/results.js';
 import { formatQuantity } from '../../../model/index.js';
 import { describeUtilisation, machinesUp, metricText } from '../drawing/badges.js';
@@ -206,7 +207,6 @@ function withOutcome(node: DiagramNode, errors: number, p99: number | null, flow
 
 /** The point with the most errors, then the most stopped machines, then the highest utilisation. Of equal points, the middle one. */
 export function worstPoint({ points, flows, components }: RunPlayback): number {
-  const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
   const criteria: readonly ((point: number) => number)[] = [
     // Steps of errors keep noise from deciding.
     (point) => sum(flows.map(({ errors }) => Math.floor((errors[point] ?? 0) / FAILING_ERRORS))),

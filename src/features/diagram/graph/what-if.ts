@@ -1,4 +1,5 @@
-import { metricText, utilisationText } from '../drawing/badges.js';
+import { shareLabel } from '../../../base/index.js';
+import { metricText } from '../drawing/badges.js';
 import { widthOf } from '../drawing/text.js';
 import { CARD, cardSize, FONT } from '../layout/sizes.js';
 import { hasMetrics, type Badge, type DiagramGraph, type DiagramNode, type Level } from './graph.js';
@@ -43,7 +44,7 @@ function compared(old: DiagramNode, now: DiagramNode): DiagramNode {
   const node = { ...kept, ...counts, ...(placement && { placement }), measured, problem, description };
   if (!hasMetrics(old)) return node;
   const heat = old.heat === null ? null : (now.heat ?? 0);
-  const [heatBefore, heatNow] = [old.heat, now.heat].map((each) => (each === null ? '–' : utilisationText(each))) as [string, string];
+  const [heatBefore, heatNow] = [old.heat, now.heat].map((each) => (each === null ? '–' : shareLabel(each))) as [string, string];
   const heatText = heat === null || heatBefore === heatNow ? null : arrow(heatBefore, heatNow);
   const room = cardSize(old).width - 2 * CARD.padding - (heat === null ? 0 : widthOf(heatText ?? heatNow, FONT.detail) + SIGN);
   const [first = null, ...others] = now.badges;

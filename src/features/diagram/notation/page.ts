@@ -1,6 +1,7 @@
+import { escapeXml } from '../../../base/index.js';
 import type { LaidOut } from '../layout/geometry.js';
 import { render } from '../drawing/render.js';
-import { attributeText, escaped, toSvgText } from '../drawing/svg.js';
+import { attributeText, toSvgText } from '../drawing/svg.js';
 import type { Theme } from '../drawing/theme.js';
 
 /**
@@ -15,7 +16,7 @@ export function toPage(laidOut: LaidOut, theme: Theme): string {
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src data:; style-src 'unsafe-inline'">
-<title>${escaped(laidOut.graph.title) || 'Architecture'}</title>
+<title>${escapeXml(laidOut.graph.title) || 'Architecture'}</title>
 <style>
 @page { size: ${width}px ${height}px; margin: 0 }
 html, body { margin: 0; print-color-adjust: exact; -webkit-print-color-adjust: exact }

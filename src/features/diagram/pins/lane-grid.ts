@@ -1,3 +1,4 @@
+import { firstIndex } from '../../../base/index.js';
 import type { Box, Point } from '../layout/geometry.js';
 
 /** The directions of a route, clockwise from the right. */
@@ -104,13 +105,7 @@ export class LaneGrid {
 }
 
 function firstAbove(sorted: readonly number[], value: number): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((sorted[middle] ?? 0) > value) high = middle;
-    else low = middle + 1;
-  }
-  return low;
+  return firstIndex(0, sorted.length, (index) => (sorted[index] ?? 0) > value);
 }
 
 /** A binary heap with the lowest estimate first. */

@@ -1,3 +1,4 @@
+import { sum } from '../../../base/index.js';
 import type { PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
 import type { AlarmPlan, DatabasePlan, Plan, PlanNote, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { securityGroupMembers } from '../security-group-members.js';
@@ -30,7 +31,6 @@ const SHARED_RESOURCES = { network: { resources: 20, outputs: 8 }, data: { resou
 const PER_STORE = { cache: { resources: 3, outputs: 3 }, managed: { resources: 12, outputs: 5 } };
 const EMPTY: Size = { resources: 0, outputs: 0 };
 
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 const add = (a: Size, b: Size): Size => ({ resources: a.resources + b.resources, outputs: a.outputs + b.outputs });
 const isWithin = (size: Size, limits: Size): boolean => size.resources <= limits.resources && size.outputs <= limits.outputs;
 

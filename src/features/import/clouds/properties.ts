@@ -1,8 +1,9 @@
+import { sum } from '../../../base/index.js';
 import { INFRASTRUCTURES } from '../../../catalogue/providers/infrastructure.js';
 import { isUnknown } from '../aws/references.js';
 import { textOf, valuesOf, type Resource, type Resources } from '../aws/resources.js';
 import { setLimits } from '../containers/workloads.js';
-import { at, list, stringsIn, sum, text, texts } from '../data.js';
+import { at, list, stringsIn, text, texts } from '../data.js';
 import { isStore, setMachines, setScaling, softwareOf } from '../kinds.js';
 import { ABSENT, assumed, set, type Component } from '../system.js';
 import { duration, quoted, size } from '../words.js';

@@ -1,6 +1,6 @@
-import { groupBy, shortList } from '../../../base/index.js';
+import { groupBy, shortList, sum } from '../../../base/index.js';
 import { addressesIn } from '../addresses.js';
-import { ensure, sum, unique } from '../data.js';
+import { ensure, unique } from '../data.js';
 import { isQueue, isStore, machinesSetFor, setMachines } from '../kinds.js';
 import { numberOf, type Component } from '../system.js';
 import type { Workload } from './workloads.js';

@@ -1,6 +1,6 @@
-import { groupBy } from '../../../base/index.js';
+import { groupBy, sum } from '../../../base/index.js';
 import { commandSettings, fileSettings, type Setting } from '../addresses.js';
-import { at, deep, entries, list, number, sum, text, texts } from '../data.js';
+import { at, deep, entries, list, number, text, texts } from '../data.js';
 import { classified, isProgram, isTelemetry, setMachines, softwareOf } from '../kinds.js';
 import { replaced } from '../limits.js';
 import { dutyOf } from '../roles.js';

@@ -1,5 +1,5 @@
-import { groupBy, shortList } from '../../../base/index.js';
-import { only, sum, unique } from '../data.js';
+import { groupBy, shortList, sum } from '../../../base/index.js';
+import { only, unique } from '../data.js';
 import { isExternal, isProgram, isQueue, isRouter, isSource, isStore, isTelemetry } from '../kinds.js';
 import { alsoAssumed, assumed, set, type Call, type Component, type Notes, type System } from '../system.js';
 import { snakeCase } from '../words.js';

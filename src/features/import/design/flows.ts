@@ -1,5 +1,5 @@
-import { groupBy, shortList } from '../../../base/index.js';
-import { ensure, sum } from '../data.js';
+import { groupBy, shortList, sum } from '../../../base/index.js';
+import { ensure } from '../data.js';
 import { isBackground, isProgram, isQueue, isRouter, isSource, isStore } from '../kinds.js';
 import { checkLimit } from '../limits.js';
 import { dutyOf } from '../roles.js';

@@ -1,6 +1,5 @@
 import { isPartitionedLog } from '../engines.js';
-import { groupBy } from '../../../base/index.js';
-import { sum } from '../data.js';
+import { groupBy, sum } from '../../../base/index.js';
 import { isExternal, isProgram } from '../kinds.js';
 import { assumed, callsIn, numberOf, set, type Call, type Component, type Notes, type Step } from '../system.js';
 import { duration, rounded } from '../words.js';

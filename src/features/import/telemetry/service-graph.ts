@@ -1,5 +1,5 @@
-import { groupBy } from '../../../base/index.js';
-import { at, deep, ensure, entries, list, number, sum, text } from '../data.js';
+import { groupBy, sum } from '../../../base/index.js';
+import { at, deep, ensure, entries, list, number, text } from '../data.js';
 import { externalService, isPublicHost } from '../external-services.js';
 import type { Document } from '../input/disk.js';
 import { classified, isSource, softwareOf } from '../kinds.js';

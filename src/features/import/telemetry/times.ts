@@ -1,4 +1,4 @@
-import { sum } from '../data.js';
+import { sum } from '../../../base/index.js';
 import { duration, rounded } from '../words.js';
 
 /** The 99th percentile of the standard normal distribution. */

@@ -1,5 +1,5 @@
-import { counted, groupBy, shortList } from '../../../base/index.js';
-import { ensure, sum } from '../data.js';
+import { counted, groupBy, shortList, sum } from '../../../base/index.js';
+import { ensure } from '../data.js';
 import { externalService, isPublicHost } from '../external-services.js';
 import type { Document } from '../input/disk.js';
 import { classified, isQueue, isSource, isStore, setMachines, softwareOf } from '../kinds.js';

@@ -1,6 +1,6 @@
-import { groupBy } from '../../../base/index.js';
+import { groupBy, sum } from '../../../base/index.js';
 import { alternatives, isUnknown, unevaluated, unknownFrom } from '../aws/references.js';
-import { at, isFields, list, sum, text, type Fields } from '../data.js';
+import { at, isFields, list, text, type Fields } from '../data.js';
 import type { Budget } from '../limits.js';
 import { apply } from './functions.js';
 import { dotted, type Body, type Expression, type Loop } from './hcl-syntax.js';

@@ -1,5 +1,6 @@
+import { sum } from '../../../base/index.js';
 import { isUnevaluated, isUnknown, marksIn, unevaluated, unknownFrom } from '../aws/references.js';
-import { at, entries, fromJson, isFields, list, only, sum, text } from '../data.js';
+import { at, entries, fromJson, isFields, list, only, text } from '../data.js';
 import { parseYaml } from '../input/yaml.js';
 import { checkLimit, joined, LimitError, type Budget } from '../limits.js';
 import { ImportError } from '../system.js';

@@ -1,6 +1,6 @@
+import { escapeHtml, htmlTable } from '../../../base/index.js';
 import type { Section } from '../../report/sections.js';
-import { quoted } from '../../report/share-page.js';
-import { plain, textOf, type Cell } from '../../report/text.js';
+import { plain, textOf } from '../../report/text.js';
 import { notesOf, sectionsOf } from '../sections.js';
 import { summaryOf, worstFirst } from '../summary.js';
 import type { Illustrated } from './markdown.js';
@@ -45,19 +45,16 @@ function article({ review, picture }: Illustrated): string {
 }
 
 function table({ title, head, align, rows }: Section): string {
-  const cell = (tag: 'th' | 'td', content: Cell, column: number): string => {
+  const html = htmlTable(head, rows, (content, column) => {
     const tone = typeof content === 'object' && 'tone' in content ? content.tone : undefined;
-    const name = align[column] === 'right' ? 'number' : tone;
-    return `<${tag}${tag === 'th' ? ' scope="col"' : ''}${name ? ` class="${name}"` : ''}>${inline(textOf(content))}</${tag}>`;
-  };
-  const titles = head.map((text, column) => cell(text === '' ? 'td' : 'th', text, column)).join('');
-  const body = rows.map((row) => `<tr>${row.map((content, column) => cell('td', content, column)).join('')}</tr>`);
-  return [`<h2>${title}</h2>`, '<table>', `<thead><tr>${titles}</tr></thead>`, '<tbody>', ...body, '</tbody>', '</table>'].join('\n');
+    return { html: inline(textOf(content)), name: align[column] === 'right' ? 'number' : tone };
+  });
+  return `<h2>${title}</h2>\n${html}`;
 }
 
 /** Escapes a text. Its parts between backticks become code. */
 function inline(text: string): string {
-  return quoted(plain(text)).replace(/`([^`]+)`/g, '<code>$1</code>');
+  return escapeHtml(plain(text)).replace(/`([^`]+)`/g, '<code>$1</code>');
 }
 
 const STYLE = `:root { color-scheme: light dark; font: 14px/1.45 system-ui, sans-serif }

@@ -1,5 +1,5 @@
-import { counted } from '../../../base/index.js';
-import { escaped, markdownTable } from '../../report/markdown.js';
+import { counted, escapeBars, markdownTable } from '../../../base/index.js';
+import { escaped } from '../../report/markdown.js';
 import type { Section } from '../../report/sections.js';
 import { plain, textOf } from '../../report/text.js';
 import { isRelevant, type Review } from '../review.js';
@@ -71,8 +71,7 @@ function folded(title: string, content: string, isOpen: boolean): string {
 }
 
 function table({ head: titles, align, rows }: Section): string {
-  // A bar ends a cell, also inside of code.
-  const cells = rows.slice(0, ROWS).map((row) => row.map((cell) => inline(textOf(cell)).replace(/(?<!\\)\|/g, '\\|')));
+  const cells = rows.slice(0, ROWS).map((row) => row.map((cell) => escapeBars(inline(textOf(cell)))));
   const more = rows.length > ROWS ? `\n\nand ${rows.length - ROWS} more` : '';
   return markdownTable(titles, align, cells) + more;
 }

@@ -1,6 +1,7 @@
+import { average } from '../../../base/index.js';
 import type { Estimate, LatencyMeasure } from '../../network/index.js';
 import { quantileOf, sumOf, type Histogram } from './histogram.js';
-import { average, halfWidth } from './statistics.js';
+import { halfWidth } from './statistics.js';
 
 /**
  * Minimum number of independent values per replication for the confidence interval of a mean, and beyond a quantile for that of a quantile.

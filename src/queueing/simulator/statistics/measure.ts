@@ -1,3 +1,4 @@
+import { average } from '../../../base/index.js';
 import {
   CAUSES,
   type CallMeasure,
@@ -14,7 +15,6 @@ import { logMeasures } from './log-measure.js';
 import { intervalNotes, independentPeriods } from '../independent-periods.js';
 import type { Model } from '../program/model.js';
 import type { CallSample, Sample } from './sample.js';
-import { average } from './statistics.js';
 import { latencyWithTimeouts } from './timeouts.js';
 import { withUnfinished } from './unfinished.js';
 

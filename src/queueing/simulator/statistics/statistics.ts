@@ -1,12 +1,4 @@
-/** Student's t, two-sided 95%, for 1 to 30 degrees of freedom. */
-const T95 = [
-  12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262, 2.228, 2.201, 2.179, 2.16, 2.145, 2.131, 2.12, 2.11, 2.101, 2.093, 2.086,
-  2.08, 2.074, 2.069, 2.064, 2.06, 2.056, 2.052, 2.048, 2.045, 2.042,
-];
-
-export function average(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
-}
+import { average, student95 } from '../../../base/index.js';
 
 /** Half-width of the 95% confidence interval of the mean of independent values. Null for fewer than two values. */
 export function halfWidth(values: readonly number[]): number | null {
@@ -14,8 +6,7 @@ export function halfWidth(values: readonly number[]): number | null {
   if (count < 2) return null;
   const centre = average(values);
   const variance = values.reduce((sum, value) => sum + (value - centre) ** 2, 0) / (count - 1);
-  const t = T95[count - 2] ?? 1.96 + 2.4 / (count - 1);
-  return t * Math.sqrt(variance / count);
+  return student95(count - 1) * Math.sqrt(variance / count);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { sumBy } from '../../../base/index.js';
 import { awaitedDemand, CAUSES, handlingTime, mean, type Experiment, type Network } from '../../network/index.js';
 import { NOTHING } from '../rates/program.js';
 import { meanTime } from '../rates/mean-time.js';
@@ -101,21 +102,19 @@ function approximateRates(network: Network, traffic: Traffic, rates: number[], s
     const load = network.sources[source]?.load;
     return Math.max(1e-12, (load?.type === 'closed' ? mean(load.think) : 0) + cycleTime(network, traffic, source));
   };
-  const sum = (sources: readonly number[], read: (source: number) => number): number =>
-    sources.reduce((total, source) => total + read(source), 0);
   for (const source of closed) rates[source] = 0;
   settle();
   const alone = network.sources.map((_, source) => round(source));
   /** Scales the rates of some sources until the number of users on the way matches. */
   const scale = (sources: readonly number[]): void => {
     const shares = sources.map((source) => rates[source] ?? 0);
-    const wanted = sum(sources, (source) => users[source] ?? 0);
-    const most = wanted / sum(sources, (source) => (rates[source] ?? 0) * (alone[source] ?? 0));
+    const wanted = sumBy(sources, (source) => users[source] ?? 0);
+    const most = wanted / sumBy(sources, (source) => (rates[source] ?? 0) * (alone[source] ?? 0));
     /** Users on the way when the rates are scaled by a factor. */
     const usersAt = (factor: number): number => {
       sources.forEach((source, index) => (rates[source] = factor * (shares[index] ?? 0)));
       settle();
-      return sum(sources, (source) => (rates[source] ?? 0) * round(source));
+      return sumBy(sources, (source) => (rates[source] ?? 0) * round(source));
     };
     /** The factor that the cycles at a factor allow, minus that factor. Unlike the number of users, it is finite during an overload. */
     const shortfall = (factor: number): Evaluation => {

@@ -1,9 +1,10 @@
+import { ticks } from '../../../base/index.js';
 import { formatQuantity } from '../../../model/index.js';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ChartedDesign } from '../../../features/optimize/answer.js';
 import { metricText } from '../../../features/report/metric-text.js';
-import { axisMaximum, ticks } from '../results/axis.js';
+import { axisMaximum } from '../results/axis.js';
 
 type Role = ChartedDesign['role'];
 

@@ -1,9 +1,10 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { ticks } from '../../../base/index.js';
 import type { Fault, Unit } from '../../../catalogue/contracts/metrics/results.js';
 import { metricText } from '../../../features/report/index.js';
 import { nameText, type TitleList } from '../../../features/report/titles.js';
-import { axisMaximum, linePath, timeTicks, ticks } from './axis.js';
+import { axisMaximum, linePath, timeTicks } from './axis.js';
 import { Name } from './names.js';
 
 export interface Series {

@@ -1,3 +1,4 @@
+import { bisect } from '../../../../base/index.js';
 import type { CallStep, FlowStep } from '../../../../model/index.js';
 import { isKind } from '../../../../model/index.js';
 import { backlogShare, consumersAt, timeWithAttempts } from '../../../../queueing/network/index.js';
@@ -243,14 +244,11 @@ function keysOf(view: Queue, partitions: number): Log['keys'] {
  */
 function exponentFor(skew: number, partitions: number): number {
   const share = Math.min(0.99, Math.max(1 / KEYS, (skew - 1) / (partitions - 1)));
-  let [low, high] = [0, 10];
-  for (let round = 0; round < 40; round++) {
-    const middle = (low + high) / 2;
+  const { low, high } = bisect(0, 10, 40, (exponent) => {
     let all = 0;
-    for (let key = 1; key <= KEYS; key++) all += key ** -middle;
-    if (1 / all < share) low = middle;
-    else high = middle;
-  }
+    for (let key = 1; key <= KEYS; key++) all += key ** -exponent;
+    return 1 / all < share;
+  });
   return (low + high) / 2;
 }
 

@@ -1,4 +1,4 @@
-import { sum } from '../../../import/data.js';
+import { sum } from '../../../../base/index.js';
 import type { Period, Series, SourceNote } from '../../measurements.js';
 import { cellsOf, countOf, headingKey, numberOf, rowSink, separatorOf, type Row } from '../csv.js';
 import { figure, rateOf } from '../figures.js';

@@ -1,5 +1,4 @@
-import { sum } from '../../../import/data.js';
-import { groupBy } from '../../../../base/index.js';
+import { groupBy, sum } from '../../../../base/index.js';
 import type { Period, Series, SourceNote } from '../../measurements.js';
 import { figure, rateOf, shareOf } from '../figures.js';
 import { present, ReadError, textSink, type Content, type Format, type Reader } from '../format.js';

@@ -1,4 +1,4 @@
-import { sum } from '../../../import/data.js';
+import { sum } from '../../../../base/index.js';
 import { ReadError, wholeFile, type Content, type Format } from '../format.js';
 import { CLOSED_LOAD, failureNotes, WHOLE_RUN } from '../notes.js';
 import { durationOf, summaryPeriod, type Summary } from './summary.js';

@@ -1,4 +1,4 @@
-import { sum } from '../../../import/data.js';
+import { sum } from '../../../../base/index.js';
 
 /** A longer time without requests is a time without a recording. */
 const LONGEST_IDLE = 12 * 3600;

@@ -1,6 +1,6 @@
 // Confidence intervals by batch means. Successive latencies of a queue are correlated, so the formula for independent values is too narrow.
+import { sum } from '../../../../base/index.js';
 import { halfWidth } from '../../../../queueing/simulator/statistics/statistics.js';
-import { sum } from '../../../import/data.js';
 import type { Figure, Times } from '../../measurements.js';
 import { figure, shareNoise } from '../figures.js';
 import { present } from '../format.js';

@@ -1,5 +1,6 @@
 // Turns readings of counters and gauges into periods with a steady load.
-import { ensure, sum } from '../../../import/data.js';
+import { sum } from '../../../../base/index.js';
+import { ensure } from '../../../import/data.js';
 import type { Figure, Interval, Period, Series, SourceNote, Subject, Times } from '../../measurements.js';
 import { figure, rateOf } from '../figures.js';
 import { present, ReadError, type Content } from '../format.js';

@@ -1,5 +1,5 @@
+import { percent } from '../../../../base/index.js';
 import type { SourceNote } from '../../measurements.js';
-import { percent } from '../figures.js';
 import { detached } from '../format.js';
 import { cleanLabel, methodOf, requestOf } from '../names.js';
 import { Track } from './bins.js';

@@ -1,8 +1,6 @@
 // Finds the spans of time with a steady load.
-import { sum } from '../../../import/data.js';
-import { counted } from '../../../../base/index.js';
+import { counted, percent, sum } from '../../../../base/index.js';
 import type { Interval, SourceNote } from '../../measurements.js';
-import { percent } from '../figures.js';
 import { partsOf } from './noise.js';
 
 /** A short interval of a measurement. */

@@ -1,6 +1,5 @@
 // Turns single requests into periods with a steady load.
-import { sum } from '../../../import/data.js';
-import { counted } from '../../../../base/index.js';
+import { counted, sum } from '../../../../base/index.js';
 import type { Period, Series, SourceNote, Subject } from '../../measurements.js';
 import { figure, rateOf } from '../figures.js';
 import { detached, present, ReadError, type Content } from '../format.js';

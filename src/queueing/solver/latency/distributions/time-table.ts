@@ -1,3 +1,5 @@
+import { firstIndex } from '../../../../base/index.js';
+
 /* eslint-disable @typescript-eslint/no-non-null-assertion -- The lists of a table have the same length. */
 
 /**
@@ -147,16 +149,4 @@ export function timeAtTail({ times, weights }: TimeTable, probability: number): 
   let at = times.length - 1;
   for (let tail = weights[at]!; at > 0 && tail <= probability * (1 + ROUNDING);) tail += weights[--at]!;
   return times[at] ?? null;
-}
-
-/** First index from `from` on at which `holds` is true, or `end`. `holds` must stay true from then on. */
-export function firstIndex(from: number, end: number, holds: (index: number) => boolean): number {
-  let low = from;
-  let high = end;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (holds(middle)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }

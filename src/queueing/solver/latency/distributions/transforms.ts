@@ -1,10 +1,11 @@
 /* eslint-disable @typescript-eslint/no-non-null-assertion -- All transforms of one lattice have its size. */
+import { firstIndex } from '../../../../base/index.js';
 import { mean, minimum, phases, type Distribution } from '../../../network/index.js';
 import { Curve } from './curve.js';
 import { constant, singlePart, convolve } from './time-distribution.js';
 import type { TimeDistribution } from './time-parts.js';
 import { EQUAL, SPREAD, type Transform, type Lattice } from './lattice.js';
-import { firstIndex, tableOfValues, tableUpTo } from './time-table.js';
+import { tableOfValues, tableUpTo } from './time-table.js';
 import { normalBelow } from './normal.js';
 import { Fingerprint } from '../../cache/fingerprint.js';
 import { FingerprintCache } from '../../cache/fingerprint-cache.js';
