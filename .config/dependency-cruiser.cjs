@@ -9,6 +9,7 @@ const layers = [
   ...within('features', ['checks', 'report', 'diagram', 'export', 'import'], ['scorecard']),
   ['language'],
   ...within('features', ['edits'], ['review', 'optimize', 'sweep', 'shards'], ['suggest', 'what-if'], ['calibrate']),
+  ['src/api'],
   ['src/protocol'],
   ...within('platform', ['files', 'workers']),
   ...within('ui', ['controllers', 'markdown'], ['panels', 'workbench'], ['shared-page']),

@@ -1,3 +1,4 @@
+import { Refusal } from '../../api/refusal.js';
 import type { Variant } from '../../model/index.js';
 
 /** The environment of a command. Tests pass their own. */
@@ -67,8 +68,8 @@ export const EXIT = {
   interrupted: 130,
 } as const;
 
-/** Ends a command with a one-line message for the user. Any other exception is a bug. */
-export class CommandError extends Error {
+/** Ends a command with a one-line message and an exit code. Another `Refusal` is wrong usage. */
+export class CommandError extends Refusal {
   constructor(
     message: string,
     readonly exit: number = EXIT.usage,

@@ -1,11 +1,9 @@
 import path from 'node:path';
 import { loadArchitecture, withArchitecture, type EditsOf, type LoadResult, type Source } from '../../../language/index.js';
+import { solve, type FindingOptions, type Solved } from '../../api/solve.js';
 import {
   bySeverity,
-  checkArchitecture,
   checkWithSuppressed,
-  withEqualJoined,
-  isFailedExpectation,
   configurationOf,
   applySeverities,
   type Configuration,
@@ -28,10 +26,7 @@ import { requireVariant } from './variants.js';
 export type Label = (uri: string) => string;
 
 /** A design without errors in its text, with its metrics and findings. */
-export interface SolvedDesign {
-  readonly architecture: Architecture;
-  readonly results: Results;
-  readonly findings: readonly Finding[];
+export interface SolvedDesign extends Solved {
   readonly label: Label;
   readonly input: Input;
 }
@@ -84,26 +79,19 @@ export function withEdits<T>(
   );
 }
 
-/**
- * Loads, solves and checks a design. Prints the errors in its text and ends the command if there are any. `accept` is called before the design is solved,
- * and throws an exception to reject it.
- */
-export async function loadSolved(
-  file: string,
-  host: Host,
-  terminal: Terminal,
-  accept?: (architecture: Architecture) => void,
-): Promise<SolvedDesign> {
+/** Loads, solves and checks a design. */
+export async function loadSolved(file: string, host: Host, terminal: Terminal): Promise<SolvedDesign> {
   const { architecture, input, label } = await loadDesign(file, host, terminal);
-  accept?.(architecture);
-  const results = solveArchitecture(architecture);
-  const { severities } = await configurationFor(input, host);
-  // These commands print the verdicts of the expectations, and that of a simulation can differ from the solver's.
-  const findings = checkArchitecture(architecture, results).filter((each) => !isFailedExpectation(each));
-  return { architecture, results, findings: withEqualJoined(applySeverities(findings, severities), architecture), label, input };
+  return { ...solve(architecture, await findingOptions(input, host)), label, input };
 }
 
-/** The same without metrics and rules. */
+/** Verbs other than `check` print the verdicts of the expectations, and that of a simulation can differ from the solver's. */
+export async function findingOptions(input: Input, host: Host): Promise<FindingOptions> {
+  const { severities } = await configurationFor(input, host);
+  return { severities, joinsEqual: true, showsVerdicts: true };
+}
+
+/** Loads a design. Prints the errors in its text and ends the command if there are any. */
 export async function loadDesign(
   file: string,
   host: Host,

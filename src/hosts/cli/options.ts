@@ -1,6 +1,6 @@
 import type { DiagramLevel } from '../../features/diagram/graph/levels.js';
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import type { Routing } from '../../features/diagram/index.js';
+import type { Heat, Routing } from '../../features/diagram/index.js';
 import { parseQuantity } from '../../model/index.js';
 import type { VariantOptions } from './variant-options.js';
 
@@ -111,7 +111,7 @@ export interface DiagramOptions {
   readonly system?: string;
   readonly metrics: boolean;
   readonly findings: boolean;
-  readonly heat?: string;
+  readonly heat?: Heat;
   readonly edges: Routing;
   readonly supporting?: boolean;
   readonly flow?: string;

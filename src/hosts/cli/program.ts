@@ -1,4 +1,5 @@
 import { Argument, Command, CommanderError, Option } from 'commander';
+import { Refusal } from '../../api/refusal.js';
 import { CommandError, EXIT, withInputs, type Host } from './host.js';
 import {
   common,
@@ -43,9 +44,9 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
     await program.parseAsync([...args], { from: 'user' });
     return exit;
   } catch (error) {
-    if (error instanceof CommandError) {
+    if (error instanceof Refusal) {
       openTerminal(host, { quiet: false, color: false }).error(`spandrel: ${error.message}`);
-      return error.exit;
+      return error instanceof CommandError ? error.exit : EXIT.usage;
     }
     // Commander has printed the message or the help.
     if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.fine : EXIT.usage;

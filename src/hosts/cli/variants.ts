@@ -2,7 +2,7 @@
 import { unusedSuppression, type SuppressedFinding } from '../../features/checks/suppressions.js';
 import { isDeepEqual, listed, shortList } from '../../base/index.js';
 import { variantOf, variantText, type Architecture, type Finding, type Variant } from '../../model/index.js';
-import { didYouMean } from './did-you-mean.js';
+import { didYouMean } from '../../api/did-you-mean.js';
 import { CommandError } from './host.js';
 
 interface Loaded {

@@ -1,5 +1,6 @@
 import { realpathSync, statSync, watch as watchFolder, type FSWatcher } from 'node:fs';
 import path from 'node:path';
+import { Refusal } from '../../api/refusal.js';
 import { errorText } from '../../platform/files/error-text.js';
 import { CommandError, EXIT, type Host } from './host.js';
 import { openTerminal, type TerminalSettings, type Work } from './output/terminal.js';
@@ -28,7 +29,7 @@ export async function watch(host: Host, settings: TerminalSettings, work: Work):
       try {
         await work(terminal, own);
       } catch (error) {
-        if (!(error instanceof CommandError) || error === noInput) throw error;
+        if (!(error instanceof Refusal) || error === noInput) throw error;
         terminal.error(`spandrel: ${error.message}`);
       }
       if (host.hasOutputFailed?.() === true) return EXIT.usage;

@@ -3,8 +3,9 @@ import { ruleUri } from '../../../language/services/diagnostics.js';
 import { hostLanguage, type Files, type LanguageHost } from '../../../language/services/host.js';
 import { createLanguageServices } from '../../../language/services/module.js';
 import { diagnosticOf } from '../../../language/validation/validator.js';
+import { wholeGraph } from '../../api/draw/graph.js';
 import { RULES } from '../../features/checks/index.js';
-import { flowDetailOf, graphOf, objectivesOf, withSharedPictures } from '../../features/diagram/index.js';
+import { flowDetailOf, objectivesOf, withSharedPictures } from '../../features/diagram/index.js';
 import { EXPORT_TARGETS, exportArchitecture, ExportRefused, isExportTarget } from '../../features/export/index.js';
 import type { Rule } from '../../catalogue/contracts/rule.js';
 import { addressOf } from '../../catalogue/contracts/rule-sources.js';
@@ -161,7 +162,7 @@ function addDesignRequests(
       const { apply } = await severitySettings.policyFor(uri);
       // The findings of a partial design would follow from its errors.
       const graph = withSharedPictures(
-        graphOf(design.architecture, { ...analysis, findings: partial ? [] : apply(analysis.findings), view }),
+        wholeGraph({ ...analysis, architecture: design.architecture, findings: partial ? [] : apply(analysis.findings) }, { view }),
       );
       const objectives = objectivesOf(design.architecture, analysis.results);
       const cost = analysis.results && !partial ? totalOf(design.architecture, analysis.results).text : null;

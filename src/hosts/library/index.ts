@@ -12,21 +12,7 @@ import { simulateArchitecture } from '../../analysis/simulate.js';
 import { solveArchitecture } from '../../analysis/solve.js';
 import { verdictsOf } from '../../analysis/verdict/index.js';
 import { bySeverity, checkArchitecture } from '../../features/checks/index.js';
-import {
-  atLevel,
-  DARK,
-  FORMATS,
-  graphOf,
-  isLaidOut,
-  isPicture,
-  layout,
-  LEVELS,
-  LIGHT,
-  onlyFlow,
-  tooLarge,
-  withMarksFor,
-  type Format,
-} from '../../features/diagram/index.js';
+import { FORMATS, LEVELS, type Format } from '../../features/diagram/index.js';
 import type { Architecture, Finding, Variant } from '../../model/index.js';
 import { LIBRARY } from '../../catalogue/contracts/generated/library.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
@@ -35,8 +21,7 @@ import { suggestEdits } from '../../features/suggest/index.js';
 import { publicSuggestion } from '../../features/suggest/public.js';
 import type * as api from './api.js';
 import { didYouMean, codeList, flag, number, oneOf, optionsOf, settings, text, texts, wrongType, type Check } from './arguments.js';
-import { chosenLevel } from './level.js';
-import { drawSequence } from './sequence.js';
+import { pictureText } from './draw.js';
 import { diskOf, FOLDER, nameOf, uriOf } from './files.js';
 
 const LOAD_OPTIONS = { name: text, files: texts, environment: text, set: settings } satisfies Record<keyof api.LoadOptions, unknown>;
@@ -171,40 +156,8 @@ function resultsOf(results: Results): api.Results {
   return { ...results, expectations: results.expectations.map((each) => ({ ...each, file: nameOf(each.file) })) };
 }
 
-export const draw: typeof api.draw = async (design, ...rest) => {
-  const architecture = architectureOf(design, 'draw');
-  const {
-    format = 'svg',
-    theme = 'light',
-    view = null,
-    level,
-    system,
-    supporting = false,
-    flow,
-    sequence,
-  } = optionsOf('draw', DRAW_OPTIONS, rest).options;
-  const views = architecture.views.map(({ name }) => name);
-  if (view !== null && !views.includes(view)) throw new RangeError(`${design.name} has no view ${view}${didYouMean(view, views)}`);
-  const flows = architecture.flows.map(({ name }) => name);
-  if (flow !== undefined && !flows.includes(flow)) throw new RangeError(`${design.name} has no flow ${flow}${didYouMean(flow, flows)}`);
-  if ([level, system, sequence ? flow : undefined].filter((each) => each !== undefined).length > 1)
-    throw new TypeError('`draw` takes only one of the options `level`, `system` and `sequence`.');
-  if (sequence) return drawSequence(architecture, { flow, format, view, theme: theme === 'dark' ? DARK : LIGHT });
-  const results = solveArchitecture(architecture);
-  const whole = onlyFlow(
-    graphOf(architecture, { results, findings: checkArchitecture(architecture, results), view }),
-    flow,
-    architecture,
-    results,
-  );
-  const marked = isPicture(format) && !supporting ? withMarksFor(whole, system) : whole;
-  const graph = atLevel(marked, chosenLevel(whole, level, system, design.name));
-  const refusal = isLaidOut(format) ? tooLarge(graph) : null;
-  if (refusal !== null) throw new RangeError(refusal);
-  // The layout engine is larger than everything else together.
-  const { elkInProcess } = await import('../../features/diagram/layout/elk-in-process.js');
-  return FORMATS[format].write(await layout(graph, elkInProcess()), theme === 'dark' ? DARK : LIGHT);
-};
+export const draw: typeof api.draw = async (design, ...rest) =>
+  pictureText(architectureOf(design, 'draw'), optionsOf('draw', DRAW_OPTIONS, rest).options);
 
 function loadedFrom(design: api.Design, owner: string): Loaded {
   const known = loaded.get(design);

@@ -1,7 +1,7 @@
 /** Converts the input `set` of the tool `what_if` to changes of a design. */
 import type { Architecture, Change, Component } from '../../model/index.js';
 import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
-import { didYouMean } from '../cli/did-you-mean.js';
+import { didYouMean } from '../../api/did-you-mean.js';
 import { CommandError } from '../cli/host.js';
 import type { Input } from './schemas.js';
 

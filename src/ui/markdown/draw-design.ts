@@ -1,26 +1,10 @@
-import { solveArchitecture } from '../../analysis/solve.js';
-import { applySeverities, checkArchitecture, type Severities } from '../../features/checks/index.js';
+import { draw, NoDeployment } from '../../api/draw/diagram.js';
+import { drawSequence } from '../../api/draw/sequence.js';
+import { UnknownName } from '../../api/names.js';
+import { Refusal } from '../../api/refusal.js';
+import type { Severities } from '../../features/checks/index.js';
 import { renderSequence } from '../../features/diagram/flow/draw-sequence.js';
-import {
-  atLevel,
-  flowDetailOf,
-  graphOf,
-  HEATS,
-  layout,
-  LEVELS,
-  levelsOf,
-  onlyFlow,
-  render,
-  sequenceWithHidden,
-  systemsIn,
-  tooLarge,
-  tooLong,
-  withHeat,
-  withHidden,
-  withMarksFor,
-  type DiagramGraph,
-  type Elk,
-} from '../../features/diagram/index.js';
+import { HEATS, LEVELS, render, type Elk } from '../../features/diagram/index.js';
 import { nearest, shortList } from '../../base/index.js';
 import type { Architecture } from '../../model/index.js';
 import { graphText, sequenceText } from './alt-text.js';
@@ -36,52 +20,44 @@ export async function drawDesign(
   options: BlockOptions,
   { theme, severities, elk }: { readonly theme: BlockJob['theme']; readonly severities: Severities; readonly elk: Elk },
 ): Promise<Picture | string> {
-  const { view = null, flow, system } = options;
-  const wrong = wrongOption(architecture, options);
+  const wrong = wrongOption(options);
   if (wrong !== null) return wrong;
-  const hidden = { metrics: options['no-metrics'] ?? false, findings: options['no-findings'] ?? false };
-  if (options.sequence && flow !== undefined) {
-    const detail = sequenceWithHidden(flowDetailOf(architecture, flow, solveArchitecture(architecture)), hidden);
-    return tooLong(detail) ?? pictureOf((colours) => renderSequence(detail, colours), theme, options.alt ?? sequenceText(detail));
+  const { flow, alt } = options;
+  const shown = { metrics: !options['no-metrics'], findings: !options['no-findings'] };
+  try {
+    if (options.sequence && flow !== undefined) {
+      const { detail } = drawSequence(architecture, { ...shown, flow });
+      return pictureOf((colours) => renderSequence(detail, colours), theme, alt ?? sequenceText(detail));
+    }
+    const level = LEVELS.find((each) => each === options.level);
+    const heat = HEATS.find((each) => each === options.heat);
+    const { graph, laidOut } = await draw(architecture, { ...options, ...shown, level, heat, severities }, elk);
+    return pictureOf((colours) => render(laidOut, colours), theme, alt ?? graphText(graph));
+  } catch (error) {
+    if (error instanceof Refusal) return refusalText(error);
+    throw error;
   }
-
-  // The size is checked first, because solving a design beyond the limit takes a minute.
-  const plain = onlyFlow(graphOf(architecture, { results: null, findings: [], view }), flow, architecture, null);
-  const level = system === undefined ? (LEVELS.find((each) => each === options.level) ?? 'components') : { system };
-  const refusal = missingLevel(plain, options) ?? tooLarge(atLevel(plain, level));
-  if (refusal !== null) return refusal;
-
-  const results = solveArchitecture(architecture);
-  const findings = applySeverities(checkArchitecture(architecture, results), severities);
-  const whole = onlyFlow(graphOf(architecture, { results, findings, view }), flow, architecture, results);
-  const shown = withHidden(options.supporting ? whole : withMarksFor(whole, system), hidden);
-  const graph = atLevel(withHeat(shown, HEATS.find((each) => each === options.heat) ?? 'utilisation'), level);
-  const laidOut = await layout(graph, elk);
-  return pictureOf((colours) => render(laidOut, colours), theme, options.alt ?? graphText(graph));
 }
 
-function wrongOption({ views, flows }: Architecture, options: BlockOptions): string | null {
+function wrongOption(options: BlockOptions): string | null {
   const conflict = options.sequence && NOT_IN_SEQUENCES.find((name) => name in options);
   if (conflict) return `The options \`sequence\` and \`${conflict}\` exclude each other`;
   if (options.level !== undefined && options.system !== undefined) return 'The options `level` and `system` exclude each other';
   if (options.sequence && options.flow === undefined) return 'The option `sequence` needs `flow=NAME`';
-  const names = (all: readonly { readonly name: string }[]): string[] => all.map(({ name }) => name);
-  return (
-    unknown('There is no level', options.level, LEVELS) ??
-    unknown('There is no heat', options.heat, HEATS) ??
-    unknown('The design has no view', options.view, names(views)) ??
-    unknown('The design has no flow', options.flow, names(flows))
-  );
+  const { level, heat } = options;
+  if (level !== undefined && !LEVELS.some((each) => each === level)) return unknown('There is no level', level, LEVELS);
+  if (heat !== undefined && !HEATS.some((each) => each === heat)) return unknown('There is no heat', heat, HEATS);
+  return null;
 }
 
-function missingLevel(graph: DiagramGraph, { level, system }: BlockOptions): string | null {
-  if (level === 'deployment' && !levelsOf(graph).includes(level)) return 'The level `deployment` needs components in a region';
-  const systems = systemsIn(graph).flatMap((node) => node.system?.id ?? []);
-  return unknown('The picture has no system', system, systems);
+function refusalText(refusal: Refusal): string {
+  if (refusal instanceof NoDeployment) return 'The level `deployment` needs components in a region';
+  if (!(refusal instanceof UnknownName)) return refusal.message;
+  const { noun, written, known } = refusal;
+  return unknown(`The ${noun === 'system' ? 'picture' : 'design'} has no ${noun}`, written, known);
 }
 
-function unknown(start: string, name: string | undefined, names: readonly string[]): string | null {
-  if (name === undefined || names.includes(name)) return null;
+function unknown(start: string, name: string, names: readonly string[]): string {
   const meant = nearest(name, names);
   if (meant !== undefined) return `${start} \`${name}\`; did you mean \`${meant}\`?`;
   return `${start} \`${name}\`${names.length > 0 ? `; choose one of ${shortList(names)}` : ''}`;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Host } from '../../../src/hosts/cli/host.js';
-import { didYouMean } from '../../../src/hosts/cli/did-you-mean.js';
+import { didYouMean } from '../../../src/api/did-you-mean.js';
 import { withoutControls, openTerminal } from '../../../src/hosts/cli/output/terminal.js';
 
 const ESC = '\u001b';

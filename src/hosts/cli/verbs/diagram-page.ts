@@ -20,17 +20,19 @@ import { languageServices } from '../services.js';
 import { notSimulated, simulated, simulationPool } from '../simulation-pool.js';
 import { VERSION } from '../version.js';
 
+type Loaded = Pick<SolvedDesign, 'architecture' | 'input'>;
+
 /** `spandrel diagram FILE -o x.html --interactive`: the text of the page. `picture` is its diagram as SVG. */
 export async function diagramPage(
-  solved: SolvedDesign,
+  loaded: Loaded,
   picture: string,
   options: DiagramOptions,
   host: Host,
   terminal: Terminal,
 ): Promise<{ readonly text: string; readonly contents: Contents }> {
-  const { architecture, input } = solved;
+  const { architecture, input } = loaded;
   const { view = null, level, supporting = false, metrics, findings, edges, run = [] } = options;
-  const { files, contents } = await filesOf(solved, host);
+  const { files, contents } = await filesOf(loaded, host);
   const design: SharedDesign = {
     title: withVariant(architecture.title, architecture),
     uri: uriOf(input),
@@ -50,7 +52,7 @@ function readBundle(path: string): Promise<string> {
 }
 
 /** The files of the page. The values of `--set` are written into them, so that a what-if can change them. */
-async function filesOf({ architecture, input }: SolvedDesign, host: Host): Promise<SharedFiles> {
+async function filesOf({ architecture, input }: Loaded, host: Host): Promise<SharedFiles> {
   const disk = diskFor(input.path, host);
   const { environment, set = [], constants = [] } = architecture;
   const values = constants.flatMap(({ name, text }) => (set.some((each) => each.name === name) ? [[name, text] as const] : []));

@@ -1,32 +1,15 @@
 import path from 'node:path';
+import { draw, NoDeployment } from '../../../api/draw/diagram.js';
+import { TooLarge } from '../../../api/refusal.js';
 import { elkInProcess } from '../../../features/diagram/layout/elk-in-process.js';
-import {
-  atLevel,
-  graphOf,
-  onlyFlow,
-  withHidden,
-  withHeat,
-  withMarksFor,
-  FORMATS,
-  HEATS,
-  isFormat,
-  isLaidOut,
-  isPicture,
-  layout,
-  LIGHT,
-  withSplines,
-  tooLarge,
-} from '../../../features/diagram/index.js';
-import { variantOf, type Architecture } from '../../../model/index.js';
+import { FORMATS, isFormat, isLaidOut } from '../../../features/diagram/index.js';
+import { variantOf } from '../../../model/index.js';
 import { contentsText } from '../../../model/shared-files.js';
 import { CommandError, EXIT, type Host } from '../host.js';
-import { requireFlow } from './diagram-flow.js';
 import { svgWithSource } from './diagram-source.js';
-import { chosenLevel } from './diagram-level.js';
 import { jsonText } from '../output/json.js';
-import { loadSolved } from '../load.js';
-import { didYouMean } from '../did-you-mean.js';
-import { requireScenario } from '../names.js';
+import { findingOptions, loadDesign } from '../load.js';
+import { requireScenario } from '../../../api/names.js';
 import type { DiagramOptions } from '../options.js';
 import type { Terminal } from '../output/terminal.js';
 import { png } from '../png.js';
@@ -43,27 +26,17 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
     throw new CommandError(`--interactive writes a web page, and ${output} does not end in .html`);
   if (options.run && !options.interactive) throw new CommandError('--run needs --interactive');
 
-  const view = options.view ?? null;
   const textFormat = format === 'png' || options.interactive ? 'svg' : format;
-  const solved = await loadSolved(file, host, terminal, (design) => {
-    requireView(design, view, file);
-    for (const scenario of options.run ?? []) requireScenario(file, scenario, design);
-    if (options.flow !== undefined) requireFlow(design, options.flow, file);
-    const whole = onlyFlow(graphOf(design, { results: null, findings: [], view }), options.flow, design, null);
-    const plain = atLevel(whole, chosenLevel(whole, options, file));
-    // Solving a design of this size takes a minute.
-    const refusal = isLaidOut(textFormat) ? tooLarge(plain) : null;
-    if (refusal !== null) throw new CommandError(`${output} was not written: ${refusal}`);
+  const design = await loadDesign(file, host, terminal);
+  const { architecture, input } = design;
+  for (const scenario of options.run ?? []) requireScenario(file, scenario, architecture);
+  const chosen = { ...options, ...(await findingOptions(input, host)), format: textFormat, subject: file };
+  const drawn = await draw(architecture, chosen, elkInProcess()).catch((error: unknown) => {
+    if (error instanceof NoDeployment) throw new CommandError(`${error.message}, which --level deployment needs`);
+    throw error instanceof TooLarge ? new CommandError(`${output} was not written: ${error.message}`) : error;
   });
-  const { architecture, results, findings, input } = solved;
-  const heat = HEATS.find((each) => each === options.heat) ?? 'utilisation';
-  const whole = onlyFlow(graphOf(architecture, { results, findings, view }), options.flow, architecture, results);
-  const marked = isPicture(textFormat) && !options.supporting ? withMarksFor(whole, options.system) : whole;
-  const shown = withHidden(marked, { metrics: !options.metrics, findings: !options.findings });
-  const graph = atLevel(withHeat(shown, heat), chosenLevel(whole, options, file));
-  const laidOut = await layout(graph, elkInProcess());
-  const drawn = options.edges === 'splines' ? { ...laidOut, geometry: withSplines(laidOut) } : laidOut;
-  const picture = FORMATS[textFormat].write(drawn, LIGHT);
+  const { whole, graph, laidOut } = drawn;
+  const picture = drawn.text();
   const { text, note } = format === 'svg' && options.source ? svgWithSource(picture, input) : { text: picture, note: null };
 
   if (output === '-') {
@@ -71,13 +44,13 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
     if (note !== null) terminal.note(note);
     return EXIT.fine;
   }
-  const page = options.interactive ? await (await import('./diagram-page.js')).diagramPage(solved, picture, options, host, terminal) : null;
+  const page = options.interactive ? await (await import('./diagram-page.js')).diagramPage(design, picture, options, host, terminal) : null;
   const data = page?.text ?? (format === 'png' ? await png(text, output) : text);
   await save(output, data, host);
   const isWhole = options.system === undefined && (options.level ?? 'components') === 'components';
   const { nodes, edges } = isWhole ? whole : graph;
   const marks = isWhole && graph.hidden ? ` (${graph.hidden.length} as marks; --supporting draws their cards)` : '';
-  const notice = isLaidOut(textFormat) ? (drawn.notice?.text ?? null) : null;
+  const notice = isLaidOut(textFormat) ? (laidOut.notice?.text ?? null) : null;
   if (options.format === 'json')
     terminal.raw(jsonText({ file: output, ...variantOf(architecture), nodes: nodes.length, edges: edges.length, notice }));
   else {
@@ -88,11 +61,4 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
   if (note !== null) terminal.note(note);
   if (page) terminal.note(contentsText('The page', page.contents));
   return EXIT.fine;
-}
-
-function requireView({ views }: Architecture, view: string | null, file: string): void {
-  const names = views.map(({ name }) => name);
-  if (view === null || names.includes(view)) return;
-  const known = names.length > 0 ? `it has ${names.join(', ')}` : 'it has none';
-  throw new CommandError(`${file} has no view ${view}${didYouMean(view, names) || `; ${known}`}`);
 }

@@ -7,7 +7,7 @@ import { legendLine, splitLines, waterfallLines } from '../../../features/report
 import { explained } from '../explanations.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { loadDesign } from '../load.js';
-import { requireFlow, requireScenario } from '../names.js';
+import { requireFlow, requireScenario } from '../../../api/names.js';
 import type { ExplainOptions } from '../options.js';
 import { jsonText } from '../output/json.js';
 import type { Terminal } from '../output/terminal.js';

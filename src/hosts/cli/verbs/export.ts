@@ -1,6 +1,7 @@
 import path from 'node:path';
+import { wholeGraph } from '../../../api/draw/graph.js';
 import { variantOf } from '../../../model/index.js';
-import { graphOf, isNotation, NOTATIONS, type Notation } from '../../../features/diagram/index.js';
+import { isNotation, NOTATIONS, type Notation } from '../../../features/diagram/index.js';
 import {
   EXPORT_TARGETS,
   exportArchitecture,
@@ -18,7 +19,7 @@ import { exportFolder } from '../export-folder.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { printExport, printWarnings } from '../output/export-report.js';
 import { loadDesign, loadSolved, type SolvedDesign } from '../load.js';
-import { didYouMean } from '../did-you-mean.js';
+import { didYouMean } from '../../../api/did-you-mean.js';
 import type { ExportOptions } from '../options.js';
 import type { Terminal } from '../output/terminal.js';
 
@@ -78,7 +79,7 @@ async function exporter(
 /** The diagram as text in the notation of another program. */
 function notated({ architecture, results, findings }: SolvedDesign, notation: Notation): Exported {
   const { extension, write } = NOTATIONS[notation];
-  const text = write(graphOf(architecture, { results, findings, view: null }));
+  const text = write(wholeGraph({ architecture, results, findings }, {}));
   return {
     ...variantOf(architecture),
     files: [{ path: `architecture.${extension}`, text }],

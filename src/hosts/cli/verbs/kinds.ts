@@ -3,7 +3,7 @@ import { LIBRARY } from '../../../catalogue/contracts/generated/library.js';
 import type { KindDeclaration } from '../../../model/index.js';
 import { CommandError } from '../host.js';
 import { jsonText } from '../output/json.js';
-import { didYouMean } from '../did-you-mean.js';
+import { didYouMean } from '../../../api/did-you-mean.js';
 import { paragraphLines, tableLines, type Cell } from '../../../features/report/text.js';
 import type { Terminal } from '../output/terminal.js';
 import { UNIT_OF } from '../../../catalogue/contracts/metrics/units.js';

@@ -8,7 +8,7 @@ import { CommandError, EXIT, type Host } from '../host.js';
 import { errorText } from '../../../platform/files/error-text.js';
 import { readInput } from '../input.js';
 import { jsonText } from '../output/json.js';
-import { didYouMean } from '../did-you-mean.js';
+import { didYouMean } from '../../../api/did-you-mean.js';
 import { TEMPLATES } from '../templates.js';
 import type { Terminal } from '../output/terminal.js';
 

@@ -5,7 +5,7 @@ import { optimize } from '../../../features/optimize/optimize.js';
 import { isNamedBy, variablesOf } from '../../../features/edits/variables.js';
 import { checkBeside, checkDesignOutput, writeDesign } from '../design-output.js';
 import { withEditable } from '../design-text.js';
-import { didYouMean } from '../did-you-mean.js';
+import { didYouMean } from '../../../api/did-you-mean.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { configurationFor, loadDesign } from '../load.js';
 import { interruptible } from '../long-run.js';

@@ -3,7 +3,7 @@ import { addressOf } from '../../../catalogue/contracts/rule-sources.js';
 import { CommandError } from '../host.js';
 import { jsonText } from '../output/json.js';
 import type { Terminal } from '../output/terminal.js';
-import { didYouMean } from '../did-you-mean.js';
+import { didYouMean } from '../../../api/did-you-mean.js';
 import { paragraphLines, tableLines } from '../../../features/report/text.js';
 import { severityCell } from '../output/findings.js';
 

@@ -1,32 +1,42 @@
 import path from 'node:path';
-import { flowDetailOf, isSequenceFormat, LIGHT, SEQUENCE_FORMATS, sequenceWithHidden, tooLong } from '../../../features/diagram/index.js';
+import { drawSequence, type Sequence } from '../../../api/draw/sequence.js';
+import { TooLarge } from '../../../api/refusal.js';
+import { isSequenceFormat, SEQUENCE_FORMATS } from '../../../features/diagram/index.js';
 import { counted } from '../../../base/index.js';
 import { variantOf } from '../../../model/index.js';
 import { CommandError, EXIT, type Host } from '../host.js';
-import { loadSolved } from '../load.js';
+import { configurationFor, loadDesign } from '../load.js';
 import type { DiagramOptions } from '../options.js';
 import { jsonText } from '../output/json.js';
 import type { Terminal } from '../output/terminal.js';
 import { png } from '../png.js';
 import { save } from '../save.js';
-import { requireFlow } from './diagram-flow.js';
 import { svgWithSource } from './diagram-source.js';
 
 /** `spandrel diagram FILE --flow NAME --sequence -o x.svg`: writes the sequence diagram of a flow to a file. */
 export async function sequence(file: string, options: DiagramOptions, host: Host, terminal: Terminal): Promise<number> {
-  const { output } = options;
+  const { output, flow } = options;
   const format = output === '-' ? 'svg' : path.extname(output).slice(1).toLowerCase();
   const textFormat = format === 'png' ? 'svg' : format;
   if (!isSequenceFormat(textFormat))
     throw new CommandError(
       `the format of ${output} is not supported for a sequence; use .png, .${Object.keys(SEQUENCE_FORMATS).join(', .')}`,
     );
-  const { architecture, results, input } = await loadSolved(file, host, terminal, (design) => requireFlow(design, options.flow, file));
-  const solved = flowDetailOf(architecture, requireFlow(architecture, options.flow, file), results);
-  const detail = sequenceWithHidden(solved, { metrics: !options.metrics, findings: !options.findings });
-  const refusal = textFormat === 'svg' ? tooLong(detail) : null;
-  if (refusal !== null) throw new CommandError(`${output} was not written: ${refusal}`);
-  const picture = SEQUENCE_FORMATS[textFormat](detail, LIGHT);
+  const { architecture, input } = await loadDesign(file, host, terminal);
+  if (flow === undefined) {
+    const names = architecture.flows.map(({ name }) => name);
+    throw new CommandError(`--sequence needs --flow with a flow of ${file}; it has ${names.join(', ') || 'none'}`);
+  }
+  // An invalid configuration ends the command, as for every other picture.
+  await configurationFor(input, host);
+  let drawn: Sequence;
+  try {
+    drawn = drawSequence(architecture, { ...options, flow, format: textFormat, subject: file });
+  } catch (error) {
+    throw error instanceof TooLarge ? new CommandError(`${output} was not written: ${error.message}`) : error;
+  }
+  const { detail } = drawn;
+  const picture = drawn.text();
   const { text, note } = format === 'svg' && options.source ? svgWithSource(picture, input) : { text: picture, note: null };
   if (output === '-') {
     terminal.raw(text);

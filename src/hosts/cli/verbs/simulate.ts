@@ -10,7 +10,7 @@ import { junit } from '../output/junit.js';
 import type { SimulationSettings } from '../../../analysis/index.js';
 import type { Architecture, Finding } from '../../../model/index.js';
 import { withLabels, loadSolved, type Label, type SolvedDesign } from '../load.js';
-import { requireScenario } from '../names.js';
+import { requireScenario } from '../../../api/names.js';
 import type { SimulateOptions } from '../options.js';
 import { printFailures } from '../output/expectations.js';
 import { printResults } from '../output/results.js';

@@ -9,7 +9,7 @@ import { sweepCsv, sweepText } from '../../../features/sweep/table.js';
 import type { TextFormat } from '../../../features/report/text.js';
 import { threadCount } from '../../../platform/workers/thread-count.js';
 import { withEditable } from '../design-text.js';
-import { didYouMean } from '../did-you-mean.js';
+import { didYouMean } from '../../../api/did-you-mean.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { loadDesign } from '../load.js';
 import { interruptible, type LongRun } from '../long-run.js';

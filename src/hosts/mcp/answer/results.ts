@@ -3,7 +3,7 @@ import { variantText, type Architecture, type Component, type Variant } from '..
 import type { ExpectationResult, Metrics, MetricValue, Results } from '../../../catalogue/contracts/metrics/results.js';
 import { runGapOf, runGapSentences } from '../../../catalogue/contracts/metrics/run-gap.js';
 import { expectationCountText, idleText, outcomeText, scopeText, withInterval } from '../../../features/report/metric-text.js';
-import { didYouMean } from '../../cli/did-you-mean.js';
+import { didYouMean } from '../../../api/did-you-mean.js';
 import { CommandError } from '../../cli/host.js';
 import type { MetricRow, Output } from '../schemas.js';
 import { assumptions } from './assumptions.js';

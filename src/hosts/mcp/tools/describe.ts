@@ -4,7 +4,7 @@ import { RULES } from '../../../features/checks/index.js';
 import { oneLine } from '../../../base/index.js';
 import type { Catalogue, KindDeclaration } from '../../../model/index.js';
 import { LIBRARY } from '../../../catalogue/contracts/generated/library.js';
-import { didYouMean } from '../../cli/did-you-mean.js';
+import { didYouMean } from '../../../api/did-you-mean.js';
 import { CommandError } from '../../cli/host.js';
 import { languageServices } from '../../cli/services.js';
 import type { Input, Output } from '../schemas.js';

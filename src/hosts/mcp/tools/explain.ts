@@ -8,7 +8,7 @@ import { withDesignText } from '../../../features/edits/design-text.js';
 import { suggestEdits, type SuggestionOptions } from '../../../features/suggest/index.js';
 import { adviceText, summaryOf } from '../../../features/suggest/text.js';
 import { CommandError } from '../../cli/host.js';
-import { requireFlow, requireScenario } from '../../cli/names.js';
+import { requireFlow, requireScenario } from '../../../api/names.js';
 import { fitted, rows } from '../answer/budget.js';
 import { lineEdits } from '../answer/edits.js';
 import { solveDraft, withStatements } from '../design.js';

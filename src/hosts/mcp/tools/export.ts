@@ -1,15 +1,17 @@
 import path from 'node:path';
+import { drawSequence } from '../../../api/draw/sequence.js';
+import { wholeGraph } from '../../../api/draw/graph.js';
+import { requireFlow } from '../../../api/names.js';
 import { variantOf } from '../../../model/index.js';
-import { flowDetailOf, graphOf, isNotation, NOTATIONS, onlyFlow, SEQUENCE_FORMATS } from '../../../features/diagram/index.js';
+import { isNotation, NOTATIONS } from '../../../features/diagram/index.js';
 import { exportArchitecture, exportInto, ExportRefused, type Exported, type ExportFolder } from '../../../features/export/index.js';
 import { LOCK_HOLDER } from '../../../platform/files/lock-holder.js';
-import { didYouMean } from '../../cli/did-you-mean.js';
+import { didYouMean } from '../../../api/did-you-mean.js';
 import { designFile } from '../../cli/export-design.js';
 import { exportFolder } from '../../cli/export-folder.js';
 import { CommandError } from '../../cli/host.js';
 import { CONFLICT_CAUSES } from '../../cli/output/export-report.js';
 import { plural } from '../../cli/output/findings.js';
-import { requireFlow } from '../../cli/verbs/diagram-flow.js';
 import { fitted, maxCharacters, rows } from '../answer/budget.js';
 import { inVariant } from '../answer/results.js';
 import { solveDraft, type Solved } from '../design.js';
@@ -63,7 +65,7 @@ function exportOf(
   if (sequence && (flow === undefined || target !== 'mermaid')) throw new CommandError('`sequence` needs `flow` and the target `mermaid`.');
   if (flow !== undefined && !isNotation(target))
     throw new CommandError(`\`flow\` needs one of the targets ${Object.keys(NOTATIONS).join(', ')}.`);
-  if (flow !== undefined) requireFlow(architecture, flow, 'The design');
+  requireFlow('The design', flow, architecture);
   try {
     if (!isNotation(target)) return exportArchitecture(architecture, target, previous);
   } catch (error) {
@@ -72,8 +74,8 @@ function exportOf(
   const { extension, write: print } = NOTATIONS[target];
   const text =
     sequence && flow !== undefined
-      ? SEQUENCE_FORMATS.mmd(flowDetailOf(architecture, flow, results))
-      : print(onlyFlow(graphOf(architecture, { results, findings, view: null }), flow, architecture, results));
+      ? drawSequence(architecture, { flow, format: 'mmd', solved: results }).text()
+      : print(wholeGraph({ architecture, results, findings }, { flow }));
   return {
     ...variantOf(architecture),
     files: [{ path: `${sequence ? 'sequence' : flow === undefined ? 'architecture' : 'flow'}.${extension}`, text }],

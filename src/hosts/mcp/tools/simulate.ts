@@ -4,7 +4,7 @@ import { provenanceOf } from '../../../features/report/run.js';
 import { storyLines, type StoryLine } from '../../../features/report/story.js';
 import type { SimulationJob } from '../../../platform/workers/simulation.js';
 import { CommandError } from '../../cli/host.js';
-import { requireScenario } from '../../cli/names.js';
+import { requireScenario } from '../../../api/names.js';
 import { fitted, rows, section } from '../answer/budget.js';
 import { documentationList } from '../answer/documentation.js';
 import { costOf, resultSections, verdictSummary, withGap } from '../answer/results.js';
