@@ -107,6 +107,16 @@ describe('what_if and compare', () => {
     expect(readFileSync(path.join(workspace, 'queue.arch'), 'utf8')).toBe(QUEUE);
   });
 
+  test.each([
+    ['rate: orders * peak', 'rate: (orders * peak) * 2'],
+    ['rate: 600/min', 'rate: 1200/min'],
+    ['count: staff', 'count: ceil(staff * 2)'],
+  ])('what_if doubles `%s` as the load slider does', async (written, doubled) => {
+    const text = `let orders = 20/s\nlet peak = 2x\nlet staff = 5\nusers u { ${written} }\napp_server api { replicas: 2  time: 10ms }\nu -> api\n`;
+    const answer = await mcp.call('what_if', { text, load: 2, simulate: 'never' });
+    expect(applied(text, answer.edits)).toBe(text.replace(written, doubled));
+  });
+
   test('what_if replaces and adds text, and reports new findings with their fixes', async () => {
     const answer = await mcp.call('what_if', { text: QUEUE, replace: [{ old: 'u -> a', new: 'u -> a -> db' }], add: 'sql_database db' });
     expect(answer.new_findings).toContainEqual(

@@ -1,19 +1,20 @@
 import type { CancellationToken, Connection } from 'vscode-languageserver';
 import type { LanguageHost } from '../../../../language/services/host.js';
+import { Cancellation } from '../../../platform/workers/cancellation.js';
 import type { Architecture } from '../../../model/index.js';
 import type { Evaluation, EvaluationJob } from '../../../features/what-if/evaluation.js';
 import { summaryOf } from '../../../features/what-if/summary.js';
 import { countChanges, NO_CHANGES, type WhatIfAnswer } from '../../../features/what-if/values.js';
 import type { WorkerPool } from '../../../platform/workers/worker-pool.js';
-import type { AnalysisCache } from '../designs/analysis-cache.js';
+import { MAX_SYNC_COMPONENTS, type AnalysisCache } from '../designs/analysis-cache.js';
 import type { Verdicts } from '../confirmation/index.js';
 import { IDLE_TIME } from '../confirmation/scheduler.js';
 import { createSettingsCache, SETTINGS_SECTION } from '../confirmation/settings.js';
 import { designHash } from '../designs/design-snapshot.js';
 import type { DesignStore } from '../designs/design-store.js';
 import { WHAT_IF, WHAT_IF_EDIT, type EditResult, type WhatIfEditParams, type WhatIfParams } from '../../../protocol/designs.js';
-import { outcomeOf } from './outcome.js';
-import { WhatIfSession, type Evaluator } from './session.js';
+import { outcomeOf } from '../../../api/what-if/outcome.js';
+import { WhatIfSession, type Evaluator } from '../../../api/what-if/session.js';
 
 export type WhatIfPool = WorkerPool<EvaluationJob, never, Evaluation>;
 
@@ -55,7 +56,8 @@ export function addWhatIf(connection: Connection, { language, designs, analyses,
     const results = (await analyses.compute(architecture))?.results;
     if (!isCurrent(architecture)) return sessionOf(uri, token);
     if (!results) return 'The design could not be solved.';
-    const session = sessions.get(architecture) ?? new WhatIfSession(architecture, results, language, evaluate);
+    const isSmall = architecture.components.length <= MAX_SYNC_COMPONENTS;
+    const session = sessions.get(architecture) ?? new WhatIfSession(architecture, results, language, evaluate, isSmall);
     sessions.set(architecture, session);
     return session;
   };
@@ -116,10 +118,13 @@ function createEvaluator(createPool: () => WhatIfPool): { readonly evaluate: Eva
     for (const pool of Object.values(pools)) pool.dispose();
     pools = {};
   };
-  const evaluate: Evaluator = async (job, signal) => {
+  const evaluate: Evaluator = async ({ simulation, ...design }, signal) => {
     clearTimeout(idleTimer);
     idleTimer = setTimeout(stop, IDLE_TIME);
-    const outcome = await (pools[job.simulation ? 'simulating' : 'solving'] ??= createPool()).run(job, undefined, signal);
+    const cancellation = new Cancellation();
+    signal?.addEventListener('abort', cancellation.cancel.bind(cancellation), { once: true });
+    const job = { ...design, simulation: simulation && { ...simulation, cancelled: cancellation.flag } };
+    const outcome = await (pools[simulation ? 'simulating' : 'solving'] ??= createPool()).run(job, undefined, cancellation.endsThread);
     if (outcome.type === 'done') return outcome.result;
     return { type: 'failed', error: outcome.type === 'failed' ? `The what-if failed: ${outcome.error}` : 'The what-if was cancelled.' };
   };

@@ -1,5 +1,5 @@
+import { loadChanges } from '../../../api/what-if/changes.js';
 import { scenarioRegressionsOf } from '../../../analysis/verdict/regressions.js';
-import { isKind, type Architecture, type Change } from '../../../model/index.js';
 import { CommandError } from '../../cli/host.js';
 import { fitted, rows } from '../answer/budget.js';
 import { lineEdits } from '../answer/edits.js';
@@ -21,7 +21,9 @@ export async function whatIf(input: Input<'what_if'>, workspace: Workspace): Pro
   let after = withSettings;
   if (load !== undefined) {
     const { architecture } = changes.length > 0 ? await solveDraft(after, workspace, 'The changed design') : current;
-    ({ after } = await changeDraft(after, loadChanges(architecture, load), workspace));
+    const scaled = loadChanges(load, architecture);
+    if (scaled.length === 0 && load !== 1) throw new CommandError('The design has no `users` with a `rate` or a `count`');
+    ({ after } = await changeDraft(after, scaled, workspace));
   }
   for (const each of replace) after = replaced(after, each.old, each.new);
   after = withStatements(after, add);
@@ -33,20 +35,6 @@ export async function whatIf(input: Input<'what_if'>, workspace: Workspace): Pro
     lineEdits(before.texts.get(uri) ?? '', text).map((edit) => ({ ...(uri !== draft.uri && { file: workspace.label(uri) }), ...edit })),
   );
   return fitted({ summary }, { ...sections, edits: rows(3, edits) }, input.max_tokens);
-}
-
-/** Multiplies the rate of open users and the number of closed ones. */
-function loadChanges({ components }: Architecture, factor: number): Change[] {
-  const changes = components
-    .filter((each) => isKind(each, 'users'))
-    .flatMap(({ id: component, properties: { rate, count } }): Change[] => {
-      if (typeof rate === 'number')
-        return [{ change: 'set', component, property: 'rate', value: `${Number((rate * factor).toFixed(6))}/s` }];
-      if (typeof count !== 'number') return [];
-      return [{ change: 'set', component, property: 'count', value: String(Math.max(1, Math.round(count * factor))) }];
-    });
-  if (changes.length === 0) throw new CommandError('The design has no `users` with a `rate` or a `count`');
-  return changes;
 }
 
 /** Replaces a text in the design's own file, or else in its imports. Line endings follow the file. */

@@ -13,9 +13,9 @@ import {
   type Change,
   type Component,
 } from '../../model/index.js';
-import { changesFor, type Variable } from '../edits/variables.js';
-import { scaled } from './controls.js';
-import { faultStatement, type Controls, type NamedText, type WhatIf, type WhatIfFault } from './values.js';
+import { changesFor, type Variable } from '../../features/edits/variables.js';
+import { scaled } from '../../features/what-if/controls.js';
+import { faultStatement, type Controls, type NamedText, type WhatIf, type WhatIfFault } from '../../features/what-if/values.js';
 
 /** The changes for the load and the sizes. */
 export function changesOfWhatIf({ load, sizes }: WhatIf, architecture: Architecture, variables: readonly Variable[]): Change[] {
@@ -26,7 +26,8 @@ export function changesOfWhatIf({ load, sizes }: WhatIf, architecture: Architect
   return [...loadChanges(load, architecture), ...changesFor(variables, choice)];
 }
 
-function loadChanges(load: number, { components, environment }: Architecture): Change[] {
+/** Multiplies the rate of open users and the number of closed ones. A calculation keeps its constants. */
+export function loadChanges(load: number, { components, environment }: Architecture): Change[] {
   if (load === 1) return [];
   const changes = components
     .filter((component) => isKind(component, 'users'))

@@ -1,9 +1,14 @@
-import { counted } from '../../../base/index.js';
-import type { Solved } from '../../../features/what-if/evaluation.js';
-import { measuredObjectives } from '../../../features/what-if/summary.js';
-import { countChanges, FAULT_DURATION, type Outcome, type Summary, type WhatIf } from '../../../features/what-if/values.js';
-import type { BackgroundSettings } from '../confirmation/settings.js';
+import { counted } from '../../base/index.js';
+import type { Solved } from '../../features/what-if/evaluation.js';
+import { measuredObjectives } from '../../features/what-if/summary.js';
+import { countChanges, FAULT_DURATION, type Outcome, type Summary, type WhatIf } from '../../features/what-if/values.js';
 import type { WhatIfSession } from './session.js';
+
+interface OutcomeSettings {
+  /** False leaves the expectations undecided that need a simulation. */
+  readonly background: boolean;
+  readonly seed: number;
+}
 
 type Shown = Pick<Outcome, 'changed' | 'graph' | 'origin' | 'pending'>;
 
@@ -14,7 +19,7 @@ export async function outcomeOf(
   session: WhatIfSession,
   values: WhatIf,
   file: Summary,
-  settings: BackgroundSettings,
+  settings: OutcomeSettings,
 ): Promise<Outcome | string> {
   let shown: Shown = { changed: file, graph: null, origin: '', pending: null };
   if (countChanges(values) > 0) {
@@ -39,7 +44,7 @@ function comparable({ architecture, solved }: WhatIfSession, file: Summary, chan
   return { ...file, objectives: file.objectives.map((objective, index) => ({ ...objective, ...objectives[index] })) };
 }
 
-function withoutFaults(session: WhatIfSession, values: WhatIf, solved: Solved, { background, seed }: BackgroundSettings): Shown {
+function withoutFaults(session: WhatIfSession, values: WhatIf, solved: Solved, { background, seed }: OutcomeSettings): Shown {
   const shown = { changed: solved.summary, graph: solved.graph, origin: SOLVED, pending: null };
   if (!solved.needsSimulation || !background) return shown;
   const run = session.simulated(values, false, seed);

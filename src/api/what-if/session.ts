@@ -1,19 +1,22 @@
-import { applyEdits } from '../../../../language/fixes.js';
-import type { LanguageHost } from '../../../../language/services/host.js';
-import type { Architecture } from '../../../model/index.js';
-import type { Results } from '../../../catalogue/contracts/metrics/results.js';
-import { applicable, changesOfWhatIf } from '../../../features/what-if/changes.js';
-import { controlsOf, steppedSizes } from '../../../features/what-if/controls.js';
-import type { Evaluation, EvaluationJob } from '../../../features/what-if/evaluation.js';
-import { loadLimitOf } from '../../../features/what-if/load-limit.js';
-import { scenarioOf, type WhatIfScenario } from '../../../features/what-if/scenario.js';
-import { FACTORS, NO_CHANGES, type Controls, type LoadLimit, type Refinement, type WhatIf } from '../../../features/what-if/values.js';
-import { Cancellation } from '../../../platform/workers/cancellation.js';
-import { MAX_SYNC_COMPONENTS } from '../designs/analysis-cache.js';
-import type { EditResult } from '../../../protocol/designs.js';
+import { applyEdits } from '../../../language/fixes.js';
+import type { LanguageHost } from '../../../language/services/host.js';
+import type { EditResult } from '../../../language/services/edits/design-edits.js';
+import type { Architecture } from '../../model/index.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { applicable, changesOfWhatIf } from './changes.js';
+import { controlsOf, steppedSizes } from '../../features/what-if/controls.js';
+import type { Evaluation, EvaluationJob } from '../../features/what-if/evaluation.js';
+import { loadLimitOf } from '../../features/what-if/load-limit.js';
+import { scenarioOf, type WhatIfScenario } from '../../features/what-if/scenario.js';
+import { FACTORS, NO_CHANGES, type Controls, type LoadLimit, type Refinement, type WhatIf } from '../../features/what-if/values.js';
 
-/** Runs a job in a thread. Never rejects. The signal ends the thread. */
-export type Evaluator = (job: EvaluationJob, signal?: AbortSignal) => Promise<Evaluation>;
+/** The host adds the flag that cancels a simulation. */
+interface Job extends Omit<EvaluationJob, 'simulation'> {
+  readonly simulation: Omit<NonNullable<EvaluationJob['simulation']>, 'cancelled'> | null;
+}
+
+/** Runs a job in a thread. Never rejects. The signal cancels a simulation. */
+export type Evaluator = (job: Job, signal?: AbortSignal) => Promise<Evaluation>;
 
 /** The number of stored results, multiplied by the components of the design. */
 const CACHE_SIZE = 4000;
@@ -33,6 +36,8 @@ export class WhatIfSession {
     readonly solved: Results,
     private readonly language: LanguageHost,
     private readonly evaluate: Evaluator,
+    /** True when the design is solved fast enough to prepare all positions of the load slider. */
+    private readonly isSmall: boolean,
   ) {
     this.#sizes = steppedSizes(architecture);
     this.controls = controlsOf(architecture, this.#sizes);
@@ -69,12 +74,10 @@ export class WhatIfSession {
 
   /** Simulates the scenario of a what-if with faults, and otherwise the expectations that the solver has not decided. */
   async simulate(values: WhatIf, isSample: boolean, seed: number, signal: AbortSignal): Promise<void> {
-    const cancellation = new Cancellation();
-    signal.addEventListener('abort', cancellation.cancel.bind(cancellation), { once: true });
     const scenario = values.faults.length > 0 ? this.scenario(values) : null;
     const edit = this.edit(scenario ? { ...values, load: 1 } : values, scenario);
-    const simulation = { scenario: scenario?.name ?? null, isSample, seed, cancelled: cancellation.flag };
-    const result = await this.run(edit, simulation, cancellation.endsThread);
+    const simulation = { scenario: scenario?.name ?? null, isSample, seed };
+    const result = await this.run(edit, simulation, signal);
     if (!signal.aborted) this.#store(JSON.stringify([values, isSample, seed]), result);
   }
 
@@ -94,7 +97,7 @@ export class WhatIfSession {
 
   /** True when `solvePositions` has work. A large design takes too long for it, and faults need a simulation at each position. */
   lacksPositions({ constants, sizes, faults }: WhatIf): boolean {
-    const isWorthIt = this.controls.hasLoad && faults.length === 0 && this.architecture.components.length <= MAX_SYNC_COMPONENTS;
+    const isWorthIt = this.controls.hasLoad && faults.length === 0 && this.isSmall;
     return isWorthIt && this.#prepared !== JSON.stringify([constants, sizes]);
   }
 
@@ -115,10 +118,10 @@ export class WhatIfSession {
   }
 
   /** Evaluates the text after an edit. */
-  async run(result: EditResult, simulation: EvaluationJob['simulation'], signal?: AbortSignal): Promise<Evaluation> {
+  async run(result: EditResult, simulation: Job['simulation'], signal?: AbortSignal): Promise<Evaluation> {
     if (!result.ok) return { type: 'failed', error: result.error };
     const { environment } = this.architecture;
-    const job: EvaluationJob = {
+    const job: Job = {
       texts: [...this.#texts].map(([uri, text]) => [uri, applyEdits(text, result.edit.changes?.[uri] ?? [])]),
       variant: environment === undefined ? {} : { environment },
       folders: this.language.readableFolders(),
