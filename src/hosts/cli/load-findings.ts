@@ -1,13 +1,13 @@
 import type { EditsOf } from '../../../language/index.js';
 import { isListOfAssumptions } from '../../features/checks/assumptions.js';
-import { RULES, SEVERITY_ORDER, withEqualJoined } from '../../features/checks/index.js';
+import { RULES, SEVERITY_ORDER } from '../../features/checks/index.js';
 import { withVariant, type Architecture, type Finding } from '../../model/index.js';
 import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
 import { CommandError, type Host } from './host.js';
 import { readInput, type Input } from './input.js';
 import { checkInput, labelOf, type CheckedDesign, type Label } from './load.js';
 import { reportedFinding, type ReportedFinding } from './output/json.js';
-import { isNeededElsewhere, joined, loadVariants, namedEnvironments, requireNames, type Shared } from './variants.js';
+import { isNeededElsewhere, joined, loadVariants, namedEnvironments, requireNames, type Shared } from '../../api/variants.js';
 
 export interface LoadOptions {
   /** Adds the text edits of fixes. */
@@ -53,10 +53,8 @@ export async function loadFindings(
   for (const disk of inputs) {
     const input = { ...disk, text: texts.get(disk.label) ?? disk.text };
     const { written, variants } = await loadVariants(chosen, (variant) =>
-      checkInput(input, variant, host, (checked, editsOf) => {
-        const { architecture, findings: all } = checked;
-        const shown = joinsEqual && architecture ? { ...checked, findings: withEqualJoined(all, architecture) } : checked;
-        return { ...checked, reported: reportedOf(shown, edits && editsOf, label) };
+      checkInput(input, variant, host, (checked, editsOf) => ({ ...checked, reported: reportedOf(checked, edits && editsOf, label) }), {
+        joinsEqual,
       }),
     );
     designs.push(written.architecture);

@@ -9,7 +9,7 @@ import type { Host } from './host.js';
 import { readInput, type Input } from './input.js';
 import { checkInput, labelOf, uriOf, withEdits, type CheckedDesign } from './load.js';
 import { skipReason, type SkippedFix } from './skipped-fixes.js';
-import { isNeededElsewhere, loadVariants, type InEnvironment } from './variants.js';
+import { isNeededElsewhere, loadVariants, type InEnvironment } from '../../api/variants.js';
 
 export interface FixedFile {
   readonly input: Input;

@@ -1,17 +1,10 @@
 import path from 'node:path';
 import { loadArchitecture, withArchitecture, type EditsOf, type LoadResult, type Source } from '../../../language/index.js';
+import { check, type Checked, type CheckOptions } from '../../api/check.js';
 import { solve, type FindingOptions, type Solved } from '../../api/solve.js';
-import {
-  bySeverity,
-  checkWithSuppressed,
-  configurationOf,
-  applySeverities,
-  type Configuration,
-  type SuppressedFinding,
-} from '../../features/checks/index.js';
-import { solveArchitecture } from '../../analysis/solve.js';
+import { configurationOf, type Configuration } from '../../features/checks/index.js';
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
-import { withVariant, type Architecture, type Finding, type Variant } from '../../model/index.js';
+import { withVariant, type Architecture, type Variant } from '../../model/index.js';
 import { pathOfUri, uriOfPath } from '../../platform/files/uri.js';
 import { diskFor } from './disk.js';
 import { CommandError, EXIT, type Host } from './host.js';
@@ -20,7 +13,7 @@ import { printFindings } from './output/findings.js';
 import { reportedFinding } from './output/json.js';
 import type { Terminal } from './output/terminal.js';
 import { languageServices } from './services.js';
-import { requireVariant } from './variants.js';
+import { requireVariant } from '../../api/variants.js';
 
 /** Converts the URI of a file to the name that the user knows. */
 export type Label = (uri: string) => string;
@@ -32,12 +25,9 @@ export interface SolvedDesign extends Solved {
 }
 
 /** A design after the checks. */
-export interface CheckedDesign {
+export interface CheckedDesign extends Omit<Checked, 'results'> {
   /** False when the text has errors. */
   readonly isValid: boolean;
-  readonly architecture: Architecture | null;
-  readonly findings: readonly Finding[];
-  readonly suppressed: readonly SuppressedFinding[];
   readonly expectations: readonly ExpectationResult[];
 }
 
@@ -47,23 +37,12 @@ export async function checkInput<T>(
   variant: Variant,
   host: Host,
   use: (design: CheckedDesign, editsOf: EditsOf) => T,
+  options: Pick<CheckOptions, 'joinsEqual'> = {},
 ): Promise<T> {
-  const { severities, findings: configured } = await configurationFor(input, host);
+  const configuration = await configurationFor(input, host);
   return withArchitecture(languageServices(), sourceOf(input, variant), diskFor(input.path, host), (loaded, editsOf) => {
-    const { architecture, findings } = requireVariant(loaded, input.label);
-    const results = architecture && solveArchitecture(architecture);
-    const design = architecture ? checkWithSuppressed(architecture, results) : { findings: [], suppressed: [] };
-    const all = bySeverity(applySeverities([...findings, ...configured, ...design.findings], severities));
-    return use(
-      {
-        isValid: architecture !== null,
-        architecture,
-        findings: all,
-        suppressed: design.suppressed,
-        expectations: results?.expectations ?? [],
-      },
-      editsOf,
-    );
+    const { results, ...checked } = check(requireVariant(loaded, input.label), { ...options, configuration });
+    return use({ ...checked, isValid: checked.architecture !== null, expectations: results?.expectations ?? [] }, editsOf);
   });
 }
 

@@ -6,12 +6,13 @@ import {
   type LoadResult,
   type Source,
 } from '../../../language/index.js';
+import { check as checkDesign } from '../../api/check.js';
 import { explainLatency } from '../../analysis/explain/index.js';
 import { withLines } from '../../analysis/explain/lines.js';
 import { simulateArchitecture } from '../../analysis/simulate.js';
 import { solveArchitecture } from '../../analysis/solve.js';
 import { verdictsOf } from '../../analysis/verdict/index.js';
-import { bySeverity, checkArchitecture } from '../../features/checks/index.js';
+import { bySeverity } from '../../features/checks/index.js';
 import { FORMATS, LEVELS, type Format } from '../../features/diagram/index.js';
 import type { Architecture, Finding, Variant } from '../../model/index.js';
 import { LIBRARY } from '../../catalogue/contracts/generated/library.js';
@@ -105,11 +106,7 @@ async function loadWithFiles(source: string, name: string, files: ReadonlyMap<st
   return missing(likeName) < missing(beside) ? likeName : beside;
 }
 
-export const check: typeof api.check = (design) => {
-  const { architecture, findings } = loadedFrom(design, 'check');
-  const violations = architecture ? checkArchitecture(architecture, solveArchitecture(architecture)) : [];
-  return bySeverity([...findings, ...violations]).map(findingOf);
-};
+export const check: typeof api.check = (design) => checkDesign(loadedFrom(design, 'check')).findings.map(findingOf);
 
 export const solve: typeof api.solve = (design) => resultsOf(solveArchitecture(architectureOf(design, 'solve')));
 

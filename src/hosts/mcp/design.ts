@@ -1,29 +1,18 @@
 import { applyEdits, withArchitecture, type EditsOf } from '../../../language/index.js';
+import { check, type Checked as CheckedDesign } from '../../api/check.js';
 import { verdictsOf, type SimulationMode } from '../../analysis/index.js';
-import {
-  applySeverities,
-  bySeverity,
-  checkWithSuppressed,
-  withEqualJoined,
-  configurationOf,
-  type SuppressedFinding,
-} from '../../features/checks/index.js';
+import { configurationOf } from '../../features/checks/index.js';
 import type { Architecture, Change, Finding } from '../../model/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { CommandError } from '../cli/host.js';
 import { languageServices } from '../cli/services.js';
-import { requireVariant } from '../cli/variants.js';
+import { requireVariant } from '../../api/variants.js';
 import { lineEdits } from './answer/edits.js';
 import type { FindingRow } from './schemas.js';
 import type { Draft, Workspace } from './workspace.js';
 
 /** A design after the checks. The architecture and the results are null when its text has errors. */
-export interface Checked {
-  readonly architecture: Architecture | null;
-  readonly results: Results | null;
-  /** The worst first. */
-  readonly findings: readonly Finding[];
-  readonly suppressed: readonly SuppressedFinding[];
+export interface Checked extends CheckedDesign {
   /** A finding as it stands in an answer, with the edits of its first fix. */
   readonly rowOf: (finding: Finding) => FindingRow;
 }
@@ -65,9 +54,7 @@ export async function checkDraft(draft: Draft, workspace: Workspace, simulate: S
   const fileOf = (uri: string): { file?: string } => (uri === draft.uri ? {} : { file: workspace.label(uri) });
   return withLoaded(draft, workspace, ({ architecture, findings: inText, editsOf, texts }) => {
     const results = architecture && verdictsOf(architecture, { simulate, explains: true });
-    const { findings: violations = [], suppressed = [] } = architecture ? checkWithSuppressed(architecture, results) : {};
-    const all = [...inText, ...configuration.findings, ...(architecture ? withEqualJoined(violations, architecture) : [])];
-    const findings = bySeverity(applySeverities(all, configuration.severities));
+    const { findings, suppressed } = check({ architecture, findings: inText }, { configuration, results, joinsEqual: true });
     const edits = new Map(findings.map((finding) => [finding, finding.fixes[0] && editsOf(finding.fixes[0].changes)]));
     const rowOf = (finding: Finding): FindingRow => {
       const { severity, code, message, source, fixes } = finding;

@@ -96,6 +96,17 @@ describe('check', () => {
   });
 });
 
+test('check keeps equal findings apart when the configuration makes them errors', async () => {
+  mkdirSync(path.join(workspace, 'strict'));
+  writeFileSync(path.join(workspace, 'strict/.archrc.json'), JSON.stringify({ checks: { severity: { 'cache/no-ttl': 'error' } } }));
+  writeFileSync(path.join(workspace, 'strict/a.arch'), 'defaults: assumed\ncache first\ncache second\n');
+  const { findings } = await mcp.call('check', { file: 'strict/a.arch' });
+  expect(findings.filter(({ code }) => code === 'cache/no-ttl')).toMatchObject([
+    { severity: 'error', line: 2 },
+    { severity: 'error', line: 3 },
+  ]);
+});
+
 describe('what_if and compare', () => {
   test('what_if returns the effect of changes and the edits that make them, and writes nothing', async () => {
     const answer = await mcp.call('what_if', { file: 'queue.arch', set: [{ component: 'a', property: 'time', value: '5ms' }], load: 1.25 });

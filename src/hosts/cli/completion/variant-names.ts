@@ -1,8 +1,9 @@
 import { loadArchitecture } from '../../../../language/index.js';
+import { Refusal } from '../../../api/refusal.js';
 import type { Architecture } from '../../../model/index.js';
 import { diskFor } from '../disk.js';
 import { expandFiles } from '../files.js';
-import { CommandError, type Host } from '../host.js';
+import type { Host } from '../host.js';
 import { readInput } from '../input.js';
 import { sourceOf } from '../load.js';
 import { languageServices } from '../services.js';
@@ -33,7 +34,7 @@ async function designOf(file: string, host: Host): Promise<Architecture | null> 
 
 function unlessRefused<T>(work: Promise<T>): Promise<T | null> {
   return work.catch((error: unknown) => {
-    if (error instanceof CommandError) return null;
+    if (error instanceof Refusal) return null;
     throw error;
   });
 }

@@ -2,7 +2,7 @@ import { isListOfAssumptions } from '../../../features/checks/assumptions.js';
 import type { Severity } from '../../../model/index.js';
 import type { ReportedFinding } from './json.js';
 import { tableLines, type Cell, type Span } from '../../../features/report/text.js';
-import { withEnvironments } from '../variants.js';
+import { withEnvironments } from '../../../api/variants.js';
 import type { Terminal } from './terminal.js';
 
 /** Prints each finding on a line that begins with its position, which many terminals make a link. Its fixes follow below. */

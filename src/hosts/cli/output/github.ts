@@ -1,5 +1,5 @@
 import type { Severity } from '../../../model/index.js';
-import { withEnvironments } from '../variants.js';
+import { withEnvironments } from '../../../api/variants.js';
 import type { ReportedFinding } from './json.js';
 
 const COMMAND: Readonly<Record<Severity, 'error' | 'warning' | 'notice'>> = {

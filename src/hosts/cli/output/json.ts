@@ -2,7 +2,7 @@ import { stringifyChunked } from '@discoveryjs/json-ext';
 import type { Results, StrategyFigures } from '../../../catalogue/contracts/metrics/results.js';
 import { variantOf, type Finding, type Range, type Severity } from '../../../model/index.js';
 import { RUN_VERSION } from '../../../features/report/run-version.js';
-import { environmentsField } from '../variants.js';
+import { environmentsField } from '../../../api/variants.js';
 
 /** A finding for the output of `check`, with the name of its file. */
 export interface ReportedFinding {

@@ -2,7 +2,7 @@ import type { Fix, Location, Log, PhysicalLocation, Region, ReportingDescriptor,
 import type { Rule } from '../../../catalogue/contracts/rule.js';
 import { addressOf } from '../../../catalogue/contracts/rule-sources.js';
 import { variantOf, variantText, type Range, type Severity, type Variant } from '../../../model/index.js';
-import { environmentsField, namedEnvironments, withEnvironments } from '../variants.js';
+import { environmentsField, namedEnvironments, withEnvironments } from '../../../api/variants.js';
 import type { Edit, ReportedFinding } from './json.js';
 
 const LEVEL: Readonly<Record<Severity, 'error' | 'warning' | 'note'>> = { error: 'error', warning: 'warning', info: 'note', hint: 'note' };

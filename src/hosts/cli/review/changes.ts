@@ -18,7 +18,7 @@ import { CommandError, type Host } from '../host.js';
 import { readInput, type Input } from '../input.js';
 import { configurationFor, labelOf, sourceOf, type Label } from '../load.js';
 import { languageServices } from '../services.js';
-import { requireNames } from '../variants.js';
+import { requireNames } from '../../../api/variants.js';
 import { changeBetween, variantChanges, type Side, type VariantChange } from './variant-changes.js';
 
 /** Both versions of one file, in one variant. */

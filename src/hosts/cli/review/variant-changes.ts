@@ -2,7 +2,7 @@
 import type { Severities } from '../../../features/checks/index.js';
 import { variantOf, variantText, type Variant } from '../../../model/index.js';
 import { versionOf, type Version } from '../../../features/review/index.js';
-import { loadVariants, requireVariant, type InEnvironment } from '../variants.js';
+import { loadVariants, requireVariant, type InEnvironment } from '../../../api/variants.js';
 
 export type Loaded = Parameters<typeof versionOf>[0];
 

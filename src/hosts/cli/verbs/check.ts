@@ -13,7 +13,7 @@ import { fromRepositoryRoot } from '../output/repository-paths.js';
 import { sarif, type SarifFinding } from '../output/sarif.js';
 import type { Terminal } from '../output/terminal.js';
 import { rewrite } from '../save.js';
-import { environmentsField, withEnvironments } from '../variants.js';
+import { environmentsField, withEnvironments } from '../../../api/variants.js';
 
 export interface CheckOptions {
   readonly format: string;

@@ -1,4 +1,5 @@
-import { checkUnsolved, checkWithSuppressed, withEqualJoined } from '../../../features/checks/index.js';
+import { check } from '../../../api/check.js';
+import { checkUnsolved, withEqualJoined } from '../../../features/checks/index.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 import { solveArchitecture } from '../../../analysis/solve.js';
 import type { Architecture, Finding } from '../../../model/index.js';
@@ -21,8 +22,13 @@ export function analyse(
   if (isCancelled()) return null;
   const results = orElse('Solving', log, () => solveArchitecture(architecture), null);
   if (isCancelled()) return null;
-  const findings = orElse('Checking', log, () => checkWithSuppressed(architecture, results, isCancelled).findings, []);
-  return isCancelled() ? null : { results, findings: withEqualJoined(findings, architecture) };
+  const findings = orElse(
+    'Checking',
+    log,
+    () => check({ architecture, findings: [] }, { results, isCancelled, joinsEqual: true }).findings,
+    [],
+  );
+  return isCancelled() ? null : { results, findings };
 }
 
 /** The findings of the rules that need no metrics. They are available before the others. */

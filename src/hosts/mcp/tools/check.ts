@@ -1,7 +1,7 @@
 import type { Finding } from '../../../model/index.js';
 import { SEVERITY_ORDER } from '../../../features/checks/index.js';
 import { plural } from '../../cli/output/findings.js';
-import { environmentsField, environmentsOf, isNeededElsewhere, joined, type InEnvironment, type Shared } from '../../cli/variants.js';
+import { environmentsField, environmentsOf, isNeededElsewhere, joined, type InEnvironment, type Shared } from '../../../api/variants.js';
 import { fitted, rows, section } from '../answer/budget.js';
 import { documentationList } from '../answer/documentation.js';
 import { costOf, inVariant, resultSections, verdictSummary, withGap } from '../answer/results.js';

@@ -1,9 +1,9 @@
-/** The variants of designs that a command covers. */
-import { unusedSuppression, type SuppressedFinding } from '../../features/checks/suppressions.js';
-import { isDeepEqual, listed, shortList } from '../../base/index.js';
-import { variantOf, variantText, type Architecture, type Finding, type Variant } from '../../model/index.js';
-import { didYouMean } from '../../api/did-you-mean.js';
-import { CommandError } from './host.js';
+/** The variants of designs that a request covers. */
+import { unusedSuppression, type SuppressedFinding } from '../features/checks/suppressions.js';
+import { isDeepEqual, listed, shortList } from '../base/index.js';
+import { variantOf, variantText, type Architecture, type Finding, type Variant } from '../model/index.js';
+import { didYouMean } from './did-you-mean.js';
+import { Refusal } from './refusal.js';
 
 interface Loaded {
   readonly architecture: Architecture | null;
@@ -24,7 +24,7 @@ export function constantsOf(architecture: Architecture | null): string[] {
 }
 
 /**
- * Loads the base design and all environments, or only the chosen environment. A command can read several designs, so each one takes the
+ * Loads the base design and all environments, or only the chosen environment. A request can read several designs, so each one takes the
  * names that it has: without the chosen environment, it is read as the base design. A base design with errors has no environments.
  */
 export async function loadVariants<T extends Loaded>(
@@ -43,7 +43,7 @@ export async function loadVariants<T extends Loaded>(
   return { written, variants };
 }
 
-/** Ends the command when none of the designs has a name of the variant. A design with errors may have any name. */
+/** Refuses the request when none of the designs has a name of the variant. A design with errors may have any name. */
 export function requireNames({ environment, set = [] }: Variant, designs: readonly (Architecture | null)[], label: string | null): void {
   if (designs.length === 0 || designs.includes(null)) return;
   const demand = (noun: string, name: string, all: readonly string[]): void => {
@@ -51,7 +51,7 @@ export function requireNames({ environment, set = [] }: Variant, designs: readon
     if (names.includes(name)) return;
     const known = names.length === 0 ? '' : `; there ${names.length === 1 ? 'is' : 'are'} ${shortList(names, 10)}`;
     const lack = label === null ? `no design has the ${noun} ${name}` : `${label} has no ${noun} ${name}`;
-    throw new CommandError(lack + (didYouMean(name, names) || known));
+    throw new Refusal(lack + (didYouMean(name, names) || known));
   };
   if (environment !== undefined) demand('environment', environment, designs.flatMap(environmentsOf));
   for (const { name } of set) demand('constant', name, designs.flatMap(constantsOf));
@@ -60,10 +60,10 @@ export function requireNames({ environment, set = [] }: Variant, designs: readon
 /** The codes of the findings about a variant itself. */
 const WRONG_VARIANT: ReadonlySet<string> = new Set(['unknown-environment', 'unknown-constant', 'invalid-constant']);
 
-/** Ends the command when the variant does not fit the design. That is wrong usage, and no error of the file. */
+/** Refuses the request when the variant does not fit the design. That is wrong usage, and no error of the file. */
 export function requireVariant<T extends { readonly findings: readonly Finding[] }>(result: T, label: string): T {
   const wrong = result.findings.find(({ code }) => WRONG_VARIANT.has(code));
-  if (wrong) throw new CommandError(`${label}: ${wrong.message}`);
+  if (wrong) throw new Refusal(`${label}: ${wrong.message}`);
   return result;
 }
 

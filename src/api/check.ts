@@ -1,0 +1,40 @@
+import type { Results } from '../catalogue/contracts/metrics/results.js';
+import {
+  applySeverities,
+  bySeverity,
+  checkWithSuppressed,
+  withEqualJoined,
+  type Configuration,
+  type SuppressedFinding,
+} from '../features/checks/index.js';
+import type { Architecture, Finding } from '../model/index.js';
+import { solve, type FindingOptions } from './solve.js';
+
+/** A design as the language has read it. */
+interface Loaded {
+  /** Null when the text has errors. */
+  readonly architecture: Architecture | null;
+  readonly findings: readonly Finding[];
+}
+
+export interface CheckOptions extends Pick<FindingOptions, 'joinsEqual'> {
+  readonly configuration?: Configuration;
+  /** The results that the rules read. Without the option, the design is solved. */
+  readonly results?: Results | null;
+  /** Called between two rules. When it returns true, the remaining rules are skipped. */
+  readonly isCancelled?: () => boolean;
+}
+
+export interface Checked extends Loaded {
+  readonly results: Results | null;
+  readonly suppressed: readonly SuppressedFinding[];
+}
+
+/** The findings about the text, the configuration and the design, the worst first. */
+export function check({ architecture, findings: inText }: Loaded, options: CheckOptions = {}): Checked {
+  const { configuration, joinsEqual, isCancelled, results = architecture && solve(architecture).results } = options;
+  const { findings: violations = [], suppressed = [] } = architecture ? checkWithSuppressed(architecture, results, isCancelled) : {};
+  const { findings: inConfiguration = [], severities = {} } = configuration ?? {};
+  const findings = bySeverity(applySeverities([...inText, ...inConfiguration, ...violations], severities));
+  return { architecture, results, findings: joinsEqual && architecture ? withEqualJoined(findings, architecture) : findings, suppressed };
+}
