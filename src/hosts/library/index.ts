@@ -6,12 +6,12 @@ import {
   type LoadResult,
   type Source,
 } from '../../../language/index.js';
+import { solve as solveDesign } from '../../api/solve.js';
+import { verdicts as judge } from '../../api/verdicts.js';
 import { check as checkDesign } from '../../api/check.js';
 import { explainLatency } from '../../analysis/explain/index.js';
 import { withLines } from '../../analysis/explain/lines.js';
 import { simulateArchitecture } from '../../analysis/simulate.js';
-import { solveArchitecture } from '../../analysis/solve.js';
-import { verdictsOf } from '../../analysis/verdict/index.js';
 import { bySeverity } from '../../features/checks/index.js';
 import { FORMATS, LEVELS, type Format } from '../../features/diagram/index.js';
 import type { Architecture, Finding, Variant } from '../../model/index.js';
@@ -108,7 +108,7 @@ async function loadWithFiles(source: string, name: string, files: ReadonlyMap<st
 
 export const check: typeof api.check = (design) => checkDesign(loadedFrom(design, 'check')).findings.map(findingOf);
 
-export const solve: typeof api.solve = (design) => resultsOf(solveArchitecture(architectureOf(design, 'solve')));
+export const solve: typeof api.solve = (design) => resultsOf(solveDesign(architectureOf(design, 'solve')).results);
 
 export const simulate: typeof api.simulate = (design, ...rest) => {
   const architecture = architectureOf(design, 'simulate');
@@ -119,7 +119,7 @@ export const simulate: typeof api.simulate = (design, ...rest) => {
 export const verdicts: typeof api.verdicts = (design, ...rest) => {
   const architecture = architectureOf(design, 'verdicts');
   const { options, ignored } = optionsOf('verdicts', VERDICT_OPTIONS, rest);
-  return withIgnored(resultsOf(verdictsOf(architecture, { simulate: 'undecided', explains: true, ...options })), ignored, VERDICT_OPTIONS);
+  return withIgnored(resultsOf(judge(architecture, options)), ignored, VERDICT_OPTIONS);
 };
 
 export const explain: typeof api.explain = (design, ...rest) => {

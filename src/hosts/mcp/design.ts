@@ -1,6 +1,7 @@
 import { applyEdits, withArchitecture, type EditsOf } from '../../../language/index.js';
+import { verdicts } from '../../api/verdicts.js';
 import { check, type Checked as CheckedDesign } from '../../api/check.js';
-import { verdictsOf, type SimulationMode } from '../../analysis/index.js';
+import type { SimulationMode } from '../../analysis/index.js';
 import { configurationOf } from '../../features/checks/index.js';
 import type { Architecture, Change, Finding } from '../../model/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
@@ -53,7 +54,7 @@ export async function checkDraft(draft: Draft, workspace: Workspace, simulate: S
   const configuration = await configurationOf(draft.uri, workspace.disk.configuration);
   const fileOf = (uri: string): { file?: string } => (uri === draft.uri ? {} : { file: workspace.label(uri) });
   return withLoaded(draft, workspace, ({ architecture, findings: inText, editsOf, texts }) => {
-    const results = architecture && verdictsOf(architecture, { simulate, explains: true });
+    const results = architecture && verdicts(architecture, { simulate });
     const { findings, suppressed } = check({ architecture, findings: inText }, { configuration, results, joinsEqual: true });
     const edits = new Map(findings.map((finding) => [finding, finding.fixes[0] && editsOf(finding.fixes[0].changes)]));
     const rowOf = (finding: Finding): FindingRow => {

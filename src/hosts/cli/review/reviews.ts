@@ -1,3 +1,4 @@
+import { verdictsOnDemand } from '../../../api/verdicts-on-demand.js';
 import type { SimulationMode } from '../../../analysis/index.js';
 import type { DiagramGraph } from '../../../features/diagram/index.js';
 import {
@@ -67,13 +68,11 @@ function verdictsFor({ simulate, confirm, seed }: ReviewSettings, terminal: Term
   const mode: SimulationMode = simulate === false ? 'never' : confirm === true ? 'all' : 'undecided';
   return {
     mode,
-    of: async ({ architecture, results }, wanted) => {
-      // Most comparisons do not load the simulator.
-      const { verdictsOf } = await import('../../../analysis/verdict/index.js');
+    of: ({ architecture, results }, wanted) => {
       const onProgress = (ratio: number): void => {
         terminal.progress(`simulating ${architecture.name}`, ratio);
       };
-      return verdictsOf(architecture, { simulate: wanted, solved: results, seed, onProgress });
+      return verdictsOnDemand({ architecture, results }, { simulate: wanted, explains: false, seed, onProgress });
     },
   };
 }

@@ -1,4 +1,4 @@
-import { solveArchitecture } from '../../../analysis/solve.js';
+import { solve } from '../../../api/solve.js';
 import { removePrototypes } from '../../../model/index.js';
 import type { Part } from '../../../features/shards/part.js';
 import { joinedResults } from '../../../features/shards/simulation.js';
@@ -52,7 +52,7 @@ function mergeSimulation(
     throw new CommandError(`a simulation has the formats text, json, junit and html, and not ${options.format}`);
   const job = jobOf(parts);
   const architecture = removePrototypes(job.architecture);
-  const design = { architecture, findings: job.findings, results: solveArchitecture(architecture), label: (name: string) => name };
+  const design = { architecture, findings: job.findings, results: solve(architecture).results, label: (name: string) => name };
   return simulateAndPrint(
     {
       file: architecture.file,

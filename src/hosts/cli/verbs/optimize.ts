@@ -1,4 +1,4 @@
-import { solveArchitecture } from '../../../analysis/solve.js';
+import { solve } from '../../../api/solve.js';
 import type { Architecture } from '../../../model/index.js';
 import { answerText } from '../../../features/optimize/answer-text.js';
 import { optimize } from '../../../features/optimize/optimize.js';
@@ -81,7 +81,7 @@ export async function optimizeDesign(file: string, options: OptimizeOptions, hos
 }
 
 function checkKept(patterns: readonly string[], architecture: Architecture): void {
-  const variables = patterns.length === 0 ? [] : variablesOf(architecture, solveArchitecture(architecture));
+  const variables = patterns.length === 0 ? [] : variablesOf(architecture, solve(architecture).results);
   const ids = [...architecture.components, ...(architecture.systems ?? [])].map(({ id }) => id);
   // A property that the search leaves alone in any case may be named, so that a script does not depend on the values in the design.
   const properties = architecture.components.flatMap(({ id, properties: own }) =>

@@ -1,4 +1,4 @@
-import { solveArchitecture } from '../../../analysis/solve.js';
+import { solve } from '../../../api/solve.js';
 import type { Architecture } from '../../../model/index.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 import { leftOutScenarioText } from '../../../catalogue/contracts/scenarios/left-out.js';
@@ -118,7 +118,7 @@ async function measure(
   const engine = async (architecture: Architecture): Promise<Results> =>
     simulation
       ? simulated(await pool.run({ architecture, settings: simulation, threads }, undefined, signal), name)
-      : solveArchitecture(architecture);
+      : solve(architecture).results;
   const points: Point[] = [];
   let [next, done] = [0, 0];
   const work = async (): Promise<void> => {

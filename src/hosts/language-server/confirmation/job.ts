@@ -1,4 +1,5 @@
-import { plannedEvents, verdictsOf } from '../../../analysis/index.js';
+import { verdicts } from '../../../api/verdicts.js';
+import { plannedEvents } from '../../../analysis/index.js';
 import type { ExpectationResult } from '../../../catalogue/contracts/metrics/results.js';
 import type { WorkerPool } from '../../../platform/workers/worker-pool.js';
 import { deltaDecoder, type ArchitectureDelta } from '../designs/architecture-delta.js';
@@ -37,7 +38,7 @@ export function confirmationRunner(): (job: ConfirmationJob, onProgress: (progre
     const simulate = (scenario: string | null): void => {
       if (isCancelled()) return;
       onProgress({ type: 'started', scenario });
-      const { expectations, error } = verdictsOf(architecture, { simulate: 'all', scenario, seed, signal, explains: true });
+      const { expectations, error } = verdicts(architecture, { simulate: 'all', scenario, seed, signal });
       if (isCancelled()) return;
       // A scenario that is too large for the budget has an error, and its expectations say so.
       onProgress(

@@ -1,7 +1,7 @@
+import { solve } from '../../../api/solve.js';
 import { check } from '../../../api/check.js';
 import { checkUnsolved, withEqualJoined } from '../../../features/checks/index.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
-import { solveArchitecture } from '../../../analysis/solve.js';
 import type { Architecture, Finding } from '../../../model/index.js';
 
 /** The results of the solver and the checks for an architecture. */
@@ -20,7 +20,7 @@ export function analyse(
   isCancelled: () => boolean = () => false,
 ): Analysis | null {
   if (isCancelled()) return null;
-  const results = orElse('Solving', log, () => solveArchitecture(architecture), null);
+  const results = orElse('Solving', log, () => solve(architecture).results, null);
   if (isCancelled()) return null;
   const findings = orElse(
     'Checking',

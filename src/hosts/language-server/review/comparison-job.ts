@@ -1,6 +1,8 @@
 /** Compares a design with an earlier version, in a worker thread. */
 import { createArchServices, loadArchitecture, type ArchServices, type Disk, type LoadResult } from '../../../../language/index.js';
-import { solveArchitecture, verdictKey, verdictsOf, wantsSimulation, type SimulationMode } from '../../../analysis/index.js';
+import { solve } from '../../../api/solve.js';
+import { verdicts as judge } from '../../../api/verdicts.js';
+import { verdictKey, wantsSimulation, type SimulationMode } from '../../../analysis/index.js';
 import { configurationOf } from '../../../features/checks/index.js';
 import { loadOldVersion, type OldVersion } from '../../../platform/files/unread-files.js';
 import { contentHash } from '../../../base/index.js';
@@ -42,9 +44,9 @@ export async function runComparison(job: ComparisonJob, files: ComparisonFiles):
     const old = await loadBase(job, disk, files);
     if (job.wanted === 'alert') {
       const before = old?.architecture
-        ? { architecture: old.architecture, results: solveArchitecture(old.architecture) }
+        ? { architecture: old.architecture, results: solve(old.architecture).results }
         : old && versionOf(old);
-      return { alert: before ? alertOf(before, { architecture, results: solveArchitecture(architecture) }) : null };
+      return { alert: before ? alertOf(before, { architecture, results: solve(architecture).results }) : null };
     }
     // As in CI, the severities are those of the project and not those of the editor.
     const { severities } = await configurationOf(job.uri, async (uri) => disk.read(uri));
@@ -74,7 +76,7 @@ const CACHED_VERDICTS = 4;
 
 function cachedVerdicts({ architecture, results: solved }: Solved, simulate: SimulationMode): Results {
   const key = simulate + verdictKey(architecture, null);
-  const results = lastVerdicts.get(key) ?? verdictsOf(architecture, { simulate, solved });
+  const results = lastVerdicts.get(key) ?? judge(architecture, { simulate, explains: false, solved });
   lastVerdicts.delete(key);
   lastVerdicts.set(key, results);
   for (const old of [...lastVerdicts.keys()].slice(0, -CACHED_VERDICTS)) lastVerdicts.delete(old);

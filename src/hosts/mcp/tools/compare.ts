@@ -1,4 +1,5 @@
-import { verdictsOf, type SimulationMode } from '../../../analysis/index.js';
+import { verdicts as judge } from '../../../api/verdicts.js';
+import type { SimulationMode } from '../../../analysis/index.js';
 import type { Regression } from '../../../analysis/verdict/regressions.js';
 import { outcomeText as resultText } from '../../../catalogue/contracts/scenarios/expectation-text.js';
 import { listed } from '../../../base/index.js';
@@ -37,7 +38,7 @@ export async function differenceOf(
   const verdicts: Simulations['verdicts'] = {
     mode,
     of: (design, simulate) => {
-      const results = verdictsOf(design.architecture, { simulate, solved: design.results });
+      const results = judge(design.architecture, { simulate, explains: false, solved: design.results });
       if (design === after) judged = results;
       return results;
     },

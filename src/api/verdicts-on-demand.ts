@@ -1,0 +1,16 @@
+import type { VerdictOptions } from '../analysis/verdict/index.js';
+import { needsTraces, wantsSimulation } from '../analysis/verdict/wanted.js';
+import type { Results } from '../catalogue/contracts/metrics/results.js';
+import type { Solved } from './solve.js';
+
+/** The result of `verdicts` for a solved design. It loads the simulator only for a design that needs it. */
+export async function verdictsOnDemand(
+  { architecture, results: solved }: Pick<Solved, 'architecture' | 'results'>,
+  options: Pick<VerdictOptions, 'simulate' | 'seed' | 'explains' | 'onProgress'>,
+): Promise<Results> {
+  const { simulate, explains = true } = options;
+  const mayTrace = explains && simulate !== 'never';
+  if (!solved.expectations.some((each) => wantsSimulation(each, simulate) || (mayTrace && needsTraces(each)))) return solved;
+  const { verdicts } = await import('./verdicts.js');
+  return verdicts(architecture, { ...options, solved });
+}

@@ -1,0 +1,8 @@
+import { verdictsOf, type VerdictOptions } from '../analysis/verdict/index.js';
+import type { Results } from '../catalogue/contracts/metrics/results.js';
+import type { Architecture } from '../model/index.js';
+
+/** Judges expectations. By default, it simulates those that formulas do not settle, and finds the causes of failing latencies. */
+export function verdicts(architecture: Architecture, options: Partial<VerdictOptions>): Results {
+  return verdictsOf(architecture, { simulate: 'undecided', explains: true, ...options });
+}
