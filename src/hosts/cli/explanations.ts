@@ -1,10 +1,10 @@
+import { NotSimulated } from '../../api/refusal.js';
 import { explainInSteps, type ExplanationSettings } from '../../analysis/explain/index.js';
 import { withLines, type PublicExplanation } from '../../analysis/explain/lines.js';
 import type { Host } from './host.js';
 import type { SolvedDesign } from './load.js';
 import { interruptible } from './long-run.js';
 import type { Terminal } from './output/terminal.js';
-import { notSimulated } from './simulation-pool.js';
 
 /** Explains a design with a progress bar. Ctrl-C or a failed simulation ends the command. */
 export function explained(
@@ -21,7 +21,7 @@ export function explained(
       terminal.progress(`tracing ${name}`, step.value);
       await pause();
     }
-    if (step.value.error !== undefined) throw notSimulated(name, step.value.error);
+    if (step.value.error !== undefined) throw new NotSimulated(name, step.value.error);
     return withLines(step.value, architecture, label);
   });
 }

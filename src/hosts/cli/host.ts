@@ -1,4 +1,4 @@
-import { Refusal } from '../../api/refusal.js';
+import { NotSimulated, Refusal } from '../../api/refusal.js';
 import type { Variant } from '../../model/index.js';
 
 /** The environment of a command. Tests pass their own. */
@@ -68,7 +68,7 @@ export const EXIT = {
   interrupted: 130,
 } as const;
 
-/** Ends a command with a one-line message and an exit code. Another `Refusal` is wrong usage. */
+/** Ends a command with a one-line message and an exit code. */
 export class CommandError extends Refusal {
   constructor(
     message: string,
@@ -76,4 +76,9 @@ export class CommandError extends Refusal {
   ) {
     super(message);
   }
+}
+
+export function exitOf(refusal: Refusal): number {
+  if (refusal instanceof CommandError) return refusal.exit;
+  return refusal instanceof NotSimulated ? EXIT.errors : EXIT.usage;
 }

@@ -1,6 +1,7 @@
 import { Argument, Command, CommanderError, Option } from 'commander';
+import { DEFAULT_REPLICATIONS, DEFAULT_SEED } from '../../api/defaults.js';
 import { Refusal } from '../../api/refusal.js';
-import { CommandError, EXIT, withInputs, type Host } from './host.js';
+import { EXIT, exitOf, withInputs, type Host } from './host.js';
 import {
   common,
   duration,
@@ -46,7 +47,7 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
   } catch (error) {
     if (error instanceof Refusal) {
       openTerminal(host, { quiet: false, color: false }).error(`spandrel: ${error.message}`);
-      return error instanceof CommandError ? error.exit : EXIT.usage;
+      return exitOf(error);
     }
     // Commander has printed the message or the help.
     if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.fine : EXIT.usage;
@@ -159,8 +160,13 @@ function addRuns(program: Command, runVerb: RunVerb): void {
     .option('--all', 'simulate the design without a scenario, then every scenario')
     .option('--duration <time>', 'simulated time of a replication, for example 10m', duration)
     .addOption(new Option('--warmup <time>', 'simulated time to discard at the start, or auto').default('auto').argParser(warmup))
-    .option('--seed <number>', 'random seed; the same seed gives the same results', integer(0, Number.MAX_SAFE_INTEGER), 1)
-    .option('--replications <number>', 'independent runs; more runs narrow the confidence intervals', integer(1, 1000), 6)
+    .option('--seed <number>', 'random seed; the same seed gives the same results', integer(0, Number.MAX_SAFE_INTEGER), DEFAULT_SEED)
+    .option(
+      '--replications <number>',
+      'independent runs; more runs narrow the confidence intervals',
+      integer(1, 1000),
+      DEFAULT_REPLICATIONS,
+    )
     .addOption(new Option('--traces <file>', 'write a typical, a slow and a failed request of each flow as OTLP JSON').conflicts('shard'))
     .addOption(shardOption())
     .option('-o, --output <file>', 'with --shard: file for the part')
@@ -183,7 +189,7 @@ function addRuns(program: Command, runVerb: RunVerb): void {
   const report = common(program.command('report'), ['text', 'json', 'markdown', 'html'])
     .description('measure scalability, consistency, fault tolerance, availability, efficiency and security')
     .argument('<file>', 'architecture file')
-    .option('--seed <number>', 'random seed; the same seed gives the same report', integer(0, Number.MAX_SAFE_INTEGER), 1)
+    .option('--seed <number>', 'random seed; the same seed gives the same report', integer(0, Number.MAX_SAFE_INTEGER), DEFAULT_SEED)
     .option(...noFail)
     .action((file: string, options: CommonOptions & ReportOptions) =>
       runVerb(options, async (terminal, host) => (await import('./verbs/report.js')).report(file, options, host, terminal)),
@@ -202,7 +208,7 @@ function addExplain(program: Command, runVerb: RunVerb): void {
     .argument('[flow]', 'flow to explain; default: all flows')
     .option('--scenario <name>', 'simulate this scenario')
     .option('--duration <time>', 'simulated time of a replication, for example 10m', duration)
-    .option('--seed <number>', 'random seed; the same seed gives the same results', integer(0, Number.MAX_SAFE_INTEGER), 1)
+    .option('--seed <number>', 'random seed; the same seed gives the same results', integer(0, Number.MAX_SAFE_INTEGER), DEFAULT_SEED)
     .option('--replications <number>', 'independent runs; more runs give a steadier tail', integer(1, 1000))
     .option('-o, --output <picture>', 'write an .svg or a .png in place of the text')
     .addOption(new Option('--theme <theme>', 'colours of the picture').choices(['light', 'dark']).default('light'))

@@ -1,3 +1,4 @@
+import { NotSimulated } from '../../api/refusal.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import type { SimulationJob, SimulationPool, SimulationProgress } from '../../platform/workers/simulation.js';
 import { WorkerPool, type Outcome } from '../../platform/workers/worker-pool.js';
@@ -9,13 +10,9 @@ export function simulationPool(): SimulationPool {
   return new WorkerPool<SimulationJob, SimulationProgress, Results>(startThread, POOL_SIZE);
 }
 
-/** The results of a simulation. Throws a `CommandError` when it has none. */
+/** The results of a simulation. Throws a `Refusal` when it has none. */
 export function simulated(outcome: Outcome<Results>, name: string): Results {
   if (outcome.type === 'cancelled') throw new CommandError('interrupted; nothing was written', EXIT.interrupted);
-  if (outcome.type === 'failed') throw notSimulated(name, outcome.error);
+  if (outcome.type === 'failed') throw new NotSimulated(name, outcome.error);
   return outcome.result;
-}
-
-export function notSimulated(name: string, error: string): CommandError {
-  return new CommandError(`${name} could not be simulated: ${error}`, EXIT.errors);
 }

@@ -6,12 +6,12 @@ import {
   type LoadResult,
   type Source,
 } from '../../../language/index.js';
+import { simulateInProcess } from '../../api/simulate-in-process.js';
 import { solve as solveDesign } from '../../api/solve.js';
 import { verdicts as judge } from '../../api/verdicts.js';
 import { check as checkDesign } from '../../api/check.js';
 import { explainLatency } from '../../analysis/explain/index.js';
 import { withLines } from '../../analysis/explain/lines.js';
-import { simulateArchitecture } from '../../analysis/simulate.js';
 import { bySeverity } from '../../features/checks/index.js';
 import { FORMATS, LEVELS, type Format } from '../../features/diagram/index.js';
 import type { Architecture, Finding, Variant } from '../../model/index.js';
@@ -113,7 +113,7 @@ export const solve: typeof api.solve = (design) => resultsOf(solveDesign(archite
 export const simulate: typeof api.simulate = (design, ...rest) => {
   const architecture = architectureOf(design, 'simulate');
   const { options, ignored } = optionsOf('simulate', SIMULATE_OPTIONS, rest);
-  return withIgnored(resultsOf(simulateArchitecture(architecture, { scenario: null, seed: 1, ...options })), ignored, SIMULATE_OPTIONS);
+  return withIgnored(resultsOf(simulateInProcess(architecture, options)), ignored, SIMULATE_OPTIONS);
 };
 
 export const verdicts: typeof api.verdicts = (design, ...rest) => {

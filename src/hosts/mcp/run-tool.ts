@@ -1,4 +1,4 @@
-import { Refusal } from '../../api/refusal.js';
+import { NotSimulated, Refusal } from '../../api/refusal.js';
 import type { ToolJob, ToolResult } from './jobs.js';
 import type { Output, ToolName } from './schemas.js';
 import { check } from './tools/check.js';
@@ -23,6 +23,7 @@ export async function runTool(job: ToolJob, host: ToolHost): Promise<ToolResult>
   try {
     return { output: await outputOf(job, new Workspace(job.folders), host) };
   } catch (error) {
+    if (error instanceof NotSimulated) return { refusal: `The design could not be simulated: ${error.reason}` };
     if (error instanceof Refusal) return { refusal: error.message };
     throw error;
   }

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { DEFAULT_REPLICATIONS, DEFAULT_SEED } from '../../api/defaults.js';
 import { playbackOf } from '../../features/diagram/graph/run-playback.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { nameText, progressText, RunTime, type TitleList } from '../../features/report/index.js';
@@ -27,7 +28,7 @@ type Argument = v.InferOutput<typeof Argument>;
 
 export type RunSettings = Pick<SimulateParams, 'seed' | 'replications' | 'duration'>;
 
-export const DEFAULT_SETTINGS: RunSettings = { seed: 1, replications: 6, duration: null };
+export const DEFAULT_SETTINGS: RunSettings = { seed: DEFAULT_SEED, replications: DEFAULT_REPLICATIONS, duration: null };
 
 export interface RunProgress {
   readonly percent: number;

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { DEFAULT_SEED } from '../../../api/defaults.js';
 import { common, exits, integer, type CommonOptions } from '../options.js';
 import type { Work } from '../output/terminal.js';
 import { variantOptions } from '../variant-options.js';
@@ -10,7 +11,7 @@ const FAIL_ON =
 
 function withRuns(command: Command): Command {
   return command
-    .option('--seed <number>', 'random seed of the simulations', integer(0, Number.MAX_SAFE_INTEGER), 1)
+    .option('--seed <number>', 'random seed of the simulations', integer(0, Number.MAX_SAFE_INTEGER), DEFAULT_SEED)
     .option('--replications <number>', 'independent runs of each scenario (default: as many as its verdicts need)', integer(1, 1000));
 }
 

@@ -2,8 +2,8 @@ import { applyEdits } from '../../../../language/fixes.js';
 import { withArchitecture, type Disk } from '../../../../language/index.js';
 import { editValues } from '../../../../language/services/edits/value-edits.js';
 import { sharedFilesOf } from '../../../../language/services/shared-files.js';
+import { simulate } from '../../../api/simulate.js';
 import { titleOf } from '../../../ui/controllers/names.js';
-import { DEFAULT_SETTINGS } from '../../../ui/controllers/simulation-client.js';
 import { withVariant, type Architecture } from '../../../model/index.js';
 import { linkScript } from '../../../base/link-script.js';
 import type { Contents, SharedFiles } from '../../../model/shared-files.js';
@@ -17,7 +17,7 @@ import { configurationFor, sourceOf, uriOf, type SolvedDesign } from '../load.js
 import type { DiagramOptions } from '../options.js';
 import type { Terminal } from '../output/terminal.js';
 import { languageServices } from '../services.js';
-import { notSimulated, simulated, simulationPool } from '../simulation-pool.js';
+import { simulated, simulationPool } from '../simulation-pool.js';
 import { VERSION } from '../version.js';
 
 type Loaded = Pick<SolvedDesign, 'architecture' | 'input'>;
@@ -86,12 +86,13 @@ async function runsOf(
   try {
     const runs: SharedDesign['runs'][number][] = [];
     for (const scenario of new Set(scenarios)) {
-      const job = { architecture, settings: { ...DEFAULT_SETTINGS, scenario, playback: true } };
       const onProgress = ({ ratio }: { readonly ratio: number }): void => {
         terminal.progress(`simulating ${scenario}`, ratio);
       };
-      const results = simulated(await pool.run(job, onProgress, interrupt.signal), scenario);
-      if (results.error !== undefined) throw notSimulated(scenario, results.error);
+      const [results] = await simulate(architecture, { scenario }, async (settings) => {
+        const job = { architecture, settings: { ...settings, playback: true } };
+        return simulated(await pool.run(job, onProgress, interrupt.signal), scenario);
+      });
       runs.push({ id: scenario, title: titleOf(results), results: { ...results, titles: titlesOf(architecture) } });
     }
     return runs;

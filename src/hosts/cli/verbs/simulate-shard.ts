@@ -1,3 +1,5 @@
+import { plannedRuns } from '../../../api/simulate.js';
+import { NotSimulated } from '../../../api/refusal.js';
 import type { SimulationPart } from '../../../analysis/index.js';
 import type { Architecture, Finding } from '../../../model/index.js';
 import { decode, encode } from '../../../features/shards/codec.js';
@@ -12,9 +14,7 @@ import { interruptible } from '../long-run.js';
 import type { SimulateOptions } from '../options.js';
 import type { Terminal } from '../output/terminal.js';
 import { partFile, savePart } from '../parts.js';
-import { notSimulated } from '../simulation-pool.js';
 import { POOL_SIZE, startThread } from '../simulation-thread.js';
-import { scenariosOf } from './simulate.js';
 import { portableLabel } from '../portable-names.js';
 
 export interface ShardOptions {
@@ -44,16 +44,16 @@ export async function simulateShard(
   const { architecture, findings, label } = await loadSolved(file, host, terminal);
   const output = await partFile(options.output, host);
   const { scenario, all, seed, replications, duration, warmup } = options;
-  const scenarios = scenariosOf(file, architecture, options);
-  const units = scenarios.length * replications;
+  const runs = plannedRuns(architecture, { ...options, subject: file });
+  const units = runs.length * replications;
   if (shard.index > units)
     terminal.note(`Shard ${shard.index} has no work: there are ${units} replications in all. More --replications use more shards.`);
   const pool = new WorkerPool<ShareJob, never, SimulationPart>(startThread, POOL_SIZE);
   const result: SimulationPart[][] = [];
   await interruptible(host, terminal, async ({ signal, pause }) => {
-    for (const [run, name] of scenarios.entries()) {
-      terminal.progress(`simulating ${name ?? architecture.name}`, run / scenarios.length);
-      const settings = { scenario: name, seed, replications, duration: duration ?? null, warmup };
+    for (const [run, settings] of runs.entries()) {
+      const name = settings.scenario ?? architecture.name;
+      terminal.progress(`simulating ${name}`, run / runs.length);
       const turns = { first: firstUnit(shard, run * replications), every: shard.count };
       const shares = await sharesOfShard(architecture, settings, turns, threadCount(architecture), pause);
       const outcomes = await Promise.all(shares.map((share) => pool.run({ architecture, settings, share }, undefined, signal)));
@@ -61,9 +61,7 @@ export async function simulateShard(
       result.push(
         outcomes.map((outcome) => {
           if (outcome.type === 'done') return outcome.result;
-          throw outcome.type === 'failed'
-            ? notSimulated(name ?? architecture.name, outcome.error)
-            : new CommandError('interrupted', EXIT.interrupted);
+          throw outcome.type === 'failed' ? new NotSimulated(name, outcome.error) : new CommandError('interrupted', EXIT.interrupted);
         }),
       );
     }

@@ -1,6 +1,7 @@
+import { plannedRuns, simulate as simulateDesign, type Runner } from '../../../api/simulate.js';
+import { NotSimulated } from '../../../api/refusal.js';
 import type { Results, StrategyFigures } from '../../../catalogue/contracts/metrics/results.js';
 import { runGapOf, runGapText } from '../../../catalogue/contracts/metrics/run-gap.js';
-import { withLeftOutScenarios } from '../../../catalogue/contracts/scenarios/left-out.js';
 import { measureStrategies } from '../../../features/scorecard/strategies.js';
 import type { Run } from '../../../features/scorecard/index.js';
 import { progressText, RunTime, strategiesText, titlesOf, type Titles } from '../../../features/report/index.js';
@@ -8,15 +9,14 @@ import { CommandError, EXIT, type Host } from '../host.js';
 import { allResultsJson, resultsJson } from '../output/json.js';
 import { junit } from '../output/junit.js';
 import type { SimulationSettings } from '../../../analysis/index.js';
-import type { Architecture, Finding } from '../../../model/index.js';
+import type { Finding } from '../../../model/index.js';
 import { withLabels, loadSolved, type Label, type SolvedDesign } from '../load.js';
-import { requireScenario } from '../../../api/names.js';
 import type { SimulateOptions } from '../options.js';
 import { printFailures } from '../output/expectations.js';
 import { printResults } from '../output/results.js';
 import { resultsPage } from '../output/results-page.js';
 import type { SimulationJob, SimulationPool, SimulationProgress } from '../../../platform/workers/simulation.js';
-import { notSimulated, simulated, simulationPool } from '../simulation-pool.js';
+import { simulated, simulationPool } from '../simulation-pool.js';
 import type { Terminal } from '../output/terminal.js';
 import { checkOutput } from '../save.js';
 
@@ -32,7 +32,8 @@ export async function simulate(file: string, options: SimulateOptions, host: Hos
   if (options.traces === undefined) return exit;
   const loaded = await load();
   const { writeTraces } = await import('./simulate-traces.js');
-  await writeTraces(options.traces, loaded, scenariosOf(file, loaded.architecture, options), options, host, terminal);
+  const scenarios = plannedRuns(loaded.architecture, options).map(({ scenario }) => scenario);
+  await writeTraces(options.traces, loaded, scenarios, options, host, terminal);
   return exit;
 }
 
@@ -42,12 +43,6 @@ export interface SimulationSource {
   readonly load: () => Promise<Omit<SolvedDesign, 'input'>>;
   /** The results of a run by its number, when shards have simulated it. */
   readonly merged?: (settings: SimulationSettings, run: number) => Results;
-}
-
-/** The scenarios that the options select. Null stands for the design without one. */
-export function scenariosOf(file: string, architecture: Architecture, options: SimulateOptions): (string | null)[] {
-  requireScenario(file, options.scenario, architecture);
-  return options.all === true ? [null, ...architecture.scenarios.map(({ name }) => name)] : [options.scenario ?? null];
 }
 
 /** Prints the runs of a design, and returns the exit code. */
@@ -103,7 +98,6 @@ async function simulateAll(
   terminal: Terminal,
 ): Promise<Simulated> {
   const { architecture, results, findings, label } = await load();
-  const scenarios = scenariosOf(file, architecture, options);
 
   const one = async (name: string, job: SimulationJob): Promise<Results> => {
     terminal.progress(`simulating ${name}`, 0);
@@ -122,20 +116,13 @@ async function simulateAll(
     const outcome = await simulations.run(job, onProgress, signal);
     terminal.progress(null);
     const results = simulated(outcome, name);
-    if (results.error !== undefined) throw notSimulated(name, results.error);
+    if (results.error !== undefined) throw new NotSimulated(name, results.error);
     return results;
   };
-  const { seed, replications, duration = null, warmup } = options;
-  const settings = { seed, replications, duration, warmup };
+  const { seed } = options;
   const timed = options.format === 'junit';
-  const runs: Results[] = [];
-  for (const [index, scenario] of scenarios.entries()) {
-    const name = scenario ?? architecture.name;
-    const run =
-      merged?.({ ...settings, scenario }, index) ?? (await one(name, { architecture, settings: { ...settings, scenario }, timed }));
-    if (run.error !== undefined) throw notSimulated(name, run.error);
-    runs.push(withLabels(options.all === true && scenario === null ? withLeftOutScenarios(run, architecture) : run, label));
-  }
+  const runner: Runner = merged ?? ((settings) => one(settings.scenario ?? architecture.name, { architecture, settings, timed }));
+  const runs = (await simulateDesign(architecture, { ...options, subject: file }, runner)).map((run) => withLabels(run, label));
   const simulateRegionLoss = ({ architecture: design, ...run }: Run): Promise<Results> =>
     one('the loss of a region', { architecture: design, settings: { ...run, seed } });
   return {

@@ -1,7 +1,7 @@
+import { simulateInProcess } from '../../../api/simulate-in-process.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 import { explainLatency } from '../../../analysis/explain/index.js';
 import { withLines } from '../../../analysis/explain/lines.js';
-import { simulateArchitecture } from '../../../analysis/index.js';
 import { removePrototypes, type Architecture, type Finding } from '../../../model/index.js';
 import { measureStrategies } from '../../../features/scorecard/strategies.js';
 import { scorecardMarkdown, scorecardOf, type Run } from '../../../features/scorecard/index.js';
@@ -72,7 +72,7 @@ export async function measureReport(
 }
 
 async function simulateHere({ architecture, ...run }: Run, seed: number, onProgress?: (ratio: number) => void): Promise<Results> {
-  const results = simulateArchitecture(architecture, { ...run, seed }, onProgress);
+  const results = simulateInProcess(architecture, { ...run, seed }, onProgress);
   // The pause delivers the messages of the helper thread before the next simulation blocks this one.
   await new Promise((resolve) => setTimeout(resolve));
   return results;

@@ -1,10 +1,10 @@
+import { simulate as simulateDesign } from '../../../api/simulate.js';
 import { formatQuantity, parseQuantity } from '../../../model/index.js';
 import type { Fault, Results } from '../../../catalogue/contracts/metrics/results.js';
 import { provenanceOf } from '../../../features/report/run.js';
 import { storyLines, type StoryLine } from '../../../features/report/story.js';
 import type { SimulationJob } from '../../../platform/workers/simulation.js';
 import { CommandError } from '../../cli/host.js';
-import { requireScenario } from '../../../api/names.js';
 import { fitted, rows, section } from '../answer/budget.js';
 import { documentationList } from '../answer/documentation.js';
 import { costOf, resultSections, verdictSummary, withGap } from '../answer/results.js';
@@ -16,14 +16,14 @@ export type Simulate = (job: SimulationJob) => Promise<Results>;
 
 /** The tool `simulate`. Its defaults are those of `spandrel simulate`, so both give the same results. */
 export async function simulate(input: Input<'simulate'>, workspace: Workspace, run: Simulate): Promise<Output<'simulate'>> {
-  const { scenario = null, seed = 1, replications = 6, only } = input;
+  const { scenario, seed, replications, only } = input;
   const duration = input.duration === undefined ? null : secondsOf(input.duration);
   const { architecture, results: solved } = await solveDraft(withStatements(await workspace.open(input), input.add), workspace);
-  requireScenario('The design', scenario, architecture);
   // An unknown name in `only` is refused before the simulation.
   if (only) resultSections(architecture, solved, only);
-  const results = await run({ architecture, settings: { scenario, seed, replications, duration, warmup: 'auto' } });
-  if (results.error !== undefined) throw new CommandError(`The design could not be simulated: ${results.error}`);
+  const [results] = await simulateDesign(architecture, { scenario, seed, replications, duration }, (settings) =>
+    run({ architecture, settings }),
+  );
   return fitted(
     { summary: withGap(results, `${verdictSummary(results)} ${provenanceOf(results)}`), ...costOf(results) },
     {

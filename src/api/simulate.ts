@@ -1,0 +1,45 @@
+import type { SimulationSettings } from '../analysis/index.js';
+import type { Results } from '../catalogue/contracts/metrics/results.js';
+import { withLeftOutScenarios } from '../catalogue/contracts/scenarios/left-out.js';
+import type { Architecture } from '../model/index.js';
+import { DEFAULT_REPLICATIONS, DEFAULT_SEED } from './defaults.js';
+import { requireScenario, THE_DESIGN, type Named } from './names.js';
+import { NotSimulated } from './refusal.js';
+
+export interface SimulateOptions extends Named {
+  readonly scenario?: string | null | undefined;
+  /** Simulates the design without a scenario, and then each scenario. */
+  readonly all?: boolean;
+  readonly seed?: number | undefined;
+  readonly replications?: number | undefined;
+  /** Simulated seconds of a replication. */
+  readonly duration?: number | null;
+  readonly warmup?: number | 'auto';
+}
+
+/** Runs one simulation, for example in threads. `index` counts the runs of a request. */
+export type Runner = (settings: SimulationSettings, index: number) => Results | Promise<Results>;
+
+type PlannedRun = SimulationSettings & { readonly replications: number };
+
+/** The settings of the runs that the options select. */
+export function plannedRuns(architecture: Architecture, options: SimulateOptions): [PlannedRun, ...PlannedRun[]] {
+  const { subject = THE_DESIGN, scenario = null, all } = options;
+  const { seed = DEFAULT_SEED, replications = DEFAULT_REPLICATIONS, duration = null, warmup = 'auto' } = options;
+  requireScenario(subject, scenario, architecture);
+  const runOf = (name: string | null): PlannedRun => ({ scenario: name, seed, replications, duration, warmup });
+  return all ? [runOf(null), ...architecture.scenarios.map(({ name }) => runOf(name))] : [runOf(scenario)];
+}
+
+/** Simulates the runs that the options select, in turn. The first run that fails ends the request. */
+export async function simulate(architecture: Architecture, options: SimulateOptions, runner: Runner): Promise<[Results, ...Results[]]> {
+  const run = async (settings: SimulationSettings, index: number): Promise<Results> => {
+    const results = await runner(settings, index);
+    if (results.error !== undefined) throw new NotSimulated(settings.scenario ?? architecture.name, results.error);
+    return options.all && settings.scenario === null ? withLeftOutScenarios(results, architecture) : results;
+  };
+  const [first, ...others] = plannedRuns(architecture, options);
+  const runs: [Results, ...Results[]] = [await run(first, 0)];
+  for (const settings of others) runs.push(await run(settings, runs.length));
+  return runs;
+}
