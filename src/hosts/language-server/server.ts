@@ -3,10 +3,11 @@ import { ruleUri } from '../../../language/services/diagnostics.js';
 import { hostLanguage, type Files, type LanguageHost } from '../../../language/services/host.js';
 import { createLanguageServices } from '../../../language/services/module.js';
 import { diagnosticOf } from '../../../language/validation/validator.js';
+import { exportDesign } from '../../api/export.js';
 import { wholeGraph } from '../../api/draw/graph.js';
 import { RULES } from '../../features/checks/index.js';
 import { flowDetailOf, objectivesOf, withSharedPictures } from '../../features/diagram/index.js';
-import { EXPORT_TARGETS, exportArchitecture, ExportRefused, isExportTarget } from '../../features/export/index.js';
+import { EXPORT_TARGETS, ExportRefused, isExportTarget } from '../../features/export/index.js';
 import type { Rule } from '../../catalogue/contracts/rule.js';
 import { addressOf } from '../../catalogue/contracts/rule-sources.js';
 import { LIBRARY } from '../../catalogue/contracts/generated/library.js';
@@ -286,7 +287,7 @@ function addDesignRequests(
       if (!isExportTarget(target))
         return { ok: false, error: `The export target ${target} is unknown; there are ${EXPORT_TARGETS.join(', ')}.` };
       try {
-        const exported = exportArchitecture(current.architecture, target, previous, decisions);
+        const exported = exportDesign(current, { target, previous, decisions });
         return exported.files.length > 0
           ? { ok: true, ...exported }
           : { ok: false, error: exported.notes.at(-1) ?? 'The export has no files.' };

@@ -1,10 +1,6 @@
 import path from 'node:path';
-import { drawSequence } from '../../../api/draw/sequence.js';
-import { wholeGraph } from '../../../api/draw/graph.js';
-import { requireFlow } from '../../../api/names.js';
-import { variantOf } from '../../../model/index.js';
-import { isNotation, NOTATIONS } from '../../../features/diagram/index.js';
-import { exportArchitecture, exportInto, ExportRefused, type Exported, type ExportFolder } from '../../../features/export/index.js';
+import { exportDesign as exportFiles } from '../../../api/export.js';
+import { exportInto, ExportRefused, type Exported, type ExportFolder } from '../../../features/export/index.js';
 import { LOCK_HOLDER } from '../../../platform/files/lock-holder.js';
 import { didYouMean } from '../../../api/did-you-mean.js';
 import { designFile } from '../../cli/export-design.js';
@@ -57,33 +53,12 @@ export async function exportDesign(input: Input<'export'>, workspace: Workspace)
   );
 }
 
-function exportOf(
-  { architecture, results, findings }: Solved,
-  { target, flow, sequence }: Input<'export'>,
-  previous: string | null,
-): Exported {
-  if (sequence && (flow === undefined || target !== 'mermaid')) throw new CommandError('`sequence` needs `flow` and the target `mermaid`.');
-  if (flow !== undefined && !isNotation(target))
-    throw new CommandError(`\`flow\` needs one of the targets ${Object.keys(NOTATIONS).join(', ')}.`);
-  requireFlow('The design', flow, architecture);
+function exportOf(design: Solved, { target, flow, sequence }: Input<'export'>, previous: string | null): Exported {
   try {
-    if (!isNotation(target)) return exportArchitecture(architecture, target, previous);
+    return exportFiles(design, { target, previous, flow, sequence });
   } catch (error) {
     throw error instanceof ExportRefused ? new CommandError(`Nothing was exported: ${error.message}`) : error;
   }
-  const { extension, write: print } = NOTATIONS[target];
-  const text =
-    sequence && flow !== undefined
-      ? drawSequence(architecture, { flow, format: 'mmd', solved: results }).text()
-      : print(wholeGraph({ architecture, results, findings }, { flow }));
-  return {
-    ...variantOf(architecture),
-    files: [{ path: `${sequence ? 'sequence' : flow === undefined ? 'architecture' : 'flow'}.${extension}`, text }],
-    notes: [],
-    warnings: [],
-    losses: [],
-    kept: null,
-  };
 }
 
 async function write(
