@@ -47,6 +47,13 @@ module.exports = {
     { name: 'folder-without-a-layer', severity: 'error', from: {}, to: { path: '^src/', pathNot: at(layers.flat()) } },
     { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true } },
     {
+      name: 'host-goes-around-the-api',
+      severity: 'error',
+      comment: 'Call src/api. `no-restricted-imports` in .oxlintrc.json names the steps that a host must not take from an index.',
+      from: { path: '^src/(hosts|ui/markdown)/' },
+      to: { path: '^src/(queueing/|analysis/(solve|simulate|verdict/index)\\.ts$)', dependencyTypesNot: ['type-only'] },
+    },
+    {
       name: 'kind-imports-another-family',
       severity: 'error',
       comment: 'Code that kinds of several families share belongs in src/catalogue/contracts or src/catalogue/aws-resources.',

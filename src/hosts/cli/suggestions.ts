@@ -1,5 +1,5 @@
-import { withDesignText } from '../../features/edits/design-text.js';
-import { suggestEdits, type SuggestionOptions } from '../../features/suggest/index.js';
+import { suggest } from '../../api/suggest.js';
+import type { SuggestionOptions } from '../../features/suggest/index.js';
 import type { Suggestion } from '../../features/suggest/suggestion.js';
 import { adviceText, gainText, priceText, remarksOf } from '../../features/suggest/text.js';
 import { expectationSentence, whyText } from '../../catalogue/contracts/scenarios/expectation-text.js';
@@ -22,12 +22,7 @@ export function suggested(
       terminal.progress('trying edits', ratio);
       return pause();
     };
-    return withDesignText(
-      sourceOf(input, host.variant),
-      diskFor(input.path, host),
-      (design) => suggestEdits(design, { ...options, onProgress }),
-      () => ({ suggestions: [], notes: [] }),
-    );
+    return suggest(sourceOf(input, host.variant), diskFor(input.path, host), { ...options, onProgress });
   });
 }
 

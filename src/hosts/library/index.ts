@@ -6,6 +6,7 @@ import {
   type LoadResult,
   type Source,
 } from '../../../language/index.js';
+import { suggest as suggestEditsOf } from '../../api/suggest.js';
 import { simulateInProcess } from '../../api/simulate-in-process.js';
 import { solve as solveDesign } from '../../api/solve.js';
 import { verdicts as judge } from '../../api/verdicts.js';
@@ -17,8 +18,6 @@ import { FORMATS, LEVELS, type Format } from '../../features/diagram/index.js';
 import type { Architecture, Finding, Variant } from '../../model/index.js';
 import { LIBRARY } from '../../catalogue/contracts/generated/library.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
-import { withDesignText } from '../../features/edits/design-text.js';
-import { suggestEdits } from '../../features/suggest/index.js';
 import { publicSuggestion } from '../../features/suggest/public.js';
 import type * as api from './api.js';
 import { didYouMean, codeList, flag, number, oneOf, optionsOf, settings, text, texts, wrongType, type Check } from './arguments.js';
@@ -135,12 +134,7 @@ export const suggest: typeof api.suggest = async (design, ...rest) => {
   if (scenario !== undefined && !scenarios.includes(scenario))
     throw new RangeError(`${design.name} has no scenario ${scenario}${didYouMean(scenario, scenarios)}`);
   const { source, disk } = loadedFrom(design, 'suggest');
-  const { suggestions, notes } = await withDesignText(
-    source,
-    disk,
-    (own) => suggestEdits(own, options),
-    () => ({ suggestions: [], notes: [] }),
-  );
+  const { suggestions, notes } = await suggestEditsOf(source, disk, options);
   return withIgnored({ suggestions: suggestions.map((each) => publicSuggestion(each, nameOf)), notes }, ignored, SUGGEST_OPTIONS);
 };
 

@@ -7,7 +7,6 @@ import { legendLine, splitLines, waterfallLines } from '../../../features/report
 import { explained } from '../explanations.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { loadDesign } from '../load.js';
-import { requireFlow, requireScenario } from '../../../api/names.js';
 import type { ExplainOptions } from '../options.js';
 import { jsonText } from '../output/json.js';
 import type { Terminal } from '../output/terminal.js';
@@ -28,17 +27,14 @@ export async function explain(
   const extension = output === undefined ? '.svg' : path.extname(output).toLowerCase();
   if (extension !== '.svg' && extension !== '.png') throw new CommandError(`the format of ${output} is not supported; use .svg or .png`);
   const design = await loadDesign(file, host, terminal);
-  requireScenario(file, scenario, design.architecture);
-  requireFlow(file, flow, design.architecture);
   if (output !== undefined) await checkOutput(output, host);
   const label = output !== undefined || isDocument(options.format) ? portableLabel(design.label, host) : design.label;
-  const all = await explained(
+  const explanation = await explained(
     { ...design, label },
-    { scenario, seed, duration, ...(replications !== undefined && { replications }) },
+    { subject: file, flow, scenario, seed, duration, ...(replications !== undefined && { replications }) },
     host,
     terminal,
   );
-  const explanation = { ...all, flows: all.flows.filter((each) => (flow ?? each.flow) === each.flow) };
   const traces = explanation.flows.length > 1 && options.details !== true ? (['slow'] as const) : TRACE_NAMES;
 
   if (output !== undefined) {

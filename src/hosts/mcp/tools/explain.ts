@@ -1,14 +1,13 @@
 import { applyEdits } from '../../../../language/index.js';
+import { DEFAULT_SEED } from '../../../api/defaults.js';
+import { explain as explainDesign } from '../../../api/explain.js';
+import { suggest } from '../../../api/suggest.js';
 import { TIME_KINDS, TRACE_NAMES, type FlowExplanation, type LatencySplit } from '../../../analysis/explain/explanation.js';
-import { explainInSteps } from '../../../analysis/explain/index.js';
 import { abortLabel, KIND_LABELS, requestsLabel, shareLabel, timeLabel, useLabel } from '../../../analysis/explain/labels.js';
-import { withLines, type Line } from '../../../analysis/explain/lines.js';
+import type { Line } from '../../../analysis/explain/lines.js';
 import { splitRows, waterfallRows } from '../../../analysis/explain/rows.js';
-import { withDesignText } from '../../../features/edits/design-text.js';
-import { suggestEdits, type SuggestionOptions } from '../../../features/suggest/index.js';
+import type { SuggestionOptions } from '../../../features/suggest/index.js';
 import { adviceText, summaryOf } from '../../../features/suggest/text.js';
-import { CommandError } from '../../cli/host.js';
-import { requireFlow, requireScenario } from '../../../api/names.js';
 import { fitted, rows } from '../answer/budget.js';
 import { lineEdits } from '../answer/edits.js';
 import { solveDraft, withStatements } from '../design.js';
@@ -26,18 +25,13 @@ export async function explain(
   workspace: Workspace,
   onProgress?: (ratio: number) => void,
 ): Promise<Output<'explain'>> {
-  const { scenario = null, seed = 1, flow } = input;
+  const { scenario = null, seed = DEFAULT_SEED, flow } = input;
   const duration = input.duration === undefined ? null : secondsOf(input.duration);
   const draft = withStatements(await workspace.open(input), input.add);
   const { architecture } = await solveDraft(draft, workspace);
-  requireScenario('The design', scenario, architecture);
-  requireFlow('The design', flow, architecture);
-  const steps = explainInSteps(architecture, { scenario, seed, duration });
-  let step = steps.next();
-  for (; !step.done; step = steps.next()) onProgress?.(step.value);
-  if (step.value.error !== undefined) throw new CommandError(`The design could not be simulated: ${step.value.error}`);
-  const explanation = withLines(step.value, architecture, (uri) => (uri === draft.uri ? '' : workspace.label(uri)));
-  const flows = explanation.flows.filter((each) => (flow ?? each.flow) === each.flow);
+  const label = (uri: string): string => (uri === draft.uri ? '' : workspace.label(uri));
+  const explanation = await explainDesign(architecture, { scenario, seed, duration, flow }, label, onProgress);
+  const { flows } = explanation;
   const tried = await suggestionRows(draft, workspace, { scenario, seed, flow });
   return fitted(
     {
@@ -60,30 +54,24 @@ export async function explain(
   );
 }
 
-function suggestionRows(
+async function suggestionRows(
   { uri, texts, variant }: Draft,
   { disk }: Workspace,
   options: SuggestionOptions,
 ): Promise<{ readonly rows: Output<'explain'>['suggestions']; readonly notes: readonly string[] }> {
   const text = texts.get(uri) ?? '';
-  return withDesignText(
-    { uri, text, variant },
-    { read: (file) => texts.get(file) ?? disk.read(file), list: disk.list },
-    async (design) => {
-      const { suggestions, notes } = await suggestEdits(design, options);
-      const all = suggestions.flatMap((suggestion) => {
-        const [expect, advice] = [suggestion.expectation.text, adviceText(suggestion)];
-        const edits = suggestion.edits.map((each) => ({
-          expect,
-          title: summaryOf(each),
-          edits: lineEdits(text, applyEdits(text, each.replacements)),
-        }));
-        return [...edits, ...(advice === null ? [] : [{ expect, title: advice }])];
-      });
-      return { rows: all, notes };
-    },
-    () => ({ rows: [], notes: [] }),
-  );
+  const files = { read: (file: string) => texts.get(file) ?? disk.read(file), list: disk.list };
+  const { suggestions, notes } = await suggest({ uri, text, variant }, files, options);
+  const all = suggestions.flatMap((suggestion) => {
+    const [expect, advice] = [suggestion.expectation.text, adviceText(suggestion)];
+    const edits = suggestion.edits.map((each) => ({
+      expect,
+      title: summaryOf(each),
+      edits: lineEdits(text, applyEdits(text, each.replacements)),
+    }));
+    return [...edits, ...(advice === null ? [] : [{ expect, title: advice }])];
+  });
+  return { rows: all, notes };
 }
 
 function placeOf({ file, line }: Line): { file?: string; line: number } {
