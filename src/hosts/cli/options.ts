@@ -1,3 +1,4 @@
+import { DEFAULT_SEED } from '../../api/defaults.js';
 import type { DiagramLevel } from '../../features/diagram/graph/levels.js';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { Heat, Routing } from '../../features/diagram/index.js';
@@ -61,6 +62,16 @@ export function strictOption(): Option {
   return new Option('--strict', 'exit with 2 unless every expectation holds; for CI').conflicts(['fail', 'shard']);
 }
 
+export function seedOption(): Option {
+  return new Option('--seed <number>', 'random seed; the same seed gives the same results')
+    .argParser(integer(0, Number.MAX_SAFE_INTEGER))
+    .default(DEFAULT_SEED);
+}
+
+export function themeOption(): Option {
+  return new Option('--theme <theme>', 'colours of the picture').choices(['light', 'dark']).default('light');
+}
+
 export interface SolveOptions {
   readonly format: string;
   readonly details?: boolean;
@@ -69,6 +80,7 @@ export interface SolveOptions {
   /** False with `--no-simulate`. */
   readonly simulate: boolean;
   readonly confirm?: boolean;
+  readonly seed: number;
 }
 
 export interface SimulateOptions {
@@ -113,6 +125,7 @@ export interface DiagramOptions {
   readonly findings: boolean;
   readonly heat?: Heat;
   readonly edges: Routing;
+  readonly theme: 'light' | 'dark';
   readonly supporting?: boolean;
   readonly flow?: string;
   readonly sequence?: boolean;

@@ -1,5 +1,5 @@
 import { Argument, Command, CommanderError, Option } from 'commander';
-import { DEFAULT_REPLICATIONS, DEFAULT_SEED } from '../../api/defaults.js';
+import { DEFAULT_REPLICATIONS } from '../../api/defaults.js';
 import { Refusal } from '../../api/refusal.js';
 import { EXIT, exitOf, withInputs, type Host } from './host.js';
 import {
@@ -7,7 +7,9 @@ import {
   duration,
   exits,
   integer,
+  seedOption,
   strictOption,
+  themeOption,
   warmup,
   type CommonOptions,
   type DiagramOptions,
@@ -145,6 +147,7 @@ function addRuns(program: Command, runVerb: RunVerb): void {
     .argument('<file>', 'architecture file')
     .option('--no-simulate', 'use formulas only; expectations that need a simulation are not known')
     .addOption(new Option('--confirm', 'simulate every expectation outside of scenarios').conflicts('simulate'))
+    .addOption(seedOption())
     .option(...details)
     .option(...noFail)
     .option(...WATCH)
@@ -160,7 +163,7 @@ function addRuns(program: Command, runVerb: RunVerb): void {
     .option('--all', 'simulate the design without a scenario, then every scenario')
     .option('--duration <time>', 'simulated time of a replication, for example 10m', duration)
     .addOption(new Option('--warmup <time>', 'simulated time to discard at the start, or auto').default('auto').argParser(warmup))
-    .option('--seed <number>', 'random seed; the same seed gives the same results', integer(0, Number.MAX_SAFE_INTEGER), DEFAULT_SEED)
+    .addOption(seedOption())
     .option(
       '--replications <number>',
       'independent runs; more runs narrow the confidence intervals',
@@ -189,7 +192,7 @@ function addRuns(program: Command, runVerb: RunVerb): void {
   const report = common(program.command('report'), ['text', 'json', 'markdown', 'html'])
     .description('measure scalability, consistency, fault tolerance, availability, efficiency and security')
     .argument('<file>', 'architecture file')
-    .option('--seed <number>', 'random seed; the same seed gives the same report', integer(0, Number.MAX_SAFE_INTEGER), DEFAULT_SEED)
+    .addOption(seedOption())
     .option(...noFail)
     .action((file: string, options: CommonOptions & ReportOptions) =>
       runVerb(options, async (terminal, host) => (await import('./verbs/report.js')).report(file, options, host, terminal)),
@@ -208,10 +211,10 @@ function addExplain(program: Command, runVerb: RunVerb): void {
     .argument('[flow]', 'flow to explain; default: all flows')
     .option('--scenario <name>', 'simulate this scenario')
     .option('--duration <time>', 'simulated time of a replication, for example 10m', duration)
-    .option('--seed <number>', 'random seed; the same seed gives the same results', integer(0, Number.MAX_SAFE_INTEGER), DEFAULT_SEED)
+    .addOption(seedOption())
     .option('--replications <number>', 'independent runs; more runs give a steadier tail', integer(1, 1000))
     .option('-o, --output <picture>', 'write an .svg or a .png in place of the text')
-    .addOption(new Option('--theme <theme>', 'colours of the picture').choices(['light', 'dark']).default('light'))
+    .addOption(themeOption())
     .option('--details', 'print every part, every trace and every call')
     .option('--no-edits', 'do not try edits for failing expectations')
     .option(...WATCH)
@@ -249,6 +252,7 @@ function addWriters(program: Command, runVerb: RunVerb): void {
     .option('--no-findings', 'leave out the marks of findings and of failing objectives')
     .addOption(new Option('--heat <metric>', 'colour components by a metric').choices(['utilisation', 'latency', 'errors', 'cost']))
     .addOption(new Option('--edges <routing>', 'line style of connections').choices(['orthogonal', 'splines']).default('orthogonal'))
+    .addOption(themeOption().conflicts('interactive'))
     .requiredOption(
       '-o, --output <picture>',
       'file to write: .svg, .png, .html (for printing), .drawio, .mmd (Mermaid), .d2 or .dsl (Structurizr); - writes SVG to standard output; a picture holds at most 5,000 components',

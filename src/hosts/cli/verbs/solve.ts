@@ -17,7 +17,7 @@ export async function solve(file: string, options: SolveOptions, host: Host, ter
   const onProgress = (ratio: number): void => {
     terminal.progress(`simulating ${design.architecture.name}`, ratio);
   };
-  const results = await verdictsOnDemand(design, { simulate, onProgress });
+  const results = await verdictsOnDemand(design, { simulate, seed: options.seed, onProgress });
   terminal.progress(null);
   const { constants } = design.architecture;
   const notes = [...results.notes, ...oldPriceNotes(results, host.today)];
