@@ -9,6 +9,7 @@ const layers = [
   ...within('features', ['checks', 'report', 'diagram', 'export', 'import'], ['scorecard']),
   ['language'],
   ...within('features', ['edits'], ['review', 'optimize', 'sweep', 'shards'], ['suggest', 'what-if'], ['calibrate']),
+  ['src/api'],
   ['src/protocol'],
   ...within('platform', ['files', 'workers']),
   ...within('ui', ['controllers', 'markdown'], ['panels', 'workbench'], ['shared-page']),
@@ -45,6 +46,13 @@ module.exports = {
     ...sideways,
     { name: 'folder-without-a-layer', severity: 'error', from: {}, to: { path: '^src/', pathNot: at(layers.flat()) } },
     { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true } },
+    {
+      name: 'host-goes-around-the-api',
+      severity: 'error',
+      comment: 'Call src/api. `no-restricted-imports` in .oxlintrc.json names the steps that a host must not take from an index.',
+      from: { path: '^src/(hosts|ui/markdown)/' },
+      to: { path: '^src/(queueing/|analysis/(solve|simulate|verdict/index)\\.ts$)', dependencyTypesNot: ['type-only'] },
+    },
     {
       name: 'kind-imports-another-family',
       severity: 'error',

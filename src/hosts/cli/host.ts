@@ -1,3 +1,4 @@
+import { NotSimulated, Refusal } from '../../api/refusal.js';
 import type { Variant } from '../../model/index.js';
 
 /** The environment of a command. Tests pass their own. */
@@ -67,12 +68,17 @@ export const EXIT = {
   interrupted: 130,
 } as const;
 
-/** Ends a command with a one-line message for the user. Any other exception is a bug. */
-export class CommandError extends Error {
+/** Ends a command with a one-line message and an exit code. */
+export class CommandError extends Refusal {
   constructor(
     message: string,
     readonly exit: number = EXIT.usage,
   ) {
     super(message);
   }
+}
+
+export function exitOf(refusal: Refusal): number {
+  if (refusal instanceof CommandError) return refusal.exit;
+  return refusal instanceof NotSimulated ? EXIT.errors : EXIT.usage;
 }

@@ -1,19 +1,10 @@
 import path from 'node:path';
 import { loadArchitecture, withArchitecture, type EditsOf, type LoadResult, type Source } from '../../../language/index.js';
-import {
-  bySeverity,
-  checkArchitecture,
-  checkWithSuppressed,
-  withEqualJoined,
-  isFailedExpectation,
-  configurationOf,
-  applySeverities,
-  type Configuration,
-  type SuppressedFinding,
-} from '../../features/checks/index.js';
-import { solveArchitecture } from '../../analysis/solve.js';
+import { check, type Checked, type CheckOptions } from '../../api/check.js';
+import { solve, type FindingOptions, type Solved } from '../../api/solve.js';
+import { configurationOf, type Configuration } from '../../features/checks/index.js';
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
-import { withVariant, type Architecture, type Finding, type Variant } from '../../model/index.js';
+import { withVariant, type Architecture, type Variant } from '../../model/index.js';
 import { pathOfUri, uriOfPath } from '../../platform/files/uri.js';
 import { diskFor } from './disk.js';
 import { CommandError, EXIT, type Host } from './host.js';
@@ -22,27 +13,21 @@ import { printFindings } from './output/findings.js';
 import { reportedFinding } from './output/json.js';
 import type { Terminal } from './output/terminal.js';
 import { languageServices } from './services.js';
-import { requireVariant } from './variants.js';
+import { requireVariant } from '../../api/variants.js';
 
 /** Converts the URI of a file to the name that the user knows. */
 export type Label = (uri: string) => string;
 
 /** A design without errors in its text, with its metrics and findings. */
-export interface SolvedDesign {
-  readonly architecture: Architecture;
-  readonly results: Results;
-  readonly findings: readonly Finding[];
+export interface SolvedDesign extends Solved {
   readonly label: Label;
   readonly input: Input;
 }
 
 /** A design after the checks. */
-export interface CheckedDesign {
+export interface CheckedDesign extends Omit<Checked, 'results'> {
   /** False when the text has errors. */
   readonly isValid: boolean;
-  readonly architecture: Architecture | null;
-  readonly findings: readonly Finding[];
-  readonly suppressed: readonly SuppressedFinding[];
   readonly expectations: readonly ExpectationResult[];
 }
 
@@ -52,23 +37,12 @@ export async function checkInput<T>(
   variant: Variant,
   host: Host,
   use: (design: CheckedDesign, editsOf: EditsOf) => T,
+  options: Pick<CheckOptions, 'joinsEqual'> = {},
 ): Promise<T> {
-  const { severities, findings: configured } = await configurationFor(input, host);
+  const configuration = await configurationFor(input, host);
   return withArchitecture(languageServices(), sourceOf(input, variant), diskFor(input.path, host), (loaded, editsOf) => {
-    const { architecture, findings } = requireVariant(loaded, input.label);
-    const results = architecture && solveArchitecture(architecture);
-    const design = architecture ? checkWithSuppressed(architecture, results) : { findings: [], suppressed: [] };
-    const all = bySeverity(applySeverities([...findings, ...configured, ...design.findings], severities));
-    return use(
-      {
-        isValid: architecture !== null,
-        architecture,
-        findings: all,
-        suppressed: design.suppressed,
-        expectations: results?.expectations ?? [],
-      },
-      editsOf,
-    );
+    const { results, ...checked } = check(requireVariant(loaded, input.label), { ...options, configuration });
+    return use({ ...checked, isValid: checked.architecture !== null, expectations: results?.expectations ?? [] }, editsOf);
   });
 }
 
@@ -84,26 +58,19 @@ export function withEdits<T>(
   );
 }
 
-/**
- * Loads, solves and checks a design. Prints the errors in its text and ends the command if there are any. `accept` is called before the design is solved,
- * and throws an exception to reject it.
- */
-export async function loadSolved(
-  file: string,
-  host: Host,
-  terminal: Terminal,
-  accept?: (architecture: Architecture) => void,
-): Promise<SolvedDesign> {
+/** Loads, solves and checks a design. */
+export async function loadSolved(file: string, host: Host, terminal: Terminal): Promise<SolvedDesign> {
   const { architecture, input, label } = await loadDesign(file, host, terminal);
-  accept?.(architecture);
-  const results = solveArchitecture(architecture);
-  const { severities } = await configurationFor(input, host);
-  // These commands print the verdicts of the expectations, and that of a simulation can differ from the solver's.
-  const findings = checkArchitecture(architecture, results).filter((each) => !isFailedExpectation(each));
-  return { architecture, results, findings: withEqualJoined(applySeverities(findings, severities), architecture), label, input };
+  return { ...solve(architecture, await findingOptions(input, host)), label, input };
 }
 
-/** The same without metrics and rules. */
+/** Verbs other than `check` print the verdicts of the expectations, and that of a simulation can differ from the solver's. */
+export async function findingOptions(input: Input, host: Host): Promise<FindingOptions> {
+  const { severities } = await configurationFor(input, host);
+  return { severities, joinsEqual: true, showsVerdicts: true };
+}
+
+/** Loads a design. Prints the errors in its text and ends the command if there are any. */
 export async function loadDesign(
   file: string,
   host: Host,

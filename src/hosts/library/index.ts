@@ -6,37 +6,22 @@ import {
   type LoadResult,
   type Source,
 } from '../../../language/index.js';
+import { suggest as suggestEditsOf } from '../../api/suggest.js';
+import { simulateInProcess } from '../../api/simulate-in-process.js';
+import { solve as solveDesign } from '../../api/solve.js';
+import { verdicts as judge } from '../../api/verdicts.js';
+import { check as checkDesign } from '../../api/check.js';
 import { explainLatency } from '../../analysis/explain/index.js';
 import { withLines } from '../../analysis/explain/lines.js';
-import { simulateArchitecture } from '../../analysis/simulate.js';
-import { solveArchitecture } from '../../analysis/solve.js';
-import { verdictsOf } from '../../analysis/verdict/index.js';
-import { bySeverity, checkArchitecture } from '../../features/checks/index.js';
-import {
-  atLevel,
-  DARK,
-  FORMATS,
-  graphOf,
-  isLaidOut,
-  isPicture,
-  layout,
-  LEVELS,
-  LIGHT,
-  onlyFlow,
-  tooLarge,
-  withMarksFor,
-  type Format,
-} from '../../features/diagram/index.js';
+import { bySeverity } from '../../features/checks/index.js';
+import { FORMATS, LEVELS, type Format } from '../../features/diagram/index.js';
 import type { Architecture, Finding, Variant } from '../../model/index.js';
 import { LIBRARY } from '../../catalogue/contracts/generated/library.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
-import { withDesignText } from '../../features/edits/design-text.js';
-import { suggestEdits } from '../../features/suggest/index.js';
 import { publicSuggestion } from '../../features/suggest/public.js';
 import type * as api from './api.js';
 import { didYouMean, codeList, flag, number, oneOf, optionsOf, settings, text, texts, wrongType, type Check } from './arguments.js';
-import { chosenLevel } from './level.js';
-import { drawSequence } from './sequence.js';
+import { pictureText } from './draw.js';
 import { diskOf, FOLDER, nameOf, uriOf } from './files.js';
 
 const LOAD_OPTIONS = { name: text, files: texts, environment: text, set: settings } satisfies Record<keyof api.LoadOptions, unknown>;
@@ -120,24 +105,20 @@ async function loadWithFiles(source: string, name: string, files: ReadonlyMap<st
   return missing(likeName) < missing(beside) ? likeName : beside;
 }
 
-export const check: typeof api.check = (design) => {
-  const { architecture, findings } = loadedFrom(design, 'check');
-  const violations = architecture ? checkArchitecture(architecture, solveArchitecture(architecture)) : [];
-  return bySeverity([...findings, ...violations]).map(findingOf);
-};
+export const check: typeof api.check = (design) => checkDesign(loadedFrom(design, 'check')).findings.map(findingOf);
 
-export const solve: typeof api.solve = (design) => resultsOf(solveArchitecture(architectureOf(design, 'solve')));
+export const solve: typeof api.solve = (design) => resultsOf(solveDesign(architectureOf(design, 'solve')).results);
 
 export const simulate: typeof api.simulate = (design, ...rest) => {
   const architecture = architectureOf(design, 'simulate');
   const { options, ignored } = optionsOf('simulate', SIMULATE_OPTIONS, rest);
-  return withIgnored(resultsOf(simulateArchitecture(architecture, { scenario: null, seed: 1, ...options })), ignored, SIMULATE_OPTIONS);
+  return withIgnored(resultsOf(simulateInProcess(architecture, options)), ignored, SIMULATE_OPTIONS);
 };
 
 export const verdicts: typeof api.verdicts = (design, ...rest) => {
   const architecture = architectureOf(design, 'verdicts');
   const { options, ignored } = optionsOf('verdicts', VERDICT_OPTIONS, rest);
-  return withIgnored(resultsOf(verdictsOf(architecture, { simulate: 'undecided', explains: true, ...options })), ignored, VERDICT_OPTIONS);
+  return withIgnored(resultsOf(judge(architecture, options)), ignored, VERDICT_OPTIONS);
 };
 
 export const explain: typeof api.explain = (design, ...rest) => {
@@ -153,12 +134,7 @@ export const suggest: typeof api.suggest = async (design, ...rest) => {
   if (scenario !== undefined && !scenarios.includes(scenario))
     throw new RangeError(`${design.name} has no scenario ${scenario}${didYouMean(scenario, scenarios)}`);
   const { source, disk } = loadedFrom(design, 'suggest');
-  const { suggestions, notes } = await withDesignText(
-    source,
-    disk,
-    (own) => suggestEdits(own, options),
-    () => ({ suggestions: [], notes: [] }),
-  );
+  const { suggestions, notes } = await suggestEditsOf(source, disk, options);
   return withIgnored({ suggestions: suggestions.map((each) => publicSuggestion(each, nameOf)), notes }, ignored, SUGGEST_OPTIONS);
 };
 
@@ -171,40 +147,8 @@ function resultsOf(results: Results): api.Results {
   return { ...results, expectations: results.expectations.map((each) => ({ ...each, file: nameOf(each.file) })) };
 }
 
-export const draw: typeof api.draw = async (design, ...rest) => {
-  const architecture = architectureOf(design, 'draw');
-  const {
-    format = 'svg',
-    theme = 'light',
-    view = null,
-    level,
-    system,
-    supporting = false,
-    flow,
-    sequence,
-  } = optionsOf('draw', DRAW_OPTIONS, rest).options;
-  const views = architecture.views.map(({ name }) => name);
-  if (view !== null && !views.includes(view)) throw new RangeError(`${design.name} has no view ${view}${didYouMean(view, views)}`);
-  const flows = architecture.flows.map(({ name }) => name);
-  if (flow !== undefined && !flows.includes(flow)) throw new RangeError(`${design.name} has no flow ${flow}${didYouMean(flow, flows)}`);
-  if ([level, system, sequence ? flow : undefined].filter((each) => each !== undefined).length > 1)
-    throw new TypeError('`draw` takes only one of the options `level`, `system` and `sequence`.');
-  if (sequence) return drawSequence(architecture, { flow, format, view, theme: theme === 'dark' ? DARK : LIGHT });
-  const results = solveArchitecture(architecture);
-  const whole = onlyFlow(
-    graphOf(architecture, { results, findings: checkArchitecture(architecture, results), view }),
-    flow,
-    architecture,
-    results,
-  );
-  const marked = isPicture(format) && !supporting ? withMarksFor(whole, system) : whole;
-  const graph = atLevel(marked, chosenLevel(whole, level, system, design.name));
-  const refusal = isLaidOut(format) ? tooLarge(graph) : null;
-  if (refusal !== null) throw new RangeError(refusal);
-  // The layout engine is larger than everything else together.
-  const { elkInProcess } = await import('../../features/diagram/layout/elk-in-process.js');
-  return FORMATS[format].write(await layout(graph, elkInProcess()), theme === 'dark' ? DARK : LIGHT);
-};
+export const draw: typeof api.draw = async (design, ...rest) =>
+  pictureText(architectureOf(design, 'draw'), optionsOf('draw', DRAW_OPTIONS, rest).options);
 
 function loadedFrom(design: api.Design, owner: string): Loaded {
   const known = loaded.get(design);

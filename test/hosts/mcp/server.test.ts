@@ -96,6 +96,17 @@ describe('check', () => {
   });
 });
 
+test('check keeps equal findings apart when the configuration makes them errors', async () => {
+  mkdirSync(path.join(workspace, 'strict'));
+  writeFileSync(path.join(workspace, 'strict/.archrc.json'), JSON.stringify({ checks: { severity: { 'cache/no-ttl': 'error' } } }));
+  writeFileSync(path.join(workspace, 'strict/a.arch'), 'defaults: assumed\ncache first\ncache second\n');
+  const { findings } = await mcp.call('check', { file: 'strict/a.arch' });
+  expect(findings.filter(({ code }) => code === 'cache/no-ttl')).toMatchObject([
+    { severity: 'error', line: 2 },
+    { severity: 'error', line: 3 },
+  ]);
+});
+
 describe('what_if and compare', () => {
   test('what_if returns the effect of changes and the edits that make them, and writes nothing', async () => {
     const answer = await mcp.call('what_if', { file: 'queue.arch', set: [{ component: 'a', property: 'time', value: '5ms' }], load: 1.25 });
@@ -105,6 +116,16 @@ describe('what_if and compare', () => {
     ]);
     expect(applied(QUEUE, answer.edits)).toBe(QUEUE.replace('80/s', '100/s').replace('10ms', '5ms'));
     expect(readFileSync(path.join(workspace, 'queue.arch'), 'utf8')).toBe(QUEUE);
+  });
+
+  test.each([
+    ['rate: orders * peak', 'rate: (orders * peak) * 2'],
+    ['rate: 600/min', 'rate: 1200/min'],
+    ['count: staff', 'count: ceil(staff * 2)'],
+  ])('what_if doubles `%s` as the load slider does', async (written, doubled) => {
+    const text = `let orders = 20/s\nlet peak = 2x\nlet staff = 5\nusers u { ${written} }\napp_server api { replicas: 2  time: 10ms }\nu -> api\n`;
+    const answer = await mcp.call('what_if', { text, load: 2, simulate: 'never' });
+    expect(applied(text, answer.edits)).toBe(text.replace(written, doubled));
   });
 
   test('what_if replaces and adds text, and reports new findings with their fixes', async () => {

@@ -2,8 +2,8 @@ import { applyEdits } from '../../../../language/fixes.js';
 import { withArchitecture, type Disk } from '../../../../language/index.js';
 import { editValues } from '../../../../language/services/edits/value-edits.js';
 import { sharedFilesOf } from '../../../../language/services/shared-files.js';
+import { simulate } from '../../../api/simulate.js';
 import { titleOf } from '../../../ui/controllers/names.js';
-import { DEFAULT_SETTINGS } from '../../../ui/controllers/simulation-client.js';
 import { withVariant, type Architecture } from '../../../model/index.js';
 import { linkScript } from '../../../base/link-script.js';
 import type { Contents, SharedFiles } from '../../../model/shared-files.js';
@@ -17,20 +17,22 @@ import { configurationFor, sourceOf, uriOf, type SolvedDesign } from '../load.js
 import type { DiagramOptions } from '../options.js';
 import type { Terminal } from '../output/terminal.js';
 import { languageServices } from '../services.js';
-import { notSimulated, simulated, simulationPool } from '../simulation-pool.js';
+import { simulated, simulationPool } from '../simulation-pool.js';
 import { VERSION } from '../version.js';
+
+type Loaded = Pick<SolvedDesign, 'architecture' | 'input'>;
 
 /** `spandrel diagram FILE -o x.html --interactive`: the text of the page. `picture` is its diagram as SVG. */
 export async function diagramPage(
-  solved: SolvedDesign,
+  loaded: Loaded,
   picture: string,
   options: DiagramOptions,
   host: Host,
   terminal: Terminal,
 ): Promise<{ readonly text: string; readonly contents: Contents }> {
-  const { architecture, input } = solved;
+  const { architecture, input } = loaded;
   const { view = null, level, supporting = false, metrics, findings, edges, run = [] } = options;
-  const { files, contents } = await filesOf(solved, host);
+  const { files, contents } = await filesOf(loaded, host);
   const design: SharedDesign = {
     title: withVariant(architecture.title, architecture),
     uri: uriOf(input),
@@ -50,7 +52,7 @@ function readBundle(path: string): Promise<string> {
 }
 
 /** The files of the page. The values of `--set` are written into them, so that a what-if can change them. */
-async function filesOf({ architecture, input }: SolvedDesign, host: Host): Promise<SharedFiles> {
+async function filesOf({ architecture, input }: Loaded, host: Host): Promise<SharedFiles> {
   const disk = diskFor(input.path, host);
   const { environment, set = [], constants = [] } = architecture;
   const values = constants.flatMap(({ name, text }) => (set.some((each) => each.name === name) ? [[name, text] as const] : []));
@@ -84,12 +86,13 @@ async function runsOf(
   try {
     const runs: SharedDesign['runs'][number][] = [];
     for (const scenario of new Set(scenarios)) {
-      const job = { architecture, settings: { ...DEFAULT_SETTINGS, scenario, playback: true } };
       const onProgress = ({ ratio }: { readonly ratio: number }): void => {
         terminal.progress(`simulating ${scenario}`, ratio);
       };
-      const results = simulated(await pool.run(job, onProgress, interrupt.signal), scenario);
-      if (results.error !== undefined) throw notSimulated(scenario, results.error);
+      const [results] = await simulate(architecture, { scenario }, async (settings) => {
+        const job = { architecture, settings: { ...settings, playback: true } };
+        return simulated(await pool.run(job, onProgress, interrupt.signal), scenario);
+      });
       runs.push({ id: scenario, title: titleOf(results), results: { ...results, titles: titlesOf(architecture) } });
     }
     return runs;

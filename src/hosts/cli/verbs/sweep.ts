@@ -1,4 +1,4 @@
-import { solveArchitecture } from '../../../analysis/solve.js';
+import { solve } from '../../../api/solve.js';
 import type { Architecture } from '../../../model/index.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 import { leftOutScenarioText } from '../../../catalogue/contracts/scenarios/left-out.js';
@@ -9,7 +9,7 @@ import { sweepCsv, sweepText } from '../../../features/sweep/table.js';
 import type { TextFormat } from '../../../features/report/text.js';
 import { threadCount } from '../../../platform/workers/thread-count.js';
 import { withEditable } from '../design-text.js';
-import { didYouMean } from '../did-you-mean.js';
+import { didYouMean } from '../../../api/did-you-mean.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { loadDesign } from '../load.js';
 import { interruptible, type LongRun } from '../long-run.js';
@@ -118,7 +118,7 @@ async function measure(
   const engine = async (architecture: Architecture): Promise<Results> =>
     simulation
       ? simulated(await pool.run({ architecture, settings: simulation, threads }, undefined, signal), name)
-      : solveArchitecture(architecture);
+      : solve(architecture).results;
   const points: Point[] = [];
   let [next, done] = [0, 0];
   const work = async (): Promise<void> => {

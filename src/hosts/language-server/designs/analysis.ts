@@ -1,6 +1,7 @@
-import { checkUnsolved, checkWithSuppressed, withEqualJoined } from '../../../features/checks/index.js';
+import { solve } from '../../../api/solve.js';
+import { check } from '../../../api/check.js';
+import { checkUnsolved, withEqualJoined } from '../../../features/checks/index.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
-import { solveArchitecture } from '../../../analysis/solve.js';
 import type { Architecture, Finding } from '../../../model/index.js';
 
 /** The results of the solver and the checks for an architecture. */
@@ -19,10 +20,15 @@ export function analyse(
   isCancelled: () => boolean = () => false,
 ): Analysis | null {
   if (isCancelled()) return null;
-  const results = orElse('Solving', log, () => solveArchitecture(architecture), null);
+  const results = orElse('Solving', log, () => solve(architecture).results, null);
   if (isCancelled()) return null;
-  const findings = orElse('Checking', log, () => checkWithSuppressed(architecture, results, isCancelled).findings, []);
-  return isCancelled() ? null : { results, findings: withEqualJoined(findings, architecture) };
+  const findings = orElse(
+    'Checking',
+    log,
+    () => check({ architecture, findings: [] }, { results, isCancelled, joinsEqual: true }).findings,
+    [],
+  );
+  return isCancelled() ? null : { results, findings };
 }
 
 /** The findings of the rules that need no metrics. They are available before the others. */

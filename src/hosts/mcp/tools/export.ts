@@ -1,15 +1,13 @@
 import path from 'node:path';
-import { variantOf } from '../../../model/index.js';
-import { flowDetailOf, graphOf, isNotation, NOTATIONS, onlyFlow, SEQUENCE_FORMATS } from '../../../features/diagram/index.js';
-import { exportArchitecture, exportInto, ExportRefused, type Exported, type ExportFolder } from '../../../features/export/index.js';
+import { exportDesign as exportFiles } from '../../../api/export.js';
+import { exportInto, ExportRefused, type Exported, type ExportFolder } from '../../../features/export/index.js';
 import { LOCK_HOLDER } from '../../../platform/files/lock-holder.js';
-import { didYouMean } from '../../cli/did-you-mean.js';
+import { didYouMean } from '../../../api/did-you-mean.js';
 import { designFile } from '../../cli/export-design.js';
 import { exportFolder } from '../../cli/export-folder.js';
 import { CommandError } from '../../cli/host.js';
 import { CONFLICT_CAUSES } from '../../cli/output/export-report.js';
 import { plural } from '../../cli/output/findings.js';
-import { requireFlow } from '../../cli/verbs/diagram-flow.js';
 import { fitted, maxCharacters, rows } from '../answer/budget.js';
 import { inVariant } from '../answer/results.js';
 import { solveDraft, type Solved } from '../design.js';
@@ -55,33 +53,12 @@ export async function exportDesign(input: Input<'export'>, workspace: Workspace)
   );
 }
 
-function exportOf(
-  { architecture, results, findings }: Solved,
-  { target, flow, sequence }: Input<'export'>,
-  previous: string | null,
-): Exported {
-  if (sequence && (flow === undefined || target !== 'mermaid')) throw new CommandError('`sequence` needs `flow` and the target `mermaid`.');
-  if (flow !== undefined && !isNotation(target))
-    throw new CommandError(`\`flow\` needs one of the targets ${Object.keys(NOTATIONS).join(', ')}.`);
-  if (flow !== undefined) requireFlow(architecture, flow, 'The design');
+function exportOf(design: Solved, { target, flow, sequence }: Input<'export'>, previous: string | null): Exported {
   try {
-    if (!isNotation(target)) return exportArchitecture(architecture, target, previous);
+    return exportFiles(design, { target, previous, flow, sequence });
   } catch (error) {
     throw error instanceof ExportRefused ? new CommandError(`Nothing was exported: ${error.message}`) : error;
   }
-  const { extension, write: print } = NOTATIONS[target];
-  const text =
-    sequence && flow !== undefined
-      ? SEQUENCE_FORMATS.mmd(flowDetailOf(architecture, flow, results))
-      : print(onlyFlow(graphOf(architecture, { results, findings, view: null }), flow, architecture, results));
-  return {
-    ...variantOf(architecture),
-    files: [{ path: `${sequence ? 'sequence' : flow === undefined ? 'architecture' : 'flow'}.${extension}`, text }],
-    notes: [],
-    warnings: [],
-    losses: [],
-    kept: null,
-  };
 }
 
 async function write(
