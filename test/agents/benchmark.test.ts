@@ -154,7 +154,7 @@ test('the runner asks a command and counts the outcomes', async () => {
   expect(readFileSync(path.join(folder, '01-size-a-service.md'), 'utf8')).toContain(text);
 });
 
-test('the model-written answers pass, as docs/agents.md says', async () => {
+test('the model-written answers pass, as docs/reference/agents.md says', async () => {
   const folder = path.join(ROOT, 'test/bench/agents/answers');
   const outcomes: string[] = [];
   const files = readdirSync(folder).slice(0, isCampaign ? undefined : 2);

@@ -47,7 +47,7 @@ fs.mkdirSync(project);
 // Designs: every example, and every example of the manual.
 for (const name of fs.readdirSync(path.join(checkout, 'examples'), { recursive: true }).filter((each) => each.endsWith('.arch')))
   fs.cpSync(path.join(checkout, 'examples', name), path.join(designs, name));
-const manual = fs.readFileSync(path.join(checkout, 'docs/language.md'), 'utf8').matchAll(/^```arch\n([\s\S]*?)^```/gm);
+const manual = fs.readFileSync(path.join(checkout, 'docs/reference/language.md'), 'utf8').matchAll(/^```arch\n([\s\S]*?)^```/gm);
 for (const [index, [, text]] of [...manual].entries()) fs.writeFileSync(path.join(designs, `manual_${index + 1}.arch`), text);
 
 // A project with every file that the release stores beside a design.

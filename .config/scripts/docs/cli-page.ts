@@ -31,11 +31,11 @@ const GUIDES: Readonly<Record<string, string>> = {
 **Files.** A folder stands for the \`.arch\` files in it and below it. A pattern can contain \`*\`, \`**\`, \`?\`, \`[…]\` and \`{…,…}\`; put it in quotes, so that every shell passes it on
 unchanged. Folders and patterns leave out \`node_modules\`, folders whose name starts with a dot, and untracked files that Git ignores. A pattern without a match is an error (exit code 64).
 
-**Fixes.** \`--fix\` applies the safe fixes of rules (🔧 in the [list of rules](rules/README.md)) and the fixes of text errors that have only one solution. It repeats until none is left. It
+**Fixes.** \`--fix\` applies the safe fixes of rules (🔧 in the [list of rules](../rules/README.md)) and the fixes of text errors that have only one solution. It repeats until none is left. It
 changes the named files, not the files that they import, and skips findings that \`arch-ignore\` or the configuration suppresses. \`--fix-all\` applies the other fixes as well; review the result.
 \`--dry-run\` prints the changes in the format of \`diff -u\` and writes nothing.
 
-After fixes, \`check\` compares the [verdicts](verdicts.md) of the design and of its scenarios with those before, within a budget of 20 million events for each file. It names each expectation that the fixes
+After fixes, \`check\` compares the [verdicts](../concepts/verdicts.md) of the design and of its scenarios with those before, within a budget of 20 million events for each file. It names each expectation that the fixes
 break or leave unknown, in JSON as \`regressions\`. The fixes stay, and the exit code does not depend on these verdicts.
 
 **Environments.** The base design and all environments are checked. [Findings](environments.md#findings) that the base design lacks name their environments.
@@ -56,7 +56,7 @@ spandrel check --baseline known.json --max-warnings 0 --format github shop.arch
   solve: `
 **Constants.** The calculated [constants](language.md#constants-and-arithmetic) come first; \`--details\` shows all. In JSON, \`constants\` has each one's \`name\`, \`value\` in SI units, \`dimension\`, \`text\`, \`shown\` result, and whether it is \`calculated\`.
 
-**Verdicts.** [A simulation decides](verdicts.md) the expectations that formulas do not settle. The column \`By\` and \`engine\` in the JSON name the engine of each verdict.
+**Verdicts.** [A simulation decides](../concepts/verdicts.md) the expectations that formulas do not settle. The column \`By\` and \`engine\` in the JSON name the engine of each verdict.
 
 **Limit.** For a design beyond a limit of the solver, the first line says so, \`error\` in the JSON has the reason, and the exit code is 64. \`check\` reports it as the error \`load/not-solved\`.
 
@@ -159,7 +159,7 @@ symbolic links stay; a hard link is separated from its other names. When a renam
   lsp: `
 The server speaks the Language Server Protocol. It offers the same findings, fixes, completion, hovers, navigation and formatting as in VS Code. The examples need \`spandrel\` in the \`PATH\`.
 
-After a pause in typing, the server [simulates the open designs](vscode.md#background-simulation) in one thread. The LSP settings \`{ "arch": { "simulation": { "background": false } } }\` turn that off.
+After a pause in typing, the server [simulates the open designs](../start/vscode.md#background-simulation) in one thread. The LSP settings \`{ "arch": { "simulation": { "background": false } } }\` turn that off.
 
 **Neovim** 0.11 or later, in \`init.lua\`:
 
@@ -256,7 +256,7 @@ const ENVIRONMENT = `## Terminal and environment
 
 Simulations run in one thread for each processor, as far as the CPU quota and the memory allow. The results do not depend on the number of threads.
 
-The memory is the limit of the container or control group, or else that of the machine. Spandrel reserves 384 MiB of it. Each thread counts with 1,280 MiB and 256 KiB for each component, which is [the measured peak](benchmarks.md#memory-of-threads) of an overload. So two threads need 3 GiB, and eight need 11 GiB. One thread always runs.
+The memory is the limit of the container or control group, or else that of the machine. Spandrel reserves 384 MiB of it. Each thread counts with 1,280 MiB and 256 KiB for each component, which is [the measured peak](../internals/benchmarks.md#memory-of-threads) of an overload. So two threads need 3 GiB, and eight need 11 GiB. One thread always runs.
 
 The MCP server gives each of its two calls half of the memory. In the editor, the limit applies to each simulation, report or search.
 `;

@@ -1,4 +1,4 @@
-// The skill for coding agents and llms.txt. The examples, the values and the faults come from docs/language.md, and the properties from the
+// The skill for coding agents and llms.txt. The examples, the values and the faults come from docs/reference/language.md, and the properties from the
 // standard library.
 import { readFileSync } from 'node:fs';
 import { createArchServices, loadArchitecture } from '../../../language/index.js';
@@ -93,10 +93,10 @@ export async function llmsText(kinds: readonly KindDeclaration[]): Promise<strin
 ${(await guide(kinds)).replace(/^## (.+)$/gm, '**$1**')}
 ## Docs
 
-- [Language](docs/language.md): the full manual
+- [Language](docs/reference/language.md): the full manual
 - [Kinds](docs/README.md#kinds): all properties, defaults and metrics
-- [Coding agents](docs/agents.md): the MCP server and its tools
-- [Command line](docs/cli.md): verbs, exit codes and JSON
+- [Coding agents](docs/reference/agents.md): the MCP server and its tools
+- [Command line](docs/reference/cli.md): verbs, exit codes and JSON
 
 ## Optional
 
@@ -121,11 +121,12 @@ async function prices(): Promise<string> {
 }
 
 async function guide(kinds: readonly KindDeclaration[]): Promise<string> {
-  const manual = readFileSync(new URL('../../../docs/language.md', import.meta.url), 'utf8').replaceAll('\r\n', '\n');
+  const manual = readFileSync(new URL('../../../docs/reference/language.md', import.meta.url), 'utf8').replaceAll('\r\n', '\n');
   /** The first match in a section of the manual. */
   const from = (heading: string, pattern: RegExp): string => {
     const found = pattern.exec(manual.split(/^## /m).find((section) => section.startsWith(`${heading}\n`)) ?? '')?.[0];
-    if (found === undefined) throw new Error(`The skill needs ${String(pattern)} in the section "${heading}" of docs/language.md`);
+    if (found === undefined)
+      throw new Error(`The skill needs ${String(pattern)} in the section "${heading}" of docs/reference/language.md`);
     return found.trim();
   };
   const example = /^```arch\n[\s\S]*?^```$/m;

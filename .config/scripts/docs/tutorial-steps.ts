@@ -1,4 +1,4 @@
-// Reads the steps of docs/tutorial.md, for its test and its pictures.
+// Reads the steps of docs/start/tutorial.md, for its test and its pictures.
 import { readFileSync } from 'node:fs';
 
 /** A command of the page with its printed output, and the design after all edits above it. */
@@ -10,7 +10,7 @@ export interface TutorialStep {
 }
 
 export function tutorialSteps(): TutorialStep[] {
-  const page = readFileSync(new URL('../../../docs/tutorial.md', import.meta.url), 'utf8').replaceAll('\r\n', '\n');
+  const page = readFileSync(new URL('../../../docs/start/tutorial.md', import.meta.url), 'utf8').replaceAll('\r\n', '\n');
   const steps: TutorialStep[] = [];
   let section = 0;
   let design = '';

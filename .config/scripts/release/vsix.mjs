@@ -10,14 +10,14 @@ const stampFile = `${vsix}.made-from`;
 
 const MAX_SIZE = 3 * 1024 * 1024;
 /** The extension's page in VS Code. */
-const PAGE = 'docs/vscode.md';
+const PAGE = 'docs/start/vscode.md';
 const SOURCES = ['dist', 'docs', 'media', 'syntaxes', 'LICENSE', 'CHANGELOG.md'];
 /** Files that are copied into the package unchanged. */
 const PACKED = [
   /^dist\/[\w-]+\.(?:cjs|txt)$/,
   /^dist\/webview\/[\w-]+\.(?:js|css|ttf)$/,
   /^docs\/rules\/(?:[a-z]+\/)?[\w-]+\.md$/,
-  /^docs\/(?:language|skills\/spandrel\/SKILL)\.md$/,
+  /^docs\/(?:reference\/language|skills\/spandrel\/SKILL)\.md$/,
   /^media\/(?:icon\.png|markdown\.css|arch-\w+\.svg)$/,
   /^media\/walkthrough\/[\w-]+\.svg$/,
   /^syntaxes\/[\w.-]+\.json$/,
@@ -63,7 +63,7 @@ const REQUIRED = [
   'syntaxes/generated/arch.code-snippets',
   'syntaxes/language-configuration.json',
   'docs/rules/README.md',
-  'docs/language.md',
+  'docs/reference/language.md',
   'docs/skills/spandrel/SKILL.md',
   'media/icon.png',
   'media/markdown.css',

@@ -1,7 +1,7 @@
 /** A source of a rule: a vendor's page, a standard, a paper, a book, or a definition in the manual. */
 export interface Source {
   readonly text: string;
-  /** The address of the source, or a page of the manual (`language.md#flows`). Absent for sources that exist only in print. */
+  /** The address of the source, or a page of the manual (`reference/language.md#flows`). Absent for sources that exist only in print. */
   readonly url?: string;
 }
 

@@ -91,7 +91,7 @@ export const chainRules: readonly Rule[] = [
       severity: 'warning',
       title: 'A flow ends at a component that only forwards requests',
       doc: 'DNS, load balancers, WAFs and API gateways forward requests. A flow that ends at one of them reaches no backend: a call or the targets are missing.',
-      sources: [{ text: 'The Arch language: flows', url: 'language.md#flows' }],
+      sources: [{ text: 'The Arch language: flows', url: 'reference/language.md#flows' }],
     },
     (found, { architecture, component, callees, callers }) => {
       // DNS may fail over to a target that no flow uses now.

@@ -11,7 +11,7 @@ export const failedExpectation: Rule = wholeRule(
     solved: true,
     title: 'An expectation fails',
     doc: 'The metric is outside the limit of an `expect` line. Change the design, or the limit. `spandrel check` does not report an expectation that the solver cannot decide, or one of a scenario. The editor reports the verdicts of its simulations, also those of scenarios. `solve`, `simulate`, `diff` and `optimize` judge expectations themselves, so the severity of this rule and an `arch-ignore` comment do not change their results.',
-    sources: [{ text: 'Definition of `expect`', url: 'language.md#scenarios-and-expectations' }],
+    sources: [{ text: 'Definition of `expect`', url: 'reference/language.md#scenarios-and-expectations' }],
   },
   (found, { architecture, results }) => {
     for (const [index, { source }] of architecture.expectations.entries()) {

@@ -12,7 +12,7 @@ export const flowRules: readonly Rule[] = [
       severity: 'error',
       title: 'The shares of the flows do not add up to 100%',
       doc: 'Every request takes one flow. Flows without `share` split the rest evenly. When all flows have one, the shares must add up to 100%.',
-      sources: [{ text: 'Definition of `share`', url: 'language.md#flows' }],
+      sources: [{ text: 'Definition of `share`', url: 'reference/language.md#flows' }],
       fixable: true,
     },
     (found, { architecture, component }) => {

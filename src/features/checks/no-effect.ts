@@ -3,7 +3,7 @@ import type { Architecture, Component } from '../../model/index.js';
 import { ignoredText } from '../../catalogue/contracts/ignored-value.js';
 import { at, removeProperty, rule, type Found, type Rule } from '../../catalogue/contracts/rule.js';
 
-const SOURCES = [{ text: 'Verdicts, “Values without an effect”', url: 'verdicts.md#values-without-an-effect' }];
+const SOURCES = [{ text: 'Verdicts, “Values without an effect”', url: 'concepts/verdicts.md#values-without-an-effect' }];
 
 export const noEffectRules: readonly Rule[] = [
   rule(

@@ -13,7 +13,7 @@ export const scenarioRules: readonly Rule[] = [
       solved: true,
       title: 'A fault has no effect',
       doc: 'The fault is not simulated for this component, or names a part that does not exist. The scenario runs as if the line were missing, and the expectations that the fault could affect are not known.',
-      sources: [{ text: 'The Arch language: scenarios and expectations', url: 'language.md#scenarios-and-expectations' }],
+      sources: [{ text: 'The Arch language: scenarios and expectations', url: 'reference/language.md#scenarios-and-expectations' }],
     },
     (found, { architecture, compiled }) => {
       for (const scenario of architecture.scenarios) {
@@ -68,7 +68,7 @@ export const scenarioRules: readonly Rule[] = [
       severity: 'info',
       title: 'A scenario changes nothing',
       doc: 'A scenario without events and without `load` repeats the results of the design without it.',
-      sources: [{ text: 'The Arch language: scenarios and expectations', url: 'language.md#scenarios-and-expectations' }],
+      sources: [{ text: 'The Arch language: scenarios and expectations', url: 'reference/language.md#scenarios-and-expectations' }],
     },
     (found, { architecture }) => {
       for (const scenario of architecture.scenarios) {

@@ -47,7 +47,7 @@ export const structureRules: readonly Rule[] = [
       severity: 'info',
       title: 'The component has no callers',
       doc: 'No flow and no connection leads to the component, so it is neither solved nor simulated. It may be left over from an earlier design.',
-      sources: [{ text: 'The Arch language: flows', url: 'language.md#flows' }],
+      sources: [{ text: 'The Arch language: flows', url: 'reference/language.md#flows' }],
     },
     (placed, found, context) => {
       if (!hasTraffic(context) || context.callers(placed.id).length > 0 || flowStarts(context.architecture).has(placed.id)) return;
@@ -64,7 +64,7 @@ export const structureRules: readonly Rule[] = [
       severity: 'info',
       title: 'No component consumes the messages of the queue',
       doc: 'The messages stay in the queue until they expire. Add the consumer with `queue ~> consumer`, so that its load and its lag are computed. Suppress the finding when another system consumes them.',
-      sources: [{ text: 'The Arch language: flows', url: 'language.md#flows' }],
+      sources: [{ text: 'The Arch language: flows', url: 'reference/language.md#flows' }],
     },
     (queue, found, context) => {
       const [publisher] = context.callers(queue.id);
@@ -79,7 +79,7 @@ export const structureRules: readonly Rule[] = [
       severity: 'info',
       title: 'The design has no users',
       doc: 'Components that call each other are idle until users call the first of them. Add `users` and connect them, so that the design is solved and simulated.',
-      sources: [{ text: 'The Arch language: flows', url: 'language.md#flows' }],
+      sources: [{ text: 'The Arch language: flows', url: 'reference/language.md#flows' }],
       fixable: true,
       safe: false,
     },
@@ -108,7 +108,7 @@ export const structureRules: readonly Rule[] = [
       severity: 'info',
       title: 'The data store has no region',
       doc: 'The model assumes no distance to a component without a region: calls take as long as on the same machine, no zone failure affects it, and a recovery plan ignores it. Set its region with `in`.',
-      sources: [{ text: 'The Arch language: components', url: 'language.md#components' }],
+      sources: [{ text: 'The Arch language: components', url: 'reference/language.md#components' }],
       fixable: true,
       safe: false,
     },

@@ -9,7 +9,7 @@ export const unusedSuppression: Rule = wholeRule(
     severity: 'warning',
     title: 'An `arch-ignore` comment suppresses nothing',
     doc: 'The finding has been fixed or has moved, or it never had this code. Remove the comment, so that the rule reports the mistake when it returns.',
-    sources: [{ text: 'Definition of `arch-ignore`', url: 'language.md#comments-and-silenced-rules' }],
+    sources: [{ text: 'Definition of `arch-ignore`', url: 'reference/language.md#comments-and-silenced-rules' }],
     fixable: true,
   },
   () => undefined,

@@ -8,7 +8,7 @@ export const unsolvedDesign: Rule = wholeRule(
     solved: true,
     title: 'The design is beyond a limit of the solver',
     doc: 'The solver declines a design whose flows take too many steps. Its metrics are then unknown, so expectations and the rules about load, capacity and cost check nothing. Split the design into files that are checked on their own. A simulation can still judge its expectations.',
-    sources: [{ text: 'Gaps of a review', url: 'review.md#gaps' }],
+    sources: [{ text: 'Gaps of a review', url: 'reference/review.md#gaps' }],
   },
   (found, { architecture: { flows, components, file }, results }) => {
     if (results?.error === undefined) return;

@@ -1,6 +1,6 @@
 import { ImportError } from './system.js';
 
-/** The limits of an import, each with what it counts. docs/import.md lists them. */
+/** The limits of an import, each with what it counts. docs/reference/import.md lists them. */
 export const LIMITS = {
   steps: [10_000_000, 'steps of evaluation'],
   depth: [500, 'nested operations and references'],

@@ -9,7 +9,7 @@ import { kustomizeObstacle } from './render-guard.js';
 
 export type Variables = Readonly<Record<string, string | undefined>>;
 
-/** The seconds for one run and for all runs of an import, and the output of one run. docs/import.md lists them. */
+/** The seconds for one run and for all runs of an import, and the output of one run. docs/reference/import.md lists them. */
 const LIMITS = { seconds: 30, allSeconds: 120, mebibytes: 64 };
 
 /** The variables that a program or its version manager needs to start. Others, such as credentials, are not passed on. */

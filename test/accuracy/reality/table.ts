@@ -70,7 +70,7 @@ function calibration({ rows, times }: Fits): string[] {
   ];
 }
 
-/** The section of docs/accuracy.md. Simulated values are between backticks. */
+/** The section of docs/concepts/accuracy.md. Simulated values are between backticks. */
 export function table(rows: readonly Row[], fits: Fits, measurements: readonly Measurement[]): string {
   const agreeing = rows.filter(({ agrees }) => agrees).length;
   return [

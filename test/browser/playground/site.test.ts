@@ -288,6 +288,14 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await expect.poll(linkedText).toBe(before);
   });
 
+  test('opens a page of the manual by an address without its section', async () => {
+    const before = await linkedText();
+    await page.evaluate(() => (window.location.hash = '#/manual/language:flows'));
+    await page.locator('article h2#flows:focus').waitFor();
+    await page.goBack();
+    await expect.poll(linkedText).toBe(before);
+  });
+
   test('keeps an edit when Back leads to an earlier entry of the design', async () => {
     const before = await linkedText();
     await follow('Manual');
@@ -399,7 +407,7 @@ test('every link of the manual leads to a heading, a page, an example or the web
       return isExample || pages[target]?.includes(heading === undefined ? '' : ` id="${heading}"`) ? [] : `${name}: ${href}`;
     }),
   );
-  expect(Object.keys(pages)).toEqual(expect.arrayContaining(['playground', 'rules/cache/no-ttl']));
+  expect(Object.keys(pages)).toEqual(expect.arrayContaining(['reference/playground', 'rules/cache/no-ttl']));
   expect(broken).toEqual([]);
 });
 

@@ -96,7 +96,7 @@ describe('the sources of rules', () => {
       for (const { text, url } of sources) {
         expect(text, code).toMatch(/^\S.{9,}[^.\s]$/);
         // A link to the manual must include a heading.
-        if (url !== undefined) expect(url, code).toMatch(/^(?:https?:\/\/[^\s()]+|(?:kinds\/)?[a-z]+\.md#[a-z_-]+)$/);
+        if (url !== undefined) expect(url, code).toMatch(/^(?:https?:\/\/[^\s()]+|[a-z]+\/[a-z]+\.md#[a-z_-]+)$/);
         // Only printed sources and formulas have no address.
         else expect(text, code).toMatch(/(?:19|20)\d\d, |=/);
       }

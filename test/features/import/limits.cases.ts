@@ -110,7 +110,7 @@ describe('limits', () => {
   });
 
   test('the manual lists each limit', () => {
-    const manual = readFileSync(new URL('../../../docs/import.md', import.meta.url), 'utf8');
+    const manual = readFileSync(new URL('../../../docs/reference/import.md', import.meta.url), 'utf8');
     for (const limit of Object.keys(LIMITS) as Limit[]) expect(manual).toContain(wordsOf(limit));
   });
 

@@ -78,7 +78,7 @@ test.each([
 });
 
 test('the example of the manual prints the output that it shows', async () => {
-  const page = readFileSync(new URL('../../../docs/calibrate.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/reference/calibrate.md', import.meta.url), 'utf8');
   const block = (language: string): string => page.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
   const own = workspace({ 'shop.arch': block('arch'), 'load.csv': block('csv') });
   const { out } = await own.spandrel('calibrate shop.arch load.csv --noise 5%');

@@ -26,14 +26,14 @@ describe('spandrel explain', () => {
   const { spandrel, cwd } = workspace({ 'shop.arch': SHOP });
 
   test('prints the example of the manual', async () => {
-    const page = readFileSync(path.join(ROOT, 'docs/latency.md'), 'utf8').replaceAll('\r\n', '\n');
+    const page = readFileSync(path.join(ROOT, 'docs/reference/latency.md'), 'utf8').replaceAll('\r\n', '\n');
     const [design = '', command = '', output] = [...page.matchAll(/^```\w+\n([\s\S]*?)^```$/gm)].map(([, block]) => block);
     const { out } = await workspace({ 'orders.arch': design }).spandrel(command.trim().replace('spandrel ', ''));
     expect(out).toBe(output);
   });
 
   test('prints the edits of the manual, and gives them as JSON', async () => {
-    const page = readFileSync(path.join(ROOT, 'docs/suggestions.md'), 'utf8').replaceAll('\r\n', '\n');
+    const page = readFileSync(path.join(ROOT, 'docs/reference/suggestions.md'), 'utf8').replaceAll('\r\n', '\n');
     const [design = '', command = '', output = '?'] = [...page.matchAll(/^```\w+\n([\s\S]*?)^```$/gm)].map(([, block]) => block);
     const own = workspace({ 'staff.arch': design });
     const words = `${command.trim().replace('spandrel ', '')} ${SHORT}`;

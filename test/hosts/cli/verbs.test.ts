@@ -317,7 +317,7 @@ describe('kinds and rules', () => {
     expect((await workspace().spandrel('rules cache/no-ttl')).out).toMatch(/Source: AWS, “Caching Best Practices”\n +https:/);
     // Links to the manual are relative to its address.
     expect(rules.find(({ code }) => code === 'flows/shares')).toMatchObject({
-      sources: [{ text: 'Definition of `share`', url: 'file:///manual/language.md#flows' }],
+      sources: [{ text: 'Definition of `share`', url: 'file:///manual/reference/language.md#flows' }],
     });
   });
 

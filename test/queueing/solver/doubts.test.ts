@@ -70,8 +70,8 @@ test('a latency names the overloaded component behind it, and a limit on it is n
   expect(results.expectations).toMatchObject([{ passed: null, needsSimulation: true }]);
 });
 
-test('docs/solver.md has a row for each cause of a doubt', () => {
-  const page = readFileSync(new URL('../../../docs/solver.md', import.meta.url), 'utf8');
+test('docs/internals/solver.md has a row for each cause of a doubt', () => {
+  const page = readFileSync(new URL('../../../docs/internals/solver.md', import.meta.url), 'utf8');
   const table = page.split('\n## ').find((section) => section.startsWith('Doubts')) ?? '';
   expect([...table.matchAll(/^\| `(\w+)`/gm)].map(([, cause]) => cause).sort()).toEqual(DOUBT_CAUSES.toSorted());
 });

@@ -17,9 +17,11 @@ function queue(utilisation: number, own: Partial<Queue>): Queue {
 }
 
 describe('the list of formulas', () => {
-  test('has every file of its folder, and docs/solver.md has each with its source', () => {
+  test('has every file of its folder, and docs/internals/solver.md has each with its source', () => {
     const files = readdirSync(path.join(ROOT, 'src/queueing/solver/stations/formulas')).filter((file) => file !== 'index.ts');
-    const rows = [...readFileSync(path.join(ROOT, 'docs/solver.md'), 'utf8').matchAll(/^\| `formulas\/(.+?)` \|.*\| ([^|]+) \|$/gm)];
+    const rows = [
+      ...readFileSync(path.join(ROOT, 'docs/internals/solver.md'), 'utf8').matchAll(/^\| `formulas\/(.+?)` \|.*\| ([^|]+) \|$/gm),
+    ];
     expect(rows.map(([, file]) => file).sort()).toEqual(files.sort());
     expect(rows.map(([, , source]) => source)).toEqual(FORMULAS.map(({ source }) => source));
   });

@@ -28,7 +28,7 @@ export interface Queue {
 }
 
 export interface Formula {
-  /** The publication, as docs/solver.md lists it. */
+  /** The publication, as docs/internals/solver.md lists it. */
   readonly source: string;
   /** Returns true when the formula covers a queue that no earlier one in the list has solved. */
   applies(of: Queue): boolean;

@@ -7,7 +7,7 @@ import { propertiesText, ROUNDS, TOOLS, type Exports, type Round } from './round
 import { SUBJECTS, type Subject } from './subjects.js';
 
 export const ANSWERS = new URL('answers.json', import.meta.url);
-export const PAGE = new URL('../../../../docs/edit-table.md', import.meta.url);
+export const PAGE = new URL('../../../../docs/reference/edit-table.md', import.meta.url);
 
 /** The changes of a round by store. A change is `ACTION RESOURCE`, followed by ` = PROTECTION` if it takes away a resource with data. */
 export interface Answer {

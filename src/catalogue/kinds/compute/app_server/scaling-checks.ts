@@ -9,7 +9,7 @@ import { withField } from '../../../contracts/record-text.js';
 import { at, rule, setProperty, type Rule, type RuleContext } from '../../../contracts/rule.js';
 import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
 
-const SOURCES = [{ text: 'Autoscaling', url: 'language.md#autoscaling' }];
+const SOURCES = [{ text: 'Autoscaling', url: 'reference/language.md#autoscaling' }];
 
 /** Seconds of work that the lag of a replica holds after the fix. Our estimate: less than new replicas need to start. */
 const BACKLOG = 30;

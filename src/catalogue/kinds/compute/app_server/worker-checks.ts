@@ -10,7 +10,7 @@ import { serversOf } from './behaviour.js';
 type Server = View<'app_server'>;
 
 const ON = 'app_server';
-const SOURCES = [{ text: 'Workers, threads and CPUs', url: 'language.md#workers-threads-and-cpus' }];
+const SOURCES = [{ text: 'Workers, threads and CPUs', url: 'reference/language.md#workers-threads-and-cpus' }];
 
 /** Utilisation of a single CPU from which the wait for it is as long as the work. */
 const BUSY = 0.5;
