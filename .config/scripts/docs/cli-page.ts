@@ -56,7 +56,7 @@ spandrel check --baseline known.json --max-warnings 0 --format github shop.arch
   solve: `
 **Constants.** The calculated [constants](language.md#constants-and-arithmetic) come first; \`--details\` shows all. In JSON, \`constants\` has each one's \`name\`, \`value\` in SI units, \`dimension\`, \`text\`, \`shown\` result, and whether it is \`calculated\`.
 
-**Verdicts.** [A simulation decides](../concepts/verdicts.md) the expectations that formulas do not settle. The column \`By\` and \`engine\` in the JSON name the engine of each verdict.
+**Verdicts.** [A simulation decides](../concepts/verdicts.md) the expectations that formulas do not settle. The column \`By\` and \`engine\` in the JSON name the source of each verdict.
 
 **Limit.** For a design beyond a limit of the solver, the first line says so, \`error\` in the JSON has the reason, and the exit code is 64. \`check\` reports it as the error \`load/not-solved\`.
 
@@ -90,44 +90,9 @@ In JSON the strategies are in \`strategies\`, beside \`runs\`.
   report: `
 The title says when the design could not be solved (exit code 64), or when a simulation did not finish; \`gaps\` in the JSON has the reasons.
 
-The scorecard has these aspects:
+[The scorecard](../concepts/scorecard.md) describes the aspects, their verdicts and the marks of faults.
 
-| Aspect | Measurement |
-| --- | --- |
-| Scalability | The solver increases the load until an \`expect\` fails that holds at the stated load, or until all servers of a component are busy. It repeats this with two, three and four times the replicas of the component that limits the load. A load shape starts at its peak. A latency that fails already is solved without the service time of each component, to find its cause. |
-| Concurrency | The simulator counts the requests in flight. The result is compared with Little’s law. |
-| Consistency | The simulator counts stale reads and lost writes of every store, with the writes that had not reached the second region of a plan. Then each component that stores data (databases, caches, queues, search, storage, Hadoop) is partitioned in a run of its own. |
-| Fault tolerance | Every machine (\`primary\`, \`broker\`, \`replica(1)\`), zone and region fails in a run of its own. The objectives of a flow are evaluated after the failovers and health checks that respond to the fault. An objective that fails without a fault is left out and named. A flow without objectives may lose at most 1 % more of its responses. The outage excludes the manual steps of a plan, which are stated beside it. |
-| Availability | The product over all components that a flow needs, k of n machines each, from \`mtbf\` and \`mttr\`. A database with replicas is unavailable for its failover time whenever its leader fails. |
-| Efficiency | Capacity that is paid for and not used. |
-| Security | The findings at trust boundaries, and the effect of ten times the load. The load comes from \`malicious\` users when there are any. |
-
-Each aspect has a verdict. The limits are estimates of this project; your own limits belong in \`expect\` lines. An objective fails when the solver or the simulation without faults says so. An aspect that needs an unknown value, or a run that was aborted, is not rated.
-
-| Aspect | Fails | Needs a review |
-| --- | --- | --- |
-| Scalability | The design is overloaded, or an objective on latency, utilisation or queues fails at the stated load | The load limit is below 1.5 times the stated load |
-| Concurrency | A queue grows without limit | More than 70 % of the requests in flight wait |
-| Consistency | | A single fault loses acknowledged writes, or at least 1 % of the reads of a store are stale |
-| Fault tolerance | The loss of a machine or zone breaks an objective | Only the loss of a region does, requests keep failing after a fault, a store loses all its data, or the design fails without a fault |
-| Availability | An expectation on \`availability\` or \`errors\` fails, or the uptime is below 99 % | The uptime is below 99.9 % |
-| Efficiency | An expectation on cost fails | The machines are less than 20 % busy |
-| Security | A finding at a trust boundary is an error | There is such a finding, or a flow keeps less than 90 % of its throughput under attack |
-
-Each single fault has a mark:
-
-| Mark | Meaning |
-| --- | --- |
-| ✓ | The objectives hold, all flows are served again, and no write is lost |
-| ! | The objectives hold, but writes are lost or requests keep failing |
-| ✗ | An objective fails |
-| ? | An objective or a loss is not known, for example a p99 that is too near to its limit for the length of the run, or an availability that the usual errors of the flow can miss by chance |
-
-**Partitions.** The leader stays with a minority of the replicas. A cache without replicas, and a CDN, is separated from the data that it copies. Clients on both sides read and write one record. Refused
-requests, stale reads, diverging values and lost writes classify the store as CP, AP or neither; stale reads without a partition classify it as EL or EC (PACELC). An unreachable relational primary is
-not fenced in this run; with fencing it is consistent. Consumers of a queue are guaranteed all messages in order, but not the newest message immediately.
-
-**JSON.** \`lines\` has the aspects in this order. Each has a \`verdict\` (\`grade\`: \`good\`, \`warning\`, \`bad\` or \`unrated\`; \`headline\`; \`sentence\`), \`figures\` (\`name\`, and \`figure\` with \`value\`, \`unit\`, \`accuracy\` and \`method\`) and \`heldBackBy\` (\`component\`, \`why\`, \`file\`, \`line\`), the worst
+**JSON.** \`lines\` has the aspects in the order of that page. Each has a \`verdict\` (\`grade\`: \`good\`, \`warning\`, \`bad\` or \`unrated\`; \`headline\`; \`sentence\`), \`figures\` (\`name\`, and \`figure\` with \`value\`, \`unit\`, \`accuracy\` and \`method\`) and \`heldBackBy\` (\`component\`, \`why\`, \`file\`, \`line\`), the worst
 first. The tables are in \`growth\`, \`faults\`, \`stores\`, \`partitions\` and \`strategies\`.
 
 \`\`\`
