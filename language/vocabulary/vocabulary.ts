@@ -1,6 +1,6 @@
 /**
  * Words of other tools, and what Arch has in their place. The data is in a `.words` file beside each `.arch` file of the standard library.
- * CONTRIBUTING.md describes its format.
+ * docs/internals/recipes.md describes its format.
  */
 import type { LibraryFile } from '../context.js';
 import { keyOf, wordsOf } from './words.js';

@@ -32,6 +32,19 @@ describe('the reference manual', () => {
     expect(below(written)).toEqual(below([...pages.keys()]));
   });
 
+  test('lists each page of a section in the index, under a name that no other section has', () => {
+    const listed = written.filter((page) => !/^(?:kinds\/|rules\/|skills\/|README)/.test(page));
+    expect(listed.filter((page) => !textOf('docs/README.md').includes(`](${page})`))).toEqual([]);
+    // The playground also finds a page by its name alone.
+    const names = listed.map((page) => path.posix.basename(page));
+    expect(names).toEqual([...new Set(names)]);
+  });
+
+  test('has at most 20,000 words in start, guides and concepts', () => {
+    const texts = written.filter((page) => /^(?:start|guides|concepts)\//.test(page)).map((page) => textOf(`docs/${page}`));
+    expect(texts.join(' ').split(/\s+/).length).toBeLessThanOrEqual(20_000);
+  });
+
   test('has a page for each design rule, with a design that it reports and one that it accepts', () => {
     for (const { code } of RULES) {
       const page = pages.get(`rules/${code}.md`) ?? '';

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { tutorialSteps } from '../../.config/scripts/docs/tutorial-steps.js';
+import { tutorialSteps, type TutorialStep } from '../../.config/scripts/docs/tutorial-steps.js';
 import { workspace } from '../hosts/cli/run.js';
 import { withoutThreads } from '../features/optimize/threads.js';
 import { GIT, needs } from '../support/platform.js';
@@ -18,13 +18,28 @@ function patternOf(output: string): RegExp {
 
 test('each command of the tutorial prints the output on the page', async () => {
   needs(GIT);
-  const { cwd, spandrel } = workspace();
   const steps = tutorialSteps();
   expect([...new Set(steps.map(({ section }) => section))]).toEqual([1, 2, 3, 4, 5, 6, 7]);
+  await follow(steps, 'first.arch');
+});
+
+const DOCS = new URL('../../docs/', import.meta.url);
+const GUIDES = ['start/your-own-system.md', ...readdirSync(new URL('guides', DOCS)).map((file) => `guides/${file}`)];
+
+test.each(GUIDES.filter((page) => tutorialSteps(page).length > 0))('each command of %s prints the output on the page', async (page) => {
+  needs(GIT);
+  const text = readFileSync(new URL(page, DOCS), 'utf8').replaceAll('\r\n', '\n');
+  const inputs = [...text.matchAll(/`([\w.]+)`:\n\n```(?:csv|yaml)\n([^`]*)/g)];
+  await follow(tutorialSteps(page), 'design.arch', Object.fromEntries(inputs.map(([, name = '', content = '']) => [name, content])));
+});
+
+/** Runs the steps in a new folder with the files, and compares each output. */
+async function follow(steps: readonly TutorialStep[], designFile: string, files: Record<string, string> = {}): Promise<void> {
+  const { cwd, spandrel } = workspace(files);
   let written = '';
   let exit = 0;
   for (const { design, command, output } of steps) {
-    if (design !== written) writeFileSync(path.join(cwd, 'first.arch'), (written = design));
+    if (design !== written) writeFileSync(path.join(cwd, designFile), (written = design));
     if (command === 'echo $?') {
       expect(`${exit}\n`).toBe(output);
       exit = 0;
@@ -42,4 +57,4 @@ test('each command of the tutorial prints the output on the page', async () => {
     exit = outcome.exit;
   }
   expect(exit).toBe(0);
-});
+}

@@ -5,6 +5,7 @@ import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 import { UNIT_OF } from '../../../src/catalogue/contracts/metrics/units.js';
 import type { KindDeclaration, MetricDeclaration, PropertyDeclaration } from '../../../src/model/index.js';
 import { cliPage } from './cli-page.js';
+import { CONTENTS } from './contents.js';
 import { engineSections } from './engine-sections.js';
 import { rulePages } from './rule-pages.js';
 import { SKILL_PAGE, skillPage } from './skill.js';
@@ -50,43 +51,7 @@ function familyOf(kind: KindDeclaration): string {
 function index(kinds: readonly KindDeclaration[], families: readonly string[]): string {
   const lines = [
     NOTE,
-    '# Reference manual',
-    '',
-    '- [Tutorial](start/tutorial.md): from six lines to an overload, its fix, a fault, a pull request and an export',
-    '- [VS Code](start/vscode.md): first steps and features of the extension',
-    '- [The language](reference/language.md): what each line of an `.arch` file means',
-    '- [Systems](reference/systems.md): groups of components, their metrics and faults',
-    '- [Design rules](rules/README.md): what is checked, and why',
-    '- [The command line](reference/cli.md): verbs, options, exit codes and JSON',
-    '- [Diagrams](reference/diagrams.md): reading, editing and saving them',
-    '- [Playground](reference/playground.md): the editor in a browser, and a design as a link',
-    '- [What if](reference/what-if.md): another load, other sizes and faults in the diagram, and the bill',
-    '- [Sharing](reference/sharing.md): an interactive page in one file',
-    '- [Metrics](concepts/metrics.md): where they come from and how accurate they are',
-    '- [Latency](reference/latency.md): where the time of a flow goes, with waterfalls and traces',
-    '- [Suggested edits](reference/suggestions.md): the edits that help a failing expectation most',
-    '- [Verdicts](concepts/verdicts.md): when the solver decides an expectation, and when a simulation does',
-    '- [The story of a fault](reference/stories.md): the events of a simulated scenario, and why a flow does not recover',
-    '- [Cost](concepts/cost.md): what the bill contains, and where its prices come from',
-    '- [Providers](reference/providers.md): Azure, Google Cloud and data centres, with their regions, machine types and prices',
-    '- [Optimize](reference/optimize.md): the cheapest design, sweeps, and runs on several machines',
-    '- [Import](reference/import.md): a design from deployment files, traces and metrics',
-    '- [Calibrate](reference/calibrate.md): the values of a design from load tests and production, and a check for drift',
-    '- [Measurements](reference/measurements.md): the formats of load tests, logs and metrics that `calibrate` reads',
-    '- [Environments](reference/environments.md): commands, findings, reviews and exports with `--environment` and `--set`',
-    '- [Design review](reference/review.md): the effects of a change, in the terminal, in pull requests and in VS Code',
-    '- [Exports](reference/exports.md): contents and limits',
-    '- [Coding agents](reference/agents.md): the MCP server and the skill',
-    '- [Platforms](reference/platforms.md): versions of Node and VS Code, and the systems that were tried',
-    '- [Troubleshooting](guides/troubleshooting.md): symptoms, causes and solutions',
-    '- [Markdown](reference/markdown.md): diagrams in the Markdown preview and in static sites',
-    '- [Library](reference/library.md): the engine for Node and browsers',
-    '- [Compatibility](reference/compatibility.md): what later versions keep',
-    '- [The fit](reference/fit.md): the values that `calibrate` changes, their intervals, and the ranges of predictions',
-    '- [The solver](internals/solver.md): its steps, formulas and doubts',
-    '- [Accuracy](concepts/accuracy.md): both engines against published results',
-    '- [Benchmarks](internals/benchmarks.md): measured speed and quality, with their commands',
-    '',
+    CONTENTS,
     '## Kinds',
     '',
     'Everything on the diagram is a component of a kind. The editor shows the same texts in its hovers, and `spandrel kinds NAME` in a terminal.',

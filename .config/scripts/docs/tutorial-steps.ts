@@ -1,4 +1,4 @@
-// Reads the steps of docs/start/tutorial.md, for its test and its pictures.
+// Reads the steps of the tutorial or of a guide, for their tests and pictures.
 import { readFileSync } from 'node:fs';
 
 /** A command of the page with its printed output, and the design after all edits above it. */
@@ -9,8 +9,9 @@ export interface TutorialStep {
   readonly output: string;
 }
 
-export function tutorialSteps(): TutorialStep[] {
-  const page = readFileSync(new URL('../../../docs/start/tutorial.md', import.meta.url), 'utf8').replaceAll('\r\n', '\n');
+/** `file` is a path below docs/. */
+export function tutorialSteps(file = 'start/tutorial.md'): TutorialStep[] {
+  const page = readFileSync(new URL(`../../../docs/${file}`, import.meta.url), 'utf8').replaceAll('\r\n', '\n');
   const steps: TutorialStep[] = [];
   let section = 0;
   let design = '';
@@ -28,6 +29,6 @@ export function tutorialSteps(): TutorialStep[] {
 /** Replaces the removed lines by the added ones. A diff that removes none appends. */
 function applyDiff(design: string, diff: string): string {
   const lines = (sign: string): string => diff.replaceAll(/^(.)(.*\n)/gm, (_, first: string, rest: string) => (first === sign ? rest : ''));
-  if (!design.includes(lines('-'))) throw new Error(`The design of the tutorial lacks the lines that this diff removes:\n${diff}`);
+  if (!design.includes(lines('-'))) throw new Error(`The design of the page lacks the lines that this diff removes:\n${diff}`);
   return lines('-') === '' ? design + lines('+') : design.replace(lines('-'), () => lines('+'));
 }

@@ -7,10 +7,11 @@ import { showError } from '../notice.js';
 import { manualPages, pageElements, parsed } from './pages.js';
 import { search, type Hit } from './search.js';
 
-/** The first link of each item on the first page of the manual. */
-async function readContents(): Promise<{ readonly href: string; readonly title: string }[]> {
-  const items = parsed((await manualPages()).get(MANUAL_INDEX) ?? '').querySelectorAll('li');
+/** The headings of the first page of the manual, which have no `href`, and the first link of each item. */
+async function readContents(): Promise<{ readonly href?: string; readonly title: string }[]> {
+  const items = parsed((await manualPages()).get(MANUAL_INDEX) ?? '').querySelectorAll('h2, li');
   return [...items].flatMap((item) => {
+    if (item.localName === 'h2') return { title: item.textContent };
     const link = item.querySelector('a');
     return link ? { href: link.getAttribute('href') ?? '', title: link.textContent.replace(/:.*/, '') } : [];
   });
@@ -55,11 +56,15 @@ export function Manual({ page, heading }: { readonly page: string; readonly head
           }}
         />
         <nav aria-label="Manual">
-          {contents.value.map(({ href, title }) => (
-            <a key={href} href={href} aria-current={href === manualAddress(page) ? 'page' : undefined}>
-              {title}
-            </a>
-          ))}
+          {contents.value.map(({ href, title }) =>
+            href === undefined ? (
+              <strong key={title}>{title}</strong>
+            ) : (
+              <a key={href} href={href} aria-current={href === manualAddress(page) ? 'page' : undefined}>
+                {title}
+              </a>
+            ),
+          )}
         </nav>
       </div>
       <article ref={article} hidden={isSearching} />

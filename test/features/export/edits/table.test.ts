@@ -25,7 +25,7 @@ describe.each(TOOLS)('%s', (tool) => {
     );
     expect(
       missing.map(({ name }) => name),
-      'The exported stores have changed. Run `npm run record:edits` (see CONTRIBUTING.md).',
+      'The exported stores have changed. Run `npm run record:edits` (see docs/internals/testing.md).',
     ).toEqual([]);
   });
 

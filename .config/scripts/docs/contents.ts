@@ -1,0 +1,71 @@
+/** The first page of the manual, up to its list of kinds. The playground makes its navigation from the headings and the items. */
+export const CONTENTS = `# Manual
+
+Read the pages of Start in their order, then the guide for your task. Concepts explain the results, the reference has every detail, and internals are for contributors.
+
+## Start
+
+- [Install](start/install.md): the extension and the command
+- [Tutorial](start/tutorial.md): from six lines to an overload, its fix, a fault, a pull request and an export
+- [Describe your own system](start/your-own-system.md): the first components, and where their numbers come from
+- [VS Code](start/vscode.md): first steps and features of the extension
+
+## Guides
+
+- [Size for a peak](guides/size-for-a-peak.md): the load limit, the bottleneck and the cheapest sizes
+- [Test faults](guides/test-faults.md): a failover or an outage as a test
+- [Review a change](guides/review-a-change.md): in a terminal, in pull requests and in CI
+- [Deploy a design](guides/deploy.md): export Terraform, and update it
+- [Import a system](guides/import-a-system.md): a first design from deployment files
+- [Match a load test](guides/match-a-load-test.md): calibrate service times with measurements
+- [Share a design](guides/share-a-design.md): a picture, a page or a link
+- [Troubleshooting](guides/troubleshooting.md): symptoms, causes and solutions
+
+## Concepts
+
+- [Glossary](concepts/glossary.md): the words of this manual
+- [Metrics](concepts/metrics.md): where they come from and how accurate they are
+- [Verdicts](concepts/verdicts.md): when the solver decides an expectation, and when a simulation does
+- [The scorecard](concepts/scorecard.md): the seven aspects that \`spandrel report\` rates
+- [Cost](concepts/cost.md): what the bill contains, and where its prices come from
+- [Accuracy of the metrics](concepts/accuracy.md): the solver and the simulator against running software and published results
+
+## Reference
+
+- [The language](reference/language.md): what each line of an \`.arch\` file means
+- [Systems](reference/systems.md): groups of components, their metrics and faults
+- [Environments](reference/environments.md): commands, findings, reviews and exports with \`--environment\` and \`--set\`
+- [Providers](reference/providers.md): Azure, Google Cloud and data centres, with their regions, machine types and prices
+- [Design rules](rules/README.md): what is checked, and why
+- [The command line](reference/cli.md): verbs, options, exit codes, JSON, and other editors
+- [Diagrams](reference/diagrams.md): reading, editing and saving them
+- [What if](reference/what-if.md): another load, other sizes and faults in the diagram, and the bill
+- [Latency](reference/latency.md): where the time of a flow goes, with waterfalls and traces
+- [Suggested edits](reference/suggestions.md): the edits that help a failing expectation most
+- [The story of a fault](reference/stories.md): the events of a simulated scenario, and why a flow does not recover
+- [Optimize](reference/optimize.md): the cheapest design, sweeps, and runs on several machines
+- [Design review](reference/review.md): the effects of a change, in the terminal, in pull requests and in VS Code
+- [Import](reference/import.md): a design from deployment files, traces and metrics
+- [Calibrate](reference/calibrate.md): the values of a design from load tests and production, and a check for drift
+- [Measurements](reference/measurements.md): the formats of load tests, logs and metrics that \`calibrate\` reads
+- [The fit](reference/fit.md): the values that \`calibrate\` changes, their intervals, and the ranges of predictions
+- [Exports](reference/exports.md): contents and limits
+- [Edit table](reference/edit-table.md): the edits that keep or replace a deployed store
+- [Sharing](reference/sharing.md): an interactive page in one file
+- [Playground](reference/playground.md): the editor in a browser, and a design as a link
+- [Markdown](reference/markdown.md): diagrams in the Markdown preview and in static sites
+- [Coding agents](reference/agents.md): the MCP server and the skill
+- [The library](reference/library.md): the solver and the simulator in your own program, on Node and in browsers
+- [Platforms](reference/platforms.md): operating systems, and versions of Node and VS Code
+- [Compatibility](reference/compatibility.md): what later versions keep
+
+## Internals
+
+- [Architecture of the source](internals/architecture.md): folders, layers and the place for each change
+- [Recipes](internals/recipes.md): add a kind, an engine, a property, an AWS resource or a region
+- [The solver](internals/solver.md): its steps, formulas and doubts
+- [The simulator](internals/simulator.md): its steps, the rules of its kernel, and new mechanisms
+- [Testing](internals/testing.md): the tiers, and the commands to run after a change
+- [Benchmarks](internals/benchmarks.md): measured speed and quality, with their commands
+- [Packages and releases](internals/releasing.md): build and publish a version
+`;
