@@ -1,10 +1,11 @@
 // The reference manual, as Markdown: what the standard library, the design rules and the command line say of themselves. The guide to the language
-// (docs/language.md) is written by hand.
+// (docs/reference/language.md) is written by hand.
 import { standardCatalogue } from '../../../language/index.js';
 import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 import { UNIT_OF } from '../../../src/catalogue/contracts/metrics/units.js';
 import type { KindDeclaration, MetricDeclaration, PropertyDeclaration } from '../../../src/model/index.js';
 import { cliPage } from './cli-page.js';
+import { CONTENTS } from './contents.js';
 import { engineSections } from './engine-sections.js';
 import { rulePages } from './rule-pages.js';
 import { SKILL_PAGE, skillPage } from './skill.js';
@@ -38,7 +39,7 @@ export async function manual(): Promise<ReadonlyMap<string, string>> {
   }
   for (const [page, text] of await rulePages(NOTE)) pages.set(page, text);
   pages.set(SKILL_PAGE, await skillPage(kinds, NOTE));
-  pages.set('cli.md', await cliPage(NOTE));
+  pages.set('reference/cli.md', await cliPage(NOTE));
   pages.set('README.md', index(kinds, families));
   return pages;
 }
@@ -50,43 +51,7 @@ function familyOf(kind: KindDeclaration): string {
 function index(kinds: readonly KindDeclaration[], families: readonly string[]): string {
   const lines = [
     NOTE,
-    '# Reference manual',
-    '',
-    '- [Tutorial](tutorial.md): from six lines to an overload, its fix, a fault, a pull request and an export',
-    '- [VS Code](vscode.md): first steps and features of the extension',
-    '- [The language](language.md): what each line of an `.arch` file means',
-    '- [Systems](systems.md): groups of components, their metrics and faults',
-    '- [Design rules](rules/README.md): what is checked, and why',
-    '- [The command line](cli.md): verbs, options, exit codes and JSON',
-    '- [Diagrams](diagrams.md): reading, editing and saving them',
-    '- [Playground](playground.md): the editor in a browser, and a design as a link',
-    '- [What if](what-if.md): another load, other sizes and faults in the diagram, and the bill',
-    '- [Sharing](sharing.md): an interactive page in one file',
-    '- [Metrics](metrics.md): where they come from and how accurate they are',
-    '- [Latency](latency.md): where the time of a flow goes, with waterfalls and traces',
-    '- [Suggested edits](suggestions.md): the edits that help a failing expectation most',
-    '- [Verdicts](verdicts.md): when the solver decides an expectation, and when a simulation does',
-    '- [The story of a fault](stories.md): the events of a simulated scenario, and why a flow does not recover',
-    '- [Cost](cost.md): what the bill contains, and where its prices come from',
-    '- [Providers](providers.md): Azure, Google Cloud and data centres, with their regions, machine types and prices',
-    '- [Optimize](optimize.md): the cheapest design, sweeps, and runs on several machines',
-    '- [Import](import.md): a design from deployment files, traces and metrics',
-    '- [Calibrate](calibrate.md): the values of a design from load tests and production, and a check for drift',
-    '- [Measurements](measurements.md): the formats of load tests, logs and metrics that `calibrate` reads',
-    '- [Environments](environments.md): commands, findings, reviews and exports with `--environment` and `--set`',
-    '- [Design review](review.md): the effects of a change, in the terminal, in pull requests and in VS Code',
-    '- [Exports](exports.md): contents and limits',
-    '- [Coding agents](agents.md): the MCP server and the skill',
-    '- [Platforms](platforms.md): versions of Node and VS Code, and the systems that were tried',
-    '- [Troubleshooting](troubleshooting.md): symptoms, causes and solutions',
-    '- [Markdown](markdown.md): diagrams in the Markdown preview and in static sites',
-    '- [Library](library.md): the engine for Node and browsers',
-    '- [Compatibility](compatibility.md): what later versions keep',
-    '- [The fit](fit.md): the values that `calibrate` changes, their intervals, and the ranges of predictions',
-    '- [The solver](solver.md): its steps, formulas and doubts',
-    '- [Accuracy](accuracy.md): both engines against published results',
-    '- [Benchmarks](benchmarks.md): measured speed and quality, with their commands',
-    '',
+    CONTENTS,
     '## Kinds',
     '',
     'Everything on the diagram is a component of a kind. The editor shows the same texts in its hovers, and `spandrel kinds NAME` in a terminal.',

@@ -61,7 +61,7 @@ function calibration({ rows, times }: Fits): string[] {
     ...head('System', 'Metric', `Measured at ${percent(PREDICTED)}`, 'Simulated', 'Agrees'),
     ...rows.map(tableRow),
     '',
-    'The systems were measured twice, and the table has the second run, which was not used to develop the fit. In the first run, 13 of 14 values agreed: p99(order) of calibrate-postgres was 506 ± 67 ms, and its simulation 22 % higher.',
+    'These measurements were not used to develop the fit. Of those that were, 13 of 14 values agree: p99(order) of calibrate-postgres is 506 ± 67 ms, and its simulation 22 % higher.',
     '',
     'The designs state the real numbers of replicas, workers and connections. `test/accuracy/reality/calibration/fitted/` has the results of the fit. A fitted time also contains the delays of timers, proxies and the busy machine. The log of calibrate-gunicorn shows only the sum of its two times. The fit says so, and changes one of them.',
     '',
@@ -70,7 +70,7 @@ function calibration({ rows, times }: Fits): string[] {
   ];
 }
 
-/** The section of docs/accuracy.md. Simulated values are between backticks. */
+/** The section of docs/concepts/accuracy.md. Simulated values are between backticks. */
 export function table(rows: readonly Row[], fits: Fits, measurements: readonly Measurement[]): string {
   const agreeing = rows.filter(({ agrees }) => agrees).length;
   return [
@@ -80,7 +80,7 @@ export function table(rows: readonly Row[], fits: Fits, measurements: readonly M
     '',
     `The simulator agrees with ${agreeing} of ${rows.length} values that were measured on running software. Each of their designs in \`test/accuracy/reality/designs/\` states the real configuration, and no value in it is fitted.`,
     '',
-    'Most of these experiments were known while the model was built. Six were not: memcached-lru, mongodb-primary-killed, mysql-semi-sync, nginx-hang, postgres-max-connections and postgres-transaction. A language model that had only this manual predicted them before they were measured, and 10 of its 15 values agreed. It had rejected one implausible result and rewritten that design.',
+    'Most of these experiments were known while the model was built. Six were not: memcached-lru, mongodb-primary-killed, mysql-semi-sync, nginx-hang, postgres-max-connections and postgres-transaction. A language model that had only this manual predicted them before they were measured, and 10 of its 15 values agreed, with a second attempt at one design.',
     '',
     'The accuracy labels of the solver and the intervals of the simulator describe the model, not its inputs. An "exact" metric is still wrong when a service time is a guess, or when the design lacks a mechanism of the real system.',
     '',
