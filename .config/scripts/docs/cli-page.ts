@@ -116,7 +116,7 @@ files have no such limit.
 **Safe writes.** \`format\`, \`check --fix\`, \`diagram\` and \`export\` write a temporary file beside the old one and rename it, so that a kill or a full disk leaves the old file whole. Permissions and
 symbolic links stay; a hard link is separated from its other names. When a rename is impossible, as for a single file that is mounted into a container, the file is overwritten in place.
 
-**Inputs are not overwritten.** Every verb refuses an output that is a file which it has read, also through a link or in another case. So do the MCP server and the saves of the editor. Only \`format\`, \`check --fix\`, \`import --update\`, \`calibrate\` and \`optimize\` rewrite the design, on request. A file that the shell opens with \`<\` or \`>\` is not protected.
+**Inputs are not overwritten.** Every verb refuses an output that is a file which it has read, also through a link or in another case. So do the MCP server and the saves of the editor. Only \`format\`, \`check --fix\`, \`import --update\`, \`calibrate\` and \`optimize\` rewrite the design, on request. A file that the shell opens with \`>\` is not protected.
 `,
   mcp: `
 [Coding agents](agents.md) describes the set-up of clients, the tools and their limits.

@@ -8,10 +8,11 @@ import { CommandError, type Host } from './host.js';
 import { readInput, type Input } from './input.js';
 import type { Terminal } from './output/terminal.js';
 import { checkOutput, rewrite, save } from './save.js';
+import { STDIN } from '../../platform/files/standard-input.js';
 
 /** True when the output is the design itself, which these verbs may rewrite. */
 async function isDesign(output: string, input: Input, { cwd, inputs = [] }: Host): Promise<boolean> {
-  return (await inputAt(path.resolve(cwd, output), inputs)) === input.path;
+  return (await inputAt(path.resolve(cwd, output), inputs)) === (input.label === STDIN ? STDIN : input.path);
 }
 
 /** Like `checkOutput`, for `writeDesign`. */
@@ -22,7 +23,7 @@ export async function checkDesignOutput(output: string, input: Input, host: Host
 /** Refuses an output that would lose the files that the design reads. Call it while the command has read only the design. */
 export function checkBeside(output: string, input: Input, { cwd, inputs = [] }: Host): void {
   const file = path.resolve(cwd, output);
-  const first = [...inputs].find((each) => !isSamePath(each, input.path));
+  const first = [...inputs].find((each) => each !== STDIN && !isSamePath(each, input.path));
   const folder = path.dirname(input.path);
   if (first !== undefined && realpathSync(path.dirname(file)) !== realpathSync(folder))
     throw new CommandError(

@@ -1,5 +1,6 @@
 import { NotSimulated, Refusal } from '../../api/refusal.js';
 import type { Variant } from '../../model/index.js';
+import { STDIN } from '../../platform/files/standard-input.js';
 
 /** The environment of a command. Tests pass their own. */
 export interface Host {
@@ -29,13 +30,13 @@ export interface Host {
   onInterrupt(listener: () => void): () => void;
   /** Called with the absolute path of each file or folder before it is read, also when it does not exist. */
   readonly onRead?: (path: string) => void;
-  /** The paths that `onRead` has received so far. `withInputs` adds them for each run of a verb. */
+  /** Standard input, and the paths that `onRead` has received so far. `withInputs` adds them for each run of a verb. */
   readonly inputs?: Iterable<string>;
 }
 
 /** A host that records its reads, so that no output replaces one of these files. */
 export function withInputs(host: Host): Host {
-  const inputs = new Set<string>();
+  const inputs = new Set([STDIN]);
   const onRead = (path: string): void => {
     inputs.add(path);
     host.onRead?.(path);

@@ -8,7 +8,8 @@ import { ImportError, type Contents } from '../../features/import/system.js';
 import { isIn, lostSource, usedFiles, type LostSource } from '../../features/import/update/lost-sources.js';
 import { readRecord, recordText, type ImportRecord } from '../../features/import/update/record.js';
 import { updateDesign, type Updated } from '../../features/import/update/update.js';
-import { importDisk, STDIN } from './import-disk.js';
+import { STDIN } from './standard-input.js';
+import { importDisk } from './import-disk.js';
 import { renderer, type Variables } from './render.js';
 
 export interface ImportRequest {

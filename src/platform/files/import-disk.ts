@@ -4,11 +4,9 @@ import type { Disk } from '../../features/import/input/disk.js';
 import { ImportError } from '../../features/import/system.js';
 import { encodingOf } from './encoding.js';
 import { errorText } from './error-text.js';
+import { STDIN } from './standard-input.js';
 
 const CHUNK_SIZE = 2 ** 18;
-
-/** The path of standard input on the disk of an import. */
-export const STDIN = '<stdin>';
 
 /** The file system for an import. Relative paths start at `folder`. */
 export function importDisk(folder: string, stdin: Uint8Array = new Uint8Array()): Disk {

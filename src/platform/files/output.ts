@@ -1,8 +1,10 @@
 // The guard between outputs and inputs. Every host saves its outputs here.
+import { fstatSync } from 'node:fs';
 import { realpath, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { OutputIsInput } from './error-text.js';
 import { replaceFile } from './write.js';
+import { STDIN } from './standard-input.js';
 
 /** Writes an output with `replaceFile`, unless it is one of the files that were read for it. */
 export async function writeOutput(
@@ -33,7 +35,7 @@ export async function inputAt(file: string, inputs: Iterable<string>): Promise<s
 async function identityOf(file: string): Promise<string | null> {
   try {
     // The file numbers of Windows have 64 bits, and some network drives have none.
-    const stats = await stat(file, { bigint: true });
+    const stats = file === STDIN ? fstatSync(0, { bigint: true }) : await stat(file, { bigint: true });
     if (!stats.isFile()) return null;
     return stats.ino === 0n ? await realpath(file) : `${stats.dev}:${stats.ino}`;
   } catch {

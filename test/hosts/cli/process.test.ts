@@ -1,5 +1,5 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { closeSync, openSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { build, CLI, SHORT_CLI } from '../../support/built.js';
@@ -199,6 +199,16 @@ describe('the process', () => {
     const { exit, err } = spandrel('check -', ' '.repeat(6 * 2 ** 20));
     expect(exit).toBe(64);
     expect(err).toBe('spandrel: <stdin> is larger than 5 MiB, the most that is read\n');
+  });
+
+  test('does not overwrite the file behind standard input', () => {
+    const file = path.join(cwd, 'queue.arch');
+    const before = readFileSync(file, 'utf8');
+    const input = openSync(file, 'r');
+    const args = [CLI, 'sweep', '-', '--vary', 'a.replicas=1,2', '-o', file];
+    const { stderr } = spawnSync(process.execPath, args, { cwd, stdio: [input], encoding: 'utf8' });
+    closeSync(input);
+    expect([stderr, readFileSync(file, 'utf8')]).toEqual([expect.stringContaining('the same file as the input <stdin>'), before]);
   });
 
   test('rejects a device without an end', () => {
