@@ -2,6 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { verdictsOf } from '../../src/analysis/verdict/index.js';
 import type { Results } from '../../src/catalogue/contracts/metrics/results.js';
 import { outageSection } from '../../src/features/report/outages.js';
+import { match } from '../../src/features/review/matching.js';
+import { metricChanges } from '../../src/features/review/metrics.js';
 import { design, simulated } from '../catalogue/kinds/design.js';
 import { measureScorecard } from '../browser/panels/measured-scorecard.js';
 
@@ -50,6 +52,16 @@ describe('a fault that is not simulated', () => {
     expect(verdicts(results)).toEqual([true, false, null, null]);
   });
 
+  test('neither improves nor worsens a metric in a review', async () => {
+    const shop = await design(SHOP);
+    const failed = await run('at 5s: fail db  at 5s: fail blog');
+    const filled = await run('at 5s: fill db to 100%');
+    const changed = (before: Results, after: Results): Set<string> =>
+      new Set(metricChanges(before, after, match(shop, shop), 'x').map(({ subject }) => subject));
+    expect(changed(failed, filled)).toEqual(new Set(['news', 'blog']));
+    expect(changed(filled, failed)).toEqual(new Set(['news', 'blog']));
+  });
+
   test('is also one that starts after the end of the run', async () => {
     const results = await simulated(scenario(`at 15s: fail db  ${AVAILABLE}`), { scenario: 'x', duration: 10 });
     expect(results.expectations).toMatchObject([{ passed: null, reason: expect.stringContaining('the run ends before it') }]);
@@ -58,6 +70,18 @@ describe('a fault that is not simulated', () => {
   test.each(['skew pages by 5s', 'partition api from blog'])('is not `%s`, which changes nothing', async (fault) => {
     expect(verdicts(await run(`at 10s: ${fault}  ${AVAILABLE}`))).toEqual([true]);
   });
+});
+
+test.each([
+  ['', false],
+  ['persistence: on', true],
+  ['replicas: 2', true],
+])('a cache with { %s } has its entries after a deployment: %s', async (properties, isKept) => {
+  // After an empty start, 500 lookups of 1,000 equally popular keys hit 21% of the time.
+  const text = `users u { rate: 50/s } dataset d { objects: 1k  popularity: uniform }
+    cache c { content: d  ttl: 1h  ${properties} } sql_database db flow f { u -> c: read -> db: read }`;
+  const { expectations } = await run('at 5s: deploy c for 5s  expect hit_ratio(c) > 90% after 10s', text);
+  expect(expectations).toMatchObject([{ passed: isKept, value: expect.closeTo(isKept ? 1 : 0.21, 1) }]);
 });
 
 describe('the reader of a change feed', () => {

@@ -1,4 +1,5 @@
 import type { MetricValue, Metrics, Results, Unit } from '../../catalogue/contracts/metrics/results.js';
+import { omissionsFor } from '../../catalogue/contracts/scenarios/omissions.js';
 import { changeOf } from '../report/comparison.js';
 import type { Direction, MetricChange } from './comparison.js';
 import type { Matching } from './matching.js';
@@ -35,12 +36,14 @@ const HIGHER_IS_BETTER = new Set(
 const NEUTRAL =
   /^(?:throughput|offered|offload|hit_ratio_gain|queries|instances|replicas_needed|healthy_backends|busy_instances|blocked|refreshes|evictions|expirations|points|samples|lines|spans|items|ingestion|tasks|fan_out|traffic|egress|pages|repairs|warm_up|indexing_rate|partition_throughput|documents_held|bytes_per_day|data_read|tls_\w+|active_\w+|storage_growth|\w+_(?:used|size|rejected))$/;
 
-/** The metrics of flows and components that moved by more than their uncertainty. */
+/** The metrics of flows and components that moved by more than their uncertainty. A fault that is not simulated leaves them unknown. */
 export function metricChanges(before: Results, after: Results, matching: Matching, scenario: string | null): MetricChange[] {
-  const flows = [...matching.flows].flatMap(([old, subject]) =>
+  const known = (names: Matching['flows']): [string, string][] =>
+    [...names].filter(([old, subject]) => omissionsFor(old, before).length + omissionsFor(subject, after).length === 0);
+  const flows = known(matching.flows).flatMap(([old, subject]) =>
     changesOf(before.flows[old], after.flows[subject], { subject, subjectKind: 'flow', scenario }),
   );
-  const components = [...matching.components].flatMap(([old, subject]) => {
+  const components = known(matching.components).flatMap(([old, subject]) => {
     const metrics = after.components[subject]?.metrics;
     const changes = changesOf(before.components[old]?.metrics, metrics, { subject, subjectKind: 'component', scenario });
     // The latency and the errors of a source are those of its flows.

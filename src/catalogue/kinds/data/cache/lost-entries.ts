@@ -11,7 +11,7 @@ interface Loss {
 }
 
 /**
- * A node that fails loses its values and comes back empty, unless a standby has them or Redis has written them to disk. While a node of
+ * A node that fails or restarts loses its values and comes back empty, unless a standby has them or Redis has written them to disk. While a node of
  * Memcached is unavailable, the others store its keys, and there is less room for all. In Redis Cluster, no other node stores them.
  */
 export function lostEntries(
@@ -25,7 +25,7 @@ export function lostEntries(
   const all = [...Array(shards).keys()];
   const losses = disruptions.flatMap(({ at, duration, effects }): Loss[] =>
     effects.flatMap((effect) => {
-      if (effect.effect !== 'down' || effect.station !== station) return [];
+      if ((effect.effect !== 'down' && effect.effect !== 'away') || effect.station !== station) return [];
       const nodes = effect.replicas === null ? all : hasStandby(view) ? [] : effect.replicas;
       return nodes.length > 0 ? [{ at, end: at + (duration ?? Infinity), nodes }] : [];
     }),
