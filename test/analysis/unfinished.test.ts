@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { simulateArchitectureShare } from '../../src/analysis/index.js';
+import { explainLatency } from '../../src/analysis/explain/index.js';
 import { joinedResults } from '../../src/features/shards/simulation.js';
 import type { Results } from '../../src/catalogue/contracts/metrics/results.js';
 import { readResults, runText } from '../../src/features/report/index.js';
@@ -21,6 +22,22 @@ function expectNear(found: number | null | undefined, wanted: number): void {
 describe('unfinished requests', () => {
   const clerks = (load: string): string => `users u { ${load} } app_server api { replicas: 3  time: 5ms  connection_pool: 10 }
     sql_database db { replicas: 1  backup: on } flow f { u -> api -> db: write }`;
+
+  test('on a slow branch hang only when they are older than its work', async () => {
+    const text = `users u { rate: 5/s } system shop { app_server api  app_server slow { concurrency: 200  time: constant(30s) } }
+      flow f { u -> api  20% { api -> slow } }`;
+    const limits = ['f', 'u', 'api', 'shop'].map((subject) => `expect errors(${subject}) < 5%`).join('  ');
+    expect(verdicts(await run(text, `duration: 25s  at 1s: slow api by 2x  ${limits}`))).toEqual([true, true, true, true]);
+    expect(verdicts(await run(text, `duration: 70s  at 1s: pause slow  ${limits}`))).toEqual([false, false, false, false]);
+  });
+
+  test('are named in the explanation of a latency', async () => {
+    const architecture = await design(`${clerks('rate: 20/s')}
+      scenario hang { duration: 40s  at 30s: pause db } scenario back { duration: 40s  at 5s: pause db for 5s }`);
+    const notesOf = (scenario: string): string => explainLatency(architecture, { scenario, replications: 3 }).notes.join();
+    expect(notesOf('hang')).toMatch(/2[3-7]% of the requests of f still wait/);
+    expect(notesOf('back')).not.toContain('still wait');
+  });
 
   test('of closed users count with their age', async () => {
     const results = await run(

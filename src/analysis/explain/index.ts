@@ -1,4 +1,4 @@
-import type { Architecture, CallStep } from '../../model/index.js';
+import { formatQuantity, type Architecture, type CallStep } from '../../model/index.js';
 import type { Experiment, Network } from '../../queueing/network/index.js';
 import { planOf, Simulation, startSimulation, type SimulationOptions } from '../../queueing/simulator/index.js';
 import type { OnRequest } from '../../queueing/simulator/tracing/task-record.js';
@@ -52,16 +52,22 @@ export function* explainInSteps(architecture: Architecture, settings: Explanatio
   const options = { ...shortened(compiled.network, experiment, run.options, events), engines: tracingEngines(onRequest) };
   const simulation = startSimulation(compiled.network, experiment, options);
   if (simulation instanceof Simulation) while (!simulation.advance(simulation.batch)) yield simulation.ratio;
-  const { error, notes, run: facts } = simulation instanceof Simulation ? simulation.measurements(0) : simulation;
+  const { error, notes, run: facts, flows: measured } = simulation instanceof Simulation ? simulation.measurements(0) : simulation;
   if (error !== undefined) return failed(error);
   const flows = architecture.flows.map(({ name }, index) => latencies?.[index]?.explanation(name) ?? withoutRequests(name));
+  const unfinished = architecture.flows.flatMap(({ name }, index) => {
+    const { mean, p99 } = measured[index]?.latency ?? {};
+    const waiting = mean?.withUnfinished ?? p99?.withUnfinished;
+    if (!waiting) return [];
+    return `${formatQuantity(waiting.ratio, 'percent', 2)} of the requests of ${name} still wait at the end of the run. Its times leave them out, and are too low.`;
+  });
   const abortedAt = facts?.abortedAt;
   return {
     architecture: architecture.name,
     scenario,
     seed,
     flows,
-    notes: [...run.notes, ...notes],
+    notes: [...unfinished, ...run.notes, ...notes],
     ...(abortedAt !== undefined && { abortedAt }),
   };
 }

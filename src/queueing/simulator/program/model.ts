@@ -1,6 +1,7 @@
 import { APDEX_THRESHOLD, interarrivalTime, type Experiment, type Network } from '../../network/index.js';
 import { burstOf, canFail } from './failures.js';
 import { laggingStations } from './lagging.js';
+import { longestWork } from './longest-work.js';
 import { compile, StreamNames, type Code } from './program.js';
 import { schedule, type Schedule } from '../primitives/schedule.js';
 import { samplerTable, type SamplerTable } from './sampling.js';
@@ -29,6 +30,8 @@ export interface Model {
   readonly streams: StreamTable;
   /** Apdex thresholds of the flows, followed by those of the owners and the boundaries. */
   readonly thresholds: readonly number[];
+  /** Seconds of work on the slowest path, in the order of `thresholds`. */
+  readonly longestWork: readonly number[];
   /** Simulated size of each store. */
   readonly storeSizes: readonly StoreSize[];
 }
@@ -121,6 +124,7 @@ export function prepare(network: Network, experiment: Experiment, lookups: reado
       ...network.flows.map((flow) => flow.apdexThreshold ?? APDEX_THRESHOLD),
       ...[...network.owners, ...(network.boundaries ?? [])].map(() => APDEX_THRESHOLD),
     ],
+    longestWork: longestWork(network),
     storeSizes: storeSizes(network.stores, lookups),
   };
 }

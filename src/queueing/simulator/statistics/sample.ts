@@ -196,7 +196,7 @@ function callSample(replication: Replication, row: number, seconds: number): Cal
   const grown = Math.max(0, get(INSIDE) - (before[row] ?? 0) - notLate(replication, row));
   const backlog = grown > BACKLOG_RATIO * arrivals && grown > 100 ? Math.max(0, Math.min(grown, arrivals - ended)) : 0;
   const unfinished = unfinishedSample(kernel, row);
-  const hanging = unfinished ? hangingCalls(kernel, row, unfinished.waits, model.thresholds[row] ?? 0) : 0;
+  const hanging = unfinished ? hangingCalls(kernel, row, unfinished.waits, model) : 0;
   const all = ended + Math.max(backlog, hanging);
   const ratio = (part: number): number | null => (all > 0 ? part / all : null);
   const timeouts = timeoutSample(kernel, row);

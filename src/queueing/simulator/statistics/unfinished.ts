@@ -3,6 +3,7 @@ import type { Estimate, LatencyMeasure } from '../../network/index.js';
 import type { Engine } from '../engine.js';
 import { binOf, Counts } from '../kernel/histogram.js';
 import { AGE_SECONDS, SLOWEST_BIN } from '../kernel/tally.js';
+import type { Model } from '../program/model.js';
 import { latencyMeasure } from './estimates.js';
 import { countAbove, edge, type Histogram } from './histogram.js';
 import { withWaits, type Latencies, type Waits } from './timeouts.js';
@@ -33,12 +34,17 @@ const HANGS = [
   { calls: 1, factor: 10 },
 ];
 
-/** Number of calls that hang: they are older than every call that has ended, and some by far, plus `patience` seconds. */
-export function hangingCalls(kernel: Engine, row: number, ages: Histogram, patience: number): number {
+/**
+ * Number of calls that hang: they are older than every call that has ended, and some by far, plus the Apdex threshold. The work of a slow
+ * path explains an age too, because none of its calls may have ended yet.
+ */
+export function hangingCalls(kernel: Engine, row: number, ages: Histogram, { thresholds, longestWork }: Model): number {
   const bin = kernel.outcome(row, SLOWEST_BIN);
   if (bin < 0) return 0;
   const slowest = edge(bin + 1);
-  return HANGS.some(({ calls, factor }) => countAbove(ages, factor * slowest + patience) >= calls) ? countAbove(ages, slowest) : 0;
+  const explained = Math.max(slowest, longestWork[row] ?? 0);
+  const patience = thresholds[row] ?? 0;
+  return HANGS.some(({ calls, factor }) => countAbove(ages, factor * explained + patience) >= calls) ? countAbove(ages, slowest) : 0;
 }
 
 /** The calls of one replication. */

@@ -1,0 +1,34 @@
+import { memoiseByObject } from '../../../base/index.js';
+import { boundariesEntered, children, mean, type Network, type Step } from '../../network/index.js';
+
+/** Seconds of the slowest path, with mean times and without queues or retries: of the flows, followed by the owners and the boundaries. */
+export function longestWork(network: Network): number[] {
+  const owners = network.owners.map(() => 0);
+  const boundaries = (network.boundaries ?? []).map(() => 0);
+  const timeOf: (step: Step) => number = memoiseByObject((step: Step): number => {
+    const parts = children(step).map((child) => timeOf(child));
+    const [body = 0, fallback = 0] = parts;
+    switch (step.do) {
+      case 'serve':
+      case 'delay': {
+        const time = mean(step.time);
+        return Number.isFinite(time) ? time : 0;
+      }
+      case 'sequence':
+        return parts.reduce((all, each) => all + each, 0);
+      case 'repeat':
+        return step.times * body;
+      case 'spawn':
+      case 'publish':
+        return 0;
+      case 'call':
+        owners[step.owner] = Math.max(owners[step.owner] ?? 0, body);
+        for (const index of boundariesEntered(network, step)) boundaries[index] = Math.max(boundaries[index] ?? 0, body);
+        return Math.min(body, step.timeout ?? Infinity) + fallback;
+      default:
+        return parts.reduce((most, each) => Math.max(most, each), 0);
+    }
+  });
+  const flows = network.flows.map(({ body }) => timeOf(body));
+  return [...flows, ...owners, ...boundaries];
+}
