@@ -92,6 +92,8 @@ export interface SourceNote {
   readonly unread?: number;
   /** The share of the requests that were read, and are in no period. */
   readonly unsteady?: number;
+  /** The share of the requests that count as answered, and have a status of 4xx. */
+  readonly clientErrors?: number;
   /** The files of a folder that were not read, and may have measurements. */
   readonly files?: readonly string[];
 }

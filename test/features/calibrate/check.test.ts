@@ -53,6 +53,14 @@ describe('an incident', () => {
     expect(await checked(PLAIN, log)).toMatchObject(withGap(/over 3 times the designed/));
   });
 
+  test('of client errors gets a note, and is a gap when most requests have one', async () => {
+    const until = (hour: number): string => day(0, hour, (answer) => answer().replace('" 200 ', '" 404 '));
+    expect(await checked(STRICT, until(24))).toMatchObject(withGap(/status of 4xx/));
+    const { verdict, sources } = await checked(STRICT, until(6));
+    expect(verdict).toBe('agrees');
+    expect(sources[0]?.notes).toContainEqual(expect.objectContaining({ clientErrors: expect.closeTo(0.25, 1) }));
+  });
+
   test('without any line is a gap', async () => {
     expect(await checked(PLAIN, day(11, 11.5))).toMatchObject(withGap(/stop from 2026-03-02 1[01]:.* to 11:[23]/));
   });

@@ -9,6 +9,8 @@ const FEW_UNREAD = 0.01;
 const FEW_UNSTEADY = 0.1;
 /** The share of production that may be left out because it is slow. More could decide p99. */
 const FEW_SLOW = 0.01;
+/** The share of answers with a status of 4xx above which a source does not show a working system. */
+const MOST_CLIENT_ERRORS = 0.5;
 /** A time above this multiple of the designed one does not pass as noise. */
 const FAR = 3;
 
@@ -18,6 +20,7 @@ export function sourceGaps({ source, load, notes }: SourceSummary, comparisons: 
   const leftOut = (code: string): number =>
     load === 'test' ? 0 : sum(notes.map((note) => (note.code === code ? (note.unsteady ?? 0) : 0)));
   const [unsteady, slow] = [leftOut('ramp'), leftOut('warm-up')];
+  const clientErrors = sum(notes.map((note) => note.clientErrors ?? 0));
   const allowed = Math.min(FEW_UNREAD, budget);
   const own = comparisons.filter((each) => each.source === source);
   const far = own.find(({ verdict, unit, measured, designed }) => verdict === 'noisy' && unit === 's' && measured > FAR * (designed ?? 0));
@@ -28,6 +31,11 @@ export function sourceGaps({ source, load, notes }: SourceSummary, comparisons: 
       : []),
     ...(unread > allowed
       ? [`${percent(unread)} of the lines of ${source} are not fully read, and a check allows ${percent(allowed)}.`]
+      : []),
+    ...(clientErrors > MOST_CLIENT_ERRORS
+      ? [
+          `${percent(clientErrors)} of the requests of ${source} have a status of 4xx, which can be an outage. If they are expected, remove their lines.`,
+        ]
       : []),
     ...notes.flatMap(({ files = [] }) => files.map((file) => `${file} has no known format. Name the other files instead of their folder.`)),
     ...(slow > FEW_SLOW ? [`${percent(slow)} of the requests of ${source} are left out as slow, which passes only in a load test.`] : []),

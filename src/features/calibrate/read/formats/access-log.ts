@@ -3,7 +3,7 @@ import type { SourceNote, Subject } from '../../measurements.js';
 import { lineSink, ReadError, type Format, type Reader } from '../format.js';
 import type { Instant } from '../instant.js';
 import { cleanLabel, methodOf, pathOf } from '../names.js';
-import { skippedNotes } from '../notes.js';
+import { clientErrorNotes, skippedNotes } from '../notes.js';
 import { Timeline, type Outcome } from '../periods/timeline.js';
 
 export interface LogLine extends Outcome {
@@ -12,6 +12,7 @@ export interface LogLine extends Outcome {
   readonly isEnd: boolean;
   readonly method: string;
   readonly target: string;
+  readonly status: number;
   readonly upstream?: (Outcome & { readonly name: string }) | undefined;
   /** An assumption about the line. */
   readonly note?: SourceNote | undefined;
@@ -33,6 +34,7 @@ function logReader(parse: LineParser): Reader {
   const files: { first: number; last: number; requests: number }[] = [];
   let skipped = 0;
   let untimed = 0;
+  let clientErrors = 0;
   return {
     open(head) {
       const file = { first: Infinity, last: 0, requests: 0 };
@@ -47,6 +49,7 @@ function logReader(parse: LineParser): Reader {
         if (upstream) timeline.record(timeline.component(upstream.name, componentOf), upstream);
         if (line.note) assumptions.add(line.note);
         if (Number.isNaN(latency) && !line.failed) untimed++;
+        if (line.status >= 400 && !line.failed) clientErrors++;
         file.requests++;
         if (instant.time < file.first) file.first = instant.time;
         if (instant.time > file.last) file.last = instant.time;
@@ -59,7 +62,11 @@ function logReader(parse: LineParser): Reader {
     },
     finish() {
       const { series, notes } = timeline.finish();
-      const own = [...assumptions, ...skippedNotes(skipped, timeline.total.requests)];
+      const own = [
+        ...assumptions,
+        ...skippedNotes(skipped, timeline.total.requests),
+        ...clientErrorNotes(clientErrors / timeline.total.requests),
+      ];
       const hasTimes = series[0]?.periods.some(({ latency }) => latency) === true;
       if (untimed > 0 && hasTimes)
         own.push({

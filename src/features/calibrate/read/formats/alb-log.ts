@@ -18,7 +18,7 @@ function parse(line: string): LogLine | null | undefined {
   const latency = answer === '-1' ? -1 : Math.max(0, Number(request)) + Number(answer) + Math.max(0, Number(response));
   const name = TARGET_GROUP.exec(line)?.[1];
   const upstream = name === undefined ? undefined : { name, latency: Number(answer), failed, server: server === '-' ? undefined : server };
-  return { instant, isEnd: true, method, target: target === '-' ? '' : target, latency, failed, upstream };
+  return { instant, isEnd: true, method, target: target === '-' ? '' : target, status: Number(status), latency, failed, upstream };
 }
 
 export const ALB_LOG = accessLog('ALB log', () => parse);

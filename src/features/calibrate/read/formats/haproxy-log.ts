@@ -34,6 +34,7 @@ function parser(): LineParser {
       isEnd: false,
       method,
       target,
+      status: Number(status),
       latency: status === '101' ? -1 : latency,
       failed,
       upstream:

@@ -58,7 +58,7 @@ function parser(): LineParser {
     const server = last === '-' || last === '' ? undefined : last;
     const name = fields.name === undefined || fields.name === '' || fields.name === '-' ? 'upstream' : fields.name;
     const upstream = server !== undefined || upstreamLatency >= 0 ? { name, latency: upstreamLatency, failed, server } : undefined;
-    return { instant, isEnd: true, method, target, latency, failed, server, upstream, note: fields.note };
+    return { instant, isEnd: true, method, target, status, latency, failed, server, upstream, note: fields.note };
   };
   const parseJson = (line: string): LogLine | undefined => {
     let record: unknown;
