@@ -11,12 +11,17 @@ const ALGORITHMS: readonly (readonly [RegExp, string])[] = [
   [/^random two\b|^balance random\b|^lb_policy random_choose\b/m, 'power_of_two'],
   [/^random *$|^lb_policy random\b/m, 'random'],
 ];
-const SECONDS: Readonly<Record<string, number>> = { ms: 0.001, s: 1, m: 60, h: 3600, d: 86_400 };
+const SECONDS: Readonly<Record<string, number>> = { us: 1e-6, ms: 0.001, s: 1, m: 60, h: 3600, d: 86_400 };
 
-/** The time that all matches state, if they agree. A pattern captures a number and a unit; `unit` is the default. */
-function timeIn(lines: string, pattern: string, unit = 's'): string | undefined {
-  const all = [...lines.matchAll(new RegExp(`${pattern}([1-9]\\d{0,7})(ms|[smhd])?\\b`, 'gm'))];
-  return only(unique(all.map(([, amount, own = unit]) => duration(Number(amount) * (SECONDS[own] ?? 1)))));
+/** The different times that the matches state. A pattern captures a number and a unit; `unit` is the default. */
+function timesIn(lines: string, pattern: string, unit = 's'): string[] {
+  const all = [...lines.matchAll(new RegExp(`${pattern}([1-9]\\d{0,7})([um]s|[smhd])?\\b`, 'gm'))];
+  return unique(all.map(([, amount, own = unit]) => duration(Number(amount) * (SECONDS[own] ?? 1))));
+}
+
+/** The time that all matches state, if they agree. */
+function timeIn(lines: string, pattern: string, unit?: string): string | undefined {
+  return only(timesIn(lines, pattern, unit));
 }
 
 /** The algorithm, the checks, the limits and the timeout of HAProxy, nginx and Caddy. */
@@ -39,19 +44,50 @@ export function readProxy(component: Component, settings: readonly Setting[]): v
   const [failures, pause] = [/\bmax_fails[= ](\d{1,3})\b/.exec(lines)?.[1], timeIn(lines, '\\b(?:fail_timeout=|fail_duration )')];
   set(component, 'passive_check', recordOf({ failures, duration: pause }));
   // Caddy checks every 30 seconds, and removes a target at the first failure.
-  if (/^health_(?:uri|port) /m.test(lines)) {
-    const fails = /^health_fails ([1-9])\b/m.exec(lines)?.[1] ?? '1';
-    set(component, 'health_check', recordOf({ interval: timeIn(lines, '^health_interval ') ?? '30s', failures: fails, protocol: 'http' }));
-  }
-  if (!/^(?:default-)?server.* check\b/m.test(lines)) return;
-  const [, interval = '2', unit = 'ms'] = / inter (\d+)(ms|s)?/.exec(lines) ?? ['', '2', 's'];
-  const check = {
-    interval: `${interval}${unit}`,
-    failures: / fall ([1-9])\b/.exec(lines)?.[1] ?? '3',
-    successes: / rise ([1-9])\b/.exec(lines)?.[1],
-    protocol: /^option httpchk\b/m.test(lines) ? 'http' : undefined,
+  if (/^health_(?:uri|port) /m.test(lines))
+    setHealthCheck(component, {
+      intervals: timesIn(lines, '^health_interval +'),
+      usualInterval: '30s',
+      failures: /^health_fails +([1-9]\d*)\b/m.exec(lines)?.[1] ?? '1',
+      protocol: 'http',
+    });
+  if (/^(?:default-)?server.* check\b/m.test(lines))
+    setHealthCheck(component, {
+      intervals: timesIn(lines, '\\sinter\\s+', 'ms'),
+      usualInterval: '2s',
+      failures: /\sfall\s+([1-9]\d*)\b/.exec(lines)?.[1] ?? '3',
+      successes: /\srise\s+([1-9]\d*)\b/.exec(lines)?.[1],
+      protocol: /^option httpchk\b/m.test(lines) ? 'http' : undefined,
+    });
+}
+
+interface HealthCheck {
+  readonly intervals: readonly string[];
+  readonly usualInterval: string;
+  readonly failures: string;
+  readonly successes?: string | undefined;
+  readonly protocol: string | undefined;
+}
+
+/** The limits of the type `health_check`. */
+const MAX_FAILURES = 10;
+const MAX_SUCCESSES = 100;
+
+/** A check that the language cannot state exactly is assumed. */
+function setHealthCheck(component: Component, { intervals, usualInterval, failures, successes, protocol }: HealthCheck): void {
+  const reasons = intervals.length > 1 ? ['the first of several intervals'] : [];
+  const limited = (count: string | undefined, limit: number, name: string): string | undefined => {
+    if (count === undefined || Number(count) <= limit) return count;
+    reasons.push(`${limit} ${name} instead of ${Number(count)}`);
+    return String(limit);
   };
-  set(component, 'health_check', recordOf(check));
+  const check = recordOf({
+    interval: intervals[0] ?? usualInterval,
+    failures: limited(failures, MAX_FAILURES, 'failures'),
+    successes: limited(successes, MAX_SUCCESSES, 'successes'),
+    protocol,
+  });
+  set(component, 'health_check', check, reasons.length > 0 ? assumed(reasons.join(', ')) : undefined);
 }
 
 /** The text of a record with the fields that have a value. Undefined without any. */
