@@ -2,19 +2,16 @@ import { describe, expect, test } from 'vitest';
 import { standardCatalogue } from '../../../language/index.js';
 import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 import { NOT_MEASURED } from '../../../src/catalogue/contracts/metrics/missing-notes.js';
-import { ABOUT_PROPERTIES, type Architecture, type KindDeclaration } from '../../../src/model/index.js';
+import type { Architecture, KindDeclaration } from '../../../src/model/index.js';
 import { ignoredValuesOf } from '../../../src/catalogue/kinds/ignored-values.js';
 import { isDescriptive } from '../../../src/catalogue/kinds/registry.js';
-import { designOf, differInExport, differInMetrics, plainResults, valuesOf } from './catalogue.js';
+import { designOf, differInExport, differInMetrics, plainResults, valuesOf, variedProperties } from './catalogue.js';
 import { design } from './design.js';
 import { DESCRIPTIVE_PROPERTIES, EVERYWHERE, isListed } from './descriptive-properties.js';
 import { folderOf } from './folders.js';
 
 const { kinds } = await standardCatalogue(LIBRARY);
-// `test/analysis/systems.test.ts` shows that `system` changes nothing.
-const concrete = kinds
-  .filter(({ abstract, lineage }) => !abstract && lineage.includes('component'))
-  .map((kind) => ({ ...kind, properties: kind.properties.filter(({ name }) => name !== 'system') }));
+const concrete = kinds.filter(({ abstract, lineage }) => !abstract && lineage.includes('component'));
 const isPlaced = (kind: KindDeclaration): boolean => kind.lineage.includes('placed');
 
 /** True when the results have a note that names the property of `x`. */
@@ -35,7 +32,7 @@ describe.each(concrete.map((kind) => [kind.name, kind] as const))('%s', (name, k
     const silent: string[] = [];
     const unsaid: string[] = [];
     const onlyExported: string[] = [];
-    for (const property of kind.properties.filter((each) => !ABOUT_PROPERTIES.includes(each.name))) {
+    for (const property of variedProperties(kind)) {
       const designs: Architecture[] = [];
       for (const value of valuesOf(name, property)) designs.push(await design(designOf(name, isPlaced(kind), { [property.name]: value })));
       if (differInMetrics(designs)) continue;

@@ -4,7 +4,7 @@ import { experimentOf } from '../../../src/analysis/scenarios/experiment.js';
 import { resultsOf } from '../../../src/analysis/metrics/results-of.js';
 import type { Metrics, Results } from '../../../src/catalogue/contracts/metrics/results.js';
 import { simulateArchitecture } from '../../../src/analysis/index.js';
-import type { Architecture, PropertyDeclaration } from '../../../src/model/index.js';
+import { ABOUT_PROPERTIES, type Architecture, type KindDeclaration, type PropertyDeclaration } from '../../../src/model/index.js';
 import { solve } from '../../../src/queueing/solver/index.js';
 import { COMPANION_PROPERTIES } from './companion-properties.js';
 
@@ -388,6 +388,11 @@ const SAMPLES: Readonly<Record<string, readonly [string, string]>> = {
   codel: ['{}', '{ target: 20ms, interval: 1s }'],
   scaling: ['{ min: 2, max: 4 }', '{ min: 3, max: 8, target: 50% }'],
 };
+
+/** The properties that can have an effect. `test/analysis/systems.test.ts` shows that `system` changes nothing. */
+export function variedProperties({ properties }: KindDeclaration): PropertyDeclaration[] {
+  return properties.filter(({ name }) => name !== 'system' && !ABOUT_PROPERTIES.includes(name));
+}
 
 /** Different values of a property. Empty when its type allows only one. */
 export function valuesOf(kind: string, { name, type }: PropertyDeclaration): readonly string[] {

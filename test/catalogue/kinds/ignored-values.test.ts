@@ -4,17 +4,12 @@ import { verdictsOf } from '../../../src/analysis/verdict/index.js';
 import { ignoredValuesOf } from '../../../src/catalogue/kinds/ignored-values.js';
 import type { Architecture, KindDeclaration, PropertyDeclaration } from '../../../src/model/index.js';
 import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
-import { runs } from '../../support/campaign.js';
-import { designOf, differInMetrics, valuesOf } from './catalogue.js';
+import { designOf, differInMetrics, valuesOf, variedProperties } from './catalogue.js';
 import { COMPANION_PROPERTIES } from './companion-properties.js';
 import { isListed } from './descriptive-properties.js';
 import { design, findings, solved } from './design.js';
 
 const { kinds } = await standardCatalogue(LIBRARY);
-
-/** Properties of all placed kinds that can depend on the engine. Campaigns try all. */
-const SIZES = new Set(['replicas', 'instance', 'concurrency']);
-const isCampaign = runs(0, 1) === 1;
 
 /** The fault of a property in designs that differ only in its value. Null when it has an effect or is reported, but not both. */
 async function faultOf(kind: KindDeclaration, property: PropertyDeclaration, engine: string | null): Promise<string | null> {
@@ -42,13 +37,12 @@ test.each(kinds.filter(({ abstract, lineage }) => !abstract && lineage.includes(
     const { type = '', default: usual } = kind.properties.find(({ name }) => name === 'engine') ?? {};
     const engines = type.split(' | ').filter((name) => name !== '' && name !== usual);
     const faults: (string | null)[] = [];
-    for (const property of kind.properties) {
+    for (const property of variedProperties(kind)) {
       const { name, declaredBy } = property;
       const isOwn = declaredBy !== 'placed' && declaredBy !== 'component';
       if (isOwn && (COMPANION_PROPERTIES[`${kind.name}.${name}`] ?? COMPANION_PROPERTIES[name]))
         faults.push(await faultOf(kind, property, null));
-      if (name !== 'engine' && (isOwn || SIZES.has(name) || isCampaign))
-        for (const engine of engines) faults.push(await faultOf(kind, property, engine));
+      if (name !== 'engine') for (const engine of engines) faults.push(await faultOf(kind, property, engine));
     }
     expect(faults.filter((fault) => fault !== null)).toEqual([]);
   },

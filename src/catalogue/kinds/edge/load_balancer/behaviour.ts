@@ -19,7 +19,7 @@ type Balancer = View<'load_balancer'>;
 export const loadBalancer: Behaviour<'load_balancer'> = {
   build: (view, net) => {
     // Standbys do not serve requests. Without redundancy, only one balancer serves, for any number of `replicas`.
-    if (redundancyOf(view) === 'active_active') addStation(view, net);
+    if (redundancyOf(view) === 'active_active') addStation(view, net, { replicas: view.replicas });
     else addStation(view, net, { replicas: 1, takeover: redundancyOf(view) === 'active_passive' && view.replicas > 1 ? view.takeover : 0 });
     addProxyLimiter(view, engineOf(view).burst, net);
     addConnections(view, net);
