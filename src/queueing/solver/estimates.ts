@@ -53,15 +53,22 @@ export function summary(curve: Curve | null, threshold: number): Summary {
   const { mass, mean } = curve;
   const inGap = curve.medianInGap();
   const satisfied = mass - curve.beyond(threshold);
+  // Percentiles at one jump of the curve differ only by the errors of their searches, which must not reverse their order.
+  let highest = 0;
+  const ordered = (time: number | null): number | null => {
+    if (time === null) return null;
+    highest = Math.max(highest, time);
+    return highest;
+  };
   return {
     mass,
     mean,
     percentiles: {
-      p50: inGap ?? curve.quantile(0.5),
-      p90: curve.quantile(0.9),
-      p95: curve.quantile(0.95),
-      p99: curve.quantile(0.99),
-      p999: curve.quantile(0.999),
+      p50: ordered(inGap ?? curve.quantile(0.5)),
+      p90: ordered(curve.quantile(0.9)),
+      p95: ordered(curve.quantile(0.95)),
+      p99: ordered(curve.quantile(0.99)),
+      p999: ordered(curve.quantile(0.999)),
     },
     hasGap: inGap !== null,
     ...(curve.table && { tabulated: curve.quantile.bind(curve) }),

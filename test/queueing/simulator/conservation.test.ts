@@ -29,10 +29,11 @@ describe('random networks', () => {
         const duration = 5;
         const answer = simulate(of_, experiment, { seed, replications: 1, duration, warmup: 0 });
         expect(answer.error).toBeUndefined();
-        for (const [path, value] of numbers(answer)) {
-          expect(Number.isFinite(value), path).toBe(true);
-          expect(value, path).toBeGreaterThanOrEqual(0);
-        }
+        // A takeover has no end when no machine is left.
+        const invalid = [...numbers(answer)].filter(([path, value]) =>
+          value === Infinity ? !/\.takeovers\.\d+\.end$/.test(path) : !(value >= 0),
+        );
+        expect(invalid).toEqual([]);
         for (const measured of [...answer.flows, ...answer.owners]) {
           const ended = of(measured.availability) + CAUSES.reduce((sum, cause) => sum + of(measured.errors[cause]), 0);
           if (measured.availability.value !== null) expect(ended).toBeLessThanOrEqual(1 + 1e-9);
@@ -68,6 +69,20 @@ describe('random networks', () => {
       }),
       { numRuns: runs(60), seed: 4 },
     );
+  });
+
+  test('solved percentiles at one jump of a distribution are in order', () => {
+    for (let value = 0.05; value < 1; value *= 1.2) {
+      const choices = [
+        { probability: 0.3, step: { do: 'delay', time: { type: 'exponential', mean: 0.001 } } },
+        { probability: 0.7, step: { do: 'delay', time: { type: 'constant', value } } },
+      ] as const;
+      const { flows } = solve(network(poisson(1), { do: 'choose', choices }, {}), { load: [1], disruptions: [] });
+      const { p50, p90, p95, p99, p999 } = flows[0]!.latency;
+      const percentiles = [p50, p90, p95, p99, p999].map(of);
+      expect(percentiles).toEqual(percentiles.toSorted((a, b) => a - b));
+      for (const each of percentiles) expect(each / value).toBeCloseTo(1, 3);
+    }
   });
 
   test('the simulator conserves requests: each arrival has ended or is still inside', () => {
