@@ -6,7 +6,8 @@ import { root, say, step, Stop } from './say.mjs';
 
 /** The least minor version of each line of Node. Lines after the last listed one are accepted. */
 const NODE_FOR = {
-  build: { least: { 20: 10 }, text: 'Spandrel needs Node 20.10 or later' },
+  // On older versions, npm leaves out the binary of the formatter, which a generator uses.
+  build: { least: { 20: 19, 22: 12 }, text: 'The build needs Node 20.19+, or 22.12 and later' },
   // These are the versions that Vitest, the linter and knip all support.
   tests: { least: { 20: 19, 22: 13, 24: 0 }, text: 'The tests need Node 20.19+, 22.13+, or 24 and later' },
 };

@@ -39,7 +39,7 @@ test('generators read a file of a Windows editor like any other', () => {
 });
 
 test.each([
-  ['build', ['20.10.0', '21.0.0', '26.1.0'], ['18.20.0', '20.9.0']],
+  ['build', ['20.19.0', '22.12.0', '23.0.0'], ['18.20.0', '20.10.0', '21.7.0', '22.11.0']],
   ['tests', ['20.19.0', '22.13.0', '24.0.0', '25.0.0'], ['20.18.3', '21.7.0', '22.12.0', '23.11.0']],
 ])('the versions of Node for the %s', (purpose, accepted, refused) => {
   for (const version of accepted) checkNode(purpose, version);
