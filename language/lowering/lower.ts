@@ -22,6 +22,7 @@ import { checkPlaces } from './places.js';
 import { evaluationContext, type LoweringContext } from './lowering-context.js';
 import { lowerScenario, lowerView } from './scenarios.js';
 import { checkEndOfCall, withSystems } from './systems.js';
+import { questionsOf } from './questions.js';
 import { suppressionsOf } from './suppressions.js';
 import { checkUnusedSettings } from './unused-settings.js';
 import type { LooseConnection } from './call-tree.js';
@@ -52,6 +53,7 @@ export function lower(context: LoweringContext, catalogues: Catalogues): Archite
   const name = root.name ?? UriUtils.basename(document.uri).replace(ARCH_FILE, '');
   const constants = context.constants.lower();
   const suppressions = documents.flatMap((each): Suppression[] => suppressionsOf(each, context.report));
+  const questions = documents.flatMap(questionsOf);
   const { environment } = context.variant;
   const environments = environmentsOf(documents);
   const whole: Architecture = {
@@ -66,6 +68,7 @@ export function lower(context: LoweringContext, catalogues: Catalogues): Archite
     expectations,
     views,
     suppressions: suppressionsIn(suppressions, context, components.overrides),
+    ...(questions.length > 0 && { questions }),
     ...(constants.length > 0 && { constants }),
     file: document.uri.toString(),
     ...(environment !== undefined && { environment }),

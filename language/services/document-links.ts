@@ -1,11 +1,12 @@
-import { GrammarUtils, type CstNode, type LangiumDocument, type URI } from 'langium';
+import { GrammarUtils, UriUtils, type CstNode, type LangiumDocument, type URI } from 'langium';
 import type { DocumentLinkProvider } from 'langium/lsp';
 import type { DocumentLink } from 'vscode-languageserver';
+import { questionCommentsIn } from '../../src/model/index.js';
 import { dataPaths } from '../workspace/data-files.js';
 import { importedUri, isArchFile, type ArchDocument } from '../workspace/imports.js';
 
 /**
- * Links from the path of an import, or of a file of measured values, to the file. The file need not exist, because an editor offers to
+ * Links from the path of an import, of measured values or of a question to the file. The file need not exist, because an editor offers to
  * create it. A folder has no link, because it cannot be opened as text.
  */
 export class ArchDocumentLinks implements DocumentLinkProvider {
@@ -15,7 +16,7 @@ export class ArchDocumentLinks implements DocumentLinkProvider {
       const uri = importedUri(document, statement);
       return uri && isArchFile(uri) ? link(GrammarUtils.findNodeForProperty(statement.$cstNode, 'path'), uri) : [];
     });
-    return [...imports, ...dataPaths(arch).flatMap(({ text, uri }) => link(text.$cstNode, uri))];
+    return [...imports, ...dataPaths(arch).flatMap(({ text, uri }) => link(text.$cstNode, uri)), ...questionLinks(document)];
   }
 }
 
@@ -28,4 +29,20 @@ function link(path: CstNode | undefined, uri: URI): DocumentLink[] {
     end: { line: path.range.end.line, character: path.range.end.character - end },
   };
   return [{ range, target: uri.toString() }];
+}
+
+/** The path of a folder ends with a slash. */
+function questionLinks({ textDocument, uri }: LangiumDocument): DocumentLink[] {
+  const files = questionCommentsIn(textDocument.getText()).flatMap((each) => each.files);
+  return files
+    .filter(({ path }) => !path.endsWith('/'))
+    .map(({ path, start }) => {
+      const [, name = path, line] = /^(.*):(\d+)$/.exec(path) ?? [];
+      return {
+        range: { start: textDocument.positionAt(start), end: textDocument.positionAt(start + path.length) },
+        target: UriUtils.joinPath(uri, '..', name)
+          .with({ fragment: line === undefined ? '' : `L${line}` })
+          .toString(),
+      };
+    });
 }

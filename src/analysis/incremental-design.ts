@@ -82,7 +82,7 @@ function differInPropertiesOnly(one: Architecture, other: Architecture): boolean
 /** The parts of a design beside its components that a cached result may have read. */
 function untrackedParts(design: Architecture): unknown {
   const systems = design.systems?.map(({ id, members }) => [id, members]);
-  return { ...design, systems, components: null, constants: null, views: null, layouts: null, suppressions: null };
+  return { ...design, systems, components: null, constants: null, views: null, layouts: null, suppressions: null, questions: null };
 }
 
 /** The same for a component. */

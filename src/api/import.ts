@@ -1,9 +1,11 @@
+import { oneLine } from '../base/index.js';
 import { commandWords, importSystem, NothingFound, summaryOf, type Imported, type ImportOptions } from '../features/import/index.js';
 import { hasMarks } from '../features/import/design/assumptions.js';
 import { noContents } from '../features/import/input/contents.js';
 import type { Disk } from '../features/import/input/disk.js';
 import { ImportError, type Contents } from '../features/import/system.js';
 import { isIn, lostSource, usedFiles, type LostSource } from '../features/import/update/lost-sources.js';
+import { unanswered, withQuestions } from '../features/import/update/questions.js';
 import { readRecord, recordText, type ImportRecord } from '../features/import/update/record.js';
 import { updateDesign, type Updated } from '../features/import/update/update.js';
 
@@ -85,7 +87,13 @@ export function importDesign({ paths, design, existing }: ImportSources, place: 
       marks: existing === undefined || hasMarks(record?.design ?? existing),
       deployments: hasAll ? ('all' as const) : record?.deployments,
     };
-    const { imported, files, referenced } = importAgain(sources, place, design, record, options, contents);
+    const { imported: found, files, referenced } = importAgain(sources, place, design, record, options, contents);
+    const openQuestions = unanswered(found.openQuestions, record?.design ?? '', existing ?? '');
+    const imported = {
+      ...(options.marks ? asking(found, toRecord) : found),
+      openQuestions,
+      questions: openQuestions.map(({ text }) => text),
+    };
     const updated =
       existing === undefined
         ? { text: imported.text, conflicts: [] }
@@ -115,6 +123,17 @@ export function importDesign({ paths, design, existing }: ImportSources, place: 
     if (error instanceof ImportError) return { error: error.message, canRender: contents.canRender === true };
     throw error;
   }
+}
+
+/** Writes the questions of an import into its design, with paths that are relative to it. */
+function asking(imported: Imported, relative: (path: string) => string): Imported {
+  const moved = (file: string): string => file.replace(/^.*?(?=(?::\d+|\/)?$)/, (path) => oneLine(relative(path)));
+  const text = withQuestions(
+    imported.text,
+    imported.openQuestions.map((each) => ({ ...each, files: each.files.map(moved) })),
+  );
+  const added = text.split('\n').length - imported.text.split('\n').length;
+  return { ...imported, text, assumptions: imported.assumptions.map((each) => ({ ...each, line: each.line + added })) };
 }
 
 /** Folders whose name says nothing about the system. */

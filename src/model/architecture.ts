@@ -33,6 +33,8 @@ export interface Architecture {
   /** The images that components show. Absent without any. */
   readonly icons?: readonly Icon[];
   readonly suppressions: readonly Suppression[];
+  /** The comments `arch-question`. Absent without any. */
+  readonly questions?: readonly OpenQuestion[];
   /** The URI of the compiled file. */
   readonly file: string;
   /** The name of the environment whose values the architecture has. Absent for the base design. */
@@ -333,4 +335,13 @@ export function property(component: Component, name: string): Value | undefined 
 /** Returns true when the component is of the kind, or of a kind that extends it. */
 export function isKind(component: Component, kind: string): boolean {
   return component.lineage.includes(kind);
+}
+
+export interface OpenQuestion {
+  readonly text: string;
+  /** The files to look at, relative to the file of the comment. */
+  readonly files: readonly string[];
+  readonly source: Span;
+  /** The lines of the comment. */
+  readonly whole: Span;
 }

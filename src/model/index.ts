@@ -23,3 +23,4 @@ export type * from './trait.js';
 export type * from './variant.js';
 export * from './images.js';
 export * from './pins.js';
+export * from './question-comment.js';

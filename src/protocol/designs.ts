@@ -2,6 +2,7 @@
  * The requests and notifications that extend the language server protocol, and the messages between the extension and its panels. This file has only types
  * and names. A notification says that something has changed; the client then requests the new state.
  */
+import type { FirstFinding } from '../features/checks/first-findings.js';
 import type { Severities } from '../features/checks/severities.js';
 import type { RunPlayback } from '../features/diagram/graph/run-playback.js';
 import type { Difference } from '../features/diagram/graph/comparison.js';
@@ -55,6 +56,7 @@ export interface DiagramResult {
   readonly errors: readonly TextError[];
   /** The objectives of the drawn design. */
   readonly objectives: readonly Objective[];
+  readonly firstFindings?: readonly FirstFinding[];
   /** The monthly cost of the design, as text. Null without results. */
   readonly cost: string | null;
   /** Hash of the graph. */
@@ -384,6 +386,7 @@ export type ToPanel =
       readonly errors: readonly ErrorLine[];
       readonly objectives: readonly Objective[];
       readonly cost?: string | null;
+      readonly firstFindings?: readonly FirstFinding[];
     }
   /** The sequence and the metrics of the followed flow. */
   | { readonly type: 'flow'; readonly detail: FlowDetail }

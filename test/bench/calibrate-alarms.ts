@@ -9,14 +9,21 @@ import { args, sized } from './size.mjs';
 const [first = 20_000, runs = sized(40, 1)] = args.map(Number);
 
 let seed = first;
+const incidents = { all: 0, noticed: 0 };
 for (const incident of [undefined, ...INCIDENTS]) {
   const verdicts = { agrees: 0, unknown: 0, drifted: 0 };
+  let days = 0;
   const wrong: number[] = [];
   for (const last = seed + (incident ? runs : 5 * runs); seed < last; seed++) {
-    const { design, source } = recording(seed, incident);
+    const { design, source, seconds } = recording(seed, incident);
     const { verdict } = (await calibrated(design, await read(source), { fits: false })).calibration;
     verdicts[verdict]++;
+    if (seconds === 86_400) days++;
     if ((verdict === 'agrees') !== (incident === undefined)) wrong.push(seed);
   }
-  console.log(`${incident ?? 'healthy'}: ${JSON.stringify(verdicts)}; wrong seeds: ${wrong.join(' ') || 'none'}`);
+  console.log(`${incident ?? 'healthy'}: ${JSON.stringify(verdicts)}; ${days} whole days; wrong seeds: ${wrong.join(' ') || 'none'}`);
+  if (!incident) continue;
+  incidents.all += runs;
+  incidents.noticed += runs - verdicts.agrees;
 }
+console.log(`noticed: ${incidents.noticed} of ${incidents.all} incidents`);

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
-// Scores `spandrel import .` on checkouts of public repositories, after a build. import-score.ts describes the answers.
+// Scores `spandrel import .` at the root of checkouts of public repositories, after a build. import-score.ts describes the answers.
 // FOLDER has a subfolder for each repository of the answers, at its commit. The exit code is 1 when a target is missed.
-//   node test/bench/import-repositories.mjs test/bench/import-answers/first.json FOLDER [--keep FOLDER]
+//   node test/bench/import-repositories.mjs test/bench/import-answers/production.json FOLDER [--keep FOLDER]
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -20,8 +20,8 @@ const { values: options, positionals } = parseArgs({ args, allowPositionals: tru
 const [file, checkouts] = sized(positionals, [path.join(import.meta.dirname, 'import-answers/smallest.json'), import.meta.dirname]);
 if (!checkouts || !fs.existsSync(file)) refuse('Name a file of test/bench/import-answers and a folder of checkouts.');
 const answers = Object.entries(JSON.parse(fs.readFileSync(file, 'utf8')).repositories);
-const folderOf = (name, { folder = '.' }) => path.resolve(checkouts, name, folder);
-const absent = answers.filter(([name, answer]) => !fs.existsSync(folderOf(name, answer)));
+const folderOf = (name) => path.resolve(checkouts, name);
+const absent = answers.filter(([name]) => !fs.existsSync(folderOf(name)));
 if (absent.length > 0)
   refuse(
     absent.map(([name, { repository, commit }]) => `Check out ${repository} at ${commit} in ${path.join(checkouts, name)}.`).join('\n'),
@@ -31,9 +31,9 @@ const { readDesign, scoreImport } = await bundled(
 );
 
 /** Imports a repository. A failed import has no components. Kinds and calls are taken from the written design. */
-async function importOf(name, answer) {
+async function importOf(name) {
   const run = spawnSync(process.execPath, [path.join(root, 'dist/cli.js'), 'import', '.', '--format', 'json'], {
-    cwd: folderOf(name, answer),
+    cwd: folderOf(name),
     encoding: 'utf8',
     timeout: 120_000,
     maxBuffer: 2 ** 26,
@@ -53,7 +53,7 @@ async function importOf(name, answer) {
 
 const rows = [];
 for (const [name, answer] of answers) {
-  const imported = await importOf(name, answer);
+  const imported = await importOf(name);
   const { components, calls, lists } = scoreImport(answer, imported);
   const details = Object.entries({ ...lists, errors: imported.errors });
   for (const [what, list] of details) if (list.length > 0) console.error(`${name}, ${what}: ${list.join('; ')}`);

@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { measureCommand } from './peak-memory.mjs';
+import { repositoryOf } from './import-size/repository.mjs';
 import { SYSTEMS } from './import-size/systems.mjs';
 import { args, sized } from './size.mjs';
 
@@ -58,13 +59,7 @@ function writeAll(name, files) {
 
 try {
   measure(`${MEGABYTES} MB of traces`, at('traces.json'), () => writeTraces(at('traces.json'), MEGABYTES * 1e6));
-  measure(`${FILES.toLocaleString('en-US')} files`, at('files'), () => {
-    const names = Array.from({ length: FILES }, (_, file) => `${file % 500}/${file}.${['ts', 'json', 'md', 'yaml'][file % 4]}`);
-    writeAll('files', {
-      ...Object.fromEntries(names.map((name) => [name, { a: 1 }])),
-      'compose.yaml': 'services: { api: { image: api } }',
-    });
-  });
+  measure(`${FILES.toLocaleString('en-US')} files`, at('files'), () => writeAll('files', repositoryOf(FILES)));
   for (const [index, [label, filesOf]] of Object.entries(SYSTEMS).entries()) {
     for (const size of WORKLOADS)
       measure(`${label}, ${size} workloads`, at(`${index}-${size}`), () => writeAll(`${index}-${size}`, filesOf(size)));

@@ -97,7 +97,7 @@ describe('documentation in a design', () => {
   });
 
   test.each([
-    ['structurizr', 'container "api" "Takes the order." "Go" {', 'url "https://wiki.example/a"', '"Save it"'],
+    ['structurizr', 'container "api" "Takes the order." "Go" "Kind: app server ×2" {', 'url "https://wiki.example/a"', '"Save it"'],
     ['d2', "'api [Go]'", "link: 'https://wiki.example/a'", "'Save it'"],
     ['mermaid', '"api<br>#91;Go#93;<br>Takes the order."', 'href "https://wiki.example/a"', '|"Save it"|'],
   ] as const)('appears in %s', (notation, ...parts) => {

@@ -61,7 +61,7 @@ test('a connection to a broker is found in either direction, also when the broke
   expect(listsOf(answer, ['mailer worker', 'redis cache', 'redis_jobs message_queue'], ['redis_jobs -> mailer'])).toMatchObject(NO_FAULTS);
 });
 
-test.each(['first', 'second'])('each call of the %s answers joins two required components and is listed once', (set) => {
+test.each(['production'])('each call of the %s answers joins two required components and is listed once', (set) => {
   const text = readFileSync(path.join(ROOT, `test/bench/import-answers/${set}.json`), 'utf8');
   const { repositories }: { repositories: Record<string, Answer> } = JSON.parse(text);
   for (const [repository, answer] of Object.entries(repositories)) {

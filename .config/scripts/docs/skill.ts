@@ -78,7 +78,7 @@ buyers -> api -> psp "Charge" { timeout: 2s }
 environment staging { orders = 1/s  api { replicas: 1 } }`;
 
 const DESCRIPTION =
-  'Write, check, size and simulate designs of distributed systems in the Arch language (.arch files) with Spandrel. Use it for the capacity, latency, availability, failover or cost of an architecture.';
+  'Write, import, check and simulate designs of distributed systems (.arch files). Use it for the capacity, latency, availability, failover or cost of an architecture.';
 
 export async function skillPage(kinds: readonly KindDeclaration[], note: string): Promise<string> {
   return `---\nname: spandrel\ndescription: ${DESCRIPTION}\n---\n\n${note}\n# Spandrel\n\n${await guide(kinds)}`;
@@ -96,6 +96,7 @@ ${(await guide(kinds)).replace(/^## (.+)$/gm, '**$1**')}
 - [Language](docs/reference/language.md): the full manual
 - [Kinds](docs/README.md#kinds): all properties, defaults and metrics
 - [Coding agents](docs/reference/agents.md): the MCP server and its tools
+- [Existing systems](docs/skills/spandrel/import.md): import a repository, and answer the open questions
 - [Command line](docs/reference/cli.md): verbs, exit codes and JSON
 
 ## Optional
@@ -146,8 +147,8 @@ async function guide(kinds: readonly KindDeclaration[]): Promise<string> {
   const ownMetrics = kindNamed(kinds, 'placed').metrics.filter(({ name }) => !metricsOf('flow').split(' ').includes(name));
   return `## Steps
 
-1. Write the user's load and service times, and each expectation as an \`expect\`.
-2. Check it with the MCP tool \`check\`, or with \`spandrel check FILE\` and \`spandrel solve FILE\`. Fix the errors first.
+1. Write the user's load and service times, and each expectation as an \`expect\`. For an existing system, follow \`import.md\` (\`describe import\`).
+2. Check it: the MCP tool \`check\`, or \`spandrel check FILE\` and \`spandrel solve FILE\`. Fix the errors first.
 3. Simulate its scenarios: the tool \`simulate\`, or \`spandrel simulate FILE --all --strict\`.
 4. Report the verdicts and the assumed defaults. Never change a given number or an expectation to make it hold.
 
@@ -214,7 +215,7 @@ Faults: ${codeIn(faults.join(' ')).replace(/ `[^`]*(?:X\.\w+\(1\)| [LR][ .])[^`]
 | --- | --- |
 ${MISTAKES.map(([wrong, right]) => `| \`${wrong}\` | \`${right}\` |`).join('\n')}
 
-Leave out deployment details such as ports, images and subnets.
+Leave out ports, images and subnets.
 `;
 }
 

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { filesBelow, fingerprint } from '../fresh.mjs';
 import { root, run, say, seconds, Stop } from '../say.mjs';
+import { recompressedGzip } from './zip.mjs';
 
 export const tgz = path.join(root, 'out', 'spandrel.tgz');
 const recordFile = `${tgz}.made-from`;
@@ -77,7 +78,9 @@ export async function ensureNpmPackage() {
       const [{ filename, files: packed }] = JSON.parse(output);
       record = { from: now, names: packed.map((file) => file.path) };
       fs.writeFileSync(path.join(folder, 'record'), JSON.stringify(record));
-      fs.renameSync(path.join(folder, filename), tgz);
+      const made = path.join(folder, filename);
+      fs.writeFileSync(made, recompressedGzip(fs.readFileSync(made)));
+      fs.renameSync(made, tgz);
       fs.renameSync(path.join(folder, 'record'), recordFile);
     }
     fs.rmSync(folder, { recursive: true });

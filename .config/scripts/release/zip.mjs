@@ -1,6 +1,6 @@
-// Reads and rewrites the zip archive that vsce writes. The offsets are those of PKWARE's APPNOTE.TXT, 4.3.
-import { inflateRawSync } from 'node:zlib';
-import { deflate } from 'libdeflate';
+// Reads and compresses the archives that vsce and npm write. The offsets in a zip are those of PKWARE's APPNOTE.TXT, 4.3.
+import { gunzipSync, inflateRawSync } from 'node:zlib';
+import { deflate, gzip } from 'libdeflate';
 
 const END = Buffer.from('PK\x05\x06');
 const LOCAL = Buffer.from('PK\x03\x04');
@@ -22,9 +22,10 @@ export function entriesOf(bytes) {
 }
 
 /** libdeflate takes 3 % fewer bytes than zlib at its highest level. */
-function tightest(content) {
-  const packed = Buffer.from(deflate(content, 12));
-  if (!inflateRawSync(packed).equals(content)) throw new Error('A compressed file of the package differs from its original.');
+function tightest(bytes, unpack, pack) {
+  const content = unpack(bytes);
+  const packed = Buffer.from(pack(content, 12));
+  if (!unpack(packed).equals(content)) throw new Error('A compressed file of the package differs from its original.');
   return packed;
 }
 
@@ -33,7 +34,7 @@ export function recompressed(bytes) {
   const entries = entriesOf(bytes);
   let offset = 0;
   const files = entries.map(({ name, record, data }) => {
-    const packed = record.readUInt16LE(10) === DEFLATED ? tightest(inflateRawSync(data)) : data;
+    const packed = record.readUInt16LE(10) === DEFLATED ? tightest(data, inflateRawSync, deflate) : data;
     record.writeUInt16LE(record.readUInt16LE(8) & ~HAS_DESCRIPTOR, 8);
     record.writeUInt32LE(packed.length, 20);
     record.writeUInt32LE(offset, 42);
@@ -44,4 +45,8 @@ export function recompressed(bytes) {
   const end = Buffer.from(bytes.subarray(bytes.lastIndexOf(END)));
   end.writeUInt32LE(offset, 16);
   return Buffer.concat([...files, ...entries.map(({ record }) => record), end]);
+}
+
+export function recompressedGzip(bytes) {
+  return tightest(bytes, gunzipSync, gzip);
 }

@@ -2,7 +2,7 @@
 import type { Variant } from '../../model/index.js';
 import type { Fit } from './fit/result.js';
 import type { ObservedMetric } from './levels.js';
-import type { SourceNote } from './measurements.js';
+import type { Exclusion, SourceNote } from './measurements.js';
 
 export type Verdict = 'agrees' | 'drifted' | 'unknown';
 
@@ -11,7 +11,7 @@ export interface Calibration extends Variant {
   readonly verdict: Verdict;
   /** The share by which a value may differ beyond its noise. */
   readonly tolerance: number;
-  readonly sources: readonly SourceSummary[];
+  readonly sources: readonly AccountedSource[];
   readonly matches: readonly Match[];
   readonly unmatched: readonly Unmatched[];
   /** The flows without measurements, when others have some. */
@@ -36,6 +36,23 @@ export interface SourceSummary {
   readonly periods: number;
   readonly requests: number | null;
   readonly notes: readonly SourceNote[];
+}
+
+export interface AccountedSource extends SourceSummary {
+  /** Null for a source without counts, such as a table of rates. */
+  readonly account: Account | null;
+}
+
+export type DropReason = Exclude<Exclusion, 'monitoring' | 'refused'> | 'unmatched' | 'few';
+
+/** The use of each request of a source. The parts add up to `total`. */
+export interface Account {
+  readonly total: number;
+  readonly matched: number;
+  readonly monitoring: number;
+  readonly refused: number;
+  /** The largest first. */
+  readonly dropped: readonly { readonly reason: DropReason; readonly requests: number }[];
 }
 
 export interface Match {

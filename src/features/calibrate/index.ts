@@ -2,6 +2,7 @@
 import { groupBy, shortList } from '../../base/index.js';
 import { variantOf, type Change } from '../../model/index.js';
 import type { DesignText } from '../edits/design-text.js';
+import { accountOf } from './account.js';
 import type { Calibration } from './calibration.js';
 import { asMeasured, isDistant, levelCases } from './compare/cases.js';
 import { curvesOf, type FittedDesign } from './compare/curves.js';
@@ -79,7 +80,9 @@ export async function calibrate(
   if ('error' in cases) return cases;
   const objectives = objectivesOf(architecture, ignore);
   const metrics = await metricPairs(cases, objectives, (ratio) => onStep('comparing', ratio));
-  const direct = sources.flatMap(({ summary, direct: own }) => own.flatMap(({ pair, values }) => (pair ? { pair, values, summary } : [])));
+  const direct = sources.flatMap(({ matched, summary, direct: own }) =>
+    own.flatMap(({ pair, values }) => (pair ? { pair, values: matched.measurements.flaw === undefined ? values : [], summary } : [])),
+  );
   const incidents = sources.flatMap(({ matched, summary, levels: own }) => {
     const compared = metrics.filter(({ of }) => own.some(({ level }) => level === of.level));
     return incidentPairs(matched, summary, compared, tolerance);
@@ -114,7 +117,10 @@ export async function calibrate(
   );
   const hasFlows = sources.some(({ matched }) => matched.flows.size > 0);
   const gaps = [
-    ...sources.flatMap(({ summary, silences }) => [...sourceGaps(summary, comparisons, errorBudget(objectives)), ...silences]),
+    ...sources.flatMap(({ matched, summary, silences }) => [
+      ...sourceGaps(summary, matched.measurements, comparisons, errorBudget(objectives)),
+      ...silences,
+    ]),
     ...objectiveGaps(objectives, comparisons),
   ];
   const calibration: Calibration = {
@@ -122,7 +128,10 @@ export async function calibrate(
     ...variantOf(architecture),
     verdict: overallVerdict(comparisons, gaps),
     tolerance,
-    sources: summaries,
+    sources: sources.map(({ matched, summary, levels: own, direct: whole }) => ({
+      ...summary,
+      account: accountOf(matched, (index) => whole.some(({ pair }) => pair) || own.some(({ period }) => period === index)),
+    })),
     matches: sources.flatMap(({ matched }) => matched.matches),
     unmatched: sources.flatMap(({ matched }) => matched.unmatched),
     unmeasured: architecture.flows

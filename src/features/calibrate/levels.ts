@@ -21,6 +21,8 @@ export interface Level {
   readonly rates: Readonly<Record<string, number>>;
   /** The number of users of a closed load. */
   readonly users?: number;
+  /** The share of each flow in a closed load, if the source shows it. */
+  readonly shares?: Readonly<Record<string, number>>;
   /** Values of constants that differ between levels, as for `--set`: the further columns of a table. */
   readonly settings?: Readonly<Record<string, string>>;
   readonly observations: readonly Observation[];

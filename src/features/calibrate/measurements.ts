@@ -92,11 +92,25 @@ export interface SourceNote {
   readonly unread?: number;
   /** The share of the requests that were read, and are in no period. */
   readonly unsteady?: number;
-  /** The share of the requests that count as answered, and have a status of 4xx. */
+  /** The share of the requests that were refused with a status of 4xx. */
   readonly clientErrors?: number;
   /** The files of a folder that were not read, and may have measurements. */
   readonly files?: readonly string[];
 }
+
+/** The reason why a reader leaves a request out of all series. */
+export type Exclusion =
+  | 'monitoring'
+  | 'refused'
+  | 'unreadable'
+  | 'ignored'
+  | 'environments'
+  | 'duplicate'
+  | 'outgoing'
+  | 'connection'
+  | 'set-up'
+  | 'statement'
+  | 'unsteady';
 
 /** The content of one source. All its series have the same periods, in the same order. */
 export interface Measurements {
@@ -110,4 +124,10 @@ export interface Measurements {
   readonly sampled?: true;
   readonly series: readonly Series[];
   readonly notes: readonly SourceNote[];
+  /** The numbers of the requests that are in no period. */
+  readonly excluded?: Readonly<Partial<Record<Exclusion, number>>>;
+  /** Faults of the source with which a check cannot pass. */
+  readonly gaps?: readonly string[];
+  /** The reason why no value can be fitted to the source. */
+  readonly flaw?: string;
 }

@@ -1,8 +1,9 @@
 // Findings that rest on an assumption, and the list of the values to fill in.
 import { groupBy } from '../../base/index.js';
-import type { Architecture, Component, Finding, Span } from '../../model/index.js';
+import type { Architecture, CallStep, Component, Finding, Span } from '../../model/index.js';
 import { assumptionsBehind, assumptionsOf, assumptionsText, limitOf, type Assumption } from '../../catalogue/contracts/assumptions.js';
-import { callsIn } from '../../catalogue/contracts/call-graph.js';
+import { callsByCallee, callsIn } from '../../catalogue/contracts/call-graph.js';
+import { connectionsTo } from '../../catalogue/contracts/connection-pools.js';
 import { see, wholeRule, type Rule, type Where } from '../../catalogue/contracts/rule.js';
 import { selector } from '../../catalogue/contracts/selector.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
@@ -42,16 +43,17 @@ export function isListOfAssumptions({ code }: Pick<Finding, 'code'>): boolean {
 /**
  * The basis of the rules that differ from the usual one. Usually a rule that needs the solver rests on the `load`, and any other on the
  * `text` that it points at or repairs. `calls` is for a call that is missing, `options` for an option that a call lacks, and `callers` for
- * a finding that also needs one known call of its component.
+ * a finding that also needs one known call of its component. `pools` adds the connection pools of its callers.
  */
-const BASES: ReadonlyMap<string, 'text' | 'load' | 'calls' | 'callers' | 'options' | 'none'> = new Map([
+const BASES: ReadonlyMap<string, 'text' | 'load' | 'calls' | 'callers' | 'options' | 'pools' | 'none'> = new Map([
   ['assumption/open', 'none'],
+  ['assumption/question', 'none'],
   ['load/not-solved', 'none'],
   ['reliability/spof', 'callers'],
   ['load/no-replicas', 'text'],
   ['scenario/no-effect', 'text'],
   ['trust/late-authentication', 'text'],
-  ['data/too-many-connections', 'load'],
+  ['data/too-many-connections', 'pools'],
   ['engine/too-many-connections', 'load'],
   ['function/too-many-connections', 'load'],
   ['load/too-many-sockets', 'load'],
@@ -99,6 +101,7 @@ function requestOf(finding: Finding, { rule, where, subject, read }: Circumstanc
     ...(basis === 'load' ? assumptionsBehind(architecture, component?.id ?? statement?.subject ?? null) : []),
     ...(basis === 'load' ? [] : decisive(finding, where, architecture)),
     ...(basis === 'callers' ? (onlyAssumedCalls(architecture).get(component?.id ?? '') ?? []) : []),
+    ...(basis === 'pools' && component ? assumedPools(component, architecture) : []),
     ...(subject?.written.filter(({ name, assumed }) => assumed && read.has(name)).map(({ name }) => valueOf(subject, name)) ?? []),
   ];
   const unique = new Map(assumptions.map((each) => [`${each.subject} ${each.property ?? ''}`, each]));
@@ -118,6 +121,29 @@ function decisive({ fixes: [fix] }: Finding, where: Where, architecture: Archite
   });
 }
 
+const POOL_SIZES: ReadonlySet<string> = new Set(['connection_pool', 'replicas', 'scaling']);
+
+/** The assumed pools and replicas of the callers of a store, and the callers that are only assumed to call it. */
+function assumedPools(store: Component, architecture: Architecture): Assumption[] {
+  const calls = groupBy(
+    callsByCallee(architecture)
+      .get(store.id)
+      ?.map(({ call }) => call) ?? [],
+    ({ from }) => from,
+  );
+  return connectionsTo(store.id, architecture).flatMap(({ caller }) => {
+    const own = calls.get(caller.id) ?? [];
+    return [
+      ...caller.written.filter(({ name, assumed }) => assumed && POOL_SIZES.has(name)).map(({ name }) => valueOf(caller, name)),
+      ...(own.every(({ assumed }) => assumed) ? own.map(callOf) : []),
+    ];
+  });
+}
+
+function callOf({ from, to, source }: CallStep): Assumption {
+  return { type: 'call', subject: `${from} -> ${to}`, source };
+}
+
 function valueOf({ id, nameSource }: Component, property: string): Assumption {
   return { type: 'value', subject: id, property, source: nameSource };
 }
@@ -132,11 +158,7 @@ const onlyAssumedCalls = selector(({ flows }) => {
     flows.flatMap((flow) => callsIn(flow)),
     ({ to }) => to,
   );
-  return new Map(
-    [...calls]
-      .filter(([, own]) => own.every(({ assumed }) => assumed))
-      .map(([id, own]) => [id, own.map(({ from, to, source }): Assumption => ({ type: 'call', subject: `${from} -> ${to}`, source }))]),
-  );
+  return new Map([...calls].filter(([, own]) => own.every(({ assumed }) => assumed)).map(([id, own]) => [id, own.map(callOf)]));
 });
 
 /** The calls and the expectations with their own assumptions, by their first line. */

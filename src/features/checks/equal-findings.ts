@@ -2,15 +2,16 @@ import { groupBy, shortList } from '../../base/index.js';
 import type { Architecture, Finding } from '../../model/index.js';
 import type { Rule } from '../../catalogue/contracts/rule.js';
 import { titleFor } from './offered-fix.js';
+import { isQuestion } from './questions.js';
 
 /**
- * Joins the warnings and notes of one rule in a file with `defaults: assumed`, for people to read. Errors, and the findings that a baseline or a review
+ * Joins the warnings and notes of one rule in a file with `defaults: assumed`, for people to read. Errors, questions, and the findings that a baseline or a review
  * compares, stay apart.
  */
 export function joinEqual(findings: readonly Finding[], { assumedDefaults }: Architecture, rules: readonly Rule[]): readonly Finding[] {
   if (!assumedDefaults) return findings;
   const files = new Set(assumedDefaults.map(({ file }) => file));
-  const titles = new Map(rules.map(({ code, title }) => [code, title]));
+  const titles = new Map(rules.filter((rule) => !isQuestion(rule)).map(({ code, title }) => [code, title]));
   const groups = groupBy(findings, (finding) => {
     const { code, severity, assumed, source } = finding;
     return severity !== 'error' && files.has(source.file) && titles.has(code) ? `${code} ${severity} ${assumed} ${source.file}` : finding;

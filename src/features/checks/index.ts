@@ -29,6 +29,7 @@ import { noEffectRules } from './no-effect.js';
 import { objectiveRules } from './objectives.js';
 import { offeredFix } from './offered-fix.js';
 import { proxyTimeoutRules } from './proxy-timeouts.js';
+import { openQuestion } from './questions.js';
 import { rateLimitRules } from './rate-limits.js';
 import { scenarioRules } from './scenarios.js';
 import { securityRules } from './security.js';
@@ -74,6 +75,7 @@ export const RULES: readonly Rule[] = [
   ...scenarioRules,
   ...CLOUD_RULES,
   openAssumptions,
+  openQuestion,
   unusedSuppression,
 ];
 

@@ -1,15 +1,8 @@
 import { isSecretKey, withoutCredentials } from './secrets/credentials.js';
+import type { Setting } from './setting.js';
 import { snakeCase } from './words.js';
 
-/** An environment variable, an option of a command, or a line of a configuration file. */
-export interface Setting {
-  readonly key: string;
-  readonly value: string;
-  /** The file or ConfigMap that contains it. Several programs may share one. */
-  readonly file?: string | undefined;
-  /** True when no part of the value may appear in a message. */
-  readonly secret?: boolean;
-}
+export type { Setting };
 
 export interface Address {
   readonly host: string;
@@ -18,14 +11,14 @@ export interface Address {
 }
 
 const ADDRESS_KEY =
-  /(?:hosts?|hostname|addrs?|address|addresses|urls?|uris?|endpoints?|servers?|brokers?|upstream|backend|target|nodes|seeds|contact_points|service|_pass|proxy|replicaof|slaveof|^h)(?:_\d+)?$/;
+  /(?:hosts?|hostname|addrs?|address|addresses|urls?|uris?|endpoints?|servers?|brokers?|upstream|backend|target|nodes|seeds|contact_points|service|_pass|proxy|replicaof|slaveof|^h)(?:_\d+)?$|_host_(?!.*(?:user|header|path|dir|type|db|database|prefix|label))/;
 /** Settings with an address that the program does not call: its own, or one for browsers. */
 const NOT_CALLED =
   /(?:^|_)(?:redirect|callback|cors|origins|allowed|trusted|no_proxy|advertised?|listen|listeners|bind|image$|public|virtual_host|server_name|comment|description)(?:_|$)/;
 const SECRET_KEY = /password|passwd|secret|token|key$|(?<!proxy_|cgi_|sgi_|grpc_)pass$/;
 
 /** Removes settings that are no calls, and those of a feature that `…_ENABLED=false` turns off. */
-export function activeSettings(settings: readonly Setting[]): Setting[] {
+export function activeSettings<S extends Setting>(settings: readonly S[]): S[] {
   const disabled = settings.flatMap(({ key, value }) => {
     const [, before, after] = /^(?:(.+)_enabled?|enable_(.+))$/.exec(snakeCase(key)) ?? [];
     return /^(?:false|0|no|off)$/i.test(value) ? (before ?? after ?? []) : [];

@@ -6,9 +6,46 @@ export function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** The keys that `at` and `deep` have read in each watched object. Enumerating an object does not count as reading it. */
+const reads = new WeakMap<object, Set<string>>();
+/** The object as it is written, for a copy with normalised keys. */
+const originals = new WeakMap<object, Fields>();
+
+/** Records from now on which keys of a value are read, at any depth. */
+export function watch(value: unknown): void {
+  if (typeof value !== 'object' || value === null || reads.has(value)) return;
+  reads.set(value, new Set());
+  for (const inner of Object.values(value)) watch(inner);
+}
+
+export function wasRead(holder: unknown, key: string): boolean {
+  return isFields(holder) && reads.get(holder)?.has(key) === true;
+}
+
+export function plainKey(key: string): string {
+  return key.toLowerCase().replaceAll('_', '');
+}
+
+/** A copy with plain keys. `spelledEntries` returns the written ones. */
+export function withPlainKeys(value: Fields, map: (inner: unknown, key: string) => unknown): Fields {
+  const copy = Object.fromEntries(Object.entries(value).map(([key, inner]) => [plainKey(key), map(inner, plainKey(key))]));
+  originals.set(copy, value);
+  return copy;
+}
+
+/** The entries of an object with their keys as they are written. */
+export function spelledEntries(holder: unknown): [key: string, value: unknown, written: string][] {
+  const spellings = new Map(entries(isFields(holder) && originals.get(holder)).map(([key]) => [plainKey(key), key]));
+  return entries(holder).map(([key, value]) => [key, value, spellings.get(key) ?? key]);
+}
+
 export function at(value: unknown, ...keys: readonly string[]): unknown {
   let found = value;
-  for (const key of keys) found = isFields(found) && Object.hasOwn(found, key) ? found[key] : undefined;
+  for (const key of keys) {
+    if (!isFields(found) || !Object.hasOwn(found, key)) return undefined;
+    reads.get(found)?.add(key);
+    found = found[key];
+  }
   return found;
 }
 
@@ -52,7 +89,7 @@ export function deep(value: unknown, ...keys: readonly string[]): unknown[] {
     if (Array.isArray(inner)) for (const item of inner) visit(item);
     else if (isFields(inner))
       for (const key of Object.keys(inner)) {
-        if (keys.includes(key)) for (const item of list(inner[key])) found.push(item);
+        if (keys.includes(key)) for (const item of list(inner, key)) found.push(item);
         else visit(inner[key]);
       }
   };

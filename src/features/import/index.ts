@@ -5,8 +5,12 @@ import { readCompose } from './containers/compose.js';
 import { readKubernetes } from './containers/kubernetes.js';
 import { unique } from './data.js';
 import { borrowedCalls } from './deployments/borrowed-calls.js';
+import { caveatOf, type Caveat } from './deployments/caveat.js';
 import type { Choice } from './deployments/choose.js';
+import { doubtRedundancy } from './deployments/development.js';
 import { chooseSources, isFoundDrawing } from './deployments/drawings.js';
+import { addLaptopStores } from './deployments/outside-stores.js';
+import { forProduction } from './deployments/parameters.js';
 import { openValues, setAbsences, type OpenValue } from './design/assumptions.js';
 import { settleCalls } from './design/calls.js';
 import { environmentOf } from './design/environments.js';
@@ -16,22 +20,25 @@ import { mergeSystems } from './design/merge.js';
 import { printDesign } from './design/print.js';
 import { checkFlows, checkProperties, checkText } from './design/ranges.js';
 import { DRAWING_FORMATS, readDrawing } from './drawings/index.js';
+import { EvidenceSearch } from './evidence/index.js';
 import { noContents, notingDisk } from './input/contents.js';
-import type { Disk } from './input/disk.js';
+import { listingOnce, type Disk } from './input/disk.js';
 import { findSources, type Format, type Source } from './input/sources.js';
 import { checkLimit } from './limits.js';
+import type { Question } from './questions.js';
 import { withCleanNames, withoutSecrets } from './secrets/index.js';
 import { readServerless } from './serverless/system.js';
 import { readStructurizr } from './structurizr.js';
 import { ImportError, leaveOut, newNotes, type Notes, type System } from './system.js';
 import { readServiceGraph } from './telemetry/service-graph.js';
 import { readTraces } from './telemetry/traces.js';
-import { readHcl } from './terraform/modules.js';
+import { readTerraform } from './terraform/defaults.js';
 import { readTerraformJson } from './terraform/plan.js';
 import { terraformSystem } from './terraform/system.js';
 import { readTerragrunt } from './terragrunt/modules.js';
+import { unreadLines } from './unread/settings.js';
 
-export interface Imported {
+export interface Imported extends Caveat {
   readonly text: string;
   /** The components of the sources, without the users that the import adds. */
   readonly components: readonly { readonly name: string; readonly kind: string; readonly origin: string }[];
@@ -46,9 +53,14 @@ export interface Imported {
   /** The notes at the start of `leftOut`: descriptions of the system that were seen and not read. */
   readonly notRead: readonly string[];
   readonly leftOut: readonly string[];
+  /** The settings about zones, scaling, sizes and timeouts that were not imported, after their components and places. */
+  readonly unread: readonly string[];
   /** The assumed values that matter most. */
   readonly assumptions: readonly OpenValue[];
+  /** The texts of `openQuestions`. */
   readonly questions: readonly string[];
+  /** The most important first. */
+  readonly openQuestions: readonly Question[];
   readonly unreadable: Notes['unreadable'];
 }
 
@@ -80,14 +92,21 @@ export function importSystem(paths: readonly string[], disk: Disk, contents = no
   const notes = newNotes(contents);
   const unreadable = (): Notes['unreadable'] => notes.unreadable.map(({ path, message }) => ({ path, message: shown(message) }));
   try {
-    const design = designOf(paths, disk, notes, options);
+    const design = designOf(paths, listingOnce(disk), notes, options, shown);
+    const openQuestions = notes.questions.ranked().map(({ topic, text, files }) => ({
+      topic,
+      text: shown(text),
+      files: files.filter(isPath).map((file) => shown(file) + (disk.kind(file) === 'folder' ? '/' : '')),
+    }));
     return {
       ...design,
       render: disk.render !== undefined,
+      unread: design.unread.map(shown),
       read: [...notes.read].map(shown),
       notRead: [...notes.notRead].map(shown),
       leftOut: [...notes.notRead, ...notes.leftOut].map(shown),
-      questions: [...notes.questions].map(shown),
+      questions: openQuestions.map(({ text }) => text),
+      openQuestions,
       unreadable: unreadable(),
     };
   } catch (error) {
@@ -114,12 +133,12 @@ function readSources(sources: readonly Source[], disk: Disk, notes: Notes): Syst
     leaveOut(notes, `${shortList(variables, 3)} has only variables`, 'name the folder of the .tf files too');
   return [
     ...read('Terraform JSON', (found) => found.map((each) => terraformSystem(readTerraformJson(each, notes), notes))),
-    ...read('Terraform', (found) => readHcl(found, variables, disk, notes).map((each) => terraformSystem(each, notes))),
+    ...read('Terraform', (found) => readTerraform(found, variables, disk, notes)),
     ...read('Terragrunt', (found) => terraformSystem(readTerragrunt(found, disk, notes), notes)),
     ...read('Serverless Framework', (found) => readServerless(found, disk, notes)),
     ...read('CloudFormation', (found) => {
       // A file of resources that a service includes looks like a template.
-      const own = found.filter(({ path }) => !notes.included.has(path));
+      const own = found.filter(({ path }) => !notes.included.has(path)).map((each) => forProduction(each, notes));
       return own.length === 0 ? [] : awsSystem(readCloudFormation(own, disk, notes), notes);
     }),
     ...read('Kubernetes', (found) => readKubernetes(found, disk, notes)),
@@ -143,20 +162,27 @@ function designOf(
   files: Disk,
   notes: Notes,
   { title, marks = true, deployments = [] }: ImportOptions,
-): Pick<Imported, 'text' | 'assumptions' | 'components' | 'calls' | 'deployments' | 'otherDeployments'> {
+  shown: (message: string) => string,
+): Pick<Imported, keyof Caveat | 'text' | 'unread' | 'assumptions' | 'components' | 'calls' | 'deployments' | 'otherDeployments'> {
   const found = findSources(paths, files, notes);
-  const disk = notingDisk(files, notes.contents.referenced);
+  const disk = { ...notingDisk(files, notes.contents.referenced), roots: paths };
   const choice = deployments === 'all' ? allDeployments(found) : chooseSources(found, paths, deployments, readSources, disk, notes);
   const systems = readSources(choice.sources, disk, notes);
-  const system = mergeSystems(systems, notes);
+  const search = new EvidenceSearch(paths, files, found);
+  const system = search.complete(mergeSystems(systems, notes), choice.stage, notes);
   if (system.components.length === 0) throw nothingFound(paths, notes);
   checkLimit('components', system.components.length);
   if (!choice.sources.some(({ format }) => format === 'Docker Compose')) system.calls.push(...borrowedCalls(system, choice.others));
+  addLaptopStores(system, choice, notes);
   const calls = settleCalls(system, notes);
   setAbsences(system.components);
+  const { development, caveat: written } = caveatOf(choice, system.components, paths, files, notes);
+  const caveat = written === null ? null : shown(written);
+  if (development && marks) doubtRedundancy(system.components);
   const environments = choice.variants.flatMap((variant) => {
     const own = newNotes();
-    const other = mergeSystems(readSources(variant.sources, disk, own), own);
+    const other = search.complete(mergeSystems(readSources(variant.sources, disk, own), own), variant.stage, own);
+    addLaptopStores(other, choice, own);
     settleCalls(other, own);
     setAbsences(other.components);
     checkProperties(other.components);
@@ -168,13 +194,16 @@ function designOf(
   setPartitions(calls);
   checkProperties(components);
   checkFlows(flows);
-  const { text, nameOf } = printDesign(components, flows, { title, stage: choice.stage, environments, marks });
+  const { text, nameOf } = printDesign(components, flows, { title, stage: choice.stage, environments, marks, caveat });
   checkText(text);
   return {
     text,
+    development,
+    caveat,
     assumptions: marks ? openValues(text, components, flows, nameOf) : [],
     components: system.components.map((each) => ({ name: nameOf(each), kind: each.kind, origin: each.origin })),
     calls: calls.map(({ from, to, async = false }) => ({ from: nameOf(from), to: nameOf(to), async })),
+    unread: unreadLines(notes, components, nameOf),
     deployments: choice.chosen,
     otherDeployments: choice.others.map(({ paths: own, stage }) => ({
       paths: own,
@@ -197,7 +226,7 @@ export function commandWords(paths: readonly string[]): string {
 
 /** The summary of an import, as lines. The first line has the numbers. `design` is the file that has the unedited text. */
 export function summaryOf(imported: Imported, design?: string): string[] {
-  const { components, calls, read, notRead, otherDeployments, leftOut, assumptions, questions } = imported;
+  const { components, calls, read, notRead, otherDeployments, leftOut, assumptions, openQuestions } = imported;
   const most = 15;
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0
@@ -209,8 +238,12 @@ export function summaryOf(imported: Imported, design?: string): string[] {
           ...(lines.length > most ? [`  and ${lines.length - most} more; \`spandrel import --format json\` lists all`] : []),
         ];
   return [
-    `${counted(components.length, 'component')} and ${counted(calls.length, 'call')}`,
+    `${counted(components.length, 'component')} and ${counted(calls.length, 'call')}${imported.caveat === null ? '' : `. ${imported.caveat}`}`,
     ...section('Not read', notRead),
+    ...section(
+      'Open questions',
+      openQuestions.map(({ text, files }) => (files.length > 0 ? `${text} See ${files.join(', ')}` : text)),
+    ),
     ...section('Read', read),
     ...section(
       'Other deployments',
@@ -220,7 +253,7 @@ export function summaryOf(imported: Imported, design?: string): string[] {
       ),
     ),
     ...section('Left out', leftOut.slice(notRead.length)),
-    ...section('Only you know', questions),
+    ...section('Settings that are not imported', imported.unread),
     ...section(
       'Fill in first',
       design === undefined ? [] : assumptions.map(({ line, text }) => `${design === '-' ? 'line ' : `${design}:`}${line}  ${text}`),

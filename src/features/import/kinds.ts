@@ -175,7 +175,10 @@ export function setScaling(
 ): void {
   const least = Math.max(1, min ?? 1);
   if (max === undefined || max <= least || !isProgram(component) || component.kind === 'function') return;
-  set(component, 'replicas', Math.min(max, Math.max(least, numberOf(component, 'replicas') ?? 1)));
+  const replicas = Math.min(max, Math.max(least, numberOf(component, 'replicas') ?? 1));
+  // Only a stated minimum confirms an assumed number.
+  if (replicas === min || replicas !== numberOf(component, 'replicas') || !component.properties.get('replicas')?.isAssumed)
+    set(component, 'replicas', replicas);
   const fields = [
     `min: ${least}, max: ${max}`,
     ...(target > 0 && target <= 100 ? [`target: ${target}%`] : []),

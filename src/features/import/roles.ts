@@ -39,7 +39,8 @@ const NAMES: readonly (readonly [RegExp, Role])[] = [
   [lastWord(`${ONCE}|init|setup|importer`), 'once'],
   [word('beat|celerybeat'), 'scheduler'],
   [lastWord(SCHEDULER), 'scheduler'],
-  [JOB_LIBRARY, 'consumer'],
+  // A product can have the name of a job library, so the last word decides.
+  [new RegExp(`^(?!.*_(?:web|api|frontend)$).*${JOB_LIBRARY.source}`), 'consumer'],
   [lastWord(CONTROLLER), 'controller'],
 ];
 const CONSUMER_OPTION = /--(?:consumer-group|group[.-]id|auto-offset-reset)\b/;

@@ -14,7 +14,8 @@ const UNITS: readonly (readonly [RegExp, number])[] = [
 export function newSchedule(name: string, origin: string, expression: string): Component {
   const schedule = newComponent(name, 'schedule', origin);
   const seconds = intervalOf(expression);
-  if (seconds > 0 && Number.isFinite(seconds)) set(schedule, 'every', duration(Math.round(seconds / 60) * 60));
+  const mark = /\s\w+-\w+(?:[\s)]|$)/.test(expression) ? assumed('the mean of its intervals') : undefined;
+  if (seconds > 0 && Number.isFinite(seconds)) set(schedule, 'every', duration(Math.round(seconds / 60) * 60), mark);
   else set(schedule, 'every', '1h', assumed());
   return schedule;
 }

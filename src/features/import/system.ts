@@ -1,3 +1,6 @@
+import type { Setting } from './setting.js';
+import { Questions } from './questions.js';
+
 /** A property in Arch syntax. The note becomes a comment at its line. */
 export interface Property {
   readonly value: string | Component | readonly Component[];
@@ -44,6 +47,14 @@ export interface Component {
   guessed: boolean;
   /** Its description in the source, such as an image or the address of a resource. */
   readonly origin: string;
+  /** Where a source defines it, as `path` or `path:line`. */
+  place?: string | undefined;
+  /** The folder of its source code. */
+  code?: string | undefined;
+  /** The Dockerfile of its image. */
+  dockerfile?: string | undefined;
+  /** For a store without callers, the lines of programs that may use it. */
+  leads?: readonly string[];
   /** Other names by which another source may know it. */
   readonly aliases: string[];
   readonly properties: Map<string, Property>;
@@ -58,8 +69,12 @@ export interface Component {
   keepsSystem?: boolean | undefined;
   /** True when it accepts requests from outside. */
   exposed?: boolean | undefined;
+  /** The hosts that an entry serves without a certificate. */
+  plainHosts?: readonly string[];
   /** The image or the Dockerfile of its container. It is only compared, never shown. */
   image?: string | undefined;
+  /** Its variables, its command and the lines of its mounted files. They can contain secrets. */
+  settings?: readonly Setting[] | undefined;
   /** Set for a program that serves no users. */
   duty?: Duty | undefined;
   /** The timeout of all its calls. */
@@ -150,12 +165,20 @@ export interface Notes {
   readonly leftOut: Set<string>;
   /** The notes of `leftOut` that tell a next step. The first one explains an import without components. */
   readonly remedies: { readonly text: string; readonly hasLine: boolean }[];
-  readonly questions: Set<string>;
+  readonly questions: Questions;
+  /** The settings about zones, scaling, sizes and timeouts that were not imported. */
+  readonly unread: Map<Component, string[]>;
   /** Files in folders that cannot be read. They are also in `leftOut`. */
   readonly unreadable: { readonly path: string; readonly message: string }[];
   readonly contents: Contents;
   /** The files that a Compose file or a serverless.yml includes. */
   readonly included: Set<string>;
+  /** All files in the named folders, without those of tests and dependencies. */
+  readonly listed: string[];
+  /** Deployments or parts of one that are not read: each `path` or `path:line`, with a noun for its content. */
+  readonly gaps: Map<string, string>;
+  /** The environments that the content of the sources names. */
+  readonly stages: Set<string>;
 }
 
 export function newNotes(contents: Contents = { files: new Map(), referenced: new Map() }): Notes {
@@ -164,10 +187,14 @@ export function newNotes(contents: Contents = { files: new Map(), referenced: ne
     notRead: new Set(),
     leftOut: new Set(),
     remedies: [],
-    questions: new Set(),
+    questions: new Questions(),
+    unread: new Map(),
     unreadable: [],
     contents,
     included: new Set(),
+    listed: [],
+    gaps: new Map(),
+    stages: new Set(),
   };
 }
 

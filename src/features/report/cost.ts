@@ -15,6 +15,10 @@ export function missingPriceNotes({ components }: Results): string[] {
   );
 }
 
+export function assumedCostNotes({ whole }: Results): string[] {
+  return whole.cost?.restsOn === 'assumptions' ? ['The cost is not known: it rests on assumptions about the machines or the load.'] : [];
+}
+
 /** Prices are old after two years, in milliseconds. */
 const OLD = 2 * 365.25 * 86_400_000;
 /** Share of the bill from which old prices are reported. */

@@ -91,7 +91,8 @@ export function accuracyText({
   unit = '1',
 }: Pick<MetricValue, 'accuracy'> & Partial<MetricValue>): string {
   const own = restsOn && accuracy !== 'rough' && accuracy !== 'simulated' ? `rests on ${restsOn}` : ACCURACY[accuracy];
-  const label = ifUp ? `${own}, ${ifUpText(ifUp)}` : own;
+  const marked = restsOn === 'assumptions' && own === ACCURACY[accuracy] ? `${own}, rests on assumptions` : own;
+  const label = ifUp ? `${marked}, ${ifUpText(ifUp)}` : marked;
   return fitRange ? `${label}; the fit allows ${fitRangeText(fitRange, unit)}` : label;
 }
 

@@ -10,7 +10,7 @@ import { metricText, isExactZero, outcomeLabel, mark, markCell, outcomeText, pro
 import { anomaliesOf, anomalySections } from './anomalies.js';
 import { constantSection } from './constants.js';
 import { largestCosts } from '../../catalogue/contracts/metrics/cost-items.js';
-import { missingPriceNotes } from './cost.js';
+import { assumedCostNotes, missingPriceNotes } from './cost.js';
 import { fitRangeSection } from './fit-ranges.js';
 import { outageSection } from './outages.js';
 import { isMeasured, strategySection } from './recovery.js';
@@ -80,7 +80,9 @@ export function resultsText(results: Results, { problems, constants = [], detail
       problemSection('Warnings', 'warning', problems),
       ...(details ? detailSections(results) : []),
     ],
-    notes: details ? results.notes : [...otherNotes(results).filter((note) => note !== results.error), ...missingPriceNotes(results)],
+    notes: details
+      ? results.notes
+      : [...otherNotes(results).filter((note) => note !== results.error), ...missingPriceNotes(results), ...assumedCostNotes(results)],
   };
   return reportText(report, format);
 }

@@ -1,4 +1,5 @@
 import { isListOfAssumptions } from '../checks/assumptions.js';
+import { isQuestion } from '../checks/questions.js';
 import { isFailedExpectation } from '../checks/index.js';
 import { groupBy } from '../../base/index.js';
 import { withoutNumbers, type Finding } from '../../model/index.js';
@@ -44,5 +45,5 @@ function entriesOf({ findings, suppressed = [] }: Design, label: Label): Finding
   return [
     ...findings.map((finding) => entry(finding, null)),
     ...suppressed.map(({ finding, suppression }) => entry(finding, suppression.reason)),
-  ].filter((each) => each.code !== 'suppression/unused' && !isFailedExpectation(each) && !isListOfAssumptions(each));
+  ].filter((each) => each.code !== 'suppression/unused' && !isFailedExpectation(each) && !isListOfAssumptions(each) && !isQuestion(each));
 }

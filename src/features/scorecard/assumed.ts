@@ -11,7 +11,13 @@ const STRUCTURAL: ReadonlySet<Aspect> = new Set(['consistency', 'fault tolerance
 export function unlessAssumed(line: ScoreLine, architecture: Architecture): ScoreLine {
   const assumptions = assumptionsOf(architecture);
   if (assumptions.length === 0 || (line.verdict.grade !== 'good' && STRUCTURAL.has(line.aspect))) return line;
-  return { ...line, verdict: verdictOf('unrated', 'not known', `The metrics rest on assumptions: ${assumptionsText(assumptions)}.`) };
+  // The idle capacity of assumed machines under an assumed load is no reason to act.
+  const heldBackBy = line.aspect === 'efficiency' ? [] : line.heldBackBy;
+  return {
+    ...line,
+    heldBackBy,
+    verdict: verdictOf('unrated', 'not known', `The metrics rest on assumptions: ${assumptionsText(assumptions)}.`),
+  };
 }
 
 export function withoutAssumedPasses(trial: FaultTrial, architecture: Architecture): FaultTrial {

@@ -25,7 +25,7 @@ export function addCalibrate(program: Command, runVerb: (options: CommonOptions,
     .option('--tolerance <percent>', 'difference beyond the noise that is no drift (default: 5%)', percentage)
     .option('--noise <percent>', 'noise of the values whose source does not show it', percentage)
     .option('--load-test', 'the logs are from a load test: take no rates, shares or replicas from them')
-    .option('--ignore <name>', "leave out a route, component or expectation: '/static/*', 'p99(pay)'; repeatable", collect)
+    .option('--ignore <name>', "leave out a route, component, label or expectation: '/static/*', env=dev, 'p99(pay)'; repeatable", collect)
     .option('--keep <value>', "leave a value as written: api, api.time or '*.rate'; repeatable", collect)
     .option('--details', 'print all matches and comparisons')
     .action((file: string, from: string[], options: CommonOptions & CalibrateOptions) =>

@@ -348,7 +348,7 @@ function addWriters(program: Command, runVerb: RunVerb): void {
     .description('write the architecture of an existing system')
     .argument(
       '[path...]',
-      'files or folders with Docker Compose, Kubernetes, Terraform, CloudFormation, Structurizr, drawings, traces or service-graph metrics',
+      'files or folders with Docker Compose, Kubernetes, Terraform, CloudFormation, Structurizr, C4-PlantUML, Mermaid, draw.io, traces or service-graph metrics',
     )
     .option('-o, --output <file>', 'file to write; without it, the design goes to standard output')
     .addOption(new Option('--update <file>', 'apply the changes of the sources to this design and keep its edits').conflicts('output'))

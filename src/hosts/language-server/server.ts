@@ -1,4 +1,5 @@
 import type { CancellationToken, Connection } from 'vscode-languageserver';
+import { firstOf } from '../../features/checks/first-findings.js';
 import { ruleUri } from '../../../language/services/diagnostics.js';
 import { hostLanguage, type Files, type LanguageHost } from '../../../language/services/host.js';
 import { createLanguageServices } from '../../../language/services/module.js';
@@ -191,14 +192,25 @@ function addDesignRequests(
       const analysis = solved ? verdicts.apply(design.architecture, solved) : { results: null, findings: [] };
       const { apply } = await severitySettings.policyFor(language.designOf(uri));
       // The findings of a partial design would follow from its errors.
-      const graph = withSharedPictures(
-        wholeGraph({ ...analysis, architecture: design.architecture, findings: partial ? [] : apply(analysis.findings) }, { view }),
-      );
+      const findings = partial ? [] : apply(analysis.findings);
+      const graph = withSharedPictures(wholeGraph({ ...analysis, architecture: design.architecture, findings }, { view }));
       const objectives = objectivesOf(design.architecture, analysis.results);
       const cost = analysis.results && !partial ? totalOf(design.architecture, analysis.results).text : null;
       const views = design.architecture.views.map(titled);
       const system = systemOf(design.architecture, file);
-      return { graph, stale, partial, errors, objectives, cost, hash: contentHash(graph), views, ...(system !== null && { system }) };
+      const first = firstOf(findings, design.architecture);
+      return {
+        graph,
+        stale,
+        partial,
+        errors,
+        objectives,
+        cost,
+        ...(first.length > 0 && { firstFindings: first }),
+        hash: contentHash(graph),
+        views,
+        ...(system !== null && { system }),
+      };
     },
   );
 

@@ -102,12 +102,12 @@ export const INPUTS = {
     ...source,
     from: about(v.pipe(texts, v.minLength(1), v.maxLength(1000)), 'Paths of files with measurements in the workspace.'),
     load_test: v.optional(about(v.boolean(), 'True when the logs are from a load test. Their rates and shares are then not taken.')),
-    ignore: v.optional(about(texts, 'Routes, components and expectations to leave out: `/static/*`, `p99(pay)`.')),
+    ignore: v.optional(about(texts, 'Routes, components, labels and expectations to leave out: `/static/*`, `env=dev`, `p99(pay)`.')),
     keep: v.optional(about(texts, 'Values that stay as written: `api`, `api.time` or `*.rate`.')),
     ...size,
   }),
   describe: input({
-    topic: about(v.string(), '`guide`, `language`, `kinds`, `rules`, a kind such as `cache`, or a rule such as `cache/no-ttl`.'),
+    topic: about(v.string(), '`guide`, `import`, `language`, `kinds`, `rules`, a kind such as `cache`, or a rule such as `cache/no-ttl`.'),
   }),
 };
 
@@ -193,6 +193,7 @@ export const OUTPUTS = {
     findings: about(v.array(finding), 'The worst first.'),
     weaknesses: v.optional(v.array(v.object({ text: v.string(), scenario: v.string(), fix: finding.entries.fix }))),
     ...results,
+    questions: v.optional(about(texts, 'Open questions, the most important first. See the topic `import`.')),
     constants: v.optional(about(texts, 'The constants with their results.')),
     scenarios: about(texts, 'Scenarios of the design. Only `simulate` judges them.'),
     environments: v.optional(texts),
@@ -238,6 +239,7 @@ export const OUTPUTS = {
     verdict: v.picklist(['agrees', 'drifted', 'unknown']),
     edits: about(v.array(edit), 'The measured and fitted values. Apply all or none. No file was changed.'),
     comparisons: v.array(v.object({ value: v.string(), measured: v.string(), designed: v.string(), verdict: v.string() })),
+    requests: about(texts, 'The use of the requests of each source.'),
     unmatched: about(texts, 'Measured names that the design lacks, with the edit that would match each.'),
     notes: texts,
     omitted,

@@ -20,7 +20,10 @@ export function Gallery(): JSX.Element {
   return (
     <div class="page gallery">
       <h1>Examples</h1>
-      <p>Each example opens in the editor. To start from your own system, paste or drop a Docker Compose or Kubernetes file.</p>
+      <p>
+        Each example opens in the editor. To start from your own system, paste or drop a file of Docker Compose, Kubernetes, Structurizr or
+        C4-PlantUML.
+      </p>
       <ul>
         {SITE.examples.map(({ name, title, description }) => (
           <li key={name}>

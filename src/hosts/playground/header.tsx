@@ -44,7 +44,7 @@ export function Header(): JSX.Element {
         ))}
       </nav>
       <input ref={chooser} type="file" multiple hidden onChange={open} />
-      <button title="Open .arch files, or import Compose and Kubernetes files" onClick={() => chooser.current?.click()}>
+      <button title="Open .arch files, or import Compose files, Kubernetes files and drawings" onClick={() => chooser.current?.click()}>
         Open…
       </button>
       {page.value.section === 'design' ? (

@@ -64,7 +64,9 @@ function Site(): JSX.Element {
             </div>
           ) : null}
         </div>
-        {isDragging.value ? <div class="drop">Drop .arch files to open them, or Compose and Kubernetes files to import them</div> : null}
+        {isDragging.value ? (
+          <div class="drop">Drop .arch files to open them, or Compose files, Kubernetes files and drawings to import them</div>
+        ) : null}
       </main>
     </>
   );

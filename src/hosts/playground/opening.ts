@@ -13,10 +13,12 @@ import { addressOf } from './parts.js';
 const isArch = ({ path }: LinkedFile): boolean => /\.arch$/i.test(path);
 const isData = ({ path }: LinkedFile): boolean => /\.csv$/i.test(path) || IMAGE_FILE.test(path);
 
-/** A file name for a pasted text in the format of Compose or Kubernetes. Null for any other text. */
+/** A file name for a pasted text in the format of Compose, Kubernetes, Structurizr or PlantUML. Null for any other text. */
 function pastedName(text: string): string | null {
   if (/^apiVersion:/m.test(text) && /^kind:/m.test(text)) return 'kubernetes.yaml';
   if (/^\s*\{/.test(text) && text.includes('"apiVersion"')) return 'kubernetes.json';
+  if (/^workspace\b.*\{/m.test(text) && /^[ \t]*model \{/m.test(text)) return 'workspace.dsl';
+  if (/^@startuml/m.test(text)) return 'diagram.puml';
   return /^services:[ \t]*(?:#.*)?\r?$/m.test(text) ? 'compose.yaml' : null;
 }
 

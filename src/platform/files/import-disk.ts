@@ -45,7 +45,7 @@ export function importDisk(folder: string, stdin: Uint8Array = new Uint8Array())
         return fs
           .readdirSync(path.resolve(folder, name), { withFileTypes: true })
           .filter((entry) => entry.isFile() || entry.isDirectory() || kind(`${name}/${entry.name}`) === 'file')
-          .map((entry) => ({ name: entry.name, isFolder: entry.isDirectory() }))
+          .map((entry) => ({ name: entry.name, isFolder: entry.isDirectory(), ...(entry.isSymbolicLink() && { isLink: true }) }))
           .sort((a, b) => (a.name < b.name ? -1 : 1));
       } catch (error) {
         throw new ImportError(`${name} ${errorText(error)}`);

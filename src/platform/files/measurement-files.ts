@@ -4,7 +4,13 @@ import path from 'node:path';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import type { Measurements } from '../../features/calibrate/measurements.js';
-import { ReadError, readMeasurements, type MeasurementError, type MeasurementFile } from '../../features/calibrate/read/index.js';
+import {
+  ReadError,
+  readMeasurements,
+  type MeasurementError,
+  type MeasurementFile,
+  type Scope,
+} from '../../features/calibrate/read/index.js';
 import { errorText } from './error-text.js';
 
 /** A load balancer writes a file every 5 minutes on each of its nodes. */
@@ -14,6 +20,7 @@ export interface MeasurementOptions {
   /** The bytes of the path `-`. Without them, `-` is the name of a file. */
   readonly stdin?: AsyncIterable<Uint8Array>;
   readonly signal?: AbortSignal;
+  readonly scope?: Scope;
   /** Receives the share of the bytes that was read, from 0 to 1. Pipes do not count. */
   readonly onProgress?: (share: number) => void;
   /** Receives the path of each named file, and of each file with measurements in a named folder. */
@@ -73,7 +80,7 @@ async function collect(name: string, optional: boolean, seen: Set<string>, files
 /** Reads measurements from files, folders, pipes and standard input, as streams. */
 export async function readMeasurementFiles(
   paths: readonly string[],
-  { stdin, signal, onProgress, onRead }: MeasurementOptions = {},
+  { stdin, signal, scope, onProgress, onRead }: MeasurementOptions = {},
 ): Promise<Measurements[] | MeasurementError> {
   const found: FoundFile[] = [];
   const seen = new Set<string>();
@@ -99,5 +106,5 @@ export async function readMeasurementFiles(
   }));
   if (stdin && paths.includes('-')) files.push({ name: 'standard input', chunks: unpacked(stdin) });
   if (files.length === 0 && paths.length > 0) return { error: `${paths.join(', ')} has no files` };
-  return readMeasurements(files, signal);
+  return readMeasurements(files, signal, scope);
 }

@@ -326,8 +326,14 @@ export class DiagramClient {
     // The user can select another view before the response arrives.
     const requestedView = this.#view;
     const result = await this.services.connection.request(DIAGRAM, { uri, view: requestedView, file: this.#file });
-    const { graph, hash, views, errors, objectives, system } = result;
-    await this.#post({ type: 'status', errors: errors.map((each) => errorLine(each, uri)), objectives, cost: result.cost });
+    const { graph, hash, views, errors, objectives, firstFindings, system } = result;
+    await this.#post({
+      type: 'status',
+      errors: errors.map((each) => errorLine(each, uri)),
+      objectives,
+      cost: result.cost,
+      ...(firstFindings && { firstFindings }),
+    });
     if (result.partial && this.#comparison.differences) this.host.endRunComparison('edit');
     if (!graph) {
       this.#lastDrawing = null;

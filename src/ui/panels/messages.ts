@@ -175,6 +175,7 @@ const Message = v.variant('type', [
     errors: v.array(v.object({ message: Text, file: Text, line: v.number(), imported: v.nullable(Text) })),
     objectives: v.array(Objective),
     cost: v.exactOptional(v.nullable(Text)),
+    firstFindings: v.exactOptional(v.array(v.object({ code: Text, message: Text, file: Text, line: v.number() }))),
   }),
   v.object({ type: v.literal('flow'), detail: FlowDetailSchema }),
   v.object({ type: v.literal('whatIf'), id: v.number(), answer: answerShape(Graph, Objective) }),

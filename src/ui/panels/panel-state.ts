@@ -1,4 +1,5 @@
 import { computed, signal } from '@preact/signals';
+import type { FirstFinding } from '../../features/checks/first-findings.js';
 import type { Box, Objective } from '../../features/diagram/index.js';
 import type { ErrorLine, Titled } from '../../protocol/designs.js';
 import { Editing } from './editing/editing.js';
@@ -47,6 +48,7 @@ export const { copy, save, share } = pictureActions(session, host, editing, erro
 export const showsShortcuts = signal(false);
 export const errors = signal<readonly ErrorLine[]>([]);
 export const objectives = signal<readonly Objective[]>([]);
+export const firstFindings = signal<readonly FirstFinding[]>([]);
 /** The effect of errors in the text on the diagram; null without errors. */
 export const errorEffect = computed(() => {
   if (session.stale.value) return 'This is the last valid diagram.';

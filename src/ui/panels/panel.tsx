@@ -44,6 +44,7 @@ import {
   isDocked,
   menu,
   objectives,
+  firstFindings,
   presenter,
   requestsPerDot,
   root,
@@ -140,6 +141,7 @@ function Panel(): JSX.Element {
         case 'status':
           errors.value = message.errors;
           objectives.value = message.objectives;
+          firstFindings.value = message.firstFindings ?? [];
           return;
         case 'flow':
           following.received.value = message.detail;

@@ -36,6 +36,7 @@ describe('an incident', () => {
     ['an outage', 11, 13, { failures: 1 }, 'errors', 1, /10:5.* to 13:0/],
     ['a slow noon', 11, 13, { mean: 3 }, 'mean', 3, /10:5.* to 13:0/],
     ['a slow night', 0, 4, { mean: 2 }, 'mean', 2, / 04:0/],
+    ['a mildly slow noon', 11, 13, { mean: 0.09 }, 'mean', 0.09, /1[01]:.* to 1[23]:/],
     ['a slow end', 20, 24, { mean: 0.5 }, 'mean', 0.5, /(?:19:5|20:0).* to /],
   ])('is a drift with its time: %s', async (_, from, to, how, metric, value, time) => {
     const log = day(from, to, (answer) => answer(how));
@@ -53,11 +54,11 @@ describe('an incident', () => {
     expect(await checked(PLAIN, log)).toMatchObject(withGap(/over 3 times the designed/));
   });
 
-  test('of client errors gets a note, and is a gap when most requests have one', async () => {
+  test('of client errors gets a note, and does not pass', async () => {
     const until = (hour: number): string => day(0, hour, (answer) => answer().replace('" 200 ', '" 404 '));
-    expect(await checked(STRICT, until(24))).toMatchObject(withGap(/status of 4xx/));
+    expect(await checked(PLAIN, until(24))).toMatchObject(withGap(/status of 4xx/));
     const { verdict, sources } = await checked(STRICT, until(6));
-    expect(verdict).toBe('agrees');
+    expect(verdict).toBe('drifted');
     expect(sources[0]?.notes).toContainEqual(expect.objectContaining({ clientErrors: expect.closeTo(0.25, 1) }));
   });
 
@@ -113,8 +114,8 @@ describe('input that is not used is a gap', () => {
 });
 
 describe('an expectation', () => {
-  test('needs its metric, which is not read from the log of Traefik', async () => {
-    const log = day(0, 24, (answer) => answer().replace(/rt=.*/, '1 "api@docker" "http://10.0.0.1:80" 500ms'));
+  test('needs its metric, which a log without durations lacks', async () => {
+    const log = day(0, 24, (answer) => answer().replace(/ rt=.*/, ''));
     expect(await checked(STRICT, log)).toMatchObject(withGap(/^`p99\(get\) < 400ms` is not compared/));
     const { verdict, notes } = await checked(STRICT, log, { ignore: ['p99(get)'] });
     expect([verdict, notes]).toEqual(['agrees', ['The verdict does not cover `p99(get) < 400ms`.']]);

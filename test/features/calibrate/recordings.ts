@@ -36,7 +36,7 @@ function counters(requests: readonly Request[], seconds: number): string {
 }
 
 /** An hour or a day of a queue with a peak utilisation of 10 to 85%, and its right design. An incident lasts 2 to 25% of that time. */
-export function recording(seed: number, incident?: Incident): { design: string; source: string } {
+export function recording(seed: number, incident?: Incident): { design: string; source: string; seconds: number } {
   const random = randomOf(seed * 7919);
   const between = (low: number, high: number): number => low * (high / low) ** random();
   const seconds = random() < 0.7 ? 86_400 : 3600;
@@ -77,6 +77,7 @@ export function recording(seed: number, incident?: Incident): { design: string; 
   ].join('\n');
   return {
     design,
+    seconds,
     source: isLog
       ? requests
           .sort((a, b) => a.end - b.end)

@@ -270,6 +270,12 @@ export const CASES: readonly Case[] = [
     `${ENTRY} dataset p { size: 1GiB } app_server s spark_cluster k object_storage o { holds: p } job j { on: k  reads: p } u -> s`,
   ),
   quiet('assumption/open', 'with a stated rate', 'users u { rate: assumed 5/s }', 'users u { rate: 5/s }'),
+  fixed(
+    'assumption/question',
+    'close it',
+    '// arch-question: Who calls?\n//   See api/\nusers u { rate: 5/s }\n',
+    'users u { rate: 5/s }\n',
+  ),
   quiet('component/unused', 'with a caller', `${ENTRY} app_server s app_server t u -> s`, `${ENTRY} app_server s app_server t u -> s -> t`),
   fixed(
     'flows/no-users',

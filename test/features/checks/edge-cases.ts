@@ -217,6 +217,7 @@ export const EDGE_CASES: readonly Case[] = [
     'users u { rate: 70/s  shape: diurnal(peak: 14:00, ratio: 4) } app_server s { time: 10ms } u -> s',
     'users u { rate: 70/s  shape: diurnal(peak: 14:00, ratio: 4) } app_server s { time: 10ms  scaling: { min: 1, max: 2 } } u -> s',
   ),
+  fixed('app/no-readiness-probe', 'add the probe', 'web_server s { readiness: off }', 'web_server s { readiness: on }'),
   fixed(
     'app/beyond-usl-peak',
     'lower the concurrency to the peak of the throughput',

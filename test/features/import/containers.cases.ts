@@ -279,7 +279,7 @@ describe('Kubernetes', () => {
     );
     expect(calls).toEqual(['api -> orders', 'door -> web', 'sweep -> orders', 'web -> api']);
     for (const part of [
-      'replicas: 2  scaling: { min: 2, max: 9 }',
+      'replicas: 2  readiness: off  scaling: { min: 2, max: 9 }',
       'engine: postgres  replicas: 2',
       'replicas: 2 // api-v1, api-v2',
       'sweep { every: 1h }',

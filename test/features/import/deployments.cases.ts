@@ -150,7 +150,7 @@ patches:
   test('the production overlay of Kustomize is the design, and another one is an environment', async () => {
     const { text, calls } = await imported(KUSTOMIZE);
     expect(calls).toEqual(['api -> redis', 'report -> api']);
-    expect(text).toContain('api { replicas: 5  memory: 1GiB }');
+    expect(text).toContain('api { replicas: 5  memory: 1GiB  readiness: off }');
     expect(text).toContain('redis { engine: memcached');
     expect(text).toContain('environment staging { // overlays/staging\n  api { replicas: 2  without memory }\n  without report\n');
     const { architecture, findings } = await loadArchitecture(services, {
@@ -228,7 +228,6 @@ describe('a format that is not read', () => {
     ['main.bicep', 'param a string', /^Bicep is not read/],
     ['prod/terragrunt.stack.hcl', 'unit "a" {}', /^A stack of Terragrunt .*import prod\/.terragrunt-stack/],
     ['serverless.ts', 'export default { provider }', /^A script of the Serverless Framework .*serverless print/],
-    ['workspace.dsl', 'workspace {\n}', /^Structurizr DSL .*as JSON/],
     ['model.c4', 'model {\n}', /^LikeC4/],
     ['cdk.json', '{}', /cdk synth/],
     ['r.yaml', 'apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: { name: r }', /^r.yaml:2: the chart of HelmRelease r/],

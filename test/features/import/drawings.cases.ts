@@ -138,7 +138,7 @@ describe('a drawing', () => {
   });
 
   test('in draw.io is the same plain, compressed and in an SVG', async () => {
-    const { kinds, calls, text } = await imported({ 'a.drawio': file(PAGE) });
+    const { kinds, calls, text } = await imported({ 'a.drawio': file(PAGE) }, ['a.drawio']);
     expect(kinds).toEqual({
       reader: 'users',
       loans_fees: 'app_server',
@@ -180,6 +180,29 @@ describe('a drawing', () => {
     expect((await spandrel('import --update d.arch')).out).toContain('+cache redis');
     writeFileSync(path.join(cwd, 'a.mmd'), '');
     expect((await spandrel('import --update d.arch')).err).toContain('a.mmd is empty');
+  });
+
+  test.each([
+    ['Pilots &amp;&#10;Crew', '', 'pilots_crew'],
+    ['Fare&#10;Service&#10;Go', '', 'fare_service'],
+    ['Old&#10;Sea&#10;Charts', 'shape=mxgraph.aws4.bucket', 'old_sea_charts'],
+    ['Fares&#10;PostgreSQL', 'shape=mxgraph.aws4.rds', 'fares'],
+  ])('in draw.io has the whole name of %s', (label, style, name) => {
+    const page = `<mxGraphModel><root>${cell('a', label, style)}</root></mxGraphModel>`;
+    expect(importFiles({ 'a.drawio': page }, ['a.drawio']).components[0]?.name).toBe(name);
+  });
+
+  test.each([
+    ['S3 --> Lambda --> Gateway --> User', 'gateway>lambda lambda>s3 user>gateway'],
+    ['S3 --> Lambda --> DB', 'lambda>db s3>lambda'],
+    ['DB --> Lambda', 'lambda>db'],
+    ['User --> API --> Gateway', 'api>gateway user>api'],
+    ['User -.->|register| API -.->|register| Directory', 'user>api'],
+    ['Web -->|register| API -->|registers with| Consul', 'web>api'],
+    ['API --> Kafka; ui[Kafka UI]:::kafka --> Kafka', 'api>kafka'],
+  ])('with %s has the calls %s', (chart, expected) => {
+    const { calls } = importFiles({ 'a.mmd': `graph LR\n${chart}` });
+    expect(calls.map(({ from, to }) => `${from}>${to}`).sort()).toEqual(expected.split(' '));
   });
 
   test('keeps its secrets', async () => {

@@ -44,7 +44,9 @@ describe('Helm releases', () => {
     expect(calls).toEqual([
       'store_redis -> store_sidekiq',
       'store_sidekiq -> ledger',
+      'store_sidekiq -> mongodb',
       'store_web -> ledger',
+      'store_web -> mongodb',
       'store_web -> store_redis',
       'store_web_ingress -> store_web',
     ]);

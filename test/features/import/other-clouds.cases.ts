@@ -75,7 +75,7 @@ resource "google_compute_instance" "batch" {
     expect(text).toMatch(/^region eu_west_1 "eu-west-1"$/m);
     expect(text).toContain('region europe_west4 "europe-west4" { provider: google }');
     expect(text).toMatch(/sql_database ledger \{[^}]*in: europe_west4\s+instance: "db-custom-2-7680"\s+engine: mysql/);
-    expect(text).toContain('app_server batch { in: us_central1  instance: "n2-standard-4"  replicas: 3 }');
+    expect(text).toContain('app_server batch { in: us_central1  instance: "n2-standard-4"  replicas: 3  zone: 1 }');
     expect(calls).toEqual([expect.stringMatching(/^web -> ledger/)]);
   });
 
@@ -132,7 +132,7 @@ resource "azurerm_linux_virtual_machine_scale_set" "pricing" {
     });
     expect(calls.toSorted()).toEqual(['apis -> shop', 'edge -> apis', 'inner -> pricing', 'shop -> inner']);
     expect(text).toMatch(/app_server shop \{[^}]*replicas: 3\s+scaling: \{ min: 2, max: 8 \}/);
-    expect(text).toMatch(/load_balancer inner \{[^}]*public: off\s+layer: l4\s+health_check: \{ interval: 5s, failures: 2 \}/);
+    expect(text).toMatch(/load_balancer inner \{[^}]*public: off\s+layer: l4\s+health_check: \{ interval: 5s, failures: 1 \}/);
     expect(text).toMatch(/app_server pricing \{[^}]*instance: "Standard_D2s_v5"\s+replicas: 4/);
   });
 

@@ -47,6 +47,7 @@ test('--check ends with 2 after a drift, and fits nothing', async () => {
   expect((await spandrel('calibrate shop.arch same.log --check')).exit).toBe(0);
   const { exit, json } = await spandrel('calibrate shop.arch busy.log --check --format json');
   expect(exit).toBe(2);
+  expect(json).toMatchObject({ sources: [{ account: { total: 3000, matched: 3000, monitoring: 0, refused: 0, dropped: [] } }] });
   expect(json).toMatchObject({
     version: 1,
     verdict: 'drifted',

@@ -273,12 +273,25 @@ test('the guide, the kinds and the rules are resources', async () => {
   expect((await mcp.call('describe', { topic: 'guide' })).markdown).toMatch(/^# Spandrel/);
 });
 
+test('check lists the open questions in their order, and a topic says how to answer them', async () => {
+  const text = '// arch-question: Which?\n//   See a.tf:3\n// arch-question: Who?\ndefaults: assumed\nusers u { rate: 1/s }';
+  expect((await mcp.call('check', { text })).questions).toEqual(['line 1: Which? See a.tf:3', 'line 3: Who?']);
+  expect((await mcp.call('describe', { topic: 'import' })).markdown).toContain('arch-question');
+});
+
 test('calibrate returns the differences, and edits that write the service time and not the latency', async () => {
   // M/M/1 with a service time of 5 ms.
   writeFileSync(path.join(workspace, 'load.csv'), 'rate,mean (ms)\n40,6.25\n100,10\n160,25\n');
   const answer = await mcp.call('calibrate', { file: 'queue.arch', from: ['load.csv'] });
   expect(answer.comparisons).toContainEqual(expect.objectContaining({ value: 'mean of default at 40/s', designed: '16.7ms' }));
   expect(applied(QUEUE, answer.edits)).toMatch(/\/\/ calibrated a\.time: load\.csv.*time: (?:exponential\()?5ms/s);
+});
+
+test('calibrate accounts for the requests of each source', async () => {
+  const scrape = 'http_requests_total{env="prod",path="/metrics"} 30\nhttp_requests_total{env="dev"} 5\n';
+  writeFileSync(path.join(workspace, 'a.prom'), scrape);
+  const { requests } = await mcp.call('calibrate', { file: 'queue.arch', from: ['a.prom'], ignore: ['env=dev'] });
+  expect(requests).toEqual(['a.prom: 35 requests: 0 matched, 30 monitoring, 0 refused, 5 dropped (5 ignored)']);
 });
 
 describe('refusals', () => {

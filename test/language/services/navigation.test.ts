@@ -72,6 +72,14 @@ test('the paths of files of measured values are links', async () => {
   ]);
 });
 
+test('the files of a question are links to their lines', async () => {
+  const { services, document, folder } = await editor('// arch-question: Who?\n//   See api/, k8s/a.yaml:12\nusers u');
+  const links = await services.lsp.DocumentLinkProvider?.getDocumentLinks(document, { textDocument: { uri: document.uri.toString() } });
+  expect(links?.map(({ target, range }) => [target, document.textDocument.getText(range)])).toEqual([
+    [`${folder}k8s/a.yaml#L12`, 'k8s/a.yaml:12'],
+  ]);
+});
+
 test('all references to a name are highlighted, and its declaration as a write', async () => {
   const open = await editor({
     'main.arch': 'import "./b.arch"\nusers u\ncache c\nu -> c<|>\nflow f {\n  u -> c: read\n}',

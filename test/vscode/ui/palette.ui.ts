@@ -198,8 +198,10 @@ test('an import opens its diagram, and leads to the values to fill in', async ()
   await code.entry('Select Files…').click();
   await code.answer('Import', compose);
   await code.page.locator('.notification-toast', { hasText: 'Fill in first: rate of' }).getByRole('button', { name: 'Fill In…' }).click();
+  await code.entry('has no backup').waitFor();
   await code.entry('time of api').click();
   await code.panel.locator('g.node[aria-label^="api,"]').waitFor();
+  await code.panel.getByRole('list', { name: 'Findings from stated facts' }).getByText('has no backup').waitFor();
   const lines = readFileSync(path.join(code.folder, 'design.arch'), 'utf8').split('\n');
   await expect.poll(() => code.cursor.textContent()).toContain(`Ln ${lines.findIndex((line) => /^\w+ api\b/.test(line)) + 1},`);
 });

@@ -7,7 +7,7 @@ import type { MetricValue, Results } from '../../../catalogue/contracts/metrics/
 import { ALL_FLOWS, type Comparison } from '../calibration.js';
 import { atLevel, predict, type Prediction } from '../fit/index.js';
 import type { Observation } from '../levels.js';
-import type { MeasuredLevel } from '../match/loads.js';
+import { WITH_FAILURES, type MeasuredLevel } from '../match/loads.js';
 import type { Pair } from './drift.js';
 import { errorBudget, type Objective } from './objectives.js';
 
@@ -115,7 +115,9 @@ function pairOf({ source, load, flaw, architecture }: LevelCase, observation: Ob
   const designed = metric === 'utilisation' && value !== null ? Math.min(1, value) : value;
   if (error === null)
     return { ...measured, designed, decided: { verdict: 'unknown', reason: 'neither the solver nor a simulation has a reliable value' } };
-  return { ...measured, designed, modelError: error, ...(flaw !== null && { excuse: flaw }) };
+  // Failed requests among the times do not distort their own count.
+  const isExcused = flaw !== null && !(flaw === WITH_FAILURES && metric === 'errors');
+  return { ...measured, designed, modelError: error, ...(isExcused && { excuse: flaw }) };
 }
 
 /** Simulates a level until the values of some observations are precise, or the events are spent. */

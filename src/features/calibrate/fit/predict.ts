@@ -69,8 +69,12 @@ export function atLevel(architecture: Architecture, level: Level): Architecture 
   const closed = level.users === undefined ? undefined : originOf(architecture, level);
   const loaded = (users: Component): Component => {
     const flat = withProperty(users, 'shape', 'flat');
-    if (users.id === closed) return asClosed(flat, level);
     const flows = architecture.flows.filter(({ origin }) => origin === users.id);
+    if (users.id === closed) {
+      const total = flows.reduce((all, { name }) => all + (level.shares?.[name] ?? 0), 0);
+      if (total > 0) for (const flow of flows) shares.set(flow, (level.shares?.[flow.name] ?? 0) / total);
+      return asClosed(flat, level);
+    }
     if (!flows.some(({ name }) => Object.hasOwn(level.rates, name))) return flat;
     const designed = flowShares(flows).map((share) => share * Number(users.properties.rate ?? 0));
     const rates = flows.map(({ name }, index) => (Object.hasOwn(level.rates, name) ? level.rates[name] : designed[index]) ?? 0);

@@ -26,6 +26,18 @@ export function runsWhere<T>(items: readonly T[], passes: (item: T) => boolean):
   return runs.filter(({ length }) => length > 0);
 }
 
+/** The successive items with the largest sum of their scores. Empty when no score is positive. */
+export function heaviestRun<T>(items: readonly T[], score: (item: T) => number): T[] {
+  let open = { from: 0, sum: 0 };
+  let best = { ...open, to: 0 };
+  for (const [index, item] of items.entries()) {
+    if (open.sum <= 0) open = { from: index, sum: 0 };
+    open.sum += score(item);
+    if (open.sum > best.sum) best = { ...open, to: index + 1 };
+  }
+  return items.slice(best.from, best.to);
+}
+
 /** `from 2026-03-02 11:00:00 to 13:00:00 UTC`. */
 export function timeText(intervals: readonly Pick<Interval, 'start' | 'duration'>[]): string {
   const { start = 0, duration = 0 } = intervals.at(-1) ?? {};

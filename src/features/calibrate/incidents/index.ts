@@ -50,7 +50,9 @@ export function silenceGaps(source: MatchedSource, summary: SourceSummary, archi
     .some((load) => load?.type === 'closed' || load?.arrivals.type === 'poisson' || load?.arrivals.type === 'constant');
   const series = anchor ? source.components.get(anchor.id) : source.total;
   const span = summary.load === 'production' && isContinuous ? silenceIn(series?.intervals ?? []) : [];
-  return span.length > 0 ? [`The requests of ${summary.source} stop ${timeText(span)}: an outage, or a missing part of the source.`] : [];
+  return span.length > 0
+    ? [`The served requests of ${summary.source} stop ${timeText(span)}: an outage, or a missing part of the source.`]
+    : [];
 }
 
 function seriesOf({ total, flows, components }: MatchedSource, { of }: Observation): MatchedSeries | null {

@@ -1,6 +1,6 @@
 import { sumBy } from '../../../base/index.js';
 import { BACKGROUND } from '../compare/drift.js';
-import { type Expected } from './incident.js';
+import { heaviestRun, type Expected } from './incident.js';
 
 /** Without a stricter objective, an outage fails at least this share of all requests: 86 s of a day. */
 const SMALLEST = 0.001;
@@ -11,14 +11,7 @@ const CHANCE = 1e-7;
 export function outageIn(intervals: readonly Expected[], budget: number): readonly Expected[] {
   // A full queue rejects in bursts, so a span may have twice the designed failures.
   const allowedIn = ({ requests, highest }: Expected): number => requests * (2 * highest + Math.min(BACKGROUND, budget));
-  let open = { from: 0, excess: 0 };
-  let worst = { ...open, to: 0 };
-  for (const [index, interval] of intervals.entries()) {
-    if (open.excess <= 0) open = { from: index, excess: 0 };
-    open.excess += interval.failed - allowedIn(interval);
-    if (open.excess > worst.excess) worst = { ...open, to: index + 1 };
-  }
-  const span = intervals.slice(worst.from, worst.to);
+  const span = heaviestRun(intervals, (interval) => interval.failed - allowedIn(interval));
   const failed = sumBy(span, (each) => each.failed);
   const allowed = sumBy(span, allowedIn);
   // Chernoff's bound for a Poisson count.

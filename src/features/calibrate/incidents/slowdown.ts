@@ -1,10 +1,12 @@
 import { groupBy, sumBy } from '../../../base/index.js';
-import { quantileOf, runsWhere, type Expected } from './incident.js';
+import { heaviestRun, quantileOf, runsWhere, type Expected } from './incident.js';
 
 /** A window has this many requests, and lasts this many designed latencies, so that the busy periods of a queue end within it. */
 const WINDOW = { requests: 30, latencies: 200 };
 /** A slow window exceeds the usual latency by this factor, and by this many standard deviations. */
 const SLOW = { factor: 2, deviations: 3 };
+/** The lower bounds of a mild slowdown, whose windows must add up to three times as much beyond them. */
+const MILD = { factor: 1.3, deviations: 1.5 };
 
 interface Window {
   readonly intervals: readonly Expected[];
@@ -12,7 +14,7 @@ interface Window {
   readonly excess: number;
 }
 
-/** The longest span that is much slower than the design and than the rest of the source. Empty without one. */
+/** The longest span that is slower than the design and than the rest of the source. Empty without one. */
 export function slowdownIn(intervals: readonly Expected[]): readonly Expected[] {
   const windows = windowsOf(intervals);
   const overall = deviationOf(windows);
@@ -21,13 +23,15 @@ export function slowdownIn(intervals: readonly Expected[]): readonly Expected[] 
   const usual = Math.max(0, quantileOf(excesses, 0.25) + 0.67 * overall);
   const levelOf = (window: Window): number | undefined => window.intervals[0]?.level;
   const deviations = new Map([...groupBy(windows, levelOf)].map(([level, own]) => [level, Math.max(overall, deviationOf(own))]));
-  const slowness = (window: Window): number =>
-    (window.excess - usual) / Math.max(Math.log(SLOW.factor), SLOW.deviations * (deviations.get(levelOf(window)) ?? 0));
+  const slowness = (window: Window, bound = SLOW): number =>
+    (window.excess - usual) / Math.max(Math.log(bound.factor), bound.deviations * (deviations.get(levelOf(window)) ?? 0));
   // One very slow request makes one slow window. An incident has three in a row, or two that are far beyond the bound.
-  const [longest = []] = runsWhere(windows, (window) => slowness(window) > 1)
+  const [longest] = runsWhere(windows, (window) => slowness(window) > 1)
     .filter((run) => sumBy(run, (window) => Math.min(1.5, slowness(window))) >= 3)
     .sort((a, b) => b.length - a.length);
-  return longest.flatMap((window) => window.intervals);
+  const evidence = (window: Window): number => Math.min(1, slowness(window, MILD) - 1);
+  const mild = heaviestRun(windows, evidence);
+  return (longest ?? (sumBy(mild, evidence) >= 3 ? mild : [])).flatMap((window) => window.intervals);
 }
 
 function windowsOf(intervals: readonly Expected[]): Window[] {

@@ -17,6 +17,8 @@ export interface MatchedSource {
   readonly operations: readonly { readonly id: string; readonly operation: string; readonly periods: readonly Period[] }[];
   /** All requests, without those of ignored routes. */
   readonly total: MatchedSeries | null;
+  /** The series that the user has left out. */
+  readonly ignored: readonly Series[];
   /** The share of the requests that match no flow. */
   readonly strayShare: Figure;
   /** True when the series of components contain requests that the design does not send: those of ignored routes, or many without a flow. */
@@ -47,6 +49,7 @@ export function matchSource(measurements: Measurements, architecture: Architectu
     components: components.components,
     operations: components.operations,
     total: total && !hasIgnoredRoute ? total : kept.length > 0 ? joinedSeries(kept) : null,
+    ignored: measurements.series.filter((each) => !series.includes(each)),
     strayShare: routes.strayShare,
     hasOtherLoad: hasIgnoredRoute || (routes.flows.size > 0 && routes.strayShare.value > FEW_STRAYS),
     calls: components.calls,

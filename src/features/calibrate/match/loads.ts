@@ -3,6 +3,7 @@ import { sumBy } from '../../../base/index.js';
 import { solveArchitecture } from '../../../analysis/solve.js';
 import { table, type Architecture } from '../../../model/index.js';
 import type { Load, SourceSummary } from '../calibration.js';
+import { requestsIn } from '../counts.js';
 import { publicName } from '../edits/comments.js';
 import type { Level, Observation, ObservedMetric } from '../levels.js';
 import type { Figure, Period } from '../measurements.js';
@@ -37,6 +38,7 @@ const FEWEST = 20;
 const FEW_FAILURES = 0.01;
 /** A failure within this share of the mean latency of an answer took no service. */
 const FAST_FAILURE = 0.05;
+export const WITH_FAILURES = 'the times include failed requests';
 const LATENCIES = ['mean', 'p50', 'p90', 'p95', 'p99'] as const;
 
 /** The measured component that is nearest to the users. */
@@ -69,6 +71,9 @@ export function levelsOf(
   const series = [...requests, ...components];
   const constants = new Set(architecture.constants?.map(({ name }) => name));
   const { sampled = false } = source.measurements;
+  const partial = isPartial(source, architecture)
+    ? 'the measured route is only a part of the load, and no flow has it as its `route`'
+    : null;
   return Array.from({ length: Math.max(0, ...series.map(([, periods]) => periods.length)) }, (_, index): MeasuredLevel => {
     const periods = series.map(([of, all]) => ({ of, period: all[index] ?? {} }));
     const users = source.total?.periods[index]?.users ?? periods.find(({ period }) => period.users !== undefined)?.period.users;
@@ -76,6 +81,8 @@ export function levelsOf(
     const rate = Object.values(rates ?? {}).reduce((sum, each) => sum + each, 0);
     const settings = Object.entries(periods[0]?.period.settings ?? {}).filter(([name]) => constants.has(name));
     const observations = periods.flatMap(({ of, period }) => {
+      // A closed test that does not send a flow says nothing about it.
+      if (users !== undefined && period.requests === 0 && of.type !== 'component') return [];
       const isLoad = of.type === 'component' ? of.name === anchor?.id || (users === undefined && !rates) : users === undefined;
       return observationsOf(of, period, isLoad);
     });
@@ -87,7 +94,7 @@ export function levelsOf(
         source: publicName(summary.source),
         ...(summary.date !== null && { date: summary.date }),
         rates: rates ?? {},
-        ...(users !== undefined && { users }),
+        ...(users !== undefined && { users, ...sharesAt(index, source) }),
         ...constantValues,
         observations: rates && rate === 0 ? [] : observations,
       },
@@ -99,7 +106,7 @@ export function levelsOf(
           of.type === 'component' && replicas >= 1 ? [[of.name, Math.round(replicas)]] : [],
         ),
       ),
-      flaw: flawOf(used, source),
+      flaw: flawOf(used, source, index) ?? partial,
     };
   }).filter(({ level }) => level.observations.length > 0);
 }
@@ -108,12 +115,31 @@ function withoutRequests({ rate: _rate, latency: _latency, errors: _errors, ...p
   return period;
 }
 
-function flawOf(periods: readonly Period[], { measurements, flows, strayShare }: MatchedSource): string | null {
+function sharesAt(index: number, { flows }: MatchedSource): Pick<Level, 'shares'> {
+  const all = requestsIn([...flows.values()], index);
+  if (!(all > 0) || [...flows.values()].some(({ periods }) => periods[index]?.requests === undefined)) return {};
+  const shares = table<number>();
+  for (const [name, series] of flows) shares[name] = requestsIn([series], index) / all;
+  return { shares };
+}
+
+/** True for a test of one path at a time that would stand for several flows, or whose different paths would stand for one. */
+function isPartial({ measurements: { series, load }, flows, ignored }: MatchedSource, architecture: Architecture): boolean {
+  const routes = series.filter((each) => each.subject.type === 'route' && !ignored.includes(each));
+  const [first] = routes;
+  if (load !== 'test' || flows.size > 0 || first?.subject.type !== 'route') return false;
+  if (routes.length === 1) return architecture.flows.length > 1 && /^\/./.test(first.subject.name);
+  return first.periods.every((_, index) => routes.filter(({ periods }) => periods[index]?.requests !== 0).length <= 1);
+}
+
+function flawOf(periods: readonly Period[], { measurements, flows, total, strayShare }: MatchedSource, index: number): string | null {
+  if (measurements.flaw !== undefined) return measurements.flaw;
+  const hasStrays = requestsIn([...flows.values()], index) !== total?.periods[index]?.requests;
   if (measurements.sampled) return 'sampled traces do not show the load';
-  if (flows.size > 0 && strayShare.value > FEW_STRAYS) return 'a part of the load matches no flow';
+  if (flows.size > 0 && hasStrays && strayShare.value > FEW_STRAYS) return 'a part of the load matches no flow';
   if (periods.some(({ unsteady }) => unsteady)) return 'the period is not steady';
   const isDistorted = periods.some(({ includesFailures, errors }) => includesFailures && (errors?.value ?? 0) > FEW_FAILURES);
-  return isDistorted ? 'the times include failed requests' : null;
+  return isDistorted ? WITH_FAILURES : null;
 }
 
 /** The rate of each flow in a period. A load test sends only its own requests; in production, other flows follow the measured ones. */

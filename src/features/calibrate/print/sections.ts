@@ -2,7 +2,8 @@
 import { counted, groupBy, oneLine, shortList } from '../../../base/index.js';
 import { formatQuantity, formatWithin, type Dimension } from '../../../model/index.js';
 import type { Cell, Span } from '../../report/text.js';
-import type { Calibration, Comparison, SourceSummary, ValueEdit } from '../calibration.js';
+import type { AccountedSource, Calibration, Comparison, ValueEdit } from '../calibration.js';
+import { accountText, mainLoss } from './account.js';
 
 export interface Section {
   readonly heading: string;
@@ -27,11 +28,11 @@ const MARKS: Readonly<Record<Comparison['verdict'], Required<Span>>> = {
 };
 
 /** The verdict in one sentence. */
-export function headline({ verdict, comparisons, gaps }: Calibration): Required<Span> {
+export function headline({ verdict, comparisons, gaps, sources }: Calibration): Required<Span> {
   const count = comparisons.filter((each) => each.verdict === verdict).length;
   const all = counted(comparisons.length, 'measured value');
   const text = (): string => {
-    if (comparisons.length === 0) return 'Nothing was compared: no measurement matches the design';
+    if (comparisons.length === 0) return `Nothing was compared: ${mainLoss(sources.flatMap(({ account }) => account ?? []))}`;
     if (verdict === 'drifted') return `${count} of ${all} ${count === 1 ? 'differs' : 'differ'} from the design beyond the noise`;
     if (verdict === 'agrees') {
       const noisy =
@@ -89,10 +90,13 @@ function table(head: readonly string[], rows: readonly (readonly Cell[])[]): Sec
   return rows.length === 0 ? [] : [head.map((text): Cell => ({ text, tone: 'detail' })), ...rows];
 }
 
-export function sourceLines({ source, format, load, date, periods, requests, notes }: SourceSummary): string[] {
-  const size = requests === null ? '' : `${requests.toLocaleString('en-US')} request${requests === 1 ? '' : 's'} in `;
-  const facts = [format, load === 'test' ? 'a load test' : 'production', `${size}${counted(periods, 'period')}`, date ?? []].flat();
-  return [`${source}: ${facts.join(', ')}`, ...notes.map(({ message }) => `- ${message}`)];
+export function sourceLines({ source, format, load, date, periods, account, notes }: AccountedSource): string[] {
+  const facts = [format, load === 'test' ? 'a load test' : 'production', counted(periods, 'period'), date ?? []].flat();
+  return [
+    `${source}: ${facts.join(', ')}`,
+    ...(account ? [`- ${accountText(account)}.`] : []),
+    ...notes.map(({ message }) => `- ${message}`),
+  ];
 }
 
 function unmatchedSection({ unmatched, unmeasured }: Calibration, details: boolean): Section {

@@ -1,7 +1,10 @@
-import type { Measurements } from '../measurements.js';
+import type { Exclusion, Measurements } from '../measurements.js';
 
 /** A fault of a file. The message continues a sentence that begins with the name of the file, and quotes nothing from a log. */
 export class ReadError extends Error {}
+
+/** A source without a request to measure. It is no fault when its requests are excluded for a known reason. */
+export class NoRequests extends ReadError {}
 
 /** The start of a file, from which its format is detected. */
 export interface Head {
@@ -31,12 +34,27 @@ export interface Reader {
   finish(): Content;
 }
 
+/** Decides which requests of a source are the load of the design, and counts the others. */
+export interface Tally {
+  /** Each continues a sentence that begins with the name of the source. */
+  readonly gaps: Set<string>;
+  /** The requests that were admitted, for a reader that counts single ones. */
+  admitted: number | undefined;
+  /** True when the times of refused requests or of monitoring cannot be told from the others. */
+  isBlended: boolean;
+  exclude(reason: Exclusion, count?: number): void;
+  isMonitoring(method: string, path: string, agent?: string): boolean;
+  isIgnored(label: string, value: string): boolean;
+  /** Records a label of an admitted request, which can show its environment. */
+  label(label: string, value: string, service?: string): void;
+}
+
 export interface Format {
   readonly name: string;
   /** Each file of a load test is a source. All files of a server are one source, such as rotated logs or readings of counters. */
   readonly load: 'test' | 'production';
   detects(head: Head): boolean;
-  reader(): Reader;
+  reader(tally: Tally): Reader;
 }
 
 /** A longer line is cut off. */
@@ -88,10 +106,10 @@ export function textSink(limitMiB: number, onText: (text: string) => void): Sink
 }
 
 /** The reader of a small file that is a source of its own. */
-export function wholeFile(read: (text: string) => Content): () => Reader {
-  return () => {
+export function wholeFile(read: (text: string, tally: Tally) => Content): Format['reader'] {
+  return (tally) => {
     let content: Content = { series: [], notes: [] };
-    return { open: () => textSink(8, (text) => (content = read(text))), finish: () => content };
+    return { open: () => textSink(8, (text) => (content = read(text, tally))), finish: () => content };
   };
 }
 

@@ -5,8 +5,10 @@ import { decoded, UnknownFormat, type Chunks } from './decode.js';
 import { ReadError, type Format, type Head, type Reader, type Sink } from './format.js';
 import { FORMATS } from './formats/index.js';
 import { isLocustList } from './formats/locust.js';
+import { SourceTally, type Scope } from './tally.js';
 
 export { ReadError } from './format.js';
+export type { Scope } from './tally.js';
 
 export interface MeasurementFile {
   /** The name for messages. Results have it without its folders. */
@@ -29,6 +31,7 @@ export interface MeasurementError {
 interface Source {
   readonly format: Format;
   readonly reader: Reader;
+  readonly tally: SourceTally;
   readonly names: string[];
 }
 
@@ -38,7 +41,7 @@ class WithoutMeasurements extends Error {}
 class EmptyFile extends UnknownFormat {}
 
 const KNOWN =
-  'results of k6, JMeter, Locust, Gatling and wrk2, logs of nginx, HAProxy and ALB, Prometheus, traces, pg_stat_statements, Redis INFO, and a table with headings such as `rate`, `mean (ms)` and `p99 (ms)`';
+  'results of k6, JMeter, Locust, Gatling and wrk2, logs of nginx, Apache, Envoy, Traefik, HAProxy and ALB, Prometheus, traces of OpenTelemetry, Jaeger and Zipkin 2, pg_stat_statements, Redis INFO, and a table with headings such as `rate`, `mean (ms)` and `p99 (ms)`';
 
 function baseName(name: string): string {
   return name.slice(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1);
@@ -49,7 +52,7 @@ function headOf(start: string): Head {
   return { text, lines: text.split(/[\r\n]+/, 200).filter((line) => line.trim() !== '') };
 }
 
-async function readFile(file: MeasurementFile, sources: Source[], signal: AbortSignal | undefined): Promise<void> {
+async function readFile(file: MeasurementFile, sources: Source[], signal: AbortSignal | undefined, scope: Scope): Promise<void> {
   let sink: Sink | undefined;
   for await (const text of decoded(file.chunks)) {
     signal?.throwIfAborted();
@@ -60,7 +63,8 @@ async function readFile(file: MeasurementFile, sources: Source[], signal: AbortS
       if (!format && isLocustList(head)) throw new WithoutMeasurements();
       if (!format) throw new UnknownFormat(`has no known format; known are ${KNOWN}`);
       const joined = sources.find((each) => each.format === format && format.load === 'production');
-      const source = joined ?? { format, reader: format.reader(), names: [] };
+      const tally = joined?.tally ?? new SourceTally(scope);
+      const source = joined ?? { format, tally, reader: format.reader(tally), names: [] };
       sink = source.reader.open({ ...head, name: baseName(file.name), modified: file.modified });
       if (!joined) sources.push(source);
       source.names.push(file.name);
@@ -72,7 +76,11 @@ async function readFile(file: MeasurementFile, sources: Source[], signal: AbortS
 }
 
 /** Reads files as streams, and detects their formats. Logs of one format are one source, and so are readings of counters. */
-export async function readMeasurements(files: Iterable<MeasurementFile>, signal?: AbortSignal): Promise<Measurements[] | MeasurementError> {
+export async function readMeasurements(
+  files: Iterable<MeasurementFile>,
+  signal?: AbortSignal,
+  scope: Scope = {},
+): Promise<Measurements[] | MeasurementError> {
   const sources: Source[] = [];
   const skipped: string[] = [];
   const unread: string[] = [];
@@ -80,22 +88,23 @@ export async function readMeasurements(files: Iterable<MeasurementFile>, signal?
   try {
     for (const file of files) {
       current = file.name;
-      await readFile(file, sources, signal).catch((error: unknown) => {
+      await readFile(file, sources, signal, scope).catch((error: unknown) => {
         if (!(error instanceof WithoutMeasurements || (error instanceof UnknownFormat && file.optional))) throw error;
         skipped.push(baseName(file.name));
         if (error instanceof UnknownFormat && !(error instanceof EmptyFile)) unread.push(baseName(file.name));
       });
     }
     if (sources.length === 0) return { error: `${shortList(skipped) || 'The input'}: no file has a known format; known are ${KNOWN}` };
-    return sources.map(({ format, reader, names }, index) => {
+    return sources.map(({ format, reader, tally, names }, index) => {
       current = shortList(names, 3);
-      const { notes, ...content } = reader.finish();
+      const source = shortList(names.map(baseName), 3);
+      const { notes, ...content } = tally.finish(reader, source, format.load === 'test');
       const others =
         index === 0 && skipped.length > 0
           ? [{ code: 'skipped-files', message: `Files without measurements are left out: ${shortList(skipped)}.`, files: unread }]
           : [];
       return {
-        source: shortList(names.map(baseName), 3),
+        source,
         format: format.name,
         load: format.load,
         ...content,

@@ -54,16 +54,3 @@ export function skippedNotes(lines: number, read: number): SourceNote[] {
   const message = `${counted(lines, 'line')} in another format or with a damaged value ${lines === 1 ? 'is' : 'are'} left out. Any requests in them are missing in the rates.`;
   return lines > 0 ? [{ code: 'skipped-lines', message, unread: lines / (lines + read) }] : [];
 }
-
-/** The share of answers with a status of 4xx that needs no note. */
-const FEW_CLIENT_ERRORS = 0.05;
-
-export function clientErrorNotes(share: number): SourceNote[] {
-  const message = `${percent(share)} of the requests have a status of 4xx, and count as answered. A lost route or a broken login also gives that status.`;
-  return share > FEW_CLIENT_ERRORS ? [{ code: 'client-errors', message, clientErrors: share }] : [];
-}
-
-/** True for an HTTP status that shows a fault or an overload. 499 is nginx's and 460 is ALB's status for a client that gave up. */
-export function isFailure(status: number): boolean {
-  return !(status >= 100 && status < 500) || status === 408 || status === 429 || status === 460 || status === 499;
-}

@@ -1,4 +1,5 @@
-import type { DiagramGraph, DiagramNode, EdgeMode } from '../graph/graph.js';
+import { kindWords, type DiagramGraph, type DiagramNode, type EdgeMode } from '../graph/graph.js';
+import { machinesText } from '../drawing/machines-text.js';
 import { drawable } from '../drawing/text.js';
 import { aboutOf } from './about.js';
 import { divisionsOf, shapeOf, treeOf, type Arrow, type Named } from './tree.js';
@@ -27,8 +28,11 @@ export function toStructurizr(graph: DiagramGraph): string {
   const external: string[] = [];
   const container = ({ id, node, title: name, kind }: Named, pad: string): string => {
     const shape = shapeOf(node);
-    const tags = shape === 'store' || shape === 'queue' ? ` "${SHAPES[shape]}"` : '';
     const { description, technology } = aboutOf(node);
+    const words: string[] = shape === 'store' || shape === 'queue' ? [SHAPES[shape]] : [];
+    // The import needs the built-in kind, which a technology or a kind of the design hides.
+    if (technology !== '' || node.icon !== node.kind) words.push(`Kind: ${kindWords(node.icon)}${machinesText(node)}`);
+    const tags = words.length > 0 ? ` "${safeText(words.join())}"` : '';
     const texts = `"${safeText(description)}" "${safeText(technology || kind)}"`;
     return `${pad}${id} = container "${unique(name, node.name)}" ${texts}${tags}${linkBlock(node, pad)}`;
   };

@@ -1,9 +1,10 @@
 import { groupBy } from '../../../base/index.js';
 import { at, ensure, entries, fromJson, isFields, list, mapFields, only, text, texts } from '../data.js';
 import { baseName, folderOf, join, lineAt, optionalText, type Disk, type Document } from '../input/disk.js';
-import { Budget, joined, located, replaced } from '../limits.js';
+import { parseYaml } from '../input/yaml.js';
+import { Budget, joined, LimitError, located, replaced } from '../limits.js';
 import { withoutCredentials } from '../secrets/credentials.js';
-import { leaveOut, type Notes } from '../system.js';
+import { ImportError, leaveOut, type Notes } from '../system.js';
 import { snakeCase } from '../words.js';
 import { isUnknown, reference, unknownFrom, unsetVariable, withoutMarks } from './references.js';
 import { newResource, type Resource } from './resources.js';
@@ -115,7 +116,9 @@ class Stack {
     if (condition === false) return [];
     if (isUnknown(condition))
       this.notes.questions.add(
+        'component',
         `${this.path}: is ${text(resource, 'Condition')} true? It cannot be evaluated, and its resources are assumed to exist.`,
+        [this.path],
       );
     const type = text(resource, 'Type');
     if (type === '' || (type.endsWith('::Stack') && !this.nested(id))) {
@@ -133,7 +136,10 @@ class Stack {
       this.budget.read(values),
       region,
     );
-    return [own, ...(isSam ? entries(values, 'Events').flatMap(([name, event]) => this.samEvent(own, name, event)) : [])];
+    return [
+      { ...own, place: () => this.place(id) },
+      ...(isSam ? entries(values, 'Events').flatMap(([name, event]) => this.samEvent(own, name, event)) : []),
+    ];
   }
 
   /** The resources that SAM creates for an event of a function. */
@@ -164,7 +170,7 @@ class Stack {
   }
 
   private place(key: string): string {
-    const content = optionalText(this.disk, this.path) ?? '';
+    const content = text(this.once('the text', () => optionalText(this.disk, this.path)));
     return `${this.path}:${lineAt(content, Math.max(0, content.indexOf(` ${key}:`), content.indexOf(`"${key}":`)))}`;
   }
 
@@ -270,6 +276,21 @@ class Stack {
     return found ? found.stack.output(found.id) : unknownFrom([]);
   }
 
+  /** The content of a file that `AWS::Include` names. */
+  private included(location: string): unknown {
+    const path = join(folderOf(this.path), location);
+    return this.once(`file ${path}`, () => {
+      try {
+        const content = optionalText(this.disk, path);
+        if (content !== undefined) return this.resolve(fromJson(content) ?? parseYaml(content, path)[0]);
+      } catch (error) {
+        if (!(error instanceof ImportError) || error instanceof LimitError) throw error;
+      }
+      this.notes.gaps.set(this.path, 'a file of AWS::Include');
+      return unknownFrom([]);
+    });
+  }
+
   private resolve(value: unknown): unknown {
     return this.budget.nested(() => this.budget.checked(this.dereferenced(this.valueOf(value))));
   }
@@ -309,6 +330,8 @@ class Stack {
         return this.stacks
           .find(({ artifact }) => (text(artifact?.[1], 'properties', 'stackName') || artifact?.[0]) === text(first, 'StackName'))
           ?.output(text(first, 'OutputName'));
+      case 'Transform':
+        return text(first, 'Name') === 'AWS::Include' ? this.included(text(first, 'Parameters', 'Location')) : unknownFrom(args);
       case 'Base64':
         return first;
       case 'Condition':

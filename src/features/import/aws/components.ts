@@ -1,11 +1,13 @@
 import { groupBy, shortList } from '../../../base/index.js';
-import { only, text, texts, unique } from '../data.js';
+import { only, text, texts } from '../data.js';
 import { containerComponent, setDuty } from '../containers/workloads.js';
 import { classified, isProgram, isStore } from '../kinds.js';
 import { dutyOf } from '../roles.js';
 import { newSchedule } from '../schedules.js';
 import { withoutSecrets } from '../secrets/index.js';
-import { leaveOut, newComponent, set, type Component } from '../system.js';
+import { newComponent, set, type Component } from '../system.js';
+import { noteUnsupported } from '../unread/resources.js';
+import { distributionsBefore } from './links.js';
 import { containersOf } from './programs.js';
 import { readProperties, withRedrivePolicies } from './properties.js';
 import { isUnknown } from './references.js';
@@ -80,13 +82,10 @@ export function componentsOf(resources: Resources): Map<Resource, Component> {
     if (resource.type === 'sqs_queue') set(component, 'dead_letter', other('redrivepolicy', withRedrivePolicies(resource, resources)));
     if (resource.type === 'db_instance') set(component, 'follows', other(REPLICATES));
   }
-  const unsupported = unique(resources.all.map(({ type }) => type).filter((type) => UNSUPPORTED.test(type)));
-  if (unsupported.length > 0)
-    leaveOut(
-      resources.notes,
-      `resources of the types ${shortList(unsupported)}`,
-      'add their components to the design, or import their manifests or traces',
-    );
+  noteUnsupported(
+    resources.all.filter(({ type }) => UNSUPPORTED.test(type)),
+    resources.notes,
+  );
   if (helpers.size > 0)
     resources.notes.leftOut.add(
       `log buckets, Terraform's backend and functions that manage infrastructure: ${shortList(
@@ -134,11 +133,13 @@ function isPart(resource: Resource, resources: Resources): boolean {
         resources.attached(resource, 'ecs_capacity_provider', 'autoscalinggrouparn').length > 0 ||
         resources
           .targets(resource, 'launchtemplate launchconfiguration launchconfigurationname')
+          .flatMap((each) => [each, ...resources.targets(each, 'userdata userdatabase64')])
           .some((each) => JSON.stringify(each.values ?? '').includes('ECS_CLUSTER'))
       );
     case 'cloudwatch_event_rule':
       return !has('scheduleexpression');
     case 'route53_record':
+      if (!has('setidentifier') && distributionsBefore(resource, resources).length > 0) return true;
       return resources.targets(resource, 'records resourcerecords').some(({ type }) => isStore({ kind: KINDS.get(type)?.[0] ?? '' }));
     default:
       return false;

@@ -1,5 +1,6 @@
-import { ensure } from '../data.js';
-import type { Resource, Resources } from './resources.js';
+import { ensure, text } from '../data.js';
+import { isComposed, isUnknown } from './references.js';
+import { valuesOf, type Resource, type Resources } from './resources.js';
 
 /** How requests pass through resources: types, keys that name where requests come from, keys that name where they go. */
 const LINKS: readonly (readonly [string, string, string])[] = [
@@ -47,6 +48,14 @@ const LINKS: readonly (readonly [string, string, string])[] = [
   ['msk_topic', '', 'clusterarn'],
 ];
 
+/** The distributions that have the name of a DNS record as an origin. */
+export function distributionsBefore(record: Resource, resources: Resources): Resource[] {
+  const name = text(record.values, 'name').replace(/\.$/, '');
+  if (name === '' || (isUnknown(name) && !isComposed(name))) return [];
+  const isOrigin = (origin: unknown): boolean => text(origin, 'domainname') === name;
+  return resources.ofType('cloudfront_distribution').filter((each) => valuesOf(each, 'origin origins').some(isOrigin));
+}
+
 /** The next resources of a request at each resource. */
 export function linksOf(resources: Resources): Map<Resource, Resource[]> {
   const links = new Map<Resource, Resource[]>();
@@ -61,6 +70,8 @@ export function linksOf(resources: Resources): Map<Resource, Resource[]> {
       );
     }
   }
+  for (const record of resources.ofType('route53_record'))
+    for (const distribution of distributionsBefore(record, resources)) links.get(distribution)?.push(record);
   // A scheduled task that shares the definition of a service is the same program.
   for (const service of resources.ofType('ecs_service')) {
     for (const task of resources.targets(service, 'taskdefinition')) ensure(links, task, () => []).push(service);

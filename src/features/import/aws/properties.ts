@@ -5,7 +5,8 @@ import { ABSENT, assumed, set, type Component } from '../system.js';
 import { duration, quoted, size } from '../words.js';
 import { withDefinitions } from './programs.js';
 import { isUnknown } from './references.js';
-import { textOf, valuesOf, type Resource, type Resources } from './resources.js';
+import { absence, textOf, valuesOf, type Resource, type Resources } from './resources.js';
+import { setConnections } from '../clouds/connections.js';
 
 /** Access to a resource for the reader of its kind. Keys are separated by spaces. */
 interface Reading {
@@ -174,6 +175,7 @@ function database({ component, resource, group, resources, number, isOn, attache
   const inModule = Object.keys(valuesOf(resource, 'instances')[0] ?? {}).length;
   const replicas = attached('db_instance', 'replicatesourcedb sourcedbinstanceidentifier').filter((each) => group.includes(each)).length;
   if (component.kind === 'sql_database') {
+    setConnections(component, resource, resources);
     const named = textOf(resource, 'engine') || textOf(resource, 'source').replace(/\?.*/, '').replace(/.*\//, '');
     const engine = AURORA_ENGINES.get(named.toLowerCase()) ?? softwareOf(named)?.engine;
     // Only the clusters of Aurora have instances as resources of their own.
@@ -189,11 +191,13 @@ function database({ component, resource, group, resources, number, isOn, attache
   // The default retention is one day, except for an instance in Terraform.
   const retention = number('backupretentionperiod') ?? Number(!isInstance || resource.id !== resource.address);
   if (retention > 0 || attached('backup_selection', 'resources').length > 0) set(component, 'backup', 'on');
-  else set(component, 'backup', 'off', ABSENT);
+  else set(component, 'backup', 'off', absence(resource, 'backupretentionperiod'));
   setEncryption(component, isOn('storageencrypted'));
   if (isOn('publiclyaccessible'))
     resources.notes.questions.add(
+      'value',
       `${component.name} is publicly accessible. If its security groups admit the internet, add \`public: on\`.`,
+      [component],
     );
 }
 
@@ -217,7 +221,7 @@ function table({ component, resource, number, isOn, attached }: Reading): void {
   setEncryption(component, true, true);
   if (isOn('pointintimerecovery pointintimerecoveryenabled') || attached('backup_selection', 'resources').length > 0)
     set(component, 'backup', 'on');
-  else set(component, 'backup', 'off', ABSENT);
+  else set(component, 'backup', 'off', absence(resource, 'pointintimerecovery pointintimerecoveryenabled'));
   for (const operation of ['read', 'write']) {
     const capacity = number(`${operation}capacity ${operation}capacityunits`) ?? 0;
     if (capacity > 0) set(component, `${operation}_capacity`, `${capacity}/s`);

@@ -1,7 +1,23 @@
 import { groupBy } from '../../../base/index.js';
-import { at, deep, ensure, entries, fromJson, isFields, list, number, only, stringsIn, text, texts, unique } from '../data.js';
+import {
+  at,
+  deep,
+  ensure,
+  entries,
+  fromJson,
+  isFields,
+  list,
+  number,
+  only,
+  stringsIn,
+  text,
+  texts,
+  unique,
+  watch,
+  withPlainKeys,
+} from '../data.js';
 import { Budget, checkLimit } from '../limits.js';
-import type { Notes } from '../system.js';
+import { ABSENT, assumed, type Evidence, type Notes } from '../system.js';
 import { isComposed, isUnknown, marksIn, reference, unsetMessages, withoutMarks } from './references.js';
 
 /** A resource of Terraform or CloudFormation. */
@@ -15,6 +31,10 @@ export interface Resource {
   /** Keys are in lower case without underscores, which makes most of them the same in both tools. Embedded JSON is parsed. */
   readonly values: unknown;
   readonly region: string | undefined;
+  /** Where it is defined, as `path` or `path:line`. */
+  readonly place?: () => string;
+  /** True for a module whose type is assumed from its name and inputs. */
+  readonly isGuessed?: boolean;
   /** Direct dependencies in a state. */
   readonly dependencies?: readonly string[];
 }
@@ -42,12 +62,7 @@ function normalised(written: unknown, keepKeys: boolean, level: number): unknown
   if (Array.isArray(value)) return value.map((each) => normalised(each, false, level + 1));
   if (!isFields(value)) return value;
   if (keepKeys) return new Budget().checked(value);
-  return Object.fromEntries(
-    entries(value).map(([key, inner]) => {
-      const plain = key.toLowerCase().replaceAll('_', '');
-      return [plain, normalised(inner, USER_MAP.test(plain), level + 1)];
-    }),
-  );
+  return withPlainKeys(value, (inner, key) => normalised(inner, USER_MAP.test(key), level + 1));
 }
 
 /** The values of keys, separated by spaces, at any depth. */
@@ -61,6 +76,11 @@ export function valuesOf({ values }: Pick<Resource, 'values'>, keys: string): un
 /** The first known text of these keys. */
 export function textOf(resource: Pick<Resource, 'values'>, keys: string): string {
   return texts(valuesOf(resource, keys)).find((each) => each !== '' && !isUnknown(each)) ?? '';
+}
+
+/** The evidence that a feature is off. A value that is not known proves nothing. */
+export function absence(resource: Resource, keys: string): Evidence {
+  return marksIn(valuesOf(resource, keys)).length > 0 ? assumed('its setting is not known') : ABSENT;
 }
 
 export function tagOf({ values }: Resource, name: string): string {
@@ -103,6 +123,7 @@ export class Resources {
   readonly onlyRegion: string | undefined;
   private readonly byIdentity = new Map<string, Resource[]>();
   private readonly byType: ReadonlyMap<string, Resource[]>;
+  private readonly requested = new Set<string>();
   private readonly referrers = new Map<string, Map<Resource, { from: Resource }[]>>();
 
   constructor(
@@ -113,6 +134,7 @@ export class Resources {
     this.onlyRegion = only(unique(all.flatMap(({ region }) => region ?? [])));
     this.byType = groupBy(all, ({ type }) => type);
     for (const resource of all) {
+      watch(resource.values);
       const names = NAME_KEYS.get(resource.type)?.split(' ') ?? [];
       // These attributes of a target or a subscription name another resource.
       const own = /_target$|_subscription$|_health_check$/.test(resource.type)
@@ -131,7 +153,13 @@ export class Resources {
     }
   }
 
+  /** True when a reader has asked for the resources of this type. */
+  isKnown(type: string): boolean {
+    return this.requested.has(type);
+  }
+
   ofType(types: string): Resource[] {
+    for (const type of types.split(' ')) this.requested.add(type);
     return types.split(' ').flatMap((type) => this.byType.get(type) ?? []);
   }
 
@@ -177,6 +205,6 @@ export class Resources {
   }
 
   askFor(value: unknown): void {
-    for (const message of unsetMessages(value)) this.notes.questions.add(`${message} and import again.`);
+    for (const message of unsetMessages(value)) this.notes.questions.add('value', `${message} and import again.`);
   }
 }

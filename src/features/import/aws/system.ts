@@ -3,7 +3,7 @@ import { activeSettings, addressesIn, outsideHost } from '../addresses.js';
 import { ExternalStores } from '../containers/external-stores.js';
 import { ensure, only, texts, unique } from '../data.js';
 import { isProgram, isQueue, isRouter, isStore } from '../kinds.js';
-import { assumed, set, type Call, type Component, type Notes, type System } from '../system.js';
+import { alsoAssumed, assumed, newComponent, set, type Call, type Component, type Notes, type System } from '../system.js';
 import { componentsOf } from './components.js';
 import { linksOf } from './links.js';
 import { admissionsOf, grantsOf } from './permissions.js';
@@ -11,6 +11,9 @@ import { settingsOf } from './programs.js';
 import { hasAlternatives, withoutMarks } from './references.js';
 import { Resources, textOf, valuesOf, type Resource } from './resources.js';
 import { withJobQueues } from '../containers/stores.js';
+import { accountForResources } from '../unread/resources.js';
+import { doubt } from '../unread/settings.js';
+import { setZones } from '../clouds/zones.js';
 
 interface Deployment {
   readonly resources: Resources;
@@ -18,6 +21,8 @@ interface Deployment {
   /** The first components that a request to these resources reaches. */
   readonly reached: (start: readonly Resource[]) => Component[];
   readonly external: ExternalStores;
+  /** The buckets that only variables name, by their names. */
+  readonly buckets: Map<string, Component>;
 }
 
 /** The components of AWS resources, and the calls that references, addresses and permissions show. */
@@ -30,7 +35,7 @@ export function awsSystem(all: readonly Resource[], notes: Notes): System {
     for (const resource of seen) if (!components.has(resource)) for (const next of links.get(resource) ?? []) seen.add(next);
     return unique([...seen].flatMap((resource) => components.get(resource) ?? []));
   };
-  const deployment = { resources, components, reached, external: new ExternalStores() };
+  const deployment = { resources, components, reached, external: new ExternalStores(), buckets: new Map<string, Component>() };
   const linked = [...components].flatMap(([resource, from]) =>
     reached(links.get(resource) ?? []).map((to): Call => ({ from, to, async: isStore(from) })),
   );
@@ -50,11 +55,19 @@ export function awsSystem(all: readonly Resource[], notes: Notes): System {
         records.flatMap((record) => reached(links.get(record) ?? []).map((to) => ({ record, to: guarded(to) }))),
       );
   }
+  setZones(components, resources);
+  accountForResources(components, resources);
   const callers = new Set(calls.map(({ from }) => from));
+  for (const group of resources.ofType('lb_target_group')) {
+    const members = reached([group]);
+    if (members.length > 1) for (const each of members) doubt(each, ['replicas'], 'others in its target group serve the same requests');
+  }
+  const ends = unique(components.values()).filter((each) => /^(?:cdn|api_gateway)$/.test(each.kind) && !callers.has(each));
+  if (ends.length > 0) notes.questions.add('call', `What is behind ${shortList(ends.map(({ name }) => name))}? No target was found.`, ends);
   const isUsed = (component: Component): boolean => !/^(?:dns|schedule)$/.test(component.kind) || callers.has(component);
   return withJobQueues(
     {
-      components: [...unique(components.values()).filter(isUsed), ...deployment.external.components],
+      components: [...unique(components.values()).filter(isUsed), ...deployment.external.components, ...deployment.buckets.values()],
       calls: calls.filter(({ to }) => isUsed(to)),
     },
     'cloud',
@@ -80,7 +93,7 @@ function setRouting(dns: Component, records: readonly { record: Resource; to: Co
 }
 
 /** Calls by addresses in the settings of programs, and by IAM policies that only one program has. */
-function programCalls({ resources, components, reached, external }: Deployment): Call[] {
+function programCalls({ resources, components, reached, external, buckets }: Deployment): Call[] {
   const programs = [...components]
     .filter(([{ type }, component]) => isProgram(component) || type === 'ecs_service')
     .map(([resource, from]) => ({ resource, from, grants: grantsOf(resource, resources) }));
@@ -97,7 +110,8 @@ function programCalls({ resources, components, reached, external }: Deployment):
         for (const to of reached([target])) if (!evidence.has(to)) evidence.set(to, { ...proof, indirect });
       }
     };
-    for (const setting of activeSettings(settingsOf(resource, resources))) {
+    from.settings = settingsOf(resource, resources);
+    for (const setting of activeSettings(from.settings)) {
       const addresses = addressesIn({ ...setting, value: withoutMarks(setting.value) });
       // The name of a service is no address.
       const isLabel = ({ type }: Resource): boolean => type === 'ecs_service' && /(?:NAMES?|ARN)$/i.test(setting.key);
@@ -115,7 +129,9 @@ function programCalls({ resources, components, reached, external }: Deployment):
       const isChoice = hasAlternatives(setting.value) && reached(named).length > 1;
       if (isChoice) {
         resources.notes.questions.add(
+          'call',
           `Which address is in ${setting.key} of ${from.name}? Its condition cannot be evaluated, so each one is a call.`,
+          [from],
         );
         resources.askFor(setting.value);
       }
@@ -123,6 +139,16 @@ function programCalls({ resources, components, reached, external }: Deployment):
       const provider = external.services.ofCredential(setting);
       if (provider) ensure(evidence, provider, () => ({ note: setting.key, indirect: false }));
       if (named.length > 0) continue;
+      const store = /^(?:[A-Z\d]+_)*(BUCKET|TABLE|QUEUE)(?:_NAME)?$/.exec(setting.key)?.[1];
+      if (store !== undefined && /^[a-z][\w.-]{5,}$/i.test(setting.value)) {
+        // Beside other buckets, it can be one of them whose name is not known.
+        if (store === 'BUCKET' && resources.ofType('s3_bucket').length === 0) {
+          const name = setting.key.toLowerCase().replace(/_name$/, '');
+          const bucket = ensure(buckets, setting.value, () => newComponent(name, 'object_storage', `assumed: ${setting.key} names it`));
+          bucket.region = from.region;
+          evidence.set(bucket, { ...alsoAssumed({ note: setting.key }, 'a bucket that is created elsewhere'), indirect: false });
+        } else resources.notes.questions.add('component', `Which store does ${setting.key} name? No resource has that name.`, [from]);
+      }
       if (/HOST|UR[IL]|ADDR|ENDPOINT/i.test(setting.key)) resources.askFor(setting.value);
       for (const address of addresses) {
         const [outside, host] = [external.at(setting, address) ?? external.services.at(setting, address), outsideHost(setting, address)];
@@ -130,11 +156,13 @@ function programCalls({ resources, components, reached, external }: Deployment):
         else if (host !== undefined) resources.notes.leftOut.add(`${from.name}: ${setting.key} names ${host}, which is not in the sources`);
       }
     }
+    const permitted = { note: 'permitted by IAM' };
+    const permission = evidence.size > 0 ? alsoAssumed(permitted, 'its variables name only others') : permitted;
     const deadLetters = resources.targets(resource, 'deadletterconfig');
     for (const { policy, target, receives } of grants) {
       // Reading the stream of a table is a delivery, which the event source shows.
       if (deadLetters.includes(target) || (receives && target.type === 'dynamodb_table')) continue;
-      if (holders.get(policy)?.every((holder) => holder.from === from)) add([target], { note: 'permitted by IAM' });
+      if (holders.get(policy)?.every((holder) => holder.from === from)) add([target], permission);
     }
     return [...evidence].flatMap(([to, { indirect, ...proof }]): Call[] => {
       // A read replica has the login of its primary.
@@ -185,6 +213,7 @@ function admittedCalls({ resources, components }: Deployment, known: readonly Ca
       unproven.push(...ends.to.filter((each) => !isKnown(caller, each)).map(({ name }) => `${caller.name} -> ${name}`));
     return [];
   });
-  if (unproven.length > 0) resources.notes.questions.add(`Are these calls? Security groups only permit them: ${shortList(unproven, 12)}.`);
+  if (unproven.length > 0)
+    resources.notes.questions.add('call', `Are these calls? Security groups only permit them: ${shortList(unproven, 12)}.`);
   return calls;
 }

@@ -11,6 +11,8 @@ export const KINDS = new Map(
     Object.entries(types).flatMap(([kind, own]) => own.split(' ').map((type) => [prefix + type, kind.split(' ')] as const)),
   ),
 );
+// An organisation often has one Front Door, to which each deployment adds its origins.
+KINDS.set('data.azurerm_cdn_frontdoor_profile', ['cdn']);
 
 /** Undefined for a resource of another provider. */
 export function cloudOf({ type }: Pick<Resource, 'type'>): Cloud | undefined {

@@ -6,9 +6,10 @@ import { only, stringsIn, text, texts, unique } from '../data.js';
 import { classified, isProgram } from '../kinds.js';
 import { newSchedule } from '../schedules.js';
 import { withoutSecrets } from '../secrets/index.js';
-import { newComponent, set, type Component } from '../system.js';
+import { assumed, newComponent, set, type Component } from '../system.js';
 import { cloudOf, KINDS } from './catalogue.js';
 import { MACHINE, readProperties } from './properties.js';
+import { doubt } from '../unread/settings.js';
 
 /** The component of each resource that has one. Numbered machines, and the replicas of a database in its region, share a component. */
 export function componentsOf(resources: Resources): Map<Resource, Component> {
@@ -48,7 +49,9 @@ export function componentsOf(resources: Resources): Map<Resource, Component> {
   }
   for (const [provider = '', own] of groupBy(unplaced, ({ region }) => region))
     resources.notes.questions.add(
+      'value',
       `In which region is ${shortList(own.map(({ name }) => name))}? Write it as the title of \`${provider}\`.`,
+      own,
     );
   for (const [resource, component] of components) {
     const primary = components.get(primaryOf(resource) ?? resource);
@@ -57,13 +60,38 @@ export function componentsOf(resources: Resources): Map<Resource, Component> {
   return components;
 }
 
+/** The replicas of a database in other regions: the partner in a failover group, and the further locations of Cosmos DB. */
+export function secondariesOf(resource: Resource, primary: Component, resources: Resources): Component[] {
+  const [group] = resources.attached(resource, 'azurerm_mssql_failover_group azurerm_sql_failover_group', 'databases');
+  const places = group
+    ? resources.targets(group, 'partnerserver partnerservers')
+    : valuesOf(resource, 'geolocation geolocations').map((values) => ({ ...resource, values }));
+  if (group)
+    doubt(primary, ['replicas'], `its failover group has a secondary${textOf(group, 'mode') === 'Manual' ? ', with manual failover' : ''}`);
+  return unique(places.flatMap((each) => regionOf(each, resources) ?? []))
+    .filter((region) => region !== primary.region)
+    .map((region) => {
+      const { address, place } = group ?? resource;
+      const secondary = newComponent(`${primary.name}-${region}`, primary.kind, `a secondary by ${address}`);
+      for (const [name, { value }] of primary.properties)
+        if (/^(?:engine|instance|managed|backup|encryption)$/.test(name)) set(secondary, name, value);
+      if (group) {
+        set(secondary, 'follows', primary);
+        set(secondary, 'replicas', 0, assumed());
+      }
+      return Object.assign(secondary, { region, provider: primary.provider, place: place?.() });
+    });
+}
+
 function moduleOf({ address }: Resource): string | undefined {
   return /module\.([\w-]+)/.exec(withoutSecrets(address))?.[1];
 }
 
-/** True for a backend behind a URL map, a URL map that only redirects, and a backend bucket without Cloud CDN. */
+/** True for a backend behind a URL map, a URL map that only redirects, a backend bucket without Cloud CDN, and a shared Front Door without origins. */
 function isPart(resource: Resource, resources: Resources): boolean {
   const { type } = resource;
+  if (type.startsWith('data.'))
+    return resources.attached(resource, 'azurerm_cdn_frontdoor_origin_group', 'cdnfrontdoorprofileid').length === 0;
   if (type.endsWith('_url_map')) return valuesOf(resource, 'defaultservice pathmatcher defaultrouteaction urlmapinput').length === 0;
   if (type.endsWith('_backend_bucket')) return textOf(resource, 'enablecdn') !== 'true';
   const maps = 'google_compute_url_map google_compute_region_url_map';
@@ -79,7 +107,8 @@ function componentOf(resource: Resource, label: string): Component {
   const given = ['name', 'servicename', 'functionname']
     .map((key) => withoutMarks(text(values, key)).trim())
     .find((each) => /[a-z]{2}/i.test(each));
-  const name = (/^(?:example|primary|instance)?$/.test(label) ? (given ?? label) : label) || kind;
+  const own = type.startsWith('data.') ? 'front-door' : label;
+  const name = (/^(?:example|primary|instance)?$/.test(own) ? (given ?? own) : own) || kind;
   if (kind === 'schedule') return newSchedule(name, address, textOf(resource, 'schedule cronexpression'));
   const guess = kind === 'app_server' ? classified(name, address) : undefined;
   // Only a machine can run a store or a proxy.
@@ -108,7 +137,9 @@ function regionOf(resource: Resource, resources: Resources): string | undefined 
   const keys = 'containerappenvironmentid serverid namespaceid namespacename storageaccountid storageaccountname serviceplanid';
   const holders = [resource, ...resources.targets(resource, keys), ...resources.targets(resource, 'resourcegroupname')];
   const places = holders.flatMap((each) => valuesOf(each, 'location region functionlocation zone locationid'));
-  const found = [...texts(places), resource.region ?? '']
+  // A module that converts the names of regions has one as its input.
+  const inputs = resources.named(places, false).flatMap(({ type, values }) => (type === 'module' ? stringsIn(values) : []));
+  const found = [...texts(places), ...inputs.flatMap((each) => [each, each.replaceAll('-', '')]), resource.region ?? '']
     .map((name) =>
       name
         .toLowerCase()

@@ -1,18 +1,23 @@
+// Unless a comment names another source, a default is from the page of its resource in the manual of the Terraform provider.
 import { sum } from '../../../base/index.js';
 import { INFRASTRUCTURES } from '../../../catalogue/providers/infrastructure.js';
 import { isUnknown } from '../aws/references.js';
-import { textOf, valuesOf, type Resource, type Resources } from '../aws/resources.js';
+import { absence, textOf, valuesOf, type Resource, type Resources } from '../aws/resources.js';
 import { setLimits } from '../containers/workloads.js';
-import { at, list, stringsIn, text, texts } from '../data.js';
+import { at, list, only, stringsIn, text, texts, unique } from '../data.js';
 import { isStore, setMachines, setScaling, softwareOf } from '../kinds.js';
-import { ABSENT, assumed, set, type Component } from '../system.js';
+import { assumed, set, type Component } from '../system.js';
 import { duration, quoted, size } from '../words.js';
 import { cloudOf } from './catalogue.js';
+import { setConnections } from './connections.js';
+import { doubt } from '../unread/settings.js';
 
 /** The types of single virtual machines. */
 export const MACHINE = /_(?:virtual_machine|compute_instance(?:_from_template)?)$/;
 /** Services that replicate and back up by themselves, and whose machines the user does not see. */
 const SERVERLESS = /_(?:cosmosdb_account|spanner_instance|firestore_database|bigtable_instance|bigquery_dataset)$/;
+/** A century in seconds. Service Bus states an unlimited time as a longer one. */
+const FOREVER = 100 * 365 * 86_400;
 const MIB = 2 ** 20;
 const GIB = 2 ** 30;
 
@@ -81,11 +86,33 @@ const READERS = new Map<string, (reading: Reading) => void>(
 
 /** A size such as `512Mi`, `256M` or `1.5Gi`. A plain number counts in `unit`. */
 function bytesOf(written: string, unit: number): number | undefined {
-  const [, amount, prefix] = /^([\d.]+)(?:([MG])i?B?)?$/.exec(written) ?? [];
-  return amount === undefined ? undefined : Number(amount) * (prefix === undefined ? unit : prefix === 'M' ? MIB : GIB);
+  const [, amount, prefix] = /^([\d.]+)(?:([kMG])i?B?)?$/.exec(written) ?? [];
+  return amount === undefined ? undefined : Number(amount) * (prefix === undefined ? unit : 1024 ** ('kMG'.indexOf(prefix) + 1));
 }
 
-function program({ component, resource, resources, number, word, has }: Reading): void {
+/** A time such as `20`, `3.5s` or `PT1H30M`, in seconds. Zero for any other text. */
+function secondsOf(written: string): number {
+  const parts = /^P(?:(\d+)D)?T?(?:(\d+)H)?(?:(\d+)M)?(?:([\d.]+)S)?$/.exec(written);
+  if (parts) return sum([86_400, 3600, 60, 1].map((unit, index) => unit * Number(parts[index + 1] ?? 0)));
+  return Number(written.replace(/s$/, '')) || 0;
+}
+
+/** The limits that Cloud Run puts on the requests of an instance. */
+function requestLimits({ component, resource, number }: Reading): void {
+  const requests = number('maxinstancerequestconcurrency containerconcurrency') ?? 0;
+  // A probe has a `timeout_seconds` too.
+  const holders = [resource.values, ...valuesOf(resource, 'template spec')];
+  const timeout = secondsOf(holders.map((each) => text(each, 'timeout') || text(each, 'timeoutseconds')).find(Boolean) ?? '');
+  if (component.kind === 'web_server' && (requests >= 1 || timeout > 0)) {
+    component.kind = 'app_server';
+    component.properties.delete('engine');
+  }
+  if (requests >= 1) set(component, 'threads', Math.min(1000, Math.round(requests)), 'the concurrency of Cloud Run');
+  if (timeout > 0) set(component, 'timeout', duration(timeout));
+}
+
+function program(reading: Reading): void {
+  const { component, resource, resources, number, word, has } = reading;
   const plans = resources.targets(resource, 'serviceplanid appserviceplanid serviceplanresourceid');
   const [scaler] = [resource, ...plans].flatMap((each) =>
     resources.attached(
@@ -95,7 +122,7 @@ function program({ component, resource, resources, number, word, has }: Reading)
     ),
   );
   const limits = scaler ?? resource;
-  const scales = textOf(resource, 'autoscalingenabled') !== 'false';
+  const scales = textOf(resource, 'autoscalingenabled') !== 'false' && word('scalingmode') !== 'MANUAL';
   const min = number('minreplicas mininstancecount mininstances mintotalinstances minimum autoscaling.knative.dev/minscale', limits);
   const max = number('maxreplicas maxinstancecount maxinstances maxtotalinstances maximum autoscaling.knative.dev/maxscale', limits);
   const stated = [resource, ...plans].map((each) =>
@@ -107,8 +134,16 @@ function program({ component, resource, resources, number, word, has }: Reading)
     (each) => /CPU/i.test(text(each, 'metricname')) && text(each, 'operator').startsWith('Greater'),
   );
   const share = number('target', { values: valuesOf(limits, 'cpuutilization autoscalingcpu') });
+  const isCloudRun = /_cloud_run_(?:v2_)?service$/.test(resource.type);
+  // Google, "About maximum instances", and Microsoft, "Set scaling rules in Azure Container Apps".
+  const usualMax = isCloudRun ? 100 : resource.type.endsWith('_container_app') ? 10 : undefined;
   if (scales)
-    setScaling(component, min, max, { target: share === undefined ? number('threshold', { values: rule }) : Math.round(share * 100) });
+    setScaling(component, min, [max, usualMax].find(Boolean), {
+      target: share === undefined ? number('threshold', { values: rule }) : Math.round(share * 100),
+    });
+  if (usualMax !== undefined && !machines) doubt(component, ['replicas'], 'it scales from zero');
+  if (isCloudRun && !max) doubt(component, ['scaling'], 'the default maximum of Cloud Run, which depends on the quota');
+  if (isCloudRun) requestLimits(reading);
   if (/_cloud_run_|_app_engine_standard_/.test(resource.type)) set(component, 'managed', 'on');
   const cpu = word('cpu');
   const cpus = Number.parseFloat(cpu) / (cpu.endsWith('m') ? 1000 : 1);
@@ -123,7 +158,8 @@ function cloudFunction({ component, resource, number, word }: Reading): void {
   const isGoogle = resource.type.startsWith('google_');
   const runtime = word('runtime runtimename');
   if (runtime !== '') set(component, 'runtime', quoted(runtime));
-  set(component, 'memory', size(bytesOf(word('availablememory availablememorymb instancememoryinmb'), MIB) ?? (isGoogle ? 256 * MIB : 0)));
+  const memory = bytesOf(word('availablememory'), 1) ?? bytesOf(word('availablememorymb instancememoryinmb'), MIB);
+  set(component, 'memory', size(memory ?? (isGoogle ? 256 * MIB : 0)));
   const timeout = number('timeoutseconds timeout timeouts') ?? 0;
   if (timeout > 0 || isGoogle) set(component, 'timeout', duration(timeout > 0 ? timeout : 60));
   else set(component, 'timeout', '5m', assumed('the default of the Consumption plan'));
@@ -151,6 +187,9 @@ function balancer({ component, resource, resources, number, word, has }: Reading
   if (/_lb$|_target_pool$/.test(type) || (isRegional && !word('protocol').startsWith('HTTP'))) set(component, 'layer', 'l4');
   else if (proxies.length > 0 || word('ssl') === 'true' || stringsIn(valuesOf(resource, 'httplistener httplisteners')).includes('Https'))
     set(component, 'tls', 'terminate');
+  const timeouts = backends.flatMap((each) => [at(each.values, 'timeoutsec') ?? [], valuesOf(each, 'requesttimeout')].flat());
+  const timeout = secondsOf(only(unique(texts(timeouts))) ?? '');
+  if (timeout > 0 && !component.properties.has('layer')) component.timeout = duration(timeout);
   const [probe] = [
     ...resources.attached(resource, 'azurerm_lb_probe', 'loadbalancerid').map(({ values }) => values),
     ...backends.flatMap((each) => resources.targets(each, 'healthchecks')).map(({ values }) => values),
@@ -161,8 +200,10 @@ function balancer({ component, resource, resources, number, word, has }: Reading
   if (probe === undefined && !isGateway) return;
   const interval =
     number('interval intervalinseconds checkintervalsec', { values: probe }) ?? (isGateway ? 30 : type === 'azurerm_lb' ? 15 : 5);
-  const failures = number('unhealthythreshold numberofprobes', { values: probe }) ?? (isGateway ? 3 : 2);
+  // Azure Load Balancer ignores `number_of_probes`, as the list of its known issues says.
+  const failures = number('unhealthythreshold probethreshold', { values: probe }) ?? (isGateway ? 3 : type === 'azurerm_lb' ? 1 : 2);
   set(component, 'health_check', `{ interval: ${duration(Math.max(1, interval))}, failures: ${Math.min(10, failures)} }`);
+  if (failures > 10) doubt(component, ['health_check'], `10 failures instead of ${failures}`);
 }
 
 function entry({ component, resource, number, word }: Reading): void {
@@ -195,8 +236,13 @@ function database({ component, resource, count, resources, number, word }: Readi
     /^(?:ZoneRedundant|SameZone)$/.test(textOf({ values: valuesOf(resource, 'highavailability') }, 'mode')) ||
     members.some((each) => isPrimary(each) && textOf(each, 'availabilitytype') !== 'ZONAL');
   const readers = count - 1 + list(resource.values, 'readreplicas').length + sum(members.map((each) => number('nodecount', each) ?? 0));
-  setMachines(component, 1 + readers + Number(hasStandby));
-  if (hasStandby) set(component, 'replication', readers === 0 ? 'sync' : 'semi_sync', 'a standby');
+  // Microsoft, "Business Critical tier": a cluster of four nodes. Premium is its name in the DTU model.
+  const isCluster = /^azurerm_(?:ms)?sql_/.test(resource.type) && /^(?:BC_|P\d)/.test(word('skuname'));
+  setMachines(component, 1 + readers + (isCluster ? 3 : Number(hasStandby) + (number('readreplicacount') ?? 0)));
+  setConnections(component, resource, resources);
+  if (isCluster) set(component, 'replication', 'semi_sync', 'Business Critical');
+  if (isCluster && !hasStandby) set(component, 'zones', 1, assumed('it is not zone-redundant'));
+  if (hasStandby && !isCluster) set(component, 'replication', readers === 0 ? 'sync' : 'semi_sync', 'a standby');
   set(component, 'storage', size((number('storagemb') ?? 0) * MIB || (number('disksize maxsizegb sizegb storagesizeingb') ?? 0) * GIB));
   // Azure moves a SQL Database to another machine when its own fails.
   if (/^azurerm_(?:ms)?sql_/.test(resource.type)) set(component, 'managed', 'on');
@@ -206,7 +252,7 @@ function database({ component, resource, count, resources, number, word }: Readi
     textOf({ values: valuesOf(resource, 'backupconfiguration') }, 'enabled') === 'true'
   )
     set(component, 'backup', 'on');
-  else set(component, 'backup', 'off', ABSENT);
+  else set(component, 'backup', 'off', absence(resource, 'backupconfiguration'));
 }
 
 /** The memory of Azure Cache for Redis in GB, by family and capacity. */
@@ -215,13 +261,14 @@ const REDIS_SIZES: Readonly<Record<string, readonly number[]>> = { C: [0.25, 1, 
 function cache({ component, resource, number, word, has }: Reading): void {
   // The basic tiers have one node, and the others a standby. A module of Memorystore has one by default.
   const tier = word('skuname tier') || (resource.type === 'google_redis_instance' && !has('source tier') ? 'basic' : '');
-  const standbys = /^basic$/i.test(tier) ? 0 : number('replicacount replicasperprimary replicaspermaster');
+  const usual = word('readreplicasmode') === 'READ_REPLICAS_ENABLED' ? 2 : undefined;
+  const standbys = /^basic$/i.test(tier) ? 0 : (number('replicacount replicasperprimary replicaspermaster') ?? usual);
   const nodes = number('nodecount') ?? (standbys === undefined ? undefined : standbys + 1);
   setMachines(component, nodes ?? 2, nodes !== undefined || /^(?:standard|premium)/i.test(tier) ? undefined : assumed());
   const shards = number('shardcount') ?? 1;
   if (shards > 1) set(component, 'shards', shards);
   const gigabytes = number('memorysizegb') ?? list(at(REDIS_SIZES, word('family')))[number('capacity') ?? -1];
-  set(component, 'capacity', size(Number(gigabytes) * GIB));
+  set(component, 'capacity', size(Number(gigabytes) * GIB * Math.max(1, shards) || (number('memorysizemb') ?? 0) * MIB * (nodes ?? 1)));
 }
 
 function search({ component, number }: Reading): void {
@@ -237,9 +284,21 @@ function queue({ component, resource, resources, number, word }: Reading): void 
   if (partitions > 1) set(component, 'partitions', partitions);
   const subscriptions = resources.attached(resource, 'google_pubsub_subscription azurerm_servicebus_subscription', 'topic topicid');
   const all = { values: [resource, ...subscriptions].map(({ values }) => values) };
-  const seconds = (number('messageretention') ?? 0) * 86_400 || Number.parseFloat(textOf(all, 'messageretentionduration'));
-  if (seconds > 0) set(component, 'retention', duration(seconds));
-  const receives = number('maxdeliverycount maxdeliveryattempts maxattempts', all) ?? 0;
+  const seconds = (number('messageretention') ?? 0) * 86_400 || secondsOf(textOf(all, 'messageretentionduration defaultmessagettl'));
+  if (seconds > 0 && seconds < FOREVER) set(component, 'retention', duration(seconds));
+  const isServiceBus = resource.type.includes('_servicebus_');
+  const locks = unique(texts(valuesOf(all, 'lockduration ackdeadlineseconds')).map(secondsOf)).filter((each) => each >= 1);
+  if (locks.length > 0)
+    set(
+      component,
+      'consumer_timeout',
+      duration(Math.min(...locks)),
+      locks.length > 1 ? assumed('the shortest of its subscriptions') : undefined,
+    );
+  else if (isServiceBus || subscriptions.length > 0)
+    set(component, 'consumer_timeout', isServiceBus ? '1m' : '10s', assumed('the default, which a client can extend'));
+  const usualReceives = isServiceBus ? 10 : valuesOf(all, 'deadlettertopic').length > 0 ? 5 : 0;
+  const receives = number('maxdeliverycount maxdeliveryattempts maxattempts', all) ?? usualReceives;
   if (receives >= 1) set(component, 'max_receives', Math.min(1000, Math.round(receives)));
   if (word('requiressession') === 'true' || texts(valuesOf(all, 'enablemessageordering')).includes('true')) set(component, 'ordered', 'on');
   set(component, 'encryption', 'at_rest');

@@ -6,12 +6,14 @@ import { Resources, textOf, valuesOf, type Resource } from '../aws/resources.js'
 import { ExternalStores } from '../containers/external-stores.js';
 import { ensure, sorted, texts, unique } from '../data.js';
 import { isProgram, isQueue, isRouter, isStore } from '../kinds.js';
-import { alsoAssumed, assumed, leaveOut, set, type Call, type Component, type Notes, type System } from '../system.js';
+import { alsoAssumed, assumed, set, type Call, type Component, type Notes, type System } from '../system.js';
 import { cloudOf, CLOUDS } from './catalogue.js';
-import { componentsOf } from './components.js';
+import { componentsOf, secondariesOf } from './components.js';
 import { grantsOf, publicResources, type Grant } from './grants.js';
 import { settingsOf } from './settings.js';
 import { withJobQueues } from '../containers/stores.js';
+import { accountForResources, noteUnsupported } from '../unread/resources.js';
+import { setZones } from './zones.js';
 
 /** Attributes by which other resources name a deployed one, in a plan or a state. */
 const ADDRESSES =
@@ -71,11 +73,17 @@ export function cloudSystem(all: readonly Resource[], notes: Notes): System {
     );
   }
   const unused = unusedComponents(components, calls, resources);
-  noteUnsupported(all, notes);
+  setZones(components, resources);
+  const secondaries = [...components].flatMap(([resource, component]) => secondariesOf(resource, component, resources));
+  accountForResources(components, resources);
+  noteUnsupported(
+    all.filter((each) => cloudOf(each)?.unsupported.test(each.type.replace(/^[a-z]+_/, ''))),
+    notes,
+  );
   notes.read.add(`${all.length} resources of Azure or Google Cloud, of which ${components.size} are components or their replicas`);
   return withJobQueues(
     {
-      components: [...unique(components.values()).filter((each) => !unused.has(each)), ...deployment.external.components],
+      components: [...unique(components.values()).filter((each) => !unused.has(each)), ...secondaries, ...deployment.external.components],
       calls,
     },
     'cloud',
@@ -116,7 +124,8 @@ function programCalls(program: Resource, from: Component, grants: readonly Grant
       uses.push({ targets: reached(resources.targets(target, 'topic topicid eventhubname')), note, receives: true });
     else uses.push({ ...grant, targets: reached([target]), note });
   };
-  for (const setting of settingsOf(program, resources)) {
+  from.settings = settingsOf(program, resources);
+  for (const setting of from.settings) {
     const named = resources.named(setting.value, NAMING.test(setting.key));
     // The host of a function stores its own state there.
     if (!/^(?:AzureWebJobsStorage|WEBSITE_)/.test(setting.key)) for (const target of named) add(target, setting.key);
@@ -186,14 +195,4 @@ function unusedComponents(components: ReadonlyMap<Resource, Component>, calls: r
       `storage for code, logs or state, and entries without a target: ${shortList(unused.map(({ name }) => name))}`,
     );
   return new Set(unused);
-}
-
-function noteUnsupported(all: readonly Resource[], notes: Notes): void {
-  const types = all.filter((each) => cloudOf(each)?.unsupported.test(each.type.replace(/^[a-z]+_/, ''))).map(({ type }) => type);
-  if (types.length > 0)
-    leaveOut(
-      notes,
-      `resources of the types ${shortList(unique(types))}`,
-      'add their components to the design, or import their manifests or traces',
-    );
 }

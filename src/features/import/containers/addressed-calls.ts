@@ -100,7 +100,10 @@ function provenBy(file: string, uses: readonly Use[], notes: Notes): readonly Us
   const readers = unique(uses.map(({ from }) => from).filter((each) => isProgram(each) && !isBackground(each)));
   const named = readers.filter((reader) => uses.some(({ to }) => to === reader));
   if (readers.length < 2 || named.length === 0) return uses;
-  notes.questions.add(`Who calls the addresses in ${file}? ${shortList(readers.map(({ name }) => name))} share it.`);
+  notes.questions.add('call', `Who calls the addresses in ${file}? ${shortList(readers.map(({ name }) => name))} share it.`, [
+    file,
+    ...readers,
+  ]);
   const client = only(readers.filter((reader) => !named.includes(reader)));
   return named.length > 1 ? [] : uses.filter(({ from, to }) => from === client || !runsCode(to));
 }
@@ -134,7 +137,12 @@ function withoutInherited(uses: readonly Use[], workloads: readonly Workload[], 
     ofServers.get(keyOf(setting))?.some((other) => !isProxy(other.from) && hasVariablesOf(from, other.from)) === true;
   const inherited = new Set(uses.filter((use) => (isBackground(use.from) && runsCode(use.to) && isInherited(use)) || isOfServer(use)));
   const pairs = unique([...inherited].map(({ from, to }) => `${from.name} -> ${to.name}`));
-  if (pairs.length > 0) notes.questions.add(`Are these calls? The callers share their settings with a server: ${shortList(pairs, 6)}.`);
+  if (pairs.length > 0)
+    notes.questions.add(
+      'call',
+      `Are these calls? The callers share their settings with a server: ${shortList(pairs, 6)}.`,
+      [...inherited].map(({ from }) => from),
+    );
   return uses.filter((use) => !inherited.has(use));
 }
 

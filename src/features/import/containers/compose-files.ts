@@ -22,6 +22,8 @@ export interface Project {
   readonly configs: unknown;
   readonly profiles: readonly string[];
   readonly name: string;
+  /** The first definition of each service, as `path:line`. */
+  readonly places: ReadonlyMap<string, string>;
 }
 
 /** Named files are one project, in their order. So are the files that were chosen in a folder, or else those that `docker compose` reads there. */
@@ -57,12 +59,20 @@ export function loadProjects(sources: readonly Source[], disk: Disk, notes: Note
   return projects.filter(({ paths }) => !paths.every((path) => notes.included.has(path))).map(({ project }) => project);
 }
 
+/** The keys directly below `services`, each with its line. */
+function serviceLines(content: string): [string, number][] {
+  const start = content.search(/^services:/m);
+  const keys = [...content.matchAll(/^( *)["']?([\w.-]+)["']?:/gm)].filter(({ index }) => start >= 0 && index > start);
+  const end = keys.find(([, indent]) => indent === '')?.index ?? Infinity;
+  return keys.filter((key) => key.index < end && key[1] === keys[0]?.[1]).map((key) => [key[2] ?? '', lineAt(content, key.index)]);
+}
+
 class Loader {
   private readonly examples = new Map<string, string | undefined>();
   private readonly budget = new Budget();
   /** The variables of the project that includes the others. The env files of all services see only these. */
   private outermost: Variables = new Map();
-  private readonly parsed = new Map<string, { content: string; value: unknown }>();
+  private readonly parsed = new Map<string, { content: string; value: unknown; lines: [string, number][] }>();
 
   constructor(
     private readonly disk: Disk,
@@ -93,10 +103,12 @@ class Loader {
       leaveOut(this.notes, `COMPOSE_FILE in ${own.join(', ')} names other files`, 'to import those, name them in their order');
     let services: unknown = {};
     let configs: unknown = {};
+    const places = new Map<string, string>();
     let projectName = baseName(folder);
     for (const path of paths) {
       const file = this.file(path, variables);
       projectName = text(file, 'name') || projectName;
+      for (const [name, line] of this.parsed.get(path)?.lines ?? []) ensure(places, name, () => `${path}:${line}`);
       for (const include of list(file, 'include')) {
         const included = texts(at(include, 'path') ?? include).map((each) => this.reference(path, each));
         if (included.some((each) => each === path || chain.includes(each)))
@@ -105,6 +117,7 @@ class Loader {
         const directory = text(include, 'project_directory');
         const base = directory === '' ? undefined : join(folderOf(path), directory);
         const inner = this.budget.nested(() => this.project(included, variables, [...chain, path], ownEnv, base));
+        for (const [name, place] of inner.places) places.set(name, place);
         configs = this.merged(configs, inner.configs);
         services = this.merged(services, inner.services);
       }
@@ -124,6 +137,7 @@ class Loader {
     return {
       services: isFields(services) ? services : {},
       configs,
+      places,
       profiles:
         variables
           .get('COMPOSE_PROFILES')
@@ -145,7 +159,11 @@ class Loader {
       () => parseEnv(content, outer, this.budget, isRaw),
     );
     if (example === undefined) return values;
-    this.notes.questions.add(`Are the values of ${example} yours? ${baseName(path)} is missing, so this example stands in for it.`);
+    this.notes.questions.add(
+      'value',
+      `Are the values of ${example} yours? ${baseName(path)} is missing, so this example stands in for it.`,
+      [example],
+    );
     return new Map([...values].filter(([, value]) => !isPlaceholder(value)));
   }
 
@@ -155,7 +173,7 @@ class Loader {
       const value = this.documents.get(path) ?? parseYaml(own, path)[0];
       if (entries(value, 'services').length + list(value, 'include').length === 0)
         this.notes.contents.referenced.set(path, foreignContent(path, own) === 'text' ? 'text' : 'empty');
-      return { content: own, value };
+      return { content: own, value, lines: serviceLines(own) };
     });
     const unset = new Set<string>();
     const substitute = (value: unknown, key: string): unknown => {
@@ -177,7 +195,9 @@ class Loader {
     if (first !== undefined) {
       const line = lineAt(content, content.search(new RegExp(`\\$\\{?${first}\\b`)));
       this.notes.questions.add(
+        'call',
         `${path}:${line}: no value for ${shortList(unset)}. If one is an address or an image, set it in .env and import again.`,
+        [`${path}:${line}`],
       );
     }
     return file;

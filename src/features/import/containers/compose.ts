@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/index.js';
 import { addressesIn, commandSettings, type Setting } from '../addresses.js';
-import { at, deep, entries, isFields, list, number, text, texts, unique } from '../data.js';
+import { at, deep, entries, isFields, list, number, text, texts, unique, watch } from '../data.js';
 import { join, optionalText, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
 import { isProgram, isQueue, isRouter, isStore, setMachines } from '../kinds.js';
@@ -9,13 +9,14 @@ import { assumed, type Call, type Component, type Notes, type System } from '../
 import { addressedCalls } from './addressed-calls.js';
 import { joinClusters } from './clusters.js';
 import { loadProjects, pairs, type Project } from './compose-files.js';
-import { configurationSettings, copiedFiles, mountedFiles } from './configurations.js';
+import { configurationSettings, copiedFiles, mountedFiles, withIncluded } from './configurations.js';
 import { assumedCalls, withoutInherited } from './dependencies.js';
-import { readDockerfile } from './dockerfile.js';
+import { parseDockerfile } from './dockerfile.js';
 import { isPlaceholder } from './examples.js';
 import { containerComponent, imageName, isAgent, isTool, reasonToOmit, setLimits, softwareOfImage, type Workload } from './workloads.js';
 import { ExternalStores } from './external-stores.js';
 import { settleStores } from './stores.js';
+import { accountForServices } from '../unread/containers.js';
 
 interface Service extends Workload {
   readonly written: unknown;
@@ -27,6 +28,7 @@ export function readCompose(sources: readonly Source[], disk: Disk, notes: Notes
   const all = loadProjects(sources, disk, notes);
   return (sources.every(({ project }) => project !== undefined) ? [all] : all.map((each) => [each])).map((projects) => {
     const services = projects.flatMap((project) => {
+      watch(project.services);
       const awaited = awaitedIn(project);
       return entries(project.services).flatMap(([name, written]) => {
         const service = reasonToSkip(written, project, awaited.has(name)) ?? serviceOf(name, written, project, disk);
@@ -67,6 +69,11 @@ export function readCompose(sources: readonly Source[], disk: Disk, notes: Notes
       }),
     );
     calls.push(...assumedCalls(calls, dependencies, listed, notes));
+    accountForServices(
+      services,
+      projects.map((each) => each.services),
+      notes,
+    );
     return settleStores({ components: [...unique(services.map(({ component }) => component)), ...external.components], calls }, notes);
   });
 }
@@ -111,10 +118,12 @@ function serviceOf(name: string, written: unknown, project: Project, disk: Disk)
   const context = text(written, 'build', 'context') || text(written, 'build', 'folder');
   const args = new Map(entries(written, 'build', 'args').flatMap(([key, value]) => (value === null ? [] : [[key, text(value)] as const])));
   const dockerfile = join(context, text(written, 'build', 'dockerfile') || 'Dockerfile');
-  const built = context === '' ? undefined : readDockerfile(dockerfile, context, text(written, 'build', 'target'), args, disk);
+  const built =
+    context === '' ? undefined : parseDockerfile(optionalText(disk, dockerfile) ?? '', context, text(written, 'build', 'target'), args);
   const variables = new Map<string, Setting>();
   for (const [key, value] of built?.variables ?? []) if (!isPlaceholder(value)) variables.set(key, { key, value });
   for (const file of list(written, 'env_file')) {
+    if (disk.kind(text(file, 'path')) === null) variables.set('*', { key: '*', value: '', isHidden: true });
     for (const [key, value] of entries(file, 'values')) variables.set(key, { key, value: text(value), file: text(file, 'path') });
   }
   for (const [key, value] of entries(written, 'environment')) variables.set(key, { key, value: text(value) });
@@ -142,14 +151,23 @@ function serviceOf(name: string, written: unknown, project: Project, disk: Disk)
     ...entries(written, 'volumes').map(([, path]) => text(path)),
     ...configs.map(({ config }) => text(config, 'file')),
   ].filter((path) => path !== '' && (!(software && isStore(software)) || disk.kind(path) !== 'folder'));
-  const files = unique([...mountedFiles(mounted, disk), ...(built ? copiedFiles(built, context, disk) : [])]);
+  const mounts = entries(written, 'volumes').map(([target, source]) => [target, text(source)] as const);
+  const files = withIncluded([...mountedFiles(mounted, disk), ...(built ? copiedFiles(built, context, disk) : [])], mounts, disk);
   const settings = [
     ...variables.values(),
     ...commandSettings(command),
     ...files.flatMap((file) => configurationSettings(file, optionalText(disk, file) ?? '', variables)),
     ...configs.flatMap(({ source, config }) => configurationSettings(`the config ${source}`, text(config, 'content'), variables)),
   ];
-  const component = containerComponent(name, image, settings, { duty, base: built?.base ?? '' });
+  // The image of a database also has the tools that back it up.
+  const isClient =
+    software !== undefined &&
+    isStore(software) &&
+    /backups?(?:[-_](?:job|cron))?$/.test(name) &&
+    settings.some(({ key }) => key.endsWith('HOST'));
+  const component = containerComponent(name, isClient ? '' : image, settings, { duty, base: isClient ? '' : (built?.base ?? '') });
+  component.place = project.places.get(name);
+  if (built) Object.assign(component, { code: context, dockerfile });
   const limits = at(written, 'deploy', 'resources', 'limits');
   if (text(written, 'deploy', 'mode') === 'global') setMachines(component, 3, assumed('one on each of three nodes'));
   else setMachines(component, number(written, 'deploy', 'replicas') ?? number(written, 'scale') ?? 1);

@@ -1,11 +1,11 @@
 import { fileSettings, type Setting } from '../addresses.js';
-import { baseName, join, type Disk } from '../input/disk.js';
+import { baseName, join, optionalText, type Disk } from '../input/disk.js';
 import { replaced } from '../limits.js';
 import type { Built } from './dockerfile.js';
 import { exampleOf, isReplaced } from './examples.js';
 
 const CONFIGURATION =
-  /(?:\.(?:conf|cfg|ya?ml|json|toml|properties|ini|template|vcl)|^Caddyfile[\w.-]*|(?:conf|config|configuration|settings)(?:\.\w+)?\.py)$/;
+  /(?:\.(?:conf|cnf|cfg|ya?ml|json|toml|properties|ini|template|vcl)|^Caddyfile[\w.-]*|(?:conf|config|configuration|settings)(?:\.\w+)?\.py)$/;
 const PROXY_CONFIGURATION = /(?:\.conf|\.conf\.template|haproxy\.cfg|Caddyfile)$/;
 /** Files that describe the source of a program, or other containers. A folder with one is no folder of configurations. */
 const SOURCE_FILE =
@@ -20,6 +20,21 @@ export function mountedFiles(paths: readonly string[], disk: Disk): string[] {
     if (disk.kind(path) === 'folder') return filesIn(path, CONFIGURATION, disk);
     return isConfiguration(path) ? [exampleOf(path, disk) ?? path] : [];
   });
+}
+
+/** Configurations with the mounted files that they include, whatever their names. `mounts` has each target in the container with its source. */
+export function withIncluded(files: readonly string[], mounts: readonly (readonly [string, string])[], disk: Disk): string[] {
+  const found = new Set(files);
+  for (const file of found) {
+    for (const [, written = ''] of (optionalText(disk, file) ?? '').matchAll(/^[ \t]*include[ \t]+["']?([\w./-]+)["']?;/gm)) {
+      const wanted = join('/etc/nginx', written);
+      for (const [target, source] of mounts) {
+        const path = join(source, `./${wanted.slice(target.length)}`);
+        if (source !== '' && `${wanted}/`.startsWith(`${join('.', target)}/`) && disk.kind(path) === 'file') found.add(path);
+      }
+    }
+  }
+  return [...found];
 }
 
 /** The configurations that a Dockerfile copies. Without any, those of a proxy in a context that is named after one. */

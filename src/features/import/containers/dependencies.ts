@@ -24,7 +24,7 @@ export function withoutInherited(calls: readonly Call[], dependencies: Dependenc
  */
 export function assumedCalls(calls: readonly Call[], dependencies: Dependencies, listed: Dependencies, notes: Notes): Call[] {
   const [outgoing, incoming] = [groupBy(calls, ({ from }) => from), groupBy(calls, ({ to }) => to)];
-  const unproven: string[] = [];
+  const unproven: Call[] = [];
   const found = [...dependencies].flatMap(([from, targets]) => {
     const own = outgoing.get(from) ?? [];
     // A shared list of all addresses shows no call, but it has each store that its readers can reach.
@@ -43,10 +43,18 @@ export function assumedCalls(calls: readonly Call[], dependencies: Dependencies,
         isProgram(to) &&
         to.duty === undefined;
       if (usesStore || forwards) return [{ from, to, ...assumed('depends_on'), undirected: isQueue(to) }];
-      unproven.push(`${from.name} -> ${to.name}`);
+      unproven.push({ from, to });
       return [];
     });
   });
-  if (unproven.length > 0) notes.questions.add(`Are these calls? \`depends_on\` gives only a start order: ${shortList(unproven, 12)}.`);
+  if (unproven.length > 0)
+    notes.questions.add(
+      'call',
+      `Are these calls? \`depends_on\` gives only a start order: ${shortList(
+        unproven.map(({ from, to }) => `${from.name} -> ${to.name}`),
+        12,
+      )}.`,
+      unproven.map(({ from }) => from),
+    );
   return found;
 }

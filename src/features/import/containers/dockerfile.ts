@@ -1,5 +1,5 @@
 import { fromJson, texts } from '../data.js';
-import { join, optionalText, type Disk } from '../input/disk.js';
+import { join } from '../input/disk.js';
 import { replaced } from '../limits.js';
 
 /** The image that a Dockerfile builds. */
@@ -17,8 +17,7 @@ const EMPTY: Built = { base: '', variables: new Map(), entrypoint: [], command: 
 const MAX_LENGTH = 65_536;
 
 /** Reads the stage `target` of a Dockerfile, or the last one. `args` has the build arguments. */
-export function readDockerfile(path: string, context: string, target: string, args: ReadonlyMap<string, string>, disk: Disk): Built {
-  const content = optionalText(disk, path) ?? '';
+export function parseDockerfile(content: string, context: string, target: string, args: ReadonlyMap<string, string>): Built {
   const stages = new Map<string, Built>();
   const known = new Map(args);
   let [stage, name] = [EMPTY, ''];

@@ -1,45 +1,58 @@
 import { groupBy, shortList } from '../../../base/index.js';
-import { at, deep, ensure, entries, list, number, only, text, texts, unique } from '../data.js';
+import { at, deep, ensure, entries, list, number, only, text, texts, unique, watch } from '../data.js';
+import { stageOfName } from '../deployments/stages.js';
 import { withReleases } from '../helm/flux.js';
 import { withChart } from '../helm/manifests.js';
 import { folderOf, lineAt, optionalText, type Disk, type Document } from '../input/disk.js';
-import { isExternal, isProgram, isQueue, isRouter, isStore, isTelemetry, setScaling } from '../kinds.js';
-import { withoutCredentials } from '../secrets/credentials.js';
-import {
-  ABSENT,
-  assumed,
-  leaveOut,
-  newComponent,
-  notRead,
-  numberOf,
-  set,
-  type Call,
-  type Component,
-  type Notes,
-  type System,
-} from '../system.js';
+import { isExternal, isProgram, isQueue, isRouter, isStore, isTelemetry, setMachines, setScaling, softwareOf } from '../kinds.js';
+import { ABSENT, assumed, leaveOut, notRead, numberOf, set, type Call, type Component, type Notes, type System } from '../system.js';
 import { addressedCalls } from './addressed-calls.js';
+import { clusterTools } from './cluster-tools.js';
+import { addEntries, ENTRIES, ROUTES } from './entries.js';
 import { joinClusters } from './clusters.js';
 import { ByNamespace, Cluster, selects, type Manifest } from './cluster.js';
-import { podsOf, type Pods } from './pods.js';
+import { podsOf, type Pods, type Resolve } from './pods.js';
 import { ExternalStores } from './external-stores.js';
 import { scalingSignals } from './scaling-signals.js';
 import { settleStores } from './stores.js';
+import { accountForCluster } from '../unread/containers.js';
 
-const ROUTES = ['HTTPRoute', 'GRPCRoute', 'TCPRoute', 'TLSRoute', 'VirtualService'];
-const ENTRIES = ['Ingress', 'Gateway', 'IngressRoute', 'Route'];
 /** API groups whose resources run no component. */
 const PASSIVE_GROUP = /\.k8s\.io$|(?:^|\.)(?:cert-manager|external-secrets|security\.istio|kyverno)\.io$/;
 
-type Resolve = (host: string, namespace: string) => readonly Pods[];
-
 export function readKubernetes(documents: readonly Document[], disk: Disk, notes: Notes): System {
   const cluster = withReleases(new Cluster(documents), notes);
-  const pods = cluster.objects.flatMap((manifest) => podsOf(manifest, cluster, notes) ?? []).map(withChart);
-  const index = new ByNamespace(pods, ({ manifest, labels, hosts }) => [
-    manifest.namespace,
-    ['any', `name ${manifest.name}`, ...hosts.map((host) => `host ${host}`), ...labelKeys(labels)],
-  ]);
+  watch(cluster.objects);
+  const all = cluster.objects.flatMap((manifest) => podsOf(manifest, cluster, notes) ?? []).map(withChart);
+  const resolveAny = resolver(cluster, indexOf(all));
+  const tools = clusterTools(all, cluster, resolveAny);
+  if (tools.size > 0)
+    leaveOut(
+      notes,
+      `tools of the cluster: ${shortList(
+        [...tools].map(({ manifest }) => manifest.name),
+        4,
+      )}`,
+      'to import one, name its files',
+    );
+  const pods = all.filter((each) => !tools.has(each));
+  const index = indexOf(pods);
+  const placeOf = placesIn(disk);
+  for (const { component, manifest } of pods) component.place = placeOf(manifest);
+  const stage = only(unique(pods.map(({ manifest }) => stageOfName(manifest.namespace.replace(/^.*-(?<!(?:pre|non)-)/, '')))));
+  if (stage !== undefined) notes.stages.add(stage);
+  const toolSpaces = new Set([...tools].map(({ manifest }) => manifest.namespace));
+  for (const { manifest } of pods) toolSpaces.delete(manifest.namespace);
+  const empty = emptyServices(cluster, resolveAny).filter(({ namespace }) => !toolSpaces.has(namespace));
+  if (empty.length > 0)
+    notes.questions.add(
+      'component',
+      `What runs behind the Service ${shortList(
+        empty.map(({ name }) => name),
+        4,
+      )}? Its selector matches no workload.`,
+      empty.map(placeOf),
+    );
   const resolve = resolver(cluster, index);
   joinVersions(cluster, pods, resolve);
   const componentsAt = (host: string, from: Pods): Component[] =>
@@ -51,22 +64,76 @@ export function readKubernetes(documents: readonly Document[], disk: Disk, notes
   const calls = addressedCalls(pods, componentsAt, external, notes, (host, from) => externalName(host, from.manifest.namespace, cluster));
   components.push(...external.components);
   const system = { components, calls };
-  addEntries(system, cluster, resolve);
-  calls.push(...permittedCalls(cluster, index, notes));
+  addEntries(system, cluster, resolve, notes, (entry) => toolSpaces.has(entry.namespace) && entry.kind !== 'Gateway');
+  const served = new Set(cluster.all(...ENTRIES, ...ROUTES).flatMap(({ spec }) => deep(spec, 'name', 'serviceName')));
+  for (const service of empty) if (served.has(service.name)) notes.gaps.set(placeOf(service), 'the workload of a public Service');
+  calls.push(
+    ...permittedCalls(
+      cluster.all('NetworkPolicy').filter(({ namespace }) => !toolSpaces.has(namespace)),
+      index,
+      notes,
+    ),
+  );
   for (const { spec, namespace } of cluster.all('HorizontalPodAutoscaler', 'ScaledObject')) {
     const named = index.get(`name ${text(spec, 'scaleTargetRef', 'name')}`, namespace);
     const scaled = named.find(({ manifest }) => manifest.kind === text(spec, 'scaleTargetRef', 'kind')) ?? named[0];
-    if (scaled)
+    const signals = scalingSignals(spec);
+    if (scaled && (signals.target ?? 0) > 100)
+      notes.questions.add(
+        'value',
+        `Which \`target\` has the scaling of ${scaled.component.name}? Its ${signals.target ?? 0}% of the requested CPU is not imported.`,
+        [scaled.component],
+      );
+    if (scaled && /\D/.test(text(spec, 'minReplicas') + text(spec, 'maxReplicas')))
+      setMachines(scaled.component, number(spec, 'minReplicas') ?? 1, assumed('a template sets its autoscaler'));
+    else if (scaled)
       setScaling(
         scaled.component,
         number(spec, 'minReplicas') ?? number(spec, 'minReplicaCount'),
         number(spec, 'maxReplicas') ?? number(spec, 'maxReplicaCount'),
-        scalingSignals(spec),
+        signals,
       );
   }
-  noteUnread(cluster, pods, disk, notes);
+  accountForCluster(cluster, pods, components, notes);
+  noteUnread(cluster, all, disk, notes);
   for (const component of components) if (!isExternal(component)) component.system = component.scope;
   return settleStores(system, notes);
+}
+
+function indexOf(pods: readonly Pods[]): ByNamespace<Pods> {
+  return new ByNamespace(pods, ({ manifest, labels, hosts }) => [
+    manifest.namespace,
+    ['any', `name ${manifest.name}`, ...hosts.map((host) => `host ${host}`), ...labelKeys(labels)],
+  ]);
+}
+
+/** Finds `path:line` of an object. One that Helm or Kustomize has named has only its file. */
+function placesIn(disk: Disk): (manifest: Manifest) => string {
+  const files = new Map<string, Map<string, number>>();
+  const linesOf = (path: string): Map<string, number> => {
+    const lines = new Map<string, number>();
+    let line = 1;
+    for (const document of (optionalText(disk, path) ?? '').split(/^(?=---)/m)) {
+      const kind = /^kind: *(\w+)/m.exec(document);
+      const name = /(?:^ {1,4}|\{ *)name: *["']?([\w.-]+)/m.exec(document.slice(document.search(/^metadata:/m)));
+      if (kind && name) lines.set(`${kind[1] ?? ''} ${name[1] ?? ''}`, line + lineAt(document, kind.index) - 1);
+      line += lineAt(document, document.length) - 1;
+    }
+    return lines;
+  };
+  return ({ path, kind, name }) => [path, ensure(files, path, () => linesOf(path)).get(`${kind} ${name}`) ?? []].flat().join(':');
+}
+
+/** The Services whose selector matches no pod, also none that the design leaves out. */
+function emptyServices(cluster: Cluster, resolve: Resolve): Manifest[] {
+  const labelsOf = ({ kind, value, spec }: Manifest): unknown => at(kind === 'Pod' ? value : at(spec, 'template'), 'metadata', 'labels');
+  const byLabel = new ByNamespace(cluster.objects, (each) => [each.namespace, labelKeys(labelsOf(each))]);
+  return cluster.all('Service').filter(({ name, namespace, spec }) => {
+    const matchLabels = at(spec, 'selector');
+    const [label] = labelKeys(matchLabels);
+    if (label === undefined || text(spec, 'type') === 'ExternalName' || resolve(name, namespace).length > 0) return false;
+    return !byLabel.get(label, namespace).some((each) => selects({ matchLabels }, labelsOf(each)));
+  });
 }
 
 /** The outside host for which a Service of the type ExternalName stands. */
@@ -115,11 +182,13 @@ function resolver(cluster: Cluster, index: ByNamespace<Pods>): Resolve {
   };
 }
 
-/** A program without a port and without a Service takes no requests. Manifests without any Service do not tell. */
+/** A program without a port and without a Service takes no requests. Manifests without any Service do not tell. Only a server needs a probe. */
 function markUnreachable(cluster: Cluster, pods: readonly Pods[], resolve: Resolve): void {
   const served = new Set(cluster.all('Service').flatMap(({ name, namespace }) => resolve(name, namespace)));
   for (const each of served.size > 0 ? pods : []) {
     if (isProgram(each.component) && !each.listens && !served.has(each)) each.component.duty ??= { role: 'controller' };
+    if (each.lacksProbe && served.has(each) && /^(?:app|web)_server$/.test(each.component.kind) && !each.component.duty)
+      set(each.component, 'readiness', 'off', ABSENT);
   }
 }
 
@@ -145,74 +214,9 @@ function joinVersions(cluster: Cluster, pods: readonly Pods[], resolve: Resolve)
   }
 }
 
-/** Adds a load balancer for each Ingress, Gateway and Service of the type LoadBalancer. */
-function addEntries({ components, calls }: System, cluster: Cluster, resolve: Resolve): void {
-  const names = new Set(components.map(({ name }) => name));
-  const add = ({ kind, name, namespace }: Pick<Manifest, 'kind' | 'name' | 'namespace'>, targets: readonly Pods[]): Component => {
-    const isTaken = names.has(name);
-    const balancer = newComponent(isTaken ? `${name}-${kind === 'Service' ? 'lb' : kind}` : name, 'load_balancer', `${kind}/${name}`);
-    Object.assign(balancer, { exposed: true, scope: namespace });
-    set(balancer, 'redundancy', 'active_active', assumed('the cluster provides it'));
-    const probe = targets.find((each) => each.probe)?.probe;
-    if (probe)
-      set(
-        balancer,
-        'health_check',
-        `{ interval: ${number(probe, 'periodSeconds') ?? 10}s, failures: ${Math.min(10, number(probe, 'failureThreshold') ?? 3)} }`,
-      );
-    components.push(balancer);
-    names.add(balancer.name);
-    calls.push(...targets.map(({ component }) => ({ from: balancer, to: component })));
-    return balancer;
-  };
-  const backends = ({ spec, namespace }: Manifest): Pods[] =>
-    deep(spec, 'service', 'serviceName', 'services', 'backendRefs', 'destination', 'to')
-      .filter((backend) => at(backend, 'weight') !== 0)
-      .flatMap((backend) => resolve(text(at(backend, 'name') ?? at(backend, 'host') ?? backend), text(backend, 'namespace') || namespace));
-  const attached = cluster.all(...ROUTES).flatMap((route) => {
-    const parents = list(route.spec, 'parentRefs')
-      .filter((parent) => text(parent, 'kind') !== 'Service')
-      .map((parent) => [text(parent, 'namespace'), text(parent, 'name')].filter(Boolean).join('/'));
-    return [...parents, ...texts(route.spec, 'gateways').filter((name) => name !== 'mesh')].map((written) => {
-      const [name = '', namespace = route.namespace] = withoutCredentials(written).split('/').reverse();
-      return { gateway: cluster.find('Gateway', name, namespace) ?? `${namespace}/${name}`, name, route };
-    });
-  });
-  const routes = groupBy(attached, ({ gateway }) => gateway);
-  const routed = (gateway: Manifest | string): Pods[] => routes.get(gateway)?.flatMap(({ route }) => backends(route)) ?? [];
-  for (const entry of cluster.all(...ENTRIES)) {
-    const balancer = add(entry, entry.kind === 'Gateway' ? routed(entry) : backends(entry));
-    if (deep(entry.spec, 'tls').length > 0) set(balancer, 'tls', 'terminate');
-    else set(balancer, 'tls', 'none', ABSENT);
-    readAnnotations(balancer, entry);
-  }
-  for (const [gateway, [first]] of routes)
-    if (typeof gateway === 'string' && first) add({ kind: 'Gateway', name: first.name, namespace: '' }, routed(gateway));
-  for (const service of cluster.all('Service')) {
-    const type = text(service.spec, 'type');
-    const targets = resolve(service.name, service.namespace);
-    if (type === 'LoadBalancer' && targets.some(({ component }) => isProgram(component))) set(add(service, targets), 'layer', 'l4');
-    else if (type === 'NodePort' || type === 'LoadBalancer' || list(service.spec, 'externalIPs').length > 0)
-      for (const { component } of targets) component.exposed = true;
-  }
-}
-
-/** The annotations of ingress-nginx and of the controllers of AWS and Google that the checks judge. */
-function readAnnotations(balancer: Component, { value }: Manifest): void {
-  for (const [key, written] of entries(value, 'metadata', 'annotations')) {
-    const name = key.replace(/^.*\//, '');
-    if (/^limit-rp[sm]$/.test(name) && /^[1-9]\d*$/.test(text(written)))
-      set(balancer, 'rate_limit', `${text(written)}/${name === 'limit-rps' ? 's' : 'min'} per client`);
-    if (/^(?:certificate-arn|managed-certificates|pre-shared-cert|ssl-redirect)$/.test(name) && text(written) !== 'false')
-      set(balancer, 'tls', 'terminate');
-    if (name === 'auth-url' || (name === 'auth-type' && /^(?:oidc|cognito)$/.test(text(written))))
-      set(balancer, 'authentication', 'oidc', name === 'auth-url' ? assumed('the method behind auth-url') : undefined);
-  }
-}
-
 /** A NetworkPolicy shows a call when it names one workload at each end. Wider rules say nothing about calls. */
-function permittedCalls(cluster: Cluster, index: ByNamespace<Pods>, notes: Notes): Call[] {
-  return cluster.all('NetworkPolicy').flatMap(({ name, namespace, spec }) => {
+function permittedCalls(policies: readonly Manifest[], index: ByNamespace<Pods>, notes: Notes): Call[] {
+  return policies.flatMap(({ name, namespace, spec }) => {
     const selected = (peer: unknown): Component | undefined => {
       const selector = at(peer, 'podSelector');
       if (entries(selector, 'matchLabels').length + list(selector, 'matchExpressions').length === 0) return undefined;
@@ -250,6 +254,8 @@ function noteUnread(cluster: Cluster, pods: readonly Pods[], disk: Disk, notes: 
     const content = optionalText(disk, path) ?? '';
     const line = lineAt(content, Math.max(0, content.indexOf(`kind: ${kind}\n`), content.indexOf(`"kind": "${kind}"`)));
     const names = objects.map(({ name }) => name);
+    if (objects.some(({ spec }) => deep(spec, 'chart').length > 0 || (text(spec, 'image') !== '' && !softwareOf(kind))))
+      notes.gaps.set(`${path}:${line}`, `the custom resource ${kind}`);
     if (
       kind === 'HelmRelease' ||
       kind === 'HelmChart' ||

@@ -67,6 +67,7 @@ export class Kustomize {
         notes.unreadable.push(...errors);
         const canRender = !this.disk.render && !NEEDS_MORE.some((each) => skipped.has(each));
         if (skipped.size > 0 && canRender) notes.contents.canRender = true;
+        if (skipped.size + errors.length > 0) notes.gaps.set(path, 'a part of a kustomization');
         if (skipped.size > 0)
           notRead(
             notes,
@@ -151,9 +152,10 @@ export class Kustomize {
     const contentOf = (written: string): string => this.budget.read(optionalText(this.disk, this.file(path, written) ?? '') ?? '');
     const split = (pair: string): [string, string] => [pair.replace(/=.*/s, ''), pair.slice(pair.indexOf('=') + 1)];
     const data = Object.fromEntries([
-      ...[...texts(generator, 'envs'), ...texts(generator, 'env')].flatMap((file) => [
-        ...parseEnv(contentOf(file), new Map(), this.budget),
-      ]),
+      ...[...texts(generator, 'envs'), ...texts(generator, 'env')].flatMap((file): [string, string][] =>
+        // A missing file can have any variable.
+        this.file(path, file) === undefined ? [['*', '']] : [...parseEnv(contentOf(file), new Map(), this.budget)],
+      ),
       ...texts(generator, 'literals').map((pair) => split(pair.replace(/=(["'])(.*)\1$/s, '=$2'))),
       ...texts(generator, 'files')
         .map(split)

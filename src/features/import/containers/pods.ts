@@ -1,7 +1,8 @@
 import { groupBy, sum } from '../../../base/index.js';
 import { commandSettings, fileSettings, type Setting } from '../addresses.js';
 import { at, deep, entries, list, number, text, texts } from '../data.js';
-import { classified, isProgram, isTelemetry, setMachines, softwareOf } from '../kinds.js';
+import { UNCERTAIN } from '../input/templates.js';
+import { classified, isProgram, isRouter, isTelemetry, setMachines, softwareOf } from '../kinds.js';
 import { replaced } from '../limits.js';
 import { dutyOf } from '../roles.js';
 import { newSchedule } from '../schedules.js';
@@ -17,9 +18,14 @@ export interface Pods extends Workload {
   /** True when it declares a port, or has a probe that connects to one. */
   readonly listens: boolean;
   readonly probe?: unknown;
+  /** True when the manifest proves that no container has a readiness probe or a startup probe. */
+  readonly lacksProbe?: boolean;
   /** Names of the Services that an operator creates for them. */
   readonly hosts: readonly string[];
 }
+
+/** The pods behind a DNS name, as a pod in a namespace sees it. */
+export type Resolve = (host: string, namespace: string) => readonly Pods[];
 
 /** Custom resources of operators: group and kind, software, suffixes of their Services. */
 const OPERATORS: readonly (readonly [RegExp, string, ...string[]])[] = [
@@ -39,6 +45,10 @@ const OPERATORS: readonly (readonly [RegExp, string, ...string[]])[] = [
   [/ OpenTelemetryCollector$/, 'otelcol', '-collector'],
 ];
 
+export function isOperated(object: unknown): boolean {
+  return OPERATORS.some(([pattern]) => pattern.test(`${text(object, 'apiVersion').replace(/\/.*/, '')} ${text(object, 'kind')}`));
+}
+
 /** The keys with an address in a Secret that a PostgreSQL operator generates. */
 const GENERATED_KEYS = ['host', 'uri', 'jdbc-uri'];
 
@@ -56,7 +66,12 @@ export function podsOf(manifest: Manifest, cluster: Cluster, notes: Notes): Pods
   if (all.length === 0) return undefined;
   const containers = all.filter((each) => !isAgent(text(each, 'image')));
   const isShipper = (container: unknown): boolean => isTelemetry(softwareOf(imageName(text(container, 'image'))) ?? { kind: '' });
-  const main = containers.find((each) => text(each, 'name') === name) ?? containers.find((each) => !isShipper(each)) ?? containers[0];
+  // A proxy beside a server only passes its requests on.
+  const servers = containers.filter(
+    (each) => !isShipper(each) && !isProxy(each) && (at(each, 'ports') ?? at(each, 'envFrom') ?? at(each, 'env')),
+  );
+  const own = servers.length > 0 ? containers.filter((each) => !isProxy(each)) : containers;
+  const main = own.find((each) => text(each, 'name') === name) ?? own.find((each) => !isShipper(each)) ?? own[0];
   if (main === undefined || kind === 'Job' || at(value, 'metadata', 'annotations', 'helm.sh/hook')) {
     notes.leftOut.add(`${kind} ${name}: ${main === undefined ? 'a monitoring agent' : 'it runs once'}`);
     return undefined;
@@ -78,30 +93,46 @@ export function podsOf(manifest: Manifest, cluster: Cluster, notes: Notes): Pods
   const sidecars = list(template, 'spec', 'initContainers').filter(
     (each) => text(each, 'restartPolicy') === 'Always' && !isAgent(text(each, 'image')),
   );
-  const settings = [...containers, ...sidecars]
+  const byContainer = [...containers, ...sidecars]
     .filter((each) => each === main || !isShipper(each))
-    .flatMap((each) => settingsOf(each, template, manifest, cluster, notes));
+    .map((each) => ({ assists: each !== main && isProxy(each), found: settingsOf(each, template, manifest, cluster, notes) }));
+  const settings = byContainer.flatMap(({ assists, found }) => (assists ? [] : found));
   settings.push(...fetchedSettings(manifest, settings, cluster));
   const ports = list(main, 'ports').flatMap((port) => number(port, 'containerPort') ?? []);
   // A CronJob is the source of its calls, whichever client its image contains.
   const component =
     kind === 'CronJob' ? newSchedule(name, kind, text(spec, 'schedule')) : containerComponent(name, image, settings, { duty, ports });
+  // The routes of a sidecar are calls of the pod, but do not decide its kind.
+  settings.push(...byContainer.flatMap(({ assists, found }) => (assists ? found : [])));
   const labels = at(template, 'metadata', 'labels');
   const role = { kind: text(labels, 'app.kubernetes.io/component').replaceAll('-', '_') };
   if (component.guessed && isProgram(role) && role.kind !== 'function') {
     Object.assign(component, role, { guessed: false });
     for (const key of ['engine', 'technology']) component.properties.delete(key);
   }
+  component.settings ??= settings;
   component.scope = manifest.namespace;
   component.region = text(template, 'spec', 'nodeSelector', 'topology.kubernetes.io/region') || undefined;
+  const isUncertain = at(value, UNCERTAIN) === true;
+  const isOpen = isUncertain || (text(spec, 'replicas') !== '' && number(spec, 'replicas') === undefined);
   if (kind === 'DaemonSet') setMachines(component, 3, assumed('one on each of three nodes'));
-  else setMachines(component, number(spec, 'replicas') ?? 1);
+  else setMachines(component, number(spec, 'replicas') ?? 1, isOpen ? assumed('a template sets it') : undefined);
   const limit = (key: string): number | undefined =>
     quantity(text(main, 'resources', 'limits', key) || text(template, 'spec', 'resources', 'limits', key));
   setLimits(component, limit('cpu'), limit('memory'));
   if (deep(at(main, 'ports'), 'hostPort').some(Boolean)) component.exposed = true;
   const listens = deep(containers, 'ports', 'httpGet', 'tcpSocket', 'grpc').length > 0 || kind === 'Service';
-  return { component, settings, manifest, labels, listens, probe: at(main, 'readinessProbe'), hosts: kind === 'Service' ? [name] : [] };
+  const [probe] = deep([main, ...containers], 'readinessProbe');
+  // A patch has no image, the manifests of a release are assumed, and Knative adds a probe.
+  const isWhole = !isUncertain && image !== '' && at(value, 'unit') === undefined && kind !== 'Service';
+  const lacksProbe = isWhole && deep(template, 'readinessProbe', 'startupProbe', 'readinessGates').length === 0;
+  return { component, settings, manifest, labels, listens, probe, lacksProbe, hosts: kind === 'Service' ? [name] : [] };
+}
+
+function isProxy(container: unknown): boolean {
+  const image = text(container, 'image');
+  const software = softwareOfImage(image);
+  return software ? software.kind === 'web_server' || isRouter(software) : /(?:proxy|pgbouncer)$/.test(imageName(image));
 }
 
 function operated(manifest: Manifest, [, software, ...suffixes]: (typeof OPERATORS)[number], cluster: Cluster): Pods {
@@ -118,7 +149,12 @@ function operated(manifest: Manifest, [, software, ...suffixes]: (typeof OPERATO
     ...pools.map((pool) => pool.spec),
     ...deep(spec, 'kafka', 'nodeSets', 'nodePools', 'instances', 'replsets', 'pxc', 'datacenters'),
   ];
-  setMachines(component, sizeOf(spec) ?? Math.max(1, sum(parts.map((part) => sizeOf(part) ?? 0))));
+  setMachines(
+    component,
+    sizeOf(spec) ?? Math.max(1, sum(parts.map((part) => sizeOf(part) ?? 0))),
+    at(manifest.value, UNCERTAIN) === true ? assumed('a template sets it') : undefined,
+  );
+  component.settings = texts(deep(spec, 'max_connections')).map((value) => ({ key: 'max_connections', value }));
   if (software === 'kafka') readTopics(component, manifest, cluster);
   component.scope = manifest.namespace;
   const labels = { 'app.kubernetes.io/name': name, 'cnpg.io/cluster': name, 'strimzi.io/cluster': name };
@@ -144,7 +180,7 @@ function settingsOf(container: unknown, template: unknown, { name, namespace }: 
     if (host !== undefined) return GENERATED_KEYS.map((key) => ({ key, value: `postgres://${host}`, file, secret: true }));
     if (found === undefined && report && at(reference, 'optional') !== true)
       leaveOut(notes, `${name}: ${file} is not in the sources`, 'add it to find the calls in it');
-    return storedSettings(kind, found, file);
+    return found === undefined && report ? [{ key: '*', value: '', isHidden: true }] : storedSettings(kind, found, file);
   };
   const variables = new Map<string, Setting>();
   const expanded = (setting: Setting): Setting => {
@@ -172,7 +208,8 @@ function settingsOf(container: unknown, template: unknown, { name, namespace }: 
     );
     const own =
       text(variable, 'valueFrom', 'fieldRef', 'fieldPath') === 'metadata.namespace' ? namespace || 'default' : text(variable, 'value');
-    variables.set(key, found ? { ...found, key, file: undefined } : expanded({ key, value: own }));
+    const entry = reference === undefined ? undefined : `${namespace} ${text(reference, 'name')} ${text(reference, 'key')}`;
+    variables.set(key, found ? { ...found, key, file: undefined } : expanded({ key, value: own, isHidden: entry !== undefined, entry }));
   }
   const mounts = groupBy(list(container, 'volumeMounts'), (mount) => text(mount, 'name'));
   const files = list(template, 'spec', 'volumes').flatMap((volume) => {

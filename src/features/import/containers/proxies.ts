@@ -11,6 +11,7 @@ const ALGORITHMS: readonly (readonly [RegExp, string])[] = [
   [/^random two\b|^balance random\b|^lb_policy random_choose\b/m, 'power_of_two'],
   [/^random *$|^lb_policy random\b/m, 'random'],
 ];
+const RESPONSE_TIMEOUTS = 'proxy_read_timeout|grpc_read_timeout|response_header_timeout';
 const SECONDS: Readonly<Record<string, number>> = { us: 1e-6, ms: 0.001, s: 1, m: 60, h: 3600, d: 86_400 };
 
 /** The different times that the matches state. A pattern captures a number and a unit; `unit` is the default. */
@@ -30,8 +31,7 @@ export function readProxy(component: Component, settings: readonly Setting[]): v
   if (/^(?:bind|listen) .*\bssl\b/m.test(lines)) set(component, 'tls', 'terminate');
   set(component, 'algorithm', ALGORITHMS.find(([pattern]) => pattern.test(lines))?.[1]);
   set(component, 'connection_limit', /^maxconn ([1-9]\d{0,8})\b/m.exec(lines)?.[1]);
-  component.timeout =
-    timeIn(lines, '^timeout server +', 'ms') ?? timeIn(lines, '^(?:proxy_read_timeout|grpc_read_timeout|response_header_timeout) +');
+  component.timeout = timeIn(lines, '^timeout server +', 'ms') ?? timeIn(lines, `^(?:${RESPONSE_TIMEOUTS}) +`);
   const [, variable, rate, per] = /^limit_req_zone (\S+) .*rate=([1-9]\d*)r\/([sm])/m.exec(lines) ?? [];
   const limit = /^limit_req .*/m.exec(lines)?.[0];
   if (rate !== undefined && limit !== undefined) {
@@ -59,6 +59,15 @@ export function readProxy(component: Component, settings: readonly Setting[]): v
       successes: /\srise\s+([1-9]\d*)\b/.exec(lines)?.[1],
       protocol: /^option httpchk\b/m.test(lines) ? 'http' : undefined,
     });
+}
+
+/** The directives of a proxy about timeouts that `readProxy` has not imported, as the keys of an object. */
+export function proxyTimeouts({ kind, timeout, settings = [] }: Component): unknown {
+  const directives = settings.flatMap(({ key, value, file }) =>
+    kind === 'load_balancer' && file !== undefined ? (/^(?:timeout [a-z-]+|[a-z_]+_timeout)(?= +\d)/.exec(`${key} ${value}`) ?? []) : [],
+  );
+  const imported = new RegExp(`^(?:timeout server|${RESPONSE_TIMEOUTS})$`);
+  return Object.fromEntries(directives.filter((each) => timeout === undefined || !imported.test(each)).map((each) => [each, true]));
 }
 
 interface HealthCheck {

@@ -33,6 +33,7 @@ function reportFailure(notes: Notes, path: string, reason: string, nextStep: str
   // A tool can quote a value, which is recognised only while it is whole.
   const problem = `${path} is not rendered: ${withoutSecrets(reason).slice(0, 300)}`;
   notRead(notes, problem, nextStep);
+  notes.gaps.set(path, 'a file that is not rendered');
   notes.unreadable.push({ path, message: `${problem}; ${nextStep}` });
 }
 

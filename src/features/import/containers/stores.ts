@@ -63,7 +63,7 @@ function withBackups({ components, calls }: System, notes: Notes): System {
   const tools = new Set<Component>();
   const called = new Set(calls.map(({ to }) => to));
   for (const { from, to } of calls) {
-    const isNamed = (from.kind === 'schedule' ? /(?:^|_)backups?(?:_|$)/ : /(?:^|_)backups?$/).test(snakeCase(from.name));
+    const isNamed = (from.kind === 'schedule' ? /(?:^|_)backups?(?:_|$)/ : /(?:^|_)backups?(?:_job|_cron)?$/).test(snakeCase(from.name));
     const isJob = isNamed && from.exposed !== true && !called.has(from);
     if (!isJob || !/^(?:sql|document)_database$/.test(to.kind)) continue;
     set(to, 'backup', 'on', assumed(`by ${from.name}`));

@@ -24,7 +24,7 @@ export function imageName(image: string): string {
 
 /** True for a container that observes or assists another one. */
 export function isAgent(image: string): boolean {
-  return /(?:node|redis|postgres|mysqld|mongodb|rabbitmq|kafka|blackbox|prometheus|elasticsearch|memcached|jmx|statsd)[-_]exporter|cadvisor|kube-state-metrics|reload|sidecar|proxyv2|appmesh|xray|cloudwatch-agent|datadog\/agent|cloud-?sql-proxy/.test(
+  return /(?:node|redis|postgres|mysqld|mongodb|rabbitmq|kafka|blackbox|prometheus|elasticsearch|memcached|jmx|statsd)[-_]exporter|cadvisor|kube-rbac-proxy|git-sync|kube-state-metrics|reload|sidecar|proxyv2|appmesh|xray|cloudwatch-agent|datadog\/agent|cloud-?sql-proxy/.test(
     imageName(image),
   );
 }
@@ -76,6 +76,7 @@ export function containerComponent(
     ...settings.filter(({ key }) => /^(?:OTEL_SERVICE_NAME|JAEGER_SERVICE_NAME|DD_SERVICE)$/.test(key)).map(({ value }) => value),
   );
   component.image = image || undefined;
+  component.settings = settings;
   setDuty(component, duty);
   if (component.duty?.role === 'pooler' && settings.length > 0) readPooler(component, settings);
   if (component.kind === 'load_balancer') readProxy(component, settings);

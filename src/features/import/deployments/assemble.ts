@@ -4,7 +4,7 @@ import { baseName, folderOf } from '../input/disk.js';
 import { isProgram, isStore } from '../kinds.js';
 import type { Component } from '../system.js';
 import { ALL_IN_ONE, ancestorsOf, isBelow, isWorkload, type ReadPart } from './parts.js';
-import { isAside, stemOf } from './stages.js';
+import { isAside, PRODUCTION, stemOf } from './stages.js';
 
 /** A part with the facts that tell its alternatives from its additions. */
 export interface Candidate {
@@ -58,7 +58,7 @@ export function assembled(first: Candidate, all: readonly Candidate[]): Candidat
       part !== first.part &&
       part.isOptional !== true &&
       (names.length > 0 || part.platform === 'kubernetes') &&
-      (part.stage === undefined || part.stage === stage) &&
+      (part.stage === undefined || part.stage === (stage ?? (part.platform === platform ? undefined : PRODUCTION))) &&
       (first.isAside ? example !== undefined && isBelow(part.folder, example) : !aside),
   );
   const related = sorted(
@@ -71,7 +71,12 @@ export function assembled(first: Candidate, all: readonly Candidate[]): Candidat
   else for (const other of related) if (!assembly.repeats(other)) assembly.add(other);
   const inCluster = platform === 'kubernetes' ? assembly.members.flatMap(({ part }) => part.components) : [];
   for (const other of inCluster.length > 0 ? others : [])
-    if (other.part.platform === 'cloud' && serves(other.part.components, inCluster) && !assembly.repeats(other)) assembly.add(other);
+    if (
+      other.part.platform === 'cloud' &&
+      serves(other.part.components, inCluster, stage !== undefined && other.part.stage === stage) &&
+      !assembly.repeats(other)
+    )
+      assembly.add(other);
   return assembly.members;
 }
 
@@ -99,13 +104,14 @@ function stageFolderOf(folder: string): string {
   return ancestorsOf(folder).findLast((each) => /\w/.test(baseName(each)) && stemOf(baseName(each)) === '') ?? folderOf(folder);
 }
 
-/** Resources of a cloud belong to a cluster that has no stores of its own, or that names one of them. They do not run its programs again. */
-function serves(cloud: readonly Component[], cluster: readonly Component[]): boolean {
+/** Resources of a cloud belong to a cluster of their environment, or to one that does not run such stores itself. They do not run its programs again. */
+function serves(cloud: readonly Component[], cluster: readonly Component[], isSameStage: boolean): boolean {
   const programs = new Set(cluster.filter(isProgram).map(({ name }) => stemOf(name)));
   if (cloud.some((each) => isProgram(each) && programs.has(stemOf(each.name)))) return false;
   const isOutside = ({ origin }: Component): boolean => origin.startsWith('runs at');
   const stores = cluster.filter((each) => isStore(each) && (isOutside(each) || each.kind !== 'cache'));
-  return stores.length === 0 || stores.some((store) => isOutside(store) && cloud.some(({ kind }) => kind === store.kind));
+  const alike = stores.filter((store) => cloud.some(({ kind }) => kind === store.kind));
+  return isSameStage || stores.length === 0 || alike.some(isOutside) || (alike.length === 0 && cloud.some(isStore));
 }
 
 class Assembly {

@@ -1,4 +1,5 @@
 import { renderedChart, type Overlay } from '../containers/rendered.js';
+import { chartOf } from '../helm/unrendered.js';
 import { folderOf, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
 
@@ -18,11 +19,8 @@ export function chartParts(
 ): Release[] {
   const valuesIn = (some: readonly Source[]): Source[] => some.filter(({ format }) => format === 'Helm values');
   const charts = sources.filter(({ format }) => format === 'Helm chart');
-  const ownerOf = ({ path }: Source): Source | undefined =>
-    charts
-      .filter((chart) => path.startsWith(chart.path.replace(/[^/]*$/, '')))
-      .sort((a, b) => b.path.length - a.path.length)
-      .at(0);
+  const folders = charts.map(({ path }) => folderOf(path));
+  const ownerOf = ({ path }: Source): Source | undefined => charts[folders.indexOf(chartOf(path, folders) ?? '')];
   return charts.flatMap((chart) => {
     const folder = folderOf(chart.path);
     const release = (values: readonly Source[], stage: string | undefined, paths: readonly string[]): Release => ({

@@ -1,14 +1,15 @@
 import { counted, shortList } from '../../../base/index.js';
 import { Kustomize } from '../containers/kustomize.js';
-import { unique } from '../data.js';
+import { only, unique } from '../data.js';
 import { join, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
 import { LimitError } from '../limits.js';
 import { ImportError, leaveOutFile, newNotes, type Notes, type System } from '../system.js';
 import { chartParts } from './charts.js';
+import { developmentSign } from './development.js';
 import { deploymentsOf, type Deployment } from './find.js';
 import { isBelow, partsOf, type Part, type ReadPart } from './parts.js';
-import { isAside, stagesIn } from './stages.js';
+import { isAside, PRODUCTION, stagesIn } from './stages.js';
 
 export type Reader = (sources: readonly Source[], disk: Disk, notes: Notes) => System[];
 
@@ -16,6 +17,8 @@ export type Reader = (sources: readonly Source[], disk: Disk, notes: Notes) => S
 export interface Choice {
   readonly sources: readonly Source[];
   readonly stage: string | undefined;
+  /** True when only examples were found. */
+  readonly isAside?: boolean;
   /** The path that identifies each chosen deployment. */
   readonly chosen: readonly string[];
   /** The same system in other environments. */
@@ -59,11 +62,12 @@ export function chooseDeployments(
         `One of ${counted(found.length, 'deployment')}${main.stage === undefined ? '' : ` (${main.stage})`}: ${shortList(main.paths, 4)}`,
       );
     const chosen: readonly Part[] = main?.parts ?? parts;
-    return parts.length === 0 ? [] : [{ parts: chosen, main, others: found.filter((each) => each !== main) }];
+    const isExample = chosen.every(({ folder }) => isAside(inner(folder)));
+    return parts.length === 0 ? [] : [{ parts: chosen, main, isExample, others: found.filter((each) => each !== main) }];
   });
   for (const { parts } of folders) for (const { report } of parts) report?.(notes);
   const sourcesOf = (parts: readonly Part[]): Source[] => [...fixed, ...parts.flatMap(({ sources }) => sources)];
-  const stage = folders.find(({ main }) => main?.stage !== undefined)?.main?.stage;
+  const stage = folders.map(({ main, parts }) => (main ?? only(parts))?.stage).find(Boolean);
   const stages = unique(folders.flatMap(({ others }) => others.flatMap((each) => each.stage ?? [])));
   const variants = stages.flatMap((name) => {
     const found = folders.map(({ main, others }) =>
@@ -76,6 +80,7 @@ export function chooseDeployments(
   return {
     sources: sourcesOf(folders.flatMap(({ parts }) => parts)),
     stage,
+    isAside: folders.length > 0 && folders.every(({ isExample }) => isExample),
     chosen: folders.flatMap(({ parts }) => parts[0]?.paths.at(-1) ?? []),
     variants,
     others: folders.flatMap(({ others }) => others),
@@ -99,12 +104,20 @@ function readParts(parts: readonly Part[], named: readonly Source[], read: Reade
     for (const problem of own.unreadable) {
       leaveOutFile(notes, problem.message);
       notes.unreadable.push(problem);
+      if (part.platform !== 'compose') notes.gaps.set(problem.path, 'a file that cannot be parsed');
     }
     if (systems.every(({ components }) => components.length === 0)) part.report?.(notes);
     const components = systems.flatMap((system) => system.components);
     // Such a part starts no deployment, so the summary would not name it.
     if (components.length === 0 && part.stage !== 'test' && !isAside(part.folder)) for (const note of own.notRead) notes.notRead.add(note);
-    return own.unreadable.length > 0 ? [] : [{ ...part, components, calls: systems.flatMap(({ calls }) => calls) }];
+    const stage = part.stage ?? only([...own.stages]);
+    if (components.length === 0 && (stage ?? PRODUCTION) === PRODUCTION && part.platform === 'cloud')
+      for (const [path, noun] of own.gaps) notes.gaps.set(path, noun);
+    const isOptional = part.isOptional === true && stage === part.stage;
+    const isLaptop = part.platform === 'compose' && stage !== PRODUCTION && developmentSign(part.sources, disk) !== undefined;
+    return own.unreadable.length > 0
+      ? []
+      : [{ ...part, stage, isOptional, isLaptop, components, calls: systems.flatMap(({ calls }) => calls) }];
   });
   return all.filter(({ platform, paths }) => platform !== 'compose' || !included.has(paths.at(-1) ?? ''));
 }

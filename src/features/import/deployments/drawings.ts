@@ -40,7 +40,8 @@ export function chooseSources(
     }
   };
   const sized = recorded || componentsOf(choice.sources).length > 0 ? [] : drawings.map((drawing) => ({ drawing, size: sizeOf(drawing) }));
-  const [largest] = sorted(sized, ({ size }) => [-size]).filter(({ size }) => size > 0);
+  // The diagrams beside a workspace are mostly generated from it.
+  const [largest] = sorted(sized, ({ drawing, size }) => [drawing.format !== 'Structurizr DSL', -size]).filter(({ size }) => size > 0);
   const main = recorded ?? largest?.drawing;
   const others = drawings.filter((each) => each !== main).map(({ path }) => path);
   if (others.length > 0) leaveOut(notes, `${main ? 'other ' : ''}drawings: ${shortList(others, 3)}`, 'to import one, name it');

@@ -1,6 +1,8 @@
 import { sorted, unique } from '../data.js';
-import { isProgram } from '../kinds.js';
+import { folderOf } from '../input/disk.js';
+import { isProgram, isRouter } from '../kinds.js';
 import { assembled, candidateOf, type Candidate } from './assemble.js';
+import { isTransient } from './development.js';
 import { ancestorsOf, type Part, type ReadPart } from './parts.js';
 import { PRODUCTION } from './stages.js';
 
@@ -47,15 +49,35 @@ export function deploymentsOf(parts: readonly ReadPart[], root: string): Deploym
   const sizeOf = ({ parts: own }: Deployment): number => own.flatMap(({ components }) => components).filter(isProgram).length;
   const isMain = (each: Deployment): boolean => !each.isAside && each.parts[0]?.isOptional !== true;
   const isForDevelopers = ({ stage }: Deployment): boolean => stage !== undefined && stage !== PRODUCTION;
-  const largest = Math.max(0, ...found.filter(isMain).map((each) => sizeOf(each) * (isForDevelopers(each) ? 0.5 : 1)));
+  const isCompose = ({ parts: [first] }: Deployment): boolean => first?.platform === 'compose';
+  const isLaptop = ({ parts: [first] }: Deployment): boolean => first?.isLaptop === true;
+  // One or two functions without an entry only assist a system that runs elsewhere.
+  const runsSystem = (each: Deployment): boolean => {
+    const components = each.parts.flatMap((part) => part.components);
+    const serves = components.some((one) => isRouter(one) || (isProgram(one) && one.kind !== 'function'));
+    return isMain(each) && (!isCompose(each) || each.stage === PRODUCTION) && sizeOf(each) > (serves ? 0 : 2);
+  };
+  const deployed = found.filter((each) => runsSystem(each) && !/^(?:local|test)$/.test(each.stage ?? ''));
+  const hasProduction = deployed.some(({ stage }) => stage === PRODUCTION);
+  const isDeployed = hasProduction || deployed.some(({ parts: own, stage }) => stage === undefined && own[0]?.platform === 'cloud');
+  const yields = (each: Deployment): boolean =>
+    deployed.length > 0 &&
+    isCompose(each) &&
+    each.stage !== PRODUCTION &&
+    (isLaptop(each) || isForDevelopers(each) || (isDeployed && isTransient(each.parts[0]?.sources ?? [])));
+  const weightOf = (each: Deployment): number => sizeOf(each) * (isForDevelopers(each) || isLaptop(each) ? 0.5 : 1);
+  const largest = Math.max(0, ...found.filter((each) => isMain(each) && !yields(each)).map(weightOf));
   return sorted(found, (each) => [
     each.isAside,
+    yields(each),
     sizeOf(each) < largest * MIN_SHARE[each.stage === PRODUCTION ? 'production' : 'other'],
     sizeOf(each) === 0,
     isForDevelopers(each),
     !isMain(each),
+    isLaptop(each),
+    isCompose(each) && hasProduction && each.stage !== PRODUCTION,
     // A deployment that is spread over the repository is less certain than one in a folder.
-    each.paths.length > 4,
+    unique(each.paths.map((path) => (/\.\w+$/.test(path) ? folderOf(path) : path))).length > 4,
     Math.min(...each.parts.filter(({ components }) => components.some(isProgram)).map(({ platform }) => PLATFORMS.indexOf(platform)), 3),
     each.stage !== PRODUCTION,
     each.stage !== 'staging',

@@ -2,7 +2,7 @@ import { groupBy } from '../../../base/index.js';
 import { DEFAULT_FILE, OVERRIDE_FILE, pairs } from '../containers/compose-files.js';
 import { Kustomize } from '../containers/kustomize.js';
 import { sameNamespace } from '../containers/cluster.js';
-import { at, deep, entries, list, only, text, unique } from '../data.js';
+import { at, deep, entries, list, only, text, texts, unique } from '../data.js';
 import { baseName, folderOf, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
 import type { Call, Component, Notes } from '../system.js';
@@ -29,6 +29,8 @@ export interface Part {
 export interface ReadPart extends Part {
   readonly components: readonly Component[];
   readonly calls: readonly Call[];
+  /** True for a Compose project whose content shows that developers run it. */
+  readonly isLaptop: boolean;
 }
 
 /** Tools whose configuration has the form of a Kubernetes object. */
@@ -94,13 +96,16 @@ function byStage(sources: readonly Source[], platform: Part['platform'], stageOf
 /** Each root module is a part, or one for each environment that has files of variables. A plan or a state belongs to the module beside it. */
 function terraformParts(sources: readonly Source[], variables: readonly Source[], stageOf: StageOf, disk: Disk): Part[] {
   const modules = sources.filter(({ format }) => format === 'Terraform');
-  const roots = new Set(rootsOf(modules, disk));
+  const roots = rootsOf(modules, disk);
   const rootOf = (path: string): string | undefined =>
-    [...roots].filter((root) => isBelow(path, root)).sort((a, b) => b.length - a.length)[0] ?? only([...roots]);
+    [...roots.keys()].filter((root) => isBelow(path, root)).sort((a, b) => b.length - a.length)[0] ?? only([...roots.keys()]);
   const files = groupBy(variables, ({ path }) => rootOf(path));
   const applied = sources.filter(({ path, format }) => format !== 'Terraform' || roots.has(folderOf(path)));
   return byStage(applied, 'cloud', (path) => stageOf(folderOf(path))).flatMap((part) => {
-    const all = files.get(part.folder) ?? [];
+    // A file outside of all root modules belongs to those that declare most of its variables.
+    const fits = ({ value }: Source): boolean =>
+      texts(value).filter((name) => roots.get(part.folder)?.has(name.replace(/\W/g, ''))).length * 2 > list(value).length;
+    const all = files.get(part.folder) ?? (part.stage === undefined ? files.get(undefined)?.filter(fits) : undefined) ?? [];
     const isAutomatic = ({ path }: Source): boolean =>
       folderOf(path) === part.folder && /(?:^|\/)terraform\.tfvars|\.auto\.tfvars/.test(path);
     const optional = all.filter((file) => !isAutomatic(file));

@@ -42,6 +42,16 @@ export function stemOf(name: string): string {
     .join('');
 }
 
+/** The environment in a name or a value, such as `shop-prod`. */
+export function stageOfName(name: string): string | undefined {
+  return wordsOf(name)
+    .flatMap((word) => STAGES.get(word) ?? [])
+    .at(-1);
+}
+
+/** The name of a variable or a parameter that selects the environment. */
+export const STAGE_VARIABLE = /^(?:app_?|deploy(?:ment)?_?)?(?:env|environment|stage)(?:_?(?:name|type))?$/i;
+
 export function isAside(path: string): boolean {
   return ASIDE.test(path);
 }
@@ -51,6 +61,8 @@ export function stagesIn(all: readonly string[]): (path: string) => string | und
   const siblings = groupBy(unique(all.flatMap((path) => path.split('/'))), stemOf);
   return (path) =>
     path
+      // A pipeline also keeps the files that it deploys.
+      .replace(/\bci\/(?=terraform|k8s|kube|helm|deploy|infra|cloudformation)/, '')
       .split('/')
       .flatMap((segment) => {
         const words = wordsOf(segment);

@@ -12,13 +12,15 @@ export function hasMarks(design: string): boolean {
 }
 
 /** The kinds with the property `backup`, whose data no other store has. */
-const DATABASES = /^(?:sql|document|graph|wide_column|time_series)_database$|^key_value_store$/;
+export function hasBackups({ kind }: Component): boolean {
+  return /^(?:sql|document|graph|wide_column|time_series)_database$|^key_value_store$/.test(kind);
+}
 
 /** States what the definition of a container shows by omission. Anything unstated counts as not known. */
 export function setAbsences(components: readonly Component[]): void {
   for (const component of components.filter(({ image }) => image !== undefined)) {
     const { kind, properties } = component;
-    if (DATABASES.test(kind) && !properties.has('backup')) set(component, 'backup', 'off', ABSENT);
+    if (hasBackups(component) && !properties.has('backup')) set(component, 'backup', 'off', ABSENT);
     if (kind === 'load_balancer' && !properties.has('redundancy') && numberOf(component, 'replicas') === 1)
       set(component, 'redundancy', 'none', ABSENT);
   }

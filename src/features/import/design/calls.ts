@@ -73,10 +73,12 @@ export function settleCalls({ components, calls: all }: System, notes: Notes): C
   );
   if (alone.length > 0 && components.length > 1)
     notes.questions.add(
+      'call',
       `Who calls ${shortList(
         alone.map(({ name }) => name),
         12,
       )}? The sources do not say. Import traces too, or add the calls.`,
+      [...alone.flatMap(({ leads = [] }) => leads.slice(0, alone.length > 1 ? 1 : 3)), ...alone],
     );
   return calls;
 }

@@ -107,13 +107,15 @@ export function flowsOf(components: Component[], calls: readonly Call[], routes:
     }
     hasKnownEntry ||= flows.slice(before).some(isFromKnownEntry);
   };
-  // A public router is an entry also when a program calls it, and so is a public program that only background work calls.
+  // A public router is an entry also when a program calls it, and so is a public program that only background work calls. In a cloud,
+  // a program is public on purpose, whoever else calls it.
   const isPublic = ({ from, to }: Call): boolean =>
     to.exposed === true &&
     routes.length === 0 &&
     !isRouter(from) &&
     from.kind !== 'users' &&
-    (isRouter(to) || (isProgram(to) && !isQueue(from) && (isSource(from) || worksAlone(from) || isConsoleOf(from, to))));
+    (isRouter(to) ||
+      (isProgram(to) && !isQueue(from) && (to.provider !== undefined || isSource(from) || worksAlone(from) || isConsoleOf(from, to))));
   const called = new Set([...calls.filter((call) => !isPublic(call)).map(({ to }) => to), ...routes.map(({ entry }) => entry.to)]);
   const roots = components.filter((each) => !called.has(each));
   for (const root of [...roots.filter(isEntry), ...roots.filter((each) => !isEntry(each))]) {
@@ -125,7 +127,7 @@ export function flowsOf(components: Component[], calls: readonly Call[], routes:
   }
   // Cycles, and calls that no trace has.
   for (const root of components) if (graph.hasOpenCalls(root)) start(root);
-  if (uncalled.length > 0) notes.questions.add(`What gives work to ${shortList(uncalled, 12)}? ${OTHER_CLIENTS} stands in for it.`);
+  if (uncalled.length > 0) notes.questions.add('call', `What gives work to ${shortList(uncalled, 12)}? ${OTHER_CLIENTS} stands in for it.`);
   if (routes.length === 0 && !flows.some(({ source }) => source.kind === 'users')) {
     const serves = (each: Component): boolean => isProgram(each) && !worksAlone(each);
     const idle = components.filter((each) => flows.length === 0 || !called.has(each));

@@ -69,7 +69,7 @@ export function setLoad(components: readonly Component[], flows: readonly Flow[]
   for (const source of components.filter(({ kind }) => kind === 'users')) {
     const rate = rateOf(source);
     set(source, 'rate', rate < 1 ? `${rounded(rate * 60)}/min` : `${rounded(rate)}/s`, measured(source) === undefined ? assumed() : origin);
-    if (measured(source) === undefined) notes.questions.add('How many requests arrive? The `rate` of the users is assumed.');
+    if (measured(source) === undefined) notes.questions.add('load', 'How many requests arrive? The `rate` of the users is assumed.');
   }
   for (const job of components.filter(({ kind, properties }) => kind === 'schedule' && !properties.has('every'))) {
     const rate = measured(job);
@@ -84,7 +84,10 @@ export function setLoad(components: readonly Component[], flows: readonly Flow[]
     const { meanTime, properties, kind } = component;
     if (isExternal(component)) continue;
     if (meanTime === undefined && isProgram(component))
-      notes.questions.add('How long does each service take? Without `time`, the default of its kind applies. Traces give measured times.');
+      notes.questions.add(
+        'load',
+        'How long does each service take? Without `time`, the default of its kind applies. Traces give measured times.',
+      );
     if (meanTime === undefined && rate * demandOf(component) <= MAX_UTILISATION) continue;
     // A measured time already contains the effect of a CPU limit.
     properties.delete('cpu_share');

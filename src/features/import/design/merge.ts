@@ -1,5 +1,6 @@
 import { groupBy, shortList } from '../../../base/index.js';
 import { ensure, only, unique } from '../data.js';
+import { withCloudStores } from '../deployments/outside-stores.js';
 import { isExternal, isProgram, isQueue, isRouter, isSource, isStore, softwareOf } from '../kinds.js';
 import type { Call, CallStep, Component, Notes, Property, Route, Step, System } from '../system.js';
 
@@ -59,19 +60,25 @@ export function mergeSystems(systems: readonly System[], notes: Notes): System {
   const unsized = components.filter((each) => isProgram(each) && each.kind !== 'function' && isUnsized(each));
   if (unsized.length > 0)
     notes.questions.add(
+      'value',
       `How many replicas run of ${shortList(unsized.map(({ name }) => name))}? One is assumed. Import the deployment files too.`,
+      unsized,
     );
-  const unseen = components.filter((each) => family(each) === 'data' && /^(?:client spans|runs at)/.test(each.origin));
+  const joined = withCloudStores({ components, calls, routes });
+  const unseen = joined.components.filter((each) => family(each) === 'data' && /^(?:client spans|runs at)/.test(each.origin));
   if (unseen.length > 0)
     notes.questions.add(
+      'value',
       `Which replicas and backups has ${shortList(unseen.map(({ name }) => name))}? The sources show only the callers, so the defaults apply.`,
+      unseen,
     );
   const providers = components.filter(isExternal).map(({ name }) => name);
   if (providers.length > 0)
     notes.questions.add(
+      'load',
       `Which \`availability\`, \`rate_limit\` and \`price\` has ${shortList(providers)}? Another company is assumed to run it.`,
     );
-  return { components, calls, routes };
+  return joined;
 }
 
 function family(component: Component): string {
@@ -123,18 +130,25 @@ function matches({ components, calls, observed = false }: System, known: System,
     if (typeof engine !== 'string' || taken.has(component)) return [];
     return incoming.get(component)?.map(({ from }) => `${engine} ${(same.get(from) ?? from).name}`) ?? [];
   };
-  match(uses, (a, b) =>
-    notes.questions.add(`Is ${a.name} the same as ${b.name}? This is assumed, because both have the same engine and caller.`),
-  );
+  match(uses, (a, b) => {
+    notes.questions.add('component', `Is ${a.name} the same as ${b.name}? This is assumed, because both have the same engine and caller.`, [
+      a,
+      b,
+    ]);
+  });
   if (!observed) return same;
   const product = (component: Component): string[] => {
     const engine = component.properties.get('engine')?.value;
     if (typeof engine === 'string') return [engine];
     return isSource(component) ? [] : component.name.split(/[-_. ]/).filter((word) => softwareOf(word));
   };
-  match(product, (a, b) =>
-    notes.questions.add(`Is ${a.name} of the telemetry ${b.name}? This is assumed, because no other component runs the same software.`),
-  );
+  match(product, (a, b) => {
+    notes.questions.add(
+      'component',
+      `Is ${a.name} of the telemetry ${b.name}? This is assumed, because no other component runs the same software.`,
+      [b],
+    );
+  });
   return same;
 }
 
@@ -152,9 +166,12 @@ function absorb(known: Component, other: Component, notes: Notes): void {
     if (known.kind !== other.kind && name !== 'time') continue;
     if (!own || own.isAssumed || own.isAbsent) known.properties.set(name, property);
     else if (name === 'replicas' && own.value !== property.value)
-      notes.questions.add(`How many replicas has ${known.name}? The sources differ.`);
+      notes.questions.add('value', `How many replicas has ${known.name}? The sources differ.`, [known, other]);
   }
   known.aliases.push(other.name, ...other.aliases);
+  known.place ??= other.place;
+  known.code ??= other.code;
+  known.settings ??= other.settings;
   known.region ??= other.region;
   known.duty ??= other.duty;
   known.timeout ??= other.timeout;

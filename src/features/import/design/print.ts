@@ -22,16 +22,18 @@ export interface Heading {
   readonly environments: readonly Environment[];
   /** False writes assumptions only into comments, as the first release did. */
   readonly marks: boolean;
+  readonly caveat: string | null;
 }
 
 /** Prints a design in canonical form. Also returns the name that each component has in it. */
 export function printDesign(
   components: readonly Component[],
   flows: readonly Flow[],
-  { title, stage, environments, marks }: Heading,
+  { title, stage, environments, marks, caveat }: Heading,
 ): { text: string; nameOf: (component: Component) => string } {
   const printer = new Printer(components, marks);
   const sections = [
+    marks && caveat !== null ? [`// ${caveat.replaceAll('arch-', 'arch ')}.`] : [],
     ['// Imported by `spandrel import`. Comments give the evidence for each line; review those that say "assumed".'],
     title === undefined ? [] : [`architecture ${snakeCase(title).slice(0, 60).replace(/^\d/, '_$&') || 'design'} ${quoted(title)}`],
     marks ? [commented(ASSUMED_DEFAULTS, 'unstated properties are not known; delete this line to accept their defaults')] : [],

@@ -1,4 +1,16 @@
-import { classified, isProgram, isQueue, isStore, setMachines, softwareOf, type Software } from '../kinds.js';
+import { TRAITS } from '../../../catalogue/contracts/generated/kinds.js';
+import {
+  classified,
+  isProgram,
+  isQueue,
+  isRouter,
+  isStore,
+  isTelemetry,
+  setMachines,
+  setScaling,
+  softwareOf,
+  type Software,
+} from '../kinds.js';
 import { withoutSecrets } from '../secrets/index.js';
 import { assumed, set, type Component } from '../system.js';
 import { snakeCase } from '../words.js';
@@ -82,11 +94,44 @@ export function shownText(written = ''): string {
   return withoutSecrets(written).slice(0, 120);
 }
 
+/** The kinds that an exported diagram shows, and that take no calls. */
+const UNCALLED = /^(?:dataset|backup|alert|job|disaster recovery|network link|region)$/;
+
+/** The kind that a text names, as the exported diagrams do: `app server ×3`. */
+function statedKind(written: string): Software | undefined {
+  const stated = { kind: snakeCase(written.replace(/ [×·].*/, '')) };
+  const isConcrete =
+    [isProgram, isQueue, isRouter, isStore, isTelemetry].some((is) => is(stated)) ||
+    /^(?:schedule|identity_provider|(?:spark|hadoop)_cluster)$/.test(stated.kind);
+  return isConcrete && TRAITS.has(stated.kind) && !/^(?:data|trace)_store$/.test(stated.kind) ? stated : undefined;
+}
+
+/** Joins the lines of a wrapped name. A sign such as `&` always joins, a noun does in a drawn box, and any short line does below an icon. */
+export function unwrapped([first, ...others]: readonly string[], form: 'text' | 'box' | 'icon'): string[] {
+  if (first === undefined) return [];
+  let name = first;
+  const continues = (line: string): boolean => {
+    if (/(?:[&+,]| (?:and|or|of|for)|^(?:Amazon|AWS|Azure))$/.test(name) || /^(?:&|and|or|of) /.test(line)) return true;
+    if (form === 'text' || !/^\p{Lu}\p{L}*(?: [\p{L}&]+)?$/u.test(line) || productOf(line) || statedKind(line)) return false;
+    return form === 'icon' ? !productOf(name) : !line.includes(' ') && nounOf(line) !== undefined;
+  };
+  while (others[0] !== undefined && name.length < 60 && continues(others[0])) name += ` ${others.shift()}`;
+  return [name, ...others];
+}
+
 /** The function of a box that is no component. */
-export function auxiliaryOf({ icon = '', lines: [name = '', type] }: Box): 'passage' | 'support' | undefined {
+export function auxiliaryOf({
+  icon = '',
+  kind,
+  technology,
+  lines: [name = '', type = kind ?? technology ?? ''],
+}: Box): 'passage' | 'support' | undefined {
   const words = [icon, name].map((each) => snakeCase(each.slice(0, 120)));
   if (words.some((each) => PASSAGE.test(each))) return 'passage';
-  return type === 'dataset' || words.some((each) => SUPPORT.test(each)) ? 'support' : undefined;
+  // A tool such as `Kafka UI` has the name of the product that it shows.
+  const shown = softwareOf(/^([a-z\d_]+)_(?:ui|console|admin|commander|exporter)$/.exec(words[1] ?? '')?.[1] ?? '');
+  const isConsole = shown !== undefined && (isStore(shown) || isQueue(shown));
+  return isConsole || UNCALLED.test(type) || words.some((each) => SUPPORT.test(each)) ? 'support' : undefined;
 }
 
 /** The component of a box. A product in its technology, icon or label comes first, then its shape and the noun of its name. */
@@ -101,22 +146,52 @@ export function componentOf(box: Box, notation: string): Component {
     (details.find((line) => /^[[(]/.test(line)) ?? details.find((line) => line.split(' ').length <= 3) ?? '').replace(/^[[(]|[\])]$/g, '');
   const fits = (found: Software | undefined): found is Software => {
     if (!found || shape === 'person') return false;
+    // C4 declares its people, so `Customers` is a program there.
+    if (found.kind === 'users' && box.type !== undefined && !/\b(?:browser|mobile|ios|android)\b/i.test(name)) return false;
+    // Themes have no icon for an API but that of a gateway.
+    if (
+      found.kind === 'api_gateway' &&
+      box.type === 'container' &&
+      icon?.includes(' - ') === true &&
+      !/gateway|management/i.test(name + technology)
+    )
+      return false;
     if (shape === 'store' || shape === 'queue') return isStore(found) || isQueue(found) || /^(?:prometheus|loki|tempo)$/.test(found.kind);
     return shape !== 'external' || found.kind !== 'app_server';
   };
   const noun = nounOf(name.replace(/(?:[(:—|]| - ).*/, ''));
   // `Stripe Service` and `Kafka Worker` only use the product.
   const usesProduct = /^(?:app_server|worker)$/.test(noun?.kind ?? '') && !/^(?:amazon|aws|azure|google)\b|\bapi$|\(/i.test(name);
-  const known = [productOf(technology), productOf(icon ?? ''), usesProduct ? undefined : productOf(name)].filter(fits);
-  const suggested = [noun, nounOf(icon ?? ''), nounOf(technology)].filter(fits).find(({ kind }) => kind !== 'app_server');
+  // So does a program with the technology `Java, Kafka`.
+  const holdsData = shape === 'store' || shape === 'queue' || (noun !== undefined && (isStore(noun) || isQueue(noun)));
+  const listed = productOf(technology);
+  const main =
+    holdsData || (listed && (isProgram(listed) || isRouter(listed)))
+      ? listed
+      : productOf(technology.replace(/(?:[,+]| and | with ).*/, ''));
+  const stated = statedKind(shownText(box.kind) || technology);
+  const known = [stated, main, productOf(icon ?? ''), usesProduct ? undefined : productOf(name)].filter(fits);
+  // `Data Store` says less than the icon of a bucket.
+  const pictured = nounOf(icon ?? '');
+  const suggested = [noun?.kind === 'sql_database' && pictured && isStore(pictured) ? pictured : noun, pictured, nounOf(technology)]
+    .filter(fits)
+    .find(({ kind }) => kind !== 'app_server');
   const drawn = shape && SHAPE_KINDS[shape];
-  const isOutside = shape === 'external' && !/^(?:users|cdn|dns|identity_provider)$/.test((known[0] ?? suggested)?.kind ?? '');
+  const isManaged = box.type !== undefined && known.some((each) => isStore(each) || isQueue(each));
+  const isOutside =
+    !isManaged &&
+    shape === 'external' &&
+    !/^(?:users|cdn|dns|waf|load_balancer|identity_provider)$/.test((known[0] ?? suggested)?.kind ?? '');
   const product = isOutside ? undefined : (known.find(({ kind, engine }) => kind === known[0]?.kind && engine !== undefined) ?? known[0]);
-  const kind = isOutside || shape === 'browser' ? drawn : (suggested?.kind ?? drawn ?? noun?.kind);
-  const component = classified(name, technology || notation, product ?? (kind === undefined ? undefined : { kind }));
+  const kind = isOutside || shape === 'browser' ? drawn : (suggested?.kind ?? drawn ?? (noun && 'app_server'));
+  const component = classified(name, technology || (box.type ?? notation), product ?? (kind === undefined ? undefined : { kind }));
   component.guessed = !product && shape !== 'person';
-  const count = /(?:×| x)(\d{1,3})\b/.exec(`${name} ${technology}`)?.[1];
-  if (count !== undefined && isProgram(component) && component.kind !== 'function') setMachines(component, Number(count));
+  const [, count, standbys = 0, most] = /(?:×| x)(\d{1,3})(?:\+(\d{1,3})|–(\d{1,4}))?\b/.exec(box.kind ?? `${name} ${technology}`) ?? [];
+  const hasMachines =
+    isProgram(component) ||
+    (stated !== undefined && /^(?:load_balancer|cache|message_queue|search_engine|\w+_database)$/.test(component.kind));
+  if (count !== undefined && hasMachines && component.kind !== 'function') setMachines(component, Number(count) + Number(standbys));
+  if (most !== undefined) setScaling(component, Number(count), Number(most), {});
   if (component.kind === 'schedule') set(component, 'every', '1m', assumed());
   return component;
 }

@@ -13,6 +13,15 @@ export interface Box {
   icon?: string | undefined;
   parent?: Box | undefined;
   machines?: number | undefined;
+  /** The kind and the machines that an export states, such as `app server ×3`. */
+  kind?: string | undefined;
+  region?: string | undefined;
+  /** The type of an element of C4, such as `container`. Such a box is no decoration. */
+  type?: string | undefined;
+  /** True for a group that is no system, such as a deployment node. */
+  isPlace?: boolean;
+  /** Its definition, as `path:line`. */
+  place?: string | undefined;
 }
 
 export interface Arrow {
@@ -22,13 +31,20 @@ export interface Arrow {
   readonly isDashed: boolean;
   /** False for a line with no head or with two. */
   readonly isDirected: boolean;
+  /** True when the notation states that it carries no requests. */
+  readonly isUpkeep?: boolean;
 }
 
 /** One diagram or page, in any notation. */
 export interface Drawing {
   readonly boxes: readonly Box[];
   readonly arrows: readonly Arrow[];
+  /** True for C4, where an arrow is a dependency and seldom a response. */
+  readonly isModel?: boolean;
 }
+
+/** An asynchronous call in a tag or a technology. Drivers such as `asyncpg` wait for their answer. */
+export const ASYNCHRONOUS = /\basync(?:hronous)?(?![\w-])/i;
 
 const ENTITIES = new Map(Object.entries({ amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", nbsp: ' ' }));
 /** The rest of a longer label is prose. */

@@ -2,6 +2,7 @@
 import { groupBy } from '../../../base/index.js';
 import { checkLimit } from '../limits.js';
 import { ImportError } from '../system.js';
+import { unwrapped } from './box-kinds.js';
 import { linesOf, type Arrow, type Box, type Drawing, type Shape } from './drawing.js';
 import { inflate } from './inflate.js';
 import { parseXml, type Element } from './xml.js';
@@ -142,7 +143,9 @@ function pageOf(cells: ReadonlyMap<string, Cell>): Drawing {
     const label = [...labelOf(edge), ...(labels.get(edge) ?? [])].join(' ');
     return [{ from, to, label, isDashed: style.get('dashed') === '1', isDirected: atStart !== atEnd }];
   });
-  return { boxes: withCaptions([...boxes.values()], arrows), arrows };
+  const cards = withCaptions([...boxes.values()], arrows);
+  for (const card of cards) card.lines = unwrapped(card.lines, card.icon === undefined ? 'box' : 'icon');
+  return { boxes: cards, arrows };
 }
 
 /** A card is often a frame around one icon, with the label on either or in a text beside the icon. The box with the arrows stands for all. */

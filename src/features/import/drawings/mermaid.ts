@@ -2,6 +2,7 @@
 import { ensure } from '../data.js';
 import { lineAt } from '../input/disk.js';
 import { checkLimit } from '../limits.js';
+import { unwrapped } from './box-kinds.js';
 import { invalid, linesOf, type Arrow, type Box, type Drawing, type Shape } from './drawing.js';
 
 /** The brackets of each shape. The longer ones come first. */
@@ -177,7 +178,7 @@ class Flowchart {
     box.icon = icon.exec(label)?.[1] ?? box.icon;
     box.shape = shape;
     const lines = labelOf(label.replace(icon, ''));
-    if (lines.length > 0) box.lines = lines;
+    if (lines.length > 0) box.lines = unwrapped(lines, 'text');
   }
 
   /** The text up to a closing bracket, which a quoted text may contain. */

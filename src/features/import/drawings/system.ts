@@ -3,6 +3,7 @@ import { ensure, unique } from '../data.js';
 import { isExternal, isProgram, isQueue, isRouter, isSource, isStore, setMachines } from '../kinds.js';
 import { Budget, checkLimit } from '../limits.js';
 import { assumed, type Call, type Component, type Notes, type System } from '../system.js';
+import { dataFlow, isEvent, isUpkeep } from './arrows.js';
 import { auxiliaryOf, componentOf, shownText } from './box-kinds.js';
 import type { Arrow, Box, Drawing } from './drawing.js';
 
@@ -10,18 +11,21 @@ import type { Arrow, Box, Drawing } from './drawing.js';
 const PLACE =
   /\b(?:vpc|vnet|subnets?|availability zone|az ?\w?|zone|region|security group|auto ?scaling|(?:aws|azure|google) cloud)\b|^(?:aws|azure|gcp|cloud)$/i;
 const REGION = /\b[a-z]{2}-(?:north|south|east|west|central){1,2}-\d/;
+/** A label of a program that both publishes and consumes. */
+const BOTH_WAYS = /^(?=.*\b(?:publish|produce))(?=.*\b(?:subscribes?|consumes?)\b)/i;
 const LEGEND = /^(?:legend|key)$/i;
 /** An arrow at a group that would stand for more calls says too little. */
 const MAX_GROUP_CALLS = 12;
 
 /** The system that a drawing shows. */
 export function drawnSystem(drawing: Drawing, notation: string, path: string, notes: Notes): System {
-  const { boxes } = drawing;
-  const arrows = withoutPassages(drawing);
-  const groups = new Set(boxes.map(({ parent }) => parent));
+  const { boxes, isModel = false } = drawing;
+  const upkeep = new Set(drawing.arrows.filter((arrow) => isUpkeep(arrow) && componentOf(arrow.from, notation).kind !== 'users'));
+  const arrows = withoutPassages({ boxes, arrows: drawing.arrows.filter((arrow) => !upkeep.has(arrow)) });
+  const groups = new Set(boxes.flatMap(groupsAround));
   const linked = new Set(arrows.flatMap(({ from, to }) => [from, to]));
   const members = new Map<Box, Component[]>();
-  const components: Component[] = [];
+  const byBox = new Map<Box, Component>();
   const skipped: string[] = [];
   for (const box of boxes.filter((each) => !groups.has(each))) {
     const outer = groupsAround(box);
@@ -29,24 +33,45 @@ export function drawnSystem(drawing: Drawing, notation: string, path: string, no
     const component = componentOf(box, notation);
     const isPlain = component.guessed && component.kind === 'app_server';
     const isDecoration =
-      isPlain && !linked.has(box) && (box.lines.length === 0 || (arrows.length > 0 && !outer.some((each) => linked.has(each))));
+      isPlain &&
+      (box.type === undefined || box.type === 'infrastructure node') &&
+      !linked.has(box) &&
+      (box.lines.length === 0 || (arrows.length > 0 && !outer.some((each) => linked.has(each))));
     if (box.shape === 'note' || isDecoration || auxiliaryOf(box) || isDecision(box) || titles.some((title) => LEGEND.test(title))) {
       if (box.lines.length > 0 && (box.shape !== 'note' || linked.has(box))) skipped.push(component.name);
       continue;
     }
     if (isPlain && titles.some((title) => /^(?:external|third.?party)\b/i.test(title))) component.kind = 'external_service';
     if (!isSource(component) && !isExternal(component))
-      component.system = titles.find((title) => !PLACE.test(title) && !REGION.test(title));
+      component.system = outer
+        .map(({ lines, isPlace }) => (isPlace === true ? '' : shownText(lines[0])))
+        .find((title) => title !== '' && !PLACE.test(title) && !REGION.test(title));
     component.scope = component.system;
-    component.region = REGION.exec(titles.join())?.[0];
+    component.place = box.place ?? path;
+    component.region = box.region ?? REGION.exec(titles.join())?.[0];
     if (component.kind !== 'function') setMachines(component, box.machines);
-    checkLimit('components', components.push(component));
+    checkLimit('components', byBox.set(box, component).size);
     for (const each of [box, ...outer]) ensure(members, each, () => []).push(component);
   }
   if (skipped.length > 0) notes.leftOut.add(`${path}: boxes that are no components: ${shortList(skipped, 4)}`);
+  const components = [...byBox.values()];
   const own = components.filter((each) => !isSource(each) && !isExternal(each));
   if (own.some(({ system }) => system === undefined)) for (const each of own) each.keepsSystem = true;
-  const calls = callsOf(arrows, members, groups, (problem) => notes.questions.add(`${path}: ${problem}`));
+  const ask = (question: string): void => {
+    notes.questions.add('call', `${path}: ${question}`, [path]);
+  };
+  const reversed = dataFlow(isModel ? [] : arrows, byBox);
+  if (reversed.size > 0) ask('Do the arrows from the stores towards the users show data? The calls are assumed to go the other way.');
+  const turned = arrows.map((arrow) => (reversed.has(arrow) ? { ...arrow, from: arrow.to, to: arrow.from } : arrow));
+  const calls = callsOf({ boxes, arrows: turned, isModel }, members, groups, ask);
+  const unused = [
+    ...[...upkeep, ...arrows.filter(({ from, to }) => isModel && !(members.has(from) && members.has(to)))].map(({ from, to }) => [
+      from.lines[0],
+      to.lines[0],
+    ]),
+    ...calls.filter(({ to }) => isSource(to)).map(({ from, to }) => [from.name, to.name]),
+  ].flatMap((ends) => (ends.includes(undefined) ? [] : ends.map((end) => shownText(end)).join(' -> ')));
+  if (unused.length > 0) notes.leftOut.add(`${path}: arrows that are no calls: ${shortList(unique(unused), 4)}`);
   // A person who only uses a browser is the same source as the browser.
   const callers = new Set(calls.flatMap(({ from, to }) => (isSource(to) ? [] : from)));
   const idle = new Set(calls.flatMap(({ from }) => (isSource(from) && !callers.has(from) ? from : [])));
@@ -90,7 +115,7 @@ function depthOf(component: Component): number {
 }
 
 function callsOf(
-  arrows: readonly Arrow[],
+  { arrows, isModel = false }: Drawing,
   members: ReadonlyMap<Box, readonly Component[]>,
   groups: ReadonlySet<Box | undefined>,
   ask: (question: string) => void,
@@ -105,7 +130,8 @@ function callsOf(
       return;
     }
     // The second arrow between two components is the response.
-    if (from === to || (callees.get(to)?.has(from) === true && !isQueue(from) && !isQueue(to) && call.async !== true)) return;
+    const mayRespond = !isModel || /^(?:return|respon|repl[yi])/i.test(call.note ?? '');
+    if (from === to || (mayRespond && callees.get(to)?.has(from) === true && !isQueue(from) && !isQueue(to) && call.async !== true)) return;
     ensure(callees, from, () => new Set()).add(to);
     calls.push(call);
   };
@@ -121,32 +147,36 @@ function callsOf(
       if (groups.has(arrow.from) && sources.some(isProgram)) sources = sources.filter(isProgram);
       if (groups.has(arrow.to)) targets = targets.filter((each) => !inner.has(each));
       if (targets.some((each) => depthOf(each) < 3)) targets = targets.filter((each) => depthOf(each) < 3);
-      if (sources.length * targets.length > MAX_GROUP_CALLS || targets.length === 0) {
+      // In C4, a relationship of a system is that of some of its containers.
+      const most = isModel && !sources.every(isSource) ? 1 : MAX_GROUP_CALLS;
+      if (sources.length * targets.length > most || targets.length === 0) {
         ask(`Which calls does the arrow from ${shownText(arrow.from.lines[0])} to ${shownText(arrow.to.lines[0])} stand for?`);
         continue;
       }
     }
     for (const from of sources)
       for (const to of targets) {
-        const call = callOf(from, to, arrow);
+        const call = callOf(from, to, arrow, isModel);
         add(isAtGroup(arrow) ? { ...call, ...assumed('the arrow is drawn at a group') } : call);
+        if (isQueue(to) && isProgram(from) && BOTH_WAYS.test(arrow.label)) add({ ...call, from: call.to, to: call.from });
       }
   }
   return calls;
 }
 
 /** Arrows often show the way of the data. A call goes from the client to the store, and from a queue to its consumer. */
-function callOf(from: Component, to: Component, { label, isDashed, isDirected }: Arrow): Call {
+function callOf(from: Component, to: Component, { label, isDashed, isDirected }: Arrow, isModel: boolean): Call {
   const note = shownText(label) || undefined;
   if (isStore(from) && from.kind === to.kind && (/replica|standby|secondary/i.test(`${note} ${to.name}`) || from.name === to.name))
     return { from, to, replicates: true };
   if (isQueue(to) && isProgram(from) && /^(?:consum|subscrib|read|receiv|listen|poll|pull|dequeu)/i.test(note ?? ''))
     return { from: to, to: from, note };
-  const isEvent = to.kind === 'function' || /trigger|event|notif|stream|cdc|change/i.test(note ?? '');
-  const isBackwards = isDirected ? isStore(from) && isProgram(to) && !isEvent : depthOf(from) > depthOf(to);
+  const triggers = isEvent(label) || (to.kind === 'function' && from.kind !== 'sql_database' && from.kind !== 'cache');
+  const isBackwards = isDirected ? isStore(from) && (isProgram(to) || isRouter(to)) && !triggers : depthOf(from) > depthOf(to);
   const [client, server] = isBackwards ? [to, from] : [from, to];
   if (!isDirected && isQueue(server) && isProgram(client)) return { from: client, to: server, note: note ?? 'a line', undirected: true };
-  const isAsync = isStore(client) || /\basync/i.test(note ?? '') || (isDashed && isDirected && isProgram(client) && !isStore(server));
+  const isAsync =
+    isStore(client) || /\basync/i.test(note ?? '') || (isDashed && (isModel || (isDirected && isProgram(client) && !isStore(server))));
   return { from: client, to: server, note, async: isAsync };
 }
 

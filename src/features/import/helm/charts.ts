@@ -1,4 +1,4 @@
-// Source: the values.yaml files of the charts of Bitnami, Elastic and OpenSearch, and of redis-ha.
+// Source: the values.yaml files of the charts of Bitnami (github.com/bitnami/charts, July 2026), Elastic and OpenSearch, and of redis-ha.
 import { number, text } from '../data.js';
 
 /** The charts of stores and brokers. An application has the values of such a subchart under its name. */
@@ -20,7 +20,7 @@ export interface Size {
 }
 
 /** The machines of a workload, by the values of its chart. An application overrides the defaults of a subchart, mostly with one machine. */
-export function sizeOf(chart: string, values: unknown, isSubchart: boolean): Size {
+export function sizeOf(chart: string, values: unknown, isSubchart: boolean, repository: string): Size {
   const count = (path: string): number | undefined => number(values, ...path.split('.'));
   const architecture = text(values, 'architecture');
   const sized = (stated: number | undefined, usual: number, more = 0): Size => ({
@@ -28,14 +28,17 @@ export function sizeOf(chart: string, values: unknown, isSubchart: boolean): Siz
     isStated: stated !== undefined,
   });
   const plain = count('replicaCount') ?? count('replicas');
-  if (architecture === 'standalone') return sized(1, 1);
+  const isBitnami = repository.includes('bitnami');
+  // Bitnami's charts of databases are standalone by default, and then ignore `replicaCount`. A chart of another maker may use it.
+  const standalone: Size = { machines: isBitnami || repository === '' ? 1 : (plain ?? 1), isStated: plain === 1 };
+  if (architecture === 'standalone' && chart !== 'memcached') return sized(1, 1);
   switch (chart) {
     case 'postgresql':
     case 'mysql':
     case 'mariadb':
       return architecture === 'replication'
         ? sized(count('readReplicas.replicaCount') ?? count('secondary.replicaCount'), 1, 1)
-        : sized(plain, 1);
+        : standalone;
     case 'redis':
     case 'valkey':
       // With Sentinel, the number of replicas includes the primary.
@@ -47,14 +50,16 @@ export function sizeOf(chart: string, values: unknown, isSubchart: boolean): Siz
       return { ...size, shards: Math.floor((count('cluster.nodes') ?? 6) / size.machines) };
     }
     case 'mongodb':
-      return sized(plain, architecture === 'replicaset' ? 2 : 1);
+      return architecture === 'replicaset' ? sized(plain, 2) : standalone;
+    case 'clickhouse':
+      return { ...sized(plain, isBitnami ? 3 : 1), shards: count('shards') ?? (isBitnami && !isSubchart ? 2 : 1) };
     case 'kafka':
       return sized([count('broker.replicaCount')].find(Boolean) ?? count('controller.replicaCount') ?? plain, 3);
     case 'postgresql-ha':
       return sized(count('postgresql.replicaCount'), 3);
     case 'elasticsearch':
     case 'opensearch':
-      return sized(plain ?? count('data.replicaCount'), 3);
+      return sized(plain ?? count('data.replicaCount'), isBitnami ? 2 : 3);
     default:
       return sized(plain, /^(?:redis-ha|mariadb-galera)$/.test(chart) ? 3 : 1);
   }

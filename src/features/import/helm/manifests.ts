@@ -1,7 +1,7 @@
 // The manifests that a chart is assumed to render. Most charts use the names of values that `helm create` and Bitnami use.
 import { addressesIn, type Setting } from '../addresses.js';
 import type { Pods } from '../containers/pods.js';
-import { at, deep, entries, isFields, list, number, stringsIn, text, texts } from '../data.js';
+import { at, deep, entries, isFields, list, number, stringsIn, text, texts, watch } from '../data.js';
 import { isProgram, setMachines, softwareOf } from '../kinds.js';
 import { replaced } from '../limits.js';
 import { assumed, leaveOut, set, type Notes } from '../system.js';
@@ -12,6 +12,8 @@ import { switchOf, type Release } from './values.js';
 export interface Unit {
   readonly name: string;
   readonly chart: string;
+  /** The repository of the chart of a store. It is not known for a subchart. */
+  readonly repository?: string;
   /** The key of its values, if the chart has several workloads. */
   readonly part: string;
   readonly values: unknown;
@@ -30,6 +32,7 @@ const OUTSIDE = ['host', 'hostname', 'url', 'uri', 'endpoint', 'address', 'broke
 /** The workloads of a release. None for a chart that extends the cluster. */
 export function unitsOf(release: Release, notes: Notes): Unit[] {
   const { name, chart, values } = release;
+  watch(values);
   if (CLUSTER_CHART.test(chart)) {
     notes.leftOut.add(`the release ${name}: its chart extends the cluster`);
     return [];
@@ -39,7 +42,7 @@ export function unitsOf(release: Release, notes: Notes): Unit[] {
     const hosts = [own, ...SERVICE_SUFFIXES.map((suffix) => full + suffix)];
     return { name: own, chart: ownChart, part: '', values: ownValues, hosts, settings: [] };
   };
-  if (STORE_CHART.test(chart)) return [store(name, fullName, chart, values)];
+  if (STORE_CHART.test(chart)) return [{ ...store(name, fullName, chart, values), repository: release.repository }];
   leaveOut(notes, `the templates of the chart ${chart}`, `import the output of \`helm get manifest ${name}\` in place of the release`);
   const subcharts = entries(values)
     .filter(([key, own]) => STORE_CHART.test(key) && isFields(own) && (switchOf(own) ?? !hasAddress(key, values)))
@@ -177,16 +180,28 @@ export function manifestsOf({ name: release, namespace, values }: Release, units
 
 /** Completes the pods of a release with the facts of its chart. Other pods stay as they are. */
 export function withChart(pods: Pods): Pods {
-  const unit = at(pods.manifest.value, 'unit');
-  if (!isUnit(unit)) return pods;
+  const unit = unitOf(pods);
+  if (!unit) return pods;
   const { component } = pods;
-  const { machines, shards = 1, isStated } = sizeOf(unit.chart, unit.values, unit.part !== '');
+  const { machines, shards = 1, isStated } = sizeOf(unit.chart, unit.values, unit.part !== '', unit.repository ?? '');
   Object.assign(component, { origin: `chart ${unit.chart}${isProgram(component) ? '; assumed from its values' : ''}` });
   for (const name of ['replication', 'N', 'master_eligible', 'replicas']) component.properties.delete(name);
   setMachines(component, machines, isStated ? undefined : assumed('the usual default of the chart'));
   if (/^(?:sql|document)_/.test(component.kind) && switchOf(at(unit.values, 'backup')) === true) set(component, 'backup', 'on');
-  if (shards > 1) set(component, 'shards', shards);
+  if (shards > 1)
+    set(
+      component,
+      'shards',
+      shards,
+      (at(unit.values, 'shards') ?? at(unit.values, 'cluster', 'nodes')) === undefined ? assumed('the default of the chart') : undefined,
+    );
   return { ...pods, hosts: unit.hosts, listens: true };
+}
+
+/** Undefined for pods that are not of a release. */
+export function unitOf({ manifest }: Pods): Unit | undefined {
+  const unit = at(manifest.value, 'unit');
+  return isUnit(unit) ? unit : undefined;
 }
 
 function isUnit(value: unknown): value is Unit {

@@ -86,5 +86,14 @@ function releaseOf(resource: Resource, names: ReadonlyMap<string, string>, notes
   for (const each of [...valuesOf(resource, 'set'), ...list(resource.values, 'set_list'), ...secret])
     values = withValue(values, text(each, 'name'), known(texts(each, 'value').join(',')));
   const secrets = new Set(secret.flatMap((each) => stringsIn(texts(each, 'value')).map(known)));
-  return { name: name || chart, namespace: plain('namespace'), chart, values, secrets, path: resource.address };
+  const repository = plain('repository') || plain('chart').replace(/[^/]*$/, '');
+  return {
+    name: name || chart,
+    namespace: plain('namespace'),
+    chart,
+    repository,
+    values,
+    secrets,
+    path: resource.place?.().replace(/:\d+$/, '') ?? resource.address,
+  };
 }

@@ -13,6 +13,8 @@ export interface Release {
   readonly namespace: string;
   /** The name of the chart, without its repository. */
   readonly chart: string;
+  /** The name or the address of the repository. It is only compared, never shown. */
+  readonly repository: string;
   readonly values: unknown;
   /** The texts of `values` that come from secrets. */
   readonly secrets: ReadonlySet<string>;

@@ -1,12 +1,15 @@
+import { ensure } from '../data.js';
 import { ImportError } from '../system.js';
 
 /** The files of an import. Paths have forward slashes. Methods throw an `ImportError` for a path that cannot be read. */
 export interface Disk {
   kind(path: string): 'file' | 'folder' | null;
   /** The entries of a folder, sorted, without links to folders. */
-  list(folder: string): readonly { readonly name: string; readonly isFolder: boolean }[];
+  list(folder: string): readonly { readonly name: string; readonly isFolder: boolean; readonly isLink?: boolean }[];
   /** The decoded text of a file, in pieces. */
   chunks(path: string): Iterable<string>;
+  /** The named files and folders. A drawing includes only files in their folders. */
+  readonly roots?: readonly string[];
   /** Runs Helm or Kustomize. Absent unless the user has allowed it. */
   readonly render?: ((job: RenderJob) => Rendered) | undefined;
 }
@@ -24,6 +27,17 @@ export type Rendered =
 export interface Document {
   readonly path: string;
   readonly value: unknown;
+}
+
+/** A disk that lists each folder only once. */
+export function listingOnce(disk: Disk): Disk {
+  const lists = new Map<string, ReturnType<Disk['list']>>();
+  return {
+    kind: (path) => disk.kind(path),
+    list: (folder) => ensure(lists, folder, () => disk.list(folder)),
+    chunks: (path) => disk.chunks(path),
+    render: disk.render,
+  };
 }
 
 /** Maximum length of a file that is not streamed. */

@@ -1,13 +1,16 @@
 import { counted, shortList } from '../../../base/index.js';
 import { at, deep, entries, isFields, list, text } from '../data.js';
+import { assumedReleases } from '../helm/unrendered.js';
 import { DRAWING_FILE, drawingFormat, type DrawingFormat } from '../drawings/index.js';
 import { isLikeC4 } from '../drawings/likec4.js';
 import { LimitError } from '../limits.js';
 import { ImportError, leaveOut, leaveOutFile, type Notes } from '../system.js';
 import { spansOf } from '../telemetry/spans.js';
+import { zipkinSpans } from '../telemetry/zipkin.js';
 import { foreignContent } from './contents.js';
 import { baseName, folderOf, join, readText, type Disk, type Document } from './disk.js';
 import { parseJson } from './json.js';
+import { filled, isManifest, objectsOf, UNCERTAIN } from './templates.js';
 import { HELM_CHART, noteUnread, unreadFormat, type Unread } from './unread.js';
 import { parseYaml } from './yaml.js';
 
@@ -35,13 +38,17 @@ export interface Source extends Document {
   readonly project?: string;
 }
 
-const SKIPPED_FOLDER = /^(?:\.|node_modules$|vendor$|asset\.)/;
+const SKIPPED_FOLDER =
+  /^(?:\.(?!(?:k8s|kubernetes|openshift|azure|helm|charts?|deploy(?:ments?)?|infra(?:structure)?|(?:git|dev)?ops)$)|node_modules$|vendor$|asset\.)/;
 /** Tests have deployment files of their own, which are no part of the system. */
-const TEST_FOLDER = /(?:^|[-_])(?:tests?|testdata|fixtures|e2e)_*$/;
+const TEST_FOLDER = /(?:^|[-_])(?:(?:unit)?tests?|testdata|fixtures|e2e)_*$/;
 const CANDIDATE = /\.(?:ya?ml|json|jsonl|ndjson|tf|tofu|tfvars|tfstate|template|txt|prom)$|^metrics$|^terragrunt\.hcl$/i;
+/** Source code, prose, data, keys, media and copies. A file with any other ending can be the template of a manifest. */
+const NO_MANIFEST =
+  /\.(?:[cm]?[jt]sx?|pyc?|rb|go|rs|java|class|kts?|scala|cs|php|exs?|swift|[ch](?:pp|c)?|vue|s?css|html?|(?:ba)?sh|ps1|sql|mdx?|markdown|rst|adoc|[pm]o|csv|xml|map|lock|log|pem|key|svg|png|jpe?g|gif|webp|woff2?|pdf|zip|t?gz|jar|snap|golden|patch|diff|ba?k|backup|old|orig|disabled|example|sample)$|~$/i;
 /** Words of which each supported format has one. Other files of a folder are not parsed. */
 const MARKER =
-  /^(?:services|include):|"services"|apiVersion|AWS::|terraform_version|planned_values|resourceSpans|"spans"|callCount|service_graph|istio_requests|softwareSystems|"specification"|"relations"|"resultType"/m;
+  /^(?:services|include):|"services"\s*:\s*\{\s*"[^"]*"\s*:\s*\{|(?:^ {0,4}|[{,] *)["']?apiVersion["']? *:|"apiVersion" *: *"|AWS::|terraform_version|planned_values|resourceSpans|"spans"|"localEndpoint"|callCount|service_graph|istio_requests|softwareSystems|"specification"|"relations"|"resultType"/m;
 const HCL = /^(?:(?:resource|module|variable|provider|data) +"[^"\n]+".*|(?:terraform|locals) *)\{/m;
 const VARIABLES = /\.tfvars(?:\.json)?$/;
 const HELM_VALUES = /values[^/]*\.ya?ml$|(?:^|\/)values\/[^/]+\.ya?ml$/i;
@@ -69,14 +76,17 @@ export function findSources(paths: readonly string[], disk: Disk, notes: Notes):
     const foreign = disk.render && HELM_CHART.file.test(baseName(path)) ? undefined : unreadFormat(path, headOf);
     if (foreign === HELM_CHART) notes.contents.canRender = true;
     if (foreign) unread.set(path, foreign);
-    if (foreign || !(named || CANDIDATE.test(baseName(path)) || DRAWING_FILE.test(path))) {
+    if (foreign || !(named || CANDIDATE.test(baseName(path)) || DRAWING_FILE.test(path) || hasManifest(path, headOf))) {
       if (CANDIDATE.test(baseName(path)) || named) files.set(path, 'other');
       else files.delete(path);
       if (!foreign) others++;
       return;
     }
     const head = headOf();
+    // The gap stays if the parser throws.
+    if (isManifest(head)) notes.gaps.set(path, 'a file that cannot be parsed');
     const documents = documentsOf(path, head, named, disk);
+    notes.gaps.delete(path);
     if (documents.length === 0) files.set(path, foreignContent(path, head));
     else files.set(path, /\S/.test(head) && !documents.every(isEmpty) ? 'used' : 'empty');
     for (const [format, value] of documents) sources.push({ format, path, value, named });
@@ -90,6 +100,7 @@ export function findSources(paths: readonly string[], disk: Disk, notes: Notes):
     for (const { name, isFolder } of items) {
       // A part of the templates is valid YAML, and would give a part of the system.
       if (isChart && isFolder && /^(?:templates|charts|crds)$/.test(name)) continue;
+      if (!isFolder) notes.listed.push(join(folder, name));
       try {
         if (isFolder && TEST_FOLDER.test(name)) tests.push(join(folder, name));
         else if (isFolder && !SKIPPED_FOLDER.test(name)) walk(join(folder, name));
@@ -106,6 +117,8 @@ export function findSources(paths: readonly string[], disk: Disk, notes: Notes):
     if (disk.kind(path) === 'folder') walk(path);
     else add(path, true);
   }
+  const charts = [...unread.keys()].filter((path) => unread.get(path) === HELM_CHART);
+  sources.push(...assumedReleases(charts, notes.listed, disk));
   for (const [path, { format }] of unread)
     if (format === 'AWS CDK' && disk.kind(join(folderOf(path), 'cdk.out')) !== null) unread.delete(path);
   if (sources.some(({ format }) => format === 'LikeC4'))
@@ -116,6 +129,29 @@ export function findSources(paths: readonly string[], disk: Disk, notes: Notes):
   if (tests.length > 0) leaveOut(notes, `folders of tests: ${shortList(tests, 3)}`, 'to import one, name it');
   if (others > 0) notes.leftOut.add(`${counted(others, 'file')} in other formats`);
   return sources;
+}
+
+function hasManifest(path: string, head: () => string): boolean {
+  try {
+    return !NO_MANIFEST.test(path) && isManifest(head()) && !head().startsWith('#!');
+  } catch (error) {
+    if (error instanceof ImportError) return false;
+    throw error;
+  }
+}
+
+/** The documents of a YAML file or of its template. The templates of Helm need their chart. */
+function yamlOf(path: string, disk: Disk): unknown[] {
+  const written = readText(disk, path);
+  if (!isManifest(written) || /\{\{[^{}\n]{0,200}\.(?:Values|Release|Chart)\b/.test(written)) return parseYaml(written, path);
+  try {
+    // Some templates are valid YAML.
+    if (!/<%|^ *\{%/m.test(written)) return parseYaml(written, path);
+  } catch (error) {
+    if (!(error instanceof ImportError) || error instanceof LimitError) throw error;
+  }
+  const { content, hasLogic } = filled(written);
+  return parseYaml(content, path).map((value) => (hasLogic && isFields(value) ? { ...value, [UNCERTAIN]: true } : value));
 }
 
 function documentsOf(path: string, head: string, named: boolean, disk: Disk): [Format, unknown][] {
@@ -134,11 +170,9 @@ function documentsOf(path: string, head: string, named: boolean, disk: Disk): [F
       { ...Object.fromEntries(entries(value)), kind: 'Kustomization' },
     ]);
   if (!named && !MARKER.test(head) && !/^serverless\.(?:ya?ml|json)$/.test(baseName(path))) return [];
-  if (named && /^workspace\b.*\{/m.test(head))
-    throw new ImportError(`${path}:1: this is Structurizr DSL; export the workspace as JSON and import that`);
   const isJson = /^\s*(?:\{\s*["}]|\[\s*[{[\]])/.test(head) || /\.json$/i.test(path);
   if (!isJson && PROMETHEUS.test(head)) return [['Service graph', readText(disk, path)]];
-  return (isJson ? parseJson(disk, path) : parseYaml(readText(disk, path), path)).flatMap((value): [Format, unknown][] => {
+  return (isJson ? parseJson(disk, path) : yamlOf(path, disk)).flatMap(objectsOf).flatMap((value): [Format, unknown][] => {
     checkVersion(value, path);
     const format = formatOf(value, named || /^(?!serverless).*(?:compose|stack)/i.test(baseName(path)));
     if (!format && named && disk.render && isFields(value)) return [['Helm values', null]];
@@ -182,6 +216,7 @@ function formatOf(value: unknown, overlay: boolean): Format | null {
   if (entries(value, 'Resources').some(([, resource]) => text(resource, 'Type').includes('::'))) return 'CloudFormation';
   if (has('resourceSpans', 'batches') || at(item, 'spans') || at(at(value, 'result') ?? at(value, 'trace'), 'resourceSpans'))
     return 'Traces';
+  if (zipkinSpans(value).length > 0) return 'Traces';
   if (has('resourceMetrics') || at(item, 'callCount') !== undefined || at(item, 'resultType')) return 'Service graph';
   if (at(value, 'model', 'softwareSystems')) return 'Structurizr';
   if (isLikeC4(value)) return 'LikeC4';

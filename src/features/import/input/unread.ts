@@ -19,6 +19,28 @@ export const HELM_CHART: Unread = {
   nextStep: (path) => `add --render, or run \`helm template ${folderOf(path)} | spandrel import -\``,
 };
 
+/** Platforms whose files only show that a deployment exists: the format, the name of a file and its content. */
+const PLATFORMS: readonly (readonly [string, RegExp, RegExp])[] = [
+  ['Procfile', /^Procfile$/, /^web:/m],
+  ['Cloud Foundry', /manifest.*\.ya?ml/, /^applications:/m],
+  ['App Engine', /\.yaml$/, /^runtime: *(?:python|nodejs|go|java|php|ruby|custom)/m],
+  ['Fly.io', /^fly\b.*\.toml$/, /^app\b/m],
+  ['Cloudflare Workers', /^wrangler\.(?:toml|jsonc?)$/, /\S/],
+  ['Render', /^render\.yaml$/, /^services:/m],
+  ['Kamal', /^deploy\b.*\.yml$/, /^servers:/m],
+  ['AWS Copilot', /^manifest\.yml$/, /^type: .*(?:Service|Job)/m],
+  ['Elastic Beanstalk', /\.config$|^Dockerrun/, /^option_settings:|AWSEBDockerrunVersion/m],
+  ['An ECS task definition', /\.json$/, /^[ \t]{1,4}"containerDefinitions"/m],
+  ['Zappa', /^zappa_settings\./, /\S/],
+  ['SST', /^sst\.config\./, /\S/],
+  ['CDK for Terraform', /^cdktf\.json$/, /\S/],
+  ['Aspire', /\.csproj$/, /Aspire\.(?:Hosting\.)?AppHost/],
+  ['Ansible', /\.ya?ml$/, /^(?:- name:.*\r?\n {2}|- )hosts: /m],
+];
+
+/** Formats that describe a system and deploy nothing. */
+const DESCRIPTION = /^(?:Structurizr|LikeC4|Mermaid|(?:C4-)?PlantUML)/;
+
 const UNREAD: readonly Unread[] = [
   HELM_CHART,
   {
@@ -39,12 +61,6 @@ const UNREAD: readonly Unread[] = [
   },
   { format: 'AWS CDK', file: /^cdk\.json$/, nextStep: () => 'run `cdk synth`, and import cdk.out' },
   {
-    format: 'Structurizr DSL',
-    file: /\.dsl$/,
-    content: /^\s*workspace\b.*\{/m,
-    nextStep: () => 'export the workspace as JSON and import that',
-  },
-  {
     format: 'Jsonnet',
     file: /\.jsonnet$/,
     content: /apiVersion|\bk(?:8s|ube)?\.libsonnet/,
@@ -57,6 +73,7 @@ const UNREAD: readonly Unread[] = [
     content: /schema\.management\.azure\.com\/[^"]*eploymentTemplate/,
     nextStep: BY_HAND,
   },
+  ...PLATFORMS.map(([format, file, content]) => ({ format, file, content, nextStep: BY_HAND })),
   { format: 'Pulumi', file: /^Pulumi\.ya?ml$/, nextStep: BY_HAND },
   { format: 'Nomad', file: /\.nomad(?:\.hcl)?$/, nextStep: BY_HAND },
   { format: 'LikeC4 source', file: /\.(?:c4|likec4)$/, nextStep: () => 'run `likec4 export json -o model.json`, and import model.json' },
@@ -70,7 +87,8 @@ const UNREAD: readonly Unread[] = [
 
 /** The format of a file, if it is one that is not read. `head` gives the beginning of the file. */
 export function unreadFormat(path: string, head: () => string): Unread | undefined {
-  return UNREAD.find(({ file, content }) => file.test(baseName(path)) && content?.test(head()) !== false);
+  const name = baseName(path);
+  return UNREAD.find(({ file, content }) => file.test(name) && content?.test(head()) !== false);
 }
 
 /** Notes the files of each format, with the next step for the first one. */
@@ -78,6 +96,8 @@ export function noteUnread(files: ReadonlyMap<string, Unread>, notes: Notes): vo
   const byFormat = groupBy(files.keys(), (path) => files.get(path));
   for (const unread of UNREAD) {
     const paths = byFormat.get(unread)?.sort((a, b) => a.split('/').length - b.split('/').length) ?? [];
+    for (const path of DESCRIPTION.test(unread.format) ? [] : paths)
+      notes.gaps.set(path, unread === HELM_CHART ? 'a Helm chart without --render' : unread.format.replace(/^A(?=n? )/, 'a'));
     if (paths[0] !== undefined) notRead(notes, `${unread.format} is not read: ${shortList(paths, 2)}`, unread.nextStep(paths[0]));
   }
 }

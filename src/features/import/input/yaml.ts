@@ -13,8 +13,26 @@ interface Expanded {
 /** Fields whose value the import needs. In others, such as the text of an alert, braces are data. */
 const READ_FIELD = /^(?:name|namespace|image|replicas|value|host|schedule|cpu|memory|[A-Z\d_]+)$/;
 
+/** The schemas of custom resources are most of the text of an operator's manifests, and are not read. Their lines stay, empty. */
+function withoutSchemas(content: string): string {
+  const definition = /^kind: CustomResourceDefinition$/m;
+  if (!definition.test(content)) return content;
+  return content
+    .split(/^(?=---)/m)
+    .map((document) =>
+      definition.test(document)
+        ? document
+            .split(/^(?=[\w-])/m)
+            .map((field) => (field.startsWith('spec:\n') ? field.replace(/.+/g, '') : field))
+            .join('')
+        : document,
+    )
+    .join('');
+}
+
 /** The documents of a YAML text. A value with a custom tag, such as `!Ref x`, becomes `{ '!Ref': x }`. Rendered text may quote templates. */
-export function parseYaml(content: string, path: string, isRendered = false): unknown[] {
+export function parseYaml(written: string, path: string, isRendered = false): unknown[] {
+  const content = withoutSchemas(written);
   const place = (offset: number): string => `${path}:${lineAt(content, offset)}`;
   const fail = (offset: number, message: string): never => {
     throw new ImportError(`${place(offset)}: ${message}`);

@@ -5,6 +5,7 @@ import { entries, text } from '../data.js';
 import type { Disk, Document } from '../input/disk.js';
 import { Budget, located } from '../limits.js';
 import { alsoAssumed, assumed, leaveOut, notRead, type Notes, type System } from '../system.js';
+import { doubt } from '../unread/settings.js';
 import { Template } from './template.js';
 import { allEntries, Configuration } from './variables.js';
 
@@ -12,6 +13,7 @@ import { allEntries, Configuration } from './variables.js';
 export function readServerless(documents: readonly Document[], disk: Disk, notes: Notes): System {
   const budget = new Budget();
   const shared = new Set<string>();
+  const standIns: string[] = [];
   const permitted: [string, string[]][] = [];
   const templateOf = (document: Document): Document[] => {
     const { path } = document;
@@ -30,6 +32,7 @@ export function readServerless(documents: readonly Document[], disk: Disk, notes
       leaveOut(notes, `${path}: ${shortList([...template.unread])}`, 'add their components and calls to the design');
     if (allEntries(configuration.get('functions')).length > 1)
       for (const [key] of entries(configuration.get('provider', 'environment'))) shared.add(key);
+    standIns.push(...template.standIns);
     permitted.push(...template.permitted());
     return [{ path, value: template.value }];
   };
@@ -41,6 +44,10 @@ export function readServerless(documents: readonly Document[], disk: Disk, notes
   );
   const { components, calls } = awsSystem(readCloudFormation(templates, disk, notes), notes);
   const byId = new Map(components.map((each) => [each.origin, each]));
+  for (const component of standIns.flatMap((id) => byId.get(id) ?? [])) {
+    const settings = [...component.properties.keys()].filter((name) => name !== 'engine' && name !== 'managed');
+    doubt(component, settings, 'it is created elsewhere');
+  }
   const called = new Set(calls.map(({ to }) => to));
   for (const [id, users] of permitted) {
     const to = byId.get(id);

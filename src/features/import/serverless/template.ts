@@ -33,6 +33,8 @@ const functionId = (name: string): string => `${logicalId(name)}LambdaFunction`;
 
 /** The CloudFormation template that `serverless package` would write, as far as a design needs it. */
 export class Template {
+  /** The ids of the resources that are created elsewhere. */
+  readonly standIns = new Set<string>();
   /** The types of events that are not read. */
   readonly unread = new Set<string>();
   private readonly resources: Map<string, unknown>;
@@ -115,6 +117,8 @@ export class Template {
       MemorySize: setting('memorySize') ?? 1024,
       Timeout: setting('timeout') ?? 6,
       ReservedConcurrentExecutions: at(definition, 'reservedConcurrency'),
+      // It is only listed as a setting that is not imported.
+      provisionedConcurrency: at(definition, 'provisionedConcurrency'),
       Role: typeof role === 'string' ? { Ref: role } : role,
       FileSystemConfigs: at(definition, 'fileSystemConfig'),
     });
@@ -199,6 +203,8 @@ export class Template {
     const label = /^[\w.-]+$/.test(known) ? withoutSecrets(known) : `${withoutSecrets(consumer)}-${service}`;
     const own = `${type.replace(/^AWS|::/g, '')}${logicalId(label).replace(/\W/g, '')}`;
     this.ids.set(`${type} ${name || label}`, own);
+    // The framework creates the bucket of an event.
+    if (service !== 's3') this.standIns.add(own);
     return this.add(own, type, label, { [key]: name });
   }
 

@@ -1,6 +1,7 @@
 import { at, entries, list, number, text } from '../data.js';
 import { withoutCredentials } from '../secrets/credentials.js';
 import { withoutSecrets } from '../secrets/index.js';
+import { fromZipkin, zipkinSpans } from './zipkin.js';
 
 const KINDS = ['internal', 'internal', 'server', 'client', 'producer', 'consumer'] as const;
 const DATABASE = ['db.system.name', 'db.system', 'db.type'];
@@ -16,7 +17,7 @@ export interface Peer {
   readonly operation?: string | undefined;
 }
 
-/** The fields of an OTLP or Jaeger span that an import needs. Times are in microseconds, which a number holds to 0.25 µs. */
+/** The fields of an OTLP, Jaeger or Zipkin span that an import needs. Times are in microseconds, which a number holds to 0.25 µs. */
 export interface Span {
   readonly compact: true;
   readonly trace: string;
@@ -37,6 +38,8 @@ export interface Span {
   service: string;
   /** The pod or host that reported it. */
   instance: string;
+  /** The environment of its service, such as `staging`. */
+  environment?: string;
   /** True when its service sends the load of a simulation. */
   isSource?: true;
 }
@@ -131,8 +134,14 @@ export function compactBatch(batch: unknown): Span[] {
   return spans.map((span) => inService(compactSpan(span), resource.get('service.name') ?? '', resource));
 }
 
-/** The spans of a document, each with its service. */
-export function* spansOf(document: unknown): Generator<Span> {
+/** The spans of a document, each with its service. `compact` reduces a span of Zipkin. */
+export function* spansOf(document: unknown, compact = compactSpan): Generator<Span> {
+  for (const written of zipkinSpans(document)) {
+    const converted = fromZipkin(written);
+    const span = compact(converted);
+    const address = text(written, 'localEndpoint', 'ipv4') || text(written, 'localEndpoint', 'ipv6');
+    yield inService(span, span.service, attributesOf(converted.tags).set('hostname', address));
+  }
   const otlp = at(document, 'result') ?? at(document, 'trace') ?? document;
   for (const batch of [...list(otlp, 'resourceSpans'), ...list(otlp, 'batches')])
     yield* Array.isArray(batch) ? batch.map(compactSpan) : compactBatch(batch);
@@ -147,6 +156,8 @@ export function* spansOf(document: unknown): Generator<Span> {
 function inService(span: Span, service: string, resource: ReadonlyMap<string, string>): Span {
   span.service = (service.endsWith(`.${span.namespace}`) ? service.slice(0, -span.namespace.length - 1) : service) || 'unknown_service';
   span.instance = ['k8s.pod.name', 'service.instance.id', 'host.name', 'hostname'].map((key) => resource.get(key)).find(Boolean) ?? '';
+  const environment = resource.get('deployment.environment.name') ?? resource.get('deployment.environment');
+  if (environment) span.environment = environment;
   if (resource.get('spandrel.source') === 'true') span.isSource = true;
   return span;
 }

@@ -1,5 +1,5 @@
 import { counted, groupBy, shortList, sum } from '../../../base/index.js';
-import { ensure } from '../data.js';
+import { ensure, unique } from '../data.js';
 import { externalService, isPublicHost } from '../external-services.js';
 import type { Document } from '../input/disk.js';
 import { classified, isQueue, isSource, isStore, setMachines, softwareOf } from '../kinds.js';
@@ -28,9 +28,14 @@ const PROBE = /\/(?:health[\w-]*|readyz?|readiness|livez?|liveness|ping|metrics)
 /** Reads traces: one route for each entry point, with its mean call tree, and the service time of each component. */
 export function readTraces(documents: readonly Document[], notes: Notes): System {
   const spans = documents.flatMap(({ value }) => [...spansOf(value)]);
+  const files = unique(documents.map(({ path }) => path));
   const traces = groupBy(spans, ({ trace }) => trace);
   const all = joinLinked(traces)
-    .flatMap((each) => visitsOf(each, (text) => notes.questions.add(text)))
+    .flatMap((each) =>
+      visitsOf(each, (text) => {
+        notes.questions.add('call', text, files);
+      }),
+    )
     .map((each) => ({ ...each, title: routeTitle(each.root.route) }));
   const requests = all.filter(({ title }) => !PROBE.test(title));
   if (requests.length < all.length)
@@ -38,8 +43,13 @@ export function readTraces(documents: readonly Document[], notes: Notes): System
   const orphans = requests.filter(({ root }) => !/^0*$/.test(root.parent));
   if (orphans.length > 0)
     notes.questions.add(
+      'call',
       `Who calls ${shortList(orphans.map(({ root }) => root.service))}? The parents of ${counted(orphans.length, 'span')} are missing.`,
+      files,
     );
+  const environments = unique(requests.flatMap(({ root }) => root.environment ?? [])).sort();
+  if (environments.length > 1)
+    notes.questions.add('deployment', `Which environment is meant? The traces mix ${withoutSecrets(shortList(environments))}.`, files);
   notes.read.add(`${counted(spans.length, 'span')} in ${counted(traces.size, 'trace')}`);
 
   const instances = new Map<string, Set<string>>();

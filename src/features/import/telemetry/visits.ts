@@ -20,7 +20,7 @@ export interface Visit extends Interval {
 
 /** Turns the spans of a trace into trees of calls, one for each span without a parent. `assume` receives each assumption. */
 export function visitsOf(spans: readonly Span[], assume: (text: string) => void): { root: Span; visit: Visit }[] {
-  const byId = new Map(spans.map((span) => [span.id, span]));
+  const byId = new Map(withOwnIds(spans).map((span) => [span.id, span]));
   const children = groupBy(byId.values(), (span) => byId.get(span.parent));
   const peerVisit = ({ start, end }: Span, target: Peer, calls: readonly Visit[]): Visit => ({
     target,
@@ -65,6 +65,13 @@ export function visitsOf(spans: readonly Span[], assume: (text: string) => void)
     const visit = visitOf(root, 0, 0);
     return { root, visit: root.kind === 'consumer' && root.peer ? peerVisit(root, root.peer, [{ ...visit, async: true }]) : visit };
   });
+}
+
+/** In Zipkin, the client and the server of a call can share an id. The server keeps it, and becomes the child of the client. */
+function withOwnIds(spans: readonly Span[]): readonly Span[] {
+  const servers = new Set(spans.filter(({ kind }) => kind === 'server').map(({ id }) => id));
+  const shared = new Set(spans.filter(({ kind, id }) => kind === 'client' && servers.has(id)).map(({ id }) => id));
+  return spans.map((span) => (shared.has(span.id) ? { ...span, [span.kind === 'client' ? 'id' : 'parent']: `${span.id} client` } : span));
 }
 
 /** The latency of a visit in microseconds, until its last synchronous call ends. With clock skew, that is after the end of its span. */

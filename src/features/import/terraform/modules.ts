@@ -2,18 +2,20 @@ import { groupBy } from '../../../base/index.js';
 import { isUnknown, reference, unevaluated, unknownFrom, unsetMessages, unsetVariable } from '../aws/references.js';
 import { newResource, type Resource } from '../aws/resources.js';
 import { cloudModuleType } from '../clouds/catalogue.js';
-import { ensure, entries, fromJson, list, number, text, type Fields } from '../data.js';
+import { ensure, entries, fromJson, list, number, only, text, unique, type Fields } from '../data.js';
 import { folderOf, join, optionalText, readText, type Disk } from '../input/disk.js';
 import { parseJson } from '../input/json.js';
 import type { Source } from '../input/sources.js';
 import { Budget, LIMITS, located } from '../limits.js';
 import { ImportError, leaveOut, type Notes } from '../system.js';
+import { selectEnvironment } from './environment.js';
 import { evaluate, evaluateBody, itemsOf, withNames, type Scope } from './evaluate.js';
 import { MAX_RANGE } from './functions.js';
 import { jsonBlocks, parseHcl, parseTemplate } from './hcl-parser.js';
 import { dotted, literal, type Expression, type HclBlock } from './hcl-syntax.js';
-import { typeOfInputs } from './module-inputs.js';
+import { guessedResource, typeOfInputs } from './module-inputs.js';
 import { nameOfAddress } from './names.js';
+import { exported, withSharedStores } from './shared-stores.js';
 import { converted, isIncomplete, markIncomplete } from './values.js';
 
 /** The main resource of a module that is not on the disk, by the end of its source. Its inputs are mostly named like the attributes. */
@@ -39,6 +41,13 @@ const MODULE_TYPES: readonly (readonly [RegExp, string])[] = [
 /** Attributes that identify a resource. They evaluate to a reference even when their value is known. */
 const IDENTITY = /^(?:name|bucket|family|identifier|cluster_identifier|cluster_id|function_name|cluster_name|domain_name)$/;
 
+/** Resources that run programs, of providers that are not read. */
+const FOREIGN_WORKLOAD =
+  /^(?!aws_|azure|google_|github_|okta_)[a-z]+_(?:app|deployment|stateful_set|container|droplet|server|job|(?:compute_)?instance)(?:_v\d)?$/;
+/** The name of a module or the type of a resource that is no component. */
+const SUPPORTING =
+  /(?<![a-z])(?:vpc|network|subnet|iam|role|policy|irsa|oidc|service.?account|kms|acm|cert|secret|label|naming|tag|region|dns|route53|ecr|alarm|alert|log|project|eks|aks)s?(?![a-z])/;
+
 const OVERRIDE = /(?:^|[/_])override\.(?:tf|tofu)(?:\.json)?$/;
 
 /** State shared by the modules of one configuration. */
@@ -46,6 +55,9 @@ interface Configuration {
   readonly notes: Notes;
   readonly budget: Budget;
   readonly root: string;
+  readonly workspace: string;
+  /** The output of another root module, if only one has that name. */
+  readonly remoteOutput: (name: string) => unknown;
   /** The next step for a module that is not on the disk. */
   readonly remedy: string;
   /** The entries of the manifest that `terraform init` writes. */
@@ -60,7 +72,10 @@ interface Configuration {
 }
 
 /** The folders of some files, and the blocks of any folder. */
-function modulesOf(sources: readonly Source[], disk: Disk): { roots: string[]; blocksOf: (folder: string) => HclBlock[] } {
+function modulesOf(
+  sources: readonly Source[],
+  disk: Disk,
+): { roots: string[] } & Record<'blocksOf' | 'validBlocksOf', (folder: string) => HclBlock[]> {
   const folders = groupBy(
     sources.map(({ path }) => path),
     folderOf,
@@ -93,12 +108,15 @@ function modulesOf(sources: readonly Source[], disk: Disk): { roots: string[]; b
         .map(({ attributes }) => join(folder, dotted(attributes.get('source')))),
     ),
   );
-  return { roots: [...folders.keys()].filter((folder) => !used.has(folder)), blocksOf };
+  return { roots: [...folders.keys()].filter((folder) => !used.has(folder)), blocksOf, validBlocksOf };
 }
 
-/** The folders that no other one uses as a module. */
-export function rootsOf(sources: readonly Source[], disk: Disk): string[] {
-  return modulesOf(sources, disk).roots;
+/** The folders that no other one uses as a module, each with the names of its variables. */
+export function rootsOf(sources: readonly Source[], disk: Disk): Map<string, Set<string>> {
+  const { roots, validBlocksOf } = modulesOf(sources, disk);
+  return new Map(
+    roots.map((root) => [root, new Set(validBlocksOf(root).flatMap(({ type, labels }) => (type === 'variable' ? labels : [])))]),
+  );
 }
 
 /** A root module that is in no file. */
@@ -113,6 +131,7 @@ export function readHcl(
   disk: Disk,
   notes: Notes,
   generated?: Generated,
+  onNoValues?: (blocks: readonly HclBlock[], values: Map<string, Expression>) => unknown,
 ): Resource[][] {
   const found = modulesOf(sources, disk);
   const roots = generated ? [generated.root] : found.roots;
@@ -121,10 +140,39 @@ export function readHcl(
   const budget = new Budget();
   const texts = new Map<string, string | undefined>();
   const textOf = (path: string): string | undefined => ensure(texts, path, () => optionalText(disk, path));
-  return roots.map((root) => {
+  const modules: Module[] = [];
+  const configurations = roots.map((root) => {
+    const remoteOutput = (name: string): unknown => {
+      const has = (other: string): boolean =>
+        other !== root && blocksOf(other).some(({ type, labels }) => type === 'output' && labels[0] === name);
+      const index = roots.indexOf(only(roots.filter(has)) ?? '');
+      return exported(budget.read(modules[index]?.scope.declared(`output.${name}`)), index);
+    };
     const installed = list(fromJson(textOf(join(root, '.terraform/modules/modules.json')) ?? ''), 'Modules');
-    const configuration: Configuration = { notes, budget, root, remedy, installed, textOf, blocksOf, members: new Map(), pending: [] };
-    const values = variableValues(root, variables, disk);
+    // A file of variables in the folder of another root module belongs to that one.
+    const named = unique(variables).filter((path) => path.startsWith(`${root}/`) || !roots.some((other) => path.startsWith(`${other}/`)));
+    const values = variableValues(root, named, disk);
+    if (values.size === 0) onNoValues?.(blocksOf(root), values);
+    const inner = blocksOf(root).map(({ type, attributes }) => (type === 'module' ? dotted(attributes.get('source')) : ''));
+    const files = new Map(
+      unique([root, ...inner.filter((source) => source.startsWith('.')).map((source) => join(root, source))])
+        .flatMap((folder) => filesIn(disk, folder, /(?:\.tf|\.tofu|^terraform\.tfvars|\.auto\.tfvars)(?:\.json)?$/))
+        .map((path) => [path, textOf(path) ?? '']),
+    );
+    const workspace = selectEnvironment({ folder: root, blocks: blocksOf(root), files, named }, values, notes);
+    const configuration: Configuration = {
+      notes,
+      budget,
+      root,
+      workspace,
+      remoteOutput,
+      remedy,
+      installed,
+      textOf,
+      blocksOf,
+      members: new Map(),
+      pending: [],
+    };
     const module: Module = new Module(
       configuration,
       [root],
@@ -132,11 +180,17 @@ export function readHcl(
       (name) => evaluate(values.get(name), module.scope),
       () => undefined,
     );
-    module.expand();
-    const resources: Resource[] = [];
-    for (const next of configuration.pending) resources.push(...[next() ?? []].flat());
-    return resources;
+    modules.push(module);
+    return configuration;
   });
+  return withSharedStores(
+    configurations.map(({ pending }, index) => {
+      modules[index]?.expand();
+      const resources: Resource[] = [];
+      for (const next of pending) resources.push(...[next() ?? []].flat());
+      return resources;
+    }),
+  );
 }
 
 function filesIn(disk: Disk, folder: string, pattern: RegExp): string[] {
@@ -199,7 +253,7 @@ class Module {
     shared.budget.spend(this.blocks.size);
     this.scope = {
       budget: shared.budget,
-      names: { path: { module: this.folder, root: shared.root, cwd: shared.root }, terraform: { workspace: 'default' } },
+      names: { path: { module: this.folder, root: shared.root, cwd: shared.root }, terraform: { workspace: shared.workspace } },
       declared: (address) => this.once(address, () => this.declared(address)),
       member: (instance, key) => (shared.members.has(instance) ? shared.members.get(instance)?.(key) : instance),
       file: (path, variables) => this.file(path, variables),
@@ -238,12 +292,14 @@ class Module {
     }
     const instance = (index: string, names: Fields): string => this.instance(block, this.prefix + address + index, withNames(scope, names));
     const ask = (unknown: unknown, assumed: number): void => {
-      if (type === 'data') return;
+      if (type === 'data' || (type === 'resource' && SUPPORTING.test(block.labels[0] ?? ''))) return;
       const [cause] = unsetMessages(unknown);
       this.shared.notes.questions.add(
+        'component',
         `${block.place()}: how many of ${address} are there? ${assumed === 1 ? 'One is' : `${assumed} are`} assumed; import a plan for the number.`,
+        [block.place()],
       );
-      if (cause !== undefined) this.shared.notes.questions.add(`${cause} and import again.`);
+      if (cause !== undefined) this.shared.notes.questions.add('component', `${cause} and import again.`, [block.place()]);
     };
     if (attributes.has('count')) {
       const written = value('count');
@@ -286,12 +342,19 @@ class Module {
       return own;
     }
     if (block.type !== 'module') members.set(own, (key) => (IDENTITY.test(key) ? own : (attribute(key) ?? own)));
+    if (block.labels[0] === 'terraform_remote_state')
+      members.set(own, (key) => (key === 'outputs' ? own : (this.shared.remoteOutput(key) ?? own)));
+    if (block.type === 'resource' && FOREIGN_WORKLOAD.test(block.labels[0] ?? ''))
+      this.shared.notes.gaps.set(block.place(), `the resource ${block.labels[0] ?? ''}`);
     const resource = (): Resource => {
-      const values = budget.read(evaluateBody(block, scope));
-      const type =
-        block.type === 'module' ? this.moduleType(block, values) : `${block.type === 'data' ? 'data.' : ''}${block.labels[0] ?? ''}`;
+      const inputs = budget.read(evaluateBody(block, scope));
+      const stated =
+        block.type === 'module' ? this.moduleType(block, inputs) : `${block.type === 'data' ? 'data.' : ''}${block.labels[0] ?? ''}`;
+      const guess = stated === 'module' ? guessedResource(inputs, (name) => this.blocks.has(`provider.${name}`)) : undefined;
+      const { type, values } = guess ?? { type: stated, values: inputs };
       const provider = dotted(block.attributes.get('provider')) || (type.startsWith('google_') ? 'google' : 'aws');
-      return newResource(address, type, nameOfAddress(address), values, regionOf(provider) ?? regionOf(provider.replace(/-beta$/, '')));
+      const region = regionOf(provider) ?? regionOf(provider.replace(/-beta$/, ''));
+      return { ...newResource(address, type, nameOfAddress(address), values, region), place: block.place, isGuessed: type !== stated };
     };
     pending.push(() => located(block.place, resource));
     return own;
@@ -318,6 +381,9 @@ class Module {
     if ([inputs.create, inputs.enabled, inputs.create_service].includes(false)) return 'module';
     const effect = type === undefined ? '' : ', so only its inputs are read';
     leaveOut(this.shared.notes, `the module ${block.labels[0] ?? ''} is not on the disk${effect}`, this.shared.remedy, block.place());
+    const hasInputs = Object.keys(inputs).some((key) => key !== 'source' && key !== 'version');
+    if (type === undefined && hasInputs && !SUPPORTING.test(source.replace(/^.*\/(?!(?:azurerm|google|null)$)/, '')))
+      this.shared.notes.gaps.set(block.place(), source.startsWith('.') ? 'a missing module' : 'a remote module');
     return type ?? 'module';
   }
 

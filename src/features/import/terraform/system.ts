@@ -16,6 +16,6 @@ function allClouds(all: readonly Resource[], notes: Notes): System {
   const read = new Set<string>();
   const aws = awsSystem(rest, { ...notes, read });
   for (const note of aws.components.length > 0 ? read : []) notes.read.add(note);
-  const others = cloudSystem(foreign, notes);
+  const others = cloudSystem([...foreign, ...rest.filter(({ type }) => type === 'module')], notes);
   return { components: [...aws.components, ...others.components], calls: [...aws.calls, ...others.calls] };
 }

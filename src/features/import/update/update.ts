@@ -1,6 +1,8 @@
 import { ensure, only } from '../data.js';
+import { updateCaveat } from './first-line.js';
 import { mergeLines } from './merge-lines.js';
 import { codeOf, masked, outlineOf, soleConstant, type Item } from './outline.js';
+import { updateQuestions } from './questions.js';
 
 export interface Updated {
   readonly text: string;
@@ -35,7 +37,7 @@ function namesIn(text: string): string[] {
 
 /** Applies the changes between two imports to a design. Whatever a person has changed in it stays. All texts have `\n` as line end. */
 export function updateDesign(previous: string, design: string, current: string): Updated {
-  const own = new Version(design);
+  const own = new Version(updateCaveat(previous, updateQuestions(previous, design, current), current));
   const renames = renamesOf(new Version(previous), own);
   const renamed = (text: string): Version => {
     const uses = [...masked(text).matchAll(NAME)].filter(([name]) => renames.has(name));

@@ -4,6 +4,7 @@ import type { Calibration } from '../../../features/calibrate/calibration.js';
 import type { Measurements } from '../../../features/calibrate/measurements.js';
 import { latencyChart, PALETTES } from '../../../features/calibrate/print/chart.js';
 import { calibrationText } from '../../../features/calibrate/print/text.js';
+import type { Scope } from '../../../features/calibrate/read/index.js';
 import { readMeasurementFiles } from '../../../platform/files/measurement-files.js';
 import { isSamePath } from '../../../platform/files/real-path.js';
 import { checkBeside, checkDesignOutput, writeDesign } from '../design-output.js';
@@ -53,8 +54,8 @@ export async function calibrateDesign(
   await checkTargets({ output, chart }, input, host);
   if (output !== undefined) checkBeside(output, input, host);
   const { calibration, text } = await interruptible(host, terminal, (run) => {
-    const measurements = async (): Promise<Measurements[]> => {
-      const read = await readSources(from, host, terminal, run);
+    const measurements = async (scope: Scope): Promise<Measurements[]> => {
+      const read = await readSources(from, scope, host, terminal, run);
       // The measurements are now among the inputs.
       await checkTargets({ output, chart }, input, host);
       return read;
@@ -80,13 +81,19 @@ function checked({ verdict, comparisons }: Calibration, terminal: Terminal): num
   return { agrees: EXIT.fine, drifted: EXIT.expectation, unknown: EXIT.errors }[verdict];
 }
 
-async function readSources(from: readonly string[], host: Host, terminal: Terminal, { signal, pause }: LongRun): Promise<Measurements[]> {
+async function readSources(
+  from: readonly string[],
+  scope: Scope,
+  host: Host,
+  terminal: Terminal,
+  { signal, pause }: LongRun,
+): Promise<Measurements[]> {
   const paths = from.map((name) => (name === '-' ? name : path.resolve(host.cwd, name)));
   const stdin = from.includes('-') ? host.stdinStream?.() : undefined;
   const onProgress = (share: number): void => {
     terminal.progress('reading', share);
   };
-  const read = await readMeasurementFiles(paths, { signal, onProgress, onRead: host.onRead, ...(stdin && { stdin }) }).catch(
+  const read = await readMeasurementFiles(paths, { signal, scope, onProgress, onRead: host.onRead, ...(stdin && { stdin }) }).catch(
     async (error: unknown) => {
       // Ctrl-C ends the reading with an exception of its own.
       await pause();

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { updateCommand, type ImportProposal } from '../../../api/import.js';
 import { proposeImport } from '../../../platform/files/import-design.js';
+import type { CheckedProposal } from '../../../platform/files/import-findings.js';
 import { createWithRecord, updateWithRecord, WriteError, type RecordOutput } from '../../../platform/files/import-write.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { readInput, type Input } from '../input.js';
@@ -26,7 +27,7 @@ export async function importDesign(paths: readonly string[], options: ImportOpti
     throw new CommandError('name the files or folders to import, for example: spandrel import . -o design.arch');
   if (options.update === '-') throw new CommandError('--update needs a file');
   const design = options.update ?? options.output ?? '-';
-  // Only an update needs the language.
+  // An import to standard output does not load the language.
   const existing = options.update === undefined ? undefined : (await (await import('../load.js')).loadDesign(design, host, terminal)).input;
   const stdin = paths.includes('-') ? await host.stdin(MAX_STDIN) : undefined;
   if (stdin && stdin.length > MAX_STDIN) throw new CommandError('standard input is larger than 1 GiB; import it from a file');
@@ -34,7 +35,11 @@ export async function importDesign(paths: readonly string[], options: ImportOpti
   const proposal = proposeImport({ folder: host.cwd, paths, stdin, design, existing: existing?.text, render });
   if ('error' in proposal) throw new CommandError(proposal.error);
 
-  const { text, imported, conflicts, record, summary } = proposal;
+  const isNew = !existing && design !== '-';
+  const checked: CheckedProposal = isNew
+    ? await (await import('../../../platform/files/import-findings.js')).withFirstFindings(proposal, host.cwd, design)
+    : proposal;
+  const { text, imported, conflicts, record, summary, findings } = checked;
   const isText = options.format === 'text';
   let writes = design !== '-' && options.dryRun !== true;
   if (!existing && writes) await create(design, paths, proposal, host);
@@ -44,7 +49,7 @@ export async function importDesign(paths: readonly string[], options: ImportOpti
     writes = await confirm(existing, proposal, { ...options, yes: options.yes === true || stdin !== undefined }, host, terminal);
   if (existing && writes) await write(existing, proposal, host);
   const outcome = text === existing?.text.replaceAll('\r\n', '\n') ? 'is up to date' : 'was updated';
-  if (!isText) terminal.raw(jsonText({ file: writes ? design : null, ...imported, text, conflicts }));
+  if (!isText) terminal.raw(jsonText({ file: writes ? design : null, ...imported, text, conflicts, findings }));
   else if (writes && existing)
     terminal.note(`✓ ${design} ${outcome}${conflicts.length > 0 ? ', except for the changes that were not applied' : ''}`);
   else if (writes) terminal.line(`✓ ${design} and ${record.path} are written. Next: spandrel check ${design}`);

@@ -1,7 +1,9 @@
 import { stat } from 'node:fs/promises';
 import { calibrate as calibrateDesign } from '../../../api/calibrate.js';
 import type { Measurements } from '../../../features/calibrate/measurements.js';
+import { accountText } from '../../../features/calibrate/print/account.js';
 import { byImportance, designedText, headline, loadText, measuredText, sourceLines } from '../../../features/calibrate/print/sections.js';
+import type { Scope } from '../../../features/calibrate/read/index.js';
 import { readMeasurementFiles } from '../../../platform/files/measurement-files.js';
 import { CommandError } from '../../cli/host.js';
 import { fitted, rows, section } from '../answer/budget.js';
@@ -19,9 +21,9 @@ export async function calibrate(
   const draft = await workspace.open(input);
   const { architecture } = await solveDraft(draft, workspace);
   const { keep, ignore, load_test: isLoadTest } = input;
-  const measurements = async (): Promise<Measurements[]> => {
+  const measurements = async (scope: Scope): Promise<Measurements[]> => {
     const paths = await Promise.all(input.from.map((name) => sourcePath(name, workspace)));
-    const read = await readMeasurementFiles(paths, { onProgress: (share) => onProgress?.(Math.floor(50 * share) / 100) });
+    const read = await readMeasurementFiles(paths, { scope, onProgress: (share) => onProgress?.(Math.floor(50 * share) / 100) });
     if ('error' in read) throw new CommandError(read.error);
     return read;
   };
@@ -43,13 +45,17 @@ export async function calibrate(
         designed: designedText(each),
         verdict: each.reason === null ? each.verdict : `${each.verdict}: ${each.reason}`,
       })),
+      requests: rows(
+        3,
+        calibration.sources.flatMap(({ source, account }) => (account ? `${source}: ${accountText(account)}` : [])),
+      ),
       unmatched: section(2, calibration.unmatched, ({ name, advice }) => `${name}: ${advice}`),
       notes: rows(3, [
         ...calibration.gaps,
         ...withSet,
         ...obstacles,
         ...(calibration.fit?.notes ?? []),
-        ...calibration.sources.flatMap(sourceLines),
+        ...calibration.sources.flatMap((source) => sourceLines({ ...source, account: null })),
         ...calibration.notes,
       ]),
     },

@@ -1,4 +1,5 @@
 import type { Listed } from '../../../api/check-environments.js';
+import { isQuestion } from '../../../features/checks/questions.js';
 import { withPrice } from '../../../features/edits/price.js';
 import type { Finding } from '../../../model/index.js';
 import { plural } from '../../cli/output/findings.js';
@@ -31,6 +32,7 @@ export async function check(input: Input<'check'>, workspace: Workspace, onProgr
   const { only } = input;
   // Hints concern exports. They are shown for single components only.
   const shown = findings.filter(({ component = '', severity }) => only?.includes(component) ?? severity !== 'hint');
+  const questions = shown.filter(isQuestion);
   const search = input.weaknesses ? await (await import('./weaknesses.js')).weaknessRows(draft, workspace, onProgress) : null;
   return fitted(
     {
@@ -41,7 +43,10 @@ export async function check(input: Input<'check'>, workspace: Workspace, onProgr
     },
     {
       ...(search && { weaknesses: rows(30, search.rows) }),
-      findings: section(6, variedFirst(shown), rowOf),
+      ...(questions.length > 0 && {
+        questions: section(8, questions, ({ source, message }) => `line ${source.start.line + 1}: ${message}`),
+      }),
+      findings: section(6, variedFirst(shown.filter((each) => !isQuestion(each))), rowOf),
       ...resultSections(architecture, results, only),
       ...documentationList(architecture, (name) => only?.includes(name) ?? true),
       ...(architecture.constants && { constants: section(2, architecture.constants, ({ name, shown: value }) => `${name} = ${value}`) }),

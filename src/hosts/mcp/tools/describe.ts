@@ -12,6 +12,7 @@ import type { Input, Output } from '../schemas.js';
 /** Topics that are pages of the manual. */
 const PAGES: ReadonlyMap<string, string> = new Map([
   ['guide', 'skills/spandrel/SKILL.md'],
+  ['import', 'skills/spandrel/import.md'],
   ['language', 'reference/language.md'],
   ...RULES.map(({ code }) => [code, `rules/${code}.md`] as const),
 ]);

@@ -1,6 +1,6 @@
 // The thread that reads measurements and calibrates a design.
-import type { Source } from '../../../../language/index.js';
-import { calibrate } from '../../../api/calibrate.js';
+import type { Disk, Source } from '../../../../language/index.js';
+import { calibrate, scopeOf } from '../../../api/calibrate.js';
 import { withUnsaved } from '../../../api/open.js';
 import { refused } from '../../../api/refusal.js';
 import type { Calibrated } from '../../../features/calibrate/index.js';
@@ -9,15 +9,18 @@ import { diskWithin } from '../../../platform/files/design-disk.js';
 import { readMeasurementFiles } from '../../../platform/files/measurement-files.js';
 import { serveJobs } from '../../../platform/workers/node-thread.js';
 
-export interface ReadJob {
-  readonly paths: readonly string[];
-}
-
-export interface CalibrateJob {
+interface DesignJob {
   readonly source: Source;
   /** The paths of the folders from which imports may be read. */
   readonly folders: readonly string[];
   readonly unsaved: readonly { readonly uri: string; readonly text: string }[];
+}
+
+export interface ReadJob extends DesignJob {
+  readonly paths: readonly string[];
+}
+
+export interface CalibrateJob extends DesignJob {
   readonly measurements: readonly Measurements[];
   readonly isLoadTest: boolean;
 }
@@ -31,23 +34,23 @@ export interface Refusal {
   readonly error: string;
 }
 
-function run(
-  { source, folders, unsaved, measurements, isLoadTest }: CalibrateJob,
-  report: (progress: JobProgress) => void,
-): Promise<Calibrated | Refusal> {
-  const disk = diskWithin(folders, { error: 'is outside the open folders' });
+function diskOf({ folders, unsaved }: DesignJob): Disk {
+  return withUnsaved(diskWithin(folders, { error: 'is outside the open folders' }), unsaved);
+}
+
+function run({ measurements, isLoadTest, ...job }: CalibrateJob, report: (progress: JobProgress) => void): Promise<Calibrated | Refusal> {
   const onProgress = (step: string, ratio: number): void => {
     report({ step, ratio });
   };
   const options = { measurements: () => measurements, isLoadTest, today: new Date() };
-  return calibrate(source, withUnsaved(disk, unsaved), options, { onProgress }).catch(refused);
+  return calibrate(job.source, diskOf(job), options, { onProgress }).catch(refused);
 }
 
 serveJobs((job: ReadJob | CalibrateJob, report: (progress: JobProgress) => void) => {
-  if ('source' in job) return run(job, report);
+  if ('measurements' in job) return run(job, report);
   let reported = -1;
   const onProgress = (ratio: number): void => {
     if (ratio - reported >= 0.01) report({ step: 'reading', ratio: (reported = ratio) });
   };
-  return readMeasurementFiles(job.paths, { onProgress });
+  return scopeOf(job.source, diskOf(job)).then((scope) => readMeasurementFiles(job.paths, { scope, onProgress }), refused);
 });

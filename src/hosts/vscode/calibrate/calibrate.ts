@@ -24,7 +24,7 @@ export async function calibrateDesign(document: vscode.TextDocument, argument: u
   const pool: Pool = new WorkerPool(() => nodeThread(thread, { background: true }), { limit: 1, idle: 1 });
   try {
     const title = `Calibrating ${fileName(document.uri)}`;
-    const measurements = await runJob(pool, { paths: files.map(({ fsPath }) => fsPath) }, title);
+    const measurements = await runJob(pool, { ...(await designOf(document, activation)), paths: files.map(({ fsPath }) => fsPath) }, title);
     if (!Array.isArray(measurements)) return;
     const isLoadTest = await askForOrigin(measurements);
     if (isLoadTest === undefined) return;

@@ -7,7 +7,7 @@ import type { ImportRequest } from '../../../platform/files/import-design.js';
 import { createWithRecord, updateWithRecord } from '../../../platform/files/import-write.js';
 import { withRendering } from './import-render.js';
 import type { Proposals } from '../documents/proposals.js';
-import { showLine } from '../panels/panel-support.js';
+import { announce } from './import-message.js';
 
 export interface ImportContext {
   /** The path of the bundle with the importer. */
@@ -52,33 +52,6 @@ export async function importSystem(selection: unknown, context: ImportContext): 
   void announce(file, proposal, context.output);
 }
 
-/** Reports the result of an import, with the assumed values that matter most. */
-async function announce(
-  file: vscode.Uri,
-  { text, imported, summary, conflicts }: ImportProposal,
-  output: vscode.OutputChannel,
-): Promise<void> {
-  // The lines are those of the unedited text.
-  const values = (text === imported.text ? imported.assumptions : []).map((each) => ({
-    label: each.text.replaceAll('`', ''),
-    description: `line ${each.line}`,
-    line: each.line,
-  }));
-  const sentences = [
-    `${path.basename(file.fsPath)}: the sources have ${summary[0] ?? ''}.`,
-    ...(conflicts.length > 0 ? ['Some changes conflict with your edits and were not applied.'] : []),
-    ...(values.length > 0 ? [`Fill in first: ${values.map(({ label }) => label).join(', ')}.`] : []),
-  ];
-  const chosen = await vscode.window.showInformationMessage(
-    sentences.join(' '),
-    ...(values.length > 0 ? ['Fill In…'] : []),
-    'Show Summary',
-  );
-  if (chosen === 'Show Summary') output.show();
-  const value = chosen === 'Fill In…' ? await vscode.window.showQuickPick(values, { title: 'Values to Fill In' }) : undefined;
-  if (value) await showLine(file.toString(), value.line);
-}
-
 /** The design in the active editor, if it has a record or the heading of an import. */
 function importedDesign(): vscode.Uri | undefined {
   const document = vscode.window.activeTextEditor?.document;
@@ -98,7 +71,7 @@ async function askForSources(title: string, active?: vscode.Uri): Promise<readon
   ];
   const chosen = await vscode.window.showQuickPick(items, {
     title,
-    placeHolder: 'Compose, Kubernetes, Terraform, CloudFormation, Structurizr, drawings, traces or metrics',
+    placeHolder: 'Compose, Kubernetes, Terraform, CloudFormation, Structurizr, C4-PlantUML, drawings, traces or metrics',
   });
   if (!chosen) return [];
   const { uri, folders = false } = chosen;

@@ -11,7 +11,7 @@ import { isPresenting } from '../presenting/presenting.js';
 import { shownReview } from '../details/review.js';
 import { sequenceZoom, zoomSequence } from '../flows/sequence.js';
 import type { Stage } from '../scene/stage.js';
-import { Objectives } from '../details/status.js';
+import { FirstFindings, Objectives } from '../details/status.js';
 import { Toolbar } from './toolbar.js';
 import { WhatIfButtons, WhatIfChip } from '../what-if/dock.js';
 import {
@@ -23,6 +23,7 @@ import {
   host,
   menu,
   objectives,
+  firstFindings,
   presenter,
   requestsPerDot,
   save,
@@ -129,7 +130,10 @@ export function Controls({ stage, pinning }: Props): JSX.Element {
       >
         {showsCalculated && hasWhatIf ? <WhatIfChip whatIf={whatIf} /> : null}
         {showsCalculated && !hasWhatIf && !session.outline.hidden.value.findings ? (
-          <Objectives objectives={objectives.value} goTo={showObjective} />
+          <>
+            <FirstFindings findings={firstFindings.value} goTo={showLine} />
+            <Objectives objectives={objectives.value} goTo={showObjective} />
+          </>
         ) : null}
       </ContextBar>
     </div>

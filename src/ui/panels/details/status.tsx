@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
+import type { FirstFinding } from '../../../features/checks/first-findings.js';
 import { objectivesText, type Objective } from '../../../features/diagram/graph/objectives.js';
 import type { ErrorLine } from '../../../protocol/designs.js';
 
@@ -52,5 +53,25 @@ export function Objectives({ objectives, goTo }: ObjectivesProps): JSX.Element |
         {objectivesText(objectives)}
       </button>
     </div>
+  );
+}
+
+interface FirstFindingsProps {
+  readonly findings: readonly FirstFinding[];
+  readonly goTo: (finding: FirstFinding) => void;
+}
+
+export function FirstFindings({ findings, goTo }: FirstFindingsProps): JSX.Element | null {
+  return findings.length === 0 ? null : (
+    <ul class="first-findings" aria-label="Findings from stated facts">
+      {findings.map((finding, index) => (
+        <li key={index}>
+          {finding.message.replaceAll('`', '')}.{' '}
+          <button type="button" class="link" onClick={goTo.bind(null, finding)}>
+            Line {finding.line}
+          </button>
+        </li>
+      ))}
+    </ul>
   );
 }

@@ -28,6 +28,14 @@ export function nginxLine({ at, ms, path = '/', status = 200, server = 1 }: Requ
   return `${CLIENT} - - [${time}] "GET ${path} HTTP/1.1" ${status} 2 "-" "curl/8.100" rt=${seconds} ua="10.0.0.${server}:80" urt="${seconds}"`;
 }
 
+function combinedLine({ at, path = '/', status = 200 }: Request): string {
+  return `${CLIENT} - - [${logDate(at).slice(0, -4)} +0000] "GET ${path} HTTP/1.1" ${status} 2 "-" "curl/8.100"`;
+}
+
+function envoyLine({ at, ms, path = '/', status = 200 }: Request, details: string): string {
+  return `[${isoOf(at)}] "GET ${path} HTTP/1.1" ${status} -${details} 0 2 ${ms} ${ms - 1} "${CLIENT}" "curl/8.100" "0f3a" "shop" "10.0.0.1:80"`;
+}
+
 export function haproxyLine({ at, ms, path = '/', status = 200, server = 1 }: Request): string {
   return `${CLIENT}:4000 [${logDate(at)}] entry api/s${server} 7/1/0/${ms - 1}/${ms + 7} ${status} 12 - - ---- 1/1/0/0/0 0/0 "GET ${path} HTTP/1.1"`;
 }
@@ -90,6 +98,38 @@ export const WRITERS = {
     }),
   ),
   'ingress-nginx': lines([], (request) => nginxLine(request).replace(/rt=(\S+) ua="(\S+)".*/, '80 $1 [shop-api-80] [] $2 2 $1 200 0f3a')),
+  Apache: lines([], (request, index) => `${combinedLine(request)} ${index % 2 === 0 ? '' : '0/'}${request.ms * 1000}`),
+  Traefik: lines([], (request, index) => `${combinedLine(request)} ${index} "api@docker" "http://10.0.0.1:80" ${request.ms}ms`),
+  'Traefik as JSON': lines([], ({ at, ms, path = '/', status = 200 }) =>
+    JSON.stringify({
+      ClientHost: CLIENT,
+      DownstreamStatus: status,
+      Duration: ms * 1e6,
+      RequestMethod: 'GET',
+      RequestPath: path,
+      StartUTC: isoOf(at),
+    }),
+  ),
+  Envoy: lines([], (request) => envoyLine(request, '')),
+  Istio: lines([], (request) => `${envoyLine(request, ' via_upstream - "-"')} inbound|80|| 127.0.0.6:1 10.0.0.1:80 ${CLIENT}:1 - default`),
+  'Istio as JSON': lines([], ({ at, ms, path = '/', status = 200 }) =>
+    JSON.stringify({ start_time: isoOf(at), method: 'GET', path, response_code: status, duration: ms, upstream_host: null }),
+  ),
+  Zipkin: (requests: readonly Request[]) =>
+    JSON.stringify(
+      requests.map(({ at, ms, path = '/', status = 200 }, index) => [
+        {
+          traceId: `t${index}`,
+          id: 'a',
+          kind: 'SERVER',
+          name: 'get',
+          timestamp: millisOf(at) * 1000,
+          duration: ms * 1000,
+          localEndpoint: { serviceName: 'api', ipv4: '10.0.0.1' },
+          tags: { 'http.method': 'GET', 'http.path': path, 'http.status_code': String(status) },
+        },
+      ]),
+    ),
   HAProxy: lines([], haproxyLine),
   ALB: lines(
     [],
@@ -98,19 +138,20 @@ export const WRITERS = {
   ),
   'k6 JSON': lines([], (request) => k6Point(request)),
   'k6 CSV': lines(
-    ['metric_name,timestamp,metric_value,expected_response,method,name,extra_tags'],
+    ['metric_name,timestamp,metric_value,expected_response,method,name,status,extra_tags'],
     ({ at, ms, path = '/', status = 200 }) =>
-      `http_req_duration,${Math.floor(START + at + ms / 1000)},${ms},${status < 400},GET,http://${CLIENT}${path},`,
+      `http_req_duration,${Math.floor(START + at + ms / 1000)},${ms},${status < 400},GET,http://${CLIENT}${path},${status},`,
   ),
   'JMeter CSV': lines([JMETER_HEADINGS], (request) => jmeterRow(request)),
   'JMeter XML': lines(
     ['<?xml version="1.0"?>', '<testResults version="1.2">'],
-    ({ at, ms, path = '/', status = 200 }) => `<httpSample t="${ms}" ts="${millisOf(at)}" s="${status < 400}" lb="GET ${path}"/>`,
+    ({ at, ms, path = '/', status = 200 }) =>
+      `<httpSample t="${ms}" ts="${millisOf(at)}" rc="${status}" s="${status < 400}" lb="GET ${path}"/>`,
   ),
   Gatling: lines(
     [],
     ({ at, ms, path = '/', status = 200 }) =>
-      `REQUEST\t\tGET ${path}\t${millisOf(at)}\t${millisOf(at) + ms}\t${status < 400 ? 'OK' : 'KO'}\t `,
+      `REQUEST\t\tGET ${path}\t${millisOf(at)}\t${millisOf(at) + ms}\t${status < 400 ? 'OK\t ' : `KO\tstatus.find.is(200), but actually found ${status}`}`,
   ),
   traces: lines([], ({ at, ms, path = '/', status = 200 }, index) =>
     otlpBatch('api', [

@@ -1,7 +1,7 @@
 import { formatQuantity, quantityLiteral, type Component } from '../../../../model/index.js';
 import { longerTimeoutHelps } from '../../../contracts/answer-time.js';
 import { MAIN } from '../../../contracts/primitives/server.js';
-import { at, rule, see, setProperty, type Rule, type RuleContext } from '../../../contracts/rule.js';
+import { at, rule, see, setProperty, wholeRule, type Rule, type RuleContext } from '../../../contracts/rule.js';
 import { viewOf, viewsOf } from '../../../contracts/view.js';
 import { reachable } from '../../../contracts/topology.js';
 import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
@@ -36,6 +36,27 @@ export const appServerRules: readonly Rule[] = [
         setProperty(app.component, 'scaling', `{ min: ${app.replicas}, max: ${most} }`),
         see(peak.users, `the load peaks at ${formatQuantity(peak.factor, 'factor')} its mean`),
       );
+    },
+  ),
+  wholeRule(
+    'app/no-readiness-probe',
+    {
+      severity: 'warning',
+      title: 'The server has no readiness probe',
+      doc: 'Without a readiness probe, Kubernetes counts a container as ready as soon as it runs. It gets requests before it listens, and a rollout stops the old replicas without waiting for the new ones. Add a `readinessProbe` to the container.',
+      sources: [{ text: 'Kubernetes, “Pod Lifecycle”', url: 'https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/' }],
+      fixable: true,
+      safe: false,
+    },
+    (found, { architecture }) => {
+      for (const server of [...viewsOf(architecture, 'app_server'), ...viewsOf(architecture, 'web_server')]) {
+        if (server.readiness) continue;
+        found(
+          { component: server.component, property: 'readiness' },
+          `${server.name} has no readiness probe: after each deployment or restart, a replica gets requests before it can answer them`,
+          setProperty(server.component, 'readiness', 'on'),
+        );
+      }
     },
   ),
   rule(

@@ -11,7 +11,7 @@ import { defineKind, none } from '../../define-kind.js';
 export const appServerKind = defineKind('app_server', {
   behaviour: appServer,
   rules: [...appServerRules, ...workerRules, ...scalingRules],
-  descriptive: ['authentication'],
+  descriptive: ['authentication', 'readiness'],
   clouds: { aws: { plan: appServerOnAws, bill: serviceBill } },
   sizing: (view, architecture) => serviceSizing(view, architecture, { cpus: view.cpu_share, memory: view.memory }),
   partition: none('stores no data'),

@@ -1,10 +1,12 @@
 import { counted } from '../../../../base/index.js';
-import type { SourceNote, Subject } from '../../measurements.js';
-import { lineSink, ReadError, type Format, type Reader } from '../format.js';
+import { at, fromJson } from '../../../import/data.js';
+import type { Exclusion, SourceNote, Subject } from '../../measurements.js';
+import { lineSink, ReadError, type Format, type Head, type Reader, type Tally } from '../format.js';
 import type { Instant } from '../instant.js';
 import { cleanLabel, methodOf, pathOf } from '../names.js';
-import { clientErrorNotes, skippedNotes } from '../notes.js';
+import { skippedNotes } from '../notes.js';
 import { Timeline, type Outcome } from '../periods/timeline.js';
+import { isRefusal } from '../status.js';
 
 export interface LogLine extends Outcome {
   readonly instant: Instant;
@@ -13,7 +15,10 @@ export interface LogLine extends Outcome {
   readonly method: string;
   readonly target: string;
   readonly status: number;
-  readonly upstream?: (Outcome & { readonly name: string }) | undefined;
+  readonly agent?: string | undefined;
+  /** True for a call that a service makes, in the log of its sidecar. */
+  readonly isOutgoing?: boolean;
+  readonly upstream?: (Outcome & { readonly name: string; readonly namespace?: string | undefined }) | undefined;
   /** An assumption about the line. */
   readonly note?: SourceNote | undefined;
 }
@@ -28,28 +33,48 @@ function componentOf(name: string): Subject {
   return { type: 'component', name: cleanLabel(name) };
 }
 
-function logReader(parse: LineParser): Reader {
-  const timeline = new Timeline({ resolution: 0.001 });
+function exclusionOf({ isOutgoing, upstream, agent, status }: LogLine, method: string, path: string, tally: Tally): Exclusion | undefined {
+  if (isOutgoing) return 'outgoing';
+  if (upstream && tally.isIgnored('upstream', upstream.name)) return 'ignored';
+  if (upstream?.namespace && tally.isIgnored('namespace', upstream.namespace)) return 'ignored';
+  if (tally.isMonitoring(method, path, agent)) return 'monitoring';
+  return isRefusal(status) ? 'refused' : undefined;
+}
+
+function logReader(parser: (head: Head) => LineParser, tally: Tally): Reader {
+  const timeline = new Timeline({ tally, resolution: 0.001 });
   const assumptions = new Set<SourceNote>();
   const files: { first: number; last: number; requests: number }[] = [];
   let skipped = 0;
   let untimed = 0;
-  let clientErrors = 0;
+  let lastUpstream = '';
   return {
     open(head) {
+      const parse = parser(head);
       const file = { first: Infinity, last: 0, requests: 0 };
       const onLine = (text: string): void => {
         const line = text.length > MAX_LINE ? undefined : parse(text);
         if (line === undefined) skipped++;
-        if (!line) return;
+        if (!line) {
+          tally.exclude(line === null ? 'connection' : 'unreadable');
+          return;
+        }
         const { instant, latency, upstream } = line;
-        timeline.arrive(instant, line.isEnd ? latency : 0);
+        const [method, path] = [methodOf(line.method), line.target === '' ? '' : pathOf(line.target)];
+        const reason = exclusionOf(line, method, path, tally);
+        // A time with only refusals stays in the recording, as one in which nothing was served.
+        if (reason === undefined || reason === 'refused') timeline.arrive(instant, line.isEnd ? latency : 0);
+        if (reason !== undefined) {
+          tally.exclude(reason);
+          return;
+        }
+        if (upstream && upstream.name !== lastUpstream) tally.label('upstream', (lastUpstream = upstream.name));
+        if (upstream?.namespace) tally.label('namespace', upstream.namespace, upstream.name);
         timeline.record(timeline.total, { latency, failed: line.failed });
-        timeline.record(timeline.routes.ofPath(methodOf(line.method), line.target === '' ? '' : pathOf(line.target)), line);
+        timeline.record(timeline.routes.ofPath(method, path), line);
         if (upstream) timeline.record(timeline.component(upstream.name, componentOf), upstream);
         if (line.note) assumptions.add(line.note);
         if (Number.isNaN(latency) && !line.failed) untimed++;
-        if (line.status >= 400 && !line.failed) clientErrors++;
         file.requests++;
         if (instant.time < file.first) file.first = instant.time;
         if (instant.time > file.last) file.last = instant.time;
@@ -62,11 +87,7 @@ function logReader(parse: LineParser): Reader {
     },
     finish() {
       const { series, notes } = timeline.finish();
-      const own = [
-        ...assumptions,
-        ...skippedNotes(skipped, timeline.total.requests),
-        ...clientErrorNotes(clientErrors / timeline.total.requests),
-      ];
+      const own = [...assumptions, ...skippedNotes(skipped, timeline.total.requests)];
       const hasTimes = series[0]?.periods.some(({ latency }) => latency) === true;
       if (untimed > 0 && hasTimes)
         own.push({
@@ -77,7 +98,8 @@ function logReader(parse: LineParser): Reader {
       else if (untimed > 0)
         own.push({
           code: 'no-durations',
-          message: 'The log has no durations, so it gives only rates. Add `rt=$request_time` to its `log_format`.',
+          message:
+            'The log has no durations, so it gives only rates. Add `rt=$request_time` to the `log_format` of nginx, or `duration=%Dus` to the `LogFormat` of Apache.',
         });
       files.sort((a, b) => a.first - b.first);
       if (files.some(({ first }, index) => first + 10 < (files[index - 1]?.last ?? 0)))
@@ -87,14 +109,22 @@ function logReader(parse: LineParser): Reader {
   };
 }
 
-export function accessLog(name: string, parser: () => LineParser): Format {
+/** The record of a line of JSON, or the line itself. The log driver of Docker wraps each line. */
+export function recordOf(line: string): unknown {
+  if (!line.startsWith('{')) return line;
+  const record = fromJson(line);
+  const wrapped = at(record, 'log');
+  return typeof wrapped === 'string' ? recordOf(wrapped.trimEnd()) : record;
+}
+
+export function accessLog(name: string, parser: (head: Head) => LineParser): Format {
   return {
     name,
     load: 'production',
-    detects({ lines }) {
-      const parse = parser();
-      return lines.some((line) => line.length <= MAX_LINE && parse(line));
+    detects(head) {
+      const parse = parser(head);
+      return head.lines.some((line) => line.length <= MAX_LINE && parse(line));
     },
-    reader: () => logReader(parser()),
+    reader: (tally) => logReader(parser, tally),
   };
 }

@@ -1,12 +1,13 @@
-import { lineSink, type Format, type Reader } from '../format.js';
+import { lineSink, type Format, type Reader, type Tally } from '../format.js';
 import { CLOSED_LOAD, skippedNotes } from '../notes.js';
 import { Timeline } from '../periods/timeline.js';
+import { isDenial } from '../status.js';
 
 /** Name, start, end and result. The fields before them differ between versions. */
 const REQUEST = /\t([^\t]*)\t(\d{13})\t(\d{13})\t(OK|KO)\b/;
 
-function reader(): Reader {
-  const timeline = new Timeline({ resolution: 0.001 });
+function reader(tally: Tally): Reader {
+  const timeline = new Timeline({ tally, resolution: 0.001 });
   let [active, started, skipped] = [0, 0, 0];
   const onLine = (line: string): void => {
     if (line.startsWith('USER\t')) {
@@ -20,6 +21,10 @@ function reader(): Reader {
       skipped++;
       return;
     }
+    if (result === 'KO' && isDenial(Number(/\bfound (\d{3})\s*$/.exec(line)?.[1]))) {
+      tally.exclude('refused');
+      return;
+    }
     const outcome = { latency: (Number(end) - Number(start)) / 1000, failed: result === 'KO' };
     timeline.arrive({ time: Number(start) / 1000, tick: 0.001, hasZone: true }, 0, active);
     timeline.record(timeline.total, outcome);
@@ -28,6 +33,7 @@ function reader(): Reader {
   return {
     open: (file) => lineSink(file, onLine),
     finish() {
+      tally.exclude('unreadable', skipped);
       // The users of an open load leave after a few requests.
       const { series, notes } = timeline.finish({ isClosed: timeline.total.requests >= 10 * started });
       const isClosed = series[0]?.periods.some(({ users }) => users !== undefined) === true;

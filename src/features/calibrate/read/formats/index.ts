@@ -1,5 +1,7 @@
 import type { Format } from '../format.js';
 import { ALB_LOG } from './alb-log.js';
+import { APACHE_LOG } from './apache-log.js';
+import { ENVOY_LOG } from './envoy-log.js';
 import { GATLING } from './gatling.js';
 import { HAPROXY_LOG } from './haproxy-log.js';
 import { JMETER } from './jmeter.js';
@@ -13,6 +15,7 @@ import { PROMETHEUS_QUERY, PROMETHEUS_SCRAPE } from './prometheus.js';
 import { REDIS_INFO } from './redis-info.js';
 import { TABLE } from './table.js';
 import { TRACES } from './traces.js';
+import { TRAEFIK_LOG } from './traefik-log.js';
 import { WRK } from './wrk.js';
 
 /** A file has the first format that detects it. Plain tables accept the most, so they are last. */
@@ -26,6 +29,9 @@ export const FORMATS: readonly Format[] = [
   WRK,
   HAPROXY_LOG,
   ALB_LOG,
+  ENVOY_LOG,
+  TRAEFIK_LOG,
+  APACHE_LOG,
   NGINX_LOG,
   PROMETHEUS_QUERY,
   TRACES,

@@ -1,9 +1,20 @@
 import { counted } from '../../../../base/index.js';
 import { countOf, rowSink, separatorOf } from '../csv.js';
-import { detached, ReadError, type Content, type Format, type Head, type Reader, type Sink, type SourceFile } from '../format.js';
+import {
+  detached,
+  ReadError,
+  type Content,
+  type Format,
+  type Head,
+  type Reader,
+  type Sink,
+  type SourceFile,
+  type Tally,
+} from '../format.js';
 import { instantReader } from '../instant.js';
 import { CLOSED_LOAD, skippedNotes } from '../notes.js';
 import { Timeline } from '../periods/timeline.js';
+import { isDenial } from '../status.js';
 
 const HEADINGS = ['timestamp', 'elapsed', 'label'];
 /** The first columns of a file without headings. */
@@ -18,6 +29,7 @@ interface Sample {
   readonly elapsed: string;
   readonly label: string;
   readonly success: string;
+  readonly status: string;
   readonly threads: string;
   readonly isTransaction: boolean;
 }
@@ -27,13 +39,17 @@ function isXml({ text }: Head): boolean {
 }
 
 class Samples implements Reader {
-  private readonly timeline = new Timeline({ resolution: 0.001 });
+  private readonly timeline: Timeline;
   private readonly instantAt = instantReader();
   /** False when the file has only transactions, which then make up the total. */
   private hasRequests = true;
   private transactions = 0;
   private parts = 0;
   private skipped = 0;
+
+  constructor(private readonly tally: Tally) {
+    this.timeline = new Timeline({ tally, resolution: 0.001 });
+  }
 
   open(file: SourceFile): Sink {
     const samples = isXml(file) ? (file.text.match(/<(?:httpS|s)ample [^<>]*>/g) ?? []) : file.lines.slice(1, -1);
@@ -42,6 +58,8 @@ class Samples implements Reader {
   }
 
   finish(): Content {
+    this.tally.exclude('unreadable', this.skipped);
+    this.tally.exclude('duplicate', this.parts + (this.hasRequests ? this.transactions : 0));
     const { series, notes } = this.timeline.finish();
     const parents = [
       this.transactions > 0 && this.hasRequests
@@ -83,6 +101,7 @@ class Samples implements Reader {
         elapsed: row('elapsed'),
         label,
         success: row('success'),
+        status: row('responsecode'),
         threads: row('allthreads'),
         isTransaction,
       });
@@ -101,7 +120,16 @@ class Samples implements Reader {
       const label = value('lb').replace(/&(\w+);/g, (all, name: string) => (Object.hasOwn(ENTITIES, name) ? (ENTITIES[name] ?? all) : all));
       const isTransaction = value('rm').startsWith(TRANSACTION);
       if (open.includes(false)) this.parts++;
-      else this.add({ time: value('ts'), elapsed: value('t'), label, success: value('s'), threads: value('na'), isTransaction });
+      else
+        this.add({
+          time: value('ts'),
+          elapsed: value('t'),
+          label,
+          success: value('s'),
+          status: value('rc'),
+          threads: value('na'),
+          isTransaction,
+        });
       if (!attributes.endsWith('/') && open.push(isTransaction) > 100)
         throw new ReadError('has samples that are nested more than 100 levels deep');
     };
@@ -121,11 +149,15 @@ class Samples implements Reader {
     };
   }
 
-  private add({ time, elapsed, label, success, threads, isTransaction }: Sample): void {
+  private add({ time, elapsed, label, success, status, threads, isTransaction }: Sample): void {
     const instant = this.instantAt(time);
     const outcome = { latency: countOf(elapsed) / 1000, failed: /^(?:false|0)$/i.test(success) };
     if (!instant || !(outcome.latency >= 0) || !/^(?:true|false|[01])?$/i.test(success)) {
       this.skipped++;
+      return;
+    }
+    if (outcome.failed && !isTransaction && isDenial(Number(status))) {
+      this.tally.exclude('refused');
       return;
     }
     if (isTransaction) this.transactions++;
@@ -139,5 +171,5 @@ export const JMETER: Format = {
   name: 'JMeter',
   load: 'test',
   detects: (head) => isXml(head) || separatorOf(head, HEADINGS) !== undefined || DEFAULT_ROW.test(head.lines[0] ?? ''),
-  reader: () => new Samples(),
+  reader: (tally) => new Samples(tally),
 };

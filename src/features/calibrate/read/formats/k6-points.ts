@@ -2,16 +2,17 @@
 import { at, text } from '../../../import/data.js';
 import { counted } from '../../../../base/index.js';
 import { numberOf, rowSink, separatorOf } from '../csv.js';
-import { lineSink, type Content, type Format, type Reader, type Sink, type SourceFile } from '../format.js';
+import { lineSink, type Content, type Format, type Reader, type Sink, type SourceFile, type Tally } from '../format.js';
 import { instantReader } from '../instant.js';
-import { CLOSED_LOAD, droppedNotes, isFailure, skippedNotes } from '../notes.js';
+import { CLOSED_LOAD, droppedNotes, skippedNotes } from '../notes.js';
 import { Timeline } from '../periods/timeline.js';
+import { isDenial, isFailure } from '../status.js';
 
 const HEADINGS = ['metricname', 'timestamp', 'metricvalue'];
 const METRICS = /"metric": ?"(?:http_req_duration|vus|vus_max|dropped_iterations)"/;
 
 class Points implements Reader {
-  private readonly timeline = new Timeline({ resolution: 0 });
+  private readonly timeline: Timeline;
   private readonly instantAt = instantReader();
   private users = NaN;
   private mostUsers = 0;
@@ -20,6 +21,10 @@ class Points implements Reader {
   private warmUp = 0;
   private skipped = 0;
   private hasSteps = false;
+
+  constructor(private readonly tally: Tally) {
+    this.timeline = new Timeline({ tally, resolution: 0 });
+  }
 
   open(file: SourceFile): Sink {
     if (separatorOf(file, HEADINGS) === undefined)
@@ -42,6 +47,8 @@ class Points implements Reader {
   }
 
   finish(): Content {
+    this.tally.exclude('unreadable', this.skipped);
+    this.tally.exclude('unsteady', this.warmUp);
     // An executor with an arrival rate leaves some of its users idle, or drops iterations.
     const isClosed = !this.hasSteps && this.dropped === 0 && this.mostUsers > 0 && this.mostUsers === this.allocatedUsers;
     const { series, notes } = this.timeline.finish({ isClosed });
@@ -74,15 +81,17 @@ class Points implements Reader {
     if (metric === 'vus') this.mostUsers = Math.max(this.mostUsers, (this.users = value) || 0);
     else if (metric === 'vus_max') this.allocatedUsers = Math.max(this.allocatedUsers, value || 0);
     else if (metric === 'dropped_iterations') this.dropped += value || 0;
-    if (metric !== 'http_req_duration' || /^::(?:setup|teardown)/.test(tag('group'))) return;
+    if (metric !== 'http_req_duration') return;
     // Other scripts use the same tag for the steps of a user's journey.
     const step = /^(?:warmup|[\d.]+)$/.test(tag('step')) && tag('flow') !== '' ? tag('step') : '';
     const instant = this.instantAt(time);
-    if (!instant || !(value >= 0)) this.skipped++;
+    const expected = tag('expected_response').toLowerCase();
+    const status = Number(tag('status') || 200);
+    if (/^::(?:setup|teardown)/.test(tag('group'))) this.tally.exclude('set-up');
+    else if (!instant || !(value >= 0)) this.skipped++;
     else if (step === 'warmup') this.warmUp++;
+    else if (expected !== 'true' && isDenial(status)) this.tally.exclude('refused');
     else {
-      const expected = tag('expected_response').toLowerCase();
-      const status = Number(tag('status') || 200);
       const outcome = { latency: value / 1000, failed: expected === '' ? isFailure(status) || status >= 400 : expected === 'false' };
       this.hasSteps ||= step !== '';
       this.timeline.arrive(instant, outcome.latency, this.users, step);
@@ -98,5 +107,5 @@ export const K6_POINTS: Format = {
   detects: (head) =>
     head.lines.some((line) => /"type": ?"(?:Point|Metric)"/.test(line) && /"metric": ?"/.test(line)) ||
     separatorOf(head, HEADINGS) !== undefined,
-  reader: () => new Points(),
+  reader: (tally) => new Points(tally),
 };

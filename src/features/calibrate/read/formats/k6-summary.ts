@@ -9,6 +9,9 @@ import { durationOf, summaryPeriod, type Summary } from './summary.js';
 /** The values of each metric, with the names and the milliseconds of the JSON. */
 type Metrics = ReadonlyMap<string, unknown>;
 
+/** A run in which this share of the users is active on average has one level of load. */
+const NEARLY_ALL = 0.95;
+
 function jsonMetrics(text: string): Metrics {
   return new Map(entries(parseJson(text), 'metrics').map(([name, metric]) => [name.replaceAll(' ', ''), at(metric, 'values') ?? metric]));
 }
@@ -51,7 +54,9 @@ function readSummary(text: string): Content {
   const dropped = number(metrics.get('dropped_iterations'), 'count') ?? 0;
   const [fewest = 0, most = 0] = ['min', 'max'].map((key) => number(metrics.get('vus'), key));
   const isClosed = dropped === 0 && most > 0 && most === number(metrics.get('vus_max'), 'max');
-  const hasSteps = /\bstep:\d|\bstep_\d|over (?:[2-9]|\d\d) stages/.test(text) || (isClosed && fewest < most);
+  // One sample during the stop lowers the minimum. Little's law gives the mean number of users.
+  const active = ((number(metrics.get('iterations'), 'rate') ?? 0) * (number(metrics.get('iteration_duration'), 'avg') ?? 0)) / 1000;
+  const hasSteps = /\bstep:\d|\bstep_\d|over (?:[2-9]|\d\d) stages/.test(text) || (isClosed && fewest < most && active < NEARLY_ALL * most);
   const common = hasSteps ? { unsteady: true as const } : isClosed ? { users: most } : {};
   const routes = [...metrics.keys()].flatMap((key): Series[] => {
     const [, tag, label] = /^http_req_duration(\{(?:name|flow):([^,]+)\})$/.exec(key) ?? [];

@@ -2,7 +2,7 @@
 import type { SourceNote } from '../../measurements.js';
 import { cellsOf, numberOf, recordSink } from '../csv.js';
 import { SECONDS } from '../figures.js';
-import { present, ReadError, type Format, type Head, type Reader } from '../format.js';
+import { present, ReadError, type Format, type Head, type Reader, type Tally } from '../format.js';
 import { instantOf } from '../instant.js';
 import { skippedNotes } from '../notes.js';
 import { Timeline } from '../periods/timeline.js';
@@ -36,8 +36,8 @@ function layoutOf({ lines }: Head): Layout | undefined {
   return latency < 0 ? undefined : { separator, hasHeadings: true, latency, unit: columns[latency]?.unit ?? '', moment };
 }
 
-function reader(): Reader {
-  const timeline = new Timeline({ resolution: 0 });
+function reader(tally: Tally): Reader {
+  const timeline = new Timeline({ tally, resolution: 0 });
   const notes = new Set<SourceNote>();
   const seconds = { code: 'assumed-unit', message: 'Times without a unit are read in seconds, as by `empirical`.' };
   let [rows, skipped, hasTimes] = [0, 0, false];
@@ -62,6 +62,7 @@ function reader(): Reader {
       });
     },
     finish() {
+      tally.exclude('unreadable', skipped);
       const content = timeline.finish();
       const series = content.series.map(({ subject, periods, intervals }) => ({
         subject,

@@ -1,15 +1,16 @@
-import { at, text } from '../../../import/data.js';
+import { text } from '../../../import/data.js';
 import type { SourceNote } from '../../measurements.js';
 import { instantReader } from '../instant.js';
-import { isFailure } from '../notes.js';
-import { accessLog, type LineParser, type LogLine } from './access-log.js';
+import { isFailure } from '../status.js';
+import { accessLog, recordOf, type LineParser, type LogLine } from './access-log.js';
+import { combinedOf, type Combined } from './combined.js';
+import { durationOf } from './summary.js';
 
-/** The format `combined`, from its timestamp to its user agent. nginx escapes a quote in a value as `\x22`, and Apache as `\"`. */
-const COMBINED = /\[(\d[^\]]{18,34})\] "([^\s"]*)(?: ([^\s"]+))?(?: [^"]*)?" (\d{3}) \S+(?: "[^"\\]*(?:\\.[^"\\]*)*"){0,2}/;
 /** The fields that ingress-nginx appends: size, duration, [upstream] [alternative], addresses, sizes, durations. */
 const INGRESS = /^ \d+ (\d+\.\d{3}) \[([^\]]*)\] \[[^\]]*\] (\S+(?:, \S+)*) \S+(?:, \S+)* (\S+(?:, \S+)*)/;
-const DURATION = /\b(?:rt|request_time|req_time|duration)[=:] ?"?(\d+\.\d+)/;
-const UPSTREAM_DURATION = /\b(?:urt|upstream_response_time|upstream_time)[=:] ?"?([\d.-]+(?:(?:,| :) [\d.-]+)*)/;
+/** A unit follows the name or the number. Without one, only a fraction is read. */
+const DURATION = /\b(?:rt|request_time|req_time|duration)(?:_([mun]s))?[=:] ?"?(\d[\d.]*[a-zµ][\w.µ]*|\d+(\.\d+)?)/i;
+const UPSTREAM_DURATION = /\b(?:urt|upstream_response_time|upstream_time)[=:] ?"?([\d.-][\w.µμ]*(?:(?:,| :) [\d.-]+)*)/;
 /** An address with a port, and those of further attempts. The address of a client has no port. */
 const ADDRESS = /(?:^|[\s"=])((?:[\d.]{7,15}|\[[\da-f:]+\]):\d+(?:(?:,| :) [^\s",]+)*|unix:[^\s"]+)/;
 const BARE_DURATIONS = /[ "](\d+\.\d{3})(?=[ "]|$)(?:"? "?(\d+\.\d{3}(?:(?:,| :) [\d.]+)*))?/;
@@ -18,6 +19,8 @@ const BARE: SourceNote = {
   code: 'assumed-field',
   message: 'The durations in the log have no names. The first is read as `$request_time`, and the second as `$upstream_response_time`.',
 };
+
+const NO_UNIT: SourceNote = { code: 'assumed-unit', message: '`duration` has no unit, and is read in seconds.' };
 
 interface Fields {
   readonly duration: string | undefined;
@@ -31,8 +34,10 @@ function fieldsOf(rest: string): Fields {
   const ingress = INGRESS.exec(rest);
   if (ingress) return { duration: ingress[1], name: ingress[2], address: ingress[3], upstreamDuration: ingress[4] };
   const address = ADDRESS.exec(rest)?.[1];
-  const duration = DURATION.exec(rest)?.[1];
-  if (duration !== undefined) return { duration, upstreamDuration: UPSTREAM_DURATION.exec(rest)?.[1], address };
+  const [named = '', unit = '', value = '', fraction] = DURATION.exec(rest) ?? [];
+  const duration = value + unit;
+  const note = fraction && unit === '' && named.startsWith('d') ? NO_UNIT : undefined;
+  if (fraction || /\D/.test(duration)) return { duration, upstreamDuration: UPSTREAM_DURATION.exec(rest)?.[1], address, note };
   const bare = BARE_DURATIONS.exec(rest);
   return { duration: bare?.[1], upstreamDuration: bare?.[2], address, note: bare ? BARE : undefined };
 }
@@ -41,13 +46,14 @@ function fieldsOf(rest: string): Fields {
 function totalOf(durations: string | undefined): number {
   const single = Number(durations === '' ? undefined : durations);
   if (durations === undefined || single >= 0) return single;
+  if (/[a-z]/i.test(durations)) return durationOf(durations);
   const parts = durations.match(/\d+(?:\.\d+)?/g);
   return parts ? parts.reduce((sum, each) => sum + Number(each), 0) : NaN;
 }
 
 function parser(): LineParser {
   const instantAt = instantReader();
-  const lineOf = (time: string, method: string, target: string, status: number, fields: Fields): LogLine | undefined => {
+  const lineOf = ({ time, method, target, status, agent }: Omit<Combined, 'rest'>, fields: Fields): LogLine | undefined => {
     const instant = instantAt(time);
     if (!instant) return undefined;
     const failed = isFailure(status);
@@ -58,27 +64,21 @@ function parser(): LineParser {
     const server = last === '-' || last === '' ? undefined : last;
     const name = fields.name === undefined || fields.name === '' || fields.name === '-' ? 'upstream' : fields.name;
     const upstream = server !== undefined || upstreamLatency >= 0 ? { name, latency: upstreamLatency, failed, server } : undefined;
-    return { instant, isEnd: true, method, target, status, latency, failed, server, upstream, note: fields.note };
+    return { instant, isEnd: true, method, target, status, agent, latency, failed, server, upstream, note: fields.note };
   };
-  const parseJson = (line: string): LogLine | undefined => {
-    let record: unknown;
-    try {
-      record = JSON.parse(line);
-    } catch {
-      return undefined;
-    }
-    // The log driver of Docker wraps each line.
-    const wrapped = at(record, 'log');
-    if (typeof wrapped === 'string') return parse(wrapped.trimEnd());
+  const parseJson = (record: unknown): LogLine | undefined => {
     const first = (...keys: string[]): string => keys.map((key) => text(record, key)).find(Boolean) ?? '';
     const [method = '', target = ''] = first('request').split(' ');
     const status = first('status');
     if (!/^\d{3}$/.test(status)) return undefined;
     return lineOf(
-      first('msec', 'time_iso8601', 'time_local', 'time', 'timestamp', '@timestamp'),
-      first('request_method', 'method') || method,
-      first('request_uri', 'uri', 'path') || target,
-      Number(status),
+      {
+        time: first('msec', 'time_iso8601', 'time_local', 'time', 'timestamp', '@timestamp'),
+        method: first('request_method', 'method') || method,
+        target: first('request_uri', 'uri', 'path') || target,
+        status: Number(status),
+        agent: first('http_user_agent', 'user_agent'),
+      },
       {
         duration: first('request_time'),
         upstreamDuration: first('upstream_response_time'),
@@ -87,13 +87,11 @@ function parser(): LineParser {
       },
     );
   };
-  const parse = (line: string): LogLine | undefined => {
-    if (line.startsWith('{')) return parseJson(line);
-    const match = COMBINED.exec(line);
-    if (!match) return undefined;
-    return lineOf(match[1] ?? '', match[2] ?? '', match[3] ?? '', Number(match[4]), fieldsOf(line.slice(match.index + match[0].length)));
+  return (line) => {
+    const record = recordOf(line);
+    const combined = combinedOf(record);
+    return combined ? lineOf(combined, fieldsOf(combined.rest)) : parseJson(record);
   };
-  return parse;
 }
 
 export const NGINX_LOG = accessLog('nginx log', parser);

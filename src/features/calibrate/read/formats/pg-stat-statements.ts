@@ -1,18 +1,31 @@
-import { sum } from '../../../../base/index.js';
-import type { Period, Series, SourceNote } from '../../measurements.js';
+import { groupBy, percent, sum, sumBy } from '../../../../base/index.js';
+import type { Exclusion, Period, Series, SourceNote } from '../../measurements.js';
 import { cellsOf, countOf, headingKey, numberOf, rowSink, separatorOf, type Row } from '../csv.js';
 import { figure, rateOf } from '../figures.js';
-import { lineSink, present, ReadError, type Content, type Format, type Head, type Reader, type Sink } from '../format.js';
+import {
+  lineSink,
+  NoRequests,
+  present,
+  ReadError,
+  type Content,
+  type Format,
+  type Head,
+  type Reader,
+  type Sink,
+  type Tally,
+} from '../format.js';
 import { instantOf } from '../instant.js';
 import { COUNTER_RESET, FILE_TIMES, ONE_READING, skippedNotes } from '../notes.js';
 
 const MAX_STATEMENTS = 100_000;
+/** The share of the calls that may be of unknown statements. */
+const FEW_UNKNOWN = 0.05;
 /** The names before PostgreSQL 13 lack `exec`. */
 const LAYOUTS = ['totalexectime', 'meanexectime', 'totaltime', 'meantime'].map((time) => ['query', 'calls', time]);
 
 /** The counters of a statement. Its text is only classified, because it can have literals. */
 interface Statement {
-  readonly operation: 'read' | 'write';
+  readonly operation: 'read' | 'write' | Exclusion;
   readonly calls: number;
   readonly time: number;
   readonly squares: number;
@@ -25,13 +38,15 @@ interface Snapshot {
   since: number;
 }
 
-function operationOf(query: string): Statement['operation'] | undefined {
+function operationOf(query: string): Statement['operation'] {
   const sql = query
     .slice(0, 4000)
     .replace(/'[^']*'|--[^\n]*|\/\*[^*]*\*\//g, ' ')
     .toLowerCase();
-  if (!/^[\s(]*(?:select|with|insert|update|delete|merge|copy|call|values|table)\b/.test(sql) || /\bpg_(?:stat|catalog)/.test(sql))
-    return undefined;
+  if (/\bpg_(?:stat|catalog)/.test(sql)) return 'monitoring';
+  if (/^\s*(?:begin|start|commit|end|rollback|savepoint|release|set|reset|show|discard|deallocate|close|(?:un)?listen)\b/.test(sql))
+    return 'set-up';
+  if (!/^[\s(]*(?:select|with|insert|update|delete|merge|copy|call|values|table)\b/.test(sql)) return 'statement';
   return /\b(?:insert|(?<!for |key )update|delete|merge)\b|^\s*(?:copy|call)\b/.test(sql) ? 'write' : 'read';
 }
 
@@ -109,17 +124,23 @@ const EXECUTION: SourceNote = {
   message: 'The times are those of executing statements, without the commit, the network and the wait for a connection.',
 };
 
-function contentOf(snapshots: readonly Snapshot[], skipped: readonly SourceNote[]): Content {
+function contentOf(snapshots: readonly Snapshot[], skipped: readonly SourceNote[], tally: Tally): Content {
   const total = ({ statements }: Snapshot): number => sum([...statements.values()].map(({ calls }) => calls));
   const sorted = snapshots.toSorted((a, b) => Math.round((a.time ?? 0) - (b.time ?? 0)) || total(a) - total(b));
   const notes = new Set(sorted.length === 1 ? [ONE_READING] : []);
   const growths = sorted
     .slice(sorted.length > 1 ? 1 : 0)
     .map((after, index) => growthOf(sorted.length > 1 ? sorted[index] : undefined, after, notes));
+  const all = growths.flatMap(({ statements }) => statements);
+  for (const { operation, calls } of all) if (operation !== 'read' && operation !== 'write') tally.exclude(operation, calls);
+  const callsOf = (...operations: string[]): number => sumBy(all, ({ operation, calls }) => (operations.includes(operation) ? calls : 0));
+  const unknown = callsOf('statement') / callsOf('statement', 'read', 'write');
+  if (unknown > FEW_UNKNOWN)
+    tally.gaps.add(`has ${percent(unknown)} of its calls in statements that are left out, such as \`DO\` blocks or hidden texts.`);
   const series = [undefined, 'read', 'write'].flatMap((operation): Series[] => {
     const periods = growths.map(({ statements, start, seconds }) =>
       periodOf(
-        statements.filter((each) => each.operation === (operation ?? each.operation)),
+        statements.filter((each) => (operation ? [operation] : ['read', 'write']).includes(each.operation)),
         start,
         seconds,
       ),
@@ -128,39 +149,82 @@ function contentOf(snapshots: readonly Snapshot[], skipped: readonly SourceNote[
       ? [{ subject: { type: 'component', software: 'postgresql', ...(operation && { operation }) }, periods }]
       : [];
   });
-  if (series.length === 0) throw new ReadError('has no calls of statements that read or write');
+  if (series.length === 0) throw new NoRequests('has no calls of statements that read or write');
   return { series, notes: [...notes, EXECUTION, ...skipped] };
 }
 
-function reader(): Reader {
-  const snapshots: Snapshot[] = [];
+/** A row of a file. `now` is the time of its reading. */
+interface Entry extends Statement {
+  readonly key: string;
+  readonly now: number | undefined;
+  readonly since: number;
+}
+
+/** Splits readings that were appended to one file: by their clock, or else where statements repeat with counters that grow. */
+function readingsIn(entries: readonly Entry[]): (readonly Entry[])[] {
+  if (entries.some(({ now }) => now !== undefined)) return [...groupBy(entries, ({ now }) => now).values()];
+  const readings = [new Map<string, Entry>()];
+  let [grown, fallen] = [0, 0];
+  for (const entry of entries) {
+    if (readings.at(-1)?.has(entry.key)) readings.push(new Map());
+    readings.at(-1)?.set(entry.key, entry);
+    const before = readings.at(-2)?.get(entry.key);
+    if (before && entry.calls >= before.calls) grown++;
+    else if (before) fallen++;
+  }
+  // Some statements also repeat within a reading, for several users or databases.
+  return 3 * grown > entries.length && grown > 5 * fallen ? readings.map((reading) => [...reading.values()]) : [entries];
+}
+
+function snapshotOf(entries: readonly Entry[], modified: number | undefined): Snapshot {
+  const now = entries[0]?.now;
+  const snapshot: Snapshot = { statements: new Map(), time: now ?? modified, hasClock: now !== undefined, since: Infinity };
+  for (const { key, operation, calls, time, squares, since } of entries) {
+    const old = snapshot.statements.get(key) ?? { calls: 0, time: 0, squares: 0 };
+    snapshot.statements.set(key, { operation, calls: old.calls + calls, time: old.time + time, squares: old.squares + squares });
+    if (operation === 'read' || operation === 'write') snapshot.since = Math.min(snapshot.since, since);
+  }
+  return snapshot;
+}
+
+function reader(tally: Tally): Reader {
+  const files: { readonly entries: Entry[]; readonly modified: number | undefined }[] = [];
   let [rows, skipped] = [0, 0];
   return {
     open(file) {
-      const snapshot: Snapshot = { statements: new Map(), time: file.modified, hasClock: false, since: Infinity };
-      snapshots.push(snapshot);
+      const entries: Entry[] = [];
+      files.push({ entries, modified: file.modified });
       const onRow = (row: Row): void => {
         if (++rows > MAX_STATEMENTS) throw new ReadError(`has more than ${MAX_STATEMENTS} statements, the limit`);
-        const operation = operationOf(row('query'));
         // The time of a nested statement is part of that of its caller.
-        if (!operation || /^f/i.test(row('toplevel'))) return;
+        const operation = /^f/i.test(row('toplevel')) ? 'duplicate' : operationOf(row('query'));
         const seconds = (name: string): number => numberOf(row(`${name}exectime`) || row(`${name}time`)) / 1000;
         const calls = countOf(row('calls'));
         const time = seconds('total') >= 0 ? seconds('total') : seconds('mean') * calls;
-        if (!(calls >= 0 && time >= 0)) skipped++;
+        if (!(calls >= 0 && time >= 0) && (operation === 'read' || operation === 'write')) {
+          skipped++;
+          tally.exclude('unreadable', calls);
+        }
         if (!(calls > 0 && time >= 0)) return;
-        const key = `${row('userid')} ${row('dbid')} ${row('queryid')} ${row('query').slice(0, 1000)}`;
-        const old = snapshot.statements.get(key) ?? { calls: 0, time: 0, squares: 0 };
+        const key = `${operation} ${row('userid')} ${row('dbid')} ${row('queryid')} ${row('query').slice(0, 1000)}`;
         const squares = calls * seconds('stddev') ** 2 + time ** 2 / calls;
-        snapshot.statements.set(key, { operation, calls: old.calls + calls, time: old.time + time, squares: old.squares + squares });
-        snapshot.since = Math.min(snapshot.since, instantOf(row('statssince'))?.time ?? Infinity);
-        const now = instantOf(row('now'))?.time;
-        if (now !== undefined) [snapshot.time, snapshot.hasClock] = [now, true];
+        entries.push({
+          key,
+          operation,
+          calls,
+          time,
+          squares,
+          now: instantOf(row('now'))?.time,
+          since: instantOf(row('statssince'))?.time ?? Infinity,
+        });
       };
       const layout = LAYOUTS.find((each) => separatorOf(file, each) !== undefined) ?? [];
       return separatorOf(file, layout) === '|' ? alignedSink(file, layout, onRow) : rowSink(file, layout, onRow);
     },
-    finish: () => contentOf(snapshots, skippedNotes(skipped, rows - skipped)),
+    finish() {
+      const snapshots = files.flatMap(({ entries, modified }) => readingsIn(entries).map((reading) => snapshotOf(reading, modified)));
+      return contentOf(snapshots, skippedNotes(skipped, rows - skipped), tally);
+    },
   };
 }
 

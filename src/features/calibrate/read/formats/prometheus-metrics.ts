@@ -1,8 +1,8 @@
 // The meaning of the metrics and labels of common instrumentations.
 import type { Subject } from '../../measurements.js';
 import { cleanLabel, routeSubject } from '../names.js';
-import { isFailure } from '../notes.js';
 import type { Field, Point, Reading } from '../periods/readings.js';
+import { isFailure, withGrpc } from '../status.js';
 
 export interface TimeSeries {
   /** Empty for the result of a function such as `rate`. */
@@ -11,16 +11,19 @@ export interface TimeSeries {
   readonly points: readonly Point[];
 }
 
-const HISTOGRAM = /^(\w*?(?:http|request|grpc_server)\w*?_(seconds|milliseconds)(?:_by_\w+)?)_(bucket|sum|count)$/;
+const HISTOGRAM = /^(\w*?(?:http|request|rpc_server)\w*?_(seconds|milliseconds)(?:_by_\w+)?)_(bucket|sum|count)$/;
 const COUNTER =
-  /^(?:\w*http_(?:server_)?requests?|istio_requests|traefik_service_requests|traces_service_graph_request)_total$|^nginx_ingress_controller_requests$/;
+  /^(?:\w*http_(?:server_)?requests?|istio_requests|traefik_service_requests|traces_service_graph_request)_total$|^nginx_ingress_controller_requests$|^grpc_server_handled_total$/;
+/** A counter with the prefix of an application. It counts the requests of a server only beside a histogram with that prefix. */
+const OWN_COUNTER = /^(\w+_request)(?:s|_count)?_total$/;
 /** Metrics of outgoing requests, of parts of a request, and of the monitoring itself. */
 const OTHER = /client|outgoing|upstream|connect|header|active|response_duration|entrypoint|router|^(?:prom|scrape|go_|haproxy_)/;
 const HAPROXY = /^haproxy_(?:(frontend|backend)_http_responses_total|backend_(active_servers|(?:response|queue)_time_average_seconds))$/;
 
-const ROUTE = ['http_route', 'route', 'handler', 'uri', 'path', 'view', 'grpc_method', 'endpoint'];
-const METHOD = ['http_request_method', 'http_method', 'method'];
+const ROUTE = ['http_route', 'route', 'handler', 'uri', 'path', 'view', 'grpc_method', 'rpc_method', 'endpoint'];
+export const METHOD = ['http_request_method', 'http_method', 'method'];
 const STATUS = ['http_response_status_code', 'http_status_code', 'status_code', 'response_code', 'status', 'code'];
+const GRPC_STATUS = ['grpc_response_status', 'grpc_code', 'grpc_status', 'rpc_grpc_status_code'];
 const SERVICE = ['destination_workload', 'service_name', 'exported_service', 'application', 'service', 'app', 'job'];
 const INSTANCE = ['pod', 'service_instance_id', 'instance'];
 
@@ -42,18 +45,37 @@ const WORDS: readonly (readonly [RegExp, Field])[] = [
 export function isKnownMetric(name: string): boolean {
   return (
     name.length < 200 &&
-    (HAPROXY.test(name) || name === 'process_cpu_seconds_total' || ((HISTOGRAM.test(name) || COUNTER.test(name)) && !OTHER.test(name)))
+    (HAPROXY.test(name) ||
+      name === 'process_cpu_seconds_total' ||
+      ((HISTOGRAM.test(name) || COUNTER.test(name) || OWN_COUNTER.test(name)) && !OTHER.test(name)))
   );
 }
 
-function labelOf({ labels }: TimeSeries, keys: readonly string[]): string {
+/** True for a counter of something else than the requests of a server, such as those of its cache. */
+export function isForeignCounter(name: string, names: readonly string[]): boolean {
+  const prefix = COUNTER.test(name) ? undefined : OWN_COUNTER.exec(name)?.[1];
+  return prefix !== undefined && !names.some((other) => other.startsWith(prefix) && HISTOGRAM.test(other));
+}
+
+export function labelOf({ labels }: TimeSeries, keys: readonly string[]): string {
   return keys.map((key) => labels.get(key)).find(Boolean) ?? '';
 }
 
 /** Undefined without a status. `5xx` is a status too. */
+export function statusOf(series: TimeSeries): number | undefined {
+  const written = labelOf(series, STATUS);
+  const status = /^\d/.test(written) ? Number(written.replaceAll('x', '0')) : /error|fail|other/i.test(written) ? 500 : 200;
+  return withGrpc(written === '' ? undefined : status, labelOf(series, GRPC_STATUS));
+}
+
 function hasFailed(series: TimeSeries): boolean | undefined {
-  const status = labelOf(series, STATUS);
-  return status === '' ? undefined : /^\d/.test(status) ? isFailure(Number(status.replaceAll('x', '0'))) : /error|fail|other/i.test(status);
+  const status = statusOf(series);
+  return status === undefined ? undefined : isFailure(status);
+}
+
+/** Empty without a route. `endpoint` can also be the name of a port. */
+export function routeIn(series: TimeSeries): string {
+  return labelOf(series, ROUTE.slice(0, series.labels.get('endpoint')?.startsWith('/') ? undefined : -1));
 }
 
 function scaled(points: readonly Point[], factor: number): readonly Point[] {
@@ -63,7 +85,6 @@ function scaled(points: readonly Point[], factor: number): readonly Point[] {
 function haproxyReading(series: TimeSeries): Reading[] {
   const [, side, gauge = ''] = HAPROXY.exec(series.name) ?? [];
   const proxy = labelOf(series, ['proxy', 'backend', 'frontend']);
-  if (/^(?:stats?|prometheus|metrics|exporter)$/.test(proxy)) return [];
   const common = {
     subjects: [side === 'frontend' ? { type: 'total' as const } : { type: 'component' as const, name: cleanLabel(proxy) }],
     points: series.points,
@@ -86,7 +107,7 @@ export function serviceOf(series: TimeSeries): string {
 
 function subjectsOf(series: TimeSeries, isOnlyService: boolean): Subject[] {
   const name = cleanLabel(serviceOf(series));
-  const route = labelOf(series, ROUTE.slice(0, series.labels.get('endpoint')?.startsWith('/') ? undefined : -1));
+  const route = routeIn(series);
   const caller = labelOf(series, series.name.startsWith('traces_service_graph') ? ['client'] : ['source_workload']);
   return [
     ...(isOnlyService ? [{ type: 'total' as const }] : []),
@@ -107,8 +128,6 @@ export function hintedField(hint: string): Field | undefined {
 export function readingsOf(series: TimeSeries, hint: string, names: ReadonlySet<string>, isOnlyService: boolean): Reading[] {
   const { name, labels, points } = series;
   if (HAPROXY.test(name)) return haproxyReading(series);
-  // Both proxies of a mesh report each request.
-  if (labels.get('reporter') === 'source') return [];
   const failed = hasFailed(series);
   const subjects = subjectsOf(series, isOnlyService);
   const isCounter = isKnownMetric(name);

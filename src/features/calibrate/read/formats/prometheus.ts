@@ -1,27 +1,30 @@
 // Results of the query API of Prometheus, and scrapes in its text format.
 import { at, ensure, entries, list, number, text } from '../../../import/data.js';
 import type { SourceNote } from '../../measurements.js';
-import { detached, lineSink, parseJson, ReadError, textSink, type Content, type Format, type Reader } from '../format.js';
+import {
+  detached,
+  lineSink,
+  NoRequests,
+  parseJson,
+  ReadError,
+  textSink,
+  type Content,
+  type Format,
+  type Reader,
+  type Tally,
+} from '../format.js';
 import { FILE_TIMES, ONE_READING } from '../notes.js';
 import { contentOf, type Point, type ReadingOptions } from '../periods/readings.js';
-import { hintedField, isKnownMetric, readingsOf, serviceOf, type TimeSeries } from './prometheus-metrics.js';
+import { hintedField, isKnownMetric } from './prometheus-metrics.js';
+import { selectedReadings, type Hinted } from './prometheus-selection.js';
 
 const MAX_SAMPLES = 500_000;
 const SAMPLE = /^([a-z_:][\w:]*)(?:\{(.*)\})? +(\S+)(?: +(\d[\d.]*))?$/i;
 
-interface Hinted extends TimeSeries {
-  readonly hint: string;
-}
-
-function contentFrom(all: readonly Hinted[], notes: readonly SourceNote[], options: ReadingOptions): Content {
-  const names = new Set(all.map(({ name }) => name));
-  const services = new Set(all.filter(({ name }) => !/^(?:process|haproxy)_/.test(name)).map(serviceOf));
-  const isOnlyService = services.size === 1 && ![...names].some((name) => name.startsWith('haproxy_frontend'));
-  const readings = all
-    .flatMap((series) => readingsOf(series, series.hint, names, isOnlyService))
-    .filter(({ subjects }) => subjects.length > 0);
+function contentFrom(tally: Tally, all: readonly Hinted[], notes: readonly SourceNote[], options: ReadingOptions): Content {
+  const readings = selectedReadings(all, tally);
   if (readings.length === 0)
-    throw new ReadError('has no known metric of requests, such as `http_server_request_duration_seconds_bucket` or `http_requests_total`');
+    throw new NoRequests('has no known metric of requests, such as `http_server_request_duration_seconds_bucket` or `http_requests_total`');
   const content = contentOf(readings, options);
   const own = [...notes];
   if (readings.some(({ fields }) => fields.includes(Infinity)))
@@ -55,7 +58,7 @@ function sinceStart(series: Hinted, start: number, time: number): Hinted {
   };
 }
 
-function queryReader(): Reader {
+function queryReader(tally: Tally): Reader {
   const all: Hinted[] = [];
   const notes: SourceNote[] = [];
   return {
@@ -63,6 +66,8 @@ function queryReader(): Reader {
       textSink(32, (json) => {
         const document = parseJson(json);
         if (text(document, 'status') === 'error') throw new ReadError('is the answer to a query that failed');
+        if (list(document, 'warnings').length > 0)
+          tally.gaps.add('has `warnings` of Prometheus, so its data can be incomplete. Read them, and query again.');
         const results = list(document, 'data', 'result').map((result): Hinted => {
           const labels = new Map(entries(result, 'metric').map(([key, value]) => [key, text(value)]));
           const points = (at(result, 'value') ? [at(result, 'value')] : list(result, 'values'))
@@ -99,10 +104,10 @@ function queryReader(): Reader {
         joined.set(key, before ? { ...before, points: [...before.points, ...series.points].sort((a, b) => a[0] - b[0]) } : series);
       }
       const series = [...joined.values()];
-      if (series.some(({ points }) => points.length > 1)) return contentFrom(series, notes, {});
+      if (series.some(({ points }) => points.length > 1)) return contentFrom(tally, series, notes, {});
       const areCounts = series.some(({ name }) => isKnownMetric(name));
       const instant = series.map((each) => sinceStart(each, 0, 1));
-      return contentFrom(instant, areCounts ? [...notes, ONE_READING] : notes, { only: areCounts ? 'counts' : 'rates' });
+      return contentFrom(tally, instant, areCounts ? [...notes, ONE_READING] : notes, { only: areCounts ? 'counts' : 'rates' });
     },
   };
 }
@@ -131,7 +136,7 @@ function seriesOf(key: string, instance: number | undefined, points: Point[]): H
   };
 }
 
-function scrapeContent(scrapes: readonly Scrape[]): Content {
+function scrapeContent(scrapes: readonly Scrape[], tally: Tally): Content {
   const hasClock = scrapes.every((scrape) => timeOf(scrape) !== undefined);
   const timed = scrapes
     .map((scrape) => ({ ...scrape, time: (hasClock ? timeOf(scrape) : scrape.modified) ?? NaN }))
@@ -163,12 +168,12 @@ function scrapeContent(scrapes: readonly Scrape[]): Content {
       return !isSingle ? each : hasTimes ? sinceStart(each, first?.start ?? 0, first?.time ?? 1) : sinceStart(each, 0, 1);
     }),
   );
-  return contentFrom(series, [...(isSingle ? [ONE_READING] : []), ...(hasTimes && !hasClock ? [FILE_TIMES] : [])], {
+  return contentFrom(tally, series, [...(isSingle ? [ONE_READING] : []), ...(hasTimes && !hasClock ? [FILE_TIMES] : [])], {
     only: hasTimes ? undefined : 'counts',
   });
 }
 
-function scrapeReader(): Reader {
+function scrapeReader(tally: Tally): Reader {
   const scrapes: Scrape[] = [];
   let samples = 0;
   return {
@@ -194,7 +199,7 @@ function scrapeReader(): Reader {
           throw new ReadError(`has more than ${MAX_SAMPLES} samples of requests or 2000 scrapes, the limits`);
       });
     },
-    finish: () => scrapeContent(scrapes),
+    finish: () => scrapeContent(scrapes, tally),
   };
 }
 

@@ -1,12 +1,12 @@
 import { groupBy, sum } from '../../../../base/index.js';
 import type { Period, Series, SourceNote } from '../../measurements.js';
 import { figure, rateOf, shareOf } from '../figures.js';
-import { present, ReadError, textSink, type Content, type Format, type Reader } from '../format.js';
+import { present, ReadError, textSink, type Content, type Format, type Reader, type Tally } from '../format.js';
 import { COUNTER_RESET, FILE_TIMES, ONE_READING } from '../notes.js';
 
-/** Commands of monitoring, replication and connections, which are not the load of the application. */
-const HOUSEKEEPING =
-  /^(?:info|ping|config|client|hello|auth|select|slowlog|latency|command|cluster|replconf|psync|memory|dbsize|multi|exec|quit)(?:\||$)/;
+/** Commands of monitoring, and of replication and connections. They are not the load of the application. */
+const MONITORING = /^(?:info|ping|config|slowlog|latency|memory|dbsize)(?:\||$)/;
+const SET_UP = /^(?:client|hello|auth|select|command|cluster|replconf|psync|multi|exec|quit)(?:\||$)/;
 const READ =
   /^(?:[hm]{0,2}get(?:all|range|bit|ex)?|h?exists|[lzx]\w*range\w*|\w*(?:len|card|scan|members?|score|rank|count)|p?ttl|type|h?keys|hvals|lindex|xread|\w+_ro)$/;
 
@@ -33,7 +33,9 @@ function infoOf(text: string, modified: number | undefined): Info {
     const command = key.slice('cmdstat_'.length);
     if (calls === undefined) {
       if (/^\d+(?:\.\d+)?$/.test(value)) values.set(key, Number(value));
-    } else if (!HOUSEKEEPING.test(command)) {
+    } else if (MONITORING.test(command)) add('monitoring', Number(calls));
+    else if (SET_UP.test(command)) add('set-up', Number(calls));
+    else {
       for (const operation of ['', READ.test(command) ? 'read' : 'write']) {
         add(`calls ${operation}`, Number(calls));
         add(`time ${operation}`, Number(micros) / 1e6);
@@ -86,7 +88,7 @@ function periodOf(servers: readonly Growth[], operation: string, hasCpu: boolean
   });
 }
 
-function contentOf(infos: readonly Info[]): Content {
+function contentOf(infos: readonly Info[], tally: Tally): Content {
   const notes = new Set<SourceNote>();
   const sorted = infos.toSorted((a, b) => (a.time ?? 0) - (b.time ?? 0) || a.uptime - b.uptime);
   const all = [...groupBy(sorted, ({ id }) => id).values()];
@@ -100,6 +102,7 @@ function contentOf(infos: readonly Info[]): Content {
     servers.length === 1 && only.length > 1 && only.length <= 13
       ? only.slice(1).map((after, index) => [growthOf(only[index], after, notes)])
       : [servers.flatMap((own) => own.slice(-1).map((after) => growthOf(own.length > 1 ? own[0] : undefined, after, notes)))];
+  for (const reason of ['monitoring', 'set-up'] as const) tally.exclude(reason, sum(intervals.flat().map(({ of }) => of(reason))));
   const has = (key: string): boolean => infos.some(({ values }) => (values.get(key) ?? 0) > 0);
   if (!has('calls ') && !has('keyspace_hits'))
     throw new ReadError('has no commands of an application; run `redis-cli INFO everything` under load');
@@ -116,7 +119,7 @@ function contentOf(infos: readonly Info[]): Content {
   };
 }
 
-function reader(): Reader {
+function reader(tally: Tally): Reader {
   const infos: Info[] = [];
   return {
     open: ({ modified }) =>
@@ -124,7 +127,7 @@ function reader(): Reader {
         for (const part of text.split(/^(?=# Server\s)/m))
           if (/^(?:total_commands_processed|cmdstat_)/m.test(part)) infos.push(infoOf(part, modified));
       }),
-    finish: () => contentOf(infos),
+    finish: () => contentOf(infos, tally),
   };
 }
 

@@ -1,4 +1,4 @@
-// Traces in the JSON of OpenTelemetry, Tempo or Jaeger.
+// Traces in the JSON of OpenTelemetry, Tempo, Jaeger or Zipkin.
 import { JSONParser } from '@streamparser/json';
 import { at, ensure, text } from '../../../import/data.js';
 import { joinLinked } from '../../../import/telemetry/links.js';
@@ -6,11 +6,11 @@ import { attributesOf, compactBatch, compactSpan, spansOf, type Span } from '../
 import { routeTitle } from '../../../import/telemetry/traces.js';
 import { latencyOf, visitsOf, type Visit } from '../../../import/telemetry/visits.js';
 import { counted, percent } from '../../../../base/index.js';
-import type { SourceNote } from '../../measurements.js';
-import { ReadError, type Content, type Format, type Reader, type Sink } from '../format.js';
-import { cleanLabel } from '../names.js';
-import { isFailure } from '../notes.js';
+import type { Exclusion, SourceNote } from '../../measurements.js';
+import { ReadError, type Content, type Format, type Reader, type Sink, type Tally } from '../format.js';
+import { cleanLabel, requestOf } from '../names.js';
 import { Timeline } from '../periods/timeline.js';
+import { isFailure, isRefusal, withGrpc } from '../status.js';
 
 /** Spans wait for the rest of their trace until there are more than these. */
 const MAX_OPEN_SPANS = 200_000;
@@ -18,6 +18,8 @@ const MAX_DEPTH = 200;
 
 interface MarkedSpan extends Span {
   readonly failed?: boolean;
+  readonly isRefused?: boolean;
+  readonly agent?: string | undefined;
 }
 
 /** The probability with which a span was kept, if it says so. */
@@ -30,23 +32,28 @@ function samplingOf(span: unknown, attributes: ReadonlyMap<string, string>): num
 }
 
 class Traces implements Reader {
-  private readonly timeline = new Timeline({ resolution: 0, inner: 'ownTime' });
+  private readonly timeline: Timeline;
   private readonly waiting = new Map<string, MarkedSpan[]>();
   private readonly probabilities = new Set<number>();
   private readonly titles = new Map<string, string>();
   private waitingSpans = 0;
   private orphans = 0;
 
+  constructor(private readonly tally: Tally) {
+    this.timeline = new Timeline({ tally, resolution: 0, inner: 'ownTime' });
+  }
+
   open(): Sink {
     const parser = new JSONParser({ separator: '' });
+    const spansIn = (value: unknown): Iterable<Span> => spansOf(value, (span) => this.marked(span));
     parser.onValue = ({ value, key, parent, stack }) => {
-      if (stack.length === 0) this.add(spansOf(value));
+      if (stack.length === 0) this.add(spansIn(value));
       else if (stack.length > MAX_DEPTH) throw new ReadError(`is nested more than ${MAX_DEPTH} levels deep`);
       else if (typeof key === 'number') {
         const name = stack.at(-1)?.key;
         if (name === 'spans') (parent as unknown[])[key] = this.marked(value);
         else if (name === 'resourceSpans' || name === 'batches' || stack.length === 1 || (name === 'data' && stack.length === 2)) {
-          this.add(name === 'resourceSpans' || name === 'batches' ? compactBatch(value) : spansOf(value));
+          this.add(name === 'resourceSpans' || name === 'batches' ? compactBatch(value) : spansIn(value));
           (parent as unknown[])[key] = null;
         }
       }
@@ -101,19 +108,23 @@ class Traces implements Reader {
     const attributes = attributesOf(at(written, 'attributes') ?? at(written, 'tags'));
     const probability = samplingOf(written, attributes);
     if (probability !== undefined && this.probabilities.size < 2) this.probabilities.add(probability);
-    const status = attributes.get('http.response.status_code') ?? attributes.get('http.status_code');
-    const failed =
-      /^2$|ERROR/.test(text(written, 'status', 'code')) ||
-      attributes.get('error') === 'true' ||
-      (status !== undefined && isFailure(Number(status)));
+    const first = (...keys: string[]): string | undefined => keys.map((key) => attributes.get(key)).find(Boolean);
+    const status =
+      withGrpc(Number(first('http.response.status_code', 'http.status_code') ?? 200), first('rpc.grpc.status_code', 'grpc.status_code')) ??
+      200;
+    const failed = /^2$|ERROR/.test(text(written, 'status', 'code')) || attributes.get('error') === 'true' || isFailure(status);
     const span = compactSpan(at(written, 'compact') === undefined ? written : null);
+    const agent = span.kind === 'server' ? first('user_agent.original', 'http.user_agent') : undefined;
     // A number holds nanoseconds since 1970 only to a fraction of a microsecond.
-    return { ...span, start: Math.round(span.start), end: Math.round(span.end), failed };
+    return { ...span, start: Math.round(span.start), end: Math.round(span.end), failed, isRefused: isRefusal(status), agent };
   }
 
   private add(spans: Iterable<MarkedSpan>): void {
     for (const span of spans) {
-      if (!(span.start > 0 && span.start < 1e16)) continue;
+      if (!(span.start > 0 && span.start < 1e16)) {
+        if (/^0*$/.test(span.parent)) this.tally.exclude('unreadable');
+        continue;
+      }
       ensure(this.waiting, span.trace, () => []).push(span);
       if (++this.waitingSpans > MAX_OPEN_SPANS) this.flush(MAX_OPEN_SPANS / 2);
     }
@@ -129,6 +140,13 @@ class Traces implements Reader {
       this.waitingSpans -= spans.length;
     }
     for (const spans of joinLinked(done)) this.record(spans);
+  }
+
+  private exclusionOf({ environment = '', agent, isRefused }: MarkedSpan, title: string): Exclusion | undefined {
+    const { method = '', path = title } = requestOf(title) ?? {};
+    if (this.tally.isIgnored('environment', environment)) return 'ignored';
+    if (this.tally.isMonitoring(method, path, agent)) return 'monitoring';
+    return isRefused ? 'refused' : undefined;
   }
 
   private record(spans: readonly MarkedSpan[]): void {
@@ -166,9 +184,15 @@ class Traces implements Reader {
       for (const call of visit.calls) recordVisit(call, name);
     };
     for (const { root, visit } of visitsOf(spans, () => undefined)) {
-      if (!/^0*$/.test(root.parent)) this.orphans++;
       if (this.titles.size > 2000) this.titles.clear();
       const title = ensure(this.titles, root.route, () => routeTitle(root.route).replaceAll('{id}', ':id'));
+      const reason = this.exclusionOf(root, title);
+      if (reason !== undefined) {
+        this.tally.exclude(reason);
+        continue;
+      }
+      this.tally.label('environment', root.environment ?? '');
+      if (!/^0*$/.test(root.parent)) this.orphans++;
       const outcome = { latency: latencyOf(visit) / 1e6, failed: failures.has(`${root.start} ${root.end}`) };
       timeline.arrive({ time: root.start / 1e6, tick: 0.001, hasZone: true }, 0);
       timeline.record(timeline.total, outcome);
@@ -181,6 +205,6 @@ class Traces implements Reader {
 export const TRACES: Format = {
   name: 'traces',
   load: 'production',
-  detects: ({ text: start }) => /^\s*[{[]/.test(start) && /"(?:resourceSpans|scopeSpans|spans)"\s*:/.test(start),
-  reader: () => new Traces(),
+  detects: ({ text: start }) => /^\s*[{[]/.test(start) && /"(?:resourceSpans|scopeSpans|spans|localEndpoint)"\s*:/.test(start),
+  reader: (tally) => new Traces(tally),
 };

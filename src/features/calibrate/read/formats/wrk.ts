@@ -1,9 +1,13 @@
-import { sum } from '../../../../base/index.js';
-import { ReadError, wholeFile, type Content, type Format } from '../format.js';
+import { groupBy, sum } from '../../../../base/index.js';
+import { ReadError, wholeFile, type Content, type Format, type Tally } from '../format.js';
+import { routeSubject } from '../names.js';
 import { CLOSED_LOAD, failureNotes, WHOLE_RUN } from '../notes.js';
 import { durationOf, summaryPeriod, type Summary } from './summary.js';
 
 const RUN = /^(?=Running \S+ test @)/m;
+const MAX_RUNS = 500;
+/** A route during the run of another one. */
+const IDLE = { requests: 0, rate: { value: 0, noise: 0 } };
 const CORRECTED = {
   code: 'coordinated-omission',
   message: 'The latencies count from the time at which each request was due, as wrk2 corrects them for coordinated omission.',
@@ -38,14 +42,28 @@ function summaryOf(run: string): Summary {
   };
 }
 
-function readRuns(text: string): Content {
+function readRuns(text: string, tally: Tally): Content {
   const runs = text
     .split(RUN)
     .filter((run) => run.startsWith('Running '))
-    .map(summaryOf);
+    .flatMap((run) => {
+      const [, host = '', path = '/'] = /@ \w+:\/\/(?:[^\s/]*@)?([^\s/?#]*)(\/\S*)?/.exec(run.slice(0, 2000)) ?? [];
+      const summary = summaryOf(run);
+      if (tally.isIgnored('host', host)) {
+        tally.exclude('ignored', summary.requests);
+        return [];
+      }
+      tally.label('host', host);
+      // A script can change the method, so the route has none.
+      return { ...summary, subject: routeSubject(path) };
+    });
+  if (runs.length > MAX_RUNS) throw new ReadError(`has more than ${MAX_RUNS} runs, the limit`);
+  const routes = [...groupBy(runs, ({ subject }) => JSON.stringify(subject)).values()].flatMap((own) =>
+    own.slice(0, 1).map(({ subject }) => ({ subject, periods: runs.map((run) => (own.includes(run) ? summaryPeriod(run) : IDLE)) })),
+  );
   const total = (key: 'failed' | 'requests'): number => sum(runs.map((run) => run[key] ?? 0));
   return {
-    series: [{ subject: { type: 'total' }, periods: runs.map(summaryPeriod) }],
+    series: [{ subject: { type: 'total' }, periods: runs.map(summaryPeriod) }, ...routes],
     notes: [
       WHOLE_RUN,
       runs.some(({ users }) => users !== undefined) ? CLOSED_LOAD : CORRECTED,

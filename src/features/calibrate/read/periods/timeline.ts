@@ -2,7 +2,7 @@
 import { counted, sum } from '../../../../base/index.js';
 import type { Period, Series, SourceNote, Subject } from '../../measurements.js';
 import { figure, rateOf } from '../figures.js';
-import { detached, present, ReadError, type Content } from '../format.js';
+import { detached, NoRequests, present, ReadError, type Content, type Tally } from '../format.js';
 import type { Instant } from '../instant.js';
 import { failureNotes, LOCAL_TIME } from '../notes.js';
 import { Bins, Cell, Track, type Bin } from './bins.js';
@@ -31,6 +31,8 @@ export interface Outcome {
 }
 
 export interface TimelineOptions {
+  /** Receives the number of the recorded requests. */
+  readonly tally?: Tally;
   /** The unit to which latencies are rounded, in seconds. */
   readonly resolution: number;
   readonly inner?: 'withoutQueue' | 'ownTime';
@@ -102,7 +104,8 @@ export class Timeline {
 
   /** `isClosed` is false when the numbers of users are not those of a closed load. Each recorded request stands for `weight` requests. */
   finish({ isClosed = true, weight = 1 } = {}): Content {
-    if (this.total.requests === 0) throw new ReadError('has no complete request');
+    if (this.options.tally) this.options.tally.admitted = this.total.requests;
+    if (this.total.requests === 0) throw new NoRequests('has no complete request');
     const notes: SourceNote[] = [];
     const recording = this.recording(isClosed, notes);
     const hours = recordedHours(this.bins.sorted(''));

@@ -1,0 +1,40 @@
+// The formats `common` and `combined` of Apache with `%D`, the duration in microseconds.
+import type { Format } from '../format.js';
+import { instantReader } from '../instant.js';
+import { isFailure } from '../status.js';
+import { accessLog, recordOf, type LineParser } from './access-log.js';
+import { combinedOf } from './combined.js';
+
+/** `%D`, `%T/%D`, or `%D` with its unit. Two numbers are the sizes of `combinedio`. */
+const DURATION = /^ (?:(\d+)|\**\d+\/(\d+)\**|(?:duration=)?(\d+)us) *$/;
+/** A number that is mostly below this is no time in microseconds. */
+const FASTEST = 200;
+
+const BARE = {
+  code: 'assumed-field',
+  message: 'The last number of each line is read as `%D` of Apache, in microseconds. If it is another value, name it: `duration=12ms`.',
+};
+
+function parser(): LineParser {
+  const instantAt = instantReader();
+  return (line) => {
+    const combined = combinedOf(recordOf(line));
+    const instant = combined && instantAt(combined.time);
+    if (!instant) return undefined;
+    const { method, target, status, agent, rest } = combined;
+    const [, bare, paired, named] = DURATION.exec(rest) ?? [];
+    const latency = status === 101 ? -1 : Number(bare ?? paired ?? named) / 1e6;
+    return { instant, isEnd: false, method, target, status, agent, latency, failed: isFailure(status), note: bare ? BARE : undefined };
+  };
+}
+
+export const APACHE_LOG: Format = {
+  ...accessLog('Apache log', parser),
+  detects({ lines }) {
+    const parse = parser();
+    const all = lines.flatMap((line) => parse(line.slice(0, 8192)) ?? []);
+    const timed = all.filter(({ latency, note }) => latency >= (note ? FASTEST / 1e6 : 0));
+    // A number that never changes is a port or the id of a process.
+    return 2 * timed.length > all.length && timed.some(({ latency, note }) => !note || latency !== timed[0]?.latency);
+  },
+};
