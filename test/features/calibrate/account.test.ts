@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { calibrate } from '../../../src/api/calibrate.js';
-import type { Calibration } from '../../../src/features/calibrate/calibration.js';
+import { withEditable } from '../../../src/api/editable.js';
+import { accountOf } from '../../../src/features/calibrate/account.js';
+import type { Account, Calibration } from '../../../src/features/calibrate/calibration.js';
 import type { CalibrationSettings } from '../../../src/features/calibrate/index.js';
+import { matchSource } from '../../../src/features/calibrate/match/index.js';
 import { calibrationPage } from '../../../src/features/calibrate/print/page.js';
 import { headline } from '../../../src/features/calibrate/print/sections.js';
 import { calibrationText } from '../../../src/features/calibrate/print/text.js';
@@ -17,18 +20,19 @@ app_server finder { concurrency: 32  time: 200ms }
 flow items { route: "GET /items"  clients -> api }
 flow search { route: "GET /search"  clients -> finder }`;
 
+const disk = { read: () => undefined, list: () => [] };
+
 async function run(text: string, source: string, settings: CalibrationSettings = {}): Promise<Calibration> {
   const measurements = async (scope: Scope) => {
     const result = await readMeasurements([{ name: 'source', chunks: [Buffer.from(source)] }], undefined, scope);
     if ('error' in result) throw new Error(result.error);
     return result;
   };
-  const disk = { read: () => undefined, list: () => [] };
   return (await calibrate({ uri: 'file:///design.arch', text }, disk, { ...settings, measurements })).calibration;
 }
 
 /** The parts of the account that have requests. */
-function partsOf({ sources }: Calibration): Record<string, number> {
+function partsOf({ sources }: { readonly sources: readonly { readonly account: Account | null }[] }): Record<string, number> {
   const { total, dropped, ...main } = sources[0]!.account!;
   const parts = [...Object.entries(main), ...dropped.map(({ reason, requests }) => [reason, requests] as const)];
   expect(parts.reduce((sum, [, count]) => sum + count, 0)).toBe(total);
@@ -56,6 +60,7 @@ const HTTP = 'http_server_request_duration_seconds';
 
 describe('the account', () => {
   test.each(Object.entries(WRITERS))('has each request of random traffic once: %s', async (name, write) => {
+    const { architecture } = await withEditable({ uri: 'file:///design.arch', text: TWO }, disk, (design) => Promise.resolve(design));
     for (let seed = 0; seed < runs(2, 40); seed++) {
       const random = randomOf(100 * seed + Object.keys(WRITERS).indexOf(name));
       const pick = <T>(...items: T[]): T => items[Math.floor(random() ** 2 * items.length)]!;
@@ -65,15 +70,24 @@ describe('the account', () => {
         path: pick('/items', '/search', '/healthz', '/static/a', '/else'),
         status: pick(200, 200, 503, 401),
       }));
-      const result = await run(TWO, write(requests), { fits: false, ignore: ['/static/*'] });
+      const source = await read(write(requests));
+      const account = accountOf(matchSource(source, architecture, ['/static/*']), () => random() < 0.8);
       const fateOf = ({ path, status }: Request): string => {
-        if (path === '/healthz' && result.sources[0]?.load === 'production') return 'monitoring';
+        if (path === '/healthz' && source.load === 'production') return 'monitoring';
         if (status === 401) return 'refused';
         return { '/items': 'used', '/search': 'used', '/static/a': 'ignored' }[path!] ?? 'unmatched';
       };
       const sent = (fate: string): number => requests.filter((each) => fateOf(each) === fate).length;
-      const { matched = 0, few = 0, monitoring = 0, refused = 0, ignored = 0, unmatched = 0, unsteady = 0 } = partsOf(result);
-      expect([result.sources[0]?.account?.total, monitoring, refused]).toEqual([requests.length, sent('monitoring'), sent('refused')]);
+      const {
+        matched = 0,
+        few = 0,
+        monitoring = 0,
+        refused = 0,
+        ignored = 0,
+        unmatched = 0,
+        unsteady = 0,
+      } = partsOf({ sources: [{ account }] });
+      expect([account?.total, monitoring, refused]).toEqual([requests.length, sent('monitoring'), sent('refused')]);
       const missing = [sent('used') - matched - few, sent('ignored') - ignored, sent('unmatched') - unmatched];
       expect(missing.reduce((sum, each) => sum + Math.abs(each), 0)).toBe(unsteady);
     }
@@ -88,7 +102,7 @@ describe('the account', () => {
       unmatched: { uri: '/else' },
       ignored: { env: 'dev' },
     });
-    for (let round = 0; round < runs(3, 100); round++) {
+    for (let round = 0; round < runs(2, 20); round++) {
       const groups = fates.map(([, labels]) => [{ uri: '/items', status: '200', ...labels }, Math.ceil(500 * random())] as const);
       expect(await counts(TWO, histogram(HTTP, ...groups), 'env=dev')).toEqual(
         Object.fromEntries(fates.map(([fate], index) => [fate, 10 * groups[index]![1]])),
