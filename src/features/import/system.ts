@@ -75,6 +75,8 @@ export interface Component {
   image?: string | undefined;
   /** Its variables, its command and the lines of its mounted files. They can contain secrets. */
   settings?: readonly Setting[] | undefined;
+  /** The processors and the bytes of memory that its container may use. */
+  limits?: readonly [number | undefined, number | undefined];
   /** Set for a program that serves no users. */
   duty?: Duty | undefined;
   /** The timeout of all its calls. */

@@ -88,7 +88,7 @@ describe('rendering', () => {
     needs(POSIX);
     expect((await project(CHART).spandrel('import app --render')).err).toContain('helm is not on the PATH; install Helm');
     expect(project(CHART).shown({ render: { PATH: 'bin' } })).toContain('helm is not on the PATH');
-    expect(project(OVERLAY, {}).shown()).toMatch(/replicas: 1[\s\S]*neither kustomize nor kubectl is on the PATH/);
+    expect(project(OVERLAY, {}).shown()).toMatch(/replicas: assumed 1[\s\S]*neither kustomize nor kubectl is on the PATH/);
     const helm = 'echo "WARNING: a\nError: password=hunter2 is short" >&2; exit 1';
     expect(project(CHART, { helm }).shown()).toMatch(/helm failed \(password=\*\*\*.*--render app\/chart my-values.yaml/);
     const dependent = {

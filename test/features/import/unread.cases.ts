@@ -61,6 +61,50 @@ describe('settings of the clouds and of charts', () => {
     expect(plain(importFiles(terraform(resource('google_cloud_run_v2_service', 'a', body))).text)).toContain(expected);
   });
 
+  test.each([
+    ['Y1', '5m'],
+    ['EP1', '30m'],
+    ['P1v3', '30m'],
+  ])('a function on the plan %s times out after %s', async (sku, timeout) => {
+    const { text } = await imported(
+      terraform(
+        resource('azurerm_service_plan', 'a', `sku_name = "${sku}"`),
+        resource('azurerm_linux_function_app', 'a', 'service_plan_id = azurerm_service_plan.a.id'),
+      ),
+    );
+    expect(text).toContain(`timeout: assumed ${timeout}`);
+  });
+
+  test('the name of a server with workers does not change its limits', () => {
+    const [web, api] = ['web', 'api'].map((name) =>
+      importFiles({
+        'compose.yaml': `services:\n  ${name}: { image: shop/app, command: gunicorn --workers=2 --threads=3, cpus: 0.5, mem_limit: 1g }`,
+      }),
+    );
+    for (const { text, unread } of [web!, api!]) {
+      expect(plain(text)).toContain('{ replicas: 1 cpu_share: 0.5 memory: 1GiB workers: 2 threads: 3 }');
+      expect(unread).toEqual([]);
+    }
+  });
+
+  test.each([300, 0])('Traffic Manager and Route 53 keep a TTL of %i s', async (ttl) => {
+    const azure = terraform(
+      resource('azurerm_linux_web_app', 'api'),
+      resource('azurerm_traffic_manager_profile', 'a', `dns_config { ttl = ${ttl} }`),
+      resource(
+        'azurerm_traffic_manager_azure_endpoint',
+        'a',
+        'profile_id = azurerm_traffic_manager_profile.a.id; target_resource_id = azurerm_linux_web_app.api.id',
+      ),
+    );
+    const aws = terraform(
+      resource('aws_instance', 'api'),
+      resource('aws_route53_record', 'a', `name = "shop.example.com"; type = "A"; ttl = ${ttl}; records = [aws_instance.api.public_ip]`),
+    );
+    for (const files of [azure, aws]) expect((await imported(files)).text).toContain(`ttl: ${ttl}s`);
+    expect(importFiles(azure).text).toContain('health_check: { interval: 30s, failures: 4 }');
+  });
+
   test('groups in different zones do not fail together', () => {
     const groups = ['b', 'd'].map((zone) => resource('google_compute_instance_group_manager', zone, `zone = "europe-west1-${zone}"`));
     expect(importFiles(terraform(...groups)).text.match(/zone: \d/g)).toEqual(['zone: 1', 'zone: 2']);
@@ -140,6 +184,25 @@ describe('an absence needs proof', () => {
     ],
   ])('a database beside %s', (_, files, expected) => {
     expect(importFiles(files).text).toContain(expected);
+  });
+
+  test.each([
+    ['components: ["https://git.example.com/probes?ref=v1"]', false],
+    ['patches: [{ path: "https://git.example.com/probes.yaml" }]', false],
+    ['patches: [{ path: missing.yaml, target: { kind: Deployment } }]', false],
+    ['transformers: [missing.yaml]', false],
+    ['replacements: [{ targets: [{ select: { name: api }, fieldPaths: [spec.replicas] }] }]', false],
+    ['replacements: [{ targets: [{ select: { name: api }, fieldPaths: [metadata.labels.team] }] }]', true],
+    ['patches: [{ path: missing.yaml, target: { kind: Ingress } }]', true],
+    ['bases: ["https://git.example.com/other?ref=v1"]', true],
+  ])('a workload of a kustomization with %s', (step, isProven) => {
+    const { text } = importFiles({
+      'kustomization.yaml': `resources: [api.yaml]\n${step}`,
+      'api.yaml': `apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: api }
+spec: { template: { metadata: { labels: { app: api } }, spec: { containers: [{ name: api, image: shop/api }] } } }
+---\napiVersion: v1\nkind: Service\nmetadata: { name: api }\nspec: { selector: { app: api } }`,
+    });
+    expect(plain(text)).toContain(isProven ? 'api { replicas: 1 readiness: off }' : 'api { replicas: assumed 1 }');
   });
 
   test('a failover group has a secondary', async () => {

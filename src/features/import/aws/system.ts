@@ -89,6 +89,8 @@ function setRouting(dns: Component, records: readonly { record: Resource; to: Co
     else if (targets.length > 1) set(dns, 'routing', 'multivalue', assumed('weights and locations are not read'));
     set(dns, 'targets', targets);
   }
+  const ttls = records.map(({ record }) => textOf(record, 'ttl')).filter((ttl) => /^\d+$/.test(ttl));
+  if (ttls.length > 0) set(dns, 'ttl', `${Math.max(...ttls.map(Number))}s`);
   if (secondary ?? has('healthcheckid')) set(dns, 'health_check', '{ interval: 30s, failures: 3 }', assumed('the defaults of Route 53'));
 }
 

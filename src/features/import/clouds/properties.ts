@@ -154,14 +154,18 @@ function program(reading: Reading): void {
   if (resource.type.endsWith('_container_group')) component.exposed = has('ports') && !/^(?:Private|None)$/.test(word('ipaddresstype'));
 }
 
-function cloudFunction({ component, resource, number, word }: Reading): void {
+function cloudFunction({ component, resource, resources, number, word }: Reading): void {
   const isGoogle = resource.type.startsWith('google_');
   const runtime = word('runtime runtimename');
   if (runtime !== '') set(component, 'runtime', quoted(runtime));
   const memory = bytesOf(word('availablememory'), 1) ?? bytesOf(word('availablememorymb instancememoryinmb'), MIB);
   set(component, 'memory', size(memory ?? (isGoogle ? 256 * MIB : 0)));
   const timeout = number('timeoutseconds timeout timeouts') ?? 0;
+  const plans = resources.targets(resource, 'serviceplanid appserviceplanid').map((each) => textOf(each, 'skuname size'));
   if (timeout > 0 || isGoogle) set(component, 'timeout', duration(timeout > 0 ? timeout : 60));
+  // Microsoft, "Function app timeout duration". Y1 is the Consumption plan.
+  else if (resource.type.endsWith('_flex_consumption') || plans.some((plan) => /^(?!Y1)[A-Z]+\d/.test(plan)))
+    set(component, 'timeout', '30m', assumed('the default of its plan'));
   else set(component, 'timeout', '5m', assumed('the default of the Consumption plan'));
   const instances = number('maxinstancecount maxinstances') ?? 0;
   if (instances >= 1)

@@ -174,6 +174,8 @@ function setRouting(dns: Component, profile: Resource, endpoints: readonly Resou
     else set(dns, 'routing', 'multivalue', assumed('weights and locations are not read'));
     set(dns, 'targets', targets);
   }
+  const ttl = resources.number(profile, 'ttl');
+  if (ttl !== undefined) set(dns, 'ttl', `${ttl}s`);
   const [interval, tolerated] = [resources.number(profile, 'intervalinseconds'), resources.number(profile, 'toleratednumberoffailures')];
   set(dns, 'health_check', `{ interval: ${interval ?? 30}s, failures: ${(tolerated ?? 3) + 1} }`);
 }

@@ -1,7 +1,8 @@
 import { groupBy, shortList } from '../../../base/index.js';
-import { at, ensure, entries, isFields, list, mapFields, number, only, text, texts, type Fields } from '../data.js';
+import { at, deep, ensure, entries, isFields, list, mapFields, number, only, text, texts, type Fields } from '../data.js';
 import { baseName, folderOf, join, optionalText, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
+import { UNCERTAIN } from '../input/templates.js';
 import { parseYaml } from '../input/yaml.js';
 import { Budget, LimitError, located } from '../limits.js';
 import { ImportError, leaveOutFile, notRead, type Notes } from '../system.js';
@@ -132,7 +133,10 @@ export class Kustomize {
     for (const kind of ['ConfigMap', 'Secret'])
       for (const generator of list(own, kind === 'Secret' ? 'secretGenerator' : 'configMapGenerator'))
         items = this.generated(items, kind, generator, path);
-    for (const file of files('components')) items = inner(file, items);
+    for (const written of texts(own, 'components')) {
+      const file = this.file(path, written);
+      items = file === undefined ? this.doubted(items) : inner(file, items);
+    }
     for (const patch of ['patchesStrategicMerge', 'patches', 'patchesJson6902'].flatMap((key) => list(own, key)))
       items = this.withPatch(items, patch, path);
     // Transformers of labels and annotations change no component.
@@ -140,12 +144,26 @@ export class Kustomize {
     const isHarmless =
       transformers.length > 0 && transformers.every((each) => /^(?:Label|Annotations)Transformer$/.test(text(each, 'kind')));
     for (const key of UNSUPPORTED) if (list(own, key).length > 0 && !(key === 'transformers' && isHarmless)) this.skipped.add(`\`${key}\``);
+    if (list(own, 'transformers').length > 0 && !isHarmless) items = this.doubted(items);
+    const replacements = list(own, 'replacements').flatMap((each) =>
+      text(each, 'path') === '' ? [each] : this.documents(this.file(path, text(each, 'path')) ?? ''),
+    );
+    for (const target of deep(replacements, 'targets'))
+      if (texts(target, 'fieldPaths').some((field) => /replicas|instances|Probe/.test(field)))
+        items = this.doubted(items, at(target, 'select'));
     this.budget.spend(items.length * (10 + list(own, 'replicas').length + list(own, 'images').length));
     return this.renamed(
       items.map((item) => ({ ...item, value: transformed(item, own) })),
       text(own, 'namePrefix'),
       text(own, 'nameSuffix'),
     );
+  }
+
+  /** Marks the objects that a step which is not applied can change. */
+  private doubted(items: readonly Item[], target?: unknown): Item[] {
+    this.budget.spend(items.length);
+    const mark = { [UNCERTAIN]: 'a step of Kustomize that is not applied can set it' };
+    return items.map((item) => (isTarget(item, target) ? { ...item, value: patched(item.value, mark) } : item));
   }
 
   private generated(items: readonly Item[], kind: string, generator: unknown, path: string): Item[] {
@@ -178,6 +196,7 @@ export class Kustomize {
   private withPatch(items: readonly Item[], entry: unknown, path: string): Item[] {
     const inline = isFields(entry) ? text(entry, 'patch') : text(entry).includes('\n') ? text(entry) : '';
     const file = inline === '' ? this.file(path, text(at(entry, 'path') ?? entry)) : undefined;
+    const errors = this.errors.length;
     let patches = file === undefined ? [] : this.documents(file);
     try {
       if (inline !== '') patches = parseYaml(inline, path);
@@ -185,6 +204,7 @@ export class Kustomize {
       if (!(error instanceof ImportError) || error instanceof LimitError) throw error;
       this.skipped.add('an invalid patch');
     }
+    if (patches.length === 0 && (file === undefined || this.errors.length > errors)) return this.doubted(items, at(entry, 'target'));
     return patches.reduce<Item[]>(
       (all, patch) => {
         const target = at(entry, 'target') ?? { kind: text(patch, 'kind') || 'none', name: nameOf(patch) };

@@ -1,7 +1,7 @@
 import { groupBy, sum } from '../../../base/index.js';
 import { commandSettings, fileSettings, type Setting } from '../addresses.js';
 import { at, deep, entries, list, number, text, texts } from '../data.js';
-import { UNCERTAIN } from '../input/templates.js';
+import { TEMPLATED, UNCERTAIN } from '../input/templates.js';
 import { classified, isProgram, isRouter, isTelemetry, setMachines, softwareOf } from '../kinds.js';
 import { replaced } from '../limits.js';
 import { dutyOf } from '../roles.js';
@@ -113,10 +113,10 @@ export function podsOf(manifest: Manifest, cluster: Cluster, notes: Notes): Pods
   component.settings ??= settings;
   component.scope = manifest.namespace;
   component.region = text(template, 'spec', 'nodeSelector', 'topology.kubernetes.io/region') || undefined;
-  const isUncertain = at(value, UNCERTAIN) === true;
+  const isUncertain = text(value, UNCERTAIN) !== '';
   const isOpen = isUncertain || (text(spec, 'replicas') !== '' && number(spec, 'replicas') === undefined);
   if (kind === 'DaemonSet') setMachines(component, 3, assumed('one on each of three nodes'));
-  else setMachines(component, number(spec, 'replicas') ?? 1, isOpen ? assumed('a template sets it') : undefined);
+  else setMachines(component, number(spec, 'replicas') ?? 1, isOpen ? assumed(text(value, UNCERTAIN) || TEMPLATED) : undefined);
   const limit = (key: string): number | undefined =>
     quantity(text(main, 'resources', 'limits', key) || text(template, 'spec', 'resources', 'limits', key));
   setLimits(component, limit('cpu'), limit('memory'));
@@ -152,7 +152,7 @@ function operated(manifest: Manifest, [, software, ...suffixes]: (typeof OPERATO
   setMachines(
     component,
     sizeOf(spec) ?? Math.max(1, sum(parts.map((part) => sizeOf(part) ?? 0))),
-    at(manifest.value, UNCERTAIN) === true ? assumed('a template sets it') : undefined,
+    text(manifest.value, UNCERTAIN) === '' ? undefined : assumed(text(manifest.value, UNCERTAIN)),
   );
   component.settings = texts(deep(spec, 'max_connections')).map((value) => ({ key: 'max_connections', value }));
   if (software === 'kafka') readTopics(component, manifest, cluster);

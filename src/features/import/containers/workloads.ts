@@ -1,7 +1,7 @@
 import type { Setting } from '../addresses.js';
 import { classified, isProgram, isStore, softwareAtPort, softwareOf, type Software } from '../kinds.js';
 import { withoutCredentials } from '../secrets/credentials.js';
-import { assumed, set, type Component, type Duty } from '../system.js';
+import { assumed, set, type Component, type Duty, type Notes } from '../system.js';
 import { rounded, size } from '../words.js';
 import { readPooler, readProxy } from './proxies.js';
 
@@ -99,10 +99,23 @@ function readBroker(component: Component, settings: readonly Setting[]): void {
 
 /** Sets the limits of a container, for the kinds that have them. */
 export function setLimits(component: Component, cpus: number | undefined, bytes: number | undefined): void {
+  component.limits = [cpus, bytes];
   if (component.kind === 'web_server' && cpus !== undefined && cpus > 0)
     set(component, 'concurrency', Math.ceil(cpus), assumed(`one request for each CPU; the limit is ${rounded(cpus)}`));
   if (component.kind !== 'app_server' && component.kind !== 'worker') return;
   if (cpus !== undefined && cpus >= 0.01) set(component, 'cpu_share', rounded(cpus));
   if (cpus !== undefined && cpus > 1) set(component, 'concurrency', Math.ceil(cpus), assumed('one request for each CPU'));
   set(component, 'memory', size(bytes));
+}
+
+/** Makes a web server an application server, which also takes the limits of its container. */
+export function makeAppServer(component: Component, { unread }: Notes): void {
+  component.kind = 'app_server';
+  if (!component.limits) return;
+  component.properties.delete('concurrency');
+  setLimits(component, ...component.limits);
+  if (!component.properties.has('memory')) return;
+  const others = unread.get(component)?.filter((label) => !/(?<!(?:requests|reservations)\.)mem(?:ory|_limit)$/i.test(label)) ?? [];
+  if (others.length > 0) unread.set(component, others);
+  else unread.delete(component);
 }

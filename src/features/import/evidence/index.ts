@@ -1,6 +1,7 @@
 // One search of the files of all programs, whichever format deploys them.
 import { groupBy } from '../../../base/index.js';
 import { withJobQueues } from '../containers/stores.js';
+import { makeAppServer } from '../containers/workloads.js';
 import { ensure, sorted } from '../data.js';
 import { stemOf } from '../deployments/stages.js';
 import type { Disk, Document } from '../input/disk.js';
@@ -24,8 +25,8 @@ function runsOwnCode(component: Component): boolean {
 
 export class EvidenceSearch {
   private readonly files: Programs;
-  /** The kind of each web server in the main deployment. An environment cannot change a kind. */
-  private readonly kinds = new Map<string, string>();
+  /** Whether each web server of the main deployment has workers. An environment cannot change a kind. */
+  private readonly hasWorkers = new Map<string, boolean>();
   /** The files with hits in the main deployment. Its environments search no other source code. */
   private fruitful: ReadonlySet<string> | undefined;
 
@@ -100,8 +101,8 @@ export class EvidenceSearch {
         else properties.delete('workers');
       }
       // Only its name made it a web server, and that kind has no workers.
-      if (component.kind === 'web_server')
-        component.kind = ensure(this.kinds, stemOf(component.name), () => (properties.size > 0 ? 'app_server' : 'web_server'));
+      if (component.kind === 'web_server' && ensure(this.hasWorkers, stemOf(component.name), () => properties.size > 0))
+        makeAppServer(component, notes);
       for (const [name, property] of component.kind === 'web_server' ? [] : properties)
         if (component.properties.get(name)?.isAssumed ?? !component.properties.has(name)) component.properties.set(name, property);
     }

@@ -3,7 +3,7 @@ import { isOperated } from '../containers/pods.js';
 import { at, deep, entries, isFields, list, only, text } from '../data.js';
 import { PRODUCTION, stagesIn } from '../deployments/stages.js';
 import { folderOf, join, optionalText, type Disk, type Document } from '../input/disk.js';
-import { filled, UNCERTAIN } from '../input/templates.js';
+import { filled, TEMPLATED, UNCERTAIN } from '../input/templates.js';
 import { softwareOf } from '../kinds.js';
 import { merged, parseValues } from './values.js';
 
@@ -51,7 +51,7 @@ function operatedIn(templates: string, chart: string, disk: Disk): unknown[] {
     const written = /\.ya?ml$/.test(name) && isLink !== true ? (optionalText(disk, join(templates, name)) ?? '') : '';
     const object = /^(?:---\s+)?apiVersion: \S+\./.test(written) ? parseValues(filled(written.replaceAll('\r', '')).content) : undefined;
     return isFields(object) && isOperated(object)
-      ? { ...object, metadata: { name: `${chart}-${name.replace(/\.ya?ml$/, '')}` }, [UNCERTAIN]: true }
+      ? { ...object, metadata: { name: `${chart}-${name.replace(/\.ya?ml$/, '')}` }, [UNCERTAIN]: TEMPLATED }
       : [];
   });
 }

@@ -10,7 +10,7 @@ import { zipkinSpans } from '../telemetry/zipkin.js';
 import { foreignContent } from './contents.js';
 import { baseName, folderOf, join, readText, type Disk, type Document } from './disk.js';
 import { parseJson } from './json.js';
-import { filled, isManifest, objectsOf, UNCERTAIN } from './templates.js';
+import { filled, isManifest, objectsOf, TEMPLATED, UNCERTAIN } from './templates.js';
 import { HELM_CHART, noteUnread, unreadFormat, type Unread } from './unread.js';
 import { parseYaml } from './yaml.js';
 
@@ -151,7 +151,7 @@ function yamlOf(path: string, disk: Disk): unknown[] {
     if (!(error instanceof ImportError) || error instanceof LimitError) throw error;
   }
   const { content, hasLogic } = filled(written);
-  return parseYaml(content, path).map((value) => (hasLogic && isFields(value) ? { ...value, [UNCERTAIN]: true } : value));
+  return parseYaml(content, path).map((value) => (hasLogic && isFields(value) ? { ...value, [UNCERTAIN]: TEMPLATED } : value));
 }
 
 function documentsOf(path: string, head: string, named: boolean, disk: Disk): [Format, unknown][] {

@@ -2,8 +2,9 @@
 import { at, isFields, list, mapFields, text } from '../data.js';
 import { replaced } from '../limits.js';
 
-/** The field of an object whose template has conditions, loops or includes. Such an object proves neither a size nor an absence. */
+/** The field with the reason why an object proves neither a size nor an absence, such as the conditions of its template. */
 export const UNCERTAIN = 'spandrel/uncertain';
+export const TEMPLATED = 'a template sets it';
 
 const TAG = /\$?\{\{[^{}\n]{0,500}\}\}|\{%[^%]{0,500}%\}|\{#[^#]{0,500}#\}|<%[^%]{0,500}%>|%\{[^{}\n]{0,500}\}/g;
 const STATEMENT = /^(?:\{[%#]|<%(?!=)|%\{|\{\{-? *(?:if|else|end|range|with)\b)/;
