@@ -2,7 +2,7 @@ import { isKind, type Architecture, type Component } from '../../model/index.js'
 import type { View } from '../contracts/behaviour.js';
 import { callsByCallee } from '../contracts/call-graph.js';
 import { machineDataOf, ratioInMemory } from '../contracts/deployment/data-share.js';
-import { ignoresIdleConnections } from '../contracts/connection-pools.js';
+import { connectionsTo, ignoresIdleConnections, sumOf } from '../contracts/connection-pools.js';
 import type { KindName, Properties } from '../contracts/generated/kinds.js';
 import {
   needs,
@@ -86,6 +86,13 @@ const IDLE_CONNECTIONS = worsens({
   text: ' on idle connections: the pools of its callers can keep all of them open, and more calls are then rejected',
   changes: ['errors'],
 });
+
+/** `data/too-many-connections` reports pools above the limit. */
+function idleConnections({ id, properties }: Component, architecture: Architecture): Ignoring {
+  return sumOf(connectionsTo(id, architecture)) > Number(properties.connections)
+    ? { ...IDLE_CONNECTIONS, hasRule: true }
+    : IDLE_CONNECTIONS;
+}
 
 function sharding(view: { readonly shards: number; readonly key_skew: number }) {
   return { key_skew: view.shards <= 1 && KEY_SKEW, shard_key: view.key_skew <= 1 && KEY_RANGE };
@@ -314,7 +321,8 @@ export function ignoredValuesOf(component: Component, architecture: Architecture
   const standard = component.lineage.find((name) => STANDARD.has(name)) ?? component.kind;
   const defaultOf = (owner: string, property: string): string | null =>
     kindNamed(architecture, owner)?.properties.find(({ name }) => name === property)?.default ?? null;
-  const connections = isKind(component, 'data_store') && ignoresIdleConnections(component, architecture) && IDLE_CONNECTIONS;
+  const connections =
+    isKind(component, 'data_store') && ignoresIdleConnections(component, architecture) && idleConnections(component, architecture);
   const managed = isSet(component, 'managed') && component.properties.managed === false && profileOf(component).only && ONLY_MANAGED;
   const iops =
     isKind(component, 'data_store') &&

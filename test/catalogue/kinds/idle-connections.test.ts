@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { simulated, solved, value } from './design.js';
+import { findings, simulated, solved, value } from './design.js';
 
 const design = (callers: string, database = ''): string =>
   `users u { rate: 40/s } sql_database db { connections: 12  concurrency: 12  time: exponential(200ms)  ${database} } ${callers}`;
@@ -52,6 +52,14 @@ describe('idle connections of pools', () => {
   ])('decide whether errors are known with %s', async (_, database, others, pool, passed) => {
     const { expectations } = await solved(`${design(replicas('10s', pool), database)} ${others} expect errors(f) < 20%`);
     expect(expectations).toMatchObject([{ passed, ...(passed ? {} : { ignored: [{ component: 'db', property: 'connections' }] }) }]);
+  });
+
+  test.each([
+    [10, 'data/too-many-connections'],
+    [4, 'component/ignored-value'],
+  ])('have one finding with pools of %i beside a caller without one', async (pool, code) => {
+    const all = await findings(`${design(replicas('10s', pool))} app_server other flow g { share: 1%  u -> other -> db: read }`);
+    expect(all.map((each) => each.code).filter((each) => /too-many-conn|ignored-value/.test(each))).toEqual([code]);
   });
 
   test('are a doubt of the solver', async () => {
