@@ -140,6 +140,7 @@ const FEATURES = {
     errors: RAISES,
     utilisation: LOWERS,
   },
+  few_consumers: { text: (owner) => `that the number of its consumers limits the queue for the CPUs of ${owner}`, only: 'waits' },
   few_callers: { text: (owner) => `that the callers of ${owner} may be too few to reach its limit` },
 } as const satisfies Record<string, Feature>;
 

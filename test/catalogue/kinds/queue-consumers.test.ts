@@ -60,6 +60,39 @@ describe('competing consumers', () => {
   });
 });
 
+describe('each thread of a worker is a consumer', () => {
+  test.each(['threads: 8', 'workers: 2  threads: 4', 'workers: 8  concurrency: 1'])(
+    '%s is M/M/8 when only a call takes time',
+    async (size) => {
+      const text = calling(size).replace('20ms', '1us').replace('80ms', '120ms').replace('sqs', 'sqs  time: constant(0s)');
+      expect(lagFinding(await findings(text))).toBeUndefined();
+      const theory = await solved(text);
+      // 6 busy consumers at a target of 70%.
+      expect(value(theory, 'components.w.replicas_needed')).toBe(2);
+      expectWithinInterval(await simulated(text, { duration: 1000, replications: 6 }), 'components.q.lag_time', 0.12 * erlangWait(8, 6));
+    },
+  );
+
+  test('and those without a partition take no CPU', async () => {
+    const text = calling('replicas: 2  threads: 20').replace('engine: sqs', 'partitions: 12');
+    expect(lagFinding(await findings(text))).toBeUndefined();
+    expectWithinInterval(await simulated(text, { duration: 200, replications: 6 }), 'components.w.throughput', 50);
+  });
+
+  test('also while it waits for the CPU', async () => {
+    // The machine-repair model with 5 customers, 80 ms of thinking and 18 ms of service has a throughput of 42.3/s.
+    const text = calling('threads: 5', FROM_START).replace('20ms', '18ms');
+    expect(lagFinding(await findings(text))).toBeDefined();
+    expectGrowth(await simulated(text, { scenario: 'z', replications: 2 }), 100, 500, 50 - 42.3, 2);
+  });
+
+  test('but they share its CPU', async () => {
+    const text = calling('threads: 20', FROM_START).replace('20ms', '25ms');
+    expect(lagFinding(await findings(text))?.message).toContain('40/s');
+    expectGrowth(await simulated(text, { scenario: 'z', replications: 2 }), 100, 500, 10, 2);
+  });
+});
+
 describe('autoscaling adds consumers', () => {
   test.each(['engine: sqs', 'engine: rabbitmq', 'partitions: 36', 'engine: kinesis  partitions: 36'])('with %s', async (queue) => {
     const text = jobs(queue, SCALING);

@@ -135,6 +135,13 @@ test('repeated asynchronous calls reach a function together', async () => {
   expect(figure(await solved(text), 'flows.f.p99').doubt).toBeUndefined();
 });
 
+test('few threads of a worker limit the queue for its CPU', async () => {
+  const text = (threads: number): string =>
+    `users u { rate: 20/s } message_queue q { engine: sqs } worker w { threads: ${threads} } flow f { u -> q -> w }`;
+  await expectDoubt(text(4), 'few_consumers', 'w');
+  expect(figure(await solved(text(40)), 'components.w.p99').doubt).toBeUndefined();
+});
+
 test('the mean of repeated waits keeps its verdict', async () => {
   const results = await solved(`${DATABASE} flow f { u -> api  repeat 10 { api -> d: read } } expect mean(f) < 1s`);
   expect(results.expectations[0]?.passed).toBe(true);

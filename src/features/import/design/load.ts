@@ -118,10 +118,15 @@ function waitsOf(flows: readonly Flow[]): Map<Component, number> {
 /** Gives a log without a stated number of partitions one for each consumer. The default of one would leave the others idle. */
 export function setPartitions(calls: readonly Call[]): void {
   for (const [queue, deliveries] of groupBy(calls, ({ from }) => from)) {
-    const consumers = Math.max(...deliveries.map(({ to }) => replicasOf(to) * (numberOf(to, 'concurrency') ?? 1)));
+    const consumers = Math.max(...deliveries.map(({ to }) => replicasOf(to) * consumersOf(to)));
     if (isPartitionedLog(queue) && consumers > 1 && !queue.properties.has('partitions'))
       set(queue, 'partitions', Math.min(100_000, consumers), assumed('one for each consumer'));
   }
+}
+
+function consumersOf(component: Component): number {
+  const counts = component.kind === 'worker' ? ['workers', 'threads'].flatMap((name) => numberOf(component, name) ?? []) : [];
+  return counts.length > 0 ? counts.reduce((a, b) => a * b) : (numberOf(component, 'concurrency') ?? 1);
 }
 
 function replicasOf(component: Component): number {

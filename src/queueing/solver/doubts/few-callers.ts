@@ -22,3 +22,19 @@ export function fewCallers({ network, stations, pools, arrivals }: SteadyState):
   });
   return found;
 }
+
+/** Probability from which a queue counts as reaching the number of its consumers. */
+const RARELY_REACHED = 0.01;
+
+/** Consumers that share processors. The queue before those is solved as open, but further messages wait in the log. */
+export function fewConsumers({ network, stations, consumers }: SteadyState): Finding[] {
+  return (network.logs ?? []).flatMap((_, log) =>
+    consumers.groupsOf(log).flatMap(({ settings: { station = -1, perReplica = 0 }, activeConsumers, busy }) => {
+      const { servers = Infinity, quota } = network.stations[station] ?? {};
+      const reached = (stations[station]?.utilisation ?? 0) ** (1 + Math.max(0, activeConsumers - busy));
+      return perReplica > (quota?.threads ?? servers) && reached > RARELY_REACHED
+        ? atPart(network, 'station', station, 'few_consumers')
+        : [];
+    }),
+  );
+}

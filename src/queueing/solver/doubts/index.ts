@@ -5,7 +5,7 @@ import { balancers } from './balancers.js';
 import { bursts } from './bursts.js';
 import { cacheStorms } from './cache-storms.js';
 import { coldStarts } from './cold-starts.js';
-import { fewCallers } from './few-callers.js';
+import { fewCallers, fewConsumers } from './few-callers.js';
 import type { Finding } from './finding.js';
 import { fullBacklogs } from './full-backlogs.js';
 import { guards } from './guards.js';
@@ -41,6 +41,7 @@ const FINDERS: readonly ((state: SteadyState, storms: readonly Storm[]) => reado
   parallelCalls,
   repeatedCalls,
   fewCallers,
+  fewConsumers,
   idleConnections,
   balancers,
   redelivery,

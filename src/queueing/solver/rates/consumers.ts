@@ -31,7 +31,7 @@ interface Group {
   readonly deliveries: { readonly body: Step; readonly rate: number }[];
 }
 
-export type SolvedGroup = Readonly<Pick<Group, 'log' | 'settings' | 'share' | 'busy' | 'deliveries'>>;
+export type SolvedGroup = Readonly<Pick<Group, 'log' | 'settings' | 'activeConsumers' | 'share' | 'busy' | 'deliveries'>>;
 
 /** The callers of a station. */
 interface Callers {

@@ -12,6 +12,7 @@ import {
 } from '../../../../queueing/network/index.js';
 import type { View } from '../../../contracts/behaviour.js';
 import type { RuleContext } from '../../../contracts/rule.js';
+import { replicaRange } from '../../../contracts/deployment/scaling.js';
 import { viewOf } from '../../../contracts/view.js';
 import { groupSize, partitioningOf } from './members.js';
 
@@ -58,8 +59,10 @@ export function groupLoads(queue: View<'message_queue'>, context: RuleContext): 
     const served = index === null ? undefined : context.offered().stations[index];
     if (index === null || !served) return [];
     const { perReplica = null } = size;
-    // With a `cpu_share`, several consumers share a server.
-    const sharing = Math.max(1, (perReplica ?? 0) / builder.stationAt(index).servers);
+    // With `threads` or a `cpu_share`, several consumers share a server. While the servers suffice, those without a partition do not count.
+    const [{ servers }, { most }] = [builder.stationAt(index), replicaRange(consumer)];
+    const active = served.work < most * servers ? partitioning.partitions / most : Infinity;
+    const sharing = Math.max(1, Math.min(perReplica ?? 0, active) / servers);
     const demand = consumerLoad(queue.id, component.id, { ...served, work: served.work * sharing }, context);
     if (!Number.isFinite(demand.work)) return [];
     const scaler = perReplica === null ? null : (network.scalers?.find(({ station }) => station === index) ?? null);
@@ -77,9 +80,12 @@ function consumerLoad(queue: string, consumer: string, served: Demand, context: 
   const { builder } = context.compiled;
   const published = context.offered().logs[builder.lookup(queue, LOG) ?? -1];
   const work = published?.work[builder.lookup(queue, groupRole(consumer)) ?? -1] ?? 0;
-  const solved = context.results?.components[consumer]?.resources?.find(({ name }) => name === consumerGroupName(consumer, queue));
+  const resources = context.results?.components[consumer]?.resources ?? [];
+  const solved = resources.find(({ name }) => name === consumerGroupName(consumer, queue));
+  // The threads of a worker are its consumers.
+  const isLimit = solved?.waitsFor === undefined || resources.some(({ name, type }) => type === 'threads' && name === solved.waitsFor);
   // Waits at its callees and repeated attempts can overload a group that would keep up without them.
-  if (solved && solved.waitsFor === undefined && isOverloaded(solved) && !isOverloaded(Math.max(work, served.work) / solved.capacity))
+  if (solved && isLimit && isOverloaded(solved) && !isOverloaded(Math.max(work, served.work) / solved.capacity))
     return { rate: solved.rate, work: solved.demand };
   return published && work > served.work * (1 + 1e-9) ? { rate: published.rate, work } : served;
 }

@@ -20,9 +20,10 @@ export function runsOnReplicas({ component }: View<'placed'>): boolean {
   return !isKind(component, 'function') && !isKind(component, 'data_store') && property(component, 'managed') !== true;
 }
 
-/** Number of messages that a replica of a component can process at the same time. */
+/** Number of messages that a replica of a component can process at the same time. The threads of a server are for its requests. */
 export function slotsOf(consumer: View<'placed'>): number {
-  return Math.min(concurrencyOf(consumer), threadsOf(consumer.component) ?? Infinity);
+  const threads = threadsOf(consumer.component);
+  return threads !== undefined && isKind(consumer.component, 'worker') ? threads : Math.min(concurrencyOf(consumer), threads ?? Infinity);
 }
 
 /** The size of a group: the value in `consumers`, or the number of messages that the component processes at the same time. */
