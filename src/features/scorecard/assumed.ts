@@ -1,5 +1,7 @@
-// A scorecard gives no good grade on an assumption.
-import type { Architecture } from '../../model/index.js';
+// A scorecard gives no grade on an assumption.
+import { isKind, type Architecture, type Component } from '../../model/index.js';
+import { callGraph } from '../../catalogue/contracts/call-graph.js';
+import { componentAt } from '../../catalogue/contracts/view.js';
 import { assumptionsOf, assumptionsText } from '../../catalogue/contracts/assumptions.js';
 import { verdictOf } from '../report/verdict.js';
 import type { Aspect, FaultTrial, ScoreLine } from './card.js';
@@ -20,9 +22,24 @@ export function unlessAssumed(line: ScoreLine, architecture: Architecture): Scor
   };
 }
 
-export function withoutAssumedPasses(trial: FaultTrial, architecture: Architecture): FaultTrial {
+export function withoutAssumedVerdicts(trial: FaultTrial, architecture: Architecture): FaultTrial {
   if (assumptionsOf(architecture).length === 0) return trial;
-  return { ...trial, objectives: trial.objectives.map((each) => (each.holds === true ? { ...each, holds: null } : each)) };
+  const isOpen = hasAssumedRedundancy(trial, architecture);
+  return { ...trial, objectives: trial.objectives.map((each) => (isOpen || each.holds === true ? { ...each, holds: null } : each)) };
+}
+
+/** True when the design does not state the machines that remain after a fault, or whether a balancer notices the lost ones. */
+function hasAssumedRedundancy({ component: id, fault }: FaultTrial, architecture: Architecture): boolean {
+  const component = componentAt(architecture, id);
+  if (!component) return false;
+  if (component.written.some(({ name, assumed }) => assumed && /^(?:replicas|nodes|redundancy)$/.test(name))) return true;
+  const isBlind = (balancer: Component): boolean =>
+    isKind(balancer, 'load_balancer') &&
+    balancer.assumesDefaults === true &&
+    !balancer.written.some(({ name }) => name === 'health_check') &&
+    (isKind(component, 'region') ||
+      (Number(component.properties.replicas) > 1 && callGraph(architecture).callers(id).includes(balancer.id)));
+  return fault !== `fail ${id}` && architecture.components.some(isBlind);
 }
 
 /** The aspects whose figures follow from the capacities or from the bill of the whole design. */

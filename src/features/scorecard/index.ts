@@ -29,7 +29,7 @@ import { attackOn, attackSeconds, security } from './security.js';
 import { firstStepsOf } from './first-steps.js';
 import { baselineOf, runTrial, type Run, type Simulate } from './runs.js';
 import { systemSummaryOf } from '../report/systems.js';
-import { unlessAssumed, withOrigins, withoutAssumedPasses } from './assumed.js';
+import { unlessAssumed, withOrigins, withoutAssumedVerdicts } from './assumed.js';
 import { withRemarks } from '../../analysis/verdict/remarks.js';
 
 export type { Scorecard } from './card.js';
@@ -96,7 +96,7 @@ export async function scorecardOf(occasion: ScorecardInput): Promise<Scorecard> 
   });
   const { line, growth, isOverloaded } = scalability(architecture, written, objectives);
   const details = {
-    faults: failed.map((fault) => withoutAssumedPasses(rowOf(fault, architecture), architecture)),
+    faults: failed.map((fault) => withoutAssumedVerdicts(rowOf(fault, architecture), architecture)),
     stores: storesOf(architecture, run, failed),
     anomalies: worstAnomalies([run, ...trials.map((each) => each.run), ...partitioned]),
     partitions: partitionOutcomes(architecture, run, partitioned),

@@ -157,18 +157,29 @@ describe('the commands', () => {
     expect([exit, out]).toEqual([2, expect.stringContaining('it adds an error if its assumptions are right')]);
   });
 
+  async function scorecard(text: string) {
+    const architecture = await design(text);
+    return scorecardOf({
+      architecture,
+      solved: solveArchitecture(architecture),
+      findings: [],
+      atOnce: 1,
+      simulate: (run) => Promise.resolve(simulateArchitecture(run.architecture, { ...run, seed: 1, replications: 1 })),
+    });
+  }
+
+  test.each([
+    ['replicas: 1', 'bad'],
+    ['replicas: assumed 1', 'unrated'],
+    ['replicas: 3', 'unrated'],
+  ])('fault tolerance with `%s` behind a balancer whose health check is not known is %s', async (size, grade) => {
+    const { lines } = await scorecard(`defaults: assumed users u { rate: 5/s } load_balancer lb { redundancy: active_active }
+      app_server api { ${size} } flow f { u -> lb -> api }`);
+    expect(lines.find(({ aspect }) => aspect === 'fault tolerance')?.verdict.grade).toBe(grade);
+  });
+
   test('the scorecard has no good grade', async () => {
-    const grades = async (text: string): Promise<string[]> => {
-      const architecture = await design(text);
-      const { lines } = await scorecardOf({
-        architecture,
-        solved: solveArchitecture(architecture),
-        findings: [],
-        atOnce: 1,
-        simulate: (run) => Promise.resolve(simulateArchitecture(run.architecture, { ...run, seed: 1, replications: 1 })),
-      });
-      return lines.map(({ verdict }) => verdict.grade);
-    };
+    const grades = async (text: string): Promise<string[]> => (await scorecard(text)).lines.map(({ verdict }) => verdict.grade);
     expect(await grades(files['stated.arch'])).toContain('good');
     expect(await grades(files['values.arch'])).not.toContain('good');
   });
