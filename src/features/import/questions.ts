@@ -25,7 +25,9 @@ export class Questions {
   }
 
   ranked(): Question[] {
-    const filesOf = (lead: Lead): string[] => (typeof lead === 'string' ? [lead] : [lead.place ?? [], lead.code ?? []].flat());
+    // A rendered object has no file of its own.
+    const filesOf = (lead: Lead): string[] =>
+      typeof lead === 'string' ? [lead] : [lead.place?.replace(/Chart\.yaml$/, 'templates') ?? [], lead.code ?? []].flat();
     return [...this.asked]
       .map(([text, { topic, leads }]) => ({ topic, text, files: unique(leads.flatMap(filesOf)).slice(0, MOST_FILES) }))
       .sort((a, b) => TOPICS.indexOf(a.topic) - TOPICS.indexOf(b.topic));

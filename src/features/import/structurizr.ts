@@ -89,6 +89,8 @@ function deploy(nodes: readonly unknown[], byId: Map<string, Box>, add: (element
   const infrastructure = new Set<Box>();
   const visit = (node: unknown, outer: number, outerRegion: string | undefined): Box[] => {
     const count = outer * (number(text(node, 'instances').split('..')[0]) ?? 1);
+    if (/^\d+\.\.\S+$/.test(text(node, 'instances')))
+      notes.leftOut.add(`the upper end of the ${text(node, 'instances')} instances of ${plainText(node, 'name')}; write it as \`scaling\``);
     const region = /\b[a-z]{2}-[a-z]+-\d\b/.exec(text(node, 'name').toLowerCase())?.[0] ?? outerRegion;
     const own = list(node, 'infrastructureNodes').map((each) => add(each, 'infrastructure node'));
     for (const box of own) infrastructure.add(box);

@@ -5,6 +5,7 @@ import { format } from '../../../language/index.js';
 import { firstFindings } from '../../../src/api/first-findings.js';
 import { Questions } from '../../../src/features/import/questions.js';
 import { updateQuestions } from '../../../src/features/import/update/questions.js';
+import { updateDesign } from '../../../src/features/import/update/update.js';
 import { questionComment, questionCommentsIn } from '../../../src/model/index.js';
 import { workspace } from '../../hosts/cli/run.js';
 
@@ -42,6 +43,30 @@ describe('open questions', () => {
     writeFileSync(path.join(folder, 'compose.yaml'), COMPOSE.replace('scale: 2', 'scale: 3'));
     expect((await spandrel('import --update docs/a.arch')).err).not.toContain('Who calls sessions');
     expect(readFileSync(file, 'utf8')).toBe(answered.replace('replicas: 2', 'replicas: 3'));
+  });
+
+  test.each([
+    ['Who calls @? The sources do not say.', 'a', 'b', 'c'],
+    ['How many replicas run of @? One is assumed.', 'Web App', 'Mail Server', 'Ledger'],
+    ['Which `availability`, `rate_limit` and `price` has @? Another company is assumed to run it.', 'a', 'b', 'c'],
+    ['Are these calls? The files name the callee, but do not prove its use: @.', 'a -> b', 'a -> c', 'b -> c'],
+  ])('return only for new items: %s', (question, a, b, c) => {
+    const answered = '// Imported\n\nusers u\n';
+    const asking = (...items: string[]): string =>
+      answered.replace('users', `${questionComment(question.replace('@', items.join(', ')), ['a.yaml:1'])}\n$&`);
+    expect(updateQuestions(asking(a, b), answered, asking(b, a))).toBe(answered);
+    expect(updateQuestions(asking(a, b), answered, asking(b))).toBe(answered);
+    expect(updateQuestions(asking(a, b), answered, asking(a, c, b))).toBe(asking(c));
+    expect(updateQuestions(asking(a, c, b), asking(c), asking(a, c, b))).toBe(asking(c));
+    expect(updateQuestions(asking(a, c, b), asking(c), asking(a, b))).toBe(answered);
+    expect(updateQuestions(asking(a, b), asking(a, b), asking(b, c))).toBe(asking(b, c));
+  });
+
+  test('a confirmed value that the sources change is listed, and an own value is not', () => {
+    const design = (value: string): string => `app_server api { concurrency: ${value} }\n`;
+    const conflicts = (own: string) => updateDesign(design('assumed 2'), design(own), design('assumed 4')).conflicts;
+    expect(conflicts('2')).toEqual(['api: the sources have `concurrency: assumed 4`; the design keeps `concurrency: 2`']);
+    expect(conflicts('8')).toEqual([]);
   });
 
   test('leave with the first line when the sources become production', async () => {

@@ -59,6 +59,15 @@ describe('rendering', () => {
     expect(runs()).toEqual([]);
   });
 
+  test('keeps the values for production when an update adds it', () => {
+    needs(POSIX);
+    const { propose, shown, cwd } = project({ ...CHART, 'app/chart/values-prod.yaml': 'replicas: 5\nimage: { repository: shop }' });
+    const first = propose({ render: undefined });
+    if ('error' in first) throw new Error(first.error);
+    writeFileSync(path.join(cwd, 'd.import.json'), first.record.text);
+    expect(shown({ existing: first.text })).toContain('web_server web { replicas: 5 }');
+  });
+
   test('runs each chart and overlay once, without the variables, the cluster and the plugins of the user', () => {
     needs(POSIX);
     const { shown, runs, cwd } = project({ ...CHART, ...OVERLAY, 'app/chart/values-prod.yaml': 'replicas: 5' });

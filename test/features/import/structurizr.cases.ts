@@ -17,8 +17,9 @@ test('a Structurizr workspace gives containers, relationships and the live deplo
     softwareSystems: [{ id: '2', name: 'Library', containers }],
     deploymentNodes: [node('Live', '4..8'), node('Test', '1')],
   };
-  const { calls, kinds, text } = await imported({ 'workspace.json': { model } });
+  const { calls, kinds, text, notes } = await imported({ 'workspace.json': { model } });
   expect(calls).toEqual(['loan_api -> loans', 'reader -> loan_api']);
+  expect(notes).toContain('the upper end of the 4..8 instances');
   expect(kinds.loans).toBe('document_database');
   expect(text).toContain('loan_api "Loan API" { in: eu_west_1  replicas: 4 }');
 });

@@ -47,6 +47,8 @@ describe('settings of the clouds and of charts', () => {
 
   test.each([
     ['mongodb', 'replicaCount: 3', 'replicas: assumed 0'],
+    ['shop', 'ingress: { enabled: true }', 'tls: assumed none'],
+    ['shop', 'ingress: { enabled: true, tls: [] }', 'tls: none'],
     ['elasticsearch', '{}', 'nodes: assumed 2'],
     ['clickhouse', '{}', 'replicas: assumed 2 shards: assumed 2'],
   ])('the chart %s with %s', (chart, values, expected) => {
@@ -127,6 +129,15 @@ describe('settings that are not imported', () => {
       terraform('variable "ha" {}\n', resource('aws_db_instance', 'a', 'multi_az = var.ha')),
       /: multi_az$/,
       'replicas: assumed 0',
+    ],
+    [
+      'the batch of a function',
+      terraform(
+        resource('aws_lambda_function', 'mail'),
+        resource('aws_lambda_event_source_mapping', 'a', 'function_name = aws_lambda_function.mail.arn; batch_size = 5'),
+      ),
+      /^mail .*: batch_size$/,
+      'function mail',
     ],
     ['Helm values', terraform(release('redis', 'master: { persistence: { size: 9Gi } }')), /^a \(main.tf.*: persistence.size$/, 'cache a'],
     [

@@ -1,5 +1,6 @@
 import { groupBy, shortList } from '../../../base/index.js';
 import { at, deep, entries, list, number, only, text, texts, unique } from '../data.js';
+import { UNCERTAIN } from '../input/templates.js';
 import { isProgram } from '../kinds.js';
 import { withoutCredentials } from '../secrets/credentials.js';
 import { ABSENT, assumed, newComponent, set, type Component, type Notes, type System } from '../system.js';
@@ -129,8 +130,10 @@ function readSettings(balancer: Component, all: readonly Manifest[]): void {
     entries(value, 'metadata', 'annotations').some(
       ([key, ranges]) => /(?:white|allow)list-source-range$/.test(key) && !text(ranges).includes('/0'),
     );
+  const reason = all.map(({ value }) => text(value, UNCERTAIN)).find(Boolean);
   if (plain.length === 0) set(balancer, 'tls', 'terminate');
   else if (all.every(isRestricted)) set(balancer, 'tls', 'none', assumed('it admits only some addresses, which may be a proxy with TLS'));
+  else if (reason !== undefined) set(balancer, 'tls', 'none', assumed(reason));
   else if (plain.length === all.length) set(balancer, 'tls', 'none', ABSENT);
   else
     set(

@@ -1,6 +1,7 @@
 import { counted, shortList } from '../../../base/index.js';
 import { Kustomize } from '../containers/kustomize.js';
 import { only, unique } from '../data.js';
+import { isAssumedRelease } from '../helm/unrendered.js';
 import { join, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
 import { LimitError } from '../limits.js';
@@ -54,8 +55,8 @@ export function chooseDeployments(
     const parts = partsOf(own, named, (path) => stageOf(inner(path)), disk);
     const found = parts.length > 1 ? deploymentsOf(readParts(parts, fixed, read, disk, notes), root) : [];
     const main =
-      found.find((each) => earlier.includes(each.parts[0]?.paths.at(-1) ?? '')) ??
-      found.find((each) => each.parts.some((part) => earlier.includes(part.paths.at(-1) ?? ''))) ??
+      found.find((each) => earlier.includes(idOf(each.parts[0]) ?? '')) ??
+      found.find((each) => each.parts.some((part) => [idOf(part), part.paths.at(-1)].some((id) => earlier.includes(id ?? '')))) ??
       found[0];
     if (main && found.length > 1)
       notes.read.add(
@@ -81,10 +82,15 @@ export function chooseDeployments(
     sources: sourcesOf(folders.flatMap(({ parts }) => parts)),
     stage,
     isAside: folders.length > 0 && folders.every(({ isExample }) => isExample),
-    chosen: folders.flatMap(({ parts }) => parts[0]?.paths.at(-1) ?? []),
+    chosen: folders.flatMap(({ parts }) => idOf(parts[0]) ?? []),
     variants,
     others: folders.flatMap(({ others }) => others),
   };
+}
+
+/** The path by which a record names a part. That of a chart is its file of values, with and without `--render`. */
+function idOf(part: Part | undefined): string | undefined {
+  return part?.sources.find(isAssumedRelease)?.path ?? part?.paths.at(-1);
 }
 
 /** Reads each part by itself. A Compose file that another one includes or extends is no part. */

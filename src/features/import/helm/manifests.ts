@@ -2,6 +2,7 @@
 import { addressesIn, type Setting } from '../addresses.js';
 import type { Pods } from '../containers/pods.js';
 import { at, deep, entries, isFields, list, number, stringsIn, text, texts, watch } from '../data.js';
+import { TEMPLATED, UNCERTAIN } from '../input/templates.js';
 import { isProgram, setMachines, softwareOf } from '../kinds.js';
 import { replaced } from '../limits.js';
 import { assumed, leaveOut, set, type Notes } from '../system.js';
@@ -166,8 +167,10 @@ export function manifestsOf({ name: release, namespace, values }: Release, units
         .find((each) => switchOf(each) ?? (at(each, 'hosts') ?? at(each, 'parentRefs')) !== undefined);
     const [ingress, route] = [first('ingress'), first('httpRoute route')];
     const tls = list(ingress, 'tls').filter(Boolean);
+    // A chart without this value can have a certificate in its template.
+    const mark = at(ingress, 'tls') === undefined && { [UNCERTAIN]: TEMPLATED };
     return [
-      ...(ingress ? [object('Ingress', name, { spec: { service: { name }, tls } }, at(ingress, 'annotations'))] : []),
+      ...(ingress ? [object('Ingress', name, { ...mark, spec: { service: { name }, tls } }, at(ingress, 'annotations'))] : []),
       ...(route ? [object('HTTPRoute', name, { spec: { parentRefs: at(route, 'parentRefs'), backendRefs: [{ name }] } })] : []),
       ...(/^(?:LoadBalancer|NodePort)$/.test(text(holder, 'service', 'type'))
         ? [object('Service', name, { spec: { type: text(holder, 'service', 'type') } })]

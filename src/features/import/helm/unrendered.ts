@@ -45,6 +45,11 @@ export function assumedReleases(
   });
 }
 
+/** A release of Flux has an API group. */
+export function isAssumedRelease({ value }: Document): boolean {
+  return text(value, 'kind') === 'HelmRelease' && text(value, 'apiVersion') === 'v1';
+}
+
 /** The stores of operators in the templates that begin without a condition. Values do not show them. */
 function operatedIn(templates: string, chart: string, disk: Disk): unknown[] {
   return (disk.kind(templates) === 'folder' ? disk.list(templates) : []).flatMap(({ name, isLink }) => {

@@ -32,7 +32,7 @@ const SUBJECTS: readonly Subject[] = [
   subject('multi_az|zone_redundant|availability_type|high_availability\\.mode', 'replicas'),
   ZONES,
   COUNT,
-  subject('(?:cool_?down|stabilization)\\w*', ''),
+  subject('(?:cool_?down|stabilization)\\w*|batch_size', ''),
   subject(
     '\\w*scal(?:e|ing)(?:_\\w+)?|concurrent_requests|target_value|average_(?:value|utilization)|\\w*utilization_\\w+',
     'scaling',

@@ -5,12 +5,27 @@ import type { Question } from '../questions.js';
 /** Further questions appear in the summary only. */
 const MOST_WRITTEN = 20;
 
-/** The identity of a question. Lines move, and folders depend on the working directory. */
-function keyOf({ text }: { readonly text: string }): string {
-  return text
-    .split(' ')
-    .map((word) => word.slice(word.lastIndexOf('/') + 1).replace(/:\d+/, ''))
-    .join(' ');
+interface Asked {
+  readonly text: string;
+}
+
+/** A question about a list of names or calls: the words before the list, the list, and those after it. */
+const LISTED = /^(Are these calls\?.*: |[^?]* (?:calls|to|behind|Service|of|has|is|do|does) )([^?]+?)((?: call| create)?\?.*|\.)$/;
+
+function partsOf({ text }: Asked): { before: string; items: string[]; after: string } {
+  const [, before = '', list, after = ''] = (text.length > 2000 ? null : LISTED.exec(text)) ?? [];
+  return { before, items: list?.split(', ') ?? [text], after };
+}
+
+/** The identity of a question for each item of its list. Lines move, and folders depend on the working directory. */
+function keysOf(question: Asked): string[] {
+  const { before, items, after } = partsOf(question);
+  return items.map((item) =>
+    `${before.replace(/does $/, 'do ')}${item}${after.replace(/\?.*/, '')}`
+      .split(' ')
+      .map((word) => word.slice(word.lastIndexOf('/') + 1).replace(/:\d+/, ''))
+      .join(' '),
+  );
 }
 
 /** Inserts comments after the heading of an import, or else at the start. */
@@ -25,26 +40,36 @@ export function withQuestions(design: string, questions: readonly Question[]): s
   return inserted(design, written.map(({ text, files }) => questionComment(text, files)).join(''));
 }
 
-/** The questions that the previous import did not ask, or that the design still has. */
-export function unanswered<T extends { readonly text: string }>(questions: readonly T[], previous: string, design: string): T[] {
-  const answered = new Set(questionCommentsIn(previous).map(keyOf));
-  for (const open of questionCommentsIn(design)) answered.delete(keyOf(open));
-  return questions.filter((each) => !answered.has(keyOf(each)));
+/** The questions with the items that the previous import did not ask for, or that the design still asks for. */
+export function unanswered<T extends Asked>(questions: readonly T[], previous: string, design: string): T[] {
+  const answered = new Set(questionCommentsIn(previous).flatMap(keysOf));
+  for (const key of questionCommentsIn(design).flatMap(keysOf)) answered.delete(key);
+  return questions.flatMap((question) => {
+    const [{ before, items, after }, keys] = [partsOf(question), keysOf(question)];
+    const open = items.filter((_, index) => !answered.has(keys[index] ?? ''));
+    return open.length === 0 ? [] : { ...question, text: before + open.join(', ') + after };
+  });
 }
 
 /** Adds the new questions of an import to a design, renews the open ones, and removes those that the sources now answer. */
 export function updateQuestions(previous: string, design: string, current: string): string {
-  const asked = new Set(questionCommentsIn(previous).map(keyOf));
+  const asked = new Set(questionCommentsIn(previous).flatMap(keysOf));
   const waiting = unanswered(questionCommentsIn(current), previous, design);
+  const commentOf = ({ text, files }: (typeof waiting)[number]): string =>
+    questionComment(
+      text,
+      files.map(({ path }) => path),
+    );
   let text = '';
   let read = 0;
   for (const own of questionCommentsIn(design)) {
-    const index = waiting.findIndex((each) => keyOf(each) === keyOf(own));
+    const keys = keysOf(own);
+    const index = waiting.findIndex((each) => keysOf(each).some((key) => keys.includes(key)));
     const [renewed] = index < 0 ? [] : waiting.splice(index, 1);
     text += design.slice(read, own.start);
-    if (renewed) text += current.slice(renewed.start, renewed.end);
-    else if (!asked.has(keyOf(own))) text += design.slice(own.start, own.end);
+    if (renewed) text += commentOf(renewed);
+    else if (!keys.every((key) => asked.has(key))) text += design.slice(own.start, own.end);
     read = own.end + Number(text.endsWith('\n\n') && design[own.end] === '\n');
   }
-  return inserted(text + design.slice(read), waiting.map(({ start, end }) => current.slice(start, end)).join(''));
+  return inserted(text + design.slice(read), waiting.map(commentOf).join(''));
 }

@@ -180,7 +180,9 @@ class Update {
       if (was?.code !== is?.code || ((key === 'in' || key === 'system') && isNested)) {
         const isAssumed =
           wanted && (/^\w+: assumed /.test(bare(wanted)) || (next.commentOf(wanted) || next.commentOf(theirs)).includes('// assumed'));
-        if (!isAssumed)
+        // A person has confirmed the value that the sources suggested. An assumed rate follows from no source.
+        const isConfirmed = key !== 'rate' && was && is?.code === codeOf(base.text.slice(was.start, was.end).replace(': assumed ', ': '));
+        if (!isAssumed || isConfirmed)
           this.conflicts.push(
             `${mine.key}: the sources have ${wanted ? `\`${bare(wanted)}\`` : `no ${key}`}; the design keeps ${is ? `\`${own.text.slice(is.start, is.end)}\`` : 'its value'}`,
           );
