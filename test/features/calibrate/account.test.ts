@@ -278,3 +278,10 @@ test.each([
   const result = await read(WRITERS.nginx(hundred()).replaceAll(/rt=.*/g, end));
   expect([result.format, periodsOf(result)[0]?.latency?.mean?.value]).toEqual([format, mean && expect.closeTo(mean, 6)]);
 });
+
+test.each([
+  ['Apache', '/?q=\\"a\\"'],
+  ['Traefik', '/?q="a"'],
+] as const)('%s has quotes in the target %s', async (name, path) => {
+  expect(periodsOf(await read(WRITERS[name](hundred({ path }))), 'GET /')).toMatchObject([{ requests: 100 }]);
+});
