@@ -285,3 +285,11 @@ test.each([
 ] as const)('%s has quotes in the target %s', async (name, path) => {
   expect(periodsOf(await read(WRITERS[name](hundred({ path }))), 'GET /')).toMatchObject([{ requests: 100 }]);
 });
+
+test.each([
+  ['Apache', 101],
+  ['Traefik', 0],
+  ['Traefik as JSON', 0],
+] as const)('%s has a WebSocket with the status %d', async (name, status) => {
+  expect((await read(WRITERS[name]([...hundred(), { at: 5, ms: 2000, status }]))).excluded).toEqual({ connection: 1 });
+});

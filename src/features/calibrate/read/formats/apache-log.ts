@@ -23,7 +23,8 @@ function parser(): LineParser {
     if (!instant) return undefined;
     const { method, target, status, agent, rest } = combined;
     const [, bare, paired, named] = DURATION.exec(rest) ?? [];
-    const latency = status === 101 ? -1 : Number(bare ?? paired ?? named) / 1e6;
+    if (status === 101) return null;
+    const latency = Number(bare ?? paired ?? named) / 1e6;
     return { instant, isEnd: false, method, target, status, agent, latency, failed: isFailure(status), note: bare ? BARE : undefined };
   };
 }

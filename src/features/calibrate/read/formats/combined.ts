@@ -1,7 +1,7 @@
 // The log format `combined`, to which nginx, Apache and Traefik append their own fields.
 
 /** From the timestamp to the user agent. nginx escapes a quote in a value as `\x22`, and Apache as `\"`. Traefik does not escape it. */
-const COMBINED = /\[(\d[^\]]{18,34})\] "([^\s"]*)(?: ([^\s"]\S*))?(?: [^"]*)?" (\d{3}) \S+(?: "([^"\\]*(?:\\.[^"\\]*)*)"){0,2}/;
+const COMBINED = /\[(\d[^\]]{18,34})\] "([^\s"]*)(?: ([^\s"]\S*))?(?: [^"]*)?" (\d{3}|0) \S+(?: "([^"\\]*(?:\\.[^"\\]*)*)"){0,2}/;
 
 export interface Combined {
   readonly time: string;

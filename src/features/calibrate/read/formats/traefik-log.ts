@@ -33,7 +33,8 @@ function parser(): LineParser {
     const instant = instantAt(field('StartUTC') || field('StartLocal'));
     const [status, nanos] = [number(record, 'DownstreamStatus'), number(record, 'Duration')];
     if (!instant || status === undefined || nanos === undefined) return undefined;
-    if (status === 101) return null;
+    // Traefik writes the status 0 for a WebSocket.
+    if (status === 0 || status === 101) return null;
     const [latency, failed, server] = [nanos / 1e9, isFailure(status), field('ServiceAddr')];
     const name = (field('ServiceName') || field('RouterName')).replace(/@.*/, '') || 'upstream';
     const upstream = server === '' ? undefined : { name, latency: (number(record, 'OriginDuration') ?? nanos) / 1e9, failed, server };
