@@ -293,3 +293,7 @@ test.each([
 ] as const)('%s has a WebSocket with the status %d', async (name, status) => {
   expect((await read(WRITERS[name]([...hundred(), { at: 5, ms: 2000, status }]))).excluded).toEqual({ connection: 1 });
 });
+
+test('the dummy connections of Apache are monitoring', async () => {
+  expect((await read(WRITERS.Apache(hundred()).replace('GET /', 'OPTIONS *'))).excluded).toEqual({ monitoring: 1 });
+});

@@ -6,6 +6,8 @@ const PATH =
 const AGENT = /^"?(?:Prometheus|vmagent|kube-probe|GoogleHC|Envoy\/HC|Blackbox.Exporter|Pingdom)|Health.?Check|UptimeRobot/i;
 
 export function isMonitoringPath(method: string, path: string): boolean {
+  // Apache wakes its own processes with this request.
+  if (method === 'OPTIONS' && path === '*') return true;
   return path.includes('grpc.health.') || ((method === 'GET' || method === 'HEAD' || method === '') && PATH.test(path));
 }
 
