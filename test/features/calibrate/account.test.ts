@@ -297,3 +297,11 @@ test.each([
 test('the dummy connections of Apache are monitoring', async () => {
   expect((await read(WRITERS.Apache(hundred()).replace('GET /', 'OPTIONS *'))).excluded).toEqual({ monitoring: 1 });
 });
+
+test.each([
+  ['some are under 10', (index: number) => ({ ms: index % 10 === 0 ? 0.002 : 0.5 })],
+  ['later requests end first', (index: number) => (index % 10 === 5 ? { at: index / 10 - 1, ms: 1.5 } : { ms: 0.5 })],
+])('unnamed durations are not microseconds when %s', async (_, each) => {
+  const log = WRITERS.Apache(evenly(0, 10, 10, each)).replaceAll(' 0/', ' ');
+  expect((await read(log)).notes).toContainEqual(expect.objectContaining({ code: 'no-durations' }));
+});

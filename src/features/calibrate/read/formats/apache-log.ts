@@ -2,7 +2,7 @@
 import type { Format } from '../format.js';
 import { instantReader } from '../instant.js';
 import { isFailure } from '../status.js';
-import { accessLog, recordOf, type LineParser } from './access-log.js';
+import { accessLog, recordOf, type LineParser, type LogLine } from './access-log.js';
 import { combinedOf } from './combined.js';
 
 /** `%D`, `%T/%D`, or `%D` with its unit. Two numbers are the sizes of `combinedio`. */
@@ -29,11 +29,22 @@ function parser(): LineParser {
   };
 }
 
+/** True when unnamed durations cannot be microseconds, as with `%{ms}T`. */
+function areTooShort(lines: readonly LogLine[]): boolean {
+  // No answer takes under 10 µs. A line has its start and is written at its end, so a fast one rarely follows a later second.
+  const impossible = lines.filter(
+    ({ note, status, latency, instant }, index) =>
+      note && status < 400 && latency < (instant.time < (lines[index - 1]?.instant.time ?? 0) ? 0.005 : 1e-5),
+  );
+  return impossible.length > 0.03 * lines.length;
+}
+
 export const APACHE_LOG: Format = {
   ...accessLog('Apache log', parser),
   detects({ lines }) {
     const parse = parser();
     const all = lines.flatMap((line) => parse(line.slice(0, 8192)) ?? []);
+    if (areTooShort(all)) return false;
     const timed = all.filter(({ latency, note }) => latency >= (note ? FASTEST / 1e6 : 0));
     // A number that never changes is a port or the id of a process.
     return 2 * timed.length > all.length && timed.some(({ latency, note }) => !note || latency !== timed[0]?.latency);
