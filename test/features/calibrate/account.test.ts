@@ -305,3 +305,14 @@ test.each([
   const log = WRITERS.Apache(evenly(0, 10, 10, each)).replaceAll(' 0/', ' ');
   expect((await read(log)).notes).toContainEqual(expect.objectContaining({ code: 'no-durations' }));
 });
+
+test.each([
+  [1, 0.3],
+  [500, undefined],
+])('a run of wrk with %d timeouts has the mean %s', async (late, mean) => {
+  const result = await read(
+    `Running 1m test @ http://shop/\nLatency 300ms 4ms\n6000 requests in 1m\nSocket errors: connect 0, read 0, write 0, timeout ${late}\nRequests/sec: 100`,
+  );
+  expect(periodsOf(result)[0]?.latency?.mean?.value).toBe(mean);
+  expect(result.notes).toContainEqual(expect.objectContaining({ code: 'timeouts' }));
+});

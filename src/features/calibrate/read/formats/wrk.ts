@@ -13,7 +13,12 @@ const CORRECTED = {
   message: 'The latencies count from the time at which each request was due, as wrk2 corrects them for coordinated omission.',
 };
 
-function summaryOf(run: string): Summary {
+const TIMEOUTS = {
+  code: 'timeouts',
+  message: 'wrk leaves answers after its timeout out of the latencies. A run with over 0.1% of them gives no latency; raise `--timeout`.',
+};
+
+function summaryOf(run: string): Summary & { readonly late: number } {
   const [corrected = ''] = run.split('Uncorrected Latency');
   const count = (pattern: RegExp): number => sum(pattern.exec(run)?.slice(1).map(Number) ?? []);
   const [, mean = '', deviation = ''] = /^ *Latency +(\d\S*) +(\d\S*)/m.exec(run) ?? [];
@@ -25,7 +30,10 @@ function summaryOf(run: string): Summary {
   if (!(answered > 0 && rate > 0)) throw new ReadError('has a run of wrk without answered requests, or one that did not end');
   // A timeout is also among the answered requests.
   const lost = count(/Socket errors: connect (\d+), read (\d+), write (\d+)/);
+  const isWrk2 = /Thread calibration|HdrHistogram/.test(run);
+  const late = isWrk2 ? 0 : count(/, timeout (\d+)/);
   return {
+    late,
     requests: answered + lost,
     failed: lost + count(/Non-2xx or 3xx responses: (\d+)/),
     rate: (rate * (answered + lost)) / answered,
@@ -37,8 +45,9 @@ function summaryOf(run: string): Summary {
       p95: percentile(95),
       p99: percentile(99),
     },
+    ...(late > answered / 1000 && { times: {} }),
     isApart: false,
-    users: /Thread calibration|HdrHistogram/.test(run) ? undefined : count(/ threads and (\d+) connections/),
+    users: isWrk2 ? undefined : count(/ threads and (\d+) connections/),
   };
 }
 
@@ -67,6 +76,7 @@ function readRuns(text: string, tally: Tally): Content {
     notes: [
       WHOLE_RUN,
       runs.some(({ users }) => users !== undefined) ? CLOSED_LOAD : CORRECTED,
+      ...(runs.some(({ late }) => late > 0) ? [TIMEOUTS] : []),
       ...failureNotes(total('failed'), total('requests'), false),
     ],
   };
