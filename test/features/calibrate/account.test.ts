@@ -316,3 +316,8 @@ test.each([
   expect(periodsOf(result)[0]?.latency?.mean?.value).toBe(mean);
   expect(result.notes).toContainEqual(expect.objectContaining({ code: 'timeouts' }));
 });
+
+test('a span of Zipkin fails by the status of OpenTelemetry', async () => {
+  const spans = WRITERS.Zipkin(hundred()).replaceAll('"tags":{', '"tags":{"otel.status_code":"ERROR",');
+  expect(periodsOf(await read(spans))[0]?.errors?.value).toBe(1);
+});

@@ -25,8 +25,8 @@ export function fromZipkin(span: unknown): Fields {
     'messaging.system': (kind === 'PRODUCER' || kind === 'CONSUMER') && (remote || 'queue'),
     'messaging.destination': tag('kafka.topic'),
   };
-  // The tag `error` has the message, which can be empty.
-  const error = ['error', at(span, 'tags', 'error') !== undefined && tag('error') !== 'false'];
+  // The tag `error` has the message, which can be empty. OpenTelemetry omits the tag without a message.
+  const error = ['error', tag('otel.status_code') === 'ERROR' || (at(span, 'tags', 'error') !== undefined && tag('error') !== 'false')];
   return {
     traceID: at(span, 'traceId'),
     spanID: at(span, 'id'),
