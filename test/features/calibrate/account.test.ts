@@ -321,3 +321,9 @@ test('a span of Zipkin fails by the status of OpenTelemetry', async () => {
   const spans = WRITERS.Zipkin(hundred()).replaceAll('"tags":{', '"tags":{"otel.status_code":"ERROR",');
   expect(periodsOf(await read(spans))[0]?.errors?.value).toBe(1);
 });
+
+test('Envoy Gateway has its own keys', async () => {
+  const log = WRITERS['Istio as JSON'](hundred({ path: '/items' })).replaceAll('"path"', '"x-envoy-origin-path"');
+  const result = await read(log.replace('{', '{"user-agent":"kube-probe",'));
+  expect([result.excluded, periodsOf(result, 'GET /items')]).toMatchObject([{ monitoring: 1 }, [{ requests: 99 }]]);
+});

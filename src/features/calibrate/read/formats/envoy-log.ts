@@ -10,14 +10,22 @@ import { accessLog, recordOf, type LineParser } from './access-log.js';
 const LINE =
   /\[(?<start_time>\d{4}-[^\]]{14,34})\] "(?<method>\S+) (?<path>\S+) [^\s"]+" (?<response_code>\d+) [a-z,-]+(?: "[^"]*"| [^\s"]+){0,3} \d+ \d+ (?<duration>\d+) (?<upstream_service_time>\d+|-) "[^"]*" "(?<user_agent>[^"]*)" "[^"]*" "[^"]*" "(?<upstream_host>[^"]*)"(?: (?<upstream_cluster>\S+))?/i;
 
+/** Other names of the keys, as in the default format of Envoy Gateway. */
+const ALIASES: Readonly<Record<string, string>> = {
+  path: 'x-envoy-origin-path',
+  user_agent: 'user-agent',
+  upstream_service_time: 'x-envoy-upstream-service-time',
+  grpc_status: 'grpc_status_code',
+};
+
 function parser(head: Head): LineParser {
   // A gateway has only outbound requests.
   const isSidecar = head.text.includes('inbound|');
   return (line) => {
     const written = recordOf(line);
     const record = typeof written === 'string' ? LINE.exec(written)?.groups : written;
-    const field = (key: string): string => text(record, key).replace(/^-$/, '');
-    const seconds = (key: string): number => (number(record, key) ?? NaN) / 1000;
+    const field = (key: string): string => (text(record, key) || text(record, ALIASES[key] ?? key)).replace(/^-$/, '');
+    const seconds = (key: string): number => (number(record, key) ?? number(record, ALIASES[key] ?? key) ?? NaN) / 1000;
     const instant = instantOf(field('start_time'));
     const status = withGrpc(number(record, 'response_code'), field('grpc_status'));
     if (!instant || status === undefined) return undefined;
