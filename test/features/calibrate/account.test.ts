@@ -327,3 +327,7 @@ test('Envoy Gateway has its own keys', async () => {
   const result = await read(log.replace('{', '{"user-agent":"kube-probe",'));
   expect([result.excluded, periodsOf(result, 'GET /items')]).toMatchObject([{ monitoring: 1 }, [{ requests: 99 }]]);
 });
+
+test.each(['proxy-1  | ', '2026-03-02T00:00:00.1Z stdout F '])('a line of JSON can follow `%s`', async (prefix) => {
+  expect(periodsOf(await read(WRITERS['Traefik as JSON'](hundred()).replaceAll('{', `${prefix}{`)))).toMatchObject([{ requests: 100 }]);
+});

@@ -109,10 +109,11 @@ function logReader(parser: (head: Head) => LineParser, tally: Tally): Reader {
   };
 }
 
-/** The record of a line of JSON, or the line itself. The log driver of Docker wraps each line. */
+/** The record of a line of JSON, or the line itself. The log driver of Docker wraps each line; Compose and Kubernetes prefix it. */
 export function recordOf(line: string): unknown {
-  if (!line.startsWith('{')) return line;
-  const record = fromJson(line);
+  const start = line.startsWith('{') ? 0 : line.indexOf('"') - 1;
+  if (line[start] !== '{') return line;
+  const record = fromJson(line.slice(start));
   const wrapped = at(record, 'log');
   return typeof wrapped === 'string' ? recordOf(wrapped.trimEnd()) : record;
 }
