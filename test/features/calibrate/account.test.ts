@@ -331,3 +331,11 @@ test('Envoy Gateway has its own keys', async () => {
 test.each(['proxy-1  | ', '2026-03-02T00:00:00.1Z stdout F '])('a line of JSON can follow `%s`', async (prefix) => {
   expect(periodsOf(await read(WRITERS['Traefik as JSON'](hundred()).replaceAll('{', `${prefix}{`)))).toMatchObject([{ requests: 100 }]);
 });
+
+test('the design does not explain a run in which all requests fail', async () => {
+  const { fit } = await run(
+    TWO,
+    'Running 6s test @ http://shop/items\n1 threads and 2 connections\n120 requests in 6s\nNon-2xx or 3xx responses: 120\nRequests/sec: 20',
+  );
+  expect(fit?.notes[0]).toContain('against 100% measured');
+});

@@ -64,7 +64,7 @@ export function fitSentences(fit: Fit): string[] {
   const unchanged = values.filter(({ changed, name }) => !changed && name !== 'scv');
   const [worst] = largestFirst(test?.differences ?? []);
   return [
-    ...(outcome === 'agrees' ? ['The design explains the measurements. No value needs a change.'] : []),
+    ...(outcome === 'agrees' && remaining.length === 0 ? ['The design explains the measurements. No value needs a change.'] : []),
     ...(outcome === 'unexplained'
       ? [
           `No service time, concurrency or hit ratio explains the measurements, so nothing is fitted. The design may lack ${sharedTime ? 'a time for each flow, or a call' : 'a call, a limit or a lock'}.`,
