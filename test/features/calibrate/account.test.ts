@@ -278,3 +278,64 @@ test.each([
   const result = await read(WRITERS.nginx(hundred()).replaceAll(/rt=.*/g, end));
   expect([result.format, periodsOf(result)[0]?.latency?.mean?.value]).toEqual([format, mean && expect.closeTo(mean, 6)]);
 });
+
+test.each([
+  ['Apache', '/?q=\\"a\\"'],
+  ['Traefik', '/?q="a"'],
+] as const)('%s has quotes in the target %s', async (name, path) => {
+  expect(periodsOf(await read(WRITERS[name](hundred({ path }))), 'GET /')).toMatchObject([{ requests: 100 }]);
+});
+
+test.each([
+  ['Apache', 101],
+  ['Traefik', 0],
+  ['Traefik as JSON', 0],
+] as const)('%s has a WebSocket with the status %d', async (name, status) => {
+  expect((await read(WRITERS[name]([...hundred(), { at: 5, ms: 2000, status }]))).excluded).toEqual({ connection: 1 });
+});
+
+test('the dummy connections of Apache are monitoring', async () => {
+  expect((await read(WRITERS.Apache(hundred()).replace('GET /', 'OPTIONS *'))).excluded).toEqual({ monitoring: 1 });
+});
+
+test.each([
+  ['some are under 10', (index: number) => ({ ms: index % 10 === 0 ? 0.002 : 0.5 })],
+  ['later requests end first', (index: number) => (index % 10 === 5 ? { at: index / 10 - 1, ms: 1.5 } : { ms: 0.5 })],
+])('unnamed durations are not microseconds when %s', async (_, each) => {
+  const log = WRITERS.Apache(evenly(0, 10, 10, each)).replaceAll(' 0/', ' ');
+  expect((await read(log)).notes).toContainEqual(expect.objectContaining({ code: 'no-durations' }));
+});
+
+test.each([
+  [1, 0.3],
+  [500, undefined],
+])('a run of wrk with %d timeouts has the mean %s', async (late, mean) => {
+  const result = await read(
+    `Running 1m test @ http://shop/\nLatency 300ms 4ms\n6000 requests in 1m\nSocket errors: connect 0, read 0, write 0, timeout ${late}\nRequests/sec: 100`,
+  );
+  expect(periodsOf(result)[0]?.latency?.mean?.value).toBe(mean);
+  expect(result.notes).toContainEqual(expect.objectContaining({ code: 'timeouts' }));
+});
+
+test('a span of Zipkin fails by the status of OpenTelemetry', async () => {
+  const spans = WRITERS.Zipkin(hundred()).replaceAll('"tags":{', '"tags":{"otel.status_code":"ERROR",');
+  expect(periodsOf(await read(spans))[0]?.errors?.value).toBe(1);
+});
+
+test('Envoy Gateway has its own keys', async () => {
+  const log = WRITERS['Istio as JSON'](hundred({ path: '/items' })).replaceAll('"path"', '"x-envoy-origin-path"');
+  const result = await read(log.replace('{', '{"user-agent":"kube-probe",'));
+  expect([result.excluded, periodsOf(result, 'GET /items')]).toMatchObject([{ monitoring: 1 }, [{ requests: 99 }]]);
+});
+
+test.each(['proxy-1  | ', '2026-03-02T00:00:00.1Z stdout F '])('a line of JSON can follow `%s`', async (prefix) => {
+  expect(periodsOf(await read(WRITERS['Traefik as JSON'](hundred()).replaceAll('{', `${prefix}{`)))).toMatchObject([{ requests: 100 }]);
+});
+
+test('the design does not explain a run in which all requests fail', async () => {
+  const { fit } = await run(
+    TWO,
+    'Running 6s test @ http://shop/items\n1 threads and 2 connections\n120 requests in 6s\nNon-2xx or 3xx responses: 120\nRequests/sec: 20',
+  );
+  expect(fit?.notes[0]).toContain('against 100% measured');
+});
