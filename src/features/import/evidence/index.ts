@@ -25,7 +25,7 @@ function runsOwnCode(component: Component): boolean {
 
 export class EvidenceSearch {
   private readonly files: Programs;
-  /** Whether each web server of the main deployment has workers. An environment cannot change a kind. */
+  /** True for each web server that has workers in the main deployment. An environment cannot change a kind. */
   private readonly hasWorkers = new Map<string, boolean>();
   /** The files with hits in the main deployment. Its environments search no other source code. */
   private fruitful: ReadonlySet<string> | undefined;
