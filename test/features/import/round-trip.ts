@@ -93,7 +93,10 @@ export async function unexplained(original: Architecture, target: Target, import
     const now = after.components.get(name)?.kind ?? kind;
     return now === kind ? [] : `${kind} ${name} is ${now}`;
   });
+  // The import starts a worker with a timer when the target does not hold its queue.
+  const losesQueue = [...before.components].some(([name, { kind }]) => kind === 'message_queue' && !after.components.has(name));
   const isExplained = (difference: string): boolean =>
+    (target === 'kubernetes' && losesQueue && difference === 'new schedule timer ') ||
     LIMITS.some(([targets, pattern]) => targets.includes(target) && pattern.test(difference));
   return [
     ...errors,
