@@ -62,6 +62,12 @@ describe('open questions', () => {
     expect(updateQuestions(asking(a, b), asking(a, b), asking(b, c))).toBe(asking(b, c));
   });
 
+  test('are asked again for another unread source', () => {
+    const asking = (noun: string): string => `${questionComment(`What does production run beside this design? Not read: ${noun}.`, [])}\n`;
+    expect(updateQuestions(asking('Bicep'), '', asking('Bicep'))).toBe('');
+    expect(updateQuestions(asking('Bicep'), '', asking('a remote module'))).toBe(asking('a remote module'));
+  });
+
   test('a confirmed value that the sources change is listed, and an own value is not', () => {
     const design = (value: string): string => `app_server api { concurrency: ${value} }\n`;
     const conflicts = (own: string) => updateDesign(design('assumed 2'), design(own), design('assumed 4')).conflicts;

@@ -172,6 +172,10 @@ describe('settings that are not imported', () => {
   });
 });
 
+const SERVED_API = `apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: api }
+spec: { template: { metadata: { labels: { app: api } }, spec: { containers: [{ name: api, image: shop/api }] } } }
+---\napiVersion: v1\nkind: Service\nmetadata: { name: api }\nspec: { selector: { app: api } }`;
+
 describe('an absence needs proof', () => {
   test.each<[string, Files, string]>([
     ['an alarm', terraform(database, resource('aws_cloudwatch_metric_alarm', 'a', 'id = aws_db_instance.orders.id')), 'backup: off'],
@@ -209,11 +213,24 @@ describe('an absence needs proof', () => {
   ])('a workload of a kustomization with %s', (step, isProven) => {
     const { text } = importFiles({
       'kustomization.yaml': `resources: [api.yaml]\n${step}`,
-      'api.yaml': `apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: api }
-spec: { template: { metadata: { labels: { app: api } }, spec: { containers: [{ name: api, image: shop/api }] } } }
----\napiVersion: v1\nkind: Service\nmetadata: { name: api }\nspec: { selector: { app: api } }`,
+      'api.yaml': SERVED_API,
     });
     expect(plain(text)).toContain(isProven ? 'api { replicas: 1 readiness: off }' : 'api { replicas: assumed 1 }');
+  });
+
+  test('an Ingress without a certificate stays a fact beside one that a skipped patch can change', () => {
+    const ingress = (name: string): string =>
+      `apiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata: { name: ${name} }\nspec: { defaultBackend: { service: { name: api } } }`;
+    const tls = (target: string) =>
+      /tls: (?:assumed )?none/.exec(
+        importFiles({
+          'kustomization.yaml': `resources: [a.yaml, b.yaml, api.yaml]\npatches: [{ path: missing.yaml, target: { ${target} } }]`,
+          'a.yaml': ingress('a'),
+          'b.yaml': ingress('b'),
+          'api.yaml': SERVED_API,
+        }).text,
+      )?.[0];
+    expect([tls('name: a'), tls('kind: Ingress')]).toEqual(['tls: none', 'tls: assumed none']);
   });
 
   test('a failover group has a secondary', async () => {

@@ -119,7 +119,7 @@ function readSettings(balancer: Component, all: readonly Manifest[]): void {
     const own = newComponent(entry.name, balancer.kind, '');
     if (deep(entry.spec, 'tls').length > 0) set(own, 'tls', 'terminate');
     readAnnotations(own, entry);
-    return { ...own, hosts: texts(deep(entry.spec, 'host', 'hosts')) };
+    return { ...own, hosts: texts(deep(entry.spec, 'host', 'hosts')), doubt: text(entry.value, UNCERTAIN) };
   });
   const secured = new Set(read.flatMap(({ properties, hosts }) => (properties.has('tls') ? hosts : [])));
   const plain = read.filter(
@@ -130,10 +130,9 @@ function readSettings(balancer: Component, all: readonly Manifest[]): void {
     entries(value, 'metadata', 'annotations').some(
       ([key, ranges]) => /(?:white|allow)list-source-range$/.test(key) && !text(ranges).includes('/0'),
     );
-  const reason = all.map(({ value }) => text(value, UNCERTAIN)).find(Boolean);
   if (plain.length === 0) set(balancer, 'tls', 'terminate');
   else if (all.every(isRestricted)) set(balancer, 'tls', 'none', assumed('it admits only some addresses, which may be a proxy with TLS'));
-  else if (reason !== undefined) set(balancer, 'tls', 'none', assumed(reason));
+  else if (plain.every(({ doubt }) => doubt !== '')) set(balancer, 'tls', 'none', assumed(plain[0]?.doubt));
   else if (plain.length === all.length) set(balancer, 'tls', 'none', ABSENT);
   else
     set(

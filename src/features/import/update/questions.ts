@@ -21,7 +21,7 @@ function partsOf({ text }: Asked): { before: string; items: string[]; after: str
 function keysOf(question: Asked): string[] {
   const { before, items, after } = partsOf(question);
   return items.map((item) =>
-    `${before.replace(/does $/, 'do ')}${item}${after.replace(/\?.*/, '')}`
+    `${before.replace(/does $/, 'do ')}${item}${after}`
       .split(' ')
       .map((word) => word.slice(word.lastIndexOf('/') + 1).replace(/:\d+/, ''))
       .join(' '),
