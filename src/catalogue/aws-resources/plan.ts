@@ -65,6 +65,9 @@ export function homeOf({ home, regions }: Pick<Plan, 'home' | 'regions'>): Regio
 /** The number of zones that a network has addresses for: more than any region has. */
 export const MAX_ZONES = 6;
 
+/** The worst result of a difference between a design and its deployment. */
+export type Harm = 'exposure' | 'data' | 'outage' | 'cost';
+
 export interface PlanNote {
   readonly component: string;
   readonly message: string;
@@ -73,6 +76,8 @@ export interface PlanNote {
    * export cannot carry a flow.
    */
   readonly warning?: 'kept' | 'action' | 'broken';
+  /** Ranks a warning. Without it, a warning ranks as an outage. */
+  readonly harm?: Harm;
 }
 
 export interface Placement {

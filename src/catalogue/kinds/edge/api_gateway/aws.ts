@@ -8,8 +8,8 @@ import { flowsOf, noteShorterTimeouts, timeoutOf } from '../../../aws-resources/
 import { brokenFor, routed, type Destination, type Note } from '../../../aws-resources/routing.js';
 import type { EdgeCall } from '../../../aws-resources/traffic-edge.js';
 import { isSocket } from '../../../contracts/protocol.js';
-import { viewOf } from '../../../contracts/view.js';
 import { withParameterNames } from './aws-parameters.js';
+import { throttleOf } from './aws-throttle.js';
 
 type Gateway = View<'api_gateway'>;
 
@@ -122,28 +122,6 @@ function noteProtocols({ calls }: Target, note: Note): void {
       `The calls of ${flowsOf(streams)} fail, because an HTTP API carries no gRPC, sockets or event streams. Use a load balancer.`,
       'broken',
     );
-}
-
-/**
- * Quota of an account for all gateways of a region (docs.aws.amazon.com/apigateway/latest/developerguide/limits.html). The export always contains a
- * limit: the Terraform provider replaces a missing one with 0, which rejects all requests.
- */
-const ACCOUNT = { rate: 10_000, burst: 5000 };
-
-function throttleOf(view: Gateway, context: PlanContext): GatewayPlan['throttle'] {
-  const limit = view.rate_limit;
-  if (typeof limit === 'object')
-    context.note(
-      view.component,
-      '`rate_limit` is not exported, because an HTTP API has no limit per client. A `waf` and a `cdn` in front of it can have one.',
-    );
-  if (typeof limit !== 'number') {
-    const { code } = context.placeOf(view.component);
-    const region = context.components.find((each) => isKind(each, 'region') && context.regionCode(each) === code);
-    return region ? { ...ACCOUNT, rate: Math.max(1, Math.round(viewOf<'region'>(region).gateway_requests)) } : ACCOUNT;
-  }
-  const rate = Number(limit.toPrecision(6));
-  return { rate, burst: Math.max(1, Math.round(view.burst ?? rate)) };
 }
 
 function authorizationOf(view: Gateway, context: PlanContext): GatewayPlan['authorization'] {
