@@ -46,6 +46,7 @@ import { withScheduling } from './compile-scheduling.js';
 import { compileKey, compileOutbox, declareOutboxes } from './compile-bookkeeping.js';
 import { ledgerOf } from './records/ledger.js';
 import { recorderOf, type Recorder } from './records/steps.js';
+import { retriesOf } from '../catalogue/contracts/async-invocation.js';
 
 /** A compiled design with the state that later metrics and edits need. */
 export interface Compiled extends CompiledDesign {
@@ -328,7 +329,7 @@ function compileAnsweredCall(
   const network = from && withHandshake(net.networkDelay(from, callee, location), call, from, callee, net.architecture);
   const estimated = from && distanceNote(net.architecture, from, callee);
   if (estimated) net.note(estimated);
-  const { timeout, retries = 0, backoff = 0, hedge_after: hedgeAfter } = call.options;
+  const { timeout, backoff = 0, hedge_after: hedgeAfter } = call.options;
   const breaker = net.lookup(caller, breakerRole(callee.id));
   const pool = transaction ? null : (net.lookup(callee.id, POOL) ?? net.lookup(caller, connectionsRole(callee.id)));
   const limits = [timeout, serverTimeout(callee, call)].filter((each) => typeof each === 'number');
@@ -338,7 +339,7 @@ function compileAnsweredCall(
     owner: net.owner(callee.id),
     body: sequence(network, ...(from ? linkTransfers(from, callee, bytes, net) : []), refusal, body),
     timeout: limits.length > 0 ? Math.min(...limits) : null,
-    retries: Math.max(0, Math.round(retries)),
+    retries: Math.max(0, Math.round(retriesOf(call, from, callee))),
     backoff: Math.max(0, backoff),
     onFailure,
     ...(from ? { from: net.owner(from.id), bytes, responseBytes } : {}),

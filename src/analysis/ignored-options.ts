@@ -18,6 +18,7 @@ import { ignoredLimits } from './ignored-limits.js';
 import { canLimitCalls } from './callers/call-guards.js';
 import { misplacedOptions } from './hazards/misplaced-options.js';
 import { isChange } from '../catalogue/contracts/data-calls.js';
+import { retriesOf } from '../catalogue/contracts/async-invocation.js';
 
 /** The values of a component that have no effect, and those of the calls to it. */
 export const ignoredValuesAt = selectorByComponent((architecture, component): readonly IgnoredValue[] => {
@@ -44,8 +45,9 @@ const PAXOS = worsens({
 });
 const NO_POOL = worsens(notModelled('it does not limit the calls to a database; write `connection_pool` on the caller', ...TRAFFIC));
 
-function ownOptions({ options }: CallStep, caller: Component | null, callee: Component): Readonly<Record<string, Ignoring | false>> {
-  const { backoff = 0, retries = 0, size, request, response, connections, protocol = '', keep_alive: isKept } = options;
+function ownOptions({ options, mode }: CallStep, caller: Component | null, callee: Component): Readonly<Record<string, Ignoring | false>> {
+  const retries = retriesOf({ options, mode }, caller, callee);
+  const { backoff = 0, size, request, response, connections, protocol = '', keep_alive: isKept } = options;
   const sum = typeof request === 'number' && typeof response === 'number' ? request + response : null;
   const twice = notApplicable('`request` and `response` state both directions', 'latency', 'cost');
   return {

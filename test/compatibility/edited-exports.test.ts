@@ -6,6 +6,7 @@ import { exportDesign, requireTarget } from '../../src/api/export.js';
 import { exportArchitecture, isExportTarget, MANIFEST, pathsToRead, reconcile } from '../../src/features/export/index.js';
 import { design } from '../features/export/design.js';
 import { RELEASES } from './releases.js';
+import { withTexts } from '../../src/features/export/manifest.js';
 
 /** The match is replaced by the text. An empty match inserts it. */
 type Edit = readonly [file: string, at: RegExp, text: string];
@@ -88,7 +89,7 @@ describe.each(RELEASES)('An edited export of $release', ({ recorded }) => {
     const read = (file: string): string => folder.get(file)!;
     const exportAgain = () => {
       const { files, kept, losses } = isExportTarget(target)
-        ? exportArchitecture(architecture, target, read(MANIFEST))
+        ? exportArchitecture(architecture, target, withTexts(read(MANIFEST), folder))
         : exportDesign({ architecture }, { target, previous: read(MANIFEST) });
       const { write, manifest, conflicts } = reconcile(files, read(MANIFEST), folder, { kept });
       expect([losses, conflicts.map((each) => [each.path, each.overlaps])]).toEqual([[], []]);

@@ -50,8 +50,8 @@ function hasTransactions(component: Component | undefined): boolean {
 }
 
 export function repeatersOf(site: Site, write: Site): Repeater[] {
-  const { call, parent, callee } = site;
-  const { retries = 0, hedge_after: hedgeAfter, outbox } = call.options;
+  const { call, parent, callee, retries } = site;
+  const { hedge_after: hedgeAfter, outbox } = call.options;
   const found: Repeater['by'][] = [];
   if (retries > 0) found.push('retry');
   if (hedgeAfter !== undefined) found.push('hedge');

@@ -15,6 +15,7 @@ import {
 } from '../../model/index.js';
 import { forwardingOf } from '../forwarding.js';
 import type { SameRecord } from './hazard.js';
+import { retriesOf } from '../../catalogue/contracts/async-invocation.js';
 
 /** One of several parts of a step. `exclusive` parts do not both succeed in one request; `concurrent` ones have no order. */
 interface Branch {
@@ -44,6 +45,7 @@ export interface Site extends Position {
   readonly index: number;
   /** True for a change of data, and for a message to a queue. */
   readonly isWrite: boolean;
+  readonly retries: number;
 }
 
 /** The calls of all flows, in the order of the text. */
@@ -70,7 +72,8 @@ function sitesIn(flow: Flow, architecture: Architecture): Site[] {
     const store = (database && primaryOf(database, architecture)?.id) ?? call.to;
     const isQueue = isKind(callee, 'message_queue');
     const isWrite = isChange(call) || (isQueue && call.operation === null);
-    const site: Site = { ...at, flow, call, callee, store, index: sites.length, isWrite };
+    const retries = retriesOf(call, componentAt(architecture, call.from), callee);
+    const site: Site = { ...at, flow, call, callee, store, index: sites.length, isWrite, retries };
     sites.push(site);
     const fills = isKind(callee, 'cache') && !isWrite ? [...at.fills, call] : at.fills;
     const choosesOne = call.then.length > 1 && forwardingOf(call, flow.origin, null, architecture).does === 'one';

@@ -8,7 +8,7 @@ import { SIZE_LIMITS } from '../aws-resources/size-limits.js';
 import type { EdgeCall } from '../aws-resources/traffic-edge.js';
 import { isProxy } from '../contracts/protocol.js';
 import { componentAt, viewOf } from '../contracts/view.js';
-import { invokesAsynchronously } from '../kinds/compute/function/aws.js';
+import { invokesAsynchronously } from '../contracts/async-invocation.js';
 import { documentdb } from '../kinds/data/document_database/engines/documentdb.js';
 import { dynamodb } from '../kinds/data/key_value_store/engines/dynamodb.js';
 import { keyspaces } from '../kinds/data/wide_column_database/engines/keyspaces.js';

@@ -8,12 +8,12 @@ import type { Queue } from '../kinds/messaging/message_queue/engine.js';
 import { engineOf } from '../kinds/messaging/message_queue/engines/index.js';
 import { kebab } from '../aws-resources/names.js';
 import { sharedBrokers } from '../kinds/messaging/message_queue/brokers.js';
+import type { Component } from '../../model/index.js';
 
 /** The permission that identifies a consumer of a queue or a stream. */
 const RECEIVE = /^(?:sqs:ReceiveMessage|kinesis:ListShards)$/;
 
 /** Limits of an event source (docs.aws.amazon.com/lambda/latest/api/API_CreateEventSourceMapping.html). */
-const MAX_DELIVERIES = 10_000;
 const CONCURRENCY = { least: 2, most: 1000 };
 
 /** A source, with the origin of its queue. */
@@ -50,10 +50,10 @@ export function addEventSources(
 
 function sourceOf(plan: FunctionPlan, { key, topic, origin, is }: Feed, context: PlanContext): SourcePlan | [] {
   const component = context.find(origin.component);
-  if (!component) return [];
+  const consumer = context.find(plan.origin.component);
+  if (!component || !consumer) return [];
   const queue = viewOf<'message_queue'>(component);
-  // The metrics, the timeout and the bill of a function count one message for each invocation.
-  const source = { key, topic, batchSize: 1, reportsFailures: is === 'queue' || is === 'stream', concurrency: null, stream: null };
+  const source = { key, topic, ...batchOf(consumer, is, context), concurrency: null, stream: null };
   if (is === 'queue') return { ...source, concurrency: concurrencyOf(plan, queue, context) };
   if (is === 'broker') {
     // Each function has its own queue, so that it gets every message.
@@ -64,7 +64,25 @@ function sourceOf(plan: FunctionPlan, { key, topic, origin, is }: Feed, context:
     );
     return { ...source, queue: name, concurrency: 1 };
   }
-  return { ...source, stream: { start: 'LATEST', retries: deliveriesOnAws(queue, engineOf(queue), MAX_DELIVERIES, context) - 1 } };
+  return { ...source, stream: { start: 'LATEST', retries: streamRetries(queue, consumer, context) } };
+}
+
+/** The metrics, the timeout and the bill of a function count one message for each invocation. */
+function batchOf(consumer: Component, is: Feed['is'], { behaviour }: PlanContext): Pick<SourcePlan, 'batchSize' | 'reportsFailures'> {
+  if (is === 'broker') return { batchSize: 1, reportsFailures: false };
+  const setting = is === 'queue' ? 'queue_batch' : 'stream_batch';
+  const batchSize = Number(behaviour.earlier(consumer, setting) ?? 1);
+  if (batchSize > 1) behaviour.keep(consumer, setting, batchSize, `batches of ${batchSize} messages, while its metrics count one for each invocation`);
+  if (is === 'kafka') return { batchSize, reportsFailures: false };
+  const reportsFailures = behaviour.earlier(consumer, 'partial_failures') === undefined;
+  if (!reportsFailures) behaviour.keep(consumer, 'partial_failures', 'off', 'event sources that ignore `batchItemFailures`');
+  return { batchSize, reportsFailures };
+}
+
+function streamRetries(queue: Queue, consumer: Component, { behaviour }: PlanContext): number {
+  const retries = deliveriesOnAws(queue, engineOf(queue), consumer) - 1;
+  const isWritten = queue.max_receives !== undefined || queue.delivery === 'at_most_once';
+  return isWritten ? retries : behaviour.number(consumer, 'stream_retries', retries, (kept) => `${kept} retries of a failed record`);
 }
 
 /** Without this limit, Lambda receives more messages than the function may process, and each throttled one counts as delivered. */

@@ -49,6 +49,7 @@ import { isSameStore } from '../aws-resources/exported-stores.js';
 import { KeptSizes } from './kept-sizes.js';
 import { operationOf } from '../contracts/deployment/operation.js';
 import { isSet } from '../contracts/stated.js';
+import { KeptBehaviour } from '../aws-resources/kept-behaviour.js';
 
 /**
  * Plans the AWS resources of a design. Every design has a plan, with notes on unsupported parts. Resources of the previous export keep their names.
@@ -179,6 +180,7 @@ class Planner {
         networks: networks.entries(),
         extras: this.extras.entries(),
         sizes: this.sizes.entries(),
+        behaviour: this.context.behaviour.entries(),
       },
       name: architecture.name,
       title: withVariant(architecture.title, architecture),
@@ -439,6 +441,8 @@ class Planner {
         const spread = typeof zones === 'number' ? usedZones.slice(0, Math.max(1, zones)) : usedZones;
         return { key, code, network: network.zones, zones: pinned === undefined ? spread : [pinned] };
       },
+      behaviour: new KeptBehaviour(this.kept.behaviour ?? [], (component) => originOf(component).key, this.note),
+      design: this.design,
       newKey: (name) => this.keys.take(name),
       note: this.note,
       previous: (component, type) => {

@@ -1,4 +1,4 @@
-import type { Component } from '../../model/index.js';
+import type { Architecture, Component } from '../../model/index.js';
 import type { View } from '../contracts/behaviour.js';
 import type { KindName, Properties } from '../contracts/generated/kinds.js';
 import type { ManagedPlan } from './managed-services.js';
@@ -6,6 +6,7 @@ import type { BalancerPlan, DomainPlan, Origin, RegionResource, PlanNote } from 
 import { type EarlierSize, type Extra } from './previous-export.js';
 import type { Edge } from './traffic-edge.js';
 import type { StoreSettings, StoreType } from './exported-stores.js';
+import type { KeptBehaviour } from './kept-behaviour.js';
 
 /** The AWS resources of a component. Null when it has none. */
 export type PlannedResource =
@@ -83,6 +84,9 @@ export interface PlanContext {
   previous(component: Component, type: StoreType): StoreSettings;
   /** True if a component keeps a resource or a size of an earlier export. Ask only when the design differs from it. */
   keeps(component: Component, extra: Extra | EarlierSize): boolean;
+  readonly behaviour: KeptBehaviour;
+  /** The whole design, for its load. */
+  readonly design: Architecture;
   /** Creates a unique key for a part of a component. */
   newKey(name: string): string;
   /** Adds a note on a difference between the design and AWS. */

@@ -30,7 +30,7 @@ export function firewallOf(view: ProtectedComponent, isPublic: boolean, context:
     context.note(view.component, `AWS allows one WAF in front of it: \`${waf?.id ?? ''}\`. The others are not exported.`);
   const limit = view.rate_limit ?? waf?.rate_limit;
   const managedRules = waf !== undefined || ((isPublic || limit !== undefined) && context.keeps(view.component, 'firewall'));
-  const settings = { managedRules, counts: waf?.mode === 'count', uploads: managedRules && takesUploads(view.id, context) };
+  const settings = { managedRules, counts: waf?.mode === 'count', uploads: managedRules && takesUploads(view, context) };
   if (limit === undefined) return managedRules ? { rate: null, ...settings } : null;
   if (view.rate_limit !== undefined && waf?.rate_limit !== undefined)
     context.note(view.component, `Its web ACL has one rate limit, so that of \`${waf.id}\` is not exported for it.`);
@@ -87,8 +87,16 @@ function clientsOf(
 }
 
 /** True if a flow through the component has large requests, or writes to storage. */
-function takesUploads(id: string, context: PlanContext): boolean {
-  if (context.callsTo(id).some(({ calls }) => calls.some(({ size }) => size.request > SIZE_LIMITS.firewall))) return true;
+function takesUploads({ id, component }: ProtectedComponent, context: PlanContext): boolean {
+  if (writesFiles(id, context)) return true;
+  if (!context.callsTo(id).some(({ calls }) => calls.some(({ size }) => size.request > SIZE_LIMITS.firewall))) return false;
+  if (context.behaviour.earlier(component, 'large_bodies') === undefined) return true;
+  context.behaviour.keep(component, 'large_bodies', 'blocked', 'the rule of its WAF that blocks large bodies');
+  context.note(component, 'Its WAF still blocks bodies above 8 KiB, and the design has larger requests.', 'broken');
+  return false;
+}
+
+function writesFiles(id: string, context: PlanContext): boolean {
   const through = new Set(context.callsTo(id).flatMap(({ flows }) => flows));
   return context.components
     .filter((component) => isKind(component, 'object_storage') || isKind(component, 'file_storage'))

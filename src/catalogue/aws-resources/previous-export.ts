@@ -39,6 +39,12 @@ export interface PreviousExport {
   readonly extras?: readonly string[];
   /** The sizes that the folder keeps, as `KEY=SIZE`. Versions up to 0.2 built all of them, and did not list them. */
   readonly sizes?: readonly string[];
+  /** The unwritten behaviour that the folder keeps, as `KEY.SETTING=VALUE`. For a folder without the list, it is read from the exported texts. */
+  readonly behaviour?: readonly string[];
+  /** The version of Spandrel, and a hash of the values that the design writes. They tell an upgrade from an edit. */
+  readonly written?: string;
+  /** The settings that changed without an edit of the design, as `COMPONENT: SENTENCE`. They stay until the user deletes them. */
+  readonly changes?: readonly string[];
 }
 
 /** A resource with a price that version 0.1 exported without a need of the design. */
@@ -104,7 +110,7 @@ export function readPreviousExport(value: unknown): PreviousExport {
   const history = entriesOf(value, 'history')
     .map(readRevision)
     .filter((revision) => revision.length > 0);
-  const { home, project, system, unbuilt, environment, extras, sizes, networks, modules } = Object(value) as Record<string, unknown>;
+  const { home, project, system, unbuilt, environment, extras, sizes, networks, modules, behaviour, written } = Object(value) as Record<string, unknown>;
   return {
     project: typeof project === 'string' && /^[a-z][a-z0-9-]{0,23}$/.test(project) ? project : null,
     ...(typeof environment === 'string' && ENVIRONMENT_KEY.test(environment) && { environment }),
@@ -122,6 +128,9 @@ export function readPreviousExport(value: unknown): PreviousExport {
     ...(Array.isArray(networks) && { networks: textsOf(value, 'networks', /^\w+=\w+$/) }),
     ...(Array.isArray(modules) && { modules: textsOf(value, 'modules', /^\w+:\w+(?:[=,](?:module\.)?[a-z]\w*)+$/) }),
     ...(Array.isArray(sizes) && { sizes: textsOf(value, 'sizes', /^\w+=\w+$/) }),
+    ...(Array.isArray(behaviour) && { behaviour: textsOf(value, 'behaviour', /^\w+\.\w+=[\w.,-]+$/) }),
+    ...(typeof written === 'string' && { written }),
+    ...(entriesOf(value, 'changes').length > 0 && { changes: textsOf(value, 'changes', /^\P{Cc}+$/u) }),
     ...(Array.isArray(extras) && { extras: textsOf(value, 'extras', /^\w+=\w+$/) }),
   };
 }

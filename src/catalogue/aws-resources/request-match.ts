@@ -13,6 +13,8 @@ export interface RequestMatch {
   readonly hasRest: boolean;
   /** The `route` of a flow, the name of the target, or the name of a component behind the target. */
   readonly source: 'route' | 'name' | 'name behind';
+  /** Set for a path of an earlier export that no flow needs. */
+  readonly isKept?: true;
 }
 
 /** Null for a route that is only a label. */

@@ -16,6 +16,10 @@ export interface Destination {
   readonly weight?: number;
   /** True if it reads path parameters from the rule that selects it. */
   readonly readsParameters?: boolean;
+  /** The first part of the paths that it got in an earlier export. */
+  readonly keptPath?: string | undefined;
+  /** True if it got the requests without a rule in an earlier export. */
+  readonly isKeptDefault?: boolean;
   /** Its own targets, if it is a proxy too. */
   readonly onward?: readonly { readonly matches: readonly RequestMatch[] }[];
 }
@@ -99,6 +103,7 @@ function defaultOf(all: readonly Destination[]): Destination | undefined {
   const having = (test: (match: RequestMatch) => boolean): Destination | undefined => all.find((each) => pathsOf(each).some(test));
   return (
     having(({ segments, method }) => segments.length === 0 && (method ?? 'GET') === 'GET') ??
+    all.find(({ isKeptDefault }) => isKeptDefault) ??
     all.find(lacksPath) ??
     having((match) => !isPortable(match) || wildcardPath(match) === '/') ??
     all[0]
@@ -107,12 +112,14 @@ function defaultOf(all: readonly Destination[]): Destination | undefined {
 
 /** The rules for the flows of a destination that have no path. */
 function byName(destination: Destination, note: Note): Rule[] {
-  if (!lacksPath(destination)) return [];
-  const { id: to, name, onward = [] } = destination;
+  const { id: to, keptPath, onward = [] } = destination;
+  const name = keptPath ?? destination.name;
+  const own: Rule = { to, match: { method: null, segments: [name], hasRest: true, source: 'name' } };
+  if (!lacksPath(destination)) return keptPath === undefined ? [] : [{ to, match: { ...own.match, isKept: true } }];
   note(`Requests under \`/${name}/*\` go to \`${to}\`, because no \`route\` of a flow gives their path.`);
-  const behind = onward.flatMap(({ matches }) => matches).filter(({ source }) => source !== 'route');
+  const behind = onward.flatMap(({ matches }) => matches).filter(({ source, isKept }) => source !== 'route' && !isKept);
   return [
-    { to, match: { method: null, segments: [name], hasRest: true, source: 'name' } },
+    own,
     ...behind.map((match): Rule => ({ to, match: { ...match, source: 'name behind' } })),
   ];
 }

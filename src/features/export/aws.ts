@@ -15,13 +15,14 @@ import type { DataLoss } from './edits/losses.js';
 import type { Tool } from './edits/stores.js';
 import { ExportRefused } from './export-lock.js';
 import type { ExportFile } from './files.js';
-import { keptIn, pathsIn } from './manifest.js';
+import { pathsIn } from './manifest.js';
 import { quotaNotes } from './resource-quotas.js';
 import { terraformModule } from './terraform/index.js';
 import { plan } from '../../catalogue/aws-plan/plan.js';
 import { callLimitNotes } from '../../catalogue/aws-plan/call-limits.js';
 import { vpcLinkNotes } from './cdk/gateways.js';
 import { zoneNotes } from './account-zones.js';
+import { lastExportIn, withChanges } from './edits/upgrade.js';
 
 export interface AwsExport {
   /** Absent without files. */
@@ -49,7 +50,7 @@ export function awsExport(
     earlier,
     losses,
     ...edit
-  } = assess(architecture, tool, { ...keptIn(manifest), ...(system !== undefined && { system }) }, decisions);
+  } = assess(architecture, tool, { ...lastExportIn(manifest, decisions), ...(system !== undefined && { system }) }, decisions);
   // A network without components would cost money and serve nothing.
   if (isEmpty(resources)) {
     const reason = resources.unbuilt ? 'is left to build' : 'has a counterpart';
@@ -71,17 +72,14 @@ export function awsExport(
       ...toolNotes,
     ],
   });
-  const notes = notesOf([...planned.notes, ...edit.notes]);
   const sections = [costSection(planned, architecture), ...documentationSection(architecture)].join('\n\n');
   const plans = { plan: planned, planOf: (other: Architecture): object => printedPart(plan(other, earlier), tool) };
+  const finished = (files: readonly ExportFile[], kept: PreviousExport): AwsExport => {
+    const { notes, ...upgraded } = withChanges(architecture, { files, kept }, manifest, earlier, decisions);
+    return { ...plans, ...upgraded, ...notesOf([...planned.notes, ...edit.notes, ...notes]), losses };
+  };
   if (division)
-    return {
-      ...plans,
-      files: cdkFiles(planned, sections, division),
-      ...notes,
-      losses,
-      kept: { ...withDivision(planned.kept, division), ...edit.kept, retained: [], places: [], providers: [] },
-    };
+    return finished(cdkFiles(planned, sections, division), { ...withDivision(planned.kept, division), ...edit.kept, retained: [], places: [], providers: [] });
   const { files, ...lists } = terraformModule(planned, sections, {
     retained: earlier.retained ?? [],
     places: earlier.places ?? [],
@@ -90,7 +88,7 @@ export function awsExport(
     modules: earlier.modules ?? (earlier.project === null && pathsIn(manifest).length === 0 ? [] : undefined),
     components: earlier.components,
   });
-  return { ...plans, files, ...notes, losses, kept: { ...planned.kept, ...edit.kept, ...lists } };
+  return finished(files, { ...planned.kept, ...edit.kept, ...lists });
 }
 
 /** The fields of a plan that reach a resource or a note. A network has only the tags of the project, and the CDK starts a scaled service at its minimum. */

@@ -137,6 +137,20 @@ export function completed(manifest: string | null, current: ReadonlyMap<string, 
   return isComplete ? manifestText({ ...sourceIn(next), environment: environmentIn(next), kept: keptOf(next), files: after }) : manifest;
 }
 
+/** The files of the last complete export. */
+export function writtenFilesIn(manifest: string | null): ReadonlyMap<string, WrittenFile> {
+  return filesIn(parsed(manifest));
+}
+
+/** Adds the texts in the folder to a manifest of version 0.1, which stored only digests. The text of an edited file does not have its digest. */
+export function withTexts(manifest: string | null, current: ReadonlyMap<string, string>): string | null {
+  const value = parsed(manifest);
+  const files = [...filesIn(value)];
+  if (files.every(([, { text }]) => text !== null)) return manifest;
+  const entries = files.map(([path, { sha256: hash, text }]) => ({ path, sha256: hash, lines: (text ?? current.get(path))?.split(/\r?\n/) }));
+  return JSON.stringify({ ...(value as object), files: entries });
+}
+
 function keptOf(value: unknown): PreviousExport | null {
   const kept = field(value, 'kept');
   return kept === undefined ? null : readPreviousExport(kept);

@@ -21,6 +21,7 @@ import { valuesOf, type Values } from './values.js';
 import { componentAt, viewOf } from '../../contracts/view.js';
 import { losesAsynchrony } from '../call-limits.js';
 import { isPolled } from '../stream-polling.js';
+import { streamValues, withDeployedRetries } from './retries.js';
 
 /** A value in which the deployment differs from the design. */
 export interface DeployedChange {
@@ -49,7 +50,7 @@ export function deployedDesign(design: Architecture, plan: Plan): DeployedDesign
     return own.reduce(changed, component);
   });
   const architecture = withCalls({ ...design, components }, (written) => {
-    const call: CallStep = losesAsynchrony(design, plan, written) ? { ...written, mode: 'sync' } : written;
+    const call: CallStep = losesAsynchrony(design, plan, written) ? { ...written, mode: 'sync' } : withDeployedRetries(design, plan, written);
     const timeout = timeoutOf(plan, call);
     const component = componentAt(design, call.from);
     if (!component || timeout >= (call.options.timeout ?? Infinity)) return call;
@@ -74,6 +75,7 @@ function deployedValues(design: Architecture, plan: Plan, component: Component):
     ...(operationOf(component).replacesService && { managed: undefined }),
     ...valuesOf(resource, component),
     ...consumerValues(plan, resource, component),
+    ...streamValues(plan, resource, component),
     ...(isPolled(plan, component.id) && { enhanced_fan_out: false }),
   };
 }

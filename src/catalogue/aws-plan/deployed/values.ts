@@ -140,7 +140,7 @@ function limitValues(firewall: FirewallPlan | null, component: Component): Value
 }
 
 function gatewayValues({ throttle, timeoutMs }: Resource & { is: 'gateway' }, component: Component): Values {
-  const isLimited = typeof viewOf<'api_gateway'>(component).rate_limit === 'number';
+  const isLimited = viewOf<'api_gateway'>(component).rate_limit !== undefined;
   return { timeout: timeoutMs / 1000, rate_limit: undefined, ...(isLimited && { rate_limit: throttle.rate, burst: throttle.burst }) };
 }
 

@@ -1,9 +1,10 @@
-import type { Architecture } from '../../../model/index.js';
-import type { Estimate, Limiter, Step } from '../../../queueing/network/index.js';
+import type { Architecture, FlowStep } from '../../../model/index.js';
+import { mean, type Estimate, type Limiter, type Step } from '../../../queueing/network/index.js';
 import type { Measured, NetworkBuilder, View, Visit } from '../behaviour.js';
 import { known, unknown, weighted } from '../metrics/estimate.js';
 import { selector } from '../selector.js';
 import { viewsOf } from '../view.js';
+import { distributionOf } from './service-time.js';
 
 /** A rate limit as written: `50/s` for all clients together, or `50/s per client`. */
 type RateLimit = number | { readonly amount: number; readonly per: 'client' };
@@ -93,6 +94,29 @@ export function clientLimitFor(architecture: Architecture, rate = 0): string {
 export const peakRate = selector((architecture): number =>
   viewsOf(architecture, 'users').reduce((sum, users) => sum + peakOf(users, architecture) * (users.count ?? users.rate ?? 0), 0),
 );
+
+/**
+ * An upper bound of the requests per second that ordinary users and schedules send to a component at their peaks. A user who waits for answers sends at
+ * most `perClient`.
+ */
+export function peakRateAt(architecture: Architecture, id: string, perClient: number): number {
+  const visits = (origin: string): number =>
+    Math.max(0, ...architecture.flows.filter((flow) => flow.origin === origin).map(({ steps }) => visitsIn(steps, id)));
+  const rateOf = ({ count, rate = 0, think }: View<'users'>): number =>
+    count === undefined ? rate : count * Math.min(perClient, 1 / mean(distributionOf(think)));
+  return [
+    ...viewsOf(architecture, 'users').map((users) => (users.malicious ? 0 : visits(users.id) * peakOf(users, architecture) * rateOf(users))),
+    ...viewsOf(architecture, 'schedule').map((schedule) => (visits(schedule.id) * schedule.count) / Math.max(1, schedule.jitter)),
+  ].reduce((sum, rate) => sum + rate, 0);
+}
+
+/** The calls of a component when every branch is taken. */
+function visitsIn(steps: readonly FlowStep[], id: string): number {
+  return steps.reduce((sum, step) => {
+    if (step.step === 'call') return sum + Number(step.to === id) + visitsIn([...step.then, ...(step.onMiss ?? []), ...(step.onFailure ?? [])], id);
+    return sum + (step.step === 'repeat' ? step.times : 1) * visitsIn(step.step === 'parallel' ? step.branches : step.steps, id);
+  }, 0);
+}
 
 /** Highest multiple of their rate that users send, by their shape and in scenarios. */
 function peakOf({ id, shape }: View<'users'>, { scenarios }: Architecture): number {

@@ -60,6 +60,12 @@ export function serviceTime(placed: Pick<PlacedProperties, 'time'>, operation: s
   return chosen === undefined ? constant(0) : distributionOf(chosen);
 }
 
+/** The service times of all operations. */
+export function serviceTimes({ time }: Pick<PlacedProperties, 'time'>): Time[] {
+  if (time === undefined) return [];
+  return (typeof time === 'number' || isCall(time) ? [time] : Object.values(time)).map(distributionOf);
+}
+
 function isCall(time: Exclude<PlacedProperties['time'], number | undefined>): time is Exclude<Distribution, number> {
   return typeof (time as { call?: unknown }).call === 'string';
 }

@@ -37,9 +37,10 @@ export const duplicateEffect = wholeRule(
   },
 );
 
-function repetitionText({ by, call: { from, to } }: Repeater): string {
+function repetitionText({ by, call: { from, to, options } }: Repeater): string {
   switch (by) {
     case 'retry':
+      return `${options.retries === undefined ? 'Lambda' : from} retries ${to}`;
     case 'proxy':
       return `${from} retries ${to}`;
     case 'hedge':

@@ -11,7 +11,6 @@ import { lossesBetween, type DataLoss } from './losses.js';
 import { manualSteps } from './manual-steps.js';
 import { withShardOrder } from './released-shard-order.js';
 import { storesIn, withRemoved, type Tool } from './stores.js';
-import { releasedSettings } from './released-settings.js';
 
 /** Statements of the user about the deployment, as names of components. */
 export interface Decisions {
@@ -82,7 +81,6 @@ export function assess(architecture: Architecture, tool: Tool, last: PreviousExp
     notes: [
       ...manualSteps(earlier.stores ?? [], after),
       ...notes,
-      ...releasedSettings(current.plan, earlier),
       ...handOverNotes(current.plan, earlier, [...lossesOf(deployable, false), ...lossesOf(deployable, true)], tool),
       ...lossesOf(deployable, true).map(({ component, message }) => ({ component, message: `${message} This loss is accepted.` })),
     ],

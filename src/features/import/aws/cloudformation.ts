@@ -161,6 +161,7 @@ class Stack {
       newResource(`${id}.${name}`, 'lambda_event_source_mapping', name, {
         eventsourcearn: source ?? implicit.map((api) => reference(api.id)),
         functionname: reference(id),
+        maximumretryattempts: at(event, 'Properties', 'MaximumRetryAttempts'),
       }),
     ];
   }

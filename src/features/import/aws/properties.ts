@@ -255,6 +255,7 @@ function sqsQueue({ component, resource, resources, number }: Reading): void {
   set(component, 'retention', duration(number('messageretentionseconds messageretentionperiod') ?? 345_600));
   const visibility = number('visibilitytimeoutseconds visibilitytimeout');
   if (visibility !== undefined) set(component, 'visibility_timeout', duration(Math.min(43_200, Math.max(1, visibility))));
+  else if (lacks(resource, 'visibilitytimeoutseconds visibilitytimeout')) set(component, 'visibility_timeout', '30s');
   const largest = number('maxmessagesize maximummessagesize') ?? 0;
   if (largest >= 1024 && largest < 2 ** 20) set(component, 'max_message_size', `${Math.floor(largest / 1024)}KiB`);
   if (textOf(resource, 'fifothroughputlimit') === 'perMessageGroupId') {
@@ -266,6 +267,21 @@ function sqsQueue({ component, resource, resources, number }: Reading): void {
   const written = /maxReceiveCount\W{1,9}(\d+)/.exec(stringsIn(policies.map((each) => valuesOf(each, 'redrivepolicy'))).join('\n'))?.[1];
   const receives = policies.map((each) => resources.number(each, 'maxreceivecount')).find(Boolean) ?? Number(written ?? 0);
   if (receives >= 1) set(component, 'max_receives', Math.min(1000, Math.round(receives)));
+  else if (policies.every((each) => lacks(each, 'redrivepolicy'))) set(component, 'max_receives', 1000, NO_LIMIT);
+}
+
+const NO_LIMIT = 'AWS sets no limit';
+
+/** True if a resource has the default of AWS for a setting. The model has safer defaults, so the design must write it. */
+function lacks(resource: Resource, keys: string): boolean {
+  return !resource.isGuessed && valuesOf(resource, keys).every((value) => value === null || value === '');
+}
+
+/** Lambda repeats a failed record of a stream until it expires, unless the event source has a limit. */
+function streamDeliveries({ component, resources, attached }: Reading): void {
+  const retries = attached('lambda_event_source_mapping', 'eventsourcearn').map((each) => resources.number(each, 'maximumretryattempts') ?? -1);
+  if (retries.some((each) => each < 0)) set(component, 'max_receives', 1000, assumed(NO_LIMIT));
+  else if (retries.length > 0) set(component, 'max_receives', Math.min(1000, Math.round(Math.max(...retries)) + 1));
 }
 
 function queue(reading: Reading): void {
@@ -278,6 +294,7 @@ function queue(reading: Reading): void {
   else if (resource.type === 'msk_cluster') setCount(component, number('numberofbrokernodes'));
   else set(component, 'managed', 'on');
   if (resource.type === 'sqs_queue') sqsQueue(reading);
+  else if (resource.type === 'kinesis_stream' || resource.type === 'msk_cluster') streamDeliveries(reading);
   if (resource.type === 'kinesis_stream')
     set(component, 'retention', duration(3600 * (number('retentionperiod retentionperiodhours') ?? 24)));
   if (isOn('fifoqueue')) set(component, 'ordered', 'on');

@@ -1,11 +1,11 @@
-import { isKind, type Component } from '../../../../model/index.js';
+import { isKind } from '../../../../model/index.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { cloudKind, isWritten, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
-import { dependenciesOf, isService, plannedProgram } from '../../../aws-resources/container-service.js';
+import { dependenciesOf, plannedProgram } from '../../../aws-resources/container-service.js';
 import type { FunctionPlan } from '../../../aws-resources/managed-services.js';
 import { engineOfComponent } from '../../engine-registry.js';
 import { isInMemory } from '../../../contracts/deployment/in-memory.js';
-import type { EdgeCall } from '../../../aws-resources/traffic-edge.js';
+import { ASYNC_RETRIES, invokesAsynchronously } from '../../../contracts/async-invocation.js';
 
 export const functionOnAws = cloudKind<'function'>({
   kind: 'function',
@@ -102,22 +102,17 @@ function planFunction(view: View<'function'>, context: PlanContext): PlannedReso
   return { as: 'managed', plan };
 }
 
-/** Lambda's default and maximum for the retries of an asynchronous invocation. */
-const ASYNC_RETRIES = 2;
-
-/** True if Lambda queues the request. Event sources and the proxies of AWS wait for the function. */
-export function invokesAsynchronously(caller: Component, { mode }: EdgeCall): boolean {
-  return isKind(caller, 'schedule') || (mode === 'async' && (isService(caller) || isKind(caller, 'function')));
-}
-
 /** The caller does not see an asynchronous invocation fail, so the `retries` of its call are a setting of the function. */
 function asyncRetriesOf({ id, component }: View<'function'>, context: PlanContext): number | null {
-  const retries = context.callsTo(id).flatMap(({ from, calls }) => {
+  const written = context.callsTo(id).flatMap(({ from, calls }) => {
     const caller = context.find(from ?? undefined);
-    return calls.filter((call) => caller && invokesAsynchronously(caller, call)).map(({ options }) => options.retries ?? 0);
+    return calls.filter((call) => caller && invokesAsynchronously(caller, call)).map(({ options }) => options.retries);
   });
-  if (retries.length === 0) return null;
-  const exported = Math.min(ASYNC_RETRIES, Math.max(...retries));
+  if (written.length === 0) return null;
+  if (written.every((each) => each === undefined))
+    return context.behaviour.number(component, 'async_retries', ASYNC_RETRIES, (kept) => `${kept} \`retries\` of asynchronous calls`);
+  const retries = written.map((each) => each ?? ASYNC_RETRIES);
+  const exported = Math.min(ASYNC_RETRIES, Math.max(...written.map((each) => each ?? 0)));
   if (retries.some((each) => each !== exported))
     context.note(
       component,

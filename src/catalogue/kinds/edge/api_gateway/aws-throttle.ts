@@ -3,6 +3,8 @@ import type { PlanContext } from '../../../aws-resources/cloud-kind.js';
 import type { GatewayPlan } from '../../../aws-resources/managed-services.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { viewOf } from '../../../contracts/view.js';
+import { peakRateAt, roundUp } from '../../../contracts/primitives/rate-limit.js';
+import { isDeepEqual } from '../../../../base/index.js';
 
 /**
  * Quota of an account for all gateways of a region (docs.aws.amazon.com/apigateway/latest/developerguide/limits.html). The export always contains a
@@ -17,11 +19,37 @@ export function throttleOf(view: View<'api_gateway'>, context: PlanContext): Gat
       view.component,
       '`rate_limit` is not exported, because an HTTP API has no limit per client. A `waf` and a `cdn` in front of it can have one.',
     );
-  if (typeof limit !== 'number') {
-    const { code } = context.placeOf(view.component);
-    const region = context.components.find((each) => isKind(each, 'region') && context.regionCode(each) === code);
-    return region ? { ...ACCOUNT, rate: Math.max(1, Math.round(viewOf<'region'>(region).gateway_requests)) } : ACCOUNT;
-  }
+  if (typeof limit === 'number') return limitedTo(limit, view);
+  const { code } = context.placeOf(view.component);
+  const region = context.components.find((each) => isKind(each, 'region') && context.regionCode(each) === code);
+  const quota = region ? Math.max(1, Math.round(viewOf<'region'>(region).gateway_requests)) : ACCOUNT.rate;
+  return limit === undefined ? { ...ACCOUNT, rate: quota } : sharedThrottle(view, limit.amount, quota, context);
+}
+
+function limitedTo(limit: number, { burst }: View<'api_gateway'>): GatewayPlan['throttle'] {
   const rate = Number(limit.toPrecision(6));
-  return { rate, burst: Math.max(1, Math.round(view.burst ?? rate)) };
+  return { rate, burst: Math.max(1, Math.round(burst ?? rate)) };
+}
+
+/** The throttle for all clients together as a multiple of their peak load. Our estimate. */
+const RESERVE = 4;
+
+/** The throttle in place of a limit per client. Versions up to 0.2 applied that limit to all clients, which stays until the limit is edited. */
+function sharedThrottle(view: View<'api_gateway'>, perClient: number, quota: number, context: PlanContext): GatewayPlan['throttle'] {
+  const { component } = view;
+  const own = limitedTo(perClient, view);
+  const peak = peakRateAt(context.design, view.id, perClient);
+  const rate = Math.min(quota, Math.max(own.rate, roundUp(RESERVE * peak)));
+  const usual = { rate, burst: Math.min(ACCOUNT.burst, Math.max(own.burst, Math.round(rate))) };
+  if (own.rate < quota && !isDeepEqual(own, usual) && Number(context.behaviour.earlier(component, 'throttle')) === own.rate) {
+    context.behaviour.keep(component, 'throttle', own.rate, `a throttle of ${own.rate}/s for all clients together`);
+    if (peak > own.rate)
+      context.note(component, `Its kept throttle of ${own.rate}/s is below its peak load of up to ${roundUp(peak)}/s. A new folder gets ${rate}/s.`, 'kept');
+    return own;
+  }
+  context.note(
+    component,
+    `Each route has a throttle of ${rate}/s for all clients together: the larger of \`rate_limit\` and ${RESERVE} times the peak load, within the quota of the account.`,
+  );
+  return usual;
 }

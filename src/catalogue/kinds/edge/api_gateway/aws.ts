@@ -5,11 +5,12 @@ import { kebab, slug } from '../../../aws-resources/names.js';
 import type { GatewayPlan, RoutePlan } from '../../../aws-resources/managed-services.js';
 import { GATEWAY_CLIENT_HEADER } from '../../../aws-resources/firewall.js';
 import { flowsOf, noteShorterTimeouts, timeoutOf } from '../../../aws-resources/proxy-calls.js';
-import { brokenFor, routed, type Destination, type Note } from '../../../aws-resources/routing.js';
+import { brokenFor, type Destination, type Note } from '../../../aws-resources/routing.js';
 import type { EdgeCall } from '../../../aws-resources/traffic-edge.js';
 import { isSocket } from '../../../contracts/protocol.js';
 import { withParameterNames } from './aws-parameters.js';
 import { throttleOf } from './aws-throttle.js';
+import { routedOnAws } from '../../../aws-resources/kept-routes.js';
 
 type Gateway = View<'api_gateway'>;
 
@@ -43,7 +44,7 @@ function planGateway(view: Gateway, context: PlanContext): PlannedResource {
   const note: Note = (message, warning) => {
     context.note(component, message, warning);
   };
-  const targets = routed(targetsOf(view, context, note), 'segments and methods', note);
+  const targets = routedOnAws(targetsOf(view, context, note), 'segments and methods', component, context);
   const routes = withParameterNames(targets, note).map((target): RoutePlan => {
     const { to, on, matches, clientHeader } = target;
     noteProtocols(target, note);

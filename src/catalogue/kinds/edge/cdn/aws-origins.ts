@@ -3,10 +3,11 @@ import type { PlanContext } from '../../../aws-resources/cloud-kind.js';
 import type { CdnOriginPlan, CdnPlan } from '../../../aws-resources/managed-services.js';
 import { kebab, slug } from '../../../aws-resources/names.js';
 import { flowsOf, noteShorterTimeouts, timeoutOf } from '../../../aws-resources/proxy-calls.js';
-import { brokenFor, routed, type Destination, type Note } from '../../../aws-resources/routing.js';
+import { brokenFor, type Destination, type Note } from '../../../aws-resources/routing.js';
 import type { EdgeCall } from '../../../aws-resources/traffic-edge.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { isFetch } from './behaviour.js';
+import { routedOnAws } from '../../../aws-resources/kept-routes.js';
 
 type Cdn = View<'cdn'>;
 
@@ -32,7 +33,7 @@ export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home'
   for (const { id, calls } of remote)
     note(`\`${id}\` is not an origin of CloudFront, because the export needs a gateway in the region of \`${home.id}\`.`, brokenFor(calls));
   const sources = all.filter((each) => !remote.includes(each));
-  const origins = routed(sources, 'wildcards', note).map((source): CdnOriginPlan => {
+  const origins = routedOnAws(sources, 'wildcards', view.component, context).map((source): CdnOriginPlan => {
     const { id, component, on, matches, calls } = source;
     const { key } = context.originOf(component);
     const [domain] = context.domainsOf(id);

@@ -13,6 +13,7 @@ import { withWeights } from './split.js';
 import { signInOf } from './aws-sign-in.js';
 import { engineOf } from './engines/index.js';
 import { healthCheckOf, layerOf } from './settings.js';
+import { routedOnAws } from '../../../aws-resources/kept-routes.js';
 
 type Balancer = View<'load_balancer'>;
 
@@ -105,7 +106,7 @@ function planBalancer(view: Balancer, context: PlanContext): PlannedResource {
   const listener = listenerOf(view, open, context);
   const encrypted = listener.protocol === 'HTTPS' || listener.protocol === 'TLS';
   const domains = context.domainsOf(view.id);
-  const targets = application ? routed(withSplit(view, behind, note), 'wildcards and methods', note) : routed(behind, 'connections', note);
+  const targets = application ? routedOnAws(withSplit(view, behind, note), 'wildcards and methods', component, context) : routed(behind, 'connections', note);
   const front: Front = {
     listener,
     signIn: signInOf(view, listener, context),

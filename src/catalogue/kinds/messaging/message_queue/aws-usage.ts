@@ -3,24 +3,21 @@ import { accessOf } from '../../../aws-resources/permissions.js';
 import { isKind, type Component } from '../../../../model/index.js';
 import { maxDeliveries, type Queue, type QueueEngine } from './engine.js';
 
-/** The functions that consume the messages of a queue. */
-export function invokedFunctions({ id }: Queue, context: PlanContext): Component[] {
+/** The components that consume the messages of a queue. */
+export function consumersOnAws({ id }: Queue, context: PlanContext): Component[] {
   return context.callsTo(id).flatMap((edge) => {
     const caller = context.find(edge.from ?? undefined);
-    return caller && isKind(caller, 'function') && (accessOf(edge).has('consume') || accessOf(edge).has('read')) ? [caller] : [];
+    return caller && (accessOf(edge).has('consume') || accessOf(edge).has('read')) ? [caller] : [];
   });
 }
 
 export function invokesFunctions(view: Queue, context: PlanContext): boolean {
-  return invokedFunctions(view, context).length > 0;
+  return consumersOnAws(view, context).some((each) => isKind(each, 'function'));
 }
 
-/** Deliveries of a message that always fails, on a service that allows `most`. */
-export function deliveriesOnAws(view: Queue, engine: QueueEngine, most: number, context: PlanContext): number {
-  const deliveries = view.delivery === 'at_most_once' ? 1 : maxDeliveries(view, engine);
-  if (deliveries === null)
-    context.note(view.component, `A failing message becomes a dead letter only after ${most} deliveries. Set \`max_receives\` for fewer.`);
-  return deliveries ?? most;
+/** Deliveries of a message that always fails: by SQS, or to a function. */
+export function deliveriesOnAws(view: Queue, engine: QueueEngine, consumer?: Component): number {
+  return view.delivery === 'at_most_once' ? 1 : (maxDeliveries(view, engine, consumer) ?? engine.maxReceives);
 }
 
 /** Number of billed units of at most `limit` bytes in a message. */

@@ -94,7 +94,7 @@ export const messageQueue: Behaviour<'message_queue'> = {
         rebalance: isShared(view) ? 0 : REBALANCE,
         commitEvery: 0,
         ...(view.static_membership && engineOf(view).settings.includes('static_membership') && { isStatic: true }),
-        ...redeliveryOf(view, consumer.component),
+        ...redeliveryOf(view, consumer.component, net.architecture),
       })),
       brokers,
       replication,

@@ -262,6 +262,8 @@ export const messageQueueRules: readonly Rule[] = [
     },
     (queue, found, context) => {
       if (queue.dead_letter !== undefined || groupsOf(queue, context).length === 0 || queue.id.includes('.')) return;
+      // The default of SQS is a limit with a dead-letter queue, in the model and in the export.
+      if (engineOf(queue).keepsDeadLetters && queue.max_receives === undefined) return;
       const name = unusedName(context.architecture, `${queue.name}_dead`);
       const brokers = brokersFor(queue, context.component);
       const place = engineOf(queue).hasDeadLetterTopic ? brokers.id : brokers.component.container;

@@ -33,7 +33,7 @@ export const deliveryRules: readonly Rule[] = [
       const property = engineOf(queue).ackTimeout?.property;
       if (property === undefined || queue.delivery === 'at_most_once') return;
       for (const { component } of groupsOf(queue, context)) {
-        const { ackTimeout = Infinity, batch = 1, prefetch } = redeliveryOf(queue, component);
+        const { ackTimeout = Infinity, batch = 1, prefetch } = redeliveryOf(queue, component, context.architecture);
         const { perReplica = 1 } = groupSize(queue, viewOf<'placed'>(component));
         const messages = prefetch === undefined ? batch : Math.ceil(prefetch / perReplica);
         const { mean, slow } = processingTime(queue, component, context);

@@ -5,6 +5,8 @@ import type { Protocol } from '../../../contracts/replication-protocol.js';
 import { ledProtocol, MANAGED } from '../../../contracts/replication.js';
 import type { Engine, EngineOnAws } from '../../define-engine.js';
 import type { BillOf } from '../../define-kind.js';
+import type { Component } from '../../../../model/index.js';
+import { isLambda } from '../../../contracts/async-invocation.js';
 
 export type Queue = View<'message_queue'>;
 
@@ -30,7 +32,7 @@ export interface QueueEngine extends Engine<'message_queue'> {
   readonly sessionTimeout: number | null;
   /** The default of `max_receives` for a queue with a dead-letter queue. */
   readonly maxReceives: number;
-  /** True when a limit of deliveries always has a dead-letter queue, also when the design names none. */
+  /** True when it always has a dead-letter queue, also when the design names none. */
   readonly keepsDeadLetters: boolean;
   /** True when other queues can be topics on its brokers. */
   readonly hasTopics: boolean;
@@ -66,9 +68,14 @@ export interface QueueEngine extends Engine<'message_queue'> {
 /** Deliveries before a message goes to the dead-letter queue. Our estimate, within the examples of Amazon's documentation of dead-letter queues. */
 export const USUAL_RECEIVES = 5;
 
+/** Deliveries of a record of a stream to Lambda: the first one and ten retries. Our estimate. A failing record blocks its partition until then. */
+const STREAM_RECEIVES = 11;
+
 /** Deliveries of a message that always fails. Null without a limit. */
-export function maxDeliveries(view: Queue, { maxReceives }: QueueEngine): number | null {
-  return view.max_receives ?? (view.dead_letter === undefined ? null : maxReceives);
+export function maxDeliveries(view: Queue, engine: QueueEngine, consumer?: Component): number | null {
+  if (view.max_receives !== undefined) return view.max_receives;
+  if (view.dead_letter !== undefined || engine.keepsDeadLetters) return engine.maxReceives;
+  return consumer && isLambda(consumer) && !engine.hasCompetingConsumers ? STREAM_RECEIVES : null;
 }
 
 /** The protocol of a queue inside a managed service. */

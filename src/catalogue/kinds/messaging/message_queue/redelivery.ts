@@ -1,8 +1,10 @@
-import { isKind, type Component } from '../../../../model/index.js';
+import { isKind, type Architecture, type Component } from '../../../../model/index.js';
 import type { ConsumerGroup, Log } from '../../../../queueing/network/index.js';
-import { viewOf } from '../../../contracts/view.js';
+import { componentAt, viewOf } from '../../../contracts/view.js';
 import { maxDeliveries, type Queue } from './engine.js';
 import { engineOf } from './engines/index.js';
+import { callGraph } from '../../../contracts/call-graph.js';
+import { safeVisibility } from './visibility.js';
 
 /** Seconds until a consumer repeats a failed message. Our estimate. */
 const RETRY_AFTER = 1;
@@ -13,15 +15,15 @@ const DECLARED_SESSION_TIMEOUT = 45;
 export type Redelivery = Pick<ConsumerGroup, 'delivery' | 'attempts' | 'retryAfter' | 'missedAfter' | 'ackTimeout' | 'batch' | 'prefetch'>;
 
 /** The settings with which a component gets its messages, and gets them again. */
-export function redeliveryOf(view: Queue, consumer: Component): Redelivery {
+export function redeliveryOf(view: Queue, consumer: Component, architecture: Architecture): Redelivery {
   const { delivery } = view;
   const missedAfter = sessionTimeoutOf(view);
-  const ackTimeout = ackTimeoutOf(view, consumer);
+  const ackTimeout = ackTimeoutOf(view, consumer, architecture);
   const prefetch = prefetchOf(view, consumer);
   const batch = batchOf(view, consumer);
   return {
     delivery,
-    attempts: maxDeliveries(view, engineOf(view)),
+    attempts: maxDeliveries(view, engineOf(view), consumer),
     retryAfter: RETRY_AFTER,
     ...(missedAfter === null ? {} : { missedAfter }),
     ...(ackTimeout === null ? {} : { ackTimeout }),
@@ -58,19 +60,25 @@ function sessionTimeoutOf(view: Queue): number | null {
 }
 
 /** Seconds within which a consumer must acknowledge a message. Null without a limit. */
-function ackTimeoutOf(view: Queue, consumer: Component): number | null {
+function ackTimeoutOf(view: Queue, consumer: Component, architecture: Architecture): number | null {
   const { ackTimeout, hasCompetingConsumers } = engineOf(view);
   if (!ackTimeout) return null;
   const written = view[ackTimeout.property];
   if (ackTimeout.seconds === undefined) return written ?? null;
+  if (ackTimeout.property === 'visibility_timeout') return written ?? safeVisibility(calleesOf(view, architecture));
   if (!isKind(consumer, 'function')) return written ?? ackTimeout.seconds;
   // Lambda polls partitions itself, and rejects a queue whose timeout is shorter than that of the function.
   return hasCompetingConsumers ? (written ?? Math.max(ackTimeout.seconds, viewOf<'function'>(consumer).timeout)) : null;
 }
 
+function calleesOf({ id }: Queue, architecture: Architecture): Component[] {
+  return callGraph(architecture).callees(id).flatMap((each) => componentAt(architecture, each) ?? []);
+}
+
 /** The metric that counts the messages whose redeliveries have all failed. Null without redeliveries, or without a limit on them. */
-export function exhaustedMetric(view: Queue): 'lost_messages' | 'dead_letters' | null {
-  if (view.delivery === 'at_most_once' || (maxDeliveries(view, engineOf(view)) ?? 1) <= 1) return null;
+export function exhaustedMetric(view: Queue, architecture: Architecture): 'lost_messages' | 'dead_letters' | null {
+  const isLimited = calleesOf(view, architecture).some((consumer) => (maxDeliveries(view, engineOf(view), consumer) ?? 1) > 1);
+  if (view.delivery === 'at_most_once' || !isLimited) return null;
   return discardsDeadLetters(view) ? 'lost_messages' : 'dead_letters';
 }
 

@@ -4,22 +4,17 @@ import type { ManagedPlan } from '../../../../aws-resources/managed-services.js'
 import type { Bill } from '../../../../contracts/bill.js';
 import { derive } from '../../../../contracts/metrics/estimate.js';
 import { viewOf } from '../../../../contracts/view.js';
-import { chunks, deliveriesOnAws, invokedFunctions } from '../aws-usage.js';
+import { chunks, deliveriesOnAws, consumersOnAws } from '../aws-usage.js';
 import { MANAGED_QUEUE, USUAL_RECEIVES, type Queue, type QueueEngine } from '../engine.js';
 import { SQS_QUOTAS, SQS_VISIBILITY } from '../sources.js';
 import { subscribersOf } from '../subscribers.js';
 import type { Estimate } from '../../../../../queueing/network/index.js';
+import { MAX_BATCH, safeVisibility, VISIBILITY } from '../visibility.js';
+import { isKind } from '../../../../../model/index.js';
 
 const MIB = 2 ** 20;
 const HOUR = 3600;
 const DAY = 24 * HOUR;
-
-/** Most messages in one call. */
-const MAX_BATCH = 10;
-/** The default visibility timeout, in seconds. */
-const VISIBILITY = 30;
-/** The highest `maxReceiveCount` of a redrive policy. */
-const MAX_RECEIVES = 1000;
 
 export const sqs: QueueEngine = {
   name: 'SQS',
@@ -28,7 +23,7 @@ export const sqs: QueueEngine = {
   hasCompetingConsumers: true,
   pushes: false,
   maxBatch: MAX_BATCH,
-  ackTimeout: { property: 'visibility_timeout', seconds: VISIBILITY },
+  ackTimeout: { property: 'visibility_timeout', seconds: VISIBILITY.usual },
   sessionTimeout: null,
   maxReceives: USUAL_RECEIVES,
   keepsDeadLetters: true,
@@ -50,7 +45,7 @@ export const sqs: QueueEngine = {
   coverage: {
     version: 'the service in 2026',
     modelled: [
-      ['A received message is delivered again after 30 s, unless its consumer has finished it. So is a failed one.', SQS_VISIBILITY],
+      ['A received message is delivered again after `visibility_timeout`, unless its consumer has finished it. So is a failed one.', SQS_VISIBILITY],
       [
         'A message goes to the dead-letter queue after `max_receives` deliveries.',
         {
@@ -70,6 +65,7 @@ export const sqs: QueueEngine = {
       ['The retention is a minute to 14 days.', SQS_QUOTAS],
     ],
     notModelled: [
+      'The defaults of a queue that Spandrel did not export: set `visibility_timeout: 30s`, and `max_receives: 1000` without a redrive policy.',
       'The default retention of four days: set `retention`.',
       'Consumers that extend the visibility timeout: set the longest time to which they extend it.',
       'Deletions that fail because of an old receipt handle. The first consumer that finishes a message deletes it.',
@@ -129,7 +125,7 @@ function plan(view: Queue, context: PlanContext): ManagedPlan {
     fifo: isFifo(view),
     retentionSeconds: retention,
     visibilitySeconds: visibilityTimeout(view, context),
-    maxReceives: deliveriesOnAws(view, sqs, MAX_RECEIVES, context),
+    maxReceives: deliveriesOnAws(view, sqs),
     deadLetterQueue,
     deadLetters: hadOwn || deadLetterQueue === null,
   };
@@ -164,15 +160,19 @@ function whyNotDeadLetter(view: Queue, deadLetters: Queue, context: PlanContext)
   return null;
 }
 
-/** Maximum visibility timeout of SQS, in seconds. */
-const MAX_VISIBILITY = 12 * HOUR;
-
 /** Lambda rejects a queue whose visibility timeout is shorter than the timeout of the function (docs.aws.amazon.com/lambda/latest/dg/services-sqs-configure.html). */
 function visibilityTimeout(view: Queue, context: PlanContext): number {
   const { component, visibility_timeout: written } = view;
-  const timeouts = invokedFunctions(view, context).map((each) => viewOf<'function'>(each).timeout);
-  const seconds = Math.min(MAX_VISIBILITY, Math.ceil(Math.max(written ?? VISIBILITY, ...timeouts)));
-  if (written !== undefined && seconds > Math.ceil(written))
+  const consumers = consumersOnAws(view, context);
+  if (written === undefined) {
+    const safe = safeVisibility(consumers);
+    const earlier = Math.min(VISIBILITY.most, Number(context.behaviour.earlier(component, 'visibility_timeout') ?? 0));
+    if (earlier > safe) context.behaviour.keep(component, 'visibility_timeout', earlier, `a \`visibility_timeout\` of ${earlier} s instead of ${safe} s`);
+    return Math.max(earlier, safe);
+  }
+  const timeouts = consumers.flatMap((each) => (isKind(each, 'function') ? viewOf<'function'>(each).timeout : []));
+  const seconds = Math.min(VISIBILITY.most, Math.ceil(Math.max(written, ...timeouts)));
+  if (seconds > Math.ceil(written))
     context.note(
       component,
       `Lambda needs a visibility timeout of at least the timeout of its function: ${seconds} s instead of ${written} s.`,

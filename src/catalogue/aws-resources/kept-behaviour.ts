@@ -1,0 +1,60 @@
+import type { Component } from '../../model/index.js';
+import type { PlanNote } from './plan.js';
+
+/** The settings that a folder keeps while the design does not write them, with the values that a manifest may have. */
+const VALUES = {
+  visibility_timeout: /^[1-9]\d{0,4}$/,
+  queue_batch: /^(?:[1-9]|10)$/,
+  stream_batch: /^[1-9]\d{0,3}$/,
+  // One version wrote 9,999, with which a failing record blocks its partition. That value does not stay.
+  stream_retries: /^\d{1,3}$/,
+  partial_failures: /^off$/,
+  async_retries: /^[0-2]$/,
+  throttle: /^\d+(?:\.\d+)?$/,
+  large_bodies: /^blocked$/,
+  paths: /^[a-z0-9-]+(?:,[a-z0-9-]+)*$/,
+  default_target: /^\w+$/,
+};
+
+export type KeptSetting = keyof typeof VALUES;
+
+/** An entry of `PreviousExport.behaviour`. */
+export function behaviourEntry(key: string, setting: KeptSetting, value: string | number): string {
+  return `${key}.${setting}=${value}`;
+}
+
+/** The behaviour that an earlier version exported. It may be deployed, so it stays until the design writes a value. */
+export class KeptBehaviour {
+  private readonly kept = new Set<string>();
+
+  constructor(
+    private readonly previous: readonly string[],
+    private readonly keyOf: (component: Component) => string,
+    private readonly note: (component: Component, message: string, warning?: PlanNote['warning']) => void,
+  ) {}
+
+  /** The value in the earlier export. */
+  earlier(component: Component, setting: KeptSetting): string | undefined {
+    const start = behaviourEntry(this.keyOf(component), setting, '');
+    const value = this.previous.find((entry) => entry.startsWith(start))?.slice(start.length);
+    return value !== undefined && VALUES[setting].test(value) ? value : undefined;
+  }
+
+  /** Names a kept value in a note, and lists it for the next manifest. `what` is the object of "It keeps". */
+  keep(component: Component, setting: KeptSetting, value: string | number, what: string): void {
+    const entry = behaviourEntry(this.keyOf(component), setting, value);
+    this.kept.add(entry);
+    this.note(component, `From an earlier export, it keeps ${what}. To follow the design, delete \`${entry}\` from .spandrel.json.`);
+  }
+
+  /** The earlier number, or the usual one if there is none. */
+  number(component: Component, setting: KeptSetting, usual: number, what: (value: number) => string): number {
+    const value = Number(this.earlier(component, setting) ?? usual);
+    if (value !== usual) this.keep(component, setting, value, `${what(value)} instead of ${usual}`);
+    return value;
+  }
+
+  entries(): string[] {
+    return [...this.kept].sort();
+  }
+}
