@@ -93,7 +93,8 @@ function ofCallees(expectation: Pick<Expectation, 'metric' | 'subject' | 'subjec
 
 /** The length of an outage decides whether a message uses up its deliveries. */
 function ofRedeliveries({ metric, subject }: Expectation, architecture: Architecture): Omit<Unstated, 'metrics'>[] {
-  if (!viewsOf(architecture, 'message_queue').some((queue) => queue.id === subject && exhaustedMetric(queue, architecture) === metric)) return [];
+  if (!viewsOf(architecture, 'message_queue').some((queue) => queue.id === subject && exhaustedMetric(queue, architecture) === metric))
+    return [];
   const handling = architecture.flows.flatMap((flow) => callsIn(flow)).flatMap(({ from, then }) => (from === subject ? then : []));
   const needed = new Set(awaited(handling, false));
   return viewsOf(architecture, 'external_service').flatMap((service) => (needed.has(service.id) ? outageLengthOf(service) : []));

@@ -72,7 +72,8 @@ function batchOf(consumer: Component, is: Feed['is'], { behaviour }: PlanContext
   if (is === 'broker') return { batchSize: 1, reportsFailures: false };
   const setting = is === 'queue' ? 'queue_batch' : 'stream_batch';
   const batchSize = Number(behaviour.earlier(consumer, setting) ?? 1);
-  if (batchSize > 1) behaviour.keep(consumer, setting, batchSize, `batches of ${batchSize} messages, while its metrics count one for each invocation`);
+  if (batchSize > 1)
+    behaviour.keep(consumer, setting, batchSize, `batches of ${batchSize} messages, while its metrics count one for each invocation`);
   if (is === 'kafka') return { batchSize, reportsFailures: false };
   const reportsFailures = behaviour.earlier(consumer, 'partial_failures') === undefined;
   if (!reportsFailures) behaviour.keep(consumer, 'partial_failures', 'off', 'event sources that ignore `batchItemFailures`');

@@ -8,14 +8,22 @@ import { routed, type Destination, type Matching, type Routed } from './routing.
  * The routes of a proxy on AWS. Versions up to 0.2 sent `/NAME/*` to each target except the first, which got all other requests. Clients may use
  * these paths, so they stay beside the written routes.
  */
-export function routedOnAws<D extends Destination>(all: readonly D[], matching: Matching, proxy: Component, context: PlanContext): Routed<D>[] {
+export function routedOnAws<D extends Destination>(
+  all: readonly D[],
+  matching: Matching,
+  proxy: Component,
+  context: PlanContext,
+): Routed<D>[] {
   const { behaviour } = context;
   const keyOf = ({ id }: Destination): string => context.originOf(context.find(id) ?? proxy).key;
   const names = behaviour.earlier(proxy, 'paths')?.split(',');
   const pathOf = (each: Destination): string | undefined => names?.find((name) => name === each.name || name === kebab(keyOf(each)));
   const earlierDefault = behaviour.earlier(proxy, 'default_target');
   // A distribution of the CDK can name its first origin by a domain, which is no target.
-  const fallback = earlierDefault === undefined ? undefined : (all.find((each) => keyOf(each) === earlierDefault) ?? all.find((each) => context.domainsOf(each.id).includes(earlierDefault)));
+  const fallback =
+    earlierDefault === undefined
+      ? undefined
+      : (all.find((each) => keyOf(each) === earlierDefault) ?? all.find((each) => context.domainsOf(each.id).includes(earlierDefault)));
   const marked = all.map((each) => ({ ...each, keptPath: pathOf(each), isKeptDefault: each === fallback }));
   const targets = routed(marked, matching, (message, warning) => {
     context.note(proxy, message, warning);

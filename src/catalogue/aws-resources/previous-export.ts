@@ -110,7 +110,10 @@ export function readPreviousExport(value: unknown): PreviousExport {
   const history = entriesOf(value, 'history')
     .map(readRevision)
     .filter((revision) => revision.length > 0);
-  const { home, project, system, unbuilt, environment, extras, sizes, networks, modules, behaviour, written } = Object(value) as Record<string, unknown>;
+  const { home, project, system, unbuilt, environment, extras, sizes, networks, modules, behaviour, written } = Object(value) as Record<
+    string,
+    unknown
+  >;
   return {
     project: typeof project === 'string' && /^[a-z][a-z0-9-]{0,23}$/.test(project) ? project : null,
     ...(typeof environment === 'string' && ENVIRONMENT_KEY.test(environment) && { environment }),

@@ -118,10 +118,7 @@ function byName(destination: Destination, note: Note): Rule[] {
   if (!lacksPath(destination)) return keptPath === undefined ? [] : [{ to, match: { ...own.match, isKept: true } }];
   note(`Requests under \`/${name}/*\` go to \`${to}\`, because no \`route\` of a flow gives their path.`);
   const behind = onward.flatMap(({ matches }) => matches).filter(({ source, isKept }) => source !== 'route' && !isKept);
-  return [
-    own,
-    ...behind.map((match): Rule => ({ to, match: { ...match, source: 'name behind' } })),
-  ];
+  return [own, ...behind.map((match): Rule => ({ to, match: { ...match, source: 'name behind' } }))];
 }
 
 interface Request {

@@ -79,7 +79,13 @@ export function awsExport(
     return { ...plans, ...upgraded, ...notesOf([...planned.notes, ...edit.notes, ...notes]), losses };
   };
   if (division)
-    return finished(cdkFiles(planned, sections, division), { ...withDivision(planned.kept, division), ...edit.kept, retained: [], places: [], providers: [] });
+    return finished(cdkFiles(planned, sections, division), {
+      ...withDivision(planned.kept, division),
+      ...edit.kept,
+      retained: [],
+      places: [],
+      providers: [],
+    });
   const { files, ...lists } = terraformModule(planned, sections, {
     retained: earlier.retained ?? [],
     places: earlier.places ?? [],

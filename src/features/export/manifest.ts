@@ -147,7 +147,11 @@ export function withTexts(manifest: string | null, current: ReadonlyMap<string, 
   const value = parsed(manifest);
   const files = [...filesIn(value)];
   if (files.every(([, { text }]) => text !== null)) return manifest;
-  const entries = files.map(([path, { sha256: hash, text }]) => ({ path, sha256: hash, lines: (text ?? current.get(path))?.split(/\r?\n/) }));
+  const entries = files.map(([path, { sha256: hash, text }]) => ({
+    path,
+    sha256: hash,
+    lines: (text ?? current.get(path))?.split(/\r?\n/),
+  }));
   return JSON.stringify({ ...(value as object), files: entries });
 }
 

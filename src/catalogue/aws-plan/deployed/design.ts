@@ -50,7 +50,9 @@ export function deployedDesign(design: Architecture, plan: Plan): DeployedDesign
     return own.reduce(changed, component);
   });
   const architecture = withCalls({ ...design, components }, (written) => {
-    const call: CallStep = losesAsynchrony(design, plan, written) ? { ...written, mode: 'sync' } : withDeployedRetries(design, plan, written);
+    const call: CallStep = losesAsynchrony(design, plan, written)
+      ? { ...written, mode: 'sync' }
+      : withDeployedRetries(design, plan, written);
     const timeout = timeoutOf(plan, call);
     const component = componentAt(design, call.from);
     if (!component || timeout >= (call.options.timeout ?? Infinity)) return call;

@@ -105,7 +105,9 @@ export function peakRateAt(architecture: Architecture, id: string, perClient: nu
   const rateOf = ({ count, rate = 0, think }: View<'users'>): number =>
     count === undefined ? rate : count * Math.min(perClient, 1 / mean(distributionOf(think)));
   return [
-    ...viewsOf(architecture, 'users').map((users) => (users.malicious ? 0 : visits(users.id) * peakOf(users, architecture) * rateOf(users))),
+    ...viewsOf(architecture, 'users').map((users) =>
+      users.malicious ? 0 : visits(users.id) * peakOf(users, architecture) * rateOf(users),
+    ),
     ...viewsOf(architecture, 'schedule').map((schedule) => (visits(schedule.id) * schedule.count) / Math.max(1, schedule.jitter)),
   ].reduce((sum, rate) => sum + rate, 0);
 }
@@ -113,7 +115,8 @@ export function peakRateAt(architecture: Architecture, id: string, perClient: nu
 /** The calls of a component when every branch is taken. */
 function visitsIn(steps: readonly FlowStep[], id: string): number {
   return steps.reduce((sum, step) => {
-    if (step.step === 'call') return sum + Number(step.to === id) + visitsIn([...step.then, ...(step.onMiss ?? []), ...(step.onFailure ?? [])], id);
+    if (step.step === 'call')
+      return sum + Number(step.to === id) + visitsIn([...step.then, ...(step.onMiss ?? []), ...(step.onFailure ?? [])], id);
     return sum + (step.step === 'repeat' ? step.times : 1) * visitsIn(step.step === 'parallel' ? step.branches : step.steps, id);
   }, 0);
 }

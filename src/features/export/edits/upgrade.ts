@@ -51,7 +51,9 @@ export function withChanges(
 ): Upgraded & { readonly notes: readonly PlanNote[] } {
   const written = stampOf(design);
   const isExpected = last.project === null || isOnlyEdited(last.written, written) || (last.written === written && notDeployed.length > 0);
-  const found = isExpected ? [] : changeNotes(design.name, exported, manifest, last).filter(({ component }) => !notDeployed.includes(component));
+  const found = isExpected
+    ? []
+    : changeNotes(design.name, exported, manifest, last).filter(({ component }) => !notDeployed.includes(component));
   const changes = [...new Set([...(last.changes ?? []), ...found.map(({ component, message }) => `\`${component}\`: ${message}`)])];
   if (changes.length === 0) return { files: exported.files, kept: { ...exported.kept, written }, notes: [] };
   const advice = `After their deployment, delete \`changes\` from ${MANIFEST}.`;
@@ -61,7 +63,10 @@ export function withChanges(
     changes.map((line) => `- ${markdownSentence(line)}`).join('\n'),
   ].join('\n\n');
   return {
-    files: exported.files.map(({ path, text }) => ({ path, text: path === 'README.md' ? text.replace(/^(?=## )/m, () => `${section}\n\n`) : text })),
+    files: exported.files.map(({ path, text }) => ({
+      path,
+      text: path === 'README.md' ? text.replace(/^(?=## )/m, () => `${section}\n\n`) : text,
+    })),
     kept: { ...exported.kept, written, changes },
     notes: [
       ...[...groupBy(found, ({ component }) => component)].map(([component, own]): PlanNote => ({
@@ -87,7 +92,10 @@ function changeNotes(name: string, { files, kept }: Upgraded, manifest: string |
       component: resource.owner?.id ?? name,
       message: sentenceOf(resource, own),
     })),
-    ...unknown.map(({ path }) => ({ component: name, message: `The earlier text of \`${path}\` is not known, so its settings are neither kept nor compared.` })),
+    ...unknown.map(({ path }) => ({
+      component: name,
+      message: `The earlier text of \`${path}\` is not known, so its settings are neither kept nor compared.`,
+    })),
   ];
 }
 
@@ -95,7 +103,8 @@ function sentenceOf(resource: Resource, changes: readonly Change[]): string {
   const { file, type, name } = resource;
   const subject = `${code(file.endsWith('.tf') ? `${type}.${name}` : name)}${isShared(resource) ? ` in ${code(file)}` : ''}`;
   const whole = changes.find(({ path }) => path === '');
-  if (!whole) return `${subject} changes ${changes.map(({ path, before, after }) => `${code(path)} from ${valueText(before)} to ${valueText(after)}`).join(', ')}.`;
+  if (!whole)
+    return `${subject} changes ${changes.map(({ path, before, after }) => `${code(path)} from ${valueText(before)} to ${valueText(after)}`).join(', ')}.`;
   const requests = whole.before ?? whole.after;
   return `${subject}${requests === PRESENT ? '' : ` for ${valueText(requests)}`} is ${whole.after === null ? 'removed' : 'new'}.`;
 }

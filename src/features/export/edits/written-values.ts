@@ -10,7 +10,11 @@ export function stampOf({ name, components, connections, flows, scenarios, expec
     name,
     components.map((each) => [each.id, each.kind, each.container, Object.entries(each.properties).filter(([key]) => isSet(each, key))]),
     connections.map(({ from, to }) => [from, to]),
-    flows.map((flow) => [flow.name, flow.properties, callsIn(flow).map(({ from, to, mode, operation, options }) => [from, to, mode, operation, options])]),
+    flows.map((flow) => [
+      flow.name,
+      flow.properties,
+      callsIn(flow).map(({ from, to, mode, operation, options }) => [from, to, mode, operation, options]),
+    ]),
     scenarios.map(({ events, load }) => [events.map(({ amount }) => amount), load.map(({ factor }) => factor)]),
     expectations.map(({ metric, subject, comparison, limit }) => [metric, subject, comparison, limit]),
   ];

@@ -279,7 +279,9 @@ function lacks(resource: Resource, keys: string): boolean {
 
 /** Lambda repeats a failed record of a stream until it expires, unless the event source has a limit. */
 function streamDeliveries({ component, resources, attached }: Reading): void {
-  const retries = attached('lambda_event_source_mapping', 'eventsourcearn').map((each) => resources.number(each, 'maximumretryattempts') ?? -1);
+  const retries = attached('lambda_event_source_mapping', 'eventsourcearn').map(
+    (each) => resources.number(each, 'maximumretryattempts') ?? -1,
+  );
   if (retries.some((each) => each < 0)) set(component, 'max_receives', 1000, assumed(NO_LIMIT));
   else if (retries.length > 0) set(component, 'max_receives', Math.min(1000, Math.round(Math.max(...retries)) + 1));
 }

@@ -44,7 +44,11 @@ function sharedThrottle(view: View<'api_gateway'>, perClient: number, quota: num
   if (own.rate < quota && !isDeepEqual(own, usual) && Number(context.behaviour.earlier(component, 'throttle')) === own.rate) {
     context.behaviour.keep(component, 'throttle', own.rate, `a throttle of ${own.rate}/s for all clients together`);
     if (peak > own.rate)
-      context.note(component, `Its kept throttle of ${own.rate}/s is below its peak load of up to ${roundUp(peak)}/s. A new folder gets ${rate}/s.`, 'kept');
+      context.note(
+        component,
+        `Its kept throttle of ${own.rate}/s is below its peak load of up to ${roundUp(peak)}/s. A new folder gets ${rate}/s.`,
+        'kept',
+      );
     return own;
   }
   context.note(

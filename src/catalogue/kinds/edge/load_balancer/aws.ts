@@ -106,7 +106,9 @@ function planBalancer(view: Balancer, context: PlanContext): PlannedResource {
   const listener = listenerOf(view, open, context);
   const encrypted = listener.protocol === 'HTTPS' || listener.protocol === 'TLS';
   const domains = context.domainsOf(view.id);
-  const targets = application ? routedOnAws(withSplit(view, behind, note), 'wildcards and methods', component, context) : routed(behind, 'connections', note);
+  const targets = application
+    ? routedOnAws(withSplit(view, behind, note), 'wildcards and methods', component, context)
+    : routed(behind, 'connections', note);
   const front: Front = {
     listener,
     signIn: signInOf(view, listener, context),

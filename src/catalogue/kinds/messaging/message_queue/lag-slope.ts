@@ -80,7 +80,12 @@ function simulatedTime(view: Queue, consumer: View<'placed'>, measured: Measured
   const failures = 1 - (availability?.value ?? 1);
   // The latency covers answered attempts only. Little's law covers all.
   const seconds = failures > 0 && arrivalRate?.value ? (inFlight?.value ?? 0) / arrivalRate.value : (latency?.mean.value ?? 0);
-  return timeWithAttempts({ ...partitioningOf(view, []), ...pushingOf(view) }, redeliveryOf(view, consumer.component, measured.architecture), seconds, failures);
+  return timeWithAttempts(
+    { ...partitioningOf(view, []), ...pushingOf(view) },
+    redeliveryOf(view, consumer.component, measured.architecture),
+    seconds,
+    failures,
+  );
 }
 
 /** The growth of the lag of each queue with consumers on the brokers of `host`. */

@@ -72,7 +72,9 @@ function ackTimeoutOf(view: Queue, consumer: Component, architecture: Architectu
 }
 
 function calleesOf({ id }: Queue, architecture: Architecture): Component[] {
-  return callGraph(architecture).callees(id).flatMap((each) => componentAt(architecture, each) ?? []);
+  return callGraph(architecture)
+    .callees(id)
+    .flatMap((each) => componentAt(architecture, each) ?? []);
 }
 
 /** The metric that counts the messages whose redeliveries have all failed. Null without redeliveries, or without a limit on them. */

@@ -44,7 +44,10 @@ export function textOf(nodes: readonly Node[]): string {
   return nodes
     .map((node, index) => {
       if (typeof node === 'string') return index === 0 || node.startsWith('.') ? node : ` ${node}`;
-      return `${node.open}${node.items.filter((item) => item.length > 0).map(textOf).join(', ')}${CLOSING[node.open] ?? ''}`;
+      return `${node.open}${node.items
+        .filter((item) => item.length > 0)
+        .map(textOf)
+        .join(', ')}${CLOSING[node.open] ?? ''}`;
     })
     .join('');
 }

@@ -13,7 +13,8 @@ export interface Change {
 }
 
 /** Texts for people, outputs and the order of a deployment change no behaviour. */
-const WITHOUT_EFFECT = /(?:^|\.)(?:tags|depends_on|\w*[dD]escription|comment|label|reason|error_message|precondition|id)(?:$|[.[])|^CfnOutput$/;
+const WITHOUT_EFFECT =
+  /(?:^|\.)(?:tags|depends_on|\w*[dD]escription|comment|label|reason|error_message|precondition|id)(?:$|[.[])|^CfnOutput$/;
 
 /** Props of the CDK that pass on optional inputs, or the place of a construct. */
 const WIRING = /^(?:Network (?:existing|isPublic)|Gateway vpc|clusterOf .+|\S+ (?:program\.settings|env\b.*))$/;
@@ -43,7 +44,9 @@ export function changesBetween(before: readonly Resource[], after: readonly Reso
       later.has(address) || isShared(resource) ? [] : { resource, path: '', before: requestsOf(resource), after: null },
     ),
     ...[...later].flatMap(([address, resource]) =>
-      earlier.has(address) || isShared(resource) || isInert(resource) ? [] : { resource, path: '', before: null, after: requestsOf(resource) },
+      earlier.has(address) || isShared(resource) || isInert(resource)
+        ? []
+        : { resource, path: '', before: null, after: requestsOf(resource) },
     ),
   ];
 }
@@ -71,7 +74,12 @@ function isInert({ type, settings }: Resource): boolean {
 /** The requests of a route or a listener rule, whose name does not show them. */
 function requestsOf({ settings }: Resource): string {
   const conditions = [...settings].flatMap(([path, value]) => (/^route_key$|^condition.*\.values$|^conditions$/.test(path) ? value : []));
-  return conditions.flatMap((each) => each.match(/"[^"]*"|'[^']*'/g) ?? []).map(unquoted).join(' ') || PRESENT;
+  return (
+    conditions
+      .flatMap((each) => each.match(/"[^"]*"|'[^']*'/g) ?? [])
+      .map(unquoted)
+      .join(' ') || PRESENT
+  );
 }
 
 function defaultOf(type: string, path: string): string | null {
@@ -82,10 +90,14 @@ function changedSettings(former: Resource, resource: Resource): Change[] {
   const paths = [...new Set([...former.settings.keys(), ...resource.settings.keys()])];
   // The values of a small environment are an option; the comparison has those of the design.
   const valueAt = ({ settings, type }: Resource, path: string): string | null =>
-    settings.get(path)?.replace(/^(?:var|(?:props\.)?config)\.small \?.*? : ?/, '').replace(/^network\.realZone\((.*)\)$/, '$1') ?? defaultOf(type, path);
+    settings
+      .get(path)
+      ?.replace(/^(?:var|(?:props\.)?config)\.small \?.*? : ?/, '')
+      .replace(/^network\.realZone\((.*)\)$/, '$1') ?? defaultOf(type, path);
   const changes = paths.flatMap((path) => {
     const change = { resource, path, before: valueAt(former, path), after: valueAt(resource, path) };
-    if (change.before === change.after || WITHOUT_EFFECT.test(path) || WIRING.test(`${resource.type} ${path}`) || !isBehaviour(change)) return [];
+    if (change.before === change.after || WITHOUT_EFFECT.test(path) || WIRING.test(`${resource.type} ${path}`) || !isBehaviour(change))
+      return [];
     return paths.some((each) => isInside(each, path)) ? [] : change;
   });
   // A large block that only one export has is one change.

@@ -17,7 +17,10 @@ export function behaviourIn(resources: readonly Resource[], { components, networ
     const all = own.flatMap(({ type, settings }) => [...settings].map(([path, value]) => [`${type} ${path}`, value] as const));
     const find: Find = (pattern) => all.flatMap(([path, value]) => (pattern.test(path) ? value : []));
     // Versions that list their networks have today's routes, batches and rules of the WAF.
-    const values = { ...numbersOf(find), ...(networks === undefined && { ...sourcesOf(own, find), ...routesOf(owner, own, components, find) }) };
+    const values = {
+      ...numbersOf(find),
+      ...(networks === undefined && { ...sourcesOf(own, find), ...routesOf(owner, own, components, find) }),
+    };
     return Object.entries(values).flatMap(([setting, value]) => (value ? behaviourEntry(owner.key, setting as KeptSetting, value) : []));
   });
 }
@@ -56,7 +59,9 @@ function routesOf(proxy: PreviousComponent, own: readonly Resource[], components
   ];
   const paths = new Set(rules.flatMap((rule) => /\/([a-z0-9-]+)\/(?:\*|\{proxy\+\})/.exec(rule)?.[1] ?? []));
   const words = [
-    ...find(/ default_action\.target_group_arn$| default_cache_behavior\.target_origin_id$|\.defaultAction$|^Cdn origins\.(?:bucket|domainName)$/),
+    ...find(
+      / default_action\.target_group_arn$| default_cache_behavior\.target_origin_id$|\.defaultAction$|^Cdn origins\.(?:bucket|domainName)$/,
+    ),
     ...own.flatMap(({ name, settings }) =>
       [...settings].flatMap(([path, value]) => (value.includes('$default') ? (path === 'route_key' ? name : path) : [])),
     ),

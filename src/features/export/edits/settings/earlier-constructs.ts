@@ -37,7 +37,8 @@ export function withCurrentProps(resource: Resource): Resource {
   switch (resource.type) {
     case 'elbv2.ApplicationLoadBalancer':
       for (const path of resource.settings.keys())
-        if (path.endsWith('.defaultTargetGroups')) settings.set(path.replace(/TargetGroups$/, 'Action'), `elbv2.ListenerAction.forward(${take(path) ?? ''})`);
+        if (path.endsWith('.defaultTargetGroups'))
+          settings.set(path.replace(/TargetGroups$/, 'Action'), `elbv2.ListenerAction.forward(${take(path) ?? ''})`);
       break;
     case 'ImageFunction':
       for (const [index, item] of itemsAt(resource, 'sources').entries()) {

@@ -46,7 +46,8 @@ export function resourcesOf({ path, text }: ExportFile, components: readonly Pre
         const target = constants.get(receiver);
         const [id] = node.items[0] ?? [];
         if (!target || method === undefined) read(node.items);
-        else if (objectsIn([node]).length > 0) readValue([node], typeof id === 'string' ? `${method}[${unquoted(id)}]` : method, target.settings);
+        else if (objectsIn([node]).length > 0)
+          readValue([node], typeof id === 'string' ? `${method}[${unquoted(id)}]` : method, target.settings);
       }
     }
   };

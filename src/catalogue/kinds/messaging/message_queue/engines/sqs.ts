@@ -45,7 +45,10 @@ export const sqs: QueueEngine = {
   coverage: {
     version: 'the service in 2026',
     modelled: [
-      ['A received message is delivered again after `visibility_timeout`, unless its consumer has finished it. So is a failed one.', SQS_VISIBILITY],
+      [
+        'A received message is delivered again after `visibility_timeout`, unless its consumer has finished it. So is a failed one.',
+        SQS_VISIBILITY,
+      ],
       [
         'A message goes to the dead-letter queue after `max_receives` deliveries.',
         {
@@ -167,7 +170,8 @@ function visibilityTimeout(view: Queue, context: PlanContext): number {
   if (written === undefined) {
     const safe = safeVisibility(consumers);
     const earlier = Math.min(VISIBILITY.most, Number(context.behaviour.earlier(component, 'visibility_timeout') ?? 0));
-    if (earlier > safe) context.behaviour.keep(component, 'visibility_timeout', earlier, `a \`visibility_timeout\` of ${earlier} s instead of ${safe} s`);
+    if (earlier > safe)
+      context.behaviour.keep(component, 'visibility_timeout', earlier, `a \`visibility_timeout\` of ${earlier} s instead of ${safe} s`);
     return Math.max(earlier, safe);
   }
   const timeouts = consumers.flatMap((each) => (isKind(each, 'function') ? viewOf<'function'>(each).timeout : []));

@@ -1,0 +1,66 @@
+/** Compares the texts of two exports with regular expressions. It shares no code with the comparison in the product. */
+export type Texts = ReadonlyMap<string, string>;
+
+const STORE =
+  /^(?:aws_(?:db_instance|(?:rds|docdb|neptune|msk)_cluster|elasticache_replication_group|dynamodb_table|s3_bucket|sqs_queue|kinesis_stream|msk_topic|mq_broker|opensearch_domain|efs_file_system|ebs_volume|keyspaces_keyspace|cognito_user_pool|prometheus_workspace|backup_vault|kms_key|vpc|subnet|\w+_subnet_group)|Database\w*|Aurora|Cache|\w*Table|Bucket|Queue|Stream|Kafka|Broker|Search\w*|Document\w*|Graph\w*|FileSystem|Volume|Keyspace|UserPool)\./;
+const GUARD =
+  /^(?:aws_(?:wafv2_\w+|apigatewayv2_authorizer|cloudwatch_metric_alarm|backup_\w+|s3_bucket_(?:public_access_block|policy|versioning|server\w+)|sqs_queue_policy)|Firewall|Alarm|Backup\w*)\./;
+
+/** The arguments whose change replaces a store. */
+const IDENTITY =
+  /^(?: {2}(?:count|for_each|name|(?:cluster_)?identifier|(?:cluster|domain|broker|db)_name|replication_group_id|bucket\w*|engine|\w*username|kms_key_id|\w*subnet_group_name|cidr_block|fifo_queue|hash_key|range_key|availability_zone) +=| {6}(?:databaseName|username|fifo):) .*/gm;
+
+/** Settings that must stay in their resource. */
+const STAYING =
+  /\b(?:\w*(?:[eE]ncrypt|deletion_?[pP]rotection|prevent_destroy|multi_?[aA]z|block_public|enforce_https|readonlyRoot)\w*|internal|signed)(?: +=|:) (?!false)[\w."]+|(?:publicly_accessible|internetFacing)(?: +=|:) false|authorization_type += "(?!NONE)\w+"|AWSManagedRules\w+|ssl_?[pP]olicy.*|batch_size.*|batchSize: \d+|route_key.*|(?<=target += )"integrations.*|(?<=default_cache_behavior \{\s+)target_origin_id.*|(?<=origins: \[\s*\{ )\w+: [\w.]+/g;
+
+/** Settings that a resource must not gain. */
+const OPENING = /SizeRestrictions_BODY|(?:allowLargeBodies|rateOnly|countOnly): true|count \{\}|ReportBatchItemFailures|reportsFailures/g;
+
+const NEVER_HIGHER = [/(?:maxReceiveCount +=|maxReceives:|\btries:) (\d+)/, /(?:throttling_rate_limit +=|throttle: \{ rate:) ([\d.]+)/, /(?:throttling_burst_limit +=|burst:) (\d+)/, /\blimit(?: +=|:) (\d+)/, /(?:starting_position[^]*maximum_retry_attempts +=|sources:[^]*retries:) (\d+)/];
+const NEVER_LOWER = [/visibility(?:_timeout_seconds += |: Duration.seconds\()(\d+)/, /(?:backup_retention_period +=|backupDays:) (\d+)/, /(?:message_retention_seconds += |\bretention: Duration.\w+\()(\d+)/, /\ballocated_storage += (?:.* : )?(\d+)/];
+
+/** The texts of resources and constructs by `TYPE.NAME`. A construct also has its stack. */
+function resourcesIn(files: Texts): Map<string, string> {
+  return new Map(
+    [...files].flatMap(([file, text]) => {
+      if (!/^[\w-]+\.tf$|^lib\/(?!constructs).*\.ts$/.test(file)) return [];
+      const isTerraform = file.endsWith('.tf');
+      const found = text.matchAll(isTerraform ? /^resource "(\w+)" "(\w+)" \{$[^]*?^\}/gm : /new ([\w.]+)\(this, '(\w+)'[^]*?\);$/gm);
+      return [...found].map(([body, type, name]) => [`${type}.${name}${isTerraform ? '' : ` in ${file}`}`, body] as const);
+    }),
+  );
+}
+
+const matches = (text: string, pattern: RegExp): string[] => (text.match(pattern) ?? []).map((each) => each.trim().replace(/ +/g, ' '));
+
+/** The stores that a deployment of `after` replaces, and the protections that it weakens. */
+export function weakenings(before: Texts, after: Texts): string[] {
+  const [earlier, later] = [resourcesIn(before), resourcesIn(after)];
+  if (earlier.size === 0) return ['the earlier folder has no resources'];
+  const lacking = (pattern: RegExp, from: string, to: string): string[] => matches(from, pattern).filter((each) => !matches(to, pattern).includes(each));
+  const found = [...earlier].flatMap(([address, was]) => {
+    const is = later.get(address);
+    if (is === undefined) return STORE.test(address) || GUARD.test(address) ? [`${address} is removed`] : [];
+    const moved = (patterns: readonly RegExp[], sign: number): string[] =>
+      patterns.flatMap((pattern) => {
+        const [from, to] = [was, is].map((text) => pattern.exec(text)?.[1]);
+        return from === undefined || sign * (Number(to) - Number(from)) <= 0 ? [] : `has ${to} in place of ${from}`;
+      });
+    return [
+      ...(STORE.test(address) ? [...lacking(IDENTITY, was, is), ...lacking(IDENTITY, is, was)].map((each) => `is replaced: ${each}`) : []),
+      ...lacking(STAYING, was, is).map((each) => `loses ${each}`),
+      ...lacking(OPENING, is, was.replace('uploads:', 'allowLargeBodies:').replace('counts:', 'countOnly:')).map((each) => `gains ${each}`),
+      ...moved(NEVER_HIGHER, 1),
+      ...moved(NEVER_LOWER, -1),
+    ].map((each) => `${address} ${each}`);
+  });
+  const [was = '', is = ''] = [before, after].map((files) => [...files].flatMap(([file, text]) => (/^[\w-]+\.tf$|^lib\/.*stacks?\.ts$/.test(file) ? text : [])).join('\n'));
+  return [
+    ...found,
+    ...[...later].flatMap(([address, text]) => (/ingress_rule[^]*0\.0\.0\.0\/0/.test(text) && !earlier.has(address) ? `${address} opens a port` : [])),
+    ...lacking(/(?<=["' ])\/[a-z-]+(?=\/\*["']|\/\{proxy\+\}|', (?:function|listener)Arn)/g, was, is).map((path) => `${path} has no route`),
+    ...lacking(/prefix \+ '[\w-]+'/g, was, is).map((stack) => `the stack ${stack} is removed`),
+    ...lacking(/(?:maximum_retry_attempts +=|asyncRetries:) 0/g, is, was).map((each) => `a function gains ${each}`),
+  ];
+}
