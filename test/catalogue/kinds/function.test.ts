@@ -178,7 +178,7 @@ describe('function with calls', () => {
   );
 
   test('the backlog of a queue takes the shared instances from other functions', async () => {
-    const text = `region r { concurrent_executions: 110 } users v { rate: 100/s } users u { rate: 20/s } message_queue q { engine: sqs  in: r }
+    const text = `region r { concurrent_executions: 110 } users v { rate: 100/s } users u { rate: 20/s } message_queue q { engine: sqs  in: r  visibility_timeout: 60s }
       function y { time: 1.5s  timeout: 60s  in: r } function x { time: 10ms  in: r } flow g { v -> q ~> y } flow f { u -> x }
       expect errors(f) < 45%`;
     expect((await solved(text)).expectations[0]).toMatchObject({ passed: null, needsSimulation: true });

@@ -78,7 +78,7 @@ describe('SQS', () => {
   const long = (queue: string, time = 70): string => jobs(0.1, `engine: sqs  ${queue}`, `replicas: 40  time: constant(${time}s)`);
 
   test('a job of 70 s is received after 0, 30 and 60 s', async () => {
-    const results = await run(long(''), 10_000);
+    const results = await run(long('visibility_timeout: 30s'), 10_000);
     expectNear(metric(results, 'duplicates'), 1000, 2);
     expectNear(value(results, 'components.w.utilisation'), (3 * 0.1 * 70) / 40, 0.01);
     expectNear(metric(results, 'end_to_end'), 70, 0.01);
@@ -91,7 +91,7 @@ describe('SQS', () => {
   });
 
   test('a job above `max_receives` timeouts becomes a dead letter, although its consumers finish it', async () => {
-    const results = await run(long('max_receives: 2'), 10_000);
+    const results = await run(long('visibility_timeout: 30s  max_receives: 2'), 10_000);
     expectNear(metric(results, 'dead_letters'), 1000, 2);
     expectNear(value(results, 'components.w.throughput'), 0.2, 0.005);
     expect(metric(results, 'lost_messages')).toBe(0);
@@ -110,7 +110,11 @@ describe('SQS', () => {
   test('the timeout covers a whole batch', async () => {
     const after = async (batch: number): Promise<number> =>
       metric(
-        await run(jobs(0.2, 'engine: sqs', `replicas: 4  time: constant(4s)  batch: ${batch}`), 400, 'at 1s: fail w for 50s'),
+        await run(
+          jobs(0.2, 'engine: sqs  visibility_timeout: 30s', `replicas: 4  time: constant(4s)  batch: ${batch}`),
+          400,
+          'at 1s: fail w for 50s',
+        ),
         'duplicates',
       );
     // One consumer takes the backlog of ten messages. Three of them end after the timeout, at 32, 36 and 40 s.
@@ -125,7 +129,7 @@ describe('SQS', () => {
 
   test('the solver knows that short jobs have no duplicates, and leaves long ones to a simulation', async () => {
     expect(metric(await solved(long('', 0.1)), 'duplicates')).toBe(0);
-    const results = await solved(long(''));
+    const results = await solved(long('visibility_timeout: 30s'));
     expect(figure(results, 'components.q.duplicates')).toMatchObject({ value: null, lacks: 'simulation' });
     expect(figure(results, 'components.q.lag_slope').value).toBeNull();
     expect(figure(results, 'components.w.utilisation').doubt?.cause).toBe('redelivery');

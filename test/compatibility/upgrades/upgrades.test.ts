@@ -140,5 +140,5 @@ test.each(['', '{[('.repeat(5000), 'resource "a" "b" { c = "${'])('A missing or 
   const { files } = folderOf('0.1', 'terraform');
   const manifest = withTexts(files.get(MANIFEST)!, new Map(text === '' ? [] : [['messaging.tf', text]]));
   const { warnings } = draftOf(await design('architecture library  message_queue jobs { engine: sqs }'), 'terraform', manifest).exported;
-  expect(warnings.map(({ message }) => message).join()).toContain(text === '' ? '`messaging.tf` is not known' : '`aws_sqs_queue.jobs` is new');
+  expect(warnings.map(({ message }) => message).join()).toMatch(text === '' ? /is not known: .*`messaging.tf`/ : '`aws_sqs_queue.jobs` is new');
 });

@@ -54,7 +54,7 @@ export const QUEUE_CASES: readonly Case[] = [
   fixed(
     'queue/late-acknowledgement',
     'the visibility timeout is twice as long as a job',
-    consumed('engine: sqs', 'time: constant(50s)  replicas: 9'),
+    consumed('engine: sqs  visibility_timeout: 30s', 'time: constant(50s)  replicas: 9'),
     consumed('engine: sqs  visibility_timeout: 2m', 'time: constant(50s)  replicas: 9'),
   ),
   fixed(

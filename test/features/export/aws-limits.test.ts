@@ -15,11 +15,11 @@ const managed = async (text: string, key: string): Promise<unknown> => (await bu
 
 /** Combinations that Terraform and the CDK accept, but AWS rejects during the deployment. */
 describe('The plan avoids settings that AWS rejects', () => {
-  test('the visibility timeout of a queue is at least the timeout of its function', async () => {
+  test('the visibility timeout of a queue is six times the timeout of its function', async () => {
     const text = (timeout: string): string => `users u { rate: 1/s } message_queue q { in: home engine: sqs }
       app_server a { in: home } function f { in: home timeout: ${timeout} } flow x { u -> a ~> q ~> f }`;
-    expect(await managed(text('10s'), 'q')).toMatchObject({ visibilitySeconds: 30 });
-    expect(await managed(text('10min'), 'q')).toMatchObject({ visibilitySeconds: 600 });
+    expect(await managed(text('10s'), 'q')).toMatchObject({ visibilitySeconds: 60 });
+    expect(await managed(text('10min'), 'q')).toMatchObject({ visibilitySeconds: 3600 });
   });
 
   test('a written visibility timeout is exported, and is at least the timeout of its function', async () => {

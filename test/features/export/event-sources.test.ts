@@ -19,13 +19,13 @@ describe('An event source follows the model', () => {
     ['engine: sqs', 'concurrency_limit: 5000', { concurrency: null }],
     ['engine: kinesis max_receives: 3', '', { batchSize: 1, stream: { retries: 2 } }],
     ['engine: kafka delivery: at_most_once', '', { batchSize: 1, stream: { retries: 0 } }],
-    ['engine: kafka', '', { stream: { retries: 9999 } }],
+    ['engine: kafka', '', { stream: { retries: 10 } }],
   ])('%s, %s', async (queue, consumer, source) => {
     expect(await resource(consumed(queue, consumer), 'f')).toMatchObject({ sources: [source] });
   });
 
   test('the timeout of a publisher does not lengthen the visibility timeout', async () => {
-    expect(await resource(consumed('engine: sqs'), 'q')).toMatchObject({ visibilitySeconds: 30, maxReceives: 1000 });
+    expect(await resource(consumed('engine: sqs'), 'q')).toMatchObject({ visibilitySeconds: 30, maxReceives: 5 });
   });
 });
 
@@ -80,12 +80,4 @@ describe('A container that a schedule calls', () => {
   ])('breaks a flow when it %s', async (_, more, component) => {
     expect((await planned(`${NIGHTLY} ${more}`)).notes.filter(({ warning }) => warning === 'broken')).toMatchObject([{ component }]);
   });
-});
-
-test('A folder of version 0.2 is warned once of settings that follow the design now', async () => {
-  const architecture = await design('message_queue q { engine: sqs }  function f  q -> f');
-  const over = (kept: object) => exportArchitecture(architecture, 'terraform', JSON.stringify({ version: 1, kept, files: [] }));
-  const first = over({ ...exportArchitecture(architecture, 'terraform').kept, networks: undefined });
-  expect(first.warnings.map(({ component }) => component)).toEqual(['q', 'f']);
-  expect(over(first.kept!).warnings).toEqual([]);
 });

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { asDeployed } from '../../../src/features/export/differences/as-deployed.js';
-import { releasedSettings } from '../../../src/features/export/edits/released-settings.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { gatewayRoutes } from '../../../src/features/export/listener-rules.js';
 import { design } from './design.js';
@@ -54,7 +53,8 @@ test.each([
 });
 
 test.each([
-  ['~> g', 0],
+  ['~> g', 2],
+  ['~> g { retries: 0 }', 0],
   ['~> g { retries: 1 }', 1],
   ['-> g { retries: 1 }', null],
 ])('the retries of Lambda: %s', async (call, asyncRetries) => {
@@ -71,17 +71,6 @@ test.each([
   const gateway = only(of).managed.find((each) => each.is === 'gateway')!;
   expect(gateway.routes.flatMap((route) => gatewayRoutes(gateway, route).map(([, key]) => key))).toEqual(['$default', ...keys]);
   expect(notesOf(of, 'gw')).toMatch(note);
-});
-
-test('a released folder gets a warning on new routes, retries and body sizes', async () => {
-  const of = await planned(`${API} waf w load_balancer lb app_server s
-    flow x { route: "GET /:id" u -> gw -> f ~> g } flow y { u -> w -> lb -> s { request: 1MB } }`);
-  const { project, home, components } = of.kept;
-  expect(
-    releasedSettings(of, { project, home, components })
-      .map(({ component }) => component)
-      .sort(),
-  ).toEqual(['g', 'gw', 'lb']);
 });
 
 describe('A Kinesis stream', () => {

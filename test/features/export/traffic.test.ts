@@ -118,7 +118,7 @@ describe('A limit per client', () => {
 
   test('is left out at a gateway', async () => {
     const plan = await of(`api_gateway door ${LIMIT}  u -> door -> a`);
-    expect(gateway(plan).throttle.rate).toBe(10_000);
+    expect(gateway(plan).throttle.rate).toBe(20);
     expect(notesOf(plan, 'door')).toContain('`rate_limit` is not exported');
   });
 

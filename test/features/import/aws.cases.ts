@@ -195,6 +195,23 @@ resource "aws_sqs_queue_redrive_policy" "jobs" {
 });
 
 test.each([
+  ['aws_sqs_queue', '', /visibility_timeout: 30s[^]*max_receives: 1000/],
+  ['aws_kinesis_stream', '', /max_receives: (?:assumed )?1000/],
+  ['aws_kinesis_stream', 'maximum_retry_attempts = 2', /max_receives: 3\b/],
+])('%s has the deliveries of AWS, not those of the model: %s', async (type, retries, settings) => {
+  const { text } = await imported({
+    'main.tf': `resource "${type}" "jobs" {}
+resource "aws_lambda_function" "work" {}
+resource "aws_lambda_event_source_mapping" "work" {
+  event_source_arn = ${type}.jobs.arn
+  function_name    = aws_lambda_function.work.arn
+  ${retries}
+}`,
+  });
+  expect(text).toMatch(settings);
+});
+
+test.each([
   [
     'main.tf',
     `resource "aws_rds_cluster" "db" { engine = "aurora-postgresql" }

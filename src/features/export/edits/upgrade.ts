@@ -87,15 +87,13 @@ function changeNotes(name: string, { files, kept }: Upgraded, manifest: string |
   const unknown = changed.filter(({ path }) => earlier.get(path)?.text === null);
   const resources = changed.flatMap((file) => (unknown.includes(file) ? [] : resourcesOf(file, kept.components)));
   const changes = changesBetween(earlierResources(manifest, last, files), resources);
+  const message = `Settings are neither kept nor compared where the earlier text is not known: ${unknown.map(({ path }) => code(path)).join(', ')}.`;
   return [
     ...[...groupBy(changes, ({ resource }) => resource)].map(([resource, own]) => ({
       component: resource.owner?.id ?? name,
       message: sentenceOf(resource, own),
     })),
-    ...unknown.map(({ path }) => ({
-      component: name,
-      message: `The earlier text of \`${path}\` is not known, so its settings are neither kept nor compared.`,
-    })),
+    ...(unknown.length > 0 && last.written === undefined ? [{ component: name, message }] : []),
   ];
 }
 

@@ -250,7 +250,7 @@ export const messageQueueRules: readonly Rule[] = [
       severity: 'info',
       reminder: true,
       title: 'The queue has no dead-letter queue',
-      doc: 'A message that makes its consumer fail is delivered again and again. In a partition, it blocks the messages behind it. Move it to a dead-letter queue after some attempts, and inspect it there.',
+      doc: 'A message that makes its consumer fail is delivered again and again. In a partition, it blocks the messages behind it. Move it to a dead-letter queue after some attempts, and inspect it there. The exports to AWS add one for SQS, and for streams that functions read. Name it in the design to give it a consumer or alerts.',
       sources: [
         {
           text: 'Amazon SQS Developer Guide, “Using dead-letter queues in Amazon SQS”',
@@ -262,8 +262,6 @@ export const messageQueueRules: readonly Rule[] = [
     },
     (queue, found, context) => {
       if (queue.dead_letter !== undefined || groupsOf(queue, context).length === 0 || queue.id.includes('.')) return;
-      // The default of SQS is a limit with a dead-letter queue, in the model and in the export.
-      if (engineOf(queue).keepsDeadLetters && queue.max_receives === undefined) return;
       const name = unusedName(context.architecture, `${queue.name}_dead`);
       const brokers = brokersFor(queue, context.component);
       const place = engineOf(queue).hasDeadLetterTopic ? brokers.id : brokers.component.container;
